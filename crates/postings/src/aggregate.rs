@@ -3,9 +3,9 @@
 //! Values are taken whole from the documents. (Elasticsearch refuses to make buckets of a text that is cut into terms; one
 //! has a second field for that, mapped as `keyword`.)
 
+use crate::mapping::{Mapping, number};
 use crate::query::{Aggregation, AggregationKind, Ends, Hit, Metric};
 use crate::run::{RunError, by_value};
-use crate::segment::{Mapping, number};
 use crate::value::{Number, Value};
 use std::borrow::Cow;
 use std::collections::BTreeMap;

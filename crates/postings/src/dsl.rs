@@ -17,9 +17,9 @@ mod shape;
 mod write;
 
 use crate::json::{Json, Kind};
+use crate::mapping::Document;
 use crate::mistake::Mistake;
 use crate::query::{Query, Search, Sort};
-use crate::segment::Document;
 use aggregations::aggregations;
 use queries::query;
 use shape::*;

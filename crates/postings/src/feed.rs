@@ -32,7 +32,7 @@
 //! side, which could overtake each other (a version per document is the cure), and logs that are thrown away before they are read.
 
 use crate::Index;
-use crate::segment::{Document, Unfit};
+use crate::mapping::{Document, Unfit};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

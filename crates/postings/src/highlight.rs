@@ -13,9 +13,9 @@
 
 use crate::analysis::Token;
 use crate::index::Index;
+use crate::mapping::{Kind, with_views};
 use crate::query::{MultiKind, Query};
 use crate::run::{fits, phrase_terms};
-use crate::segment::{Kind, with_views};
 use crate::value::Value;
 use std::ops::Range;
 
@@ -135,7 +135,7 @@ impl Marks<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::segment::Mapping;
+    use crate::mapping::Mapping;
     use crate::{Analyzer, dsl};
 
     /// The text with what a query has found in brackets.

@@ -16,7 +16,8 @@
 //!
 //! Left out: the log that survives a crash (Elasticsearch's translog), replicas, versions against concurrent writers.
 
-use crate::segment::{Document, Mapping, Segment, Unfit};
+use crate::mapping::{Document, Mapping, Unfit};
+use crate::segment::Segment;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -38,15 +38,16 @@
 //!
 //! # The files
 //!
-//! [`analysis`] cuts texts; [`segment`] holds the lists of some documents, [`index`] the segments and what is searchable
-//! when; [`mod@intersect`] and [`phrase`] combine lists; [`query`] is what one can ask, [`single`] what that is for one
-//! character, [`run`] answers it, [`rank`] orders
-//! the answers, [`highlight`] marks what was found in them, [`aggregate`] counts over them; [`feed`] keeps an index in step with a table; [`dsl`] and `sql` (a feature) are the languages.
+//! [`analysis`] cuts texts, [`mapping`] says what kind of field each name stands for; [`segment`] holds the lists of some documents,
+//! [`index`] the segments and what is searchable when; [`mod@intersect`] and [`phrase`] combine lists; [`query`] is what one can ask,
+//! [`single`] what that is for one character, [`run`] answers it, [`rank`] orders the answers, [`highlight`] marks what was found in
+//! them, [`aggregate`] counts over them; [`feed`] keeps an index in step with a table; [`dsl`] and `sql` (a feature) are the languages.
 //!
 //! Left out: files, compression of lists, several machines. Numbers of documents and places have 32 bits, so a segment holds
 //! less than 2^32 positions.
 
 pub mod analysis;
+pub mod mapping;
 pub mod segment;
 pub mod value;
 

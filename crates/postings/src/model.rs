@@ -4,8 +4,8 @@
 use fastrand::Rng;
 
 use crate::index::Index;
+use crate::mapping::{Document, Kind};
 use crate::query::{Bool, Query, Search};
-use crate::segment::{Document, Kind};
 use crate::value::Value;
 use crate::{Analyzer, dsl, run, single};
 

@@ -3,7 +3,7 @@
 //! [`dsl`](mod@crate::dsl) reads and writes its JSON, [`run`](mod@crate::run) runs it, [`sql`](mod@crate::sql) makes it
 //! from a SELECT.
 
-use crate::segment::Document;
+use crate::mapping::Document;
 use crate::value::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -20,10 +20,10 @@ mod wildcard;
 
 use crate::analysis::Analyzer;
 use crate::index::Index;
+use crate::mapping::{Mapping, Unfit};
 use crate::phrase;
 use crate::query::{Hit, MultiKind, Query, Search, Sort};
 use crate::rank::Explanation;
-use crate::segment::{Mapping, Unfit};
 use crate::value::Value;
 use matching::Searcher;
 use std::cmp::Ordering;

@@ -16,184 +16,13 @@
 
 use crate::analysis::Analyzer;
 use crate::intersect::{self, Set};
-use crate::value::{Number, Value};
-use std::borrow::Cow;
+use crate::mapping::{VIEWS, view};
+use crate::value::Number;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A document: its fields by name. A field in an object has a path for a name: `user.id`.
-pub type Document = BTreeMap<String, Value>;
-
-/// What kind of field a name stands for; decided once, for all documents.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// Text that is cut into terms.
-    Text(Analyzer),
-    /// Numbers: looked up as they are, and by range.
-    Number,
-    /// True or false.
-    Bool,
-}
-
-impl Kind {
-    /// Whether a field of this kind can hold a value, and be asked for it.
-    #[must_use]
-    pub fn fits(self, value: &Value) -> bool {
-        match self {
-            Kind::Text(_) => true,
-            Kind::Number => number(value).is_some(),
-            Kind::Bool => ["true", "false"].contains(&value.to_text().as_str()),
-        }
-    }
-}
-
-/// The kinds of the fields.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Mapping {
-    /// The fields that are known.
-    pub fields: BTreeMap<String, Kind>,
-    /// How a text field is cut whose name is new.
-    pub text: Analyzer,
-}
-
-/// A value that does not fit its field.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Unfit {
-    /// The field.
-    pub field: String,
-    /// What it holds.
-    pub kind: Kind,
-    /// What came.
-    pub value: Value,
-}
-
-impl std::fmt::Display for Unfit {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (field, value) = (&self.field, self.value.to_text());
-        match self.kind {
-            Kind::Bool => write!(
-                f,
-                "the field `{field}` is true or false, and `{value}` is neither"
-            ),
-            _ => write!(
-                f,
-                "the field `{field}` holds numbers, and `{value}` is none"
-            ),
-        }
-    }
-}
-
-impl std::error::Error for Unfit {}
-
-/// The other ways in which each text can be asked for, as the second field that Elasticsearch's own mapping gives a text:
-/// `city.keyword` is the whole value, and `city.standard` has each character by itself.
-const VIEWS: [(&str, Analyzer); 2] = [
-    (".keyword", Analyzer::Keyword),
-    (".standard", Analyzer::Standard),
-];
-
-/// The field that a name is a view of, and the place of the view in [`VIEWS`].
-fn view(name: &str) -> Option<(&str, usize)> {
-    let views = VIEWS.iter().enumerate();
-    let mut found = views.filter_map(|(at, (end, _))| Some((name.strip_suffix(end)?, at)));
-    found.next()
-}
-
-/// A field with its views.
-pub(crate) fn with_views(name: &str) -> impl Iterator<Item = String> {
-    let ends = [""].into_iter().chain(VIEWS.map(|(end, _)| end));
-    ends.map(move |end| format!("{name}{end}"))
-}
-
-impl Mapping {
-    /// What kind of field a name stands for, or a view of one; none if no document had it.
-    #[must_use]
-    pub fn kind(&self, name: &str) -> Option<Kind> {
-        let of_view = || {
-            let (base, at) = view(name)?;
-            let is_text = matches!(self.fields.get(base), Some(Kind::Text(_)));
-            is_text.then_some(Kind::Text(VIEWS[at].1))
-        };
-        self.fields.get(name).copied().or_else(of_view)
-    }
-
-    /// Takes in the fields of a document: a new name is mapped by the first value it comes with.
-    ///
-    /// # Errors
-    /// When a value does not fit the kind that its field has; the mapping is then as it was.
-    pub fn admit(&mut self, document: &Document) -> Result<(), Unfit> {
-        for (name, value) in document {
-            self.fits(name, value)?;
-        }
-        for (name, value) in document {
-            if !self.fields.contains_key(name) {
-                let kind = match value {
-                    Value::Text(_) => Kind::Text(self.text),
-                    Value::Number(_) => Kind::Number,
-                    Value::Bool(_) => Kind::Bool,
-                };
-                self.fields.insert(name.clone(), kind);
-            }
-        }
-        Ok(())
-    }
-
-    /// That a field can hold a value, and be asked for it.
-    ///
-    /// # Errors
-    /// When its kind does not fit.
-    pub fn fits(&self, field: &str, value: &Value) -> Result<(), Unfit> {
-        match self.kind(field) {
-            Some(kind) if !kind.fits(value) => Err(Unfit {
-                field: field.to_string(),
-                kind,
-                value: value.clone(),
-            }),
-            _ => Ok(()),
-        }
-    }
-
-    /// The value of a field in a document, or of the field that the name is a view of; in a field of numbers `"5"` is 5.
-    #[must_use]
-    pub fn value<'a>(&self, document: &'a Document, name: &str) -> Option<Cow<'a, Value>> {
-        let kind = self.kind(name)?;
-        let of_view = || document.get(view(name)?.0);
-        let value = document.get(name).or_else(of_view)?;
-        Some(match kind {
-            Kind::Text(_) => Cow::Borrowed(value),
-            Kind::Number => Cow::Owned(Value::Number(number(value)?)),
-            Kind::Bool => Cow::Owned(Value::Bool(value.to_text() == "true")),
-        })
-    }
-
-    /// The terms that a value makes in a field, with their positions. A number makes one.
-    #[must_use]
-    pub fn terms(&self, field: &str, value: &Value) -> Vec<(String, u32)> {
-        match self.kind(field) {
-            Some(Kind::Number) => number(value)
-                .map(|n| (n.to_string(), 0))
-                .into_iter()
-                .collect(),
-            Some(Kind::Text(analyzer)) => {
-                let tokens = analyzer.analyze(&value.to_text()).into_iter();
-                tokens.map(|token| (token.term, token.position)).collect()
-            }
-            Some(Kind::Bool) => vec![(value.to_text(), 0)],
-            None => Vec::new(),
-        }
-    }
-}
-
-/// A value as the number that it is or writes.
-#[must_use]
-pub fn number(value: &Value) -> Option<Number> {
-    match value {
-        Value::Number(number) => Some(*number),
-        Value::Text(text) => Number::read(text),
-        Value::Bool(_) => None,
-    }
-}
+pub use crate::mapping::{Document, Kind, Mapping, Unfit, number};
 
 /// The documents that hold a term, and the places in them.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -602,6 +431,7 @@ fn append(into: &mut Field, from: &Field, renumbered: &[Option<u32>]) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::value::Value;
     use fastrand::Rng;
 
     #[test]

@@ -14,8 +14,8 @@
 
 use crate::Analyzer;
 use crate::analysis::{alone, is_han};
+use crate::mapping::{Kind, Mapping};
 use crate::query::{Bool, Clauses, MultiKind, Query};
-use crate::segment::{Kind, Mapping};
 use crate::value::Value;
 
 /// The query with what is asked for single characters asked of views that have them, and the first such character; the

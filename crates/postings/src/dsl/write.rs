@@ -1,8 +1,8 @@
 //! Writing what was read.
 
 use crate::json::{Json, Kind};
+use crate::mapping::Document;
 use crate::query::{Aggregation, AggregationKind, Ends, Minimum, Query, Search};
-use crate::segment::Document;
 use crate::value::Value;
 
 /// The body of a search as JSON: reading it gives the search again.

@@ -2,7 +2,7 @@
 
 use super::{Feed, Place, Table};
 use crate::Index;
-use crate::segment::Document;
+use crate::mapping::Document;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

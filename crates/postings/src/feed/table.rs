@@ -1,6 +1,6 @@
 //! A table: rows with a key and an update time, or without, and the log of all that happened to them.
 
-use crate::segment::Document;
+use crate::mapping::Document;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The model itself: every question is answered by looking at every document.
 
+use crate::mapping::Document;
 use crate::query::{Bool, Minimum, MultiKind, Query};
-use crate::segment::Document;
 use crate::value::Value;
 
 /// Documents by id. It shares no rule with the engine: how a text is cut, what a number is and how many clauses are wanted

@@ -7,8 +7,8 @@ use fastrand::Rng;
 use super::naive::Model;
 use crate::Analyzer;
 use crate::index::Index;
+use crate::mapping::{Document, Kind, Mapping};
 use crate::query::{Bool, Minimum, MultiKind, Query, Range};
-use crate::segment::{Document, Kind, Mapping};
 use crate::value::Value;
 
 pub(super) const LETTERS: [&str; 10] = ["天", "气", "很", "好", "，", " ", "a", "b", "ab", "1"];

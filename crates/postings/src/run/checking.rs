@@ -1,8 +1,8 @@
 //! What a server refuses before it looks at any document.
 
 use super::RunError;
+use crate::mapping::Mapping;
 use crate::query::{MultiKind, Query, Sort};
-use crate::segment::Mapping;
 use crate::value::Value;
 
 /// That a query fits the kinds of the fields.

@@ -2,11 +2,11 @@
 
 use super::matching::Searcher;
 use super::{names, phrase_terms};
+use crate::mapping::Kind;
 use crate::mistake::Message;
 use crate::phrase;
 use crate::query::{Bool, MultiKind, Query};
 use crate::rank::{self, Explanation};
-use crate::segment::Kind;
 use crate::value::Value;
 
 const SUM: [&str; 2] = ["the sum of", "以下各项之和"];

@@ -5,10 +5,11 @@ use super::wildcard::fits;
 use super::{names, phrase_terms};
 use crate::index::{Index, Part};
 use crate::intersect;
+use crate::mapping::{Kind, number};
 use crate::phrase;
 use crate::query::{Bool, MultiKind, Query, Range};
 use crate::rank::{self, Weight};
-use crate::segment::{Field, Kind, number};
+use crate::segment::Field;
 use crate::value::{Number, Value};
 use std::borrow::Cow;
 
