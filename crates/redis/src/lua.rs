@@ -10,9 +10,13 @@ use crate::{Bytes, Reply};
 
 mod convert;
 
+mod format;
+
 mod lex;
 
 mod library;
+
+mod names;
 
 mod parse;
 pub use parse::parse;

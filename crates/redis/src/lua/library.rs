@@ -1,165 +1,17 @@
-//! The functions that a script finds there.
+//! What the functions do that a script finds there.
 
 use super::convert::{from_reply, word};
+use super::format::format;
+use super::names::Native;
 use super::run::{Done, Error, Machine, error};
 use super::value::{Table, Value};
 use crate::{Bytes, Reply};
 
-macro_rules! natives {
-    ($($native:ident = $name:literal),+ $(,)?) => {
-        /// A function of the library, by its name.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum Native {
-            $($native),+
-        }
-
-        impl Native {
-            const ALL: &'static [Native] = &[$(Native::$native),+];
-
-            pub fn name(self) -> &'static str {
-                match self {
-                    $(Native::$native => $name),+
-                }
-            }
-        }
-    };
-}
-
-natives! {
-    Assert = "assert",
-    Error = "error",
-    Ipairs = "ipairs",
-    Next = "next",
-    Pairs = "pairs",
-    Pcall = "pcall",
-    Select = "select",
-    ToNumber = "tonumber",
-    ToString = "tostring",
-    Type = "type",
-    Unpack = "unpack",
-    IpairsNext = "ipairs.next",
-    Abs = "math.abs",
-    Ceil = "math.ceil",
-    Floor = "math.floor",
-    Fmod = "math.fmod",
-    Max = "math.max",
-    Min = "math.min",
-    Pow = "math.pow",
-    Sqrt = "math.sqrt",
-    Byte = "string.byte",
-    Char = "string.char",
-    Format = "string.format",
-    Len = "string.len",
-    Lower = "string.lower",
-    Rep = "string.rep",
-    Reverse = "string.reverse",
-    Sub = "string.sub",
-    Upper = "string.upper",
-    Concat = "table.concat",
-    Insert = "table.insert",
-    Remove = "table.remove",
-    Sort = "table.sort",
-    Call = "redis.call",
-    Protected = "redis.pcall",
-    ErrorReply = "redis.error_reply",
-    StatusReply = "redis.status_reply",
-    Sha1 = "redis.sha1hex",
-    Log = "redis.log",
-    Replicate = "redis.replicate_commands",
-}
-
-/// What a real server has beyond these.
-const ELSEWHERE: &[&str] = &[
-    "bit",
-    "cjson",
-    "cmsgpack",
-    "collectgarbage",
-    "coroutine",
-    "dofile",
-    "getmetatable",
-    "load",
-    "loadstring",
-    "newproxy",
-    "os",
-    "rawequal",
-    "rawget",
-    "rawset",
-    "setmetatable",
-    "struct",
-    "xpcall",
-    "math.acos",
-    "math.asin",
-    "math.atan",
-    "math.cos",
-    "math.deg",
-    "math.exp",
-    "math.log",
-    "math.log10",
-    "math.random",
-    "math.randomseed",
-    "math.sin",
-    "math.tan",
-    "redis.acl_check_cmd",
-    "redis.breakpoint",
-    "redis.debug",
-    "redis.set_repl",
-    "redis.setresp",
-    "string.find",
-    "string.gmatch",
-    "string.gsub",
-    "string.match",
-    "table.getn",
-    "table.maxn",
-];
-
-pub fn is_elsewhere(name: &str) -> bool {
-    ELSEWHERE.contains(&name)
-}
-
-/// All that a script can read without having made it.
-pub fn globals() -> Table {
-    let mut globals = Table::default();
-    for library in ["math", "string", "table", "redis"] {
-        let mut table = Table::default();
-        for &native in Native::ALL {
-            if let Some(name) = native
-                .name()
-                .strip_prefix(library)
-                .and_then(|name| name.strip_prefix('.'))
-            {
-                table.set(&Value::text(name), Value::Native(native));
-            }
-        }
-        match library {
-            "math" => {
-                table.set(&Value::text("huge"), Value::Number(f64::INFINITY));
-                table.set(&Value::text("pi"), Value::Number(std::f64::consts::PI));
-            }
-            "redis" => {
-                let levels = ["LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"];
-                for (level, number) in levels.into_iter().zip([0.0, 1.0, 2.0, 3.0]) {
-                    table.set(&Value::text(level), Value::Number(number));
-                }
-                table.set(&Value::text("REDIS_VERSION"), Value::text("7.0.15"));
-            }
-            _ => {}
-        }
-        table.is_readonly = true;
-        globals.set(&Value::text(library), Value::table(table));
-    }
-    for &native in Native::ALL {
-        if !native.name().contains('.') {
-            globals.set(&Value::text(native.name()), Value::Native(native));
-        }
-    }
-    globals
-}
-
 /// What a function was given.
-struct Arguments<'a> {
+pub struct Arguments<'a> {
     native: Native,
-    values: &'a [Value],
-    line: u32,
+    pub values: &'a [Value],
+    pub line: u32,
 }
 
 impl Arguments<'_> {
@@ -167,12 +19,21 @@ impl Arguments<'_> {
         self.values.get(at).unwrap_or(&Value::Nil)
     }
 
-    fn wrong(&self, at: usize, expected: &str) -> Error {
-        self.native
-            .bad_argument(at + 1, expected, self.get(at), self.line)
+    /// That one of them is of another type.
+    pub fn wrong(&self, at: usize, expected: &str) -> Error {
+        let name = self.native.name().rsplit('.').next().unwrap_or_default();
+        let got = match self.get(at) {
+            Value::Nil => "no value",
+            other => other.kind(),
+        };
+        let at = at + 1;
+        error(
+            self.line,
+            format!("bad argument #{at} to '{name}' ({expected} expected, got {got})"),
+        )
     }
 
-    fn number(&self, at: usize) -> Done<f64> {
+    pub fn number(&self, at: usize) -> Done<f64> {
         self.get(at)
             .number()
             .ok_or_else(|| self.wrong(at, "number"))
@@ -185,7 +46,7 @@ impl Arguments<'_> {
         }
     }
 
-    fn text(&self, at: usize) -> Done<Bytes> {
+    pub fn text(&self, at: usize) -> Done<Bytes> {
         self.get(at)
             .as_text()
             .ok_or_else(|| self.wrong(at, "string"))
@@ -548,110 +409,5 @@ fn comes_before(machine: &mut Machine, given: &Arguments, a: &Value, b: &Value) 
             };
             Err(error(given.line, message))
         }
-    }
-}
-
-/// `string.format`: flags, width and precision as in C.
-fn format(given: &Arguments) -> Done<Bytes> {
-    let pattern = given.text(0)?;
-    let mut whole = Bytes::new();
-    let mut rest = pattern.iter().copied().peekable();
-    let mut at = 0;
-    while let Some(byte) = rest.next() {
-        if byte != b'%' {
-            whole.push(byte);
-            continue;
-        }
-        let mut flags = String::new();
-        while let Some(flag) = rest.next_if(|byte| b"-+ #0".contains(byte)) {
-            flags.push(flag.into());
-        }
-        let digits = |rest: &mut std::iter::Peekable<_>| {
-            let mut number = None;
-            while let Some(digit) = rest.next_if(|byte: &u8| byte.is_ascii_digit()) {
-                let before: usize = number.unwrap_or(0);
-                number = Some((before * 10 + usize::from(digit - b'0')).min(99));
-            }
-            number
-        };
-        let width = digits(&mut rest).unwrap_or(0);
-        let point = rest.next_if_eq(&b'.');
-        let precision = point.map(|_| digits(&mut rest).unwrap_or(0));
-        let Some(kind) = rest.next() else {
-            return Err(error(given.line, "invalid option '%' to 'format'"));
-        };
-        if kind == b'%' {
-            whole.push(b'%');
-            continue;
-        }
-        at += 1;
-        let written = one(given, at, kind, &flags, precision)?;
-        pad(&mut whole, written, width, &flags, kind);
-    }
-    Ok(whole)
-}
-
-fn one(
-    given: &Arguments,
-    at: usize,
-    kind: u8,
-    flags: &str,
-    precision: Option<usize>,
-) -> Done<Bytes> {
-    let signed = |text: String, number: f64| match (number >= 0.0, flags) {
-        (true, flags) if flags.contains('+') => format!("+{text}"),
-        (true, flags) if flags.contains(' ') => format!(" {text}"),
-        _ => text,
-    };
-    Ok(match kind {
-        b'd' | b'i' => {
-            let number = given.number(at)?;
-            signed((number as i64).to_string(), number).into_bytes()
-        }
-        b'u' => (given.number(at)? as u64).to_string().into_bytes(),
-        b'x' => format!("{:x}", given.number(at)? as i64).into_bytes(),
-        b'X' => format!("{:X}", given.number(at)? as i64).into_bytes(),
-        b'o' => format!("{:o}", given.number(at)? as i64).into_bytes(),
-        b'c' => vec![given.number(at)? as u8],
-        b'f' => {
-            let number = given.number(at)?;
-            signed(format!("{number:.*}", precision.unwrap_or(6)), number).into_bytes()
-        }
-        b'g' => {
-            let number = given.number(at)?;
-            let digits = precision.unwrap_or(6).max(1);
-            signed(crate::number::general(number, digits), number).into_bytes()
-        }
-        b's' => {
-            let mut text = match given.values.get(at) {
-                Some(value) => value.as_text().ok_or_else(|| given.wrong(at, "string"))?,
-                None => return Err(given.wrong(at, "string")),
-            };
-            text.truncate(precision.unwrap_or(usize::MAX));
-            text
-        }
-        other => {
-            let message = format!("invalid option '%{}' to 'format'", char::from(other));
-            return Err(error(given.line, message));
-        }
-    })
-}
-
-fn pad(whole: &mut Bytes, written: Bytes, width: usize, flags: &str, kind: u8) {
-    let missing = width.saturating_sub(written.len());
-    if flags.contains('-') {
-        whole.extend(written);
-        whole.extend(std::iter::repeat_n(b' ', missing));
-    } else if flags.contains('0') && kind != b's' {
-        let signs = written
-            .iter()
-            .take_while(|byte| b"+- ".contains(byte))
-            .count();
-        whole.extend_from_slice(&written[..signs]);
-        whole.extend(std::iter::repeat_n(b'0', missing));
-        whole.extend_from_slice(&written[signs..]);
-    } else {
-        whole.extend(std::iter::repeat_n(b' ', missing));
-        whole.extend(written);
     }
 }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::library::Native;
+use super::names::Native;
 use super::syntax::Function;
 use crate::Bytes;
 use crate::number::general;
