@@ -9,7 +9,8 @@ use wal::{Alarm, AlarmRequest, Answer, ConfChange, Decided, Outcome, Proposal, R
 
 use crate::entry;
 use crate::happening::Happening;
-use crate::server::{Out, Purpose, Server, Timer};
+use crate::out::{Out, Timer};
+use crate::server::{Purpose, Server};
 
 impl Server {
     /// Applies entries in order.

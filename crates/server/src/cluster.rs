@@ -15,7 +15,8 @@ use crate::flags::Flags;
 use crate::happening::{Happening, Seen};
 use crate::member::{Down, End, Life, Member};
 use crate::network::{Channel, Envelope};
-use crate::server::{Call, Lost, Out, Server, Timer};
+use crate::out::{Call, Lost, Out, Timer};
+use crate::server::Server;
 use crate::terminal::{ClientTimer, Command, Terminal};
 
 /// A member's name, and where it is reached.

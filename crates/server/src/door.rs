@@ -11,8 +11,9 @@ use mvcc::{LeaseGrantRequest, Op, PutRequest, Request};
 use wal::{Proposal, Requested};
 
 use crate::happening::Happening;
+use crate::out::{Call, Out};
 use crate::reads::Read;
-use crate::server::{Call, Held, Out, Purpose, Server};
+use crate::server::{Held, Purpose, Server};
 
 /// Entries that may be decided and not applied.
 const BEHIND_MAX: u64 = 5000;

@@ -4,7 +4,7 @@ use raft::{Context, Message, MessageKind};
 
 use crate::member::End;
 use crate::network::Channel;
-use crate::server::Call;
+use crate::out::Call;
 
 /// Something that was seen at a member.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,8 @@ use etcd::api::{Ask, Body, Refusal, Reply};
 use wal::{ConfChange, ConfChangeKind, Context, Info};
 
 use crate::entry;
-use crate::server::{Call, Held, Out, Purpose, Server};
+use crate::out::{Call, Out};
+use crate::server::{Held, Purpose, Server};
 
 /// A member counts as healthy once it was reached for so long.
 const HEALTHY_US: u64 = 5_000_000;

@@ -7,7 +7,8 @@ use etcd::api::{Ask, Body, Refusal};
 use mvcc::{RangeRequest, Response, TxnRequest};
 use raft::ReadState;
 
-use crate::server::{Call, Out, Server, Timer};
+use crate::out::{Call, Out, Timer};
+use crate::server::Server;
 
 /// What a client wants to read.
 #[derive(Clone, Debug, PartialEq)]

@@ -10,7 +10,7 @@ use etcd::etcdctl::{Folder, Output, call};
 
 use crate::cluster::Cluster;
 use crate::member::Member;
-use crate::server::{Call, Lost};
+use crate::out::{Call, Lost};
 use crate::watches::Watched;
 
 /// A command that was started, by its number.

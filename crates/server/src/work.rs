@@ -10,7 +10,8 @@ use wal::{HardState, Machine, Mark, Snapshot};
 
 use crate::entry;
 use crate::happening::Happening;
-use crate::server::{Out, Server, Timer};
+use crate::out::{Out, Timer};
+use crate::server::Server;
 use crate::size::Size;
 
 /// A round whose write is on its way to the disk.
