@@ -58,7 +58,7 @@ test('an edited run, its fork and where one stood on it are there after a reload
   }));
 
 test('what does not change is not written, and one who plays is not written down at every step', () =>
-  visit('lessons/elections/', {}, async (page) => {
+  visit('lessons/elections/', { fresh: true }, async (page) => {
     await page.addInitScript(() => {
       window.written = [];
       const set = Storage.prototype.setItem;

@@ -462,7 +462,7 @@ test('a run is renamed, by its button or not at all, and keeps its name', () =>
   }));
 
 test('a browser that keeps nothing is told of, and a file offered', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit(LESSON.en, { fresh: true }, async (page) => {
     await page.addInitScript(() => {
       const set = Storage.prototype.setItem;
       Storage.prototype.setItem = function (key, value) {

@@ -3,7 +3,7 @@
 //
 //   await visit('lessons/shuffle/', { theme: 'dark', width: 390 }, async (page) => { .. });
 //
-// A visit opens a fresh context (no storage, no cache), hands over Playwright's page, and at the end fails if the page
+// A visit finds a browser in which nothing is stored, hands over Playwright's page, and at the end fails if the page
 // logged an error or a warning, threw, lost a request, or asked another origin for anything. When it fails, a picture of the
 // page is left in target/e2e.
 //
@@ -99,47 +99,89 @@ export async function address(path = '') {
 // Options: theme 'light' or 'dark'; width and height in px; javascript false; language of the browser; touch true;
 // motion true; stored: what the browser has kept, by its key; init: what is done in the page before anything of it; serviceWorkers
 // 'allow', for a test of what they do: each would fetch the whole site; expected: patterns of complaints that this test provokes;
-// url: the address of another server's site; patience: how long `body` may take, in ms.
+// url: the address of another server's site; patience: how long `body` may take, in ms; fresh true: in a browser that has opened
+// nothing yet, for a `body` that leaves something behind.
 export async function visit(path, options, body) {
-  const { browser, server } = await start();
-  const origin = new URL(options.url ?? server.url).origin;
-  const context = await browser.newContext({
-    colorScheme: options.theme ?? 'light',
-    viewport: { width: options.width ?? 1280, height: options.height ?? 900 },
-    javaScriptEnabled: options.javascript ?? true,
-    locale: options.language === 'zh' ? 'zh-CN' : 'en-GB',
-    hasTouch: options.touch ?? false,
-    reducedMotion: options.motion ? 'no-preference' : 'reduce',
-    serviceWorkers: options.serviceWorkers ?? 'block',
-    storageState: { cookies: [], origins: [{ origin, localStorage: entries(options.stored) }] },
-  });
+  const { server } = await start();
+  const site = options.url ?? server.url;
+  const window = await opened(options, new URL(site).origin);
+  const { context, page } = window;
   const complaints = [];
   const expected = [/Service Worker registration blocked by Playwright/, ...(options.expected ?? [])];
-  const complain = (text) => {
+  window.complain = (text) => {
     if (!expected.some((pattern) => pattern.test(text))) complaints.push(text);
   };
-  listen(context, origin, complain);
-  await context.addInitScript(() => {
-    for (const word of ['lockstep-answers', 'lockstep-failed']) addEventListener(word, () => { globalThis.programCame = true; });
-  });
-  if (options.init) await context.addInitScript(options.init);
-  const page = await context.newPage();
   try {
-    await page.goto(new URL(path, options.url ?? server.url).href, { waitUntil: 'load' });
+    await page.goto(new URL(path, site).href, { waitUntil: 'load' });
     if (options.javascript ?? true) await settled(page);
     const result = await within(options.patience ?? 60_000, body(page));
     // What the page still has to say is heard before it is closed.
     if (options.javascript ?? true) await page.evaluate(() => 0);
     assert.deepEqual(complaints, [], `complaints of ${path || 'the first page'}`);
     assert.deepEqual(await context.cookies(), [], 'cookies');
+    // One that cannot be taken again is closed.
+    await left(window).catch(() => {});
     return result;
   } catch (error) {
     await picture(page, path);
     if (complaints.length > 0) error.message += `\ncomplaints: ${complaints.join('\n  ')}`;
     throw error;
   } finally {
-    await context.close();
+    if (!free.has(window)) await context.close();
   }
+}
+
+// Windows that visits have left as they found them. The next one of the same kind takes it: its process has the program compiled, and
+// a page is there in half the time.
+const free = new Set();
+
+async function opened(options, origin) {
+  const { browser } = await start();
+  const { theme = 'light', width = 1280, height = 900, javascript = true, language, touch = false, motion = false } = options;
+  const leavesMore = options.stored || options.init || options.serviceWorkers || options.fresh;
+  const kind = leavesMore ? null : JSON.stringify([origin, javascript, language, touch]);
+  const media = { colorScheme: theme, reducedMotion: motion ? 'no-preference' : 'reduce' };
+  const last = [...free].find((window) => window.kind === kind);
+  if (last) {
+    free.delete(last);
+    await last.page.emulateMedia({ media: null, ...media });
+    await last.page.setViewportSize({ width, height });
+    return last;
+  }
+  const context = await browser.newContext({
+    ...media,
+    viewport: { width, height },
+    javaScriptEnabled: javascript,
+    locale: language === 'zh' ? 'zh-CN' : 'en-GB',
+    hasTouch: touch,
+    serviceWorkers: options.serviceWorkers ?? 'block',
+    storageState: { cookies: [], origins: [{ origin, localStorage: entries(options.stored) }] },
+  });
+  const window = { kind, origin, context };
+  listen(context, origin, (text) => window.complain(text));
+  await context.addInitScript(() => {
+    for (const word of ['lockstep-answers', 'lockstep-failed']) addEventListener(word, () => { globalThis.programCame = true; });
+  });
+  if (options.init) await context.addInitScript(options.init);
+  window.page = await context.newPage();
+  return window;
+}
+
+// Takes back what a visit may have done to its window.
+async function left(window) {
+  const { kind, origin, context, page } = window;
+  if (!kind || page.isClosed()) return;
+  await page.unrouteAll();
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => sessionStorage.clear());
+  // First the page is left, since it keeps work when it goes.
+  await page.goto('about:blank');
+  const session = await context.newCDPSession(page);
+  await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
+  await session.detach();
+  await context.clearPermissions();
+  for (const other of context.pages()) if (other !== page) await other.close();
+  free.add(window);
 }
 
 const entries = (stored = {}) => Object.entries(stored).map(([name, value]) => ({ name, value }));

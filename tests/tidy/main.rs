@@ -90,7 +90,7 @@ fn needs() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are not engines.
-const HOUSE: [&str; 12] = [
+const HOUSE: [&str; 13] = [
     "etcd",
     "lesson",
     "labs",
@@ -99,6 +99,7 @@ const HOUSE: [&str; 12] = [
     "xtask",
     "bind",
     "cut",
+    "compression",
     "wasm-test",
     "web",
     "worker",
@@ -138,7 +139,8 @@ fn dependencies_point_one_way() {
         .collect();
     for (name, needed) in &needs {
         let allowed: BTreeSet<&str> = match name.as_str() {
-            "lesson" | "xtask" | "bind" | "cut" | "wasm-test" => BTreeSet::new(),
+            "lesson" | "bind" | "cut" | "compression" | "wasm-test" => BTreeSet::new(),
+            "xtask" => BTreeSet::from(["compression"]),
             "charts" => BTreeSet::from(["lesson"]),
             // It measures; nothing needs it.
             "bench" => engines

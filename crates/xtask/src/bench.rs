@@ -1,10 +1,12 @@
-//! `cargo xtask bench [area..] [--wasm]`: runs the `bench` program, natively and on demand in a browser first.
+//! `cargo xtask bench [area..] [--wasm]`: runs the `bench` program, natively and on demand in a browser first. `--pages` measures the
+//! built site instead.
 
+use crate::browser::node;
 use crate::build::programs::bind;
-use crate::process::{WASM, cargo, hand_over, output, root, run as must_run};
+use crate::process::{WASM, cargo, dist, hand_over, output, root, run as must_run};
 use crate::server::{Server, Site};
 use crate::{build, install};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
@@ -12,24 +14,35 @@ use std::sync::Arc;
 
 pub const HELP: &str = "\
 Usage: cargo xtask bench [area..] [--wasm]
+       cargo xtask bench --pages
 
 Measures our engines against their peers in one run and prints, for every workload, our time, the best peer, how many
 times its speed we have, and the goal. The areas are the features of crates/bench; without one, all are measured.
 Figures drift with the machine and with what else it does: hold the ratios.
 
-  --wasm    measure in headless Chromium as well, and print how much longer WebAssembly takes";
+  --wasm    measure in headless Chromium as well, and print how much longer WebAssembly takes
+  --pages   measure the pages in dist/ instead: how soon they are there, and how soon they answer";
 
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut areas = Vec::new();
     let mut wasm = false;
+    let mut pages = false;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
         use lexopt::prelude::*;
         match arg {
             Long("wasm") => wasm = true,
+            Long("pages") => pages = true,
             Value(area) => areas.push(area.string()?),
             _ => return Err(arg.unexpected().into()),
         }
+    }
+    if pages {
+        ensure!(
+            areas.is_empty() && !wasm,
+            "--pages measures the site, not engines: name no areas and no --wasm"
+        );
+        return measure_pages();
     }
     let rows = if wasm {
         Some(rows_of_browser(&areas)?)
@@ -51,6 +64,19 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         native.arg("--wasm").arg(rows);
     }
     hand_over(&mut native)
+}
+
+/// The built site in Chromium, by tests/e2e/speed.mjs.
+fn measure_pages() -> Result<ExitCode> {
+    ensure!(
+        dist().join("index.html").is_file(),
+        "there is no site in dist/: run `cargo xtask build` first"
+    );
+    install::browser()?;
+    install::node()?;
+    install::headless_shell();
+    install::npm_ci()?;
+    hand_over(&mut node(&root().join("tests/e2e/speed.mjs"), &[]))
 }
 
 /// Only the peers of the named areas are compiled.

@@ -1,9 +1,10 @@
-//! Tests compiled to WebAssembly, run in headless Chromium.
+//! What runs in headless Chromium: tests compiled to WebAssembly, and scripts that drive a built site.
 
 use crate::install;
-use crate::process::{cargo, hand_over};
+use crate::process::{cargo, hand_over, root};
 use anyhow::Result;
-use std::process::ExitCode;
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
 
 /// What cargo calls for every test program of the WebAssembly target: `wasm-test-runner <file> [filter..]`.
 ///
@@ -19,4 +20,31 @@ pub fn run_wasm_test(args: Vec<String>) -> Result<ExitCode> {
             .args(["run", "--quiet", "-p", "wasm-test", "--"])
             .args(args),
     )
+}
+
+/// Node's own runner of tests: of a file, or of those in it that are named.
+pub fn node(file: &Path, names: &[String]) -> Command {
+    let mut node = Command::new("node");
+    node.current_dir(root())
+        .args(["--test", "--test-reporter=spec"]);
+    for name in names {
+        let name = regex_lite::escape(name);
+        node.arg(format!("--test-name-pattern=^{name}$"));
+    }
+    node.arg(file);
+    if let Some(program) = ourselves() {
+        node.env("XTASK", program);
+    }
+    node
+}
+
+/// This very program, for the tests' server. Its file is gone if it was compiled anew meanwhile; Linux still has it by the number of the
+/// process. Where neither is there, the tests start the server through cargo, and wait for what cargo does beside.
+fn ourselves() -> Option<PathBuf> {
+    let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
+    let file = std::env::current_exe().ok();
+    [Some(running), file]
+        .into_iter()
+        .flatten()
+        .find(|program| program.exists())
 }

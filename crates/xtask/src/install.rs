@@ -15,6 +15,9 @@ pub fn rust(components: &[&str]) -> Result<()> {
         // Without rustup (a distribution's compiler) we can only try, and let cargo say what is missing.
         return Ok(());
     }
+    // Suites run side by side, and rustup does one thing at a time.
+    static ALONE: Mutex<()> = Mutex::new(());
+    let _alone = ALONE.lock().expect("nobody panics who installs");
     let mut rustup = Command::new("rustup");
     rustup.current_dir(process::root());
     let targets = process::output(rustup.args(["target", "list", "--installed"]))?;

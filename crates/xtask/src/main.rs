@@ -7,7 +7,7 @@
 //! ```text
 //! serve    build, then a static server on loopback; --dev watches and reloads
 //! build    crates/*, web/, lessons/ ----> dist/
-//! test     everything that checks the project, one suite after the other
+//! test     everything that checks the project
 //! bench    workloads against their peers
 //! conform  an engine against recorded facts
 //! lessons  check, record, new

@@ -40,25 +40,6 @@ pub fn is_ci() -> bool {
     std::env::var_os("CI").is_some_and(|ci| !ci.is_empty() && ci != "false")
 }
 
-/// The same command, but it only takes what others leave of the processors, where the system can do that.
-pub fn patiently(command: Command) -> Command {
-    let Some(nice) = which("nice") else {
-        return command;
-    };
-    let mut patient = Command::new(nice);
-    patient.arg(command.get_program()).args(command.get_args());
-    if let Some(folder) = command.get_current_dir() {
-        patient.current_dir(folder);
-    }
-    for (name, value) in command.get_envs() {
-        match value {
-            Some(value) => patient.env(name, value),
-            None => patient.env_remove(name),
-        };
-    }
-    patient
-}
-
 /// Runs a program to its end; anything but success is an error that shows the command.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command

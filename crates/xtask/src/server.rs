@@ -7,9 +7,9 @@ use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::Request;
 use axum::http::{Response, StatusCode, header};
+use compression::compressed;
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -239,13 +239,6 @@ enum Found {
 struct Content {
     bytes: Bytes,
     is_compressed: bool,
-}
-
-/// Compressed by brotli; 11 is the highest quality, and what a host that compresses in advance uses.
-pub fn compressed(bytes: &[u8], quality: u32) -> Result<Vec<u8>> {
-    let mut writer = brotli::CompressorWriter::new(Vec::new(), 1 << 16, quality, 22);
-    writer.write_all(bytes)?;
-    Ok(writer.into_inner())
 }
 
 fn accepts_brotli(request: &Request) -> bool {

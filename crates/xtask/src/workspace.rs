@@ -19,12 +19,6 @@ impl Package {
             .iter()
             .any(|(its_kind, its_name)| its_kind == kind && its_name == name)
     }
-
-    /// Whether the page is made of it: a default member, but for the tests and for `web`, whose programs differ in their
-    /// features.
-    pub fn is_for_the_page(&self) -> bool {
-        self.is_default && !["tests", "web"].contains(&self.name.as_str())
-    }
 }
 
 pub fn packages() -> Result<Vec<Package>> {

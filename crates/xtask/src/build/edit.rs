@@ -25,7 +25,7 @@ pub fn mend(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         if has_stage(&site)? {
             return Ok(false);
         }
-        let mut draw = renderer();
+        let mut draw = renderer()?;
         draw.arg("--assets").arg(&list).arg("--out").arg(&site);
         for lesson in lessons {
             draw.args(["--only", lesson]);

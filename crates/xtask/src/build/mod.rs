@@ -27,7 +27,7 @@ use crate::process::{cargo, dist, output, root};
 use anyhow::{Context, Result};
 use assets::Assets;
 pub use assets::short_hash;
-pub use programs::{PROGRAMS, Profile};
+pub use programs::Profile;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::IsTerminal;
@@ -80,10 +80,7 @@ fn workshop(profile: Profile) -> PathBuf {
 pub fn build(profile: Profile) -> Result<()> {
     build_with(profile, |assets| {
         add_programs(profile, assets)?;
-        let steps = match profile.is_quick() {
-            true => 2,
-            false => PROGRAMS.len() + 1,
-        };
+        let steps = programs::steps(profile) + 1;
         tell(steps, steps, "rendering the pages");
         Ok(())
     })
@@ -178,17 +175,17 @@ fn add_files(assets: &mut Assets, site: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The program that draws the pages, if somebody has built it already.
-static RENDERER: OnceLock<PathBuf> = OnceLock::new();
+/// What finds the program that draws the pages, where somebody else builds it.
+static RENDERER: OnceLock<fn() -> Result<PathBuf>> = OnceLock::new();
 
-/// Gives all further builds the program that draws the pages.
-pub fn share_renderer(program: PathBuf) {
-    RENDERER.get_or_init(|| program);
+/// Lets all further builds take the program that draws the pages from there, when they need it.
+pub fn share_renderer(find: fn() -> Result<PathBuf>) {
+    RENDERER.get_or_init(|| find);
 }
 
 /// The same program that every test of a page uses, run once for all pages.
 fn render_pages(assets: &Path, site: &Path) -> Result<()> {
-    let mut prerender = renderer();
+    let mut prerender = renderer()?;
     prerender.arg("--assets").arg(assets).arg("--out").arg(site);
     let pages = output(&mut prerender)?;
     println!("pages: {}", pages.lines().count());
@@ -196,9 +193,9 @@ fn render_pages(assets: &Path, site: &Path) -> Result<()> {
 }
 
 /// The program that draws the pages, with what they are drawn from.
-fn renderer() -> Command {
+fn renderer() -> Result<Command> {
     let mut renderer = match RENDERER.get() {
-        Some(program) => Command::new(program),
+        Some(find) => Command::new(find()?),
         None => {
             let mut run = cargo();
             run.args(["run", "-p", "web", "--bin", "prerender"]);
@@ -208,7 +205,7 @@ fn renderer() -> Command {
     };
     renderer.current_dir(root());
     renderer.args(["--shell", "index.html", "--lessons", "lessons"]);
-    renderer
+    Ok(renderer)
 }
 
 /// Compiles that program, if nobody has given it. Whether that fails is told when it is to draw.

@@ -15,8 +15,6 @@ pub struct Program {
     pub package: &'static str,
     /// The feature of the package that it is compiled with.
     pub feature: &'static str,
-    /// How it is compiled for the reader: a page's program small, a worker's with fast engines.
-    pub profile: &'static str,
 }
 
 pub const PROGRAMS: &[Program] = &[
@@ -24,7 +22,6 @@ pub const PROGRAMS: &[Program] = &[
         name: "page",
         package: "web",
         feature: "csr",
-        profile: "web",
     },
     worker("worker"),
     worker("script_worker"),
@@ -35,14 +32,13 @@ const fn worker(name: &'static str) -> Program {
         name,
         package: "worker",
         feature: "script",
-        profile: "web-worker",
     }
 }
 
 /// What the site is built for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
-    /// To be published: the profiles `web` and `web-worker` of Cargo.toml.
+    /// To be published: the profile `web` of Cargo.toml.
     Release,
     /// The same with the pages' program in one file, should it not let itself be cut: a page then loads all worlds.
     Whole,
@@ -118,48 +114,93 @@ parts = Promise.all(Array.from(document.querySelectorAll('link[rel=part]'), ({ h
 parts.catch(failed);
 ";
 
-/// Builds all programs, in their order. Cargo compiles one thing at a time for a profile, and much of that keeps one processor
-/// busy: so those of different profiles are built side by side.
+/// Builds all programs, in their order: while those of a package are compiled, those of the one before are bound.
 pub fn build(profile: Profile) -> Result<Vec<(&'static Program, Bound)>> {
     if profile.is_quick() {
         return build_quickly();
     }
-    let groups = PROGRAMS.chunk_by(|a, b| a.profile == b.profile);
-    let build = |group: &'static [Program]| -> Result<Vec<_>> {
-        let built = group
-            .iter()
-            .map(|program| Ok((program, program.build(profile)?)));
-        built.collect()
-    };
     let built: Result<Vec<_>> = thread::scope(|scope| {
-        let groups: Vec<_> = groups
-            .map(|group| scope.spawn(move || build(group)))
-            .collect();
-        let built = groups.into_iter().map(|group| group.join());
-        built
-            .map(|built| built.expect("a program is built or refused"))
+        let mut bound = Vec::new();
+        for programs in packaged() {
+            let messages = compile(programs, profile)?;
+            bound.push(scope.spawn(move || -> Result<Vec<_>> {
+                let bind =
+                    |program: &'static Program| Ok((program, program.bind(&messages, profile)?));
+                programs.iter().map(bind).collect()
+            }));
+        }
+        let bound = bound.into_iter().map(|bound| bound.join());
+        bound
+            .map(|bound| bound.expect("a program is bound or refused"))
             .collect()
     });
     Ok(built?.into_iter().flatten().collect())
 }
 
+/// The programs of each package.
+pub fn packaged() -> impl Iterator<Item = &'static [Program]> {
+    PROGRAMS.chunk_by(|a, b| a.package == b.package)
+}
+
+/// In how many steps they are compiled.
+pub fn steps(profile: Profile) -> usize {
+    match profile.is_quick() {
+        true => 1,
+        false => packaged().count(),
+    }
+}
+
 /// What tells cargo of the packages of all programs, with their features.
-pub fn packages() -> Vec<String> {
+pub fn packages(profile: Profile) -> Vec<String> {
     let mut args = vec!["--no-default-features".to_owned()];
-    for package in PROGRAMS.chunk_by(|a, b| a.package == b.package) {
-        let Program {
-            package, feature, ..
-        } = package[0];
-        args.extend(["--package", package, "--features"].map(str::to_owned));
-        args.push(format!("{package}/{feature}"));
+    for package in packaged() {
+        let name = package[0].package;
+        args.extend(["--package", name, "--features"].map(str::to_owned));
+        args.push(format!("{name}/{}", package[0].feature(profile)));
     }
     args
+}
+
+/// The long experiments of workers take engines that are fast, pages small ones. All else is compiled once for both, if cargo is told of
+/// the same packages.
+const FAST: &str = "profile.web.package.balance.opt-level=3";
+
+/// Compiles the programs of a package for the reader, and gives what cargo says of them.
+fn compile(programs: &[Program], profile: Profile) -> Result<String> {
+    let before = packaged().take_while(|it| it[0].name != programs[0].name);
+    let names: Vec<_> = programs.iter().map(|program| program.name).collect();
+    let what = format!("compiling {}", names.join(", "));
+    super::tell(before.count() + 1, steps(profile) + 1, &what);
+    let mut command = cargo();
+    if programs[0].is_page() {
+        let feature = programs[0].feature(profile);
+        command.args(["rustc", "--package", programs[0].package]);
+        command.args(["--no-default-features", "--features", feature]);
+    } else {
+        command
+            .args(["build", "--config", FAST])
+            .args(packages(profile));
+    }
+    for name in names {
+        command.args(["--bin", name]);
+    }
+    command.args(["--target", WASM, "--profile", "web"]);
+    command.args(["--message-format", "json-render-diagnostics"]);
+    command.args(super::quietly());
+    command.env("CARGO_ENCODED_RUSTFLAGS", remapped());
+    if programs[0].is_page() && profile.cuts() {
+        // What calls what, for whoever cuts it.
+        command.args(["--", "-Clink-arg=--emit-relocs", "-Cstrip=none"]);
+    }
+    process::output(&mut command)
 }
 
 /// What compiles all programs in one call of cargo: what they share is compiled once, with what each of them needs.
 pub fn quick_compilation() -> Command {
     let mut command = cargo();
-    command.args(["build", "--target", WASM]).args(packages());
+    command
+        .args(["build", "--target", WASM])
+        .args(packages(Profile::Dev));
     for program in PROGRAMS {
         command.args(["--bin", program.name]);
     }
@@ -169,7 +210,7 @@ pub fn quick_compilation() -> Command {
 }
 
 fn build_quickly() -> Result<Vec<(&'static Program, Bound)>> {
-    super::tell(1, 2, "compiling the programs");
+    super::tell(1, steps(Profile::Dev) + 1, "compiling the programs");
     let messages = process::output(&mut quick_compilation())?;
     let binder = binder()?;
     let programs = PROGRAMS.iter().map(|program| {
@@ -219,8 +260,18 @@ impl Program {
         super::workshop(profile).join(self.name)
     }
 
-    fn build(&self, profile: Profile) -> Result<Bound> {
-        let wasm = self.compile(profile)?;
+    /// The feature that it is compiled with for this site.
+    fn feature(&self, profile: Profile) -> &'static str {
+        match self.is_page() && profile.cuts() {
+            true => "parts",
+            false => self.feature,
+        }
+    }
+
+    /// Binds it, where cargo says that it lies.
+    fn bind(&self, messages: &str, profile: Profile) -> Result<Bound> {
+        let wasm = artifact(messages, self.name)
+            .with_context(|| format!("cargo named no .wasm file for {}", self.name))?;
         let folder = self.workshop(profile);
         let bound = match self.is_page() && profile.cuts() {
             true => cut(&wasm, &folder.join("parts"))
@@ -228,35 +279,6 @@ impl Program {
             false => bind(&wasm, &folder, profile),
         };
         bound.with_context(|| format!("could not bind {}", self.name))
-    }
-
-    /// Compiles the binary and gives the path that cargo names.
-    fn compile(&self, profile: Profile) -> Result<PathBuf> {
-        let before = PROGRAMS.iter().take_while(|it| it.name != self.name);
-        let what = format!("compiling the program {}", self.name);
-        super::tell(before.count() + 1, PROGRAMS.len() + 1, &what);
-        let mut command = cargo();
-        command.args(["rustc", "--package", self.package, "--bin", self.name]);
-        command.args(["--target", WASM]);
-        let is_cut = self.is_page() && profile.cuts();
-        let feature = if is_cut { "parts" } else { self.feature };
-        command.args(["--no-default-features", "--features", feature]);
-        command.args(["--message-format", "json-render-diagnostics"]);
-        command.args(super::quietly());
-        command
-            .args(["--profile", self.profile])
-            .env("CARGO_ENCODED_RUSTFLAGS", remapped());
-        if is_cut {
-            // What calls what, for whoever cuts it.
-            command.args(["--", "-Clink-arg=--emit-relocs", "-Cstrip=none"]);
-        }
-        if !self.is_page() {
-            // The pages' program takes longest, and ends with minutes that keep one processor busy: it goes first.
-            command = process::patiently(command);
-        }
-        let messages = process::output(&mut command)?;
-        artifact(&messages, self.name)
-            .with_context(|| format!("cargo named no .wasm file for {}", self.name))
     }
 }
 

@@ -10,11 +10,23 @@ use std::path::PathBuf;
 
 /// Where the program of a package lies. Builds what is not built yet.
 pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
-    let mut build = cargo();
     match options.native {
-        true => build.args(["test", "--no-run"]),
-        false => build.args(["build", "-p", package, "--bin", name, "--all-features"]),
-    };
+        true => beside_tests(name),
+        false => built_by(
+            &["build", "-p", package, "--bin", name, "--all-features"],
+            name,
+        ),
+    }
+}
+
+/// The same where the tests of all crates are built anyway.
+pub fn beside_tests(name: &str) -> Result<PathBuf> {
+    built_by(&["test", "--no-run"], name)
+}
+
+fn built_by(args: &[&str], name: &str) -> Result<PathBuf> {
+    let mut build = cargo();
+    build.args(args);
     build.args(["--quiet", "--message-format", "json-render-diagnostics"]);
     executable(&output(&mut build)?, name)
         .with_context(|| format!("cargo built no program `{name}`"))

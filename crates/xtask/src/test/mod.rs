@@ -1,7 +1,7 @@
-//! `cargo xtask test`: everything that checks the project, one suite after the other.
+//! `cargo xtask test`: everything that checks the project.
 //!
-//! Cheap suites come first, so that a slip is told early; a failure does not keep the later ones from running. At the end
-//! stands one table, and below it one line that a machine can read. A suite that cannot run here is 'not run' and says
+//! The release build begins at once, since it takes longest; beside it cheap suites come first, so that a slip is told early. A
+//! failure does not keep the later ones from running. At the end stands one table, and below it one line that a machine can read. A suite that cannot run here is 'not run' and says
 //! why; it is never counted as passed.
 
 mod built;
@@ -22,7 +22,7 @@ pub const HELP: &str = "\
 Usage: cargo xtask test [suite..] [--strict] [--no-build]
        cargo xtask test --list
 
-Runs the suites in their order, all of them if none is named, and ends with a table and the line `N passed, N failed`.
+Runs all suites, or those that are named, some of them side by side, and ends with a table and the line `N passed, N failed`.
 What is missing outside cargo (Chromium and its driver, Firefox, WebKitGTK, a font with Chinese, Node, etcd, Redis) is got by apt where that is
 possible without a question; otherwise the suite is `not run`, with the command to type.
 
@@ -44,9 +44,6 @@ struct Options {
     build: bool,
     /// Whether the tests of all crates are built anyway, and with them our programs.
     native: bool,
-    /// Whether the suites `wasm` and `quick` will run.
-    wasm: bool,
-    quick: bool,
 }
 
 const SUITES: &[Suite] = &[
@@ -54,6 +51,11 @@ const SUITES: &[Suite] = &[
         name: "format",
         about: "cargo fmt changes nothing",
         run: rust::format,
+    },
+    Suite {
+        name: "site",
+        about: "the release build of the site",
+        run: site::build,
     },
     Suite {
         name: "clippy",
@@ -69,6 +71,16 @@ const SUITES: &[Suite] = &[
         name: "native",
         about: "tests of all crates, with pictures and tidiness",
         run: rust::native,
+    },
+    Suite {
+        name: "wasm",
+        about: "tests compiled to WebAssembly, in headless Chromium",
+        run: rust::wasm,
+    },
+    Suite {
+        name: "quick",
+        about: "the site that `serve` builds, with its program in one file, opens",
+        run: site::quick,
     },
     Suite {
         name: "xtask",
@@ -106,21 +118,6 @@ const SUITES: &[Suite] = &[
         run: words::foreign,
     },
     Suite {
-        name: "site",
-        about: "the release build of the site",
-        run: site::build,
-    },
-    Suite {
-        name: "wasm",
-        about: "tests compiled to WebAssembly, in headless Chromium",
-        run: rust::wasm,
-    },
-    Suite {
-        name: "quick",
-        about: "the site that `serve` builds, with its program in one file, opens",
-        run: site::quick,
-    },
-    Suite {
         name: "sizes",
         about: "what a reader transfers, against the budgets",
         run: site::sizes,
@@ -156,10 +153,12 @@ const SUITES: &[Suite] = &[
 /// a browser that not every system packages.
 const MAY_BE_MISSING: [&str; 3] = ["traces", "deny", "webkit"];
 
-/// Neighbours that leave one processor idle: they run side by side, the longest first.
-const SIDE_BY_SIDE: [&[&str]; 2] = [
-    &["conform", "live", "docs", "lessons", "traces"],
-    &["lighthouse", "firefox", "webkit"],
+/// Suites that run side by side, from the first to the last: one alone would leave a processor idle now and then. All that does not
+/// need the release build runs beside it, and short ones come last, so that none is left to run alone.
+const SIDE_BY_SIDE: [(&str, &str); 3] = [
+    ("site", "traces"),
+    ("sizes", "compat"),
+    ("lighthouse", "webkit"),
 ];
 
 /// How many of the slowest tests are named below the table.
@@ -170,8 +169,6 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut options = Options {
         build: true,
         native: false,
-        wasm: false,
-        quick: false,
     };
     let mut names = Vec::new();
     let mut parser = lexopt::Parser::from_args(args);
@@ -196,27 +193,31 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             "there is no suite `{name}`; see --list"
         );
     }
-    let chosen = SUITES
-        .iter()
-        .filter(|suite| names.is_empty() || names.iter().any(|name| name == suite.name));
-    let is_chosen = |name| chosen.clone().any(|suite| suite.name == name);
+    let is_chosen = |name| names.is_empty() || names.iter().any(|it| it == name);
     options.native = is_chosen("native");
-    options.wasm = is_chosen("wasm");
-    options.quick = is_chosen("quick");
+    let start = Instant::now();
     let mut results = Vec::new();
-    let team = |suite: &Suite| {
-        SIDE_BY_SIDE
-            .iter()
-            .position(|team| team.contains(&suite.name))
-    };
-    let chosen: Vec<_> = chosen.collect();
+    let chosen: Vec<_> = SUITES.iter().filter(|it| is_chosen(it.name)).collect();
     for neighbours in chosen.chunk_by(|a, b| team(a).is_some() && team(a) == team(b)) {
         results.extend(side_by_side(neighbours.to_vec(), |suite| {
             Ok(timed(suite, options))
         })?);
     }
-    results.sort_by_key(|(suite, ..)| SUITES.iter().position(|it| it.name == suite.name));
-    Ok(conclude(&results, strict))
+    results.sort_by_key(|(suite, ..)| place(suite.name));
+    Ok(conclude(&results, strict, start.elapsed()))
+}
+
+/// Where a suite stands in the order.
+fn place(name: &str) -> usize {
+    let place = SUITES.iter().position(|suite| suite.name == name);
+    place.expect("only suites are named")
+}
+
+/// Which of those that run side by side a suite belongs to.
+fn team(suite: &Suite) -> Option<usize> {
+    let at = place(suite.name);
+    let holds = |(first, last): &(&str, &str)| (place(first)..=place(last)).contains(&at);
+    SIDE_BY_SIDE.iter().position(holds)
 }
 
 fn timed(suite: &'static Suite, options: Options) -> (&'static Suite, Outcome, Duration) {
@@ -229,7 +230,7 @@ fn timed(suite: &'static Suite, options: Options) -> (&'static Suite, Outcome, D
 }
 
 /// Prints the table and the closing line.
-fn conclude(results: &[(&Suite, Outcome, Duration)], strict: bool) -> ExitCode {
+fn conclude(results: &[(&Suite, Outcome, Duration)], strict: bool, took: Duration) -> ExitCode {
     println!(
         "\n{:12} {:8} {:>8} {:>7} {:>9}",
         "suite", "result", "passed", "failed", "seconds"
@@ -248,6 +249,10 @@ fn conclude(results: &[(&Suite, Outcome, Duration)], strict: bool) -> ExitCode {
             ""
         };
         println!("{line}  {}{excuse}", outcome.note);
+    }
+    if results.len() > 1 {
+        let seconds = took.as_secs_f64();
+        println!("{:38} {seconds:9.1}  side by side", "all");
     }
     for line in slowest(results) {
         println!("{line}");

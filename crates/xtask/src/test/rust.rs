@@ -36,40 +36,21 @@ pub fn clippy(_: Options) -> Result<Outcome> {
     Ok(outcome)
 }
 
-/// What the site is made of, as the site compiles it: libraries, then each program with its own feature.
+/// The programs of the site with all that they are made of, each as the site compiles it: with the feature of its package.
 pub fn clippy_wasm(_: Options) -> Result<Outcome> {
     install::rust(&["clippy"])?;
-    let mut libraries = cargo();
-    libraries.args(["clippy", "--quiet", "--target", WASM, "--lib"]);
-    for package in packages()?
-        .iter()
-        .filter(|package| package.is_for_the_page())
-    {
-        libraries.args(["-p", &package.name]);
-    }
-    let mut outcome = check(libraries.args(["--", "-D", "warnings"]))?;
-    for program in crate::build::PROGRAMS {
-        let mut its = cargo();
-        its.args([
-            "clippy",
-            "--quiet",
-            "--target",
-            WASM,
-            "-p",
-            program.package,
-            "--lib",
-            "--bin",
-            program.name,
-        ]);
-        its.args([
-            "--no-default-features",
-            "--features",
-            program.feature,
-            "--",
-            "-D",
-            "warnings",
-        ]);
-        outcome = outcome.and(check(&mut its)?);
+    let mut outcome = Outcome::default();
+    for programs in programs::packaged() {
+        let programs::Program {
+            package, feature, ..
+        } = programs[0];
+        let mut clippy = cargo();
+        clippy.args(["clippy", "--quiet", "--target", WASM, "-p", package]);
+        clippy.args(["--lib", "--no-default-features", "--features", feature]);
+        for program in programs {
+            clippy.args(["--bin", program.name]);
+        }
+        outcome = outcome.and(check(clippy.args(["--", "-D", "warnings"]))?);
     }
     Ok(outcome)
 }
@@ -80,7 +61,17 @@ pub fn native(_: Options) -> Result<Outcome> {
 }
 
 pub fn xtask(_: Options) -> Result<Outcome> {
-    let (text, success) = tee(cargo().args(["test", "-p", "xtask", "-p", "bind", "-p", "cut"]))?;
+    let (text, success) = tee(cargo().args([
+        "test",
+        "-p",
+        "xtask",
+        "-p",
+        "bind",
+        "-p",
+        "cut",
+        "-p",
+        "compression",
+    ]))?;
     Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
 }
 
@@ -111,7 +102,7 @@ pub fn wasm_tests() -> Result<Command> {
         test.args(["-p", &package.name]);
     }
     // The site's programs have no such tests. Named with their features, they let `quick` take the worlds as they are compiled here.
-    test.args(programs::packages());
+    test.args(programs::packages(crate::build::Profile::Dev));
     Ok(test)
 }
 

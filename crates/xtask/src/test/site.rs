@@ -3,46 +3,27 @@
 use super::outcome::{self, Outcome};
 use super::sizes;
 use super::{Options, built};
+use crate::browser::node;
 use crate::build::{self, Profile};
 use crate::install;
-use crate::process::{self, dist, root, side_by_side, tee};
+use crate::process::{dist, root, side_by_side, tee};
 use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::thread;
 
 pub fn build(options: Options) -> Result<Outcome> {
     if !options.build {
         return Ok(Outcome::not_run("--no-build"));
     }
-    share_renderer(options)?;
-    thread::scope(|scope| {
-        // The pages' program keeps one processor busy for minutes. The other compiles what later suites take.
-        scope.spawn(|| compile_ahead(options));
-        build::build(Profile::Release)
-    })?;
+    share_renderer(options);
+    build::build(Profile::Release)?;
     Ok(Outcome::of(true))
 }
 
-/// Whether that fails is told by the suites that need it.
-fn compile_ahead(options: Options) {
-    let tests = options.wasm.then(super::rust::wasm_tests);
-    let tests = tests.and_then(Result::ok).map(|mut tests| {
-        tests.args(["--no-run", "--quiet"]);
-        tests
-    });
-    let programs = options.quick.then(build::programs::quick_compilation);
-    for command in tests.into_iter().chain(programs) {
-        let _ = process::output(&mut process::patiently(command));
-    }
-}
-
-/// Lets the builds take the program that draws the pages as the tests of all crates have built it.
-fn share_renderer(options: Options) -> Result<()> {
+/// Lets the builds take the program that draws the pages as it is built with the tests of all crates.
+fn share_renderer(options: Options) {
     if options.native {
-        build::share_renderer(built::program("web", "prerender", options)?);
+        build::share_renderer(|| built::beside_tests("prerender"));
     }
-    Ok(())
 }
 
 pub fn sizes(_: Options) -> Result<Outcome> {
@@ -56,7 +37,7 @@ pub fn sizes(_: Options) -> Result<Outcome> {
 pub fn compat(_: Options) -> Result<Outcome> {
     in_browser(
         &dist(),
-        &[&[root().join("tests/compat/open.test.mjs")]],
+        &[root().join("tests/compat/open.test.mjs")],
         &[install::npm_ci],
     )
 }
@@ -68,9 +49,6 @@ const IN_WEBKIT: &str = "webkit.test.mjs";
 /// Those that are run on the quick build, and on its pages while they have no program yet.
 const ON_QUICK: &str = "quick.test.mjs";
 const TO_READ: &str = "reading.test.mjs";
-
-/// Those that measure time, and have the machine for themselves.
-const ALONE: &[&str] = &["speed.test.mjs"];
 
 /// Those that take longest, since they go over all pages. They begin first: at the end no processor waits for the other.
 const LONG: &[&str] = &["pages.test.mjs", "chinese.test.mjs", "way.test.mjs"];
@@ -89,13 +67,9 @@ pub fn e2e(_: Options) -> Result<Outcome> {
                 && !file.ends_with(TO_READ)
         })
         .collect();
-    let is_one_of = |names: &[&str], file: &PathBuf| names.iter().any(|name| file.ends_with(name));
-    tests.sort_by_key(|file| (!is_one_of(LONG, file), file.clone()));
-    let (alone, others): (Vec<_>, Vec<_>) =
-        tests.into_iter().partition(|file| is_one_of(ALONE, file));
-    let mut groups = vec![others.as_slice()];
-    groups.extend(alone.chunks(1));
-    in_browser(&dist(), &groups, &[install::npm_ci])
+    let is_long = |file: &PathBuf| LONG.iter().any(|name| file.ends_with(name));
+    tests.sort_by_key(|file| (!is_long(file), file.clone()));
+    in_browser(&dist(), &tests, &[install::npm_ci])
 }
 
 /// The site as `serve` shows it. Its program is in one file: should the one that cuts it fail with a new compiler, this way is open.
@@ -103,11 +77,11 @@ pub fn quick(options: Options) -> Result<Outcome> {
     let site = build::folder(Profile::Dev);
     let on_site = |test| {
         let test = root().join("tests/e2e").join(test);
-        in_browser(&site, &[&[test]], &[install::npm_ci])
+        in_browser(&site, &[test], &[install::npm_ci])
     };
     let mut outcome = Outcome::default();
     if options.build {
-        share_renderer(options)?;
+        share_renderer(options);
         build::build_to_read()?;
         outcome = on_site(TO_READ)?;
         build::build(Profile::Dev)?;
@@ -124,7 +98,7 @@ pub fn firefox(_: Options) -> Result<Outcome> {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
     let test = root().join("tests/e2e").join(IN_FIREFOX);
-    in_browser(&dist(), &[&[test]], &[install::npm_ci])
+    in_browser(&dist(), &[test], &[install::npm_ci])
 }
 
 /// Fewer still in Safari's engine.
@@ -133,25 +107,21 @@ pub fn webkit(_: Options) -> Result<Outcome> {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
     let test = root().join("tests/e2e").join(IN_WEBKIT);
-    in_browser(&dist(), &[&[test]], &[install::npm_ci])
+    in_browser(&dist(), &[test], &[install::npm_ci])
 }
 
 /// Google's Lighthouse on the built site, as a phone.
 pub fn lighthouse(_: Options) -> Result<Outcome> {
     in_browser(
         &dist(),
-        &[&[root().join("tests/lighthouse/pages.mjs")]],
+        &[root().join("tests/lighthouse/pages.mjs")],
         &[install::npm_ci, install::npm_lighthouse],
     )
 }
 
-/// Runs tests that drive the built site, where there are Chromium, Node and what `packages` fetch: one group of
-/// files after the other, and the files of a group side by side, each with a browser of its own.
-fn in_browser(
-    site: &Path,
-    groups: &[&[PathBuf]],
-    packages: &[fn() -> Result<()>],
-) -> Result<Outcome> {
+/// Runs tests that drive the built site, where there are Chromium, Node and what `packages` fetch: the files side by side, each with
+/// a browser of its own.
+fn in_browser(site: &Path, files: &[PathBuf], packages: &[fn() -> Result<()>]) -> Result<Outcome> {
     if !site.join("index.html").is_file() {
         return Ok(Outcome::not_run(format!(
             "there is no site in {}",
@@ -168,13 +138,11 @@ fn in_browser(
         }
     }
     let mut outcome = Outcome::default();
-    for files in groups {
-        let run = |file: PathBuf| Ok((tee(&mut node(&file, &[]))?, file));
-        for ((text, success), file) in side_by_side(files.to_vec(), run)? {
-            let part = Outcome::counted(outcome::of_node_test(&text), success);
-            let part = part.with_times(outcome::times_of_node_test(&text));
-            outcome = outcome.and(tried_again(part, &text, &file)?);
-        }
+    let run = |file: PathBuf| Ok((tee(&mut node(&file, &[]))?, file));
+    for ((text, success), file) in side_by_side(files.to_vec(), run)? {
+        let part = Outcome::counted(outcome::of_node_test(&text), success);
+        let part = part.with_times(outcome::times_of_node_test(&text));
+        outcome = outcome.and(tried_again(part, &text, &file)?);
     }
     Ok(outcome)
 }
@@ -199,24 +167,4 @@ fn tried_again(part: Outcome, text: &str, file: &Path) -> Result<Outcome> {
         }
         _ => Ok(part),
     }
-}
-
-/// Node's own runner of tests: of a file, or of those in it that are named.
-fn node(file: &Path, names: &[String]) -> Command {
-    let mut node = Command::new("node");
-    node.current_dir(root())
-        .args(["--test", "--test-reporter=spec"]);
-    for name in names {
-        let name = regex_lite::escape(name);
-        node.arg(format!("--test-name-pattern=^{name}$"));
-    }
-    node.arg(file);
-    // If we were compiled anew while running, our own file is gone: the tests then start the server through cargo.
-    if let Some(program) = std::env::current_exe()
-        .ok()
-        .filter(|program| program.exists())
-    {
-        node.env("XTASK", program);
-    }
-    node
 }

@@ -3,8 +3,8 @@
 use super::outcome::Outcome;
 use crate::build::files;
 use crate::process::side_by_side;
-use crate::server::compressed;
 use anyhow::{Context, Result};
+use compression::compressed;
 use std::fs;
 use std::path::Path;
 

@@ -1,0 +1,27 @@
+// Nothing that one reads moves while a page arrives.
+
+import { test } from 'node:test';
+import assert from 'node:assert/strict';
+import { PAGES, PHONE, arrive } from './arrival.mjs';
+import { visit } from './site.mjs';
+
+// The cumulative layout shift that we allow. Google calls a tenth good.
+const SHIFT_AT_MOST = 0.02;
+
+// Runs in the page before anything of it.
+function watch() {
+  window.shift = 0;
+  const add = (entry) => { if (!entry.hadRecentInput) window.shift += entry.value; };
+  new PerformanceObserver((list) => list.getEntries().forEach(add)).observe({ type: 'layout-shift', buffered: true });
+}
+
+const SLOW = ['home', 'lesson', 'laboratory'];
+const arrivals = [...Object.keys(PAGES).map((name) => [name, false]), ...SLOW.map((name) => [name, true])];
+for (const [name, isSlow] of arrivals) {
+  test(`${name}${isSlow ? ', on a slow phone' : ''}: nothing moves while it arrives`, () =>
+    visit(PAGES[name], { ...(isSlow && PHONE), init: watch }, async (page) => {
+      if (isSlow) await arrive(page, isSlow);
+      const shift = await page.evaluate(() => window.shift);
+      assert.ok(shift <= SHIFT_AT_MOST, `the layout shifts by ${shift}`);
+    }));
+}
