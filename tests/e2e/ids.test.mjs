@@ -1,4 +1,4 @@
-// The id bench: borders that are dragged, moved by key and typed, and buttons that act. Each leaves a line in the log.
+// The id world: borders that are dragged, moved by key and typed, and buttons that act. Each leaves a line in the log.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';

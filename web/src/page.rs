@@ -97,7 +97,7 @@ impl Place {
                 .into_iter()
                 .find(|world| *world == lesson.world)
                 // The page of a world without a room says so, whichever part it has.
-                .unwrap_or(labs::shuffle::Bench::NAME),
+                .unwrap_or(labs::shuffle::ShuffleWorld::NAME),
             Place::Laboratory => "laboratory",
             Place::LoadLaboratory { .. } => "load_laboratory",
         }

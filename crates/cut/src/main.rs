@@ -7,7 +7,7 @@
 //! ```text
 //!   needed by         goes to
 //!   every part        shared.wasm    (Yew, the head of the page)
-//!   most lessons      lesson.wasm    (the bench)
+//!   most lessons      lesson.wasm    (the lesson page)
 //!   one or a few      each of those parts, e.g. raft.wasm: a page loads one part, so nothing is there twice
 //! ```
 //!

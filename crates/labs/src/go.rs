@@ -1,4 +1,4 @@
-//! The scheduler's bench: a small Go program whose goroutines go on one step at a time, as one chooses.
+//! The Go world: a small Go program whose goroutines go on one step at a time, as one chooses.
 //!
 //! # The language
 //! A program is Go, as it stands in a file or without `package`, imports and `main`. It ends where a line begins with one of these:
@@ -42,7 +42,7 @@ const STEPS: usize = 100_000;
 
 /// A program and where it stands.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GoBench {
+pub struct GoWorld {
     seed: u64,
     program: Option<Running>,
     found: Option<Rc<Found>>,
@@ -50,6 +50,10 @@ pub struct GoBench {
     /// What is under way between two parts of a command.
     search: Option<Box<Search>>,
 }
+
+/// The former name of [`GoWorld`].
+#[deprecated(note = "it is called `GoWorld`")]
+pub type GoBench = GoWorld;
 
 #[derive(Clone, Debug, PartialEq)]
 struct Running {
@@ -77,7 +81,7 @@ impl Running {
 }
 
 /// What a room looks at.
-impl GoBench {
+impl GoWorld {
     /// The program, if there is one.
     #[must_use]
     pub fn source(&self) -> Option<&Source> {
@@ -119,14 +123,14 @@ impl GoBench {
     }
 }
 
-impl World for GoBench {
+impl World for GoWorld {
     type Command = Command;
     type Event = Event;
 
     const NAME: &'static str = "go";
 
     fn new(seed: u64) -> Self {
-        GoBench {
+        GoWorld {
             seed,
             program: None,
             found: None,
@@ -193,13 +197,13 @@ impl World for GoBench {
     }
 }
 
-impl GoBench {
+impl GoWorld {
     fn do_at_once(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
         match command {
             Command::Program(source) => {
-                *self = GoBench {
+                *self = GoWorld {
                     program: Some(Running::new(source)),
-                    ..GoBench::new(self.seed)
+                    ..GoWorld::new(self.seed)
                 };
                 Ok(vec![Event::Ready(source.lines())])
             }

@@ -1,4 +1,4 @@
-//! The id bench: processes on machines whose clocks one can set, each with a Snowflake generator.
+//! The id world: processes on machines whose clocks one can set, each with a Snowflake generator.
 //!
 //! Time is a number of milliseconds since the epoch and starts at 1000; it moves only when told. Each machine's clock shows
 //! that time plus its skew.
@@ -52,7 +52,7 @@ pub use calls::Queue;
 mod storm;
 pub use storm::Storm;
 
-/// When the bench begins.
+/// When the world begins.
 const START: i64 = 1000;
 /// Ids that are kept and compared, at most.
 const MOST_IDS: usize = 200_000;
@@ -61,7 +61,7 @@ const MOST_PROCESSES: usize = 32;
 
 /// Machines, their clocks, and all ids that were made.
 #[derive(Clone, Debug, PartialEq)]
-pub struct IdBench {
+pub struct IdWorld {
     layout: Layout,
     backwards: Backwards,
     source: Source,
@@ -79,6 +79,10 @@ pub struct IdBench {
     /// What storms draw from.
     random: u64,
 }
+
+/// The former name of [`IdWorld`].
+#[deprecated(note = "it is called `IdWorld`")]
+pub type IdBench = IdWorld;
 
 /// A process and the machine it runs on.
 #[derive(Clone, Debug, PartialEq)]
@@ -116,7 +120,7 @@ impl Default for Highest {
 }
 
 /// What a room looks at.
-impl IdBench {
+impl IdWorld {
     /// How the bits are split.
     #[must_use]
     pub fn layout(&self) -> Layout {
@@ -160,7 +164,7 @@ impl IdBench {
     }
 }
 
-impl World for IdBench {
+impl World for IdWorld {
     type Command = Command;
     type Event = Event;
 
@@ -169,7 +173,7 @@ impl World for IdBench {
     fn new(seed: u64) -> Self {
         let source = Source::Configuration;
         let layout = Layout::default();
-        IdBench {
+        IdWorld {
             layout,
             backwards: Backwards::Unnoticed,
             source,
@@ -258,7 +262,7 @@ impl World for IdBench {
 }
 
 /// Processes.
-impl IdBench {
+impl IdWorld {
     fn begin_anew(&mut self) {
         self.registry = Registry::new(self.source, self.layout.node_max() + 1);
         self.processes.clear();

@@ -50,7 +50,7 @@ const DELAY_MAX: i64 = 60_000;
 
 /// Two servers, some clients, and what they guard.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RedisBench {
+pub struct RedisWorld {
     network: Network,
     /// The port that clients talk to.
     port: u16,
@@ -58,6 +58,10 @@ pub struct RedisBench {
     locks: Locks,
     store: Store,
 }
+
+/// The former name of [`RedisWorld`].
+#[deprecated(note = "it is called `RedisWorld`")]
+pub type RedisBench = RedisWorld;
 
 /// A client of the server.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,7 +90,7 @@ impl Client {
 }
 
 /// What a room looks at.
-impl RedisBench {
+impl RedisWorld {
     /// Milliseconds since the start.
     #[must_use]
     pub fn now(&self) -> i64 {
@@ -130,14 +134,14 @@ impl RedisBench {
     }
 }
 
-impl World for RedisBench {
+impl World for RedisWorld {
     type Command = Command;
     type Event = Event;
 
     const NAME: &'static str = "redis";
 
     fn new(_seed: u64) -> Self {
-        RedisBench {
+        RedisWorld {
             network: Network::new(START),
             port: 6379,
             clients: BTreeMap::new(),
@@ -186,7 +190,7 @@ impl World for RedisBench {
     }
 }
 
-impl RedisBench {
+impl RedisWorld {
     /// An action with the time that it takes.
     fn step(&mut self, by: &str, action: &Action) -> Result<Vec<Event>, Refusal> {
         if !action.is_of_a_client() {

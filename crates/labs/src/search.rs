@@ -87,7 +87,7 @@ pub const STEPS_MAX: usize = 16_000;
 
 /// Indexes by name, lists by name, a table with its feed, and the time.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SearchBench {
+pub struct SearchWorld {
     indexes: BTreeMap<String, Index>,
     /// The index that was last named.
     current: String,
@@ -102,8 +102,12 @@ pub struct SearchBench {
     refreshed_ms: u64,
 }
 
+/// The former name of [`SearchWorld`].
+#[deprecated(note = "it is called `SearchWorld`")]
+pub type SearchBench = SearchWorld;
+
 /// What a room looks at.
-impl SearchBench {
+impl SearchWorld {
     /// The index that was last named.
     #[must_use]
     pub fn index(&self) -> &Index {
@@ -150,7 +154,7 @@ fn numbered(index: &Index) -> impl Iterator<Item = (u32, &Part)> {
     })
 }
 
-impl World for SearchBench {
+impl World for SearchWorld {
     type Command = Command;
     type Event = Event;
 
@@ -158,7 +162,7 @@ impl World for SearchBench {
 
     /// Nothing is left to chance here, so the seed does not matter.
     fn new(_seed: u64) -> Self {
-        SearchBench {
+        SearchWorld {
             indexes: BTreeMap::from([("docs".to_string(), Index::default())]),
             current: "docs".to_string(),
             lists: BTreeMap::new(),
@@ -359,7 +363,7 @@ impl World for SearchBench {
     }
 }
 
-impl SearchBench {
+impl SearchWorld {
     fn index_mut(&mut self) -> &mut Index {
         self.indexes
             .get_mut(&self.current)

@@ -1,4 +1,4 @@
-//! The shuffle bench: a row of elements, a shuffle that runs draw by draw, and many trials counted.
+//! The shuffle world: a row of elements, a shuffle that runs draw by draw, and many trials counted.
 //!
 //! A client shuffles the list of its servers and talks to the first. Is every server first equally often? Here one can
 //! watch a single trial, count a million, and hold both against the exact mathematics of `balance`.
@@ -60,9 +60,9 @@ pub use reply::Reply;
 mod known;
 use known::Known;
 
-/// A shuffle on a bench.
+/// A shuffle on a world.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Bench {
+pub struct ShuffleWorld {
     seed: u64,
     settings: Settings,
     /// How many swaps `two_random_n_swaps` does; `None`: as many as there are elements.
@@ -80,8 +80,12 @@ pub struct Bench {
     known: Known,
 }
 
+/// The former name of [`ShuffleWorld`].
+#[deprecated(note = "it is called `ShuffleWorld`")]
+pub type Bench = ShuffleWorld;
+
 /// What a room looks at.
-impl Bench {
+impl ShuffleWorld {
     /// The row as it lies there.
     #[must_use]
     pub fn order(&self) -> &[u8] {
@@ -131,7 +135,7 @@ impl Bench {
     }
 }
 
-impl World for Bench {
+impl World for ShuffleWorld {
     type Command = Command;
     type Event = Event;
 
@@ -144,7 +148,7 @@ impl World for Bench {
             generator: Kind::Pcg32,
             seed,
         };
-        Bench {
+        ShuffleWorld {
             seed,
             settings,
             swaps: None,
@@ -228,7 +232,7 @@ impl World for Bench {
 }
 
 /// Choosing.
-impl Bench {
+impl ShuffleWorld {
     fn fresh_row(&mut self, n: usize) -> Result<Vec<Event>, Refusal> {
         self.settings.n = n;
         if let Shuffle::TwoRandom { .. } = self.settings.shuffle {
@@ -274,7 +278,7 @@ impl Bench {
 }
 
 /// One trial.
-impl Bench {
+impl ShuffleWorld {
     /// Goes on with the running trial, or begins one, until an event for which `enough` holds has come (and all that
     /// follows from the same draw), or the trial ends.
     fn advance(&mut self, enough: impl Fn(&Event) -> bool) -> Result<Vec<Event>, Refusal> {
@@ -353,7 +357,7 @@ impl Bench {
 }
 
 /// Questions.
-impl Bench {
+impl ShuffleWorld {
     fn tell(&mut self, reply: Rc<Reply>) -> Vec<Event> {
         self.answer = Some(reply.clone());
         vec![Event::Answer(reply)]
@@ -427,7 +431,7 @@ fn refused(refusal: balance::Refusal) -> Refusal {
             format!("每轮要交换 {swaps} 次；最多 {most} 次")
         }
         R::Outcomes => "所有抽取的结果不少于 2^128 种".to_owned(),
-        // A line of the bench can't bring about any of these.
+        // A line of the world can't bring about any of these.
         R::Draw { .. }
         | R::Finished
         | R::UnknownShuffle(_)

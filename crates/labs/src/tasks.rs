@@ -1,4 +1,4 @@
-//! The task bench: delayed tasks on shards and replicas, nodes that die or are cut off, and a consumer that counts effects.
+//! The task world: delayed tasks on shards and replicas, nodes that die or are cut off, and a consumer that counts effects.
 //!
 //! # The language
 //! | line | what it does |
@@ -31,14 +31,18 @@ const TICKS_AT_ONCE: u64 = 10;
 
 /// A cluster and what it has done.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TaskBench {
+pub struct TaskWorld {
     cluster: Cluster,
     scheduled: u64,
     recent: Vec<tasks::Event>,
 }
 
+/// The former name of [`TaskWorld`].
+#[deprecated(note = "it is called `TaskWorld`")]
+pub type TaskBench = TaskWorld;
+
 /// What a room looks at.
-impl TaskBench {
+impl TaskWorld {
     /// The cluster.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
@@ -52,7 +56,7 @@ impl TaskBench {
     }
 }
 
-impl World for TaskBench {
+impl World for TaskWorld {
     type Command = Command;
     type Event = Event;
 
@@ -60,7 +64,7 @@ impl World for TaskBench {
 
     fn new(_seed: u64) -> Self {
         let cluster = Cluster::new(Settings::default()).expect("the default settings fit");
-        TaskBench {
+        TaskWorld {
             cluster,
             scheduled: 0,
             recent: Vec::new(),
@@ -116,7 +120,7 @@ impl World for TaskBench {
     }
 }
 
-impl TaskBench {
+impl TaskWorld {
     /// What only asks.
     fn answer(&self, command: &Command) -> Option<Event> {
         match *command {

@@ -1,9 +1,9 @@
-//! The timer bench: the same timers in four structures side by side, each counting what it does.
+//! The timer world: the same timers in four structures side by side, each counting what it does.
 //!
 //! # The language
 //! | line | what it does |
 //! | --- | --- |
-//! | `new [slots=<n>] [bits=<b,b,..>]` | empties the bench: slots of the hashed wheel (64), levels of the other (8,6,6,6,6) |
+//! | `new [slots=<n>] [bits=<b,b,..>]` | empties the world: slots of the hashed wheel (64), levels of the other (8,6,6,6,6) |
 //! | `add <id> <delay> [every=<ticks>]` | a timer, perhaps a periodic one |
 //! | `cancel <id>` | takes it back |
 //! | `reset <id> <delay>` | puts it off, or arms it again |
@@ -46,7 +46,7 @@ const TOLD: usize = 12;
 
 /// Four structures with the same timers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TimerBench {
+pub struct TimerWorld {
     seed: u64,
     chance: u64,
     loaded: u32,
@@ -62,8 +62,12 @@ pub struct TimerBench {
     before: Before,
 }
 
+/// The former name of [`TimerWorld`].
+#[deprecated(note = "it is called `TimerWorld`")]
+pub type TimerBench = TimerWorld;
+
 /// What a room looks at.
-impl TimerBench {
+impl TimerWorld {
     /// The binary heap.
     #[must_use]
     pub fn binary(&self) -> &Timers<Heap<2>> {
@@ -118,7 +122,7 @@ impl TimerBench {
     }
 }
 
-impl World for TimerBench {
+impl World for TimerWorld {
     type Command = Command;
     type Event = Event;
 
@@ -134,7 +138,7 @@ impl World for TimerBench {
         }
         let before = Before::of(self);
         let events = self.change(command)?;
-        // A new bench has done nothing yet.
+        // A new world has done nothing yet.
         self.before = match command {
             Command::New { .. } => Before::default(),
             _ => before,
@@ -155,7 +159,7 @@ impl World for TimerBench {
     }
 }
 
-impl TimerBench {
+impl TimerWorld {
     /// What only asks.
     fn answer(&self, command: &Command) -> Option<Vec<Event>> {
         let held = |text: Sentence| Some(vec![Event::Held(text)]);
@@ -247,7 +251,7 @@ impl TimerBench {
     }
 
     fn empty(seed: u64, slots: usize, bits: Vec<u32>) -> Self {
-        TimerBench {
+        TimerWorld {
             seed,
             chance: seed,
             loaded: 0,

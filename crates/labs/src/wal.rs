@@ -26,7 +26,7 @@ pub use event::Event;
 
 /// A member and its disk.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WalBench {
+pub struct WalWorld {
     disk: Disk,
     member: Option<Member>,
     /// The records of the last segment, as they were when they could last be read.
@@ -36,6 +36,10 @@ pub struct WalBench {
     told: i64,
     snapshot_count: u64,
 }
+
+/// The former name of [`WalWorld`].
+#[deprecated(note = "it is called `WalWorld`")]
+pub type WalBench = WalWorld;
 
 /// What was done to a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +53,7 @@ pub enum Harm {
 }
 
 /// What a room looks at.
-impl WalBench {
+impl WalWorld {
     /// The member, if it runs.
     #[must_use]
     pub fn member(&self) -> Option<&Member> {
@@ -112,14 +116,14 @@ impl WalBench {
     }
 }
 
-impl World for WalBench {
+impl World for WalWorld {
     type Command = Command;
     type Event = Event;
 
     const NAME: &'static str = "wal";
 
     fn new(_seed: u64) -> Self {
-        let mut bench = WalBench {
+        let mut world = WalWorld {
             disk: Disk::default(),
             member: None,
             tape: Vec::new(),
@@ -127,9 +131,9 @@ impl World for WalBench {
             told: 1,
             snapshot_count: Options::default().snapshot_count,
         };
-        bench.member = start(&mut bench.disk, &Options::default()).member.ok();
-        bench.look();
-        bench
+        world.member = start(&mut world.disk, &Options::default()).member.ok();
+        world.look();
+        world
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
@@ -145,7 +149,7 @@ impl World for WalBench {
     }
 }
 
-impl WalBench {
+impl WalWorld {
     /// What is refused is refused before anything was changed.
     fn perform(&mut self, action: &Action) -> Result<Vec<Event>, Refusal> {
         Ok(vec![match action {

@@ -6,18 +6,18 @@ use lesson::{Lesson, Mistake};
 
 use crate::cluster::Cluster;
 use crate::etcd::Etcd;
-use crate::go::GoBench;
-use crate::ids::IdBench;
+use crate::go::GoWorld;
+use crate::ids::IdWorld;
 use crate::load::Load;
 use crate::overload::Overload;
 use crate::raft::Raft;
-use crate::redis::RedisBench;
-use crate::search::SearchBench;
-use crate::shuffle::Bench;
-use crate::tasks::TaskBench;
-use crate::timers::TimerBench;
-use crate::wal::WalBench;
-use crate::zookeeper::ZooBench;
+use crate::redis::RedisWorld;
+use crate::search::SearchWorld;
+use crate::shuffle::ShuffleWorld;
+use crate::tasks::TaskWorld;
+use crate::timers::TimerWorld;
+use crate::wal::WalWorld;
+use crate::zookeeper::ZooWorld;
 
 /// A task for any world, given to the one that has a certain name: a visitor.
 pub trait Task {
@@ -44,17 +44,17 @@ macro_rules! list {
 }
 
 list![
-    Bench,
+    ShuffleWorld,
     Etcd,
     Raft,
-    IdBench,
-    TimerBench,
-    TaskBench,
-    SearchBench,
-    GoBench,
-    RedisBench,
-    ZooBench,
-    WalBench,
+    IdWorld,
+    TimerWorld,
+    TaskWorld,
+    SearchWorld,
+    GoWorld,
+    RedisWorld,
+    ZooWorld,
+    WalWorld,
     Cluster,
     Load,
     Overload,

@@ -31,11 +31,15 @@ pub const WAITERS_MAX: usize = 100;
 
 /// A server with its clients, and perhaps a queue.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ZooBench {
+pub struct ZooWorld {
     server: Server,
     clients: BTreeMap<String, Cli>,
     queues: Option<[Queue; 2]>,
 }
+
+/// The former name of [`ZooWorld`].
+#[deprecated(note = "it is called `ZooWorld`")]
+pub type ZooBench = ZooWorld;
 
 /// A lock with its waiters, on a server of its own.
 #[derive(Clone, Debug, PartialEq)]
@@ -93,7 +97,7 @@ impl Queue {
 }
 
 /// What a room looks at.
-impl ZooBench {
+impl ZooWorld {
     /// The server that the clients talk to.
     #[must_use]
     pub fn server(&self) -> &Server {
@@ -121,7 +125,7 @@ impl ZooBench {
     }
 }
 
-impl World for ZooBench {
+impl World for ZooWorld {
     type Command = Command;
     type Event = Event;
 
@@ -133,7 +137,7 @@ impl World for ZooBench {
             tick: 500,
             ..Options::default()
         };
-        ZooBench {
+        ZooWorld {
             server: Server::with(options),
             clients: BTreeMap::new(),
             queues: None,
@@ -176,7 +180,7 @@ impl World for ZooBench {
 /// A session ends after so many milliseconds of silence, unless a client asks for more: soon enough to be waited for.
 const TIMEOUT: i64 = 4000;
 
-impl ZooBench {
+impl ZooWorld {
     fn perform(&mut self, by: &str, action: &Action) -> Result<Vec<Event>, Refusal> {
         let mut events = match action {
             Action::Line(line) => return self.type_line(by, line),

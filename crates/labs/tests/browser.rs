@@ -3,11 +3,11 @@
 
 use labs::cluster::Cluster;
 use labs::etcd::Etcd;
-use labs::ids::IdBench;
+use labs::ids::IdWorld;
 use labs::load::Load;
 use labs::overload::Overload;
-use labs::search::SearchBench;
-use labs::shuffle::Bench;
+use labs::search::SearchWorld;
+use labs::shuffle::ShuffleWorld;
 use lesson::World;
 
 #[cfg(target_arch = "wasm32")]
@@ -234,8 +234,8 @@ fn digest_of<W: World>(seeds: u64, lines: &[&str], length: usize) -> u64 {
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
-fn the_shuffle_bench_says_the_same_natively_and_in_webassembly() {
-    let digest = digest::<Bench>(SHUFFLE, 12);
+fn the_shuffle_world_says_the_same_natively_and_in_webassembly() {
+    let digest = digest::<ShuffleWorld>(SHUFFLE, 12);
     assert_eq!(digest, 0x8f8d_e55b_9315_45af, "{digest:#018x}");
 }
 
@@ -248,15 +248,15 @@ fn etcd_says_the_same_natively_and_in_webassembly() {
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
-fn the_id_bench_says_the_same_natively_and_in_webassembly() {
-    let digest = digest::<IdBench>(IDS, 24);
+fn the_id_world_says_the_same_natively_and_in_webassembly() {
+    let digest = digest::<IdWorld>(IDS, 24);
     assert_eq!(digest, 0xe834_5228_68ca_2809, "{digest:#018x}");
 }
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
-fn the_search_bench_says_the_same_natively_and_in_webassembly() {
-    let digest = digest::<SearchBench>(SEARCH, 24);
+fn the_search_world_says_the_same_natively_and_in_webassembly() {
+    let digest = digest::<SearchWorld>(SEARCH, 24);
     assert_eq!(digest, 0x48bb_ff02_c35b_ed5a, "{digest:#018x}");
 }
 

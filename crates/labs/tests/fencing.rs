@@ -4,7 +4,7 @@
 //! Every client plays by the rules: it takes the lock by `lock.lua`, writes with the number that it got, and releases only its own. Its
 //! machine may stop at any moment.
 
-use labs::redis::{Command, Event, RedisBench};
+use labs::redis::{Command, Event, RedisWorld};
 use lesson::World;
 use raft::Random;
 
@@ -13,9 +13,9 @@ const CLIENTS: [&str; 3] = ["a", "b", "c"];
 /// A run: the lines that were done.
 fn run(seed: u64, with_failover: bool) -> Vec<String> {
     let mut random = Random::new(seed);
-    let mut world = RedisBench::new(1);
+    let mut world = RedisWorld::new(1);
     let mut lines = Vec::new();
-    let mut act = |world: &mut RedisBench, line: String| {
+    let mut act = |world: &mut RedisWorld, line: String| {
         let command: Command = line.parse().expect("a line");
         if world.apply(&command).is_ok() {
             lines.push(line);
@@ -56,7 +56,7 @@ fn run(seed: u64, with_failover: bool) -> Vec<String> {
 
 /// Whether the lines let a store take a write of one client after that of another who got the lock later.
 fn loses(lines: &[String], is_fenced: bool) -> bool {
-    let mut world = RedisBench::new(1);
+    let mut world = RedisWorld::new(1);
     let mut newest: Option<(i64, String)> = None;
     for line in lines {
         let command: Command = line.parse().expect("a line");

@@ -1,8 +1,8 @@
-//! The id bench, as scripts one can read aloud: `>` a line, and what it prints.
+//! The id world, as scripts one can read aloud: `>` a line, and what it prints.
 
 use balance::generator::splitmix64;
 use ids::generator::{Generator, Held};
-use labs::ids::{Command, Event, IdBench, Issued, Overtakes};
+use labs::ids::{Command, Event, IdWorld, Issued, Overtakes};
 use lesson::{Lang, Tell, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ mod common;
 
 #[track_caller]
 fn plays(script: &str) {
-    common::plays::<IdBench>(script, true);
+    common::plays::<IdWorld>(script, true);
 }
 
 #[test]
@@ -162,11 +162,11 @@ fn calls_wait_as_if_somebody_looked_at_each_clock_in_every_millisecond() {
         let mut random = seed;
         let mut draw = |below: u64| splitmix64(&mut random) % below;
         let policy = ["bwmarrin", "sonyflake", "refuse", "wait", "borrow"][draw(5) as usize];
-        let mut bench = IdBench::new(seed);
+        let mut world = IdWorld::new(seed);
         let mut act = |line: String| {
             let command: Command = line.parse().expect("a line");
-            bench.apply(&command).expect("it is done");
-            ids_of(&bench)
+            world.apply(&command).expect("it is done");
+            ids_of(&world)
         };
         act("layout 3 1".to_string());
         act(format!("policy {policy}"));
@@ -218,8 +218,8 @@ fn calls_wait_as_if_somebody_looked_at_each_clock_in_every_millisecond() {
     assert!(waited > 1000, "only {waited} calls waited");
 }
 
-fn ids_of(bench: &IdBench) -> Vec<(i64, i64)> {
-    let ids = bench.issued().iter();
+fn ids_of(world: &IdWorld) -> Vec<(i64, i64)> {
+    let ids = world.issued().iter();
     ids.map(|issued| (issued.at, issued.id)).collect()
 }
 
@@ -263,12 +263,12 @@ impl Naive {
 fn out_of_order_is_what_stands_before_an_earlier_id() {
     let mut found = [0; 3];
     for seed in 0..100_u64 {
-        let mut bench = IdBench::new(seed);
+        let mut world = IdWorld::new(seed);
         for line in ["start a config=9", "start b config=2", "storm 60"] {
             let command: Command = line.parse().expect("a line");
-            bench.apply(&command).expect("it is done");
+            world.apply(&command).expect("it is done");
         }
-        let issued = bench.issued();
+        let issued = world.issued();
         for (place, this) in issued.iter().enumerate() {
             let greater = |other: &&Rc<Issued>| other.id > this.id;
             let before = issued[..place].iter().filter(greater);
@@ -282,7 +282,7 @@ fn out_of_order_is_what_stands_before_an_earlier_id() {
             found[expected.map_or(0, |how| 1 + how as usize)] += 1;
         }
         let overtaking = issued.iter().filter(|issued| issued.overtakes.is_some());
-        let told = bench.clone().apply(&Command::Sum).expect("it is told")[0].to_string();
+        let told = world.clone().apply(&Command::Sum).expect("it is told")[0].to_string();
         let line = format!("before an earlier one: {}", overtaking.count());
         assert!(told.contains(&line), "seed {seed}: {told}");
     }
@@ -334,7 +334,7 @@ fn what_is_wrong_with_a_line_is_said_in_both_languages() {
 
 #[test]
 fn layouts_stand_in_columns_in_both_languages() {
-    let event = IdBench::new(1)
+    let event = IdWorld::new(1)
         .apply(&Command::Compare)
         .expect("it is told");
     for lang in Lang::ALL {
@@ -348,18 +348,18 @@ fn layouts_stand_in_columns_in_both_languages() {
 }
 
 #[test]
-fn copies_of_the_bench_and_its_events_share_the_ids() {
-    let mut bench = IdBench::new(1);
+fn copies_of_the_world_and_its_events_share_the_ids() {
+    let mut world = IdWorld::new(1);
     let mut events = Vec::new();
     for line in ["start a", "next a"] {
-        events = bench.apply(&line.parse().unwrap()).unwrap();
+        events = world.apply(&line.parse().unwrap()).unwrap();
     }
-    let copy = bench.clone();
+    let copy = world.clone();
     let [Event::Issued(told)] = events.as_slice() else {
         panic!("{events:?}");
     };
-    assert!(Rc::ptr_eq(&bench.issued()[0], &copy.issued()[0]));
-    assert!(Rc::ptr_eq(&bench.issued()[0], told));
+    assert!(Rc::ptr_eq(&world.issued()[0], &copy.issued()[0]));
+    assert!(Rc::ptr_eq(&world.issued()[0], told));
 }
 
 #[test]
@@ -514,7 +514,7 @@ fn storms_make_duplicates_unless_clock_and_number_are_both_guarded() {
     let duplicates = |policy: &str, source: &str| {
         (0..64_u64)
             .map(|seed| {
-                let mut bench = IdBench::new(seed);
+                let mut world = IdWorld::new(seed);
                 for line in [
                     &format!("policy {policy}"),
                     &format!("source {source}"),
@@ -524,10 +524,10 @@ fn storms_make_duplicates_unless_clock_and_number_are_both_guarded() {
                     "storm 200",
                 ] {
                     let command: Command = line.parse().expect("a line");
-                    bench.apply(&command).expect("it is done");
+                    world.apply(&command).expect("it is done");
                 }
-                assert_eq!(bench.issued().len(), 200, "{policy}, {source}, seed {seed}");
-                bench.duplicates()
+                assert_eq!(world.issued().len(), 200, "{policy}, {source}, seed {seed}");
+                world.duplicates()
             })
             .sum::<u64>()
     };
@@ -543,13 +543,13 @@ fn storms_make_duplicates_unless_clock_and_number_are_both_guarded() {
 #[test]
 fn a_storm_needs_somebody_and_depends_on_its_seed() {
     let command: Command = "storm 50".parse().expect("a line");
-    assert!(IdBench::new(1).apply(&command).is_err());
+    assert!(IdWorld::new(1).apply(&command).is_err());
     let played = |seed| {
-        let mut bench = IdBench::new(seed);
-        bench
+        let mut world = IdWorld::new(seed);
+        world
             .apply(&"start a".parse().expect("a line"))
             .expect("it starts");
-        bench
+        world
             .apply(&command)
             .expect("it rages")
             .iter()

@@ -1,8 +1,8 @@
 //! A long command that is done in parts is the command: the same events, or refusal, and the same world.
 
 use labs::raft::Raft;
-use labs::shuffle::Bench;
-use labs::tasks::TaskBench;
+use labs::shuffle::ShuffleWorld;
+use labs::tasks::TaskWorld;
 use lesson::World;
 
 /// Plays `before`, and then each of the long lines in parts and at once. Returns how many parts there were.
@@ -45,7 +45,7 @@ fn time_that_passes_in_parts_is_the_same_time() {
         assert_eq!(parts, 10 + 1 + 3 + 1, "seed {seed}");
 
         let start = "cluster nodes=3\nload 300 20\nslow 3\ncut 1";
-        let parts = in_parts::<TaskBench>(seed, start, &["run 95", "score", "run 3"]);
+        let parts = in_parts::<TaskWorld>(seed, start, &["run 95", "score", "run 3"]);
         assert_eq!(parts, 10 + 1 + 1, "seed {seed}");
     }
 }
@@ -70,7 +70,10 @@ fn a_promise_that_breaks_between_two_parts_is_told_once_and_last() {
 fn what_is_refused_is_refused_in_the_first_part() {
     let trace = "trace add-nodes 3 voters=(1,2,3) index=2";
     assert_eq!(in_parts::<Raft>(1, trace, &["run 95"]), 1);
-    assert_eq!(in_parts::<Bench>(1, "new 100", &["run 100000000"]), 1);
+    assert_eq!(
+        in_parts::<ShuffleWorld>(1, "new 100", &["run 100000000"]),
+        1
+    );
 }
 
 #[test]
@@ -87,12 +90,12 @@ fn trials_that_are_counted_in_parts_are_the_same_trials() {
                 let run = format!("run {}", 600_000 / n + 1);
                 for lines in [vec![run.as_str()], vec![&run, "chi2 first"]] {
                     let printed = |in_parts: bool| {
-                        let mut world = Bench::new(seed);
+                        let mut world = ShuffleWorld::new(seed);
                         let lines = before.lines().chain(lines.iter().copied());
                         let last = lines.map(|line| world.apply(&line.parse().unwrap()).unwrap());
                         let event = last.last().unwrap().remove(0);
                         let parts = (0..)
-                            .take_while(|_| in_parts && Bench::work_out(&event))
+                            .take_while(|_| in_parts && ShuffleWorld::work_out(&event))
                             .count();
                         (parts, event.to_string())
                     };

@@ -1,6 +1,6 @@
 //! The search world, as scripts one can read aloud: commands, `---`, what they print. `UPDATE=1` records it anew.
 
-use labs::search::SearchBench;
+use labs::search::SearchWorld;
 use lesson::{Lang, Sentence, Tell, World};
 
 /// That a sentence of ours has its own Chinese, whatever it quotes.
@@ -30,11 +30,11 @@ fn assert_told_in_chinese(event: &impl Tell) {
 
 /// What a script prints. Each command is held to its canonical line, and a refused one must change nothing.
 fn played(script: &str) -> String {
-    let mut world = SearchBench::new(42);
+    let mut world = SearchWorld::new(42);
     let mut out = String::new();
-    for range in SearchBench::commands(script) {
+    for range in SearchWorld::commands(script) {
         let text = &script[range];
-        match text.parse::<<SearchBench as World>::Command>() {
+        match text.parse::<<SearchWorld as World>::Command>() {
             Err(error) => {
                 out += &format!("{}..{} {error}\n", error.span.start, error.span.end);
                 assert!(text.get(error.span).is_some(), "{text}");
@@ -43,10 +43,10 @@ fn played(script: &str) -> String {
                 let line = command.to_string();
                 assert_eq!(line.parse().as_ref(), Ok(&command), "{line}");
                 let whole: Vec<_> = std::iter::once(0..line.len()).collect();
-                assert_eq!(SearchBench::commands(&line), whole, "{line}");
+                assert_eq!(SearchWorld::commands(&line), whole, "{line}");
                 let before = world.clone();
                 let outcome = world.apply(&command);
-                if SearchBench::only_looks(&command) {
+                if SearchWorld::only_looks(&command) {
                     assert_eq!(world, before, "`{line}` only looks");
                 }
                 match outcome {
@@ -143,7 +143,7 @@ fn bad_lines_are_errors_with_a_place() {
         ("table delete 1 2", 15, 16),
     ] {
         let error = line
-            .parse::<<SearchBench as World>::Command>()
+            .parse::<<SearchWorld as World>::Command>()
             .expect_err(line);
         assert_eq!(error.span, start..end, "{line}: {error}");
         assert_chinese(&error.message);
@@ -187,7 +187,7 @@ fn a_query_or_sql_that_is_not_taken_is_told_in_chinese() {
         "text a 1",
         "list a x",
     ] {
-        let error = line.parse::<<SearchBench as World>::Command>();
+        let error = line.parse::<<SearchWorld as World>::Command>();
         assert_chinese(&error.expect_err(line).message);
     }
 }
@@ -204,7 +204,7 @@ fn a_single_character_among_pairs_is_answered_with_a_note() {
         ("find phrase 分布", false),
         ("find phrase a", false),
     ] {
-        let mut world = SearchBench::new(1);
+        let mut world = SearchWorld::new(1);
         for line in ["load zh", line] {
             let events = world.apply(&line.parse().expect(line)).expect(line);
             let last = events.last().map(ToString::to_string).unwrap_or_default();
@@ -218,7 +218,7 @@ fn a_single_character_among_pairs_is_answered_with_a_note() {
 /// A text of the learner's own is printed as it is, though a sentence of ours may say the same.
 #[test]
 fn what_a_learner_wrote_is_never_translated() {
-    let mut world = SearchBench::new(1);
+    let mut world = SearchWorld::new(1);
     let mut printed = String::new();
     for line in [
         "table put 1 no time",
@@ -257,13 +257,13 @@ fn sql_goes_on_while_something_is_missing_and_then_up_to_the_next_command() {
         ("select id,\n\nrefresh", 2),
         ("select id,;\nrefresh", 2),
     ] {
-        assert_eq!(SearchBench::commands(text).len(), commands, "{text}");
+        assert_eq!(SearchWorld::commands(text).len(), commands, "{text}");
     }
 }
 
 /// The commands of a text, as they are done.
 fn commands(text: &str) -> Vec<&str> {
-    let ranges = SearchBench::commands(text).into_iter();
+    let ranges = SearchWorld::commands(text).into_iter();
     ranges.map(|range| &text[range]).collect()
 }
 
@@ -296,7 +296,7 @@ fn a_table_is_refused_as_a_whole_and_says_how_it_is_searched() {
     ] {
         let text = format!("refresh\n{table}\n\nrefresh");
         assert_eq!(commands(&text), ["refresh", table, "refresh"]);
-        let error = table.parse::<<SearchBench as World>::Command>();
+        let error = table.parse::<<SearchWorld as World>::Command>();
         let error = error.expect_err("it is no command");
         assert_chinese(&error.message);
         assert!(error.message.en().contains("text mine <<EOF"), "{error}");
@@ -306,7 +306,7 @@ fn a_table_is_refused_as_a_whole_and_says_how_it_is_searched() {
 
 #[test]
 fn a_text_that_was_not_saved_as_utf_8_is_refused() {
-    let error = "text mine <<EOF\nM\u{fffd}ller\nEOF".parse::<<SearchBench as World>::Command>();
+    let error = "text mine <<EOF\nM\u{fffd}ller\nEOF".parse::<<SearchWorld as World>::Command>();
     let error = error.expect_err("a character is lost");
     assert!(error.message.en().contains("UTF-8"), "{error}");
 }
@@ -317,7 +317,7 @@ fn a_text_beyond_1_mb_is_refused_with_its_size() {
     let line = format!("text mine <<EOF\n{text}EOF");
     assert!(text.len() > labs::search::TEXT_MAX);
     let error = line
-        .parse::<<SearchBench as World>::Command>()
+        .parse::<<SearchWorld as World>::Command>()
         .expect_err("it is too long");
     let bytes = text.trim_end().len();
     assert!(error.message.en().contains(&bytes.to_string()), "{error}");

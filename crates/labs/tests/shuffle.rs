@@ -1,17 +1,17 @@
-//! The shuffle bench, as scripts one can read aloud: `>` a line, and what it prints.
+//! The shuffle world, as scripts one can read aloud: `>` a line, and what it prints.
 
-use labs::shuffle::{Bench, Command};
+use labs::shuffle::{Command, ShuffleWorld};
 use lesson::{Lang, Tell, World};
 
 mod common;
 
-fn played(bench: &mut Bench, script: &str) -> String {
-    common::played(bench, script, false)
+fn played(world: &mut ShuffleWorld, script: &str) -> String {
+    common::played(world, script, false)
 }
 
 #[track_caller]
 fn plays(script: &str) {
-    common::plays::<Bench>(script, false);
+    common::plays::<ShuffleWorld>(script, false);
 }
 
 #[test]
@@ -137,7 +137,7 @@ all 3 talk to server 1
 ",
     );
     let own = played(
-        &mut Bench::new(42),
+        &mut ShuffleWorld::new(42),
         "> shuffle fisher_yates\n> clients 12 seeds=own",
     );
     assert!(own.ends_with("12 clients on 6 servers\n"), "{own}");
@@ -145,9 +145,9 @@ all 3 talk to server 1
 
 #[test]
 fn counted_trials_agree_with_the_exact_chances_within_five_standard_errors() {
-    let mut bench = Bench::new(42);
-    played(&mut bench, "> run 200000");
-    let counts = bench.counts().expect("a run counts").clone();
+    let mut world = ShuffleWorld::new(42);
+    played(&mut world, "> run 200000");
+    let counts = world.counts().expect("a run counts").clone();
     let (trials, p): (f64, f64) = (200_000.0, 1_292_293.0 / 5_764_801.0);
     for element in 0..7 {
         let times = counts.positions.at(element, element) as f64;
@@ -157,13 +157,13 @@ fn counted_trials_agree_with_the_exact_chances_within_five_standard_errors() {
             "element {element}, seed 42: {off:.2} standard errors off"
         );
     }
-    let verdict = played(&mut bench, "> chi2");
+    let verdict = played(&mut world, "> chi2");
     assert!(
         verdict.contains("36 degrees of freedom, p < 1e-300\nbiased"),
         "{verdict}"
     );
     let fair = played(
-        &mut Bench::new(42),
+        &mut ShuffleWorld::new(42),
         "> shuffle fisher_yates\n> run 200000\n> chi2 first",
     );
     assert!(
@@ -175,7 +175,7 @@ fn counted_trials_agree_with_the_exact_chances_within_five_standard_errors() {
 #[test]
 fn a_dead_server_passes_its_requests_to_its_neighbour_in_the_row() {
     let printed = played(
-        &mut Bench::new(42),
+        &mut ShuffleWorld::new(42),
         "> run 100000\n> servers dead=0 retries=0\n> servers dead=0",
     );
     assert!(printed.contains("     0      down\n"), "{printed}");
@@ -304,14 +304,14 @@ fn a_command_prints_as_the_line_that_means_it() {
 /// that was never asked.
 #[test]
 fn a_question_asked_again_has_the_same_answer() {
-    let mut world = Bench::new(42);
+    let mut world = ShuffleWorld::new(42);
     let lines: Vec<String> = (1..=24)
         .flat_map(|trials| [format!("run {}", trials * 100), "exact matrix".to_owned()])
         .collect();
     for round in 0..2 {
         for (at, line) in lines.iter().enumerate() {
             let shuffle = ["fisher_yates", "sattolo", "two_random_n_swaps"][at % 3];
-            let mut fresh = Bench::new(42);
+            let mut fresh = ShuffleWorld::new(42);
             for command in [format!("shuffle {shuffle}"), line.clone()] {
                 let command = command.parse().unwrap();
                 let mut copy = world.clone();
@@ -324,7 +324,7 @@ fn a_question_asked_again_has_the_same_answer() {
     }
 }
 
-/// Lines that bring out whatever the bench answers and refuses.
+/// Lines that bring out whatever the world answers and refuses.
 const SAMPLES: &str = "show\nswap 1 9\nservers\ndraw\nswap 0 1\nreset\nshuffle sort_coin_comparator_insertion\ntrial\n\
     shuffle two_random_n_swaps k=1\nrun 500\nchi2\nchi2 first\nexact p0\nexact first\nexact matrix\nexact permutations\n\
     exact failover 2\nservers\nservers dead=2 retries=0\nservers dead=9\nclients 2 seeds=own\nclients 2\nclients 3 dead=0\n\
@@ -347,7 +347,7 @@ fn has_english(text: &str) -> bool {
 
 #[test]
 fn whatever_it_says_it_says_in_both_languages() {
-    let mut bench = Bench::new(42);
+    let mut world = ShuffleWorld::new(42);
     let mut said = 0;
     let mut look = |line: &str, it: &dyn Tell| {
         let [en, zh] = Lang::ALL.map(|lang| it.told(lang));
@@ -356,7 +356,7 @@ fn whatever_it_says_it_says_in_both_languages() {
         said += usize::from(en != zh);
     };
     for line in SAMPLES.lines() {
-        match bench.apply(&line.parse::<Command>().unwrap()) {
+        match world.apply(&line.parse::<Command>().unwrap()) {
             Ok(events) => events.iter().for_each(|event| look(line, event)),
             Err(refusal) => {
                 assert_ne!(refusal.message.en(), refusal.message.zh(), "{line}");
@@ -386,14 +386,14 @@ fn a_table_keeps_its_columns_in_chinese() {
         let last = header.rfind("  ").unwrap() + 2;
         [width(&header[..upto]), width(&header[..last])]
     };
-    let mut bench = Bench::new(42);
+    let mut world = ShuffleWorld::new(42);
     for (line, header) in [
         ("run 900", 1),
         ("exact first", 0),
         ("exact failover 1", 0),
         ("servers", 1),
     ] {
-        let events = bench.apply(&line.parse().unwrap()).unwrap();
+        let events = world.apply(&line.parse().unwrap()).unwrap();
         let [en, zh] = Lang::ALL.map(|lang| {
             let told = events[0].told(lang);
             ends(told.lines().nth(header).unwrap())

@@ -1,7 +1,7 @@
-//! The timer bench and the task bench, as scripts one can read aloud: `>` a line, and what it prints.
+//! The timer world and the task world, as scripts one can read aloud: `>` a line, and what it prints.
 
-use labs::tasks::TaskBench;
-use labs::timers::TimerBench;
+use labs::tasks::TaskWorld;
+use labs::timers::TimerWorld;
 use lesson::{Block, Lang, Lesson, Tell, World};
 
 mod common;
@@ -13,7 +13,7 @@ fn plays<W: World>(script: &str) {
 
 #[test]
 fn a_cancel_at_the_deadline_is_too_late_and_a_period_does_not_drift() {
-    plays::<TimerBench>(
+    plays::<TimerWorld>(
         "
 > add 1 30
 timer 1 fires at 30
@@ -45,7 +45,7 @@ nothing is pending
 
 #[test]
 fn a_heap_is_only_partly_ordered_and_a_wheel_cascades() {
-    plays::<TimerBench>(
+    plays::<TimerWorld>(
         "
 > new slots=8
 binary heap, 4-ary heap, hashed wheel of 8 slots, wheel of 8,6,6,6,6 bits
@@ -91,15 +91,15 @@ wheel                   0          5          4            0         1         0
 
 #[test]
 fn so_many_timers_are_loaded_and_no_more() {
-    let mut bench = TimerBench::new(1);
-    bench.apply(&"load 20000 9".parse().unwrap()).unwrap();
-    let refusal = bench.apply(&"load 1 9".parse().unwrap()).unwrap_err();
+    let mut world = TimerWorld::new(1);
+    world.apply(&"load 20000 9".parse().unwrap()).unwrap();
+    let refusal = world.apply(&"load 1 9".parse().unwrap()).unwrap_err();
     assert_eq!(refusal.message.zh(), "最多装入 20000 个定时器");
 }
 
 #[test]
 fn a_load_costs_each_structure_its_own() {
-    plays::<TimerBench>(
+    plays::<TimerWorld>(
         "
 > load 10000 100000 cancel=50
 10000 timers with delays of 1 to 100000, 4988 of them cancelled
@@ -140,7 +140,7 @@ hashed wheel     3841957 operations    64 slots: too much work
 
 #[test]
 fn a_coarse_wheel_says_how_early_it_may_be() {
-    plays::<TimerBench>(
+    plays::<TimerWorld>(
         "
 > advance 6
 time 6, 0 pending
@@ -157,14 +157,14 @@ end of the slot   at 30, 5 late; at any moment of a tick on time to 9 late
 
 /// A stage marks what the last line changed; a question changes nothing, so it leaves the marks.
 #[test]
-fn the_bench_knows_how_it_was_before_the_last_line_that_changed_it() {
-    let mut bench = TimerBench::new(1);
+fn the_world_knows_how_it_was_before_the_last_line_that_changed_it() {
+    let mut world = TimerWorld::new(1);
     let mut apply = |line: &str| {
-        let before = bench.clone();
-        bench
-            .apply(&line.parse().expect("a line of the bench"))
+        let before = world.clone();
+        world
+            .apply(&line.parse().expect("a line of the world"))
             .expect("it can be done");
-        (before, bench.clone())
+        (before, world.clone())
     };
     apply("new slots=8 bits=3,3,3");
     apply("add 1 50");
@@ -180,7 +180,7 @@ fn the_bench_knows_how_it_was_before_the_last_line_that_changed_it() {
 
 #[test]
 fn a_node_that_dies_before_the_reply_doubles_an_effect_unless_the_consumer_is_idempotent() {
-    plays::<TaskBench>(
+    plays::<TaskWorld>(
         "
 > schedule 0 5
 task 0 goes to shard 0
@@ -248,7 +248,7 @@ there is no node 7
 /// at once, so that the calls end.
 #[test]
 fn a_consumer_that_knows_a_key_answers_at_once_and_the_calls_end() {
-    plays::<TaskBench>(
+    plays::<TaskWorld>(
         "
 > cluster delivery=callback idempotent=yes
 cluster nodes=3 shards=6 replicas=1 delivery=callback idempotent=yes fencing=no
@@ -278,14 +278,14 @@ time 80
 /// An ideograph is as wide as two letters: the numbers stand below each other in both languages.
 #[test]
 fn a_table_keeps_its_columns_in_chinese() {
-    let mut bench = TimerBench::new(7);
+    let mut world = TimerWorld::new(7);
     let wide = |line: &str| -> usize {
         let letters = line.chars();
         letters.map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
     };
     let mut looked_at = 0;
     for line in ["load 300 900", "counts", "budget 1000"] {
-        for event in bench.apply(&line.parse().unwrap()).unwrap() {
+        for event in world.apply(&line.parse().unwrap()).unwrap() {
             let [en, zh] = Lang::ALL.map(|lang| event.told(lang));
             for (en, zh) in en.lines().zip(zh.lines()) {
                 let columns = match (en.find(" operations "), zh.find(" 次操作")) {
@@ -318,11 +318,11 @@ fn what_is_wrong_with_a_line_is_said_in_chinese() {
             assert!(left.is_empty(), "`{line}`: {zh}: {left:?}");
         }
     }
-    said::<TimerBench>(
+    said::<TimerWorld>(
         ";ad;new slots=0;new bits=1;add;add x;add 1;add 1 x;add 1 5 every=0;add 1 5 each=3;load;load 5;load 5 5 cancel=200;\
          advance;advance 0;heap;heap 3;budget;coarse;coarse 5;show all",
     );
-    said::<TaskBench>(
+    said::<TaskWorld>(
         ";clusters;cluster nodes=0;cluster delivery=post;cluster size=3;schedule;schedule x;schedule 1;load;load 5;run;run 0;\
          kill;kill 99;slow;lose;moved;moved 5;moved 5 5;score now",
     );
@@ -354,7 +354,7 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             assert!(!solves::<W>(id, challenge, way), "#{challenge} by `{way}`");
         }
     }
-    ways::<TimerBench>(
+    ways::<TimerWorld>(
         "heap",
         "third",
         &[
@@ -366,7 +366,7 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             "add 1 10;add 2 20;add 3 40;add 4 30",
         ],
     );
-    ways::<TimerBench>(
+    ways::<TimerWorld>(
         "wheel",
         "shape",
         &[
@@ -379,13 +379,13 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             "new bits=6,6;load 2000 4000;advance 3000",
         ],
     );
-    ways::<TimerBench>(
+    ways::<TimerWorld>(
         "early",
         "never-early",
         &["coarse 10 1;coarse 10 11", "advance 3;coarse 10 31"],
         &["coarse 10 20", "coarse 10 19"],
     );
-    ways::<TaskBench>(
+    ways::<TaskWorld>(
         "rebalancing",
         "two-deaths",
         &[
@@ -399,7 +399,7 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             "load 9 100;kill 0;run 12",
         ],
     );
-    ways::<TaskBench>(
+    ways::<TaskWorld>(
         "hourly",
         "lose",
         &[
@@ -411,7 +411,7 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             "cluster hour=20;schedule 0 5",
         ],
     );
-    ways::<TaskBench>(
+    ways::<TaskWorld>(
         "exactly-once",
         "loss",
         &[
@@ -423,7 +423,7 @@ fn a_challenge_accepts_every_way_that_reaches_its_goal() {
             "cluster delivery=queue idempotent=yes replicas=0;load 30 5;slow 3;run 6;kill 0",
         ],
     );
-    ways::<TaskBench>(
+    ways::<TaskWorld>(
         "exactly-once",
         "slow",
         &[

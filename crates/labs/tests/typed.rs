@@ -1,10 +1,10 @@
 //! What people type who have not read the manual: it is read as they mean it, or answered with what they need.
 
-use labs::ids::IdBench;
+use labs::ids::IdWorld;
 use labs::raft::Raft;
-use labs::shuffle::Bench;
-use labs::tasks::TaskBench;
-use labs::timers::TimerBench;
+use labs::shuffle::ShuffleWorld;
+use labs::tasks::TaskWorld;
+use labs::timers::TimerWorld;
 use lesson::World;
 
 mod common;
@@ -40,13 +40,13 @@ fn a_verb_of_another_tool_is_answered_by_ours() {
         let expected = format!("`{verb}` is not a command; did you mean {ours}? `help` lists all");
         assert_eq!(message, expected);
     }
-    assert!(wrong::<TaskBench>("crash 1").contains("`kill`"));
-    assert!(wrong::<TaskBench>("status").contains("`shards`"));
-    assert!(wrong::<TimerBench>("tick 5").contains("`advance`"));
-    assert!(wrong::<IdBench>("generate a").contains("`next`"));
-    assert!(wrong::<Bench>("random").contains("`draw`"));
+    assert!(wrong::<TaskWorld>("crash 1").contains("`kill`"));
+    assert!(wrong::<TaskWorld>("status").contains("`shards`"));
+    assert!(wrong::<TimerWorld>("tick 5").contains("`advance`"));
+    assert!(wrong::<IdWorld>("generate a").contains("`next`"));
+    assert!(wrong::<ShuffleWorld>("random").contains("`draw`"));
     assert!(wrong::<Raft>("崩溃 1").contains("`crash`"));
-    assert!(wrong::<TaskBench>("帮助").contains("`help`"));
+    assert!(wrong::<TaskWorld>("帮助").contains("`help`"));
     assert_eq!(
         wrong::<Raft>("frobnicate"),
         "`frobnicate` is not a command; `help` lists all"
@@ -68,11 +68,11 @@ fn capitals_prompts_and_full_width_signs_are_no_obstacle() {
     read_as::<Raft>("Deliver ALL", "deliver all");
     read_as::<Raft>("write a 1 Hello", "write a 1 Hello");
     read_as::<Raft>("restart 1 prevote＝on", "restart 1 prevote=on");
-    read_as::<IdBench>("Next a ５", "next a 5");
-    read_as::<IdBench>("skew a －3", "skew a -3");
-    read_as::<Bench>("Shuffle Fisher_Yates", "shuffle fisher_yates");
-    read_as::<TimerBench>("new bits=8，6，6", "new bits=8,6,6");
-    read_as::<TaskBench>("Kill　ｎ1", "kill 1");
+    read_as::<IdWorld>("Next a ５", "next a 5");
+    read_as::<IdWorld>("skew a －3", "skew a -3");
+    read_as::<ShuffleWorld>("Shuffle Fisher_Yates", "shuffle fisher_yates");
+    read_as::<TimerWorld>("new bits=8，6，6", "new bits=8,6,6");
+    read_as::<TaskWorld>("Kill　ｎ1", "kill 1");
 }
 
 #[test]
@@ -135,7 +135,7 @@ node 1 is up",
 
 #[test]
 fn a_node_is_done_with_as_it_is() {
-    plays::<TaskBench>(
+    plays::<TaskWorld>(
         "
 > heal all
 all nodes are up
@@ -161,20 +161,20 @@ fn a_name_that_is_nearly_right_is_answered_by_the_right_one() {
         ("fisher-yates", "fisher_yates"),
         ("naive", "naive_swap_i_with_any"),
     ] {
-        let message = wrong::<Bench>(&format!("shuffle {line}"));
+        let message = wrong::<ShuffleWorld>(&format!("shuffle {line}"));
         assert_eq!(
             message,
             format!("`{line}` is not a shuffle; did you mean `{name}`?")
         );
     }
-    assert!(wrong::<Bench>("shuffle sort").contains("expected `two_random_n_swaps`"));
-    read_as::<Bench>("run 1,000,000", "run 1000000");
-    read_as::<IdBench>(
+    assert!(wrong::<ShuffleWorld>("shuffle sort").contains("expected `two_random_n_swaps`"));
+    read_as::<ShuffleWorld>("run 1,000,000", "run 1000000");
+    read_as::<IdWorld>(
         "decode \"1541815603606036481\"",
         "decode 1541815603606036481",
     );
     assert_eq!(
-        wrong::<TaskBench>("cluster nodes = 3"),
+        wrong::<TaskWorld>("cluster nodes = 3"),
         "`nodes` wants a value without a blank: `nodes=..`"
     );
 }

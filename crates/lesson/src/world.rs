@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::lang::{Lang, Sentence, Tell};
 
-/// A small world with an engine inside: one store and its clients, five Raft nodes and a network, a shuffle on a bench.
+/// A small world with an engine inside: one store and its clients, five Raft nodes and a network, a row that is shuffled.
 ///
 /// A world is a value. It has no clock, no I/O and no chance of its own beyond its seed, so that a replay of the same
 /// commands gives the same events and an equal world, natively and in WebAssembly.

@@ -126,7 +126,7 @@ pub(super) fn meant(text: &str, wrong: &Range<usize>, verbs: &[Verb]) -> Option<
 mod tests {
     use super::*;
     use labs::etcd::Etcd;
-    use labs::shuffle::Bench;
+    use labs::shuffle::ShuffleWorld;
     use lesson::{Player, World};
 
     use crate::rooms::{Errand, Room, in_room_of};
@@ -139,14 +139,14 @@ mod tests {
     #[test]
     fn a_world_without_further_words_completes_the_first_word_of_a_line() {
         assert_eq!(
-            of::<Bench>("s"),
+            of::<ShuffleWorld>("s"),
             ["shuffle", "step", "swap", "servers", "show"]
         );
-        assert_eq!(of::<Bench>("sw"), ["swap"]);
+        assert_eq!(of::<ShuffleWorld>("sw"), ["swap"]);
         assert!(
-            of::<Bench>("swap").is_empty()
-                && of::<Bench>("swap 1").is_empty()
-                && of::<Bench>("").is_empty()
+            of::<ShuffleWorld>("swap").is_empty()
+                && of::<ShuffleWorld>("swap 1").is_empty()
+                && of::<ShuffleWorld>("").is_empty()
         );
         assert_eq!(current_line("new 7\ndr\ntrial", 8), "dr");
     }
@@ -219,7 +219,7 @@ mod tests {
     fn a_verb_that_is_almost_one_is_recognised() {
         let meant = |text: &str, word: &str| {
             let start = text.find(word).unwrap();
-            meant(text, &(start..start + word.len()), Bench::verbs())
+            meant(text, &(start..start + word.len()), ShuffleWorld::verbs())
         };
         assert_eq!(meant("shufle fisher_yates", "shufle"), Some("shuffle"));
         assert_eq!(meant("new 5\ntrail", "trail"), Some("trial"));

@@ -372,7 +372,7 @@ fn restore_error(error: &RestoreError, lang: Lang) -> String {
 
 #[cfg(test)]
 mod tests {
-    use labs::shuffle::Bench;
+    use labs::shuffle::ShuffleWorld;
     use lesson::{Link, World};
 
     use super::*;
@@ -391,7 +391,8 @@ mod tests {
             "#v1.shuffle.7.swep.1",
             "#v1.shuffle.7.swap+2+9.1",
         ] {
-            let opened = Link::decode(hash, &[Bench::NAME]).and_then(|link| link.open::<Bench>());
+            let opened = Link::decode(hash, &[ShuffleWorld::NAME])
+                .and_then(|link| link.open::<ShuffleWorld>());
             let error = opened.map(|player| player.len()).unwrap_err();
             let said = link_error(&error, Lang::Zh);
             let outside = said.split('`').step_by(2);

@@ -13,7 +13,7 @@
 
 use charts::Twin;
 use goroutines::{Machine, Value};
-use labs::go::{Event, GoBench};
+use labs::go::{Event, GoWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -30,14 +30,14 @@ mod timeline;
 
 mod words;
 
-/// The stage of [`GoBench`].
+/// The stage of [`GoWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoRoom;
 
 impl Room for GoRoom {
-    type World = GoBench;
+    type World = GoWorld;
 
-    fn draw(scene: &Scene<GoBench>) -> Html {
+    fn draw(scene: &Scene<GoWorld>) -> Html {
         let Some(machine) = scene.world.machine() else {
             return html! { <div class="go-room"><p class="empty">{ words::empty(scene.lang) }</p></div> };
         };
@@ -58,11 +58,11 @@ impl Room for GoRoom {
         }
     }
 
-    fn twin(bench: &GoBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<GoBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<GoWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -70,22 +70,22 @@ impl Room for GoRoom {
         words::moment(entry.events(), lang)
     }
 
-    fn points(bench: &GoBench, lang: Lang) -> Vec<Point> {
-        let Some(machine) = bench.machine() else {
+    fn points(world: &GoWorld, lang: Lang) -> Vec<Point> {
+        let Some(machine) = world.machine() else {
             return Vec::new();
         };
         let variables = shown(&machine).into_iter().map(|(id, value)| Point {
             label: words::variable(&id, value, &machine, lang),
             id: variable_id(&id),
         });
-        let goroutines = grid::columns(bench, &machine).into_iter().map(|at| Point {
+        let goroutines = grid::columns(world, &machine).into_iter().map(|at| Point {
             id: format!("g{}", at + 1),
             label: words::goroutine(&machine, at, lang),
         });
         variables.chain(goroutines).collect()
     }
 
-    fn why(branch: &Branch<GoBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<GoWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }

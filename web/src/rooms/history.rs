@@ -74,19 +74,19 @@ pub fn history_of<W: World, T: Default + PartialEq>(
 
 #[cfg(test)]
 mod tests {
-    use labs::timers::TimerBench;
+    use labs::timers::TimerWorld;
     use lesson::Player;
 
     use super::*;
 
     #[test]
     fn a_chain_has_a_link_for_each_change_and_says_where_it_had_to_stop() {
-        let mut player: Player<TimerBench> = Player::new(1);
+        let mut player: Player<TimerWorld> = Player::new(1);
         for line in ["add 1 50", "counts", "add 2 50", "cancel 1"] {
             player.act(line.parse().expect("a line"));
         }
         let told = |most, lang| {
-            let look = |bench: &TimerBench| bench.binary().pending();
+            let look = |world: &TimerWorld| world.binary().pending();
             let say = |was: &_, is: &_, _: &_| vec![(format!("{was} to {is}"), String::new())];
             let chain = history_of((player.branch(), 4), most, lang, look, say);
             let links = chain.into_iter();

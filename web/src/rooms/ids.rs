@@ -1,4 +1,4 @@
-//! The id bench on the stage: the 64 bits with borders that can be moved, what they buy, and the ids as they are made.
+//! The id world on the stage: the 64 bits with borders that can be moved, what they buy, and the ids as they are made.
 //!
 //! ```text
 //!   ribbon     0|time ........|node ..|step ...     drag a border, type a number: a line `layout ..` in the log
@@ -12,7 +12,7 @@
 //! Sonyflake's layout, with the machine below the sequence, is compared in words and not drawn.
 
 use charts::Twin;
-use labs::ids::{Event, IdBench};
+use labs::ids::{Event, IdWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -35,14 +35,14 @@ mod timeline;
 mod moment;
 mod words;
 
-/// The stage of [`IdBench`].
+/// The stage of [`IdWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct IdRoom;
 
 impl Room for IdRoom {
-    type World = IdBench;
+    type World = IdWorld;
 
-    fn draw(scene: &Scene<IdBench>) -> Html {
+    fn draw(scene: &Scene<IdWorld>) -> Html {
         let view = View::of(scene.world);
         let shown = view.shown(scene.pointed, scene.last);
         let started = !scene.world.processes().is_empty() || !view.columns.is_empty();
@@ -57,11 +57,11 @@ impl Room for IdRoom {
         }
     }
 
-    fn twin(bench: &IdBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<IdBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<IdWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -69,27 +69,27 @@ impl Room for IdRoom {
         moment::moment(entry, lang)
     }
 
-    fn points(bench: &IdBench, lang: Lang) -> Vec<Point> {
-        let view = View::of(bench);
+    fn points(world: &IdWorld, lang: Lang) -> Vec<Point> {
+        let view = View::of(world);
         let mut points: Vec<Point> = ribbon::FIELDS
             .iter()
             .map(|field| Point {
                 id: field_id(field),
-                label: words::field_label(field, bench.layout(), lang),
+                label: words::field_label(field, world.layout(), lang),
             })
             .collect();
         points.extend(view.rows.iter().map(|name| Point {
             id: process_id(name),
-            label: words::process_label(bench, name, lang),
+            label: words::process_label(world, name, lang),
         }));
         points.extend(view.columns.iter().map(|&place| Point {
             id: made_id(place),
-            label: words::made_label(bench, place, lang),
+            label: words::made_label(world, place, lang),
         }));
         points
     }
 
-    fn why(branch: &Branch<IdBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<IdWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }
@@ -116,11 +116,11 @@ mod tests {
     use super::super::Line;
     use super::*;
 
-    fn played(seed: u64) -> Player<IdBench> {
+    fn played(seed: u64) -> Player<IdWorld> {
         let mut player = labs::samples::played(seed, 24);
         // A duplicate, and a last line that ends no process.
         for line in ["start x", "next x", "clone x y", "next y", "show"] {
-            player.act(line.parse().expect("a line of the bench"));
+            player.act(line.parse().expect("a line of the world"));
         }
         player
     }
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn what_is_not_there_is_not_answered() {
-        let fresh = Player::<IdBench>::new(0);
+        let fresh = Player::<IdWorld>::new(0);
         for id in [
             "process a",
             "id 1",
@@ -208,9 +208,9 @@ mod tests {
             ),
         ];
         for (lines, words) in runs {
-            let mut player: Player<IdBench> = Player::new(1);
+            let mut player: Player<IdWorld> = Player::new(1);
             for line in lines.split(';') {
-                player.act(line.parse().expect("a line of the bench"));
+                player.act(line.parse().expect("a line of the world"));
             }
             let last = player.last().expect("it was played").events();
             let Twin {
@@ -248,7 +248,7 @@ mod tests {
 
     #[test]
     fn a_layout_keeps_its_words_apart_whatever_its_bits() {
-        assert_eq!(IdBench::NAME, "ids");
+        assert_eq!(IdWorld::NAME, "ids");
         for node in 0..=22 {
             for step in 0..=22 - node {
                 let layout = ids::Layout::new(0, node, step).expect("they fit");

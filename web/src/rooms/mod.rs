@@ -1,7 +1,7 @@
 //! One stage per world: how it is drawn, told in words, drawn into the timeline, and questioned.
 //!
 //! A [`Room`] is a handful of functions from a world (and what just happened in it) to what a page shows. It holds no
-//! state and asks for nothing: the bench calls it again after every message. To add a world, write its room in a file
+//! state and asks for nothing: the lesson page calls it again after every message. To add a world, write its room in a file
 //! of its own and name it in [`for_rooms!`](crate::for_rooms).
 //!
 //! ```text

@@ -10,7 +10,7 @@
 //! ```
 
 use charts::Twin;
-use labs::redis::{Event, RedisBench};
+use labs::redis::{Event, RedisWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -27,14 +27,14 @@ mod timeline;
 
 mod words;
 
-/// The stage of [`RedisBench`].
+/// The stage of [`RedisWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RedisRoom;
 
 impl Room for RedisRoom {
-    type World = RedisBench;
+    type World = RedisWorld;
 
-    fn draw(scene: &Scene<RedisBench>) -> Html {
+    fn draw(scene: &Scene<RedisWorld>) -> Html {
         html! {
             <div class="redis-room">
                 { lanes::draw(scene) }
@@ -44,11 +44,11 @@ impl Room for RedisRoom {
         }
     }
 
-    fn twin(bench: &RedisBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &RedisWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<RedisBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<RedisWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -56,19 +56,19 @@ impl Room for RedisRoom {
         words::moment(&entry.command.client, entry.events(), lang)
     }
 
-    fn points(bench: &RedisBench, lang: Lang) -> Vec<Point> {
-        let clients = lanes::clients(bench).into_iter().map(|name| Point {
-            label: words::client(bench, name, lang),
+    fn points(world: &RedisWorld, lang: Lang) -> Vec<Point> {
+        let clients = lanes::clients(world).into_iter().map(|name| Point {
+            label: words::client(world, name, lang),
             id: client_id(name),
         });
-        let stores = stores::shown(bench).iter().map(|id| Point {
+        let stores = stores::shown(world).iter().map(|id| Point {
             id: (*id).to_string(),
-            label: words::store(bench, id, lang),
+            label: words::store(world, id, lang),
         });
         clients.chain(stores).collect()
     }
 
-    fn why(branch: &Branch<RedisBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<RedisWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }

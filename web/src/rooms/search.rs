@@ -14,7 +14,7 @@
 //! over without a look (pale), and, while they are few, the comparisons one below the other in the order they were made.
 
 use charts::Twin;
-use labs::search::{Event, SearchBench};
+use labs::search::{Event, SearchWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -42,14 +42,14 @@ mod words;
 
 mod workshop;
 
-/// The stage of [`SearchBench`].
+/// The stage of [`SearchWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SearchRoom;
 
 impl Room for SearchRoom {
-    type World = SearchBench;
+    type World = SearchWorld;
 
-    fn draw(scene: &Scene<SearchBench>) -> Html {
+    fn draw(scene: &Scene<SearchWorld>) -> Html {
         html! {
             <div class="search-room">
                 { for scene.last.iter().map(|event| looked_at(scene, event)) }
@@ -60,11 +60,11 @@ impl Room for SearchRoom {
         }
     }
 
-    fn twin(bench: &SearchBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &SearchWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<SearchBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<SearchWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -72,24 +72,24 @@ impl Room for SearchRoom {
         words::moment(entry.events(), lang)
     }
 
-    fn points(bench: &SearchBench, lang: Lang) -> Vec<Point> {
-        let mut points = fed::points(bench, lang);
-        points.extend(segments::points(bench, lang));
-        points.extend(terms::points(bench, lang));
+    fn points(world: &SearchWorld, lang: Lang) -> Vec<Point> {
+        let mut points = fed::points(world, lang);
+        points.extend(segments::points(world, lang));
+        points.extend(terms::points(world, lang));
         points
     }
 
-    fn why(branch: &Branch<SearchBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<SearchWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 
-    fn workshop(workshop: &Workshop<SearchBench>) -> Html {
+    fn workshop(workshop: &Workshop<SearchWorld>) -> Html {
         workshop::draw(workshop)
     }
 }
 
 /// The picture of what an event tells; many tell nothing that the index does not show.
-fn looked_at(scene: &Scene<SearchBench>, event: &Event) -> Html {
+fn looked_at(scene: &Scene<SearchWorld>, event: &Event) -> Html {
     match event {
         Event::Intersected {
             names,
@@ -130,7 +130,7 @@ mod tests {
 
     use super::*;
 
-    fn played(seed: u64) -> Player<SearchBench> {
+    fn played(seed: u64) -> Player<SearchWorld> {
         labs::samples::played(seed, 40)
     }
 

@@ -1,7 +1,7 @@
-//! The shuffle bench on the stage: the row, the threads of the running trial, and the answer to the last question.
+//! The shuffle world on the stage: the row, the threads of the running trial, and the answer to the last question.
 
 use charts::Twin;
-use labs::shuffle::{Bench, Event, Move};
+use labs::shuffle::{Event, Move, ShuffleWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -20,14 +20,14 @@ mod words;
 
 mod reasons;
 
-/// The stage of [`Bench`].
+/// The stage of [`ShuffleWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShuffleRoom;
 
 impl Room for ShuffleRoom {
-    type World = Bench;
+    type World = ShuffleWorld;
 
-    fn draw(scene: &Scene<Bench>) -> Html {
+    fn draw(scene: &Scene<ShuffleWorld>) -> Html {
         let answer = scene.world.answer();
         html! {
             <div class={classes!("shuffle-room", answer.is_some().then_some("answered"))}>
@@ -41,14 +41,14 @@ impl Room for ShuffleRoom {
         }
     }
 
-    fn twin(bench: &Bench, last: &[Event], lang: Lang) -> Twin {
-        match bench.answer() {
+    fn twin(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Twin {
+        match world.answer() {
             Some(answer) => answers::twin(answer, lang),
-            None => words::twin(bench, last, lang),
+            None => words::twin(world, last, lang),
         }
     }
 
-    fn timeline(branch: &Branch<Bench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<ShuffleWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -56,8 +56,8 @@ impl Room for ShuffleRoom {
         moments::moment(entry, lang)
     }
 
-    fn points(bench: &Bench, lang: Lang) -> Vec<Point> {
-        let order = bench.order().iter().enumerate();
+    fn points(world: &ShuffleWorld, lang: Lang) -> Vec<Point> {
+        let order = world.order().iter().enumerate();
         order
             .map(|(position, &element)| Point {
                 id: point_id(position),
@@ -66,7 +66,7 @@ impl Room for ShuffleRoom {
             .collect()
     }
 
-    fn why(branch: &Branch<Bench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<ShuffleWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }
@@ -117,11 +117,11 @@ mod tests {
         ];
         for seed in 0..100_u64 {
             let mut random = seed;
-            let mut player: Player<Bench> = Player::new(seed);
+            let mut player: Player<ShuffleWorld> = Player::new(seed);
             for _ in 0..20 {
                 let line =
                     lines[balance::generator::splitmix64(&mut random) as usize % lines.len()];
-                player.act(line.parse().expect("a line of the bench"));
+                player.act(line.parse().expect("a line of the world"));
                 let order = player.world().order();
                 let timeline = ShuffleRoom::timeline(player.branch(), Lang::En);
                 for thread in timeline
@@ -151,7 +151,7 @@ mod tests {
                 );
                 assert_eq!(
                     ShuffleRoom::points(player.world(), Lang::Zh).len(),
-                    Bench::order(player.world()).len()
+                    ShuffleWorld::order(player.world()).len()
                 );
                 let last = why
                     .chain
@@ -164,6 +164,6 @@ mod tests {
                 );
             }
         }
-        assert_eq!(Bench::NAME, "shuffle");
+        assert_eq!(ShuffleWorld::NAME, "shuffle");
     }
 }

@@ -1,4 +1,4 @@
-//! The task bench on the stage: who holds which shard, what is on its way to the consumer, and what became of each task.
+//! The task world on the stage: who holds which shard, what is on its way to the consumer, and what became of each task.
 //!
 //! ```text
 //!   node 0   [shard 0 ‖ primary] [shard 2 | replica] ..    ■ 7 ──>  consumer
@@ -10,7 +10,7 @@
 //! shard has them twice, and the epochs tell who is right. What the last line moved is drawn as arrows.
 
 use charts::Twin;
-use labs::tasks::{Event, TaskBench};
+use labs::tasks::{Event, TaskWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -27,14 +27,14 @@ mod timeline;
 
 mod words;
 
-/// The stage of [`TaskBench`].
+/// The stage of [`TaskWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskRoom;
 
 impl Room for TaskRoom {
-    type World = TaskBench;
+    type World = TaskWorld;
 
-    fn draw(scene: &Scene<TaskBench>) -> Html {
+    fn draw(scene: &Scene<TaskWorld>) -> Html {
         html! {
             <div class="task-room">
                 { moving::draw(scene) }
@@ -45,11 +45,11 @@ impl Room for TaskRoom {
         }
     }
 
-    fn twin(bench: &TaskBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &TaskWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<TaskBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<TaskWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -57,8 +57,8 @@ impl Room for TaskRoom {
         words::moment(entry.events(), lang)
     }
 
-    fn points(bench: &TaskBench, lang: Lang) -> Vec<Point> {
-        let cluster = bench.cluster();
+    fn points(world: &TaskWorld, lang: Lang) -> Vec<Point> {
+        let cluster = world.cluster();
         let nodes = (0..cluster.settings().nodes).map(|node| Point {
             id: node_id(node),
             label: words::node(cluster, node, lang),
@@ -75,7 +75,7 @@ impl Room for TaskRoom {
         nodes.chain(copies).chain(tasks).collect()
     }
 
-    fn why(branch: &Branch<TaskBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<TaskWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }
@@ -102,7 +102,7 @@ mod tests {
     use super::*;
     use crate::rooms::Line;
 
-    fn played(seed: u64) -> Player<TaskBench> {
+    fn played(seed: u64) -> Player<TaskWorld> {
         labs::samples::played(seed, 25)
     }
 
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn what_is_not_there_is_not_answered() {
-        let fresh = Player::<TaskBench>::new(0);
+        let fresh = Player::<TaskWorld>::new(0);
         for id in ["task 1", "node 3", "shard 6 on node 0", "shard 0", ""] {
             let why = TaskRoom::why(fresh.branch(), 0, id, Lang::En);
             assert_eq!(why, None, "`{id}`");
@@ -176,6 +176,6 @@ mod tests {
                 assert!(stroke.from.0 <= stroke.to.0, "seed {seed}: {stroke:?}");
             }
         }
-        assert_eq!(TaskBench::NAME, "tasks");
+        assert_eq!(TaskWorld::NAME, "tasks");
     }
 }

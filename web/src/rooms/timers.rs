@@ -1,4 +1,4 @@
-//! The timer bench on the stage: the same timers in four structures, each with what it has done so far.
+//! The timer world on the stage: the same timers in four structures, each with what it has done so far.
 //!
 //! ```text
 //!   binary heap    tree, and the array that it is      hashed wheel          one dial
@@ -10,7 +10,7 @@
 //! shows its first levels, and a dial a bar per slot.
 
 use charts::Twin;
-use labs::timers::{Event, TimerBench};
+use labs::timers::{Event, TimerWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -31,35 +31,35 @@ mod timeline;
 
 mod words;
 
-/// The stage of [`TimerBench`].
+/// The stage of [`TimerWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerRoom;
 
 impl Room for TimerRoom {
-    type World = TimerBench;
+    type World = TimerWorld;
 
-    fn draw(scene: &Scene<TimerBench>) -> Html {
-        let bench = scene.world;
-        let before = bench.before();
+    fn draw(scene: &Scene<TimerWorld>) -> Html {
+        let world = scene.world;
+        let before = world.before();
         html! {
             <div class="timer-room">
                 { for scene.last.iter().map(|event| match event {
                     Event::Coarse(early) => early::draw(scene, early),
                     _ => html! {},
                 }) }
-                { panel::draw(scene, 0, tree::draw(scene, "binary", 2, bench.binary().queue().array(), &before.binary)) }
-                { panel::draw(scene, 1, tree::draw(scene, "four", 4, bench.four().queue().array(), &before.four)) }
+                { panel::draw(scene, 0, tree::draw(scene, "binary", 2, world.binary().queue().array(), &before.binary)) }
+                { panel::draw(scene, 1, tree::draw(scene, "four", 4, world.four().queue().array(), &before.four)) }
                 { panel::draw(scene, 2, dial::hashed(scene)) }
                 { panel::draw(scene, 3, dial::wheel(scene)) }
             </div>
         }
     }
 
-    fn twin(bench: &TimerBench, last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, last, lang)
+    fn twin(world: &TimerWorld, last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, last, lang)
     }
 
-    fn timeline(branch: &Branch<TimerBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<TimerWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -67,17 +67,17 @@ impl Room for TimerRoom {
         words::moment(entry.events(), lang)
     }
 
-    fn points(bench: &TimerBench, lang: Lang) -> Vec<Point> {
-        let places = place::drawn(bench).into_iter();
+    fn points(world: &TimerWorld, lang: Lang) -> Vec<Point> {
+        let places = place::drawn(world).into_iter();
         places
             .map(|place| Point {
                 id: place.to_string(),
-                label: words::place(bench, place, lang),
+                label: words::place(world, place, lang),
             })
             .collect()
     }
 
-    fn why(branch: &Branch<TimerBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<TimerWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
     use crate::rooms::Line;
 
-    fn played(seed: u64) -> Player<TimerBench> {
+    fn played(seed: u64) -> Player<TimerWorld> {
         labs::samples::played(seed, 30)
     }
 
@@ -98,8 +98,8 @@ mod tests {
     fn every_place_can_be_asked_why_and_the_chain_ends_there() {
         for seed in 0..6_u64 {
             let player = played(seed);
-            let bench = player.world();
-            let points = TimerRoom::points(bench, Lang::En);
+            let world = player.world();
+            let points = TimerRoom::points(world, Lang::En);
             let mut ids: Vec<_> = points.iter().map(|point| point.id.clone()).collect();
             ids.sort();
             ids.dedup();
@@ -109,10 +109,10 @@ mod tests {
                     .unwrap_or_else(|| panic!("seed {seed}: nothing is known of `{id}`"));
                 let place: place::Place = id.parse().expect("the id of a place");
                 assert_eq!(place.to_string(), id);
-                let held = place.holds(bench).expect("there is such a place");
+                let held = place.holds(world).expect("there is such a place");
                 let name = words::place_name(place, Lang::En).to_ascii_lowercase();
                 let last = why.chain.last().expect("a chain has an end");
-                let lies = held.iter().any(|timer| bench.is_live(timer));
+                let lies = held.iter().any(|timer| world.is_live(timer));
                 // Of a run of slots, the chain names the slot.
                 let ends = id.contains('-') || last.what.to_ascii_lowercase().ends_with(&name);
                 assert!(!lies || ends, "seed {seed}, `{id}`: {last:?}");
@@ -141,7 +141,7 @@ mod tests {
     /// A line names the first twelve that it fires.
     #[test]
     fn a_thread_ends_when_its_timer_fires_named_or_not() {
-        let mut player: Player<TimerBench> = Player::new(1);
+        let mut player: Player<TimerWorld> = Player::new(1);
         for line in ["add 1 1 every=1", "add 2 100", "advance 200"] {
             player.act(line.parse().expect("a line"));
         }
@@ -161,7 +161,7 @@ mod tests {
             let all: Vec<usize> = runs.iter().flat_map(|run| run.from..=run.to).collect();
             assert_eq!(all, (0..slots).collect::<Vec<_>>(), "{slots}");
         }
-        let mut player: Player<TimerBench> = Player::new(1);
+        let mut player: Player<TimerWorld> = Player::new(1);
         player.act("add 1 70".parse().expect("a line"));
         let why = TimerRoom::why(player.branch(), 1, "slots 4-7", Lang::En)
             .expect("there are such slots");
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn the_way_of_a_timer_is_told_in_both_languages() {
-        let mut player: Player<TimerBench> = Player::new(1);
+        let mut player: Player<TimerWorld> = Player::new(1);
         player.act("add 1 70".parse().expect("a line"));
         let told = Lang::ALL.map(|lang| {
             let why = TimerRoom::why(player.branch(), 1, "slot 6", lang);
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn what_is_no_place_is_not_answered() {
-        let player = Player::<TimerBench>::new(1);
+        let player = Player::<TimerWorld>::new(1);
         for id in [
             "",
             "binary",
@@ -207,6 +207,6 @@ mod tests {
             let why = TimerRoom::why(player.branch(), player.position(), id, Lang::En);
             assert_eq!(why, None, "`{id}`");
         }
-        assert_eq!(TimerBench::NAME, "timers");
+        assert_eq!(TimerWorld::NAME, "timers");
     }
 }

@@ -1,7 +1,7 @@
 //! The write-ahead log on the stage, as a tape of records, and below it what the member and its backend file have.
 
 use charts::Twin;
-use labs::wal::{Event, WalBench};
+use labs::wal::{Event, WalWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ use crate::words::Lang;
 mod tape;
 mod words;
 
-/// The stage of [`WalBench`].
+/// The stage of [`WalWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WalRoom;
 
@@ -20,15 +20,15 @@ pub struct WalRoom;
 const REPLAY_MAX: u64 = 5_000;
 
 impl Room for WalRoom {
-    type World = WalBench;
+    type World = WalWorld;
 
-    fn draw(scene: &Scene<WalBench>) -> Html {
-        let (bench, lang) = (scene.world, scene.lang);
-        let rows = words::rows(bench, lang);
+    fn draw(scene: &Scene<WalWorld>) -> Html {
+        let (world, lang) = (scene.world, scene.lang);
+        let rows = words::rows(world, lang);
         html! {
             <div class="wal-room">
                 { tape::draw(scene) }
-                <p>{ words::member(bench, lang) }</p>
+                <p>{ words::member(world, lang) }</p>
                 if !rows.is_empty() {
                     <div class="nodes">
                         <table>
@@ -44,11 +44,11 @@ impl Room for WalRoom {
         }
     }
 
-    fn twin(bench: &WalBench, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, lang)
+    fn twin(world: &WalWorld, _last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, lang)
     }
 
-    fn timeline(branch: &Branch<WalBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<WalWorld>, lang: Lang) -> Timeline {
         let mut timeline = Timeline::of(branch);
         let mut member = vec![(0.0, Line::Single)];
         for (i, entry) in branch.log().iter().enumerate() {
@@ -75,31 +75,31 @@ impl Room for WalRoom {
         timeline
     }
 
-    fn moment(entry: &Entry<WalBench>, lang: Lang) -> String {
+    fn moment(entry: &Entry<WalWorld>, lang: Lang) -> String {
         words::moment(&entry.command, entry.events(), lang)
     }
 
-    fn points(bench: &WalBench, lang: Lang) -> Vec<Point> {
-        let shown = tape::shown(bench);
+    fn points(world: &WalWorld, lang: Lang) -> Vec<Point> {
+        let shown = tape::shown(world);
         let points = shown.map(|number| Point {
             id: format!("record {number}"),
-            label: words::record(bench, number, lang),
+            label: words::record(world, number, lang),
         });
         points.collect()
     }
 
-    fn why(branch: &Branch<WalBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<WalWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         let number: usize = point.strip_prefix("record ")?.parse().ok()?;
         let world = branch.world_at(position);
         if !tape::shown(&world).contains(&number) {
             return None;
         }
-        let look = |bench: &WalBench| {
-            let placed = bench.tape().get(number - 1)?;
-            Some((placed.at, placed.record.crc, bench.harm(number)))
+        let look = |world: &WalWorld| {
+            let placed = world.tape().get(number - 1)?;
+            Some((placed.at, placed.record.crc, world.harm(number)))
         };
-        let say = |_: &_, now: &Option<_>, bench: &WalBench| match now {
-            Some(_) => vec![(words::record(bench, number, lang), String::new())],
+        let say = |_: &_, now: &Option<_>, world: &WalWorld| match now {
+            Some(_) => vec![(words::record(world, number, lang), String::new())],
             None => vec![(words::gone(number, lang), String::new())],
         };
         let chain: Vec<Reason> = history_of((branch, position), REPLAY_MAX, lang, look, say);

@@ -1,7 +1,7 @@
 //! ZooKeeper on the stage: its nodes with their owners and watches, and a queue for a lock, drawn for both kinds of watches.
 
 use charts::Twin;
-use labs::zookeeper::{Event, ZooBench};
+use labs::zookeeper::{Event, ZooWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
 
@@ -16,19 +16,19 @@ mod timeline;
 
 mod words;
 
-/// The stage of [`ZooBench`].
+/// The stage of [`ZooWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZooRoom;
 
 impl Room for ZooRoom {
-    type World = ZooBench;
+    type World = ZooWorld;
 
-    fn draw(scene: &Scene<ZooBench>) -> Html {
-        let (bench, lang) = (scene.world, scene.lang);
-        let by_hand = places::by_hand(bench, lang);
+    fn draw(scene: &Scene<ZooWorld>) -> Html {
+        let (world, lang) = (scene.world, scene.lang);
+        let by_hand = places::by_hand(world, lang);
         html! {
             <div class="zoo-room">
-                if let Some(queues) = bench.queues() {
+                if let Some(queues) = world.queues() {
                     { for queues.iter().map(|it| queue(scene, &words::queue_title(it, lang), &places::of_queue(it, lang))) }
                 }
                 { for by_hand.iter().map(|(parent, places)| queue(scene, &words::by_hand_title(parent, lang), places)) }
@@ -37,11 +37,11 @@ impl Room for ZooRoom {
         }
     }
 
-    fn twin(bench: &ZooBench, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(bench, lang)
+    fn twin(world: &ZooWorld, _last: &[Event], lang: Lang) -> Twin {
+        words::twin(world, lang)
     }
 
-    fn timeline(branch: &Branch<ZooBench>, lang: Lang) -> Timeline {
+    fn timeline(branch: &Branch<ZooWorld>, lang: Lang) -> Timeline {
         timeline::timeline(branch, lang)
     }
 
@@ -49,12 +49,12 @@ impl Room for ZooRoom {
         words::moment(&entry.command.client, entry.events(), lang)
     }
 
-    fn points(bench: &ZooBench, lang: Lang) -> Vec<Point> {
-        let clients = bench.clients().keys().map(|name| Point {
+    fn points(world: &ZooWorld, lang: Lang) -> Vec<Point> {
+        let clients = world.clients().keys().map(|name| Point {
             id: format!("client {name}"),
-            label: words::client(bench, name, lang),
+            label: words::client(world, name, lang),
         });
-        let queues = bench.queues().into_iter().flatten();
+        let queues = world.queues().into_iter().flatten();
         let places = queues.flat_map(|queue| places::of_queue(queue, lang));
         let waiters = places.map(|place| Point {
             id: place.id,
@@ -63,7 +63,7 @@ impl Room for ZooRoom {
         clients.chain(waiters).collect()
     }
 
-    fn why(branch: &Branch<ZooBench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+    fn why(branch: &Branch<ZooWorld>, position: usize, point: &str, lang: Lang) -> Option<Why> {
         reasons::why(branch, position, point, lang)
     }
 }

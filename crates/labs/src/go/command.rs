@@ -1,4 +1,4 @@
-//! The language of the scheduler's bench: Go, and a few verbs.
+//! The language of the Go world: Go, and a few verbs.
 
 use std::fmt;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! What the scheduler's bench tells.
+//! What the Go world tells.
 
 use std::fmt;
 use std::rc::Rc;

@@ -58,7 +58,7 @@ mod tests {
     use lesson::{Player, World};
 
     use super::*;
-    use crate::go::GoBench;
+    use crate::go::GoWorld;
 
     /// With `n++` only, what is missing at the end are the updates that were lost.
     #[test]
@@ -67,7 +67,7 @@ mod tests {
         let mut random = raft::Random::new(5);
         let mut seen = std::collections::BTreeSet::new();
         for run in 0..200 {
-            let mut player = Player::<GoBench>::new(1);
+            let mut player = Player::<GoWorld>::new(1);
             player.act(PROGRAM.parse().expect("a program"));
             player.act("run g1".parse().expect("a line"));
             for _ in 0..20 {
@@ -75,18 +75,18 @@ mod tests {
                 player.act(line.parse().expect("a line"));
             }
             player.act("run".parse().expect("a line"));
-            let bench = player.world();
-            let lost = overwrites(bench.steps()).into_iter().flatten();
+            let world = player.world();
+            let lost = overwrites(world.steps()).into_iter().flatten();
             let lost = lost.map(|it| match (it.held, it.read) {
                 (Value::Int(held), Value::Int(read)) => held - read,
                 other => panic!("{other:?} are no numbers"),
             });
             let lost: i64 = lost.sum();
-            let machine = bench.machine().expect("there is a program");
+            let machine = world.machine().expect("there is a program");
             let printed: i64 = machine.printed().trim().parse().expect("a number");
-            assert_eq!(printed, 4 - lost, "run {run}: {:?}", bench.steps());
+            assert_eq!(printed, 4 - lost, "run {run}: {:?}", world.steps());
             seen.insert(lost);
         }
-        assert!(seen.len() > 2, "{seen:?} of {}", GoBench::NAME);
+        assert!(seen.len() > 2, "{seen:?} of {}", GoWorld::NAME);
     }
 }

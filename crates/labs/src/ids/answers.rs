@@ -9,7 +9,7 @@ use lesson::{Lang, Sentence, Tell};
 
 use super::command::Need;
 use super::event::Overtakes;
-use super::{Event, IdBench};
+use super::{Event, IdWorld};
 
 /// Something that a layout should have enough of.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -142,7 +142,7 @@ fn width(text: &str) -> usize {
     text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
 }
 
-impl IdBench {
+impl IdWorld {
     /// Whether the layout has what is needed, and by how much not.
     pub(super) fn meets(&self, need: Need) -> Event {
         let budget = self.layout.budget();

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use ids::generator::Held;
 use lesson::{Refusal, Sentence};
 
-use super::{Cause, Earlier, Event, IdBench, Issued, MOST_IDS, Overtakes};
+use super::{Cause, Earlier, Event, IdWorld, Issued, MOST_IDS, Overtakes};
 
 /// Calls of a process that have not returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct Queue {
 }
 
 /// Calls.
-impl IdBench {
+impl IdWorld {
     pub(super) fn next(&mut self, name: &str, count: u32) -> Result<Vec<Event>, Refusal> {
         let process = self.process(name)?;
         let (node, clock) = (process.generator.node(), self.clock(process));
@@ -140,7 +140,7 @@ impl IdBench {
 }
 
 /// Clocks.
-impl IdBench {
+impl IdWorld {
     /// Steps a clock, and lets the calls go on that waited for what it shows now.
     pub(super) fn step_clock(&mut self, name: &str, ms: i64) -> Vec<Event> {
         let now = self.now;
@@ -198,7 +198,7 @@ impl IdBench {
 }
 
 /// Ids.
-impl IdBench {
+impl IdWorld {
     fn keep(&mut self, name: &str, id: i64) -> Event {
         let place = self.issued.len();
         let process = self.processes[name].number;

@@ -1,4 +1,4 @@
-//! The language of the id bench: what a line can say.
+//! The language of the id world: what a line can say.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,7 +11,7 @@ use lesson::{ParseError, Sentence, Verb};
 use crate::help::{self, Help};
 use crate::line::{Line, Word, after_han, read};
 
-/// What one can ask of the id bench.
+/// What one can ask of the id world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// How the bits are split.

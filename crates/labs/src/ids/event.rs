@@ -1,4 +1,4 @@
-//! What happens on the id bench, and how it is told in both languages.
+//! What happens on the id world, and how it is told in both languages.
 
 use std::fmt;
 use std::rc::Rc;

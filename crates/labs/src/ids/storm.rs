@@ -7,7 +7,7 @@ use std::fmt;
 use balance::generator::splitmix64;
 use lesson::{Lang, Refusal, Tell};
 
-use super::{Cause, Event, IdBench};
+use super::{Cause, Event, IdWorld};
 
 /// More processes than these are not cloned in a storm.
 const FLEET: usize = 5;
@@ -111,7 +111,7 @@ impl Cause {
     }
 }
 
-impl IdBench {
+impl IdWorld {
     /// Things happen until so many ids are made.
     pub(super) fn storm(&mut self, ids: u32) -> Result<Vec<Event>, Refusal> {
         if self.processes.is_empty() {

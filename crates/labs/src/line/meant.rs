@@ -146,7 +146,8 @@ pub fn meant_by<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opt
 mod tests {
     use super::*;
     use crate::{
-        etcd::Etcd, ids::IdBench, raft::Raft, shuffle::Bench, tasks::TaskBench, timers::TimerBench,
+        etcd::Etcd, ids::IdWorld, raft::Raft, shuffle::ShuffleWorld, tasks::TaskWorld,
+        timers::TimerWorld,
     };
     use lesson::World;
 
@@ -154,12 +155,12 @@ mod tests {
     #[test]
     fn every_verb_that_is_suggested_is_one_of_some_world() {
         let known = [
-            Bench::verbs(),
+            ShuffleWorld::verbs(),
             Etcd::verbs(),
             Raft::verbs(),
-            IdBench::verbs(),
-            TimerBench::verbs(),
-            TaskBench::verbs(),
+            IdWorld::verbs(),
+            TimerWorld::verbs(),
+            TaskWorld::verbs(),
         ]
         .concat();
         for name in MEANINGS.iter().flat_map(|(_, names)| names.split(' ')) {

@@ -1,7 +1,7 @@
 //! The table beside the indexes, and the feed that brings its rows to the index `rows`.
 
 use super::event::{FeedEvent, Told};
-use super::{Event, FeedCommand, SearchBench, TEXT, TableCommand, When, refuse, unfit};
+use super::{Event, FeedCommand, SearchWorld, TEXT, TableCommand, When, refuse, unfit};
 use lesson::{Refusal, Sentence};
 use postings::feed::{Difference, Feed, Place, Row, Stamp, Table, Way, compare};
 use postings::segment::Document;
@@ -10,7 +10,7 @@ use postings::{Index, Value};
 /// The index that is fed.
 pub const FED: &str = "rows";
 
-impl SearchBench {
+impl SearchWorld {
     /// The table.
     #[must_use]
     pub fn table(&self) -> &Table {

@@ -1,6 +1,6 @@
 //! Looking for the terms of a text, with the places where they stand.
 
-use super::{Event, Find, Row, SearchBench, TEXT, not_run};
+use super::{Event, Find, Row, SearchWorld, TEXT, not_run};
 use lesson::Refusal;
 use postings::query::Hit;
 use postings::run::{self, phrase_terms};
@@ -9,7 +9,7 @@ use postings::{Analyzer, Index, Kind, Query, Search, Value, phrase, single};
 /// The most documents of an answer that are kept with their places.
 const ROWS_MAX: usize = 100;
 
-impl SearchBench {
+impl SearchWorld {
     pub(super) fn find(&self, how: Find, text: &str) -> Result<Vec<Event>, Refusal> {
         let index = self.index();
         let field = single::field_for(index.mapping(), TEXT, text);

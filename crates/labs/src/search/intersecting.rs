@@ -2,14 +2,14 @@
 
 use super::event::Run;
 use super::walk::{Course, Walk};
-use super::{Event, STEPS_MAX, SearchBench, TEXT, numbered, refuse};
+use super::{Event, STEPS_MAX, SearchWorld, TEXT, numbered, refuse};
 use lesson::{Refusal, Sentence};
 use postings::intersect::{self, Seek};
 use postings::segment::{Field, Postings};
 use postings::single;
 use std::rc::Rc;
 
-impl SearchBench {
+impl SearchWorld {
     /// The list of a term of the text field over all segments: documents numbered from 1 through all segments, deleted
     /// ones too. Empty if no document holds the term.
     #[must_use]

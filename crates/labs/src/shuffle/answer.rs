@@ -1,4 +1,4 @@
-//! What the bench answers to a question: numbers as values, and how they are printed.
+//! What the world answers to a question: numbers as values, and how they are printed.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! What happens on the shuffle bench, printed as a careful tool prints it.
+//! What happens on the shuffle world, printed as a careful tool prints it.
 
 use std::fmt;
 use std::rc::Rc;

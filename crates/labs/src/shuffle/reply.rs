@@ -142,14 +142,14 @@ impl Tell for Reply {
 mod tests {
     use lesson::World;
 
-    use super::super::{Bench, Event};
+    use super::super::{Event, ShuffleWorld};
 
     #[test]
     fn trials_are_counted_at_the_first_look_and_once() {
-        let mut bench = Bench::new(1);
+        let mut world = ShuffleWorld::new(1);
         let mut ask = |line: &str| {
-            let command = line.parse().expect("a line of the bench");
-            match bench.apply(&command).expect("no wish to refuse").as_slice() {
+            let command = line.parse().expect("a line of the world");
+            match world.apply(&command).expect("no wish to refuse").as_slice() {
                 [Event::Answer(reply)] => reply.clone(),
                 other => panic!("{other:?}"),
             }

@@ -1,4 +1,4 @@
-//! The language of the task bench.
+//! The language of the task world.
 
 use std::fmt;
 use std::str::FromStr;
@@ -10,7 +10,7 @@ use super::{MOST, NodeState};
 use crate::help::{self, Help};
 use crate::line::{Line, read};
 
-/// What one can ask of the task bench.
+/// What one can ask of the task world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// Builds a cluster anew.

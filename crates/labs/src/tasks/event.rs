@@ -1,4 +1,4 @@
-//! What the task bench tells.
+//! What the task world tells.
 
 use std::fmt;
 

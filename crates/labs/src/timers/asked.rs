@@ -1,4 +1,4 @@
-//! What one can ask the timer bench, and what it answers. Nothing here changes it.
+//! What one can ask the timer world, and what it answers. Nothing here changes it.
 
 use std::fmt;
 
@@ -9,7 +9,7 @@ use timers::{Filed, Heap};
 
 use super::event::structure;
 use super::table::left;
-use super::{Event, TimerBench};
+use super::{Event, TimerWorld};
 
 /// Entries of a slot that are told one by one.
 const ENTRIES: usize = 8;
@@ -36,16 +36,16 @@ pub(super) fn array<const ARITY: usize>(heap: &Heap<ARITY>) -> Sentence {
 }
 
 /// The slots of the hierarchical wheel that hold something.
-pub(super) fn wheel_slots(bench: &TimerBench) -> Sentence {
-    let wheel = bench.wheel.queue();
+pub(super) fn wheel_slots(world: &TimerWorld) -> Sentence {
+    let wheel = world.wheel.queue();
     in_both(|lang| {
-        let mut told = hand(bench.now(), lang);
+        let mut told = hand(world.now(), lang);
         for (at, slots) in wheel.shape().into_iter().enumerate() {
             let level = at + 1;
             for slot in 0..slots {
                 let timers = wheel.slot(Place { level, slot });
                 if !timers.is_empty() {
-                    let entries = entries(bench, timers, lang);
+                    let entries = entries(world, timers, lang);
                     told += &lang.say(
                         format!("\nlevel {level} slot {slot}: {entries}"),
                         format!("\n第 {level} 级 {slot} 号槽：{entries}"),
@@ -58,13 +58,13 @@ pub(super) fn wheel_slots(bench: &TimerBench) -> Sentence {
 }
 
 /// The slots of the hashed wheel that hold something.
-pub(super) fn hashed_slots(bench: &TimerBench) -> Sentence {
-    let wheel = bench.hashed.queue();
+pub(super) fn hashed_slots(world: &TimerWorld) -> Sentence {
+    let wheel = world.hashed.queue();
     in_both(|lang| {
-        let mut told = hand(bench.now(), lang);
+        let mut told = hand(world.now(), lang);
         for (slot, timers) in wheel.slots().iter().enumerate() {
             if !timers.is_empty() {
-                let entries = entries(bench, timers, lang);
+                let entries = entries(world, timers, lang);
                 told += &lang.say(
                     format!("\nslot {slot}: {entries}"),
                     format!("\n{slot} 号槽：{entries}"),
@@ -84,9 +84,9 @@ fn hand(at: u64, lang: Lang) -> String {
     lang.say(format!("the hand is at {at}"), format!("表针在 {at}"))
 }
 
-fn entries(bench: &TimerBench, timers: &[Filed], lang: Lang) -> String {
+fn entries(world: &TimerWorld, timers: &[Filed], lang: Lang) -> String {
     let shown = timers.iter().take(ENTRIES).map(|timer| {
-        let mark = match bench.is_live(timer) {
+        let mark = match world.is_live(timer) {
             true => "",
             false => lang.say(" cancelled", "（已取消）"),
         };
@@ -142,14 +142,14 @@ impl Ranked {
 }
 
 /// The structures by what they did, the least first, each held against a budget of work, and perhaps one of slots.
-pub(super) fn budget(bench: &TimerBench, budget: u64, slots_max: Option<usize>) -> Event {
+pub(super) fn budget(world: &TimerWorld, budget: u64, slots_max: Option<usize>) -> Event {
     let slots = [
         0,
         0,
-        bench.hashed.queue().slots().len(),
-        bench.wheel.queue().shape().iter().sum(),
+        world.hashed.queue().slots().len(),
+        world.wheel.queue().shape().iter().sum(),
     ];
-    let operations = bench.counts().map(|counts| counts.operations());
+    let operations = world.counts().map(|counts| counts.operations());
     let mut ranked = [0, 1, 2, 3];
     ranked.sort_by_key(|&at| operations[at]);
     Event::Budget(ranked.map(|at| {

@@ -3,14 +3,14 @@
 use timers::wheel::Place;
 use timers::{Counts, Filed, Heap};
 
-use super::TimerBench;
+use super::TimerWorld;
 
 /// Entries of a heap that are kept: more than a stage draws.
 pub const HEAP_MAX: usize = 31;
 /// Timers whose places in the wheel are kept; with more, none are.
 pub const PLACES_MAX: usize = 64;
 
-/// A picture of the bench as it was. Bounded, however many timers there are.
+/// A picture of the world as it was. Bounded, however many timers there are.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Before {
     /// The time.
@@ -26,14 +26,14 @@ pub struct Before {
 }
 
 impl Before {
-    /// The bench as it is now.
-    pub(super) fn of(bench: &TimerBench) -> Before {
+    /// The world as it is now.
+    pub(super) fn of(world: &TimerWorld) -> Before {
         Before {
-            now: bench.binary.now(),
-            counts: bench.counts(),
-            binary: first(bench.binary.queue()),
-            four: first(bench.four.queue()),
-            places: places(bench),
+            now: world.binary.now(),
+            counts: world.counts(),
+            binary: first(world.binary.queue()),
+            four: first(world.four.queue()),
+            places: places(world),
         }
     }
 
@@ -49,11 +49,11 @@ fn first<const ARITY: usize>(heap: &Heap<ARITY>) -> Vec<Filed> {
     heap.array().iter().take(HEAP_MAX).copied().collect()
 }
 
-fn places(bench: &TimerBench) -> Vec<(Filed, Place)> {
-    if bench.wheel.pending() > PLACES_MAX {
+fn places(world: &TimerWorld) -> Vec<(Filed, Place)> {
+    if world.wheel.pending() > PLACES_MAX {
         return Vec::new();
     }
-    let wheel = bench.wheel.queue();
+    let wheel = world.wheel.queue();
     let mut places = Vec::new();
     for (at, slots) in wheel.shape().into_iter().enumerate() {
         for slot in 0..slots {

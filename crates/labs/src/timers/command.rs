@@ -1,4 +1,4 @@
-//! The language of the timer bench.
+//! The language of the timer world.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,7 +9,7 @@ use super::{IDS, MOST, joined};
 use crate::help::{self, Help};
 use crate::line::{Line, Word, read};
 
-/// What one can ask of the timer bench.
+/// What one can ask of the timer world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// An empty bench.

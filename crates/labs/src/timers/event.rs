@@ -1,4 +1,4 @@
-//! What the timer bench tells.
+//! What the timer world tells.
 
 use std::fmt;
 

@@ -13,26 +13,26 @@ fn key(key: &str) -> Place {
 }
 
 /// A table, an index and a feed of the given way.
-struct Bench {
+struct Fixture {
     table: Table,
     feed: Feed,
     index: Index,
 }
 
-impl Bench {
-    fn by_time(overlap: u64) -> Bench {
-        Bench::new(Way::Time {
+impl Fixture {
+    fn by_time(overlap: u64) -> Fixture {
+        Fixture::new(Way::Time {
             overlap,
             last: None,
         })
     }
 
-    fn by_log() -> Bench {
-        Bench::new(Way::Log { position: 0 })
+    fn by_log() -> Fixture {
+        Fixture::new(Way::Log { position: 0 })
     }
 
-    fn new(way: Way) -> Bench {
-        Bench {
+    fn new(way: Way) -> Fixture {
+        Fixture {
             table: Table::default(),
             feed: Feed::new(way),
             index: Index::default(),
@@ -60,28 +60,28 @@ impl Bench {
 #[test]
 fn a_row_that_changes_in_the_tick_of_a_poll_is_lost_without_overlap() {
     for (overlap, expected) in [(0, vec![2]), (1, vec![])] {
-        let mut bench = Bench::by_time(overlap);
-        bench.put(&key("a"), "before the poll", Stamp::At(5));
-        bench.poll(5);
-        bench.put(&key("b"), "in the same tick, after it", Stamp::At(5));
-        bench.poll(9);
-        assert_eq!(bench.difference().missing, expected, "overlap {overlap}");
+        let mut fixture = Fixture::by_time(overlap);
+        fixture.put(&key("a"), "before the poll", Stamp::At(5));
+        fixture.poll(5);
+        fixture.put(&key("b"), "in the same tick, after it", Stamp::At(5));
+        fixture.poll(9);
+        assert_eq!(fixture.difference().missing, expected, "overlap {overlap}");
     }
 }
 
 #[test]
 fn an_overlap_mends_what_commits_late_by_less_and_costs_repeats() {
     for (overlap, missing, repeated) in [(0, vec![2], 0), (4, vec![2], 1), (5, vec![], 1)] {
-        let mut bench = Bench::by_time(overlap);
-        bench.put(&key("a"), "in time", Stamp::At(9));
-        bench.poll(10);
+        let mut fixture = Fixture::by_time(overlap);
+        fixture.put(&key("a"), "in time", Stamp::At(9));
+        fixture.poll(10);
         // The transaction began at 6 and commits at 11.
-        bench.put(&key("b"), "late", Stamp::At(6));
-        let poll = bench.poll(20);
-        assert_eq!(bench.difference().missing, missing, "overlap {overlap}");
+        fixture.put(&key("b"), "late", Stamp::At(6));
+        let poll = fixture.poll(20);
+        assert_eq!(fixture.difference().missing, missing, "overlap {overlap}");
         assert_eq!(poll.repeated, repeated, "overlap {overlap}");
         assert_eq!(
-            bench.difference().doubles,
+            fixture.difference().doubles,
             [""; 0],
             "a key makes repeats harmless"
         );
@@ -90,81 +90,84 @@ fn an_overlap_mends_what_commits_late_by_less_and_costs_repeats() {
 
 #[test]
 fn what_has_no_update_time_is_never_seen_by_time() {
-    let mut bench = Bench::by_time(100);
-    bench.put(&key("a"), "no time", Stamp::Kept);
-    bench.put(&key("b"), "one text", Stamp::At(1));
-    bench.poll(1);
-    bench.poll(200);
-    bench.put(&key("b"), "another text, the old time", Stamp::Kept);
-    bench.poll(300);
+    let mut fixture = Fixture::by_time(100);
+    fixture.put(&key("a"), "no time", Stamp::Kept);
+    fixture.put(&key("b"), "one text", Stamp::At(1));
+    fixture.poll(1);
+    fixture.poll(200);
+    fixture.put(&key("b"), "another text, the old time", Stamp::Kept);
+    fixture.poll(300);
     let expected = Difference {
         missing: vec![1],
         stale: vec![2],
         ..Difference::default()
     };
-    assert_eq!(bench.difference(), expected);
+    assert_eq!(fixture.difference(), expected);
 }
 
 #[test]
 fn a_delete_leaves_a_ghost_by_time_and_none_by_log() {
-    for (mut bench, ghosts) in [(Bench::by_time(100), vec!["a"]), (Bench::by_log(), vec![])] {
-        bench.put(&key("a"), "gone soon", Stamp::At(1));
-        bench.poll(1);
-        bench.table.delete(&key("a")).expect("it is there");
-        bench.poll(2);
-        assert_eq!(bench.difference().ghosts, ghosts);
+    for (mut fixture, ghosts) in [
+        (Fixture::by_time(100), vec!["a"]),
+        (Fixture::by_log(), vec![]),
+    ] {
+        fixture.put(&key("a"), "gone soon", Stamp::At(1));
+        fixture.poll(1);
+        fixture.table.delete(&key("a")).expect("it is there");
+        fixture.poll(2);
+        assert_eq!(fixture.difference().ghosts, ghosts);
     }
 }
 
 #[test]
 fn a_row_without_a_key_is_doubled_by_repeats_and_cannot_be_deleted() {
-    let mut bench = Bench::by_time(10);
-    bench.put(&Place::NoKey, "no key", Stamp::At(1));
-    bench.poll(1);
-    bench.poll(2);
-    assert_eq!(bench.difference().doubles, ["~1"]);
+    let mut fixture = Fixture::by_time(10);
+    fixture.put(&Place::NoKey, "no key", Stamp::At(1));
+    fixture.poll(1);
+    fixture.poll(2);
+    assert_eq!(fixture.difference().doubles, ["~1"]);
 
-    let mut bench = Bench::by_log();
-    bench.put(&Place::NoKey, "no key", Stamp::At(1));
-    bench.put(&Place::Row(1), "no key, changed", Stamp::At(1));
-    assert_eq!(bench.poll(1).read, 2);
-    assert_eq!(bench.difference().doubles, ["~1"]);
-    bench.table.delete(&Place::Row(1)).expect("it is there");
-    assert_eq!(bench.poll(2).unplaced, 1);
-    assert_eq!(bench.difference().ghosts, ["~1", "~2"]);
+    let mut fixture = Fixture::by_log();
+    fixture.put(&Place::NoKey, "no key", Stamp::At(1));
+    fixture.put(&Place::Row(1), "no key, changed", Stamp::At(1));
+    assert_eq!(fixture.poll(1).read, 2);
+    assert_eq!(fixture.difference().doubles, ["~1"]);
+    fixture.table.delete(&Place::Row(1)).expect("it is there");
+    assert_eq!(fixture.poll(2).unplaced, 1);
+    assert_eq!(fixture.difference().ghosts, ["~1", "~2"]);
 }
 
 #[test]
 fn a_log_that_is_read_from_its_end_needs_a_first_load() {
-    let mut bench = Bench::by_log();
-    bench.put(&key("a"), "before the feed", Stamp::At(1));
-    let position = bench.table.changes().len();
-    bench.feed = Feed::new(Way::Log { position });
-    bench.put(&key("b"), "after it", Stamp::At(2));
-    bench.poll(2);
-    assert_eq!(bench.difference().missing, [1]);
+    let mut fixture = Fixture::by_log();
+    fixture.put(&key("a"), "before the feed", Stamp::At(1));
+    let position = fixture.table.changes().len();
+    fixture.feed = Feed::new(Way::Log { position });
+    fixture.put(&key("b"), "after it", Stamp::At(2));
+    fixture.poll(2);
+    assert_eq!(fixture.difference().missing, [1]);
 }
 
 #[test]
 fn what_was_read_is_searchable_after_the_next_refresh() {
-    let mut bench = Bench::by_log();
-    bench.put(&key("a"), "one", Stamp::At(1));
-    bench.put(&key("b"), "two", Stamp::At(1));
-    bench.poll(1);
-    assert!(bench.difference().is_none());
-    bench.put(&key("a"), "one, changed", Stamp::At(2));
-    bench.table.delete(&key("b")).expect("it is there");
-    let poll = bench.feed.poll(&bench.table, 2, &mut bench.index);
+    let mut fixture = Fixture::by_log();
+    fixture.put(&key("a"), "one", Stamp::At(1));
+    fixture.put(&key("b"), "two", Stamp::At(1));
+    fixture.poll(1);
+    assert!(fixture.difference().is_none());
+    fixture.put(&key("a"), "one, changed", Stamp::At(2));
+    fixture.table.delete(&key("b")).expect("it is there");
+    let poll = fixture.feed.poll(&fixture.table, 2, &mut fixture.index);
     poll.expect("texts fit");
     let waits = Difference {
         waiting: vec![1],
         leaving: vec!["b".to_string()],
         ..Difference::default()
     };
-    assert_eq!(bench.difference(), waits);
+    assert_eq!(fixture.difference(), waits);
     assert!(waits.is_settled() && !waits.is_none());
-    bench.index.refresh();
-    assert!(bench.difference().is_none());
+    fixture.index.refresh();
+    assert!(fixture.difference().is_none());
 }
 
 /// Something random happens to the table. Times may lie up to 4 ticks back.
@@ -202,20 +205,20 @@ fn documents(index: &Index) -> BTreeMap<String, String> {
 fn after_a_feed_by_log_the_index_is_the_table() {
     for seed in 0..300 {
         let mut dice = Rng::with_seed(seed);
-        let mut bench = Bench::by_log();
+        let mut fixture = Fixture::by_log();
         for now in 0..40 {
-            change(&mut dice, &mut bench.table, now, true);
+            change(&mut dice, &mut fixture.table, now, true);
             if dice.u32(..3) == 0 {
-                bench.poll(now);
+                fixture.poll(now);
             }
         }
-        bench.poll(40);
-        let rows = bench.table.rows().map(|row| {
+        fixture.poll(40);
+        let rows = fixture.table.rows().map(|row| {
             let key = row.key.clone().expect("all rows have one");
             (key, row.document["text"].to_text())
         });
-        assert_eq!(documents(&bench.index), rows.collect(), "seed {seed}");
-        assert!(bench.difference().is_none(), "seed {seed}");
+        assert_eq!(documents(&fixture.index), rows.collect(), "seed {seed}");
+        assert!(fixture.difference().is_none(), "seed {seed}");
     }
 }
 
@@ -225,15 +228,15 @@ fn after_a_feed_by_time_the_index_is_what_the_polls_were_told() {
     for seed in 0..300 {
         let mut dice = Rng::with_seed(seed);
         let overlap = u64::from(dice.u32(..4));
-        let mut bench = Bench::by_time(overlap);
+        let mut fixture = Fixture::by_time(overlap);
         let mut expected: BTreeMap<String, String> = BTreeMap::new();
         let mut last: Option<u64> = None;
         for now in 0..40 {
-            change(&mut dice, &mut bench.table, now, true);
+            change(&mut dice, &mut fixture.table, now, true);
             if dice.u32(..3) > 0 {
                 continue;
             }
-            for row in bench.table.rows() {
+            for row in fixture.table.rows() {
                 let is_told = match (row.updated, last) {
                     (None, _) => false,
                     (Some(_), None) => true,
@@ -245,8 +248,12 @@ fn after_a_feed_by_time_the_index_is_what_the_polls_were_told() {
                 }
             }
             last = Some(now);
-            bench.poll(now);
-            assert_eq!(documents(&bench.index), expected, "seed {seed}, tick {now}");
+            fixture.poll(now);
+            assert_eq!(
+                documents(&fixture.index),
+                expected,
+                "seed {seed}, tick {now}"
+            );
         }
     }
 }
@@ -262,16 +269,16 @@ fn a_difference_names_every_row_and_document_that_is_off_and_no_other() {
                 last: None,
             },
         };
-        let mut bench = Bench::new(way);
+        let mut fixture = Fixture::new(way);
         for now in 0..30 {
-            change(&mut dice, &mut bench.table, now, false);
+            change(&mut dice, &mut fixture.table, now, false);
             if dice.u32(..3) == 0 {
-                bench.poll(now);
+                fixture.poll(now);
             }
-            let difference = bench.difference();
-            let documents = documents(&bench.index);
+            let difference = fixture.difference();
+            let documents = documents(&fixture.index);
             // Each row is missing, or has one document that counts; each other document is a double or a ghost.
-            let counted = bench.table.len() - difference.missing.len()
+            let counted = fixture.table.len() - difference.missing.len()
                 + difference.doubles.len()
                 + difference.ghosts.len();
             assert_eq!(
@@ -279,7 +286,7 @@ fn a_difference_names_every_row_and_document_that_is_off_and_no_other() {
                 documents.len(),
                 "seed {seed}, tick {now}: {difference:?}"
             );
-            for row in bench.table.rows() {
+            for row in fixture.table.rows() {
                 let Some(key) = &row.key else { continue };
                 let found = documents.get(key);
                 let is_right = found == Some(&row.document["text"].to_text());

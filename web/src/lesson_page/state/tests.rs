@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use labs::shuffle::Bench;
+use labs::shuffle::ShuffleWorld;
 use lesson::Lesson;
 
 use super::*;
@@ -61,17 +61,17 @@ why: One swap is enough.
 ```
 ";
 
-fn page() -> State<Bench> {
+fn page() -> State<ShuffleWorld> {
     read(LESSON)
 }
 
-fn read(text: &str) -> State<Bench> {
+fn read(text: &str) -> State<ShuffleWorld> {
     let lesson = Lesson::parse(text, "small/en.md").expect("the fixture is a lesson");
     let script = Script::of(&lesson);
     State::new(Rc::new(lesson), script)
 }
 
-fn after(messages: impl IntoIterator<Item = Message>) -> State<Bench> {
+fn after(messages: impl IntoIterator<Item = Message>) -> State<ShuffleWorld> {
     let mut state = page();
     for message in messages {
         state.update(message);
@@ -79,7 +79,7 @@ fn after(messages: impl IntoIterator<Item = Message>) -> State<Bench> {
     state
 }
 
-fn statuses(state: &State<Bench>) -> Vec<Status> {
+fn statuses(state: &State<ShuffleWorld>) -> Vec<Status> {
     (0..state.cells.len())
         .map(|cell| state.status(cell))
         .collect()
@@ -528,7 +528,7 @@ fn a_run_with_one_line_changed_opens_beside_it_where_it_stands() {
     assert_eq!((page.player.position(), page.beside), (position, Some(0)));
     assert_eq!(page.difference(), Some(0));
     let logs = [0, 1].map(|branch| page.player.branches()[branch].log());
-    let rest = |log: &[Rc<lesson::Entry<Bench>>]| {
+    let rest = |log: &[Rc<lesson::Entry<ShuffleWorld>>]| {
         let lines = log[1..].iter().map(|entry| entry.command.to_string());
         lines.collect::<Vec<_>>()
     };

@@ -1,7 +1,7 @@
 //! What one can do to the program without typing: each button is a line of the world's language.
 
 use goroutines::{Machine, Standing};
-use labs::go::GoBench;
+use labs::go::GoWorld;
 use yew::prelude::*;
 
 use super::grid;
@@ -9,7 +9,7 @@ use crate::rooms::Scene;
 use crate::words::Lang;
 
 /// The buttons; nothing where one can only look.
-pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
+pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
     let Some(on_act) = &scene.on_act else {
         return html! {};
     };
@@ -25,7 +25,7 @@ pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
 }
 
 /// Lines, and what their buttons say.
-fn lines(bench: &GoBench, machine: &Machine<'_>, lang: Lang) -> Vec<(String, String)> {
+fn lines(world: &GoWorld, machine: &Machine<'_>, lang: Lang) -> Vec<(String, String)> {
     let say = |en: &str, zh: &str| lang.say(en, zh).to_string();
     let again = ("start".to_string(), say("Start again", "从头开始"));
     if machine.outcome().is_some() {
@@ -36,7 +36,7 @@ fn lines(bench: &GoBench, machine: &Machine<'_>, lang: Lang) -> Vec<(String, Str
         return vec![again, all];
     }
     let goroutines = machine.goroutines();
-    let ready = grid::columns(bench, machine).into_iter();
+    let ready = grid::columns(world, machine).into_iter();
     let ready = ready.filter(|&at| goroutines[at].standing == Standing::Ready);
     let steps = ready.map(|at| {
         let name = at + 1;
@@ -45,7 +45,7 @@ fn lines(bench: &GoBench, machine: &Machine<'_>, lang: Lang) -> Vec<(String, Str
     });
     let mut lines: Vec<_> = steps.collect();
     lines.push(("run".to_string(), say("Run to the end", "运行到结束")));
-    if !bench.steps().is_empty() {
+    if !world.steps().is_empty() {
         lines.push(again);
     }
     lines
@@ -60,13 +60,13 @@ mod tests {
     #[test]
     fn every_button_is_taken_at_its_word() {
         for seed in 0..20 {
-            let player = labs::samples::played::<GoBench>(seed, 40);
-            let bench = player.world();
-            let Some(machine) = bench.machine() else {
+            let player = labs::samples::played::<GoWorld>(seed, 40);
+            let world = player.world();
+            let Some(machine) = world.machine() else {
                 continue;
             };
-            for (line, _) in lines(bench, &machine, Lang::En) {
-                let done = bench.clone().apply(&line.parse().expect("a line"));
+            for (line, _) in lines(world, &machine, Lang::En) {
+                let done = world.clone().apply(&line.parse().expect("a line"));
                 assert!(done.is_ok(), "seed {seed}: {line}: {done:?}");
             }
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use goroutines::{Act, Machine, Standing};
-use labs::go::{GoBench, overwrites};
+use labs::go::{GoWorld, overwrites};
 use yew::prelude::*;
 
 use super::words;
@@ -20,10 +20,10 @@ const GAP: f64 = 8.0;
 const COLUMN_MAX: f64 = 222.0;
 
 /// The goroutines that are drawn: those that did the last steps first, then those that can go on; by their numbers.
-pub(super) fn columns(bench: &GoBench, machine: &Machine<'_>) -> Vec<usize> {
+pub(super) fn columns(world: &GoWorld, machine: &Machine<'_>) -> Vec<usize> {
     let all = machine.goroutines();
     let mut columns = BTreeSet::from([0]);
-    let last = bench.steps().iter().rev().take(ROWS);
+    let last = world.steps().iter().rev().take(ROWS);
     let last = last.map(|step| step.goroutine);
     let alive = (0..all.len()).filter(|&at| all[at].standing != Standing::Over);
     for at in last.chain(alive).chain(0..all.len()) {
@@ -34,12 +34,12 @@ pub(super) fn columns(bench: &GoBench, machine: &Machine<'_>) -> Vec<usize> {
     columns.into_iter().collect()
 }
 
-pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let columns = columns(bench, machine);
+pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let columns = columns(world, machine);
     let width = ((WIDTH - 4.0) / columns.len() as f64 - GAP).min(COLUMN_MAX);
     let x = |column: usize| 2.0 + (width + GAP) * column as f64;
-    let steps = bench.steps();
+    let steps = world.steps();
     let first = steps.len().saturating_sub(ROWS);
     let lost = overwrites(steps);
     let is_over = machine.outcome().is_some();
@@ -47,7 +47,7 @@ pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
     let height = bottom + if is_over { 6.0 } else { NEXT + 8.0 };
     html! {
         <figure>
-            <figcaption>{ words::grid_title(bench, machine, columns.len(), lang) }</figcaption>
+            <figcaption>{ words::grid_title(world, machine, columns.len(), lang) }</figcaption>
             <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
                 role="group" aria-label={words::grid_label(steps.len(), lang)}>
                 { for columns.iter().enumerate().map(|(column, &at)| {
@@ -98,7 +98,7 @@ pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
     }
 }
 
-fn head(machine: &Machine<'_>, at: usize, x: f64, width: f64, scene: &Scene<GoBench>) -> Html {
+fn head(machine: &Machine<'_>, at: usize, x: f64, width: f64, scene: &Scene<GoWorld>) -> Html {
     let goroutine = &machine.goroutines()[at];
     html! {
         <>
@@ -111,7 +111,7 @@ fn head(machine: &Machine<'_>, at: usize, x: f64, width: f64, scene: &Scene<GoBe
 
 /// The line that a goroutine stands at, and what it would do there.
 fn next(
-    scene: &Scene<GoBench>,
+    scene: &Scene<GoWorld>,
     machine: &Machine<'_>,
     at: usize,
     (x, y): (f64, f64),

@@ -1,7 +1,7 @@
 //! How a variable or a goroutine came to be as it is: the steps that speak of it.
 
 use goroutines::{Act, Step};
-use labs::go::{Event, GoBench};
+use labs::go::{Event, GoWorld};
 use lesson::Branch;
 
 use super::words;
@@ -23,17 +23,17 @@ fn speaks_of(step: &Step, point: &str) -> bool {
 }
 
 pub(super) fn why(
-    branch: &Branch<GoBench>,
+    branch: &Branch<GoWorld>,
     position: usize,
     point: &str,
     lang: Lang,
 ) -> Option<Why> {
-    let bench = branch.world_at(position);
-    let known = <super::GoRoom as crate::rooms::Room>::points(&bench, lang);
+    let world = branch.world_at(position);
+    let known = <super::GoRoom as crate::rooms::Room>::points(&world, lang);
     if !known.iter().any(|known| known.id == point) {
         return None;
     }
-    let source = bench.source()?.clone();
+    let source = world.source()?.clone();
     let mut chain = Vec::new();
     for (i, entry) in branch.log().iter().take(position).enumerate() {
         for event in entry.events() {
@@ -48,7 +48,7 @@ pub(super) fn why(
                 }
                 Event::Steps { steps, .. } => {
                     // A run from the beginning: what was before is of another.
-                    if steps.len() == bench.steps().len() {
+                    if steps.len() == world.steps().len() {
                         chain.truncate(1);
                     }
                     let spoken = steps.iter().filter(|step| speaks_of(step, point));

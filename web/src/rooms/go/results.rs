@@ -1,6 +1,6 @@
 //! What all schedules lead to, or what many runs led to: a bar for each result, and the way there.
 
-use labs::go::{GoBench, count, percent, result};
+use labs::go::{GoWorld, count, percent, result};
 use yew::prelude::*;
 
 use super::words;
@@ -10,7 +10,7 @@ use crate::rooms::Scene;
 const SHOWN: usize = 8;
 const BAR: f64 = 240.0;
 
-pub(super) fn draw(scene: &Scene<GoBench>) -> Html {
+pub(super) fn draw(scene: &Scene<GoWorld>) -> Html {
     html! {
         <>
             { schedules(scene) }
@@ -28,7 +28,7 @@ fn bar(share: f64) -> Html {
     }
 }
 
-fn schedules(scene: &Scene<GoBench>) -> Html {
+fn schedules(scene: &Scene<GoWorld>) -> Html {
     let (Some(found), lang) = (scene.world.found(), scene.lang) else {
         return html! {};
     };
@@ -63,7 +63,7 @@ fn schedules(scene: &Scene<GoBench>) -> Html {
     }
 }
 
-fn runs(scene: &Scene<GoBench>) -> Html {
+fn runs(scene: &Scene<GoWorld>) -> Html {
     let (Some(sampled), lang) = (scene.world.sampled(), scene.lang) else {
         return html! {};
     };

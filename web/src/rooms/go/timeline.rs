@@ -3,7 +3,7 @@
 //! A line `run` takes one position of the log; its steps lie between, in proportion.
 
 use goroutines::{Act, Operation, Step};
-use labs::go::{Event, GoBench};
+use labs::go::{Event, GoWorld};
 use lesson::Branch;
 
 use crate::rooms::{Line, Thread, TickKind, Timeline};
@@ -14,7 +14,7 @@ const ROWS: usize = 8;
 /// Steps of the whole run that have a mark.
 const MARKS_MAX: usize = 200;
 
-pub(super) fn timeline(branch: &Branch<GoBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<GoWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let mut threads: Vec<Vec<(f64, Option<Line>)>> = Vec::new();
     let mut marks = 0;

@@ -1,7 +1,7 @@
 //! What the goroutines share: a box for each variable, and what the program has printed.
 
 use goroutines::Machine;
-use labs::go::GoBench;
+use labs::go::GoWorld;
 use yew::prelude::*;
 
 use super::{shown, variable_id, words};
@@ -12,7 +12,7 @@ const WIDTH: f64 = 690.0;
 const BOX: (f64, f64) = (106.0, 46.0);
 const STEP: f64 = 115.0;
 
-pub(super) fn draw(scene: &Scene<GoBench>, machine: &Machine<'_>) -> Html {
+pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
     let lang = scene.lang;
     let variables = shown(machine);
     if variables.is_empty() {

@@ -2,7 +2,7 @@
 
 use charts::{Table, Twin};
 use goroutines::{Act, Found, Machine, Standing, Step, Value};
-use labs::go::{Event, GoBench, Overwritten, Sampled, act, count, result};
+use labs::go::{Event, GoWorld, Overwritten, Sampled, act, count, result};
 
 use crate::words::{Lang, plural};
 
@@ -140,12 +140,12 @@ pub(super) fn step(step: &Step, lang: Lang) -> String {
 }
 
 pub(super) fn grid_title(
-    bench: &GoBench,
+    world: &GoWorld,
     machine: &Machine<'_>,
     columns: usize,
     lang: Lang,
 ) -> String {
-    let steps = bench.steps().len();
+    let steps = world.steps().len();
     let title = match machine.outcome() {
         Some(_) => lang.say(
             format!("It ended after {}", plural(steps, "step")),
@@ -279,7 +279,7 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words, with the last steps.
-pub(super) fn twin(bench: &GoBench, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
     let headers = lang.say(
         ["step", "goroutine", "what it did", "line"],
         ["步", "goroutine", "做了什么", "代码行"],
@@ -289,14 +289,14 @@ pub(super) fn twin(bench: &GoBench, last: &[Event], lang: Lang) -> Twin {
         headers: headers.map(String::from).to_vec(),
         rows: Vec::new(),
     };
-    let Some(machine) = bench.machine() else {
+    let Some(machine) = world.machine() else {
         return Twin {
             verdict: String::new(),
             finding: empty(lang).to_string(),
             table,
         };
     };
-    let steps = bench.steps();
+    let steps = world.steps();
     let first = steps.len().saturating_sub(ROWS);
     table.rows = (first + 1..)
         .zip(&steps[first..])

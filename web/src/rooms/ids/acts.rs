@@ -2,7 +2,7 @@
 
 use ids::allocate::Source;
 use ids::generator::Backwards;
-use labs::ids::{Command, IdBench};
+use labs::ids::{Command, IdWorld};
 use yew::prelude::*;
 
 use crate::rooms::Scene;
@@ -11,7 +11,7 @@ use crate::rooms::Scene;
 const PROCESSES: usize = 4;
 
 /// A line of buttons per process, and one for all; nothing where one can only look.
-pub(super) fn draw(scene: &Scene<IdBench>) -> Html {
+pub(super) fn draw(scene: &Scene<IdWorld>) -> Html {
     let (Some(on_act), lang) = (&scene.on_act, scene.lang) else {
         return html! {};
     };
@@ -58,18 +58,18 @@ pub(super) fn draw(scene: &Scene<IdBench>) -> Html {
 /// Lines to choose from: the line, its short name, whether it is so now.
 type Choices = Vec<(String, String, bool)>;
 
-fn policies(bench: &IdBench) -> Choices {
+fn policies(world: &IdWorld) -> Choices {
     let all = Backwards::ALL.map(|policy| {
         (
             format!("policy {}", policy.name()),
             policy.name().to_string(),
-            policy == bench.backwards(),
+            policy == world.backwards(),
         )
     });
     all.to_vec()
 }
 
-fn sources(bench: &IdBench) -> Choices {
+fn sources(world: &IdWorld) -> Choices {
     let lease = |check_last_used| Source::Lease {
         ttl_ms: 100,
         check_last_used,
@@ -82,8 +82,8 @@ fn sources(bench: &IdBench) -> Choices {
         lease(true),
     ];
     // One that was typed, with a time of its own.
-    if !all.contains(&bench.source()) {
-        all.push(bench.source());
+    if !all.contains(&world.source()) {
+        all.push(world.source());
     }
     let line = |source| Command::Source(source).to_string();
     let name = |source| {
@@ -92,7 +92,7 @@ fn sources(bench: &IdBench) -> Choices {
             .replace("ttl=100 ", "")
     };
     all.into_iter()
-        .map(|source| (line(source), name(source), source == bench.source()))
+        .map(|source| (line(source), name(source), source == world.source()))
         .collect()
 }
 

@@ -3,7 +3,7 @@
 use ids::allocate::Source;
 use ids::generator::Backwards;
 use ids::{Layout, Parts};
-use labs::ids::{Command, Event, IdBench, Issued, Wanted};
+use labs::ids::{Command, Event, IdWorld, Issued, Wanted};
 use lesson::{Entry, Tell};
 
 use super::words;
@@ -13,7 +13,7 @@ use crate::words::Lang;
 const LETTERS: usize = 100;
 
 /// What came of a command.
-pub(super) fn moment(entry: &Entry<IdBench>, lang: Lang) -> String {
+pub(super) fn moment(entry: &Entry<IdWorld>, lang: Lang) -> String {
     let events = match &entry.outcome {
         Ok(events) => events,
         Err(refusal) => return refusal.message.told(lang),

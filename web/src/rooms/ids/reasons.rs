@@ -1,6 +1,6 @@
 //! How an id, a process or a field came to be as it is.
 
-use labs::ids::{Event, IdBench, Issued};
+use labs::ids::{Event, IdWorld, Issued};
 use lesson::Branch;
 
 use super::history::{begins_anew, each};
@@ -10,7 +10,7 @@ use crate::words::Lang;
 
 /// The chain of `field node`, `process a` or `id 3`.
 pub(super) fn why(
-    branch: &Branch<IdBench>,
+    branch: &Branch<IdWorld>,
     position: usize,
     point: &str,
     lang: Lang,
@@ -29,8 +29,8 @@ pub(super) fn why(
     }
 }
 
-/// Every layout that there was. A bench begins with the library's own.
-fn of_field(branch: &Branch<IdBench>, position: usize, field: &str, lang: Lang) -> Why {
+/// Every layout that there was. A world begins with the library's own.
+fn of_field(branch: &Branch<IdWorld>, position: usize, field: &str, lang: Lang) -> Why {
     let mut chain = vec![Reason {
         position: 0,
         what: words::bits(field, ids::Layout::default(), lang),
@@ -58,7 +58,7 @@ struct Told<'a> {
     event: &'a Event,
 }
 
-fn since_anew(branch: &Branch<IdBench>, position: usize) -> Vec<Told<'_>> {
+fn since_anew(branch: &Branch<IdWorld>, position: usize) -> Vec<Told<'_>> {
     let mut told = Vec::new();
     let mut anew = 0;
     each(branch, position, |position, event| {
@@ -71,7 +71,7 @@ fn since_anew(branch: &Branch<IdBench>, position: usize) -> Vec<Told<'_>> {
     told
 }
 
-fn of_process(branch: &Branch<IdBench>, position: usize, name: &str, lang: Lang) -> Option<Why> {
+fn of_process(branch: &Branch<IdWorld>, position: usize, name: &str, lang: Lang) -> Option<Why> {
     let told = since_anew(branch, position);
     let chain: Vec<Reason> = told
         .iter()
@@ -84,7 +84,7 @@ fn of_process(branch: &Branch<IdBench>, position: usize, name: &str, lang: Lang)
     })
 }
 
-fn of_id(branch: &Branch<IdBench>, position: usize, place: usize, lang: Lang) -> Option<Why> {
+fn of_id(branch: &Branch<IdWorld>, position: usize, place: usize, lang: Lang) -> Option<Why> {
     let told = since_anew(branch, position);
     let made: Vec<(usize, &Issued)> = told
         .iter()
@@ -125,7 +125,7 @@ fn is_about(event: &Event, name: &str) -> bool {
     }
 }
 
-fn reason(branch: &Branch<IdBench>, told: &Told<'_>, lang: Lang) -> Reason {
+fn reason(branch: &Branch<IdWorld>, told: &Told<'_>, lang: Lang) -> Reason {
     let link = (words::happened(told.event, lang), String::new());
     Reason::of(branch, told.position, link, lang)
 }

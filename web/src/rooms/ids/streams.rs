@@ -1,7 +1,7 @@
 //! The ids as they were made, a row per process, and below them the same ids in the order of their numbers.
 
 use ids::generator::Held;
-use labs::ids::{Event, IdBench, Issued};
+use labs::ids::{Event, IdWorld, Issued};
 use yew::prelude::*;
 
 use super::view::{COLUMNS, View};
@@ -19,7 +19,7 @@ const FALL: f64 = 58.0;
 const SORTED: f64 = 20.0;
 
 /// Streams and order.
-pub(super) fn draw(view: &View, scene: &Scene<IdBench>) -> Html {
+pub(super) fn draw(view: &View, scene: &Scene<IdWorld>) -> Html {
     let lang = scene.lang;
     let bottom = TOP + LINE * view.rows.len().max(1) as f64;
     let made = !view.columns.is_empty();
@@ -95,7 +95,7 @@ fn row_of(view: &View, issued: &Issued) -> usize {
 
 /// A stretch for each millisecond of the time that no machine knows; dots where ids are left out.
 fn times(view: &View, bottom: f64) -> Html {
-    let ids = view.bench.issued();
+    let ids = view.world.issued();
     let columns = view.columns.iter().enumerate();
     html! {
         <>
@@ -135,7 +135,7 @@ fn made_box(view: &View, column: usize, issued: &Issued) -> Html {
 
 /// An arc from each duplicate to the id that it repeats.
 fn repeats(view: &View) -> Html {
-    let ids = view.bench.issued();
+    let ids = view.world.issued();
     let arcs = view.columns.iter().enumerate().filter_map(|(column, &place)| {
         let earlier = ids[place].earlier.as_ref()?;
         let other = view.columns.iter().position(|&place| place == earlier.place)?;
@@ -150,7 +150,7 @@ fn repeats(view: &View) -> Html {
 
 /// A line from each id to its place among the sorted ones. Two that are the same lie side by side, tied.
 fn sorted(view: &View, bottom: f64) -> Html {
-    let ids = view.bench.issued();
+    let ids = view.world.issued();
     let order = view.sorted();
     let top = bottom + FALL;
     html! {
@@ -179,18 +179,18 @@ fn sorted(view: &View, bottom: f64) -> Html {
 }
 
 /// Left of a row: who, which node, and how far off its clock is.
-fn named(view: &View, row: usize, name: &str, scene: &Scene<IdBench>) -> Html {
+fn named(view: &View, row: usize, name: &str, scene: &Scene<IdWorld>) -> Html {
     let lang = scene.lang;
     let (first, second) = (y(row) - 5.0, (y(row) + 11.0).to_string());
     html! {
         <>
             <text class="t14" x="8" y={first.to_string()}>
                 { words::cut(name, 12) }
-                if let Some(own) = words::own_policy(view.bench, name).filter(|_| name.len() < 4) {
+                if let Some(own) = words::own_policy(view.world, name).filter(|_| name.len() < 4) {
                     <tspan class="q" dx="6">{ own }</tspan>
                 }
             </text>
-            { match view.bench.processes().get(name) {
+            { match view.world.processes().get(name) {
                 None => html! { <text class="q" x="8" y={second}>{ lang.say("gone", "已宕机") }</text> },
                 Some(process) => html! {
                     <text class="q" x="8" y={second}>
@@ -204,7 +204,7 @@ fn named(view: &View, row: usize, name: &str, scene: &Scene<IdBench>) -> Html {
 }
 
 /// Calls that got no id, as dashed boxes where their ids would be: those that wait, and one that was just refused.
-fn held(view: &View, scene: &Scene<IdBench>) -> Html {
+fn held(view: &View, scene: &Scene<IdWorld>) -> Html {
     let column = view.columns.len();
     if column >= COLUMNS {
         return html! {};
@@ -234,7 +234,7 @@ fn held(view: &View, scene: &Scene<IdBench>) -> Html {
     html! { <>{ for boxes }</> }
 }
 
-fn legend(scene: &Scene<IdBench>) -> Html {
+fn legend(scene: &Scene<IdWorld>) -> Html {
     let lang = scene.lang;
     html! {
         <p class="legend">
@@ -255,14 +255,14 @@ fn legend(scene: &Scene<IdBench>) -> Html {
 }
 
 /// Why calls have not returned an id, or not yet.
-fn waits(scene: &Scene<IdBench>) -> Html {
+fn waits(scene: &Scene<IdWorld>) -> Html {
     let told = words::held_up(scene.world, scene.last, scene.lang);
     html! { if !told.is_empty() { <p class="waits">{ told.join(scene.lang.say(" ", "")) }</p> } }
 }
 
 /// How the latest duplicates came about.
-fn reasons(view: &View, scene: &Scene<IdBench>) -> Html {
-    let ids = view.bench.issued();
+fn reasons(view: &View, scene: &Scene<IdWorld>) -> Html {
+    let ids = view.world.issued();
     let twice: Vec<usize> = view
         .columns
         .iter()

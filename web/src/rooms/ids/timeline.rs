@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::ids::{Command, Event, IdBench};
+use labs::ids::{Command, Event, IdWorld};
 use lesson::Branch;
 
 use super::history::{begins_anew, each};
@@ -17,7 +17,7 @@ const START: u64 = 1000;
 const STROKES: usize = 40;
 
 /// The threads of a whole branch; the ruler shows which layout, policy and source there were.
-pub(super) fn timeline(branch: &Branch<IdBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<IdWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     // By name.
     let mut lives: BTreeMap<&str, Life> = BTreeMap::new();

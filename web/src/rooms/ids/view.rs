@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use ids::allocate::Source;
 use ids::generator::Backwards;
-use labs::ids::{Event, IdBench};
+use labs::ids::{Event, IdWorld};
 
 /// Ids side by side.
 pub const COLUMNS: usize = 12;
@@ -13,8 +13,8 @@ pub const ROWS: usize = 6;
 
 /// What is drawn of the ids.
 pub struct View<'a> {
-    /// The bench.
-    pub bench: &'a IdBench,
+    /// The world.
+    pub world: &'a IdWorld,
     /// The places of the ids, in the order in which they were made.
     pub columns: Vec<usize>,
     /// Who made them, and who runs.
@@ -25,8 +25,8 @@ pub struct View<'a> {
 
 impl<'a> View<'a> {
     /// Chooses: the latest ids; those up to the latest duplicate if it is further back.
-    pub fn of(bench: &'a IdBench) -> View<'a> {
-        let ids = bench.issued();
+    pub fn of(world: &'a IdWorld) -> View<'a> {
+        let ids = world.issued();
         let last_twice = ids
             .iter()
             .rposition(|issued| issued.earlier.is_some())
@@ -56,7 +56,7 @@ impl<'a> View<'a> {
             }
         }
         let columns: Vec<usize> = columns.into_iter().collect();
-        let running = bench.processes().keys().map(String::as_str);
+        let running = world.processes().keys().map(String::as_str);
         let makers = columns.iter().map(|&place| ids[place].by.as_str());
         let makers: BTreeSet<&str> = makers.collect();
         let all: BTreeSet<&str> = makers.iter().copied().chain(running).collect();
@@ -71,7 +71,7 @@ impl<'a> View<'a> {
             .filter(|&place| chosen.contains(&ids[place].by.as_str()))
             .collect();
         View {
-            bench,
+            world,
             columns,
             rows: chosen,
             more_rows,
@@ -80,7 +80,7 @@ impl<'a> View<'a> {
 
     /// The id whose bits stand in the ribbon: the one pointed at, the one just asked about, or the latest.
     pub fn shown(&self, pointed: Option<&str>, last: &[Event]) -> Option<i64> {
-        let ids = self.bench.issued();
+        let ids = self.world.issued();
         let pointed = pointed.and_then(|point| point.strip_prefix("id ")?.parse::<usize>().ok());
         let place = pointed.and_then(|number| number.checked_sub(1));
         let pointed = place
@@ -95,15 +95,15 @@ impl<'a> View<'a> {
 
     /// Whether what is to be seen happens among ids, not within one.
     pub fn leads(&self) -> bool {
-        let bench = self.bench;
+        let world = self.world;
         let plain =
-            bench.backwards() == Backwards::Unnoticed && bench.source() == Source::Configuration;
-        !self.rows.is_empty() && (self.rows.len() > 1 || bench.duplicates() > 0 || !plain)
+            world.backwards() == Backwards::Unnoticed && world.source() == Source::Configuration;
+        !self.rows.is_empty() && (self.rows.len() > 1 || world.duplicates() > 0 || !plain)
     }
 
     /// The ids of the columns by number; equal ones in the order in which they were made. As indices of columns.
     pub fn sorted(&self) -> Vec<usize> {
-        let ids = self.bench.issued();
+        let ids = self.world.issued();
         let mut order: Vec<usize> = (0..self.columns.len()).collect();
         order.sort_by_key(|&column| ids[self.columns[column]].id);
         order

@@ -3,7 +3,7 @@
 use charts::{Table, Twin};
 use ids::generator::Held;
 use ids::{Layout, calendar};
-use labs::ids::{Cause, Event, IdBench, Issued};
+use labs::ids::{Cause, Event, IdWorld, Issued};
 use lesson::Tell;
 
 use super::view::View;
@@ -189,17 +189,17 @@ pub(super) fn off(skew: i64) -> String {
 }
 
 /// Why calls have not returned an id, or not yet: what just held one up, and who still waits.
-pub(super) fn held_up(bench: &IdBench, last: &[Event], lang: Lang) -> Vec<String> {
+pub(super) fn held_up(world: &IdWorld, last: &[Event], lang: Lang) -> Vec<String> {
     let told = last.iter().filter_map(|event| held(event, lang));
     let asleep = |name: &str| {
         last.iter().any(|event| {
             matches!(event, Event::Held { name: other, held: Held::Sleeps { .. }, .. } if other == name)
         })
     };
-    let waiting = bench.processes().iter().filter_map(|(name, process)| {
+    let waiting = world.processes().iter().filter_map(|(name, process)| {
         let queue = process.queue?;
         let (calls, until) = (queue.calls, queue.until);
-        let clock = bench.now().saturating_add(process.skew);
+        let clock = world.now().saturating_add(process.skew);
         Some(match calls {
             0 if asleep(name) => return None,
             0 => lang.say(
@@ -260,15 +260,15 @@ pub(super) fn streams_label(view: &View, lang: Lang) -> String {
     )
 }
 
-pub(super) fn process_label(bench: &IdBench, name: &str, lang: Lang) -> String {
-    let Some(process) = bench.processes().get(name) else {
+pub(super) fn process_label(world: &IdWorld, name: &str, lang: Lang) -> String {
+    let Some(process) = world.processes().get(name) else {
         return lang.say(format!("{name}: gone"), format!("{name}：已宕机"));
     };
     let (node, clock) = (
         node_of(process.generator.node(), lang),
         clock(process.skew, lang),
     );
-    let own = own_policy(bench, name);
+    let own = own_policy(world, name);
     let (en, zh) = own.map_or_else(Default::default, |own| {
         (format!(", policy {own}"), format!("，策略 {own}"))
     });
@@ -279,12 +279,12 @@ pub(super) fn process_label(bench: &IdBench, name: &str, lang: Lang) -> String {
 }
 
 /// The policy of a process that has not the one of all.
-pub(super) fn own_policy(bench: &IdBench, name: &str) -> Option<&'static str> {
-    let policy = bench.processes().get(name)?.generator.backwards();
-    (policy != bench.backwards()).then(|| policy.name())
+pub(super) fn own_policy(world: &IdWorld, name: &str) -> Option<&'static str> {
+    let policy = world.processes().get(name)?.generator.backwards();
+    (policy != world.backwards()).then(|| policy.name())
 }
 
-pub(super) fn made_label(bench: &IdBench, place: usize, lang: Lang) -> String {
+pub(super) fn made_label(world: &IdWorld, place: usize, lang: Lang) -> String {
     let Issued {
         by,
         at,
@@ -292,7 +292,7 @@ pub(super) fn made_label(bench: &IdBench, place: usize, lang: Lang) -> String {
         parts,
         earlier,
         ..
-    } = &*bench.issued()[place];
+    } = &*world.issued()[place];
     let (number, time, node, step) = (place + 1, parts.time, parts.node, parts.step);
     let mut label = lang.say(
         format!("Id {number}, made by {by} at {at}: {id}, time {time}, node {node}, step {step}"),
@@ -311,8 +311,8 @@ pub(super) fn made_label(bench: &IdBench, place: usize, lang: Lang) -> String {
 }
 
 /// Why one id is another again.
-pub(super) fn repeated(bench: &IdBench, place: usize, lang: Lang) -> String {
-    let issued = &bench.issued()[place];
+pub(super) fn repeated(world: &IdWorld, place: usize, lang: Lang) -> String {
+    let issued = &world.issued()[place];
     let Some(earlier) = &issued.earlier else {
         return String::new();
     };
@@ -420,11 +420,11 @@ pub(super) fn question_id(issued: &Issued, place: usize, lang: Lang) -> String {
     }
 }
 
-/// The bench in words.
-pub(super) fn twin(bench: &IdBench, last: &[Event], lang: Lang) -> Twin {
-    let view = View::of(bench);
-    let made = bench.issued().len();
-    let layout = bench.layout();
+/// The world in words.
+pub(super) fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
+    let view = View::of(world);
+    let made = world.issued().len();
+    let layout = world.layout();
     let buys = lang.say(
         format!(
             "It lasts {}, for {}, each {}.",
@@ -446,11 +446,11 @@ pub(super) fn twin(bench: &IdBench, last: &[Event], lang: Lang) -> Twin {
                 format!("The bits: {split}."),
                 format!("各字段的位数：{split}。"),
             ),
-            finding: buys + running(bench, lang).as_str(),
-            table: fields(bench, lang),
+            finding: buys + running(world, lang).as_str(),
+            table: fields(world, lang),
         };
     }
-    let twice = bench.duplicates();
+    let twice = world.duplicates();
     let verdict = match twice {
         0 => lang.say(
             format!("{} made, none twice.", id_count(made)),
@@ -468,12 +468,12 @@ pub(super) fn twin(bench: &IdBench, last: &[Event], lang: Lang) -> Twin {
         .columns
         .iter()
         .rev()
-        .find(|&&place| bench.issued()[place].earlier.is_some());
-    let mut finding = held_up(bench, last, lang);
+        .find(|&&place| world.issued()[place].earlier.is_some());
+    let mut finding = held_up(world, last, lang);
     if let Some(&place) = latest_twice {
-        finding.push(repeated(bench, place, lang));
+        finding.push(repeated(world, place, lang));
     }
-    let ids = bench.issued().iter();
+    let ids = world.issued().iter();
     let early = ids.filter(|issued| issued.overtakes.is_some()).count();
     if early > 0 {
         finding.push(lang.say(
@@ -503,8 +503,8 @@ fn id_count(n: usize) -> String {
     format!("{n} id{}", if n == 1 { "" } else { "s" })
 }
 
-fn running(bench: &IdBench, lang: Lang) -> String {
-    let told: Vec<String> = bench
+fn running(world: &IdWorld, lang: Lang) -> String {
+    let told: Vec<String> = world
         .processes()
         .iter()
         .map(|(name, process)| {
@@ -525,8 +525,8 @@ fn running(bench: &IdBench, lang: Lang) -> String {
 }
 
 /// What each field has and buys.
-fn fields(bench: &IdBench, lang: Lang) -> Table {
-    let layout = bench.layout();
+fn fields(world: &IdWorld, lang: Lang) -> Table {
+    let layout = world.layout();
     let row = |field: &str, buys: String| {
         vec![
             field_name(field, lang).to_string(),
@@ -561,7 +561,7 @@ fn fields(bench: &IdBench, lang: Lang) -> Table {
 fn latest(view: &View, lang: Lang) -> Table {
     let order = view.sorted();
     let rows = view.columns.iter().enumerate().map(|(column, &place)| {
-        let issued = &view.bench.issued()[place];
+        let issued = &view.world.issued()[place];
         let rank = order.iter().position(|&other| other == column);
         let same = match &issued.earlier {
             Some(earlier) => lang.say(

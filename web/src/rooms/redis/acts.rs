@@ -1,6 +1,6 @@
 //! What one can do without typing: each button is a line of the world's language. What the moment calls for comes first.
 
-use labs::redis::RedisBench;
+use labs::redis::RedisWorld;
 use yew::prelude::*;
 
 use super::lanes;
@@ -8,7 +8,7 @@ use crate::rooms::Scene;
 use crate::words::Lang;
 
 /// The buttons; nothing where one can only look.
-pub(super) fn draw(scene: &Scene<RedisBench>) -> Html {
+pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
     let Some(on_act) = &scene.on_act else {
         return html! {};
     };
@@ -24,16 +24,16 @@ pub(super) fn draw(scene: &Scene<RedisBench>) -> Html {
 }
 
 /// Lines, and what their buttons say.
-fn lines(bench: &RedisBench, lang: Lang) -> Vec<(String, String)> {
+fn lines(world: &RedisWorld, lang: Lang) -> Vec<(String, String)> {
     let mut lines = Vec::new();
     let mut add = |line: String, en: String, zh: String| lines.push((line, lang.say(en, zh)));
-    let is_alive = bench.network().server(bench.port()).is_some();
-    for name in lanes::clients(bench).into_iter().take(3) {
-        let is_paused = bench
+    let is_alive = world.network().server(world.port()).is_some();
+    for name in lanes::clients(world).into_iter().take(3) {
+        let is_paused = world
             .clients()
             .get(name)
             .is_some_and(labs::redis::Client::is_paused);
-        let holds = bench.locks().holds(name);
+        let holds = world.locks().holds(name);
         match (is_paused, holds) {
             (true, _) => add(
                 format!("resume {name}"),
@@ -56,7 +56,7 @@ fn lines(bench: &RedisBench, lang: Lang) -> Vec<(String, String)> {
             }
             _ => {}
         }
-        let number = bench
+        let number = world
             .locks()
             .grants
             .iter()
@@ -84,7 +84,7 @@ mod tests {
     #[test]
     fn every_button_is_taken_at_its_word() {
         for seed in 0..20 {
-            let player = labs::samples::played::<RedisBench>(seed, 40);
+            let player = labs::samples::played::<RedisWorld>(seed, 40);
             for (line, _) in lines(player.world(), Lang::En) {
                 let done = player.world().clone().apply(&line.parse().expect("a line"));
                 assert!(done.is_ok(), "seed {seed}: {line}: {done:?}");

@@ -1,6 +1,6 @@
 //! The lanes: Redis with the time that a lock has left, and each client with what it believes.
 
-use labs::redis::{Grant, RedisBench};
+use labs::redis::{Grant, RedisWorld};
 use yew::prelude::*;
 
 use super::scale::{LEFT, Scale, WIDTH};
@@ -16,15 +16,15 @@ const BAR: f64 = 26.0;
 const CLIENTS: usize = 5;
 
 /// Those that have a lane: who took a lock before the others.
-pub(super) fn clients(bench: &RedisBench) -> Vec<&str> {
+pub(super) fn clients(world: &RedisWorld) -> Vec<&str> {
     let mut names: Vec<&str> = Vec::new();
-    let owners = bench
+    let owners = world
         .locks()
         .grants
         .iter()
         .rev()
         .map(|grant| grant.by.as_str());
-    for name in owners.chain(bench.clients().keys().map(String::as_str)) {
+    for name in owners.chain(world.clients().keys().map(String::as_str)) {
         if !names.contains(&name) && names.len() < CLIENTS {
             names.push(name);
         }
@@ -33,21 +33,21 @@ pub(super) fn clients(bench: &RedisBench) -> Vec<&str> {
     names
 }
 
-pub(super) fn draw(scene: &Scene<RedisBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let clients = clients(bench);
+pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let clients = clients(world);
     if clients.is_empty() {
         return html! { <p class="empty">{ words::empty(lang) }</p> };
     }
-    let scale = Scale::of(bench);
+    let scale = Scale::of(world);
     let lane = |at: usize| TOP + SERVER + 8.0 + CLIENT * at as f64;
     let guarded = lane(clients.len());
-    let height = guarded + stores::height(bench) + 4.0;
+    let height = guarded + stores::height(world) + 4.0;
     let hatch = format!("{}-paused", scene.id);
-    let now = scale.x(bench.now());
+    let now = scale.x(world.now());
     html! {
         <figure>
-            <figcaption>{ words::title(bench, lang) }</figcaption>
+            <figcaption>{ words::title(world, lang) }</figcaption>
             <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
                 role="group" aria-label={lang.say("Redis, its clients and what the lock guards, over time", "Redis、客户端和锁所保护的存储，按时间排列")}>
                 <defs>
@@ -73,10 +73,10 @@ pub(super) fn draw(scene: &Scene<RedisBench>) -> Html {
 }
 
 /// The time limits run down, all with one slope: three seconds are higher than two.
-fn server(scene: &Scene<RedisBench>, scale: &Scale) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
+fn server(scene: &Scene<RedisWorld>, scale: &Scale) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
     let base = TOP + SERVER;
-    let grants = &bench.locks().grants;
+    let grants = &world.locks().grants;
     let seen = grants
         .iter()
         .enumerate()
@@ -90,7 +90,7 @@ fn server(scene: &Scene<RedisBench>, scale: &Scale) -> Html {
         <>
             <text class="t13" x="2" y={(base - 4.0).to_string()}>{ "Redis" }</text>
             { for seen.into_iter().map(|(at, grant)| {
-                let end = grant.ended.unwrap_or(bench.now());
+                let end = grant.ended.unwrap_or(world.now());
                 let ends = grant.limits.iter().skip(1).map(|limit| limit.0).chain([end]);
                 let mut way = format!("M{} {base}", scale.x(grant.from));
                 for (&(from, until), to) in grant.limits.iter().zip(ends) {
@@ -102,24 +102,24 @@ fn server(scene: &Scene<RedisBench>, scale: &Scale) -> Html {
                 html! { <path class={classes!("tf", colour(at))} d={way} /> }
             }) }
             <path class="line" d={format!("M{LEFT} {base}H{}", WIDTH - 2.0)} />
-            if bench.network().server(bench.port()).is_none() {
+            if world.network().server(world.port()).is_none() {
                 <text class="wrong end" x={(WIDTH - 6.0).to_string()} y={(base - 6.0).to_string()}>{ lang.say("dead", "宕机") }</text>
             }
         </>
     }
 }
 
-fn client(scene: &Scene<RedisBench>, scale: &Scale, name: &str, y: f64, hatch: &str) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
+fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &str) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
     let bar = y + 18.0;
-    let grants = bench
+    let grants = world
         .locks()
         .grants
         .iter()
         .enumerate()
         .filter(|(_, grant)| grant.by == name);
     let grants: Vec<(usize, &Grant)> = grants.collect();
-    let now = bench.now();
+    let now = world.now();
     let drawing = html! {
         <g class="lane">
             <rect class="ground" x="0" y={(y + 12.0).to_string()} width={WIDTH.to_string()} height={(CLIENT - 14.0).to_string()} />
@@ -137,11 +137,11 @@ fn client(scene: &Scene<RedisBench>, scale: &Scale, name: &str, y: f64, hatch: &
                     </>
                 }
             }) }
-            { for bench.clients().get(name).into_iter().flat_map(|client| &client.pauses).map(|&(from, to)| {
+            { for world.clients().get(name).into_iter().flat_map(|client| &client.pauses).map(|&(from, to)| {
                 let (from, to) = (scale.x(from), scale.x(to.unwrap_or(now)));
                 html! { <rect class="paused" fill={format!("url(#{hatch})")} x={from.to_string()} y={(bar - 9.0).to_string()} width={(to - from).max(2.0).to_string()} height="9" /> }
             }) }
-            { for bench.clients().get(name).into_iter().flat_map(|client| &client.cuts).map(|&(from, to)| {
+            { for world.clients().get(name).into_iter().flat_map(|client| &client.cuts).map(|&(from, to)| {
                 let (from, to) = (scale.x(from), scale.x(to.unwrap_or(now)));
                 html! { <rect class="cut-off" x={from.to_string()} y={(bar - 9.0).to_string()} width={(to - from).max(2.0).to_string()} height="9" /> }
             }) }
@@ -149,7 +149,7 @@ fn client(scene: &Scene<RedisBench>, scale: &Scale, name: &str, y: f64, hatch: &
     };
     html! {
         <>
-            { thing(scene, client_id(name), words::client(bench, name, lang), drawing) }
+            { thing(scene, client_id(name), words::client(world, name, lang), drawing) }
             <g class="letters" aria-hidden="true">
                 <text class="t14" x="2" y={(bar + 17.0).to_string()}>{ name.to_string() }</text>
                 { for grants.iter().map(|(at, grant)| {

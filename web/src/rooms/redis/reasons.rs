@@ -1,6 +1,6 @@
 //! How a client or a store came to be as it is: the lines that changed it.
 
-use labs::redis::{Event, RedisBench, told};
+use labs::redis::{Event, RedisWorld, told};
 use lesson::Branch;
 
 use super::{stores, words};
@@ -11,7 +11,7 @@ use crate::words::Lang;
 const LINKS_MAX: usize = 24;
 
 pub(super) fn why(
-    branch: &Branch<RedisBench>,
+    branch: &Branch<RedisWorld>,
     position: usize,
     point: &str,
     lang: Lang,

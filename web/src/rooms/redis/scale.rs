@@ -1,6 +1,6 @@
 //! Where a moment lies on the picture.
 
-use labs::redis::RedisBench;
+use labs::redis::RedisWorld;
 
 /// The width of all lanes, and where their time begins.
 pub const WIDTH: f64 = 690.0;
@@ -16,9 +16,9 @@ pub struct Scale {
 
 impl Scale {
     /// From the first thing that happened on, or from the last minutes if that was long ago.
-    pub fn of(bench: &RedisBench) -> Scale {
-        let now = bench.now();
-        let grants = &bench.locks().grants;
+    pub fn of(world: &RedisWorld) -> Scale {
+        let now = world.now();
+        let grants = &world.locks().grants;
         // Of many locks the last ones.
         let first = grants.iter().rev().take(4).map(|grant| grant.from).min();
         let from = first.unwrap_or(0).min(now);

@@ -1,6 +1,6 @@
 //! What the lock guards: two stores with the same writes, and the servers in a line of words.
 
-use labs::redis::{RedisBench, Write};
+use labs::redis::{RedisWorld, Write};
 use yew::prelude::*;
 
 use super::scale::{LEFT, Scale, WIDTH};
@@ -13,16 +13,16 @@ pub(super) const STORES: [&str; 2] = ["plain store", "fenced store"];
 const STORE: f64 = 62.0;
 const MARK: f64 = 16.0;
 
-pub(super) fn height(bench: &RedisBench) -> f64 {
-    match shown(bench) {
+pub(super) fn height(world: &RedisWorld) -> f64 {
+    match shown(world) {
         [] => 0.0,
         shown => STORE * shown.len() as f64 + 6.0,
     }
 }
 
 /// The stores that have something to tell.
-pub(super) fn shown(bench: &RedisBench) -> &'static [&'static str] {
-    match (bench.store().writes.is_empty(), bench.store().has_numbers()) {
+pub(super) fn shown(world: &RedisWorld) -> &'static [&'static str] {
+    match (world.store().writes.is_empty(), world.store().has_numbers()) {
         (true, _) => &[],
         (_, false) => &STORES[..1],
         _ => &STORES,
@@ -34,21 +34,21 @@ fn is_taken(id: &str, write: &Write) -> bool {
     id == STORES[0] || write.is_taken
 }
 
-pub(super) fn draw(scene: &Scene<RedisBench>, scale: &Scale, top: f64) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let writes = &bench.store().writes;
+pub(super) fn draw(scene: &Scene<RedisWorld>, scale: &Scale, top: f64) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let writes = &world.store().writes;
     html! {
-        { for shown(bench).iter().enumerate().map(|(at, id)| {
+        { for shown(world).iter().enumerate().map(|(at, id)| {
             let y = top + 6.0 + STORE * at as f64;
             let drawing = html! {
                 <rect class="ground" x="0" y={y.to_string()} width={WIDTH.to_string()} height={(STORE - 4.0).to_string()} />
             };
             html! {
                 <>
-                    { thing(scene, *id, words::store(bench, id, lang), drawing) }
+                    { thing(scene, *id, words::store(world, id, lang), drawing) }
                     <g class="letters" aria-hidden="true">
                         <text class="t13" x="2" y={(y + 14.0).to_string()}>{ words::store_name(id, lang) }</text>
-                        <text class="q end" x={(WIDTH - 6.0).to_string()} y={(y + 14.0).to_string()}>{ words::store_holds(bench, id, lang) }</text>
+                        <text class="q end" x={(WIDTH - 6.0).to_string()} y={(y + 14.0).to_string()}>{ words::store_holds(world, id, lang) }</text>
                         <path class="line" d={format!("M{LEFT} {0}H{1}", y + STORE - 8.0, WIDTH - 2.0)} />
                         { for writes.iter().map(|write| mark(write, is_taken(id, write), scale.x(write.at), y + STORE - 8.0)) }
                     </g>
@@ -77,7 +77,7 @@ fn mark(write: &Write, is_taken: bool, x: f64, base: f64) -> Html {
 }
 
 /// The second server, once there is one to speak of.
-pub(super) fn servers(scene: &Scene<RedisBench>) -> Html {
+pub(super) fn servers(scene: &Scene<RedisWorld>) -> Html {
     match words::servers(scene.world, scene.lang) {
         Some(words) => html! { <p class="servers">{ words }</p> },
         None => html! {},

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::redis::{Change, Event, RedisBench, STEP_MS, seconds};
+use labs::redis::{Change, Event, RedisWorld, STEP_MS, seconds};
 use lesson::Branch;
 
 use crate::rooms::{Band, Clock, Line, Stroke, Thread, TickKind, Timeline, Tone};
@@ -11,7 +11,7 @@ use crate::words::Lang;
 /// Clients that have a thread.
 const CLIENTS: usize = 6;
 
-pub(super) fn timeline(branch: &Branch<RedisBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<RedisWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let mut names: Vec<&str> = Vec::new();
     for entry in branch.log() {

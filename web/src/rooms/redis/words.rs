@@ -1,7 +1,7 @@
 //! The words of the stage around Redis, in both languages.
 
 use charts::{Table, Twin};
-use labs::redis::{Event, Grant, RedisBench, Write, seconds, told};
+use labs::redis::{Event, Grant, RedisWorld, Write, seconds, told};
 
 use super::stores::STORES;
 use crate::words::Lang;
@@ -57,8 +57,8 @@ pub(super) fn believes(width: f64, lang: Lang) -> String {
 }
 
 /// Owners in the sense of the server, and those who only believe it.
-fn owners(bench: &RedisBench) -> (Vec<&str>, Vec<&str>) {
-    let grants = bench.locks().grants.iter();
+fn owners(world: &RedisWorld) -> (Vec<&str>, Vec<&str>) {
+    let grants = world.locks().grants.iter();
     let (mut real, mut believed) = (Vec::new(), Vec::new());
     for grant in grants {
         if grant.ended.is_none() {
@@ -70,8 +70,8 @@ fn owners(bench: &RedisBench) -> (Vec<&str>, Vec<&str>) {
     (real, believed)
 }
 
-pub(super) fn title(bench: &RedisBench, lang: Lang) -> String {
-    let (real, believed) = owners(bench);
+pub(super) fn title(world: &RedisWorld, lang: Lang) -> String {
+    let (real, believed) = owners(world);
     match (real.as_slice(), believed.as_slice()) {
         ([], []) => lang.say("Nobody holds a lock", "没有人持有锁").to_string(),
         ([one], []) => lang.say(format!("{one} holds the lock"), format!("{one} 持有锁")),
@@ -92,14 +92,14 @@ pub(super) fn title(bench: &RedisBench, lang: Lang) -> String {
     }
 }
 
-pub(super) fn client(bench: &RedisBench, name: &str, lang: Lang) -> String {
-    let (real, believed) = owners(bench);
+pub(super) fn client(world: &RedisWorld, name: &str, lang: Lang) -> String {
+    let (real, believed) = owners(world);
     let state = match (real.contains(&name), believed.contains(&name)) {
         (true, _) => lang.say("holds the lock", "持有锁"),
         (_, true) => lang.say("only believes to hold the lock", "只是以为自己持有锁"),
         _ => lang.say("holds no lock", "没有锁"),
     };
-    let client = bench.clients().get(name);
+    let client = world.clients().get(name);
     let is_paused = client.is_some_and(labs::redis::Client::is_paused);
     let is_cut_off = client.is_some_and(labs::redis::Client::is_cut_off);
     match (is_paused, is_cut_off) {
@@ -125,15 +125,15 @@ pub(super) fn store_name(id: &str, lang: Lang) -> &'static str {
     }
 }
 
-fn held<'b>(bench: &'b RedisBench, id: &str) -> Option<&'b Write> {
+fn held<'b>(world: &'b RedisWorld, id: &str) -> Option<&'b Write> {
     match id == STORES[0] {
-        true => bench.store().plain(),
-        false => bench.store().fenced(),
+        true => world.store().plain(),
+        false => world.store().fenced(),
     }
 }
 
-pub(super) fn store_holds(bench: &RedisBench, id: &str, lang: Lang) -> String {
-    match held(bench, id) {
+pub(super) fn store_holds(world: &RedisWorld, id: &str, lang: Lang) -> String {
+    match held(world, id) {
         Some(write) => {
             let value = &write.value;
             lang.say(format!("holds {value}"), format!("存的是 {value}"))
@@ -142,8 +142,8 @@ pub(super) fn store_holds(bench: &RedisBench, id: &str, lang: Lang) -> String {
     }
 }
 
-pub(super) fn store(bench: &RedisBench, id: &str, lang: Lang) -> String {
-    let (name, holds) = (store_name(id, lang), store_holds(bench, id, lang));
+pub(super) fn store(world: &RedisWorld, id: &str, lang: Lang) -> String {
+    let (name, holds) = (store_name(id, lang), store_holds(world, id, lang));
     lang.say(format!("{name}: {holds}"), format!("{name}：{holds}"))
 }
 
@@ -166,9 +166,9 @@ pub(super) fn wrote(write: &Write, is_taken: bool, lang: Lang) -> String {
 }
 
 /// The second server, if it plays a part.
-pub(super) fn servers(bench: &RedisBench, lang: Lang) -> Option<String> {
-    let network = bench.network();
-    let (port, other) = (bench.port(), bench.other_port());
+pub(super) fn servers(world: &RedisWorld, lang: Lang) -> Option<String> {
+    let network = world.network();
+    let (port, other) = (world.port(), world.other_port());
     let follows = network
         .server(other)
         .is_some_and(|server| matches!(server.role(), redis::Role::Replica { .. }));
@@ -244,13 +244,13 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words, with every lock that was taken.
-pub(super) fn twin(bench: &RedisBench, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn twin(world: &RedisWorld, last: &[Event], lang: Lang) -> Twin {
     let headers = lang.say(
         ["lock", "client", "number", "from", "ended", "knew it"],
         ["锁", "客户端", "编号", "从", "结束于", "何时得知"],
     );
     let time = |ms: Option<i64>| ms.map_or_else(|| "–".to_string(), clock);
-    let rows = bench.locks().grants.iter().map(|grant| {
+    let rows = world.locks().grants.iter().map(|grant| {
         vec![
             grant.key.clone(),
             grant.by.clone(),
@@ -266,11 +266,11 @@ pub(super) fn twin(bench: &RedisBench, last: &[Event], lang: Lang) -> Twin {
         Event::Wrote(write) => Some(self::wrote(write, write.is_taken, lang)),
         _ => None,
     });
-    let finding = match (wrote, bench.store().writes.is_empty()) {
+    let finding = match (wrote, world.store().writes.is_empty()) {
         (_, true) => String::new(),
         (_, false) => {
-            let stores = super::stores::shown(bench).iter();
-            let stores: Vec<String> = stores.map(|id| store(bench, id, lang)).collect();
+            let stores = super::stores::shown(world).iter();
+            let stores: Vec<String> = stores.map(|id| store(world, id, lang)).collect();
             lang.say(
                 format!("{}.", stores.join("; ")),
                 format!("{}。", stores.join("；")),
@@ -278,7 +278,7 @@ pub(super) fn twin(bench: &RedisBench, last: &[Event], lang: Lang) -> Twin {
         }
     };
     Twin {
-        verdict: title(bench, lang) + lang.say(".", "。"),
+        verdict: title(world, lang) + lang.say(".", "。"),
         finding,
         table: Table {
             caption: lang.say("Locks", "锁").to_string(),

@@ -10,7 +10,7 @@
 //!                           [3  前天        ]        a ghost
 //! ```
 
-use labs::search::{FED, SearchBench, TEXT};
+use labs::search::{FED, SearchWorld, TEXT};
 use postings::Value;
 use postings::feed::{Difference, Row};
 use postings::segment::Document;
@@ -30,18 +30,18 @@ const ROWS: usize = 14;
 const OTHERS: usize = 6;
 
 /// Nothing as long as there is neither a row nor a feed.
-pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    if bench.table().is_empty() && bench.feed().is_none() {
+pub(super) fn draw(scene: &Scene<SearchWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    if world.table().is_empty() && world.feed().is_none() {
         return html! {};
     }
-    let difference = bench.difference();
+    let difference = world.difference();
     html! {
         <section class="wide">
-            <p class="what"><b>{ lang.say("Table and index", "表与索引") }</b>{ " " }{ words::fed(bench, difference.as_ref(), lang) }</p>
+            <p class="what"><b>{ lang.say("Table and index", "表与索引") }</b>{ " " }{ words::fed(world, difference.as_ref(), lang) }</p>
             <div class="panels">
                 { side_by_side(scene, difference.as_ref()) }
-                if let Some(feed) = bench.feed() { { progress::draw(bench, feed, difference.as_ref(), lang) } }
+                if let Some(feed) = world.feed() { { progress::draw(world, feed, difference.as_ref(), lang) } }
             </div>
         </section>
     }
@@ -74,11 +74,11 @@ pub(super) fn standing(row: u64, difference: Option<&Difference>) -> Standing {
 }
 
 /// The id of the document that counts for a row: its key, or the newest that was made up for it.
-fn document_of(bench: &SearchBench, row: &Row, difference: &Difference) -> Option<String> {
+fn document_of(world: &SearchWorld, row: &Row, difference: &Difference) -> Option<String> {
     if let Some(key) = &row.key {
         return Some(key.clone());
     }
-    let (feed, index) = (bench.feed()?, &bench.indexes()[FED]);
+    let (feed, index) = (world.feed()?, &world.indexes()[FED]);
     let ids = (1..).map(|n| format!("~{n}"));
     let mine = ids
         .take_while(|id| feed.row_of(id).is_some())
@@ -88,8 +88,8 @@ fn document_of(bench: &SearchBench, row: &Row, difference: &Difference) -> Optio
 }
 
 /// The rows that are drawn.
-pub(super) fn shown_rows(bench: &SearchBench) -> Vec<&Row> {
-    let rows: Vec<&Row> = bench.table().rows().collect();
+pub(super) fn shown_rows(world: &SearchWorld) -> Vec<&Row> {
+    let rows: Vec<&Row> = world.table().rows().collect();
     rows[rows.len().saturating_sub(ROWS)..].to_vec()
 }
 
@@ -104,16 +104,16 @@ fn text(document: &Document) -> String {
     document.get(TEXT).map(Value::to_text).unwrap_or_default()
 }
 
-fn side_by_side(scene: &Scene<SearchBench>, difference: Option<&Difference>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let rows = shown_rows(bench);
+fn side_by_side(scene: &Scene<SearchWorld>, difference: Option<&Difference>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let rows = shown_rows(world);
     let others = difference.map(others).unwrap_or_default();
     let height = 20.0 + ROW * (rows.len() + others.len()) as f64;
     let title = lang.say("Rows and their documents", "行与对应的文档");
     html! {
         <figure class="fed">
             <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={title}>
-                <text class="q" x="2" y="12">{ words::rows(bench.table().len(), lang) }</text>
+                <text class="q" x="2" y="12">{ words::rows(world.table().len(), lang) }</text>
                 if difference.is_some() { <text class="q" x={RIGHT.0.to_string()} y="12">{ lang.say("index rows", "索引 rows") }</text> }
                 { for rows.iter().enumerate().map(|(at, row)| {
                     let y = 20.0 + ROW * at as f64;
@@ -127,7 +127,7 @@ fn side_by_side(scene: &Scene<SearchBench>, difference: Option<&Difference>) -> 
     }
 }
 
-fn row_box(scene: &Scene<SearchBench>, row: &Row, y: f64, difference: Option<&Difference>) -> Html {
+fn row_box(scene: &Scene<SearchWorld>, row: &Row, y: f64, difference: Option<&Difference>) -> Html {
     let lang = scene.lang;
     let label = words::row(row, standing(row.number, difference), lang);
     let body = html! { <rect class="row-box" x={LEFT.0.to_string()} y={(y + 1.0).to_string()} width={LEFT.1.to_string()} height={(ROW - 4.0).to_string()} /> };
@@ -148,7 +148,7 @@ fn key(row: &Row) -> &str {
 
 /// The document of a row, on the same height, and what ties the two.
 fn document_box(
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
     row: &Row,
     y: f64,
     difference: Option<&Difference>,
@@ -191,10 +191,10 @@ fn document_box(
 }
 
 /// A ghost, or a double.
-fn other_box(scene: &Scene<SearchBench>, id: &str, is_ghost: bool, y: f64) -> Html {
-    let bench = scene.world;
+fn other_box(scene: &Scene<SearchWorld>, id: &str, is_ghost: bool, y: f64) -> Html {
+    let world = scene.world;
     let x = RIGHT.0;
-    let index = &bench.indexes()[FED];
+    let index = &world.indexes()[FED];
     let document = index
         .get(id)
         .map(|document| text(document))
@@ -218,9 +218,9 @@ fn other_box(scene: &Scene<SearchBench>, id: &str, is_ghost: bool, y: f64) -> Ht
 }
 
 /// Rows, and documents that stand for none.
-pub(super) fn points(bench: &SearchBench, lang: Lang) -> Vec<Point> {
-    let difference = bench.difference();
-    let rows = shown_rows(bench).into_iter().map(|row| Point {
+pub(super) fn points(world: &SearchWorld, lang: Lang) -> Vec<Point> {
+    let difference = world.difference();
+    let rows = shown_rows(world).into_iter().map(|row| Point {
         id: format!("row {}", row.number),
         label: words::row(row, standing(row.number, difference.as_ref()), lang),
     });

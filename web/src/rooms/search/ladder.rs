@@ -1,6 +1,6 @@
 //! The ladder of a phrase: below each text a rung per term, where it stands. A phrase is a staircase without a gap.
 
-use labs::search::{Row, SearchBench};
+use labs::search::{Row, SearchWorld};
 use postings::Analyzer;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ const LETTER: f64 = 7.6;
 
 /// A drawing for each text that was found; the analyzer has cut what was looked for.
 pub(super) fn draw(
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
     title: &str,
     analyzer: Analyzer,
     terms: &[(String, u32)],
@@ -48,7 +48,7 @@ fn ladder(
     row: &Row,
     terms: &[(String, u32)],
     analyzer: Analyzer,
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
 ) -> Html {
     let mut pieces = pieces(&row.text, analyzer);
     let is_cut = scroll(&mut pieces, row);

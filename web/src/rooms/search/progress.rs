@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::search::{SearchBench, row_name};
+use labs::search::{SearchWorld, row_name};
 use postings::feed::{Difference, Feed, Row, Way};
 use yew::prelude::*;
 
@@ -21,31 +21,31 @@ const STRIP: f64 = 328.0;
 
 /// How far the feed has come.
 pub(super) fn draw(
-    bench: &SearchBench,
+    world: &SearchWorld,
     feed: &Feed,
     difference: Option<&Difference>,
     lang: Lang,
 ) -> Html {
     match feed.way() {
-        Way::Time { overlap, last } => times(bench, *overlap, *last, difference, lang),
-        Way::Log { position } => log(bench, *position, lang),
+        Way::Time { overlap, last } => times(world, *overlap, *last, difference, lang),
+        Way::Log { position } => log(world, *position, lang),
     }
 }
 
 /// The update times on an axis, and the part of it that the next poll asks for.
 fn times(
-    bench: &SearchBench,
+    world: &SearchWorld,
     overlap: u64,
     last: Option<u64>,
     difference: Option<&Difference>,
     lang: Lang,
 ) -> Html {
-    let rows = shown_rows(bench);
+    let rows = shown_rows(world);
     let stamped: Vec<(&Row, u64)> = rows
         .iter()
         .filter_map(|row| Some((*row, row.updated?)))
         .collect();
-    let now = bench.now_s();
+    let now = world.now_s();
     // One second of the future is shown, so that what the next poll asks for has room.
     let times = stamped.iter().map(|(_, time)| *time);
     let most = 1 + times.chain([now]).max().unwrap_or(now);
@@ -101,8 +101,8 @@ fn row_mark(row: &Row) -> String {
 }
 
 /// The newest changes of the log in order, and the position of the feed.
-fn log(bench: &SearchBench, position: usize, lang: Lang) -> Html {
-    let changes = bench.table().changes();
+fn log(world: &SearchWorld, position: usize, lang: Lang) -> Html {
+    let changes = world.table().changes();
     let first = changes.len().saturating_sub(CHANGES);
     let step = (STRIP - 8.0) / CHANGES as f64;
     let x = |at: usize| 4.0 + step * (at - first) as f64;

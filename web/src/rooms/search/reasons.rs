@@ -1,6 +1,6 @@
 //! How a list, a segment or a node came to be as it is.
 
-use labs::search::{Event, SearchBench};
+use labs::search::{Event, SearchWorld};
 use lesson::Branch;
 use postings::feed::Place;
 
@@ -13,7 +13,7 @@ const COST_MAX: u64 = 4_000;
 
 /// The chain of a thing: `buffer`, `segment 2`, `term 天气`, `list long`, `node 3`.
 pub(super) fn why(
-    branch: &Branch<SearchBench>,
+    branch: &Branch<SearchWorld>,
     position: usize,
     point: &str,
     lang: Lang,
@@ -21,7 +21,7 @@ pub(super) fn why(
     if let Some(at) = point.strip_prefix("node ") {
         return node(branch, position, at.parse().ok()?, lang);
     }
-    let look = |bench: &SearchBench| state(bench, point, lang);
+    let look = |world: &SearchWorld| state(world, point, lang);
     look(&branch.world_at(position))?;
     let say = |_: &_, now: &Option<String>, _: &_| {
         let now = now.iter().cloned();
@@ -34,8 +34,8 @@ pub(super) fn why(
 }
 
 /// What is to be said of a thing in this world; `None` if it is not there.
-fn state(bench: &SearchBench, point: &str, lang: Lang) -> Option<String> {
-    let index = bench.index();
+fn state(world: &SearchWorld, point: &str, lang: Lang) -> Option<String> {
+    let index = world.index();
     match point.split_once(' ') {
         None if point == "buffer" => Some(words::waiting(index.buffer().len(), lang)),
         Some(("segment", number)) => {
@@ -45,20 +45,20 @@ fn state(bench: &SearchBench, point: &str, lang: Lang) -> Option<String> {
             Some(words::segment(number, alive, all, lang))
         }
         Some(("term", term)) => {
-            let length = bench.list_of(term).len();
+            let length = world.list_of(term).len();
             (length > 0).then(|| words::list("term", term, length, lang))
         }
         Some(("list", name)) => {
-            let length = bench.lists().get(name)?.len();
+            let length = world.lists().get(name)?.len();
             Some(words::list("list", name, length, lang))
         }
         Some(("row", number)) => {
-            let row = bench.table().row(&Place::Row(number.parse().ok()?))?;
-            let state = fed::standing(row.number, bench.difference().as_ref());
+            let row = world.table().row(&Place::Row(number.parse().ok()?))?;
+            let state = fed::standing(row.number, world.difference().as_ref());
             Some(words::row(row, state, lang))
         }
         Some(("document", id)) => {
-            let difference = bench.difference()?;
+            let difference = world.difference()?;
             let is_ghost = difference.ghosts.iter().any(|ghost| ghost == id);
             let is_double = difference.doubles.iter().any(|double| double == id);
             (is_ghost || is_double).then(|| words::other(id, is_ghost, lang))
@@ -68,7 +68,7 @@ fn state(bench: &SearchBench, point: &str, lang: Lang) -> Option<String> {
 }
 
 /// A node of the last translation: what it was, and what it became.
-fn node(branch: &Branch<SearchBench>, position: usize, at: usize, lang: Lang) -> Option<Why> {
+fn node(branch: &Branch<SearchWorld>, position: usize, at: usize, lang: Lang) -> Option<Why> {
     let entry = branch.log().get(position.checked_sub(1)?)?;
     let translation = entry.events().iter().find_map(|event| match event {
         Event::Translated { translation, .. } => Some(translation),

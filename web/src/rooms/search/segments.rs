@@ -1,6 +1,6 @@
 //! The buffer and the segments of the index: what waits, what is searchable, what is only marked as deleted.
 
-use labs::search::SearchBench;
+use labs::search::SearchWorld;
 use yew::prelude::*;
 
 use super::words;
@@ -18,12 +18,12 @@ const SEGMENTS: usize = 8;
 const LETTERS: usize = 3;
 
 /// The buffer, then each segment.
-pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    if is_idle(bench) {
+pub(super) fn draw(scene: &Scene<SearchWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    if is_idle(world) {
         return html! {};
     }
-    let index = bench.index();
+    let index = world.index();
     let waiting: Vec<Cell> = index
         .buffer()
         .iter()
@@ -40,7 +40,7 @@ pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
     let shown = &parts[parts.len().saturating_sub(SEGMENTS)..];
     html! {
         <section class="wide">
-            <p class="what"><b>{ words::index(bench.current(), lang) }</b>{ " " }{ words::state(bench, lang) }</p>
+            <p class="what"><b>{ words::index(world.current(), lang) }</b>{ " " }{ words::state(world, lang) }</p>
             <div class="segments">
                 { store(scene, "buffer".to_string(), words::buffer(waiting.len(), lang), &waiting) }
                 { for shown.iter().map(|part| {
@@ -57,9 +57,9 @@ pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
 }
 
 /// Whether only lists of one's own are looked at, and the index was never used.
-fn is_idle(bench: &SearchBench) -> bool {
-    let index = bench.index();
-    !bench.lists().is_empty() && index.parts().is_empty() && index.buffer().is_empty()
+fn is_idle(world: &SearchWorld) -> bool {
+    let index = world.index();
+    !world.lists().is_empty() && index.parts().is_empty() && index.buffer().is_empty()
 }
 
 struct Cell<'a> {
@@ -68,7 +68,7 @@ struct Cell<'a> {
 }
 
 /// A box with its documents.
-fn store(scene: &Scene<SearchBench>, id: String, label: String, cells: &[Cell]) -> Html {
+fn store(scene: &Scene<SearchWorld>, id: String, label: String, cells: &[Cell]) -> Html {
     let shown = cells.len().min(CELLS);
     let across = shown.clamp(1, ACROSS);
     let (width, rows) = (
@@ -105,11 +105,11 @@ fn store(scene: &Scene<SearchBench>, id: String, label: String, cells: &[Cell]) 
 }
 
 /// The buffer and all segments that are drawn.
-pub(super) fn points(bench: &SearchBench, lang: Lang) -> Vec<Point> {
-    if is_idle(bench) {
+pub(super) fn points(world: &SearchWorld, lang: Lang) -> Vec<Point> {
+    if is_idle(world) {
         return Vec::new();
     }
-    let index = bench.index();
+    let index = world.index();
     let mut points = vec![Point {
         id: "buffer".to_string(),
         label: words::buffer(index.buffer().len(), lang),

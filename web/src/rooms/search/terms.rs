@@ -1,6 +1,6 @@
 //! Terms with their posting lists, and lists of one's own.
 
-use labs::search::{Event, SearchBench};
+use labs::search::{Event, SearchWorld};
 use yew::prelude::*;
 
 use super::lane::{self, Axis};
@@ -25,7 +25,7 @@ struct Row<'a> {
 }
 
 /// The lists that are long or asked for, and those of one's own.
-pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
+pub(super) fn draw(scene: &Scene<SearchWorld>) -> Html {
     let lang = scene.lang;
     let asked = asked(scene.last);
     let is_asked = |name: &str| asked.iter().any(|asked| asked == name);
@@ -60,7 +60,7 @@ pub(super) fn draw(scene: &Scene<SearchBench>) -> Html {
     }
 }
 
-fn panel(scene: &Scene<SearchBench>, kind: &str, title: String, rows: &[Row]) -> Html {
+fn panel(scene: &Scene<SearchWorld>, kind: &str, title: String, rows: &[Row]) -> Html {
     let ends = rows
         .iter()
         .flat_map(|row| row.list.first().into_iter().chain(row.list.last()));
@@ -102,10 +102,10 @@ fn panel(scene: &Scene<SearchBench>, kind: &str, title: String, rows: &[Row]) ->
 }
 
 /// The terms with the longest lists, the longest first, equal ones in byte order; and how many terms there are.
-pub(super) fn longest(bench: &SearchBench) -> (Vec<(String, usize)>, usize) {
+pub(super) fn longest(world: &SearchWorld) -> (Vec<(String, usize)>, usize) {
     let mut best: Vec<(&str, usize)> = Vec::with_capacity(TERMS + 1);
     let mut all = 0;
-    bench.each_term(|term, length| {
+    world.each_term(|term, length| {
         all += 1;
         if best.len() < TERMS || best.last().is_some_and(|(_, least)| *least < length) {
             let at = best.partition_point(|(_, longer)| *longer >= length);
@@ -132,16 +132,16 @@ fn asked(last: &[Event]) -> Vec<String> {
 }
 
 /// The lists of one's own, and the longest lists of terms.
-pub(super) fn points(bench: &SearchBench, lang: Lang) -> Vec<Point> {
+pub(super) fn points(world: &SearchWorld, lang: Lang) -> Vec<Point> {
     let point = |kind: &str, name: &str, length: usize| Point {
         id: format!("{kind} {name}"),
         label: words::list(kind, name, length, lang),
     };
-    let own = bench.lists().iter().take(LISTS);
+    let own = world.lists().iter().take(LISTS);
     let mut points: Vec<Point> = own
         .map(|(name, list)| point("list", name, list.len()))
         .collect();
-    let long = longest(bench).0.into_iter();
+    let long = longest(world).0.into_iter();
     points.extend(long.map(|(term, length)| point("term", &term, length)));
     points
 }

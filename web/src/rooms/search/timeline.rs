@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use labs::search::{Command, Event, FED, FeedEvent, SearchBench};
+use labs::search::{Command, Event, FED, FeedEvent, SearchWorld};
 use lesson::Branch;
 
 use crate::rooms::{Band, Line, Stroke, Thread, TickKind, Timeline, Tone};
@@ -12,7 +12,7 @@ use crate::words::Lang;
 /// Segments that get a thread.
 pub(super) const THREADS: usize = 10;
 
-pub(super) fn timeline(branch: &Branch<SearchBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<SearchWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let end = (branch.len() as f64).max(1.0);
     let mut story = Story::default();

@@ -1,6 +1,6 @@
 //! A WHERE clause three times: as it is written, as a tree, and as query DSL. One letter is one node in all three.
 
-use labs::search::SearchBench;
+use labs::search::SearchWorld;
 use postings::json::Json;
 use postings::sql::{Node, Translation};
 use postings::{Query, dsl};
@@ -49,7 +49,7 @@ pub(super) fn letter(at: usize) -> char {
     (b'a' + (at % 26) as u8) as char
 }
 
-pub(super) fn draw(scene: &Scene<SearchBench>, sql: &str, translation: &Translation) -> Html {
+pub(super) fn draw(scene: &Scene<SearchWorld>, sql: &str, translation: &Translation) -> Html {
     let Some(tree) = &translation.tree else {
         return html! {};
     };
@@ -78,7 +78,7 @@ pub(super) fn draw(scene: &Scene<SearchBench>, sql: &str, translation: &Translat
 }
 
 fn column(
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
     nodes: &[Flat],
     labels: &[String],
     title: &'static str,
@@ -207,7 +207,7 @@ pub(super) fn shape(query: &Query) -> String {
 }
 
 /// The SQL with the letter of each condition before it, and what is pointed at marked.
-fn marked(scene: &Scene<SearchBench>, sql: &str, nodes: &[Flat]) -> Html {
+fn marked(scene: &Scene<SearchWorld>, sql: &str, nodes: &[Flat]) -> Html {
     let pointed = nodes.iter().enumerate().find_map(|(at, flat)| {
         let id = format!("node {at}");
         (scene.pointed == Some(id.as_str())).then(|| flat.node.span.clone())

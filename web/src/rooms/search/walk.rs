@@ -11,7 +11,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use labs::search::{Course, SearchBench, Standing, Walk, way_name};
+use labs::search::{Course, SearchWorld, Standing, Walk, way_name};
 use yew::prelude::*;
 
 use super::words;
@@ -28,7 +28,7 @@ const DIGIT: f64 = 7.4;
 const HITS: usize = 12;
 
 /// The walk, with the buttons that go on with it.
-pub(super) fn draw(scene: &Scene<SearchBench>, walk: &Walk) -> Html {
+pub(super) fn draw(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
     let (course, lang) = (&*walk.course, scene.lang);
     let standings: Vec<Standing> = (0..course.runs.len())
         .map(|way| walk.standing(way))
@@ -50,7 +50,7 @@ pub(super) fn draw(scene: &Scene<SearchBench>, walk: &Walk) -> Html {
 }
 
 /// On by one comparison, by ten, to the end. Back is the player's.
-fn buttons(scene: &Scene<SearchBench>, walk: &Walk) -> Html {
+fn buttons(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
     let lang = scene.lang;
     let Some(act) = &scene.on_act else {
         return html! {};
@@ -71,7 +71,7 @@ fn buttons(scene: &Scene<SearchBench>, walk: &Walk) -> Html {
 }
 
 fn panel(
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
     course: &Course,
     way: usize,
     now: &Standing,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use labs::search::{Run, SearchBench, way_name};
+use labs::search::{Run, SearchWorld, way_name};
 use postings::intersect::Step;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ const HITS: usize = 64;
 
 /// A panel for each way.
 pub(super) fn draw(
-    scene: &Scene<SearchBench>,
+    scene: &Scene<SearchWorld>,
     names: &[String],
     lists: &[Vec<u32>],
     hits: &[u32],

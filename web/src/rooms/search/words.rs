@@ -2,7 +2,7 @@
 
 pub(super) use charts::grouped;
 use charts::{Table, Twin};
-use labs::search::{Event, FED, Find, Row, Run, SearchBench, way_name};
+use labs::search::{Event, FED, Find, Row, Run, SearchWorld, way_name};
 use lesson::Tell;
 use postings::Message;
 use postings::intersect::{Counts, Seek};
@@ -57,8 +57,8 @@ pub(super) fn index(name: &str, lang: Lang) -> String {
 }
 
 /// What a search finds now, and what waits.
-pub(super) fn state(bench: &SearchBench, lang: Lang) -> String {
-    let index = bench.index();
+pub(super) fn state(world: &SearchWorld, lang: Lang) -> String {
+    let index = world.index();
     let (searchable, segments, waiting) = (
         index.searchable(),
         index.parts().len(),
@@ -483,16 +483,16 @@ fn compared(
 }
 
 /// The stage in words.
-pub(super) fn twin(bench: &SearchBench, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn twin(world: &SearchWorld, last: &[Event], lang: Lang) -> Twin {
     let stop = lang.say(".", "。");
-    let name = index(bench.current(), lang);
-    let state = state(bench, lang);
+    let name = index(world.current(), lang);
+    let state = state(world, lang);
     let mut verdict = lang.say(
         format!("{name}: {state}{stop}"),
         format!("{name}：{state}{stop}"),
     );
-    if bench.feed().is_some() || !bench.table().is_empty() {
-        let fed = fed(bench, bench.difference().as_ref(), lang);
+    if world.feed().is_some() || !world.table().is_empty() {
+        let fed = fed(world, world.difference().as_ref(), lang);
         verdict += &lang.say(
             format!(" Table and index: {fed}{stop}"),
             format!("表与索引：{fed}{stop}"),
@@ -512,15 +512,15 @@ pub(super) fn twin(bench: &SearchBench, last: &[Event], lang: Lang) -> Twin {
         ),
     };
     let table = last.iter().rev().find_map(|event| match event {
-        Event::Feed(_) => Some(feeding::table(bench, lang)),
+        Event::Feed(_) => Some(feeding::table(world, lang)),
         event => table(event, lang),
     });
     Twin {
         verdict,
         finding,
-        table: table.unwrap_or_else(|| match bench.feed().is_some() && bench.current() == FED {
-            true => feeding::table(bench, lang),
-            false => of_terms(bench, lang),
+        table: table.unwrap_or_else(|| match world.feed().is_some() && world.current() == FED {
+            true => feeding::table(world, lang),
+            false => of_terms(world, lang),
         }),
     }
 }
@@ -603,13 +603,13 @@ fn table(event: &Event, lang: Lang) -> Option<Table> {
 }
 
 /// The longest lists.
-fn of_terms(bench: &SearchBench, lang: Lang) -> Table {
-    let terms = super::terms::longest(bench).0.into_iter();
+fn of_terms(world: &SearchWorld, lang: Lang) -> Table {
+    let terms = super::terms::longest(world).0.into_iter();
     let terms = terms.map(|(term, _)| {
-        let list = bench.list_of(&term);
+        let list = world.list_of(&term);
         (term, list)
     });
-    let own = bench.lists().iter();
+    let own = world.lists().iter();
     let own = own.map(|(name, list)| (name.clone(), list.clone()));
     let rows = own.chain(terms).map(|(name, list)| {
         let numbers = list.iter().take(NUMBERS).map(u32::to_string);

@@ -1,6 +1,6 @@
 //! Below a lesson: a text of the learner's own, pasted or from a file, which becomes documents and is searched.
 
-use labs::search::{Command, SearchBench, TEXT_MAX};
+use labs::search::{Command, SearchWorld, TEXT_MAX};
 use lesson::Block;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::words::Lang;
 const NAME: &str = "mine";
 
 /// The field, and a search in it.
-pub(super) fn draw(workshop: &Workshop<SearchBench>) -> Html {
+pub(super) fn draw(workshop: &Workshop<SearchWorld>) -> Html {
     let lang = workshop.page.lang;
     if !searches_texts(&workshop.page.place) {
         return html! {};
@@ -271,8 +271,8 @@ mod tests {
             let command: Command = line.parse().expect("a command of the world");
             assert_eq!(command.to_string(), line);
             let whole = 0..line.len();
-            assert_eq!(SearchBench::commands(&line), [whole]);
-            let documents = SearchBench::new(1).apply(&command).expect("texts fit");
+            assert_eq!(SearchWorld::commands(&line), [whole]);
+            let documents = SearchWorld::new(1).apply(&command).expect("texts fit");
             assert_eq!(
                 documents[0].to_string(),
                 format!(

@@ -1,7 +1,7 @@
 //! The answer to a question as a picture, and in words.
 
 use charts::{BiasMatrix, Chart, FirstPosition, Servers, Table, Twin};
-use labs::shuffle::{Answer, Bench, Clients, Load, Seeds, Verdict, row};
+use labs::shuffle::{Answer, Clients, Load, Seeds, ShuffleWorld, Verdict, row};
 use yew::prelude::*;
 
 use super::{exact, words};
@@ -12,7 +12,7 @@ use crate::words::Lang;
 const MATRIX_WIDTH: u32 = 336;
 const BARS_WIDTH: u32 = 306;
 
-pub(super) fn draw(answer: &Answer, scene: &Scene<Bench>) -> Html {
+pub(super) fn draw(answer: &Answer, scene: &Scene<ShuffleWorld>) -> Html {
     let lang = scene.lang;
     match answer {
         Answer::Counted(counts, exact) => counted(counts, exact.cells(), None, lang),

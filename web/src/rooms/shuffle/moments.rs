@@ -1,14 +1,14 @@
 //! A command and what came of it, in one line: the figure that surprises, so that several runs can be compared.
 
 use charts::percent;
-use labs::shuffle::{Answer, Bench, Clients, Counts, Event, Load, Move, Spread, row};
+use labs::shuffle::{Answer, Clients, Counts, Event, Load, Move, ShuffleWorld, Spread, row};
 use lesson::{Entry, Tell};
 
 use super::words::{moved, shuffle_name};
 use crate::words::Lang;
 
 /// What came of a command; empty if it was refused.
-pub(super) fn moment(entry: &Entry<Bench>, lang: Lang) -> String {
+pub(super) fn moment(entry: &Entry<ShuffleWorld>, lang: Lang) -> String {
     let events = entry.events();
     let Some(last) = events.last() else {
         return String::new();
@@ -331,9 +331,9 @@ mod tests {
 
     /// The lines of a cell, one below the other.
     fn lines(script: &str, lang: Lang) -> Vec<String> {
-        let mut player: Player<Bench> = Player::new(42);
+        let mut player: Player<ShuffleWorld> = Player::new(42);
         let lines = script.lines().map(|line| {
-            player.act(line.parse().expect("a line of the bench"));
+            player.act(line.parse().expect("a line of the world"));
             moment(player.last().expect("it has acted"), lang).replace('\u{a0}', " ")
         });
         lines.collect()

@@ -1,6 +1,6 @@
 //! Why an element lies where it lies: every move that brought it there.
 
-use labs::shuffle::{Bench, Event};
+use labs::shuffle::{Event, ShuffleWorld};
 use lesson::{Branch, Tell};
 
 use super::words;
@@ -8,7 +8,12 @@ use crate::rooms::{Reason, Why};
 use crate::words::Lang;
 
 /// The way of the element at a position, from the last time that the row was laid out.
-pub(super) fn why(branch: &Branch<Bench>, position: usize, point: &str, lang: Lang) -> Option<Why> {
+pub(super) fn why(
+    branch: &Branch<ShuffleWorld>,
+    position: usize,
+    point: &str,
+    lang: Lang,
+) -> Option<Why> {
     let place: usize = point.strip_prefix("position ")?.parse().ok()?;
     let log = &branch.log()[..position];
     let mut order: Vec<u8> = (0..7).collect();

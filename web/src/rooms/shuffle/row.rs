@@ -4,7 +4,7 @@
 
 use balance::Shuffle;
 use balance::trial::Act;
-use labs::shuffle::{Bench, Move};
+use labs::shuffle::{Move, ShuffleWorld};
 use yew::prelude::*;
 
 use super::{last_move, point_id, touches, words};
@@ -21,7 +21,7 @@ const LABEL_HALF: f64 = 52.0;
 const STAGE: f64 = 640.0;
 
 /// The row. A long one is folded into lines; beside an answer it is small, and tells no moves.
-pub(super) fn draw(scene: &Scene<Bench>) -> Html {
+pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
     let order = scene.world.order();
     let boxes = Boxes::for_row(order.len(), scene.world.answer().is_some());
     let lines = order.len().div_ceil(PER_LINE);
@@ -101,7 +101,7 @@ fn draw_arc(boxes: &Boxes, how: Move) -> Html {
 }
 
 /// The numbers that name the positions of the last move, or of the one to come: each under its position.
-fn draw_draws(boxes: &Boxes, width: f64, scene: &Scene<Bench>) -> Html {
+fn draw_draws(boxes: &Boxes, width: f64, scene: &Scene<ShuffleWorld>) -> Html {
     let draws = last_draws(scene.world);
     html! {
         <g>
@@ -123,13 +123,13 @@ fn draw_draws(boxes: &Boxes, width: f64, scene: &Scene<Bench>) -> Html {
 }
 
 /// The draws that led to the last move, or those after it if it still lacks one. Coins name no position.
-fn last_draws(bench: &Bench) -> Vec<(u32, u32)> {
-    let mut acts = bench.acts().iter().rev().peekable();
+fn last_draws(world: &ShuffleWorld) -> Vec<(u32, u32)> {
+    let mut acts = world.acts().iter().rev().peekable();
     let coins = matches!(
-        bench.settings().shuffle,
+        world.settings().shuffle,
         Shuffle::CoinInsertion | Shuffle::CoinV8
     );
-    if coins || bench.answer().is_some() || bench.order().len() > PER_LINE {
+    if coins || world.answer().is_some() || world.order().len() > PER_LINE {
         return Vec::new();
     }
     if let Some(Act::Swap { .. }) = acts.peek() {

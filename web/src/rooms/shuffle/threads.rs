@@ -1,7 +1,7 @@
 //! The running trial as threads: one per element, a crossing per move.
 
 use balance::trial::Act;
-use labs::shuffle::{Bench, Move, row};
+use labs::shuffle::{Move, ShuffleWorld, row};
 use yew::prelude::*;
 
 use super::row::ENLARGED;
@@ -13,15 +13,15 @@ const TOP: f64 = 14.0;
 const WIDTH: f64 = 392.0;
 
 /// The threads so far; without a move there is nothing to draw, and a sentence says what would begin one.
-pub(super) fn draw(scene: &Scene<Bench>) -> Html {
-    let bench = scene.world;
-    let rows = rows(bench);
+pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
+    let world = scene.world;
+    let rows = rows(world);
     if rows.len() < 2 {
-        return html! { <p class="empty ui quiet">{ words::no_threads(bench, scene.lang) }</p> };
+        return html! { <p class="empty ui quiet">{ words::no_threads(world, scene.lang) }</p> };
     }
-    let n = bench.order().len();
+    let n = world.order().len();
     let gap = (200.0 / n as f64).clamp(2.5, 20.0);
-    let columns = expected_moves(bench).max(rows.len() - 1);
+    let columns = expected_moves(world).max(rows.len() - 1);
     let step = (WIDTH / columns as f64).min(60.0);
     let height = TOP * 2.0 + gap * (n - 1) as f64;
     let at = |moves: usize, place: usize| (LEFT + step * moves as f64, TOP + gap * place as f64);
@@ -30,9 +30,9 @@ pub(super) fn draw(scene: &Scene<Bench>) -> Html {
     let labels = gap >= 12.0;
     html! {
         <figure class="threads">
-            <figcaption>{ words::threads_caption(bench, scene.lang) }</figcaption>
+            <figcaption>{ words::threads_caption(world, scene.lang) }</figcaption>
             <svg class="st" viewBox={format!("0 0 {} {height}", LEFT * 2.0 + WIDTH)} width={((LEFT * 2.0 + WIDTH) * ENLARGED).to_string()}
-                height={(height * ENLARGED).to_string()} role="img" aria-label={words::threads_label(bench, &row(bench.order()), scene.lang)}>
+                height={(height * ENLARGED).to_string()} role="img" aria-label={words::threads_label(world, &row(world.order()), scene.lang)}>
                 // Element 0 last, so that it runs above the others.
                 { for ways.iter().rev().enumerate().map(|(i, way)| {
                     let zero = i + 1 == ways.len();
@@ -57,10 +57,10 @@ pub(super) fn draw(scene: &Scene<Bench>) -> Html {
 }
 
 /// The row before the first move, and after each.
-fn rows(bench: &Bench) -> Vec<Vec<u8>> {
-    let mut order: Vec<u8> = (0..bench.order().len() as u8).collect();
+fn rows(world: &ShuffleWorld) -> Vec<Vec<u8>> {
+    let mut order: Vec<u8> = (0..world.order().len() as u8).collect();
     let mut rows = vec![order.clone()];
-    for act in bench.acts() {
+    for act in world.acts() {
         let how = match *act {
             Act::Swap { i, j } => Move::Swap(i, j),
             Act::Insert { from, to } => Move::Insert(from, to),
@@ -93,11 +93,11 @@ pub(super) fn places(rows: &[Vec<u8>], element: u8) -> Vec<usize> {
 }
 
 /// How many moves a whole trial will have, so that the picture does not shrink while it runs.
-fn expected_moves(bench: &Bench) -> usize {
+fn expected_moves(world: &ShuffleWorld) -> usize {
     use balance::Shuffle;
-    let setup = bench.settings();
+    let setup = world.settings();
     match setup.shuffle {
-        _ if bench.running().is_none() => 0,
+        _ if world.running().is_none() => 0,
         Shuffle::TwoRandom { swaps } => swaps as usize,
         Shuffle::Sattolo => setup.n - 1,
         Shuffle::CoinInsertion | Shuffle::CoinV8 => 0,

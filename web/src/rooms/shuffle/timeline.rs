@@ -1,7 +1,7 @@
 //! The run as threads: one per element, a crossing where a command moved it.
 
 use balance::Shuffle;
-use labs::shuffle::{Bench, Event};
+use labs::shuffle::{Event, ShuffleWorld};
 use lesson::Branch;
 
 use super::words;
@@ -12,7 +12,7 @@ use crate::words::Lang;
 const THREADS_MAX: usize = 12;
 
 /// The threads of a whole branch. Linear in its events.
-pub(super) fn timeline(branch: &Branch<Bench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<ShuffleWorld>, lang: Lang) -> Timeline {
     let mut knots = Knots::new(7);
     let mut timeline = Timeline::of(branch);
     let mut chosen = Shuffle::TwoRandom { swaps: 7 };

@@ -2,7 +2,7 @@
 
 use balance::Shuffle;
 use charts::{Table, Twin};
-use labs::shuffle::{Bench, Event, Move, row};
+use labs::shuffle::{Event, Move, ShuffleWorld, row};
 use yew::{Html, html};
 
 use crate::words::Lang;
@@ -44,9 +44,9 @@ pub(super) fn row_label(order: &[u8], lang: Lang) -> String {
     )
 }
 
-pub(super) fn no_threads(bench: &Bench, lang: Lang) -> Html {
-    let name = shuffle_name(bench.settings().shuffle, bench.settings().n, lang);
-    if bench.running().is_some() {
+pub(super) fn no_threads(world: &ShuffleWorld, lang: Lang) -> Html {
+    let name = shuffle_name(world.settings().shuffle, world.settings().n, lang);
+    if world.running().is_some() {
         return html! { { lang.say("Nothing has moved yet: one more draw is needed.", "还没有元素移动：还要再抽一个数。") } };
     }
     let (draw, trial) = (
@@ -59,9 +59,9 @@ pub(super) fn no_threads(bench: &Bench, lang: Lang) -> Html {
     )
 }
 
-pub(super) fn threads_caption(bench: &Bench, lang: Lang) -> String {
-    let name = shuffle_name(bench.settings().shuffle, bench.settings().n, lang);
-    match bench.trial() {
+pub(super) fn threads_caption(world: &ShuffleWorld, lang: Lang) -> String {
+    let name = shuffle_name(world.settings().shuffle, world.settings().n, lang);
+    match world.trial() {
         0 => lang.say(
             "Swapped by hand, as threads".into(),
             "手动交换，画成线".into(),
@@ -73,8 +73,8 @@ pub(super) fn threads_caption(bench: &Bench, lang: Lang) -> String {
     }
 }
 
-pub(super) fn threads_label(bench: &Bench, row: &str, lang: Lang) -> String {
-    let n = bench.order().len();
+pub(super) fn threads_label(world: &ShuffleWorld, row: &str, lang: Lang) -> String {
+    let n = world.order().len();
     lang.say(
         format!("{n} threads, one per element; they end in the order {row}"),
         format!("{n} 条线，每个元素一条；最后的顺序是 {row}"),
@@ -108,18 +108,18 @@ pub(super) fn moved(how: Move, lang: Lang) -> String {
 }
 
 /// The row and the running trial in words.
-pub(super) fn twin(bench: &Bench, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn twin(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Twin {
     Twin {
-        verdict: state(bench, lang),
-        finding: finding(bench, last, lang),
-        table: table(bench, lang),
+        verdict: state(world, lang),
+        finding: finding(world, last, lang),
+        table: table(world, lang),
     }
 }
 
-fn state(bench: &Bench, lang: Lang) -> String {
-    let (n, trial) = (bench.order().len(), bench.trial());
-    let in_order = bench.order().is_sorted();
-    if bench.running().is_some() {
+fn state(world: &ShuffleWorld, lang: Lang) -> String {
+    let (n, trial) = (world.order().len(), world.trial());
+    let in_order = world.order().is_sorted();
+    if world.running().is_some() {
         return lang.say(
             format!("Trial {trial} is running."),
             format!("第 {trial} 轮正在进行。"),
@@ -135,13 +135,13 @@ fn state(bench: &Bench, lang: Lang) -> String {
             "这一行被手动改过。".into(),
         ),
         _ => lang.say(
-            format!("Trial {trial} has ended: {}.", row(bench.order())),
-            format!("第 {trial} 轮结束：{}。", row(bench.order())),
+            format!("Trial {trial} has ended: {}.", row(world.order())),
+            format!("第 {trial} 轮结束：{}。", row(world.order())),
         ),
     }
 }
 
-fn finding(bench: &Bench, last: &[Event], lang: Lang) -> String {
+fn finding(world: &ShuffleWorld, last: &[Event], lang: Lang) -> String {
     let draws: Vec<_> = last
         .iter()
         .filter_map(|event| match event {
@@ -157,7 +157,7 @@ fn finding(bench: &Bench, last: &[Event], lang: Lang) -> String {
                 format!("随机数来自 {}，种子 {seed}。", kind.name()),
             )),
             Event::Shuffle(shuffle) => {
-                let name = shuffle_name(*shuffle, bench.order().len(), lang);
+                let name = shuffle_name(*shuffle, world.order().len(), lang);
                 sentences.push(lang.say(
                     format!("Trials will run {name}."),
                     format!("接下来用“{name}”。"),
@@ -183,7 +183,7 @@ fn finding(bench: &Bench, last: &[Event], lang: Lang) -> String {
         )),
         None => {}
     }
-    let first = bench.order()[0];
+    let first = world.order()[0];
     sentences.push(lang.say(
         format!("Element {first} is at position 0, the server a client would try first."),
         format!("位置 0 上是元素 {first}，也就是客户端最先尝试的服务器。"),
@@ -191,14 +191,14 @@ fn finding(bench: &Bench, last: &[Event], lang: Lang) -> String {
     sentences.join(lang.say(" ", ""))
 }
 
-fn table(bench: &Bench, lang: Lang) -> Table {
+fn table(world: &ShuffleWorld, lang: Lang) -> Table {
     Table {
         caption: lang.say("The row", "这一行").to_string(),
         headers: vec![
             lang.say("position", "位置").to_string(),
             lang.say("element", "元素").to_string(),
         ],
-        rows: bench
+        rows: world
             .order()
             .iter()
             .enumerate()

@@ -1,6 +1,6 @@
 //! Nodes as lanes, each with its copies of shards, and the consumer at their right.
 
-use labs::tasks::TaskBench;
+use labs::tasks::TaskWorld;
 use timers::tasks::{self, Call, Cluster};
 use yew::prelude::*;
 
@@ -102,7 +102,7 @@ fn lanes(cluster: &Cluster) -> Vec<Lane> {
     lanes
 }
 
-pub(super) fn draw(scene: &Scene<TaskBench>) -> Html {
+pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);
     let lanes = lanes(cluster);
     let bottom = lanes
@@ -134,7 +134,7 @@ pub(super) fn draw(scene: &Scene<TaskBench>) -> Html {
     }
 }
 
-fn node(scene: &Scene<TaskBench>, lane: &Lane, hatch: &str) -> Html {
+fn node(scene: &Scene<TaskWorld>, lane: &Lane, hatch: &str) -> Html {
     let cluster = scene.world.cluster();
     let class = match (cluster.is_dead(lane.node), cluster.is_up(lane.node)) {
         (true, _) => "dead",
@@ -157,7 +157,7 @@ fn node(scene: &Scene<TaskBench>, lane: &Lane, hatch: &str) -> Html {
 }
 
 /// What is written on a lane: the node, its state, its copies.
-fn names(scene: &Scene<TaskBench>, lane: &Lane) -> Html {
+fn names(scene: &Scene<TaskWorld>, lane: &Lane) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);
     let middle = lane.middle();
     html! {
@@ -186,7 +186,7 @@ fn names(scene: &Scene<TaskBench>, lane: &Lane) -> Html {
 }
 
 /// A copy: two lines if its node believes to lead.
-fn chip(scene: &Scene<TaskBench>, lane: &Lane, i: usize, copy: &CopyOf) -> Html {
+fn chip(scene: &Scene<TaskWorld>, lane: &Lane, i: usize, copy: &CopyOf) -> Html {
     let (x, y) = lane.corner(i);
     let class = match (copy.leads.is_some(), copy.is_primary) {
         (true, true) => "leads",
@@ -205,7 +205,7 @@ fn chip(scene: &Scene<TaskBench>, lane: &Lane, i: usize, copy: &CopyOf) -> Html 
     thing(scene, copy_id(copy.shard, copy.node), label, drawing)
 }
 
-fn consumer(scene: &Scene<TaskBench>, bottom: f64) -> Html {
+fn consumer(scene: &Scene<TaskWorld>, bottom: f64) -> Html {
     let lang = scene.lang;
     let lines = words::consumer(scene.world.cluster(), lang);
     let middle = CONSUMER + (WIDTH - CONSUMER) / 2.0;
@@ -259,7 +259,7 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
 }
 
 /// Who took over what, and where new copies came from.
-fn arrows(scene: &Scene<TaskBench>, lanes: &[Lane]) -> Html {
+fn arrows(scene: &Scene<TaskWorld>, lanes: &[Lane]) -> Html {
     let cluster = scene.world.cluster();
     let lane = |node: u32| lanes.get(node as usize);
     let moves = scene

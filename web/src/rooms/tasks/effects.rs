@@ -1,6 +1,6 @@
 //! Every task as a cell: what became of it.
 
-use labs::tasks::TaskBench;
+use labs::tasks::TaskWorld;
 use timers::tasks::Cluster;
 use yew::prelude::*;
 
@@ -56,7 +56,7 @@ pub(super) fn shown(cluster: &Cluster) -> Vec<u64> {
     tasks
 }
 
-pub(super) fn draw(scene: &Scene<TaskBench>) -> Html {
+pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);
     let tasks = shown(cluster);
     let all = cluster.scheduled().count();
@@ -122,7 +122,7 @@ fn letters((x, y): (f64, f64), task: u64, fate: Fate) -> Html {
 }
 
 /// What the cells mean.
-fn legend(scene: &Scene<TaskBench>) -> Html {
+fn legend(scene: &Scene<TaskWorld>) -> Html {
     let lang = scene.lang;
     let sign = |fate: Fate, words: &'static str| {
         html! {

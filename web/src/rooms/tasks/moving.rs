@@ -1,6 +1,6 @@
 //! What moves when nodes are added: the answer to `moved`, as two bars and the first tasks one by one.
 
-use labs::tasks::{Event, MOVED_OF, TaskBench};
+use labs::tasks::{Event, MOVED_OF, TaskWorld};
 use yew::prelude::*;
 
 use super::words;
@@ -13,7 +13,7 @@ const STEP: f64 = 27.0;
 const WIDTH: f64 = LEFT + STEP * TASKS as f64 + 6.0;
 
 /// Only while it was the last question.
-pub(super) fn draw(scene: &Scene<TaskBench>) -> Html {
+pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let lang = scene.lang;
     let answer = scene.last.iter().find_map(|event| match *event {
         Event::Moved {

@@ -1,6 +1,6 @@
 //! How a task, a node or a copy came to be as it is: the events that speak of it.
 
-use labs::tasks::{Event, TaskBench};
+use labs::tasks::{Event, TaskWorld};
 use lesson::Branch;
 use timers::tasks::{self, Settings};
 
@@ -71,7 +71,7 @@ impl Subject {
         }
     }
 
-    /// Whether a line of the bench itself speaks of it.
+    /// Whether a line of the world itself speaks of it.
     fn is_begun_by(self, event: &Event) -> bool {
         match (self, event) {
             (Subject::Task(asked), Event::Scheduled { task, .. }) => asked == *task,
@@ -87,7 +87,7 @@ impl Subject {
 
 /// The chain of `node 0`, `task 5` or `shard 3 on node 1`.
 pub(super) fn why(
-    branch: &Branch<TaskBench>,
+    branch: &Branch<TaskWorld>,
     position: usize,
     point: &str,
     lang: Lang,

@@ -1,12 +1,12 @@
 //! The counter: due, done, lost and doubled, in numerals that one can see from afar.
 
-use labs::tasks::TaskBench;
+use labs::tasks::TaskWorld;
 use yew::prelude::*;
 
 use super::words;
 use crate::rooms::Scene;
 
-pub(super) fn draw(scene: &Scene<TaskBench>) -> Html {
+pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);
     let score = cluster.score();
     let count = |number: u64, name: &'static str, wrong: bool| {

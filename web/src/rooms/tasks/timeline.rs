@@ -2,7 +2,7 @@
 //!
 //! A line `run 20` takes one position of the log; what happens in its ticks lies between, in proportion.
 
-use labs::tasks::{Event, NodeState, TaskBench};
+use labs::tasks::{Event, NodeState, TaskWorld};
 use lesson::Branch;
 use timers::tasks::{self, Settings};
 
@@ -16,7 +16,7 @@ const STROKES_MAX: usize = 400;
 /// A node's pieces: where each began, and how it is drawn.
 type Pieces = Vec<(f64, Line)>;
 
-pub(super) fn timeline(branch: &Branch<TaskBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<TaskWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let consumer = most_nodes(branch);
     let mut nodes: Vec<Pieces> = (0..consumer)
@@ -89,7 +89,7 @@ pub(super) fn timeline(branch: &Branch<TaskBench>, lang: Lang) -> Timeline {
 }
 
 /// The most nodes that any cluster of the run has.
-fn most_nodes(branch: &Branch<TaskBench>) -> usize {
+fn most_nodes(branch: &Branch<TaskWorld>) -> usize {
     let events = branch.log().iter().flat_map(|entry| entry.events());
     let built = events.filter_map(|event| match event {
         Event::Built(settings) => Some(settings.nodes),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use charts::{Table, Twin};
-use labs::tasks::{Event, MOVED_OF, NodeState, TaskBench};
+use labs::tasks::{Event, MOVED_OF, NodeState, TaskWorld};
 use timers::tasks::{self, Cluster, Delivery, Settings};
 
 use super::cluster::CopyOf;
@@ -522,9 +522,9 @@ fn happened(event: &Event, lang: Lang) -> String {
     }
 }
 
-/// The bench in words.
-pub(super) fn twin(bench: &TaskBench, last: &[Event], lang: Lang) -> Twin {
-    let cluster = bench.cluster();
+/// The world in words.
+pub(super) fn twin(world: &TaskWorld, last: &[Event], lang: Lang) -> Twin {
+    let cluster = world.cluster();
     Twin {
         verdict: verdict(cluster, lang),
         finding: finding(cluster, last, lang),

@@ -1,6 +1,6 @@
 //! Wheels as dials. Slot 0 is at the top; the hand stands where the time is.
 
-use labs::timers::TimerBench;
+use labs::timers::TimerWorld;
 use timers::Filed;
 use yew::prelude::*;
 
@@ -28,9 +28,9 @@ struct Dial<'a> {
 }
 
 /// The hashed wheel.
-pub(super) fn hashed(scene: &Scene<TimerBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let wheel = bench.hashed().queue();
+pub(super) fn hashed(scene: &Scene<TimerWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let wheel = world.hashed().queue();
     let count = wheel.slots().len();
     let dial = Dial {
         ring: Ring {
@@ -40,7 +40,7 @@ pub(super) fn hashed(scene: &Scene<TimerBench>) -> Html {
             hole: 30.0,
             slots: count,
         },
-        hand: (bench.now() % count as u64) as usize,
+        hand: (world.now() % count as u64) as usize,
         slots: wheel.slots().iter().map(Vec::as_slice).collect(),
         place: |_, slot| Place::Hashed(slot),
         run: |_, run| Place::HashedRun(run),
@@ -48,33 +48,33 @@ pub(super) fn hashed(scene: &Scene<TimerBench>) -> Html {
     };
     html! {
         <svg class="st dial" viewBox={format!("0 0 {WIDTH} 238")} width={WIDTH.to_string()} height="238"
-            role="group" aria-label={words::hashed_label(bench, lang)}>
+            role="group" aria-label={words::hashed_label(world, lang)}>
             { draw(scene, &dial) }
-            <text class="mid t13" aria-hidden="true" x={dial.ring.x.to_string()} y={(dial.ring.y + 5.0).to_string()}>{ words::clock(bench.now()) }</text>
+            <text class="mid t13" aria-hidden="true" x={dial.ring.x.to_string()} y={(dial.ring.y + 5.0).to_string()}>{ words::clock(world.now()) }</text>
         </svg>
     }
 }
 
 /// The hierarchical wheel: the first level large, what is coarser beside it.
-pub(super) fn wheel(scene: &Scene<TimerBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let levels = place::levels(bench);
+pub(super) fn wheel(scene: &Scene<TimerWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let levels = place::levels(world);
     let dials: Vec<Dial> = (1..=levels.len())
-        .map(|level| level_dial(bench, &levels, level))
+        .map(|level| level_dial(world, &levels, level))
         .collect();
     let height = if dials.len() > 2 { 262.0 } else { 238.0 };
-    let hidden = bench.wheel().queue().shape().len() - levels.len();
+    let hidden = world.wheel().queue().shape().len() - levels.len();
     html! {
         <svg class="st dial" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-            role="group" aria-label={words::wheel_label(bench, lang)}>
+            role="group" aria-label={words::wheel_label(world, lang)}>
             { for dials.iter().map(|dial| draw(scene, dial)) }
             <g class="letters" aria-hidden="true">
                 { for dials.iter().map(|dial| {
                     let y = dial.ring.y + dial.ring.radius + 26.0;
-                    let span = bench.wheel().queue().shape()[..dial.level - 1].iter().product::<usize>();
+                    let span = world.wheel().queue().shape()[..dial.level - 1].iter().product::<usize>();
                     html! { <text class="q mid" x={dial.ring.x.to_string()} y={y.to_string()}>{ words::level(dial.level, span, lang) }</text> }
                 }) }
-                <text class="mid t13" x={dials[0].ring.x.to_string()} y={(dials[0].ring.y + 5.0).to_string()}>{ words::clock(bench.now()) }</text>
+                <text class="mid t13" x={dials[0].ring.x.to_string()} y={(dials[0].ring.y + 5.0).to_string()}>{ words::clock(world.now()) }</text>
                 if hidden > 0 { <text class="q end" x={WIDTH.to_string()} y={(height - 4.0).to_string()}>{ words::coarser(hidden, lang) }</text> }
                 { cascades(scene, &dials) }
             </g>
@@ -82,8 +82,8 @@ pub(super) fn wheel(scene: &Scene<TimerBench>) -> Html {
     }
 }
 
-fn level_dial<'a>(bench: &'a TimerBench, levels: &[usize], level: usize) -> Dial<'a> {
-    let wheel = bench.wheel().queue();
+fn level_dial<'a>(world: &'a TimerWorld, levels: &[usize], level: usize) -> Dial<'a> {
+    let wheel = world.wheel().queue();
     let slots = levels[level - 1];
     let span: usize = levels[..level - 1].iter().product();
     let (x, y, radius) = match (level, levels.len()) {
@@ -101,7 +101,7 @@ fn level_dial<'a>(bench: &'a TimerBench, levels: &[usize], level: usize) -> Dial
             hole,
             slots,
         },
-        hand: (bench.now() / span as u64 % slots as u64) as usize,
+        hand: (world.now() / span as u64 % slots as u64) as usize,
         slots: (0..slots)
             .map(|slot| wheel.slot(timers::wheel::Place { level, slot }))
             .collect(),
@@ -111,7 +111,7 @@ fn level_dial<'a>(bench: &'a TimerBench, levels: &[usize], level: usize) -> Dial
     }
 }
 
-fn draw(scene: &Scene<TimerBench>, dial: &Dial) -> Html {
+fn draw(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
     let ring = dial.ring;
     if ring.slots > SLOTS_MAX {
         return bars(scene, dial);
@@ -137,7 +137,7 @@ fn draw(scene: &Scene<TimerBench>, dial: &Dial) -> Html {
 }
 
 /// The deadlines in a slot, from the rim inwards; those that find no room are counted.
-fn entries(scene: &Scene<TimerBench>, dial: &Dial, slot: usize, timers: &[Filed]) -> Html {
+fn entries(scene: &Scene<TimerWorld>, dial: &Dial, slot: usize, timers: &[Filed]) -> Html {
     let ring = dial.ring;
     let wide = ring.width(ring.radius) >= 24.0;
     // Words are wider than they are high: where the slot lies sideways they need more room.
@@ -183,7 +183,7 @@ fn count(ring: Ring, slot: usize, radius: f64, count: usize) -> Html {
 }
 
 /// Too many slots for words: a bar for each that holds something, as long as the slot is full. One points at a run of them.
-fn bars(scene: &Scene<TimerBench>, dial: &Dial) -> Html {
+fn bars(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
     let ring = dial.ring;
     let most = dial
         .slots
@@ -222,7 +222,7 @@ fn bars(scene: &Scene<TimerBench>, dial: &Dial) -> Html {
 }
 
 /// From the slot that a timer left to the one of a finer level where it lies now.
-fn cascades(scene: &Scene<TimerBench>, dials: &[Dial]) -> Html {
+fn cascades(scene: &Scene<TimerWorld>, dials: &[Dial]) -> Html {
     let before = scene.world.before();
     let moved = dials.iter().flat_map(|dial| {
         let slots = dial.slots.iter().enumerate();

@@ -8,7 +8,7 @@
 //!
 //! The line spans all moments of a tick at which one can add the timer; the dot is the one that was added now.
 
-use labs::timers::{Early, TimerBench};
+use labs::timers::{Early, TimerWorld};
 use yew::prelude::*;
 
 use super::words::{self, signed};
@@ -20,7 +20,7 @@ const AXIS: (f64, f64) = (170.0, 440.0);
 const TOP: f64 = 34.0;
 const ROW: f64 = 34.0;
 
-pub(super) fn draw(scene: &Scene<TimerBench>, early: &Early) -> Html {
+pub(super) fn draw(scene: &Scene<TimerWorld>, early: &Early) -> Html {
     let lang = scene.lang;
     let bottom = TOP + ROW * early.off.len() as f64;
     let tick = early.tick as f64;

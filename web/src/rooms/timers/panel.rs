@@ -1,22 +1,22 @@
 //! One structure: its name, what it has done so far, and its picture.
 
-use labs::timers::TimerBench;
+use labs::timers::TimerWorld;
 use yew::prelude::*;
 
 use super::words;
 use crate::rooms::Scene;
 
 /// A panel. The bar is the structure's share of the busiest one's operations.
-pub(super) fn draw(scene: &Scene<TimerBench>, structure: usize, picture: Html) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let counts = bench.counts();
+pub(super) fn draw(scene: &Scene<TimerWorld>, structure: usize, picture: Html) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let counts = world.counts();
     let operations = counts[structure].operations();
     let most = counts
         .iter()
         .map(timers::Counts::operations)
         .max()
         .unwrap_or(0);
-    let now = operations - bench.before().counts[structure].operations();
+    let now = operations - world.before().counts[structure].operations();
     let share = 100.0 * operations as f64 / most.max(1) as f64;
     html! {
         <figure>

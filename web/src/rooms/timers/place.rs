@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use labs::timers::TimerBench;
+use labs::timers::TimerWorld;
 use timers::Filed;
 
 /// So many slots of a level are drawn one by one. More are bars, which are too narrow to be pointed at: one points at a run
@@ -97,24 +97,24 @@ impl FromStr for Place {
 
 impl Place {
     /// What lies there, cancelled timers included; `None` if there is no such place.
-    pub fn holds(self, bench: &TimerBench) -> Option<Vec<Filed>> {
+    pub fn holds(self, world: &TimerWorld) -> Option<Vec<Filed>> {
         match self {
-            Place::Binary(at) => one(bench.binary().queue().array(), at),
-            Place::Four(at) => one(bench.four().queue().array(), at),
-            Place::Hashed(slot) => Some(bench.hashed().queue().slots().get(slot)?.clone()),
+            Place::Binary(at) => one(world.binary().queue().array(), at),
+            Place::Four(at) => one(world.four().queue().array(), at),
+            Place::Hashed(slot) => Some(world.hashed().queue().slots().get(slot)?.clone()),
             Place::HashedRun(run) => {
-                let slots = bench.hashed().queue().slots();
+                let slots = world.hashed().queue().slots();
                 let held = slots.get(run.from..=run.to)?;
                 (!held.is_empty()).then(|| held.concat())
             }
             Place::Wheel(at) => {
-                let slots = level(bench, at.level)?;
-                (at.slot < slots).then(|| bench.wheel().queue().slot(at).to_vec())
+                let slots = level(world, at.level)?;
+                (at.slot < slots).then(|| world.wheel().queue().slot(at).to_vec())
             }
             Place::WheelRun(of, Run { from, to }) => {
-                let slots = level(bench, of)?;
+                let slots = level(world, of)?;
                 (from <= to && to < slots).then(|| {
-                    let held = |slot| bench.wheel().queue().slot(slot_of(of, slot)).to_vec();
+                    let held = |slot| world.wheel().queue().slot(slot_of(of, slot)).to_vec();
                     (from..=to).flat_map(held).collect()
                 })
             }
@@ -122,39 +122,39 @@ impl Place {
     }
 
     /// Where a timer lies in the structure of this place; `None` if it is not pending.
-    pub fn of(self, bench: &TimerBench, id: u32) -> Option<Place> {
+    pub fn of(self, world: &TimerWorld, id: u32) -> Option<Place> {
         let mut places = match self {
-            Place::Binary(_) => (0..bench.binary().pending())
+            Place::Binary(_) => (0..world.binary().pending())
                 .map(Place::Binary)
                 .collect::<Vec<_>>(),
-            Place::Four(_) => (0..bench.four().pending()).map(Place::Four).collect(),
+            Place::Four(_) => (0..world.four().pending()).map(Place::Four).collect(),
             Place::Hashed(_) | Place::HashedRun(_) => {
-                slots(bench.hashed().queue().slots().len(), Place::Hashed)
+                slots(world.hashed().queue().slots().len(), Place::Hashed)
             }
-            Place::Wheel(_) | Place::WheelRun(..) => every_slot(bench),
+            Place::Wheel(_) | Place::WheelRun(..) => every_slot(world),
         }
         .into_iter();
         places.find(|place| {
-            let held = place.holds(bench).unwrap_or_default();
+            let held = place.holds(world).unwrap_or_default();
             held.iter()
-                .any(|timer| timer.id == id && bench.is_live(timer))
+                .any(|timer| timer.id == id && world.is_live(timer))
         })
     }
 }
 
 /// Every place that a stage draws so that one can point at it, in reading order.
-pub fn drawn(bench: &TimerBench) -> Vec<Place> {
+pub fn drawn(world: &TimerWorld) -> Vec<Place> {
     let heap = |len: usize, most: usize| 0..len.min(most);
-    let mut places: Vec<Place> = heap(bench.binary().pending(), BINARY_MAX)
+    let mut places: Vec<Place> = heap(world.binary().pending(), BINARY_MAX)
         .map(Place::Binary)
-        .chain(heap(bench.four().pending(), FOUR_MAX).map(Place::Four))
+        .chain(heap(world.four().pending(), FOUR_MAX).map(Place::Four))
         .collect();
     places.extend(of_dial(
-        bench.hashed().queue().slots().len(),
+        world.hashed().queue().slots().len(),
         Place::Hashed,
         Place::HashedRun,
     ));
-    for (at, slots) in levels(bench).into_iter().enumerate() {
+    for (at, slots) in levels(world).into_iter().enumerate() {
         let level = at + 1;
         places.extend(of_dial(
             slots,
@@ -174,13 +174,13 @@ fn of_dial(count: usize, slot: impl Fn(usize) -> Place, run: impl Fn(Run) -> Pla
 }
 
 /// The levels that are drawn: the first two, and a third if there are three or it holds something.
-pub fn levels(bench: &TimerBench) -> Vec<usize> {
-    let shape = bench.wheel().queue().shape();
+pub fn levels(world: &TimerWorld) -> Vec<usize> {
+    let shape = world.wheel().queue().shape();
     let third = shape.get(2).is_some_and(|&slots| {
         shape.len() == LEVELS_MAX
             || (0..slots).any(|slot| {
                 wheel(3, slot)
-                    .holds(bench)
+                    .holds(world)
                     .is_some_and(|held| !held.is_empty())
             })
     });
@@ -196,8 +196,8 @@ fn slot_of(level: usize, slot: usize) -> timers::wheel::Place {
 }
 
 /// How many slots a level has, if there is such a level.
-fn level(bench: &TimerBench, level: usize) -> Option<usize> {
-    let shape = bench.wheel().queue().shape();
+fn level(world: &TimerWorld, level: usize) -> Option<usize> {
+    let shape = world.wheel().queue().shape();
     shape.get(level.checked_sub(1)?).copied()
 }
 
@@ -205,8 +205,8 @@ fn one(array: &[Filed], at: usize) -> Option<Vec<Filed>> {
     Some(vec![*array.get(at)?])
 }
 
-fn every_slot(bench: &TimerBench) -> Vec<Place> {
-    let shape = bench.wheel().queue().shape();
+fn every_slot(world: &TimerWorld) -> Vec<Place> {
+    let shape = world.wheel().queue().shape();
     let levels = shape.into_iter().enumerate();
     levels
         .flat_map(|(at, slots)| (0..slots).map(move |slot| wheel(at + 1, slot)))

@@ -1,6 +1,6 @@
 //! How a timer came to lie where it lies: every line that moved it.
 
-use labs::timers::TimerBench;
+use labs::timers::TimerWorld;
 use lesson::Branch;
 
 use super::place::Place;
@@ -15,26 +15,26 @@ const FOLLOWED: usize = 4;
 
 /// The chain of a place (`binary 3`, `slot 5`, ..): how each timer that lies there came.
 pub(super) fn why(
-    branch: &Branch<TimerBench>,
+    branch: &Branch<TimerWorld>,
     position: usize,
     point: &str,
     lang: Lang,
 ) -> Option<Why> {
     let place: Place = point.parse().ok()?;
-    let bench = branch.world_at(position);
-    let held = place.holds(&bench)?.into_iter();
-    let live = held.filter(|timer| bench.is_live(timer)).take(FOLLOWED);
+    let world = branch.world_at(position);
+    let held = place.holds(&world)?.into_iter();
+    let live = held.filter(|timer| world.is_live(timer)).take(FOLLOWED);
     let followed: Vec<u32> = live.map(|timer| timer.id).collect();
-    let places = |bench: &TimerBench| -> Vec<Option<Place>> {
-        followed.iter().map(|&id| place.of(bench, id)).collect()
+    let places = |world: &TimerWorld| -> Vec<Option<Place>> {
+        followed.iter().map(|&id| place.of(world, id)).collect()
     };
-    let came = |before: &Vec<Option<Place>>, now: &Vec<Option<Place>>, bench: &TimerBench| {
+    let came = |before: &Vec<Option<Place>>, now: &Vec<Option<Place>>, world: &TimerWorld| {
         let moved = followed.iter().enumerate().filter_map(|(i, &id)| {
             let from = before.get(i).copied().flatten();
             let to = now[i].filter(|_| now[i] != from)?;
-            let held = to.holds(bench).unwrap_or_default();
+            let held = to.holds(world).unwrap_or_default();
             let filed = held.iter().find(|timer| timer.id == id)?;
-            let rule = words::rule(bench, to, filed, lang);
+            let rule = words::rule(world, to, filed, lang);
             Some((words::came(id, from, to, lang), rule))
         });
         moved.collect()

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::timers::{Command, Event, TimerBench};
+use labs::timers::{Command, Event, TimerWorld};
 use lesson::Branch;
 
 use crate::rooms::{Line, Thread, TickKind, Timeline};
@@ -37,7 +37,7 @@ impl Life {
 }
 
 /// The threads of a branch, the ruler its time.
-pub(super) fn timeline(branch: &Branch<TimerBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<TimerWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let mut lives: BTreeMap<u32, Life> = BTreeMap::new();
     let mut times = vec![(0.0, 0)];

@@ -1,6 +1,6 @@
 //! A heap as a tree, and below it as the array that it is.
 
-use labs::timers::TimerBench;
+use labs::timers::TimerWorld;
 use timers::Filed;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ impl Cells {
 
 /// The heap of so many children a parent. `before` is the array before the last line.
 pub(super) fn draw(
-    scene: &Scene<TimerBench>,
+    scene: &Scene<TimerWorld>,
     name: &'static str,
     arity: usize,
     array: &[Filed],

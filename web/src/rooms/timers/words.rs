@@ -1,7 +1,7 @@
 //! The words of the timer room, in both languages.
 
 use charts::{Table, Twin, grouped};
-use labs::timers::{Early, Event, Ranked, TimerBench, Verdict};
+use labs::timers::{Early, Event, Ranked, TimerWorld, Verdict};
 use timers::{Counts, Filed};
 
 use super::place::{Place, Run};
@@ -114,16 +114,16 @@ pub(super) fn tree_label(name: &str, len: usize, lang: Lang) -> String {
     )
 }
 
-pub(super) fn hashed_label(bench: &TimerBench, lang: Lang) -> String {
-    let slots = bench.hashed().queue().slots().len();
+pub(super) fn hashed_label(world: &TimerWorld, lang: Lang) -> String {
+    let slots = world.hashed().queue().slots().len();
     lang.say(
-        format!("A dial of {slots} slots, the time is {}", bench.now()),
-        format!("{slots} 个槽的表盘，现在是 {}", bench.now()),
+        format!("A dial of {slots} slots, the time is {}", world.now()),
+        format!("{slots} 个槽的表盘，现在是 {}", world.now()),
     )
 }
 
-pub(super) fn wheel_label(bench: &TimerBench, lang: Lang) -> String {
-    let shape: Vec<String> = bench
+pub(super) fn wheel_label(world: &TimerWorld, lang: Lang) -> String {
+    let shape: Vec<String> = world
         .wheel()
         .queue()
         .shape()
@@ -134,23 +134,23 @@ pub(super) fn wheel_label(bench: &TimerBench, lang: Lang) -> String {
         format!(
             "A dial for each level, of {} slots; the time is {}",
             shape.join(", "),
-            bench.now()
+            world.now()
         ),
         format!(
             "每级一个表盘，槽数为 {}，现在是 {}",
             shape.join("、"),
-            bench.now()
+            world.now()
         ),
     )
 }
 
 /// A place, and what lies there.
-pub(super) fn place(bench: &TimerBench, place: Place, lang: Lang) -> String {
+pub(super) fn place(world: &TimerWorld, place: Place, lang: Lang) -> String {
     format!(
         "{}{}{}",
         place_name(place, lang),
         lang.say(": ", "："),
-        held(bench, &place.holds(bench).unwrap_or_default(), lang)
+        held(world, &place.holds(world).unwrap_or_default(), lang)
     )
 }
 
@@ -183,7 +183,7 @@ pub(super) fn place_name(place: Place, lang: Lang) -> String {
     }
 }
 
-fn held(bench: &TimerBench, timers: &[Filed], lang: Lang) -> String {
+fn held(world: &TimerWorld, timers: &[Filed], lang: Lang) -> String {
     if timers.is_empty() {
         return lang.say("empty", "空").to_string();
     }
@@ -191,7 +191,7 @@ fn held(bench: &TimerBench, timers: &[Filed], lang: Lang) -> String {
         .iter()
         .take(NAMED)
         .map(|timer| {
-            let cancelled = match bench.is_live(timer) {
+            let cancelled = match world.is_live(timer) {
                 true => "",
                 false => lang.say(", cancelled", "，已取消"),
             };
@@ -411,11 +411,11 @@ fn short(text: &str, lang: Lang) -> String {
     told
 }
 
-/// The bench in words.
-pub(super) fn twin(bench: &TimerBench, last: &[Event], lang: Lang) -> Twin {
-    let counts = bench.counts();
+/// The world in words.
+pub(super) fn twin(world: &TimerWorld, last: &[Event], lang: Lang) -> Twin {
+    let counts = world.counts();
     Twin {
-        verdict: verdict(bench, lang),
+        verdict: verdict(world, lang),
         finding: finding(counts, last, lang),
         table: Table {
             caption: lang
@@ -438,14 +438,14 @@ pub(super) fn twin(bench: &TimerBench, last: &[Event], lang: Lang) -> Twin {
             ]
             .map(str::to_string)
             .to_vec(),
-            rows: (0..4).map(|at| row(bench, at, counts[at], lang)).collect(),
+            rows: (0..4).map(|at| row(world, at, counts[at], lang)).collect(),
         },
     }
 }
 
-fn verdict(bench: &TimerBench, lang: Lang) -> String {
-    let (now, pending) = (bench.now(), bench.binary().pending());
-    match bench.binary().next_deadline() {
+fn verdict(world: &TimerWorld, lang: Lang) -> String {
+    let (now, pending) = (world.now(), world.binary().pending());
+    match world.binary().next_deadline() {
         None => lang.say(
             format!("Time {now}: nothing is pending."),
             format!("时刻 {now}：没有待触发的定时器。"),
@@ -482,8 +482,8 @@ fn finding(counts: [Counts; 4], last: &[Event], lang: Lang) -> String {
     )
 }
 
-fn row(bench: &TimerBench, at: usize, counts: Counts, lang: Lang) -> Vec<String> {
-    let now = counts.operations() - bench.before().counts[at].operations();
+fn row(world: &TimerWorld, at: usize, counts: Counts, lang: Lang) -> Vec<String> {
+    let now = counts.operations() - world.before().counts[at].operations();
     let mut row = vec![structure(at, lang).to_string()];
     row.extend(
         [
@@ -498,12 +498,12 @@ fn row(bench: &TimerBench, at: usize, counts: Counts, lang: Lang) -> Vec<String>
         ]
         .map(grouped),
     );
-    row.push(contents(bench, at));
+    row.push(contents(world, at));
     row
 }
 
 /// A heap's array; a wheel's slots.
-fn contents(bench: &TimerBench, at: usize) -> String {
+fn contents(world: &TimerWorld, at: usize) -> String {
     let cut = |mut told: Vec<String>, len: usize| {
         if len > HELD {
             told.push("…".to_string());
@@ -518,15 +518,15 @@ fn contents(bench: &TimerBench, at: usize) -> String {
         )
     };
     match at {
-        0 => array(bench.binary().queue().array()),
-        1 => array(bench.four().queue().array()),
+        0 => array(world.binary().queue().array()),
+        1 => array(world.four().queue().array()),
         _ => {
-            let slots = slots(bench, at);
+            let slots = slots(world, at);
             let told = slots.iter().take(HELD).map(|(name, timers)| {
                 let timers: Vec<String> = timers
                     .iter()
                     .take(NAMED)
-                    .map(|timer| match bench.is_live(timer) {
+                    .map(|timer| match world.is_live(timer) {
                         true => timer.deadline.to_string(),
                         false => format!("({})", timer.deadline),
                     })
@@ -539,16 +539,16 @@ fn contents(bench: &TimerBench, at: usize) -> String {
 }
 
 /// The slots that hold something: `5` of the hashed wheel, `2/1` for slot 1 of level 2.
-fn slots(bench: &TimerBench, at: usize) -> Vec<(String, &[Filed])> {
+fn slots(world: &TimerWorld, at: usize) -> Vec<(String, &[Filed])> {
     let full = |(_, timers): &(String, &[Filed])| !timers.is_empty();
     if at == 2 {
-        let slots = bench.hashed().queue().slots().iter().enumerate();
+        let slots = world.hashed().queue().slots().iter().enumerate();
         return slots
             .map(|(slot, timers)| (slot.to_string(), timers.as_slice()))
             .filter(full)
             .collect();
     }
-    let wheel = bench.wheel().queue();
+    let wheel = world.wheel().queue();
     let levels = wheel.shape().into_iter().enumerate();
     levels
         .flat_map(|(at, slots)| {
@@ -598,19 +598,19 @@ pub(super) fn came(id: u32, from: Option<Place>, to: Place, lang: Lang) -> Strin
 }
 
 /// The rule that put it there, with its numbers.
-pub(super) fn rule(bench: &TimerBench, place: Place, timer: &Filed, lang: Lang) -> String {
+pub(super) fn rule(world: &TimerWorld, place: Place, timer: &Filed, lang: Lang) -> String {
     let due = timer.deadline;
     match place {
-        Place::Binary(at) => parent(bench.binary().queue().array(), 2, at, due, lang),
-        Place::Four(at) => parent(bench.four().queue().array(), 4, at, due, lang),
+        Place::Binary(at) => parent(world.binary().queue().array(), 2, at, due, lang),
+        Place::Four(at) => parent(world.four().queue().array(), 4, at, due, lang),
         Place::Hashed(slot) => {
-            let slots = bench.hashed().queue().slots().len();
+            let slots = world.hashed().queue().slots().len();
             format!("{due} mod {slots} = {slot}")
         }
         // A timer lies in one of the slots, and that is where the rule puts it.
         Place::HashedRun(_) | Place::WheelRun(..) => String::new(),
         Place::Wheel(place) => {
-            let shape = bench.wheel().queue().shape();
+            let shape = world.wheel().queue().shape();
             let span: usize = shape[..place.level - 1].iter().product();
             let slots = shape[place.level - 1];
             match span {

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use labs::wal::{Harm, WalBench};
+use labs::wal::{Harm, WalWorld};
 use yew::prelude::*;
 
 use super::words;
@@ -16,14 +16,14 @@ const STEP: (f64, f64) = (85.0, 56.0);
 const SHOWN: usize = 40;
 
 /// The numbers of those that are drawn.
-pub(super) fn shown(bench: &WalBench) -> RangeInclusive<usize> {
-    let last = bench.tape().len();
+pub(super) fn shown(world: &WalWorld) -> RangeInclusive<usize> {
+    let last = world.tape().len();
     last.saturating_sub(SHOWN) + 1..=last
 }
 
-pub(super) fn draw(scene: &Scene<WalBench>) -> Html {
-    let (bench, lang) = (scene.world, scene.lang);
-    let shown = shown(bench);
+pub(super) fn draw(scene: &Scene<WalWorld>) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let shown = shown(world);
     let first = *shown.start();
     let lines = shown.clone().count().div_ceil(PER_LINE).max(1);
     let height = STEP.1 * lines as f64;
@@ -34,12 +34,12 @@ pub(super) fn draw(scene: &Scene<WalBench>) -> Html {
     };
     html! {
         <figure class="queue">
-            <figcaption>{ words::title(bench, lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={words::title(bench, lang)}>
+            <figcaption>{ words::title(world, lang) }</figcaption>
+            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={words::title(world, lang)}>
                 { for shown.clone().map(|number| {
                     let (x, y) = corner(number);
-                    let harm = bench.harm(number);
-                    let class = classes!("place", words::is_entry(bench, number).then_some("woken"), harm.map(|_| "harmed"));
+                    let harm = world.harm(number);
+                    let class = classes!("place", words::is_entry(world, number).then_some("woken"), harm.map(|_| "harmed"));
                     let drawing = html! {
                         <g {class}>
                             <rect x={x.to_string()} y={y.to_string()} width={CHIP.0.to_string()} height={CHIP.1.to_string()} />
@@ -51,13 +51,13 @@ pub(super) fn draw(scene: &Scene<WalBench>) -> Html {
                             }
                         </g>
                     };
-                    thing(scene, format!("record {number}"), words::record(bench, number, lang), drawing)
+                    thing(scene, format!("record {number}"), words::record(world, number, lang), drawing)
                 }) }
                 <g class="letters" aria-hidden="true">
                     { for shown.map(|number| {
                         let (x, y) = corner(number);
-                        let (kind, detail) = words::chip(bench, number, lang);
-                        let is_last = number == bench.tape().len() || (number - first) % PER_LINE == PER_LINE - 1;
+                        let (kind, detail) = words::chip(world, number, lang);
+                        let is_last = number == world.tape().len() || (number - first) % PER_LINE == PER_LINE - 1;
                         let link = format!("M{} {}h{}", x + CHIP.0, y + CHIP.1 / 2.0, STEP.0 - CHIP.0);
                         html! {
                             <>

@@ -1,7 +1,7 @@
 //! The words of the stage around the write-ahead log, in both languages.
 
 use charts::{Table, Twin};
-use labs::wal::{Action, Command, Event, Harm, WalBench};
+use labs::wal::{Action, Command, Event, Harm, WalWorld};
 use lesson::Tell;
 use mvcc::{Bytes, RangeRequest, Request};
 use wal::{Entry, HardState, Kind, Mark, Proposal, Requested};
@@ -13,8 +13,8 @@ const KEYS: i64 = 10;
 /// Letters that a chip has room for.
 const DETAIL: usize = 9;
 
-pub(super) fn title(bench: &WalBench, lang: Lang) -> String {
-    let count = bench.tape().len();
+pub(super) fn title(world: &WalWorld, lang: Lang) -> String {
+    let count = world.tape().len();
     lang.say(
         format!(
             "The log on the disk: {}, each checksum goes on from the one before",
@@ -24,16 +24,16 @@ pub(super) fn title(bench: &WalBench, lang: Lang) -> String {
     )
 }
 
-fn data(bench: &WalBench, number: usize) -> Option<(Kind, &[u8])> {
-    let record = &bench.tape().get(number.checked_sub(1)?)?.record;
+fn data(world: &WalWorld, number: usize) -> Option<(Kind, &[u8])> {
+    let record = &world.tape().get(number.checked_sub(1)?)?.record;
     Some((
         record.kind().ok()?,
         record.data.as_deref().unwrap_or_default(),
     ))
 }
 
-pub(super) fn is_entry(bench: &WalBench, number: usize) -> bool {
-    data(bench, number).is_some_and(|(kind, _)| kind == Kind::Entry)
+pub(super) fn is_entry(world: &WalWorld, number: usize) -> bool {
+    data(world, number).is_some_and(|(kind, _)| kind == Kind::Entry)
 }
 
 fn short(text: &str) -> String {
@@ -44,8 +44,8 @@ fn short(text: &str) -> String {
 }
 
 /// What a record is, and what it holds, each in a word.
-pub(super) fn chip(bench: &WalBench, number: usize, lang: Lang) -> (&'static str, String) {
-    let Some((kind, data)) = data(bench, number) else {
+pub(super) fn chip(world: &WalWorld, number: usize, lang: Lang) -> (&'static str, String) {
+    let Some((kind, data)) = data(world, number) else {
         return ("", String::new());
     };
     match kind {
@@ -87,9 +87,9 @@ fn asked(entry: &Entry, lang: Lang) -> String {
     }
 }
 
-pub(super) fn record(bench: &WalBench, number: usize, lang: Lang) -> String {
-    let (kind, _) = chip(bench, number, lang);
-    let what = match data(bench, number) {
+pub(super) fn record(world: &WalWorld, number: usize, lang: Lang) -> String {
+    let (kind, _) = chip(world, number, lang);
+    let what = match data(world, number) {
         Some((Kind::Entry, data)) => {
             let entry = Entry::read(data).unwrap_or_default();
             let (index, asked) = (entry.index, asked(&entry, lang));
@@ -107,7 +107,7 @@ pub(super) fn record(bench: &WalBench, number: usize, lang: Lang) -> String {
         }
         _ => kind.to_string(),
     };
-    let harm = match bench.harm(number) {
+    let harm = match world.harm(number) {
         Some(Harm::Flipped) => lang.say(", a bit has changed", "，有一个比特变了"),
         Some(Harm::Zeroed) => lang.say(", its length is zero", "，长度是零"),
         Some(Harm::Torn) => lang.say(", torn", "，只写了一半"),
@@ -134,8 +134,8 @@ pub(super) fn question(number: usize, lang: Lang) -> String {
 }
 
 /// The revision up to which the backend file has all.
-fn on_disk(bench: &WalBench) -> i64 {
-    let backend = match (bench.member(), &bench.disk().db) {
+fn on_disk(world: &WalWorld) -> i64 {
+    let backend = match (world.member(), &world.disk().db) {
         (Some(member), _) => member.store().backend(),
         (None, Some(db)) => &db.backend,
         _ => return 1,
@@ -145,9 +145,9 @@ fn on_disk(bench: &WalBench) -> i64 {
     last.unwrap_or(1)
 }
 
-pub(super) fn member(bench: &WalBench, lang: Lang) -> String {
-    let file = on_disk(bench);
-    match bench.member() {
+pub(super) fn member(world: &WalWorld, lang: Lang) -> String {
+    let file = on_disk(world);
+    match world.member() {
         Some(member) => {
             let revision = member.store().revision();
             lang.say(
@@ -169,11 +169,11 @@ pub(super) fn headers(lang: Lang) -> [&'static str; 4] {
     )
 }
 
-pub(super) fn rows(bench: &WalBench, lang: Lang) -> Vec<Vec<String>> {
-    let Some(member) = bench.member() else {
+pub(super) fn rows(world: &WalWorld, lang: Lang) -> Vec<Vec<String>> {
+    let Some(member) = world.member() else {
         return Vec::new();
     };
-    let file = on_disk(bench);
+    let file = on_disk(world);
     let all = Bytes::from(&b"\0"[..]);
     let found = member.store().range(&RangeRequest {
         key: all.clone(),
@@ -223,20 +223,20 @@ pub(super) fn moment(command: &Command, last: &[Event], lang: Lang) -> String {
 }
 
 /// The same in words.
-pub(super) fn twin(bench: &WalBench, lang: Lang) -> Twin {
-    let harmed = (1..=bench.tape().len()).filter(|number| bench.harm(*number).is_some());
-    let harmed: Vec<String> = harmed.map(|number| record(bench, number, lang)).collect();
+pub(super) fn twin(world: &WalWorld, lang: Lang) -> Twin {
+    let harmed = (1..=world.tape().len()).filter(|number| world.harm(*number).is_some());
+    let harmed: Vec<String> = harmed.map(|number| record(world, number, lang)).collect();
     let end = lang.say(".", "。");
     Twin {
-        verdict: member(bench, lang),
+        verdict: member(world, lang),
         finding: match harmed.is_empty() {
-            true => title(bench, lang) + end,
+            true => title(world, lang) + end,
             false => harmed.join(lang.say("; ", "；")) + end,
         },
         table: Table {
             caption: lang.say("Keys", "键").to_string(),
             headers: headers(lang).map(String::from).to_vec(),
-            rows: rows(bench, lang),
+            rows: rows(world, lang),
         },
     }
 }

@@ -1,6 +1,6 @@
 //! The nodes as a table: what each holds, whose it is, and who watches it.
 
-use labs::zookeeper::ZooBench;
+use labs::zookeeper::ZooWorld;
 use yew::prelude::*;
 
 use super::words;
@@ -9,7 +9,7 @@ use crate::rooms::Scene;
 /// Nodes that have room.
 const SHOWN: usize = 14;
 
-pub(super) fn draw(scene: &Scene<ZooBench>) -> Html {
+pub(super) fn draw(scene: &Scene<ZooWorld>) -> Html {
     let lang = scene.lang;
     let rows = words::rows(scene.world, lang);
     if rows.is_empty() {

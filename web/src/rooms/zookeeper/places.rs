@@ -1,6 +1,6 @@
 //! Queues as they are drawn: those of waiters, and those that clients make by hand.
 
-use labs::zookeeper::{Queue, ZooBench};
+use labs::zookeeper::{Queue, ZooWorld};
 use zookeeper::Kind;
 use zookeeper::recipe::Form;
 
@@ -49,8 +49,8 @@ pub(super) fn of_queue(queue: &Queue, lang: Lang) -> Vec<Place> {
 }
 
 /// For each node with ephemeral, numbered children: these, with their clients.
-pub(super) fn by_hand(bench: &ZooBench, lang: Lang) -> Vec<(String, Vec<Place>)> {
-    let server = bench.server();
+pub(super) fn by_hand(world: &ZooWorld, lang: Lang) -> Vec<(String, Vec<Place>)> {
+    let server = world.server();
     let parents = server.paths().filter_map(|parent| {
         let children = &server.node(parent)?.children;
         let below = |name: &String| match parent {
@@ -73,7 +73,7 @@ pub(super) fn by_hand(bench: &ZooBench, lang: Lang) -> Vec<(String, Vec<Place>)>
             return None;
         }
         let places = queued.iter().enumerate().map(|(at, (path, session))| {
-            let name = bench.owner(*session).unwrap_or("?");
+            let name = world.owner(*session).unwrap_or("?");
             let watches_before =
                 at > 0 && server.watchers(queued[at - 1].0).any(|it| it == *session);
             let watches_all = server.child_watchers(parent).any(|it| it == *session);
@@ -88,7 +88,7 @@ pub(super) fn by_hand(bench: &ZooBench, lang: Lang) -> Vec<(String, Vec<Place>)>
                     _ => Watches::Nothing,
                 },
                 is_woken: false,
-                label: words::client(bench, name, lang),
+                label: words::client(world, name, lang),
             }
         });
         Some((parent.to_string(), places.collect()))

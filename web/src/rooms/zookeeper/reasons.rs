@@ -1,6 +1,6 @@
 //! What a client or a waiter has done, and what it was told.
 
-use labs::zookeeper::{Event, ZooBench};
+use labs::zookeeper::{Event, ZooWorld};
 use lesson::{Branch, Tell};
 
 use super::words;
@@ -11,7 +11,7 @@ use crate::words::Lang;
 const LINKS_MAX: usize = 24;
 
 pub(super) fn why(
-    branch: &Branch<ZooBench>,
+    branch: &Branch<ZooWorld>,
     position: usize,
     point: &str,
     lang: Lang,

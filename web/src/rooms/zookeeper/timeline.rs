@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::zookeeper::{Action, Event, ZooBench};
+use labs::zookeeper::{Action, Event, ZooWorld};
 use lesson::Branch;
 
 use crate::rooms::{Line, Stroke, Thread, TickKind, Timeline};
@@ -11,7 +11,7 @@ use crate::words::Lang;
 /// Clients that have a thread.
 const CLIENTS: usize = 6;
 
-pub(super) fn timeline(branch: &Branch<ZooBench>, lang: Lang) -> Timeline {
+pub(super) fn timeline(branch: &Branch<ZooWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);
     let mut names: Vec<&str> = Vec::new();
     for entry in branch.log() {

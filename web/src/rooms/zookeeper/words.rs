@@ -1,7 +1,7 @@
 //! The words of the stage around ZooKeeper, in both languages.
 
 use charts::{Table, Twin};
-use labs::zookeeper::{Event, Queue, ZooBench};
+use labs::zookeeper::{Event, Queue, ZooWorld};
 use lesson::Tell;
 use zookeeper::Kind;
 use zookeeper::recipe::{Form, Waiter};
@@ -53,11 +53,11 @@ pub(super) fn waiter(name: &str, waiter: &Waiter, is_woken: bool, lang: Lang) ->
     }
 }
 
-pub(super) fn client(bench: &ZooBench, name: &str, lang: Lang) -> String {
-    let cli = &bench.clients()[name];
+pub(super) fn client(world: &ZooWorld, name: &str, lang: Lang) -> String {
+    let cli = &world.clients()[name];
     let owned = cli
         .session()
-        .map_or_else(Vec::new, |session| bench.server().ephemerals(session));
+        .map_or_else(Vec::new, |session| world.server().ephemerals(session));
     let state = match (cli.is_frozen(), cli.session().is_some()) {
         (true, _) => lang.say("stands still", "停住了"),
         (_, true) => lang.say("is connected", "已连接"),
@@ -83,22 +83,22 @@ pub(super) fn headers(lang: Lang) -> [&'static str; 4] {
 }
 
 /// A row for each node but ZooKeeper's own.
-pub(super) fn rows(bench: &ZooBench, lang: Lang) -> Vec<Vec<String>> {
-    let server = bench.server();
+pub(super) fn rows(world: &ZooWorld, lang: Lang) -> Vec<Vec<String>> {
+    let server = world.server();
     let paths = server
         .paths()
         .filter(|path| !path.starts_with("/zookeeper") && *path != "/");
     let rows = paths.filter_map(|path| {
         let node = server.node(path)?;
         let owner = match node.kind {
-            Kind::Ephemeral(session) => bench
+            Kind::Ephemeral(session) => world
                 .owner(session)
                 .unwrap_or(lang.say("a lost session", "失联的会话")),
             _ => "–",
         };
         let watchers = server.watchers(path).chain(server.child_watchers(path));
         let mut watchers: Vec<&str> = watchers
-            .filter_map(|session| bench.owner(session))
+            .filter_map(|session| world.owner(session))
             .collect();
         watchers.dedup();
         let watchers = if watchers.is_empty() {
@@ -179,18 +179,18 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words.
-pub(super) fn twin(bench: &ZooBench, lang: Lang) -> Twin {
-    let rows = rows(bench, lang);
-    let queues = bench
+pub(super) fn twin(world: &ZooWorld, lang: Lang) -> Twin {
+    let rows = rows(world, lang);
+    let queues = world
         .queues()
         .into_iter()
         .flatten()
         .map(|queue| queue_title(queue, lang));
     let mut finding: Vec<String> = queues.collect();
-    finding.extend(bench.clients().keys().map(|name| client(bench, name, lang)));
+    finding.extend(world.clients().keys().map(|name| client(world, name, lang)));
     let count = rows.len();
     Twin {
-        verdict: match bench.queues() {
+        verdict: match world.queues() {
             Some([queue, _]) if count == 0 => {
                 let holder = queue.holder().unwrap_or(lang.say("Nobody", "没有人"));
                 lang.say(

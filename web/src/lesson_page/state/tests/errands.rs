@@ -9,18 +9,18 @@ fn swaps(count: usize) -> String {
 }
 
 /// The page on which cell 1 has become long and was told to run.
-fn with_errand() -> State<Bench> {
+fn with_errand() -> State<ShuffleWorld> {
     let state = after([Message::Edit(1, swaps(5_000)), Message::Run(1)]);
     assert!(state.errand.is_some(), "five thousand commands are long");
     state
 }
 
-fn advance(state: &State<Bench>, times: usize) {
+fn advance(state: &State<ShuffleWorld>, times: usize) {
     let errand = state.errand.as_ref().expect("a cell is being run");
     (0..times).for_each(|_| assert_eq!(errand.advance(), Progress::More));
 }
 
-fn finish(state: &mut State<Bench>) {
+fn finish(state: &mut State<ShuffleWorld>) {
     let errand = state.errand.clone().expect("a cell is being run");
     while errand.advance() == Progress::More {}
     assert_eq!(errand.advance(), Progress::Done, "it waits to be taken");
@@ -29,7 +29,7 @@ fn finish(state: &mut State<Bench>) {
 }
 
 /// The page on which saved work was opened, and its run played to the end.
-fn opened(notebook: lesson::Notebook) -> State<Bench> {
+fn opened(notebook: lesson::Notebook) -> State<ShuffleWorld> {
     let mut state = after([Message::Open(Rc::new(notebook))]);
     if state.errand.is_some() {
         finish(&mut state);
@@ -38,7 +38,7 @@ fn opened(notebook: lesson::Notebook) -> State<Bench> {
 }
 
 /// Work with a long run: cell 1 has five thousand swaps.
-fn long_work() -> State<Bench> {
+fn long_work() -> State<ShuffleWorld> {
     let mut state = with_errand();
     finish(&mut state);
     state.update(Message::Back);
@@ -59,7 +59,7 @@ fn a_long_cell_runs_beside_the_page_and_ends_as_one_that_ran_at_once() {
     assert_eq!(state.cells[1].took_ms, Some(1_200.0));
 
     let mut at_once = page().player;
-    let commands = lesson::parse_script::<Bench>(&swaps(5_000));
+    let commands = lesson::parse_script::<ShuffleWorld>(&swaps(5_000));
     at_once.run("b", commands.expect("swaps can be read"));
     assert_eq!(state.player.save(), at_once.save());
     assert!(state.player.branch().log() == at_once.branch().log());

@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn worked() -> State<Bench> {
+fn worked() -> State<ShuffleWorld> {
     after([
         Message::Edit(1, "swap 0 3".into()),
         Message::Run(2),
@@ -229,7 +229,7 @@ fn a_shared_run_opens_beside_what_there_is() {
 }
 
 /// What is told of each command that answers otherwise: its place, its text, and the first words.
-fn changed(state: &State<Bench>) -> Vec<(usize, &str, &str)> {
+fn changed(state: &State<ShuffleWorld>) -> Vec<(usize, &str, &str)> {
     let changed = state.changed_here();
     let words = |how: &'static [&str], it: &super::super::Changed| {
         let found = how.iter().find(|how| it.how.en().contains(**how));

@@ -1,7 +1,7 @@
 //! The words of a table and its feed.
 
 use charts::Table;
-use labs::search::{SearchBench, TEXT, row_name};
+use labs::search::{SearchWorld, TEXT, row_name};
 use postings::Value;
 use postings::feed::{Difference, Row};
 
@@ -11,11 +11,11 @@ use crate::words::Lang;
 
 /// How many rows there are, and what the index lacks.
 pub(in crate::rooms::search) fn fed(
-    bench: &SearchBench,
+    world: &SearchWorld,
     difference: Option<&Difference>,
     lang: Lang,
 ) -> String {
-    let all = rows(bench.table().len(), lang);
+    let all = rows(world.table().len(), lang);
     let Some(difference) = difference else {
         return lang.say(
             format!("{all}, no feed yet"),
@@ -156,9 +156,9 @@ pub(in crate::rooms::search) fn read_to(position: usize, lang: Lang) -> String {
 }
 
 /// The rows, each with how it stands in the index.
-pub(super) fn table(bench: &SearchBench, lang: Lang) -> Table {
-    let difference = bench.difference();
-    let rows = bench.table().rows().take(ROWS).map(|row| {
+pub(super) fn table(world: &SearchWorld, lang: Lang) -> Table {
+    let difference = world.difference();
+    let rows = world.table().rows().take(ROWS).map(|row| {
         let state = fed::standing(row.number, difference.as_ref());
         let time = row
             .updated
