@@ -1,6 +1,6 @@
 //! Every step of every lesson, drawn and told without a browser, against golden files.
 //!
-//! `tests/golden/rooms/<lesson>/<lang>.txt` holds the twin at every position; `stage.diff` the English stage at the end of
+//! `tests/golden/rooms/<lesson>/<lang>.txt` holds the description at every position; `stage.diff` the English stage at the end of
 //! each step: the first whole, an element a line, and of each later one the lines that left the picture and that came.
 //! `UPDATE=1 cargo test -p tests --test rooms` writes them anew, and the whole pictures to `target/rooms`: look at what
 //! changed before you commit it.
@@ -153,7 +153,7 @@ impl Errand for CanBePointedAt<'_> {
     }
 }
 
-/// The twin at every position, one paragraph each.
+/// The description at every position, one paragraph each.
 struct Told<'a> {
     lesson: &'a Lesson,
     lang: Lang,
@@ -171,16 +171,21 @@ impl Errand for Told<'_> {
             let line = player
                 .last()
                 .map_or_else(|| "(start)".to_string(), |entry| entry.command.to_string());
-            let twin = R::twin(player.world(), player.events(), lang);
+            let description = R::description(player.world(), player.events(), lang);
             assert!(
-                !twin.sentence().is_empty(),
+                !description.sentence().is_empty(),
                 "{}: nothing is told after `{line}`",
                 lesson.id
             );
-            writeln!(out, "{} {line}\n{}", player.position(), twin.sentence())
-                .expect("a string takes all");
-            for row in std::iter::once(&twin.table.headers)
-                .chain(&twin.table.rows)
+            writeln!(
+                out,
+                "{} {line}\n{}",
+                player.position(),
+                description.sentence()
+            )
+            .expect("a string takes all");
+            for row in std::iter::once(&description.table.headers)
+                .chain(&description.table.rows)
                 .filter(|row| !row.is_empty())
             {
                 writeln!(out, "  {}", row.join(" | ")).expect("a string takes all");

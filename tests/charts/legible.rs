@@ -141,13 +141,13 @@ fn legible(chart: &impl Chart, width: u32, lang: Lang, note: &str) {
             assert!(apart, "{note}: {text:?} lies over {other:?}\n{picture}");
         }
     }
-    let twin = chart.twin(lang);
+    let description = chart.description(lang);
     assert!(
-        !twin.sentence().is_empty()
-            && !twin.sentence().contains("NaN")
-            && !twin.sentence().contains("inf "),
+        !description.sentence().is_empty()
+            && !description.sentence().contains("NaN")
+            && !description.sentence().contains("inf "),
         "{note}: {}",
-        twin.sentence()
+        description.sentence()
     );
 }
 

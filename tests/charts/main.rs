@@ -1,4 +1,4 @@
-//! Every chart has a golden picture, and every twin golden words.
+//! Every chart has a golden picture, and every description golden words.
 //!
 //! The pictures are under golden/charts/: look at them in a browser, in a page that has the site's tokens. `UPDATE=1 cargo
 //! test -p tests --test charts` rewrites them; then look at what changed. The data is made here, by a naive shuffle and a
@@ -81,7 +81,7 @@ fn bias_matrix_of_exact_shares_before_the_run() {
         ..chart
     };
     assert_eq!(
-        fair.twin(Lang::En).sentence(),
+        fair.description(Lang::En).sentence(),
         "Exactly: every element ends at every position with 0.1429."
     );
 }
@@ -257,11 +257,11 @@ fn permutations_beside_their_exact_chances() {
     };
     golden("permutations-exact", &before, NARROW);
     let fair = vec![1.0 / 5040.0; 5040];
-    let twin = Permutations {
+    let description = Permutations {
         exact: Some(&fair),
         ..before
     }
-    .twin(Lang::En);
+    .description(Lang::En);
     let counted = Run::new(7, 100_000, fisher_yates);
     golden(
         "permutations-exact-fair-run",
@@ -273,7 +273,7 @@ fn permutations_beside_their_exact_chances() {
         NARROW,
     );
     assert_eq!(
-        twin.sentence(),
+        description.sentence(),
         "Fair. Exactly: each of the 5,040 orders is equally likely."
     );
 }
@@ -546,7 +546,7 @@ fn inks_are_the_tokens_of_the_style_sheet() {
     }
 }
 
-/// Checks picture and twin in both languages, and what holds for any picture in a page. Gives the English picture.
+/// Checks picture and description in both languages, and what holds for any picture in a page. Gives the English picture.
 fn golden(name: &str, chart: &impl Chart, width: u32) -> String {
     let mut words = String::new();
     for lang in [Lang::En, Lang::Zh] {
@@ -572,9 +572,14 @@ fn golden(name: &str, chart: &impl Chart, width: u32) -> String {
                 .expect("a size is a number");
             assert!(size >= 12.0, "text of {size} px in {name}");
         }
-        let twin = chart.twin(lang);
-        writeln!(words, "{}\n\n{}", twin.sentence(), markdown(&twin.table))
-            .expect("a string takes all");
+        let description = chart.description(lang);
+        writeln!(
+            words,
+            "{}\n\n{}",
+            description.sentence(),
+            markdown(&description.table)
+        )
+        .expect("a string takes all");
     }
     compare(&format!("{name}.md"), &words);
     charts::svg(chart, width, Lang::En)

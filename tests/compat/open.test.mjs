@@ -24,7 +24,7 @@ const READ = {
     const said = (within, words) => all(within).filter((block) => words.test(block.innerText)).length;
     return {
       position: Number(slider.getAttribute('aria-valuenow')),
-      words: document.querySelector('.stage .twin [role=status]').innerText,
+      words: document.querySelector('.stage .description [role=status]').innerText,
       texts: all('textarea, input:not([type=radio], [type=checkbox], [type=file])').map((field) => field.value),
       chosen: all('.predict input[type=radio]:checked').map((radio) => radio.value),
       answered: said('.predict', /^(answered|已回答)/m),

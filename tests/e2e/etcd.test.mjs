@@ -37,7 +37,7 @@ test('the leader is killed, another leads, and the value is still there; a link 
     await page.evaluate(() => localStorage.clear());
     await page.goto('about:blank');
     await page.goto(link);
-    await page.locator('.stage .twin', { hasText: 'm2 leads term 3' }).waitFor();
+    await page.locator('.stage .description', { hasText: 'm2 leads term 3' }).waitFor();
     await type(page, '@m3 get fruit');
     await printed(page, 'pear');
   }));

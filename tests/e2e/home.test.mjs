@@ -29,7 +29,7 @@ for (const lang of LANGUAGES) {
 
   test(`${lang}: who kills the leader sees another take over, until too few are left`, () =>
     visit(root(lang), {}, async (page) => {
-      const [said, button] = [page.locator('.sheet .twin-line'), page.locator('.hero button.solid')];
+      const [said, button] = [page.locator('.sheet .description-line'), page.locator('.hero button.solid')];
       const leader = async () => (await said.innerText()).match(/n\d/)[0];
       const seen = [await leader()];
       for (let time = 0; time < 2; time++) {
@@ -56,7 +56,7 @@ for (const lang of LANGUAGES) {
 
 test('within ten seconds another leads, and then time stands still', () =>
   visit('', { motion: true }, async (page) => {
-    const [slider, said] = [page.getByRole('slider'), page.locator('.sheet .twin-line')];
+    const [slider, said] = [page.getByRole('slider'), page.locator('.sheet .description-line')];
     const now = async () => Number(await slider.getAttribute('aria-valuenow'));
     const before = await now();
     await page.getByRole('button', { name: 'Kill the leader' }).click();

@@ -35,7 +35,7 @@ const whole = (cell) => cell.locator('.more-output button').click();
 for (const language of LANGUAGES) {
   test(`by keyboard alone one steps to the end and back, ${language}`, () =>
     visit(LESSON[language], {}, async (page) => {
-      const told = async () => (await page.locator('.stage .twin [role=status]').innerText()).trim();
+      const told = async () => (await page.locator('.stage .description [role=status]').innerText()).trim();
       await slider(page).focus();
       await page.keyboard.press('Home');
       await standsAt(page, 0);
@@ -237,10 +237,10 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
       const whole = page.getByRole('button', { name: '全文和数字' });
       await whole.focus();
       await page.keyboard.press('Enter');
-      const sentence = page.locator('.twin [role=status]');
+      const sentence = page.locator('.description [role=status]');
       assert.ok(await sentence.evaluate((p) => p.scrollHeight <= p.clientHeight), 'the sentence is whole');
-      await page.locator('.twin summary').click();
-      await page.locator('.twin table').waitFor();
+      await page.locator('.description summary').click();
+      await page.locator('.description table').waitFor();
       assert.deepEqual(await box('.stage .pics'), before, 'the picture stays as it is');
       await assertAccessible(page, 'the words, open');
       await whole.tap();

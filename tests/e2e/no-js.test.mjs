@@ -18,7 +18,7 @@ for (const lang of LANGUAGES) {
     visit(lang === 'zh' ? 'zh/' : '', { javascript: false }, async (page) => {
       assert.ok(await page.locator('.sheet svg').isVisible());
       assert.ok(await page.locator('.cloth .th').count() >= 5, 'a thread for each node');
-      assert.match(await page.locator('.twin-line').innerText(), /n\d (leads|是领导者)/);
+      assert.match(await page.locator('.description-line').innerText(), /n\d (leads|是领导者)/);
       assert.match(await page.locator('.cur').innerText(), /\d+ (lessons|课)/);
     }));
 }

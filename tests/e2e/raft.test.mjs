@@ -35,7 +35,7 @@ test('a bug of the field is replayed, and stands beside the run in which it is m
     const ghost = page.locator('#case-not-applied');
     await ghost.getByRole('button', { name: '重放' }).click();
     await tab(page, 'not-applied').waitFor();
-    assert.match(await page.locator('.stage .twin').first().innerText(), /违反了领导者完备性/);
+    assert.match(await page.locator('.stage .description').first().innerText(), /违反了领导者完备性/);
     await ghost.getByRole('button', { name: '并排对照' }).click();
     await tab(page, 'not-applied mended').waitFor();
     assert.equal(await page.locator('.pics.two .pic').count(), 2);
@@ -70,7 +70,7 @@ test('a thousand seeds are run, stopped and run again; a seed that is chosen sta
     await tab(page, 'seed 51').waitFor();
     const leader = said.match(/seed 51: (n\d) leads term (\d+)/);
     assert.ok(leader, said);
-    assert.match(await page.locator('.stage .twin').innerText(), new RegExp(`${leader[1]} leads`));
+    assert.match(await page.locator('.stage .description').innerText(), new RegExp(`${leader[1]} leads`));
   }));
 
 test('a trace of etcd-raft plays on the stage; a file that is none is told by its line', () =>
@@ -82,7 +82,7 @@ test('a trace of etcd-raft plays on the stage; a file that is none is told by it
     assert.equal(await page.locator('.weave[role=slider]').getAttribute('aria-valuemax'), '3');
     assert.match(await page.locator('.workshop').innerText(), /own\.txt 第 2 行/);
     await page.locator('.weave[role=slider]').press('End');
-    await page.waitForFunction(() => /n1/.test(document.querySelector('.stage .twin [role=status]').innerText));
+    await page.waitForFunction(() => /n1/.test(document.querySelector('.stage .description [role=status]').innerText));
     await input.setInputFiles(file('none.txt', 'add-nodes 3\n'));
     await page.locator('.workshop .refusal', { hasText: 'none.txt 第 1 行' }).waitFor();
   }));

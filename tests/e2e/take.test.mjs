@@ -33,7 +33,7 @@ test('a table opens in a spreadsheet as it is, and its file stays until Safari h
       URL.revokeObjectURL = (url) => { globalThis.revoked += 1; revoke.call(URL, url); };
     });
     await run(page, 'put 0012 1541815603606036481\nput day 1/15\nput sum =1+1');
-    await page.locator('.stage .twin table', { hasText: '1/15' }).waitFor({ state: 'attached' });
+    await page.locator('.stage .description table', { hasText: '1/15' }).waitFor({ state: 'attached' });
     const csv = (await download(page, 'CSV')).toString();
     assert.match(csv, /^\ufeff[^\r]*\p{Script=Han}/u);
     for (const kept of ["'0012", "'1541815603606036481", "'1/15", "'=1+1"]) assert.ok(csv.includes(kept), `${kept} in ${csv}`);

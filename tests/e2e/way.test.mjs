@@ -38,7 +38,7 @@ for (const [i, lesson] of lessons().entries()) {
       while ((await now(page)) < end) {
         stops += await goOn(page, 'Shift+ArrowRight');
         steps += 1;
-        told.add(await page.locator('.stage .twin [role=status]').innerText());
+        told.add(await page.locator('.stage .description [role=status]').innerText());
       }
       assert.equal(stops, questions, 'stops at questions');
       assert.ok(steps >= 2 && told.size > steps / 3, `${told.size} different sentences in ${steps} steps`);

@@ -3,7 +3,7 @@
 use plotters_backend::DrawingBackend;
 
 use crate::pen::{LABEL, Pen, Type};
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// The key to the colours of a [`BiasMatrix`](crate::BiasMatrix).
 #[derive(Clone, Copy, Debug)]
@@ -49,7 +49,7 @@ impl Chart for BiasKey {
         );
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         let mut table = Table::new(
             lang.say("What the colours of a cell mean", "格子颜色的含义"),
             lang.say(["colour", "meaning"], ["颜色", "含义"]),
@@ -69,7 +69,7 @@ impl Chart for BiasKey {
         for (colour, meaning) in rows {
             table.row([colour.into(), meaning.into()]);
         }
-        Twin {
+        Description {
             verdict: String::new(),
             finding: lang.say(
                 "Blue is below the fair share, red above, grey nearer than 3 standard errors."

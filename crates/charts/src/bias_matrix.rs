@@ -9,7 +9,7 @@
 //! ```
 //!
 //! The picture is the one of Bostock's 'Will it shuffle?'. Grey is a statement about one cell; with many cells a few leave
-//! it by chance, so the verdict comes from the whole matrix (its chi-squared), and the twin says how many cells chance
+//! it by chance, so the verdict comes from the whole matrix (its chi-squared), and the description says how many cells chance
 //! alone would colour.
 
 mod words;
@@ -20,7 +20,7 @@ use plotters_backend::DrawingBackend;
 
 use crate::number::{Reader, share_tight};
 use crate::pen::{LABEL, LABEL_END, LABEL_MIDDLE, Pen, Type};
-use crate::{Chart, Ink, Lang, Table, Twin, width_of};
+use crate::{Chart, Description, Ink, Lang, Table, width_of};
 
 /// What was counted in a run.
 #[derive(Clone, Copy, Debug)]
@@ -220,7 +220,7 @@ impl Chart for BiasMatrix<'_> {
         self.draw_values(pen, &layout);
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
         let verdict = match self.p_value {
             _ if self.is_exact() && self.cells().any(|(v, p)| self.z(v, p) != 0.0) => {
@@ -231,7 +231,7 @@ impl Chart for BiasMatrix<'_> {
             Some(_) => lang.say("No bias found.", "未发现偏差。"),
             None => "",
         };
-        Twin {
+        Description {
             verdict: verdict.into(),
             finding: self.finding(lang),
             table: self.table(lang, Reader::Person),

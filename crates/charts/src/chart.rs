@@ -7,7 +7,7 @@ use plotters_backend::DrawingBackend;
 use crate::painted::Painted;
 use crate::pen::Pen;
 use crate::svg::{Paint, SvgSheet};
-use crate::{Lang, Table, Theme, Twin};
+use crate::{Description, Lang, Table, Theme};
 
 /// A picture of some data. Implementors are plain structs of numbers.
 pub trait Chart {
@@ -19,29 +19,44 @@ pub trait Chart {
     fn draw<B: DrawingBackend>(&self, pen: &mut Pen<B>, lang: Lang);
 
     /// The same in words: a sentence and a table.
-    fn twin(&self, lang: Lang) -> Twin;
+    fn description(&self, lang: Lang) -> Description;
+
+    /// The former name of [`Chart::description`].
+    #[deprecated(note = "it is called `description`")]
+    fn twin(&self, lang: Lang) -> Description {
+        self.description(lang)
+    }
 
     /// The numbers for a file: all of them, as a program reads them.
     fn sheet(&self, lang: Lang) -> Table {
-        self.twin(lang).table
+        self.description(lang).table
     }
 }
 
-/// The chart as an `<svg>` element for a page, in tokens (`fill="var(--ink)"`). It has `role="img"` and the twin's
+/// The chart as an `<svg>` element for a page, in tokens (`fill="var(--ink)"`). It has `role="img"` and the description's
 /// sentence as its label; a chart without a sentence is decoration and hidden from screen readers.
 pub fn svg(chart: &impl Chart, width: u32, lang: Lang) -> String {
-    write(chart, width, lang, Paint::Tokens, &chart.twin(lang))
+    write(chart, width, lang, Paint::Tokens, &chart.description(lang))
 }
 
-/// The chart as [`svg`] gives it, and its twin: both at the price of one, for pages that redraw several times a second.
-pub fn drawn(chart: &impl Chart, width: u32, lang: Lang) -> (String, Twin) {
-    let twin = chart.twin(lang);
-    (write(chart, width, lang, Paint::Tokens, &twin), twin)
+/// The chart as [`svg`] gives it, and its description: both at the price of one, for pages that redraw several times a second.
+pub fn drawn(chart: &impl Chart, width: u32, lang: Lang) -> (String, Description) {
+    let description = chart.description(lang);
+    (
+        write(chart, width, lang, Paint::Tokens, &description),
+        description,
+    )
 }
 
 /// The chart as a file that stands alone: real colours, a background, named fonts, a title and a description.
 pub fn file(chart: &impl Chart, width: u32, lang: Lang, theme: Theme) -> String {
-    write(chart, width, lang, Paint::Theme(theme), &chart.twin(lang))
+    write(
+        chart,
+        width,
+        lang,
+        Paint::Theme(theme),
+        &chart.description(lang),
+    )
 }
 
 /// Draws the chart on any other plotters backend, say a canvas. `density` is the backend's pixels per CSS pixel.
@@ -60,9 +75,21 @@ pub fn paint<B: DrawingBackend>(
     pen.finish()
 }
 
-fn write(chart: &impl Chart, width: u32, lang: Lang, paint: Paint, twin: &Twin) -> String {
+fn write(
+    chart: &impl Chart,
+    width: u32,
+    lang: Lang,
+    paint: Paint,
+    description: &Description,
+) -> String {
     let mut out = String::new();
-    let sheet = SvgSheet::new(&mut out, (width, chart.height(width)), paint, lang, twin);
+    let sheet = SvgSheet::new(
+        &mut out,
+        (width, chart.height(width)),
+        paint,
+        lang,
+        description,
+    );
     let mut pen = Pen::new(sheet.into_drawing_area());
     chart.draw(&mut pen, lang);
     pen.finish().expect("writing to a string cannot fail");

@@ -9,7 +9,7 @@ use plotters_backend::DrawingBackend;
 use crate::number::{Reader, count, grouped};
 use crate::pen::{LABEL, LABEL_END, LABEL_MIDDLE, Pen, Point, STRONG, Type};
 use crate::scale::Decades;
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// The statistic of one or two shuffles in the course of a run.
 #[derive(Clone, Copy, Debug)]
@@ -92,8 +92,8 @@ impl Chart for ChiSquared<'_> {
         self.draw_caught(pen, &x, &y, lang);
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
-        Twin {
+    fn description(&self, lang: Lang) -> Description {
+        Description {
             verdict: String::new(),
             finding: self.finding(lang),
             table: self.table(lang, Reader::Person),

@@ -16,7 +16,7 @@ use plotters_backend::DrawingBackend;
 use crate::bias_matrix::every;
 use crate::number::{Reader, count, share};
 use crate::pen::{LABEL, LABEL_END, LABEL_MIDDLE, Pen, STRONG};
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// Counts of the first position.
 #[derive(Clone, Copy, Debug)]
@@ -187,9 +187,9 @@ impl Chart for FirstPosition<'_> {
         self.draw_labels(pen, &frame, lang);
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
-        Twin {
+        Description {
             verdict: String::new(),
             finding: self.finding(lang),
             table: self.table(lang, Reader::Person),

@@ -1,13 +1,13 @@
 //! Charts as functions from data to a picture. They know no page.
 //!
 //! A chart is a plain struct of numbers, say [`BiasMatrix`]. It can do three things ([`Chart`]): say how high it is at a
-//! width, draw itself with a [`Pen`], and tell its [`Twin`], the one sentence and the table that say the same without a
+//! width, draw itself with a [`Pen`], and tell its [`Description`], the one sentence and the table that say the same without a
 //! picture.
 //!
 //! ```text
 //!  data ──> Chart::draw ──> Pen ──> plotters' drawing area ──┬──> SvgSheet   SVG text: in the page, or as a file
 //!    │                                                       └──> Painted<B>  any other plotters backend, say a canvas
-//!    └────> Chart::twin ──> a sentence and a table, in English or Chinese
+//!    └────> Chart::description ──> a sentence and a table, in English or Chinese
 //! ```
 //!
 //! **Colours are tokens.** A chart draws in [`Ink`], never in a colour. In a page the SVG says `fill="var(--high)"`, so a
@@ -22,7 +22,7 @@
 //! gives its layout ([`MatrixLayout`], [`SeedLayout`]) and the page does the rest.
 
 mod chart;
-mod twin;
+mod description;
 
 mod bias_key;
 mod bias_matrix;
@@ -47,6 +47,7 @@ pub use bias_key::BiasKey;
 pub use bias_matrix::{BiasMatrix, MatrixLayout};
 pub use chart::{Chart, drawn, file, paint, svg};
 pub use chi_squared::ChiSquared;
+pub use description::{Description, Lang, Table};
 pub use first_position::FirstPosition;
 pub use ink::{Ink, Theme};
 pub use letters::width_of;
@@ -59,4 +60,7 @@ pub use servers::Servers;
 pub use sparkline::Sparkline;
 pub use svg::{Paint, SvgSheet};
 pub use threads::{Swatch, Threads};
-pub use twin::{Lang, Table, Twin};
+
+/// The former name of [`Description`].
+#[deprecated(note = "it is called `Description`")]
+pub type Twin = Description;

@@ -24,7 +24,7 @@ use fair_counts::fair_counts;
 
 use crate::number::{Reader, count, grouped, p_value, times};
 use crate::pen::{LABEL, LABEL_END, Pen, Point, STRONG, Type};
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// Counts of whole orders.
 #[derive(Clone, Copy, Debug)]
@@ -247,7 +247,7 @@ impl Chart for Permutations<'_> {
         draw_key(pen, &lines, y + 18.0, lang);
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
         let verdict = match self.p_value {
             _ if self.trials == 0 => match self.exact.map(Self::distance) {
@@ -259,7 +259,7 @@ impl Chart for Permutations<'_> {
             Some(_) => lang.say("No bias found.", "未发现偏差。"),
             None => "",
         };
-        Twin {
+        Description {
             verdict: verdict.into(),
             finding: self.finding(lang),
             table: self.table(lang, Reader::Person),

@@ -8,7 +8,7 @@
 use plotters_backend::DrawingBackend;
 
 use crate::pen::Pen;
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// The verdict on one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,9 +134,9 @@ impl Chart for SeedStrip<'_> {
         }
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
-        Twin {
+        Description {
             verdict: String::new(),
             finding: self.finding(lang),
             table: self.table(lang),

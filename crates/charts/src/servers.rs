@@ -14,7 +14,7 @@ use plotters_backend::DrawingBackend;
 use crate::bias_matrix::every;
 use crate::number::{Reader, percent};
 use crate::pen::{LABEL, LABEL_END, LABEL_MIDDLE, Pen, STRONG, Type};
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// The load per server under one or two shuffles.
 #[derive(Clone, Copy, Debug)]
@@ -155,9 +155,9 @@ impl Chart for Servers<'_> {
         }
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
-        Twin {
+        Description {
             verdict: String::new(),
             finding: self.finding(lang),
             table: self.table(lang, Reader::Person),

@@ -4,7 +4,7 @@ use plotters_backend::DrawingBackend;
 
 use crate::number::share;
 use crate::pen::Pen;
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// A short course of values, evenly spaced.
 #[derive(Clone, Copy, Debug)]
@@ -57,7 +57,7 @@ impl Chart for Sparkline<'_> {
         }
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         let mut table = Table::new(
             lang.say("The values of the line", "折线的数值"),
             lang.say(["step", "value"], ["步", "值"]),
@@ -86,7 +86,7 @@ impl Chart for Sparkline<'_> {
             ),
             _ => lang.say("No values yet.".into(), "还没有数值。".into()),
         };
-        Twin {
+        Description {
             verdict: String::new(),
             finding,
             table,

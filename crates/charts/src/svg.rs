@@ -21,7 +21,7 @@ use plotters_backend::{
 use crate::ink::hex;
 use crate::letters::width_of;
 use crate::pen::TENTHS;
-use crate::{Ink, Lang, Theme, Twin};
+use crate::{Description, Ink, Lang, Theme};
 
 /// How an ink is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,14 +49,14 @@ pub struct SvgSheet<'a> {
 }
 
 impl<'a> SvgSheet<'a> {
-    /// Opens a picture of so many pixels. Verdict and finding of the twin become its label; without them the picture is
+    /// Opens a picture of so many pixels. Verdict and finding of the description become its label; without them the picture is
     /// decoration.
     pub fn new(
         out: &'a mut String,
         size: (u32, u32),
         paint: Paint,
         lang: Lang,
-        twin: &Twin,
+        description: &Description,
     ) -> SvgSheet<'a> {
         let (width, height) = size;
         put(
@@ -76,7 +76,7 @@ impl<'a> SvgSheet<'a> {
                 " font-family=\"{fonts}\" font-size=\"{USUAL_SIZE}\" font-variant=\"tabular-nums\""
             ),
         );
-        let sentence = escaped(&twin.sentence());
+        let sentence = escaped(&description.sentence());
         if sentence.is_empty() {
             out.push_str(" aria-hidden=\"true\">\n");
         } else {
@@ -94,7 +94,7 @@ impl<'a> SvgSheet<'a> {
                 out,
                 format_args!(
                     "<title>{}</title>\n<desc>{sentence}</desc>\n",
-                    escaped(&twin.table.caption)
+                    escaped(&description.table.caption)
                 ),
             );
             let ground = hex(Ink::Stage.rgb(theme));

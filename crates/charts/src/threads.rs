@@ -11,7 +11,7 @@
 use plotters_backend::DrawingBackend;
 
 use crate::pen::{LABEL, LABEL_END, Pen, Point, Type};
-use crate::{Chart, Ink, Lang, Table, Twin};
+use crate::{Chart, Description, Ink, Lang, Table};
 
 /// One shuffle, swap by swap.
 #[derive(Clone, Copy, Debug)]
@@ -188,7 +188,7 @@ impl Chart for Threads<'_> {
         self.draw_ends(pen, &loom);
     }
 
-    fn twin(&self, lang: Lang) -> Twin {
+    fn description(&self, lang: Lang) -> Description {
         self.check();
         let order = self.order_after();
         let list = order
@@ -218,7 +218,7 @@ impl Chart for Threads<'_> {
                 format!("元素 {v} 落在位置 {place}。"),
             );
         }
-        Twin {
+        Description {
             verdict: String::new(),
             finding,
             table: self.table(lang),
@@ -345,8 +345,8 @@ impl Chart for Swatch<'_> {
         );
     }
 
-    fn twin(&self, _: Lang) -> Twin {
-        Twin {
+    fn description(&self, _: Lang) -> Description {
+        Description {
             verdict: String::new(),
             finding: String::new(),
             table: Table::default(),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use charts::{Chart, Table, Twin};
+use charts::{Chart, Description, Table};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -14,16 +14,16 @@ pub struct Drawn {
     /// The picture, as an `<svg>` element.
     pub svg: AttrValue,
     /// The same in words.
-    pub twin: Rc<Twin>,
+    pub description: Rc<Description>,
 }
 
 impl Drawn {
     /// Draws a chart for a width.
     pub fn new(chart: &impl Chart, width: u32, lang: Lang) -> Drawn {
-        let (svg, twin) = charts::drawn(chart, width, lang);
+        let (svg, description) = charts::drawn(chart, width, lang);
         Drawn {
             svg: svg.into(),
-            twin: Rc::new(twin),
+            description: Rc::new(description),
         }
     }
 }
@@ -61,18 +61,18 @@ pub fn Picture(
             open.set(details.has_attribute("open"));
         })
     };
-    let twin = &drawn.twin;
+    let description = &drawn.description;
     html! {
         <div class="picture">
             <div class="drawn">{ Html::from_html_unchecked(drawn.svg.clone()) }</div>
             <p class="verdict">
-                if !twin.verdict.is_empty() { <b>{ &twin.verdict }</b>{ lang.say(" ", "") } }
-                { &twin.finding }
+                if !description.verdict.is_empty() { <b>{ &description.verdict }</b>{ lang.say(" ", "") } }
+                { &description.finding }
             </p>
             { children.clone() }
             <details class="numbers" {ontoggle}>
                 <summary>{ lang.say("The numbers", "数据表") }</summary>
-                if !*live || *open { <Numbers table={twin.table.clone()} /> }
+                if !*live || *open { <Numbers table={description.table.clone()} /> }
             </details>
         </div>
     }

@@ -52,9 +52,9 @@ mod take;
 
 mod finish;
 
+mod description;
 mod rename;
 mod stage;
-mod twin;
 
 mod keys;
 

@@ -1,13 +1,13 @@
-//! The stage: a tab per branch, the picture of the world, the drawer beside it, and the twin under it.
+//! The stage: a tab per branch, the picture of the world, the drawer beside it, and the description under it.
 
 use lesson::World;
 use yew::prelude::*;
 
 use super::context::Context;
+use super::description::DescriptionView;
 use super::drawer;
 use super::rename::Rename;
 use super::state::{Message, Whose};
-use super::twin::TwinView;
 use crate::parts::{Sign, button, icon};
 use crate::rooms::{Room, Scene};
 
@@ -15,7 +15,7 @@ use crate::rooms::{Room, Scene};
 pub fn view<R: Room>(context: &Context<R>, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (state, lang) = (context.state, context.lang());
     let neighbour = state.neighbour();
-    let twin = R::twin(state.player.world(), state.player.events(), lang);
+    let description = R::description(state.player.world(), state.player.events(), lang);
     html! {
         <aside class="stage" aria-label={lang.say("Stage", "舞台")} {onkeydown}>
             <div class="stage-head">
@@ -44,7 +44,7 @@ pub fn view<R: Room>(context: &Context<R>, onkeydown: Callback<KeyboardEvent>) -
                 </div>
                 { drawer::view(context) }
             </div>
-            <TwinView {twin} {lang} />
+            <DescriptionView {description} {lang} />
         </aside>
     }
 }

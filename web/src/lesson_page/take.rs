@@ -34,11 +34,11 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
         let (shared, id) = (shared.clone(), id.clone());
         Callback::from(move |_: MouseEvent| {
             let state = shared.borrow();
-            let twin = R::twin(state.player.world(), state.player.events(), lang);
+            let description = R::description(state.player.world(), state.player.events(), lang);
             told(download::save(
                 &format!("{id}.csv"),
                 "text/csv",
-                &twin.table.csv(),
+                &description.table.csv(),
             ));
         })
     };
@@ -152,7 +152,7 @@ fn stage_svg<R: Room>(
     let Some(stage) = gloo_utils::document().get_element_by_id("stage-panel") else {
         return Ok(());
     };
-    let title = R::twin(state.player.world(), state.player.events(), lang).sentence();
+    let title = R::description(state.player.world(), state.player.events(), lang).sentence();
     match picture::svg_of(&stage, &title)? {
         Some(svg) => save(&svg),
         None => Ok(()),
@@ -197,8 +197,8 @@ fn CopyTable<R: Room>(CopyTableProps { handle, lang }: &CopyTableProps<R>) -> Ht
         let (handle, copied) = (handle.clone(), copied.clone());
         Callback::from(move |_: MouseEvent| {
             let state = handle.0.borrow();
-            let twin = R::twin(state.player.world(), state.player.events(), lang);
-            let (text, copied) = (twin.table.tabbed(), copied.clone());
+            let description = R::description(state.player.world(), state.player.events(), lang);
+            let (text, copied) = (description.table.tabbed(), copied.clone());
             spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
         })
     };

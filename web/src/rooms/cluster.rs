@@ -1,7 +1,7 @@
 //! A cluster of etcd on the stage. A double line runs through all members: what stands above it is lost without power, what
 //! stands below stays. The followed value is the one thing in ink, and it sinks.
 
-use charts::Twin;
+use charts::Description;
 use labs::cluster::{Cluster, Event};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -37,8 +37,8 @@ impl Room for ClusterRoom {
         }
     }
 
-    fn twin(world: &Cluster, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, lang)
+    fn description(world: &Cluster, _last: &[Event], lang: Lang) -> Description {
+        words::description(world, lang)
     }
 
     fn timeline(branch: &Branch<Cluster>, lang: Lang) -> Timeline {

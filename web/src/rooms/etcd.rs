@@ -10,7 +10,7 @@
 //! Who waits for a lock or an election stands first, then the groups of watchers with their interval tree. Leases stand
 //! below the history. Terminals have a column each, at the end: what they print stands beside the cells as well.
 
-use charts::Twin;
+use charts::Description;
 use labs::etcd::{Etcd, Event, Watching};
 use lesson::{Branch, Entry};
 use mvcc::Revision;
@@ -57,8 +57,8 @@ impl Room for EtcdRoom {
         }
     }
 
-    fn twin(etcd: &Etcd, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(etcd, lang)
+    fn description(etcd: &Etcd, _last: &[Event], lang: Lang) -> Description {
+        words::description(etcd, lang)
     }
 
     fn timeline(branch: &Branch<Etcd>, lang: Lang) -> Timeline {
@@ -203,8 +203,9 @@ mod tests {
         for line in [format!("put node/a 1 --lease={id:x}"), "sleep 4s".into()] {
             player.act(line.parse().expect("a line"));
         }
-        let told =
-            |player: &Player<Etcd>, lang| EtcdRoom::twin(player.world(), &[], lang).sentence();
+        let told = |player: &Player<Etcd>, lang| {
+            EtcdRoom::description(player.world(), &[], lang).sentence()
+        };
         let en = told(&player, Lang::En);
         assert!(
             en.contains(&format!("Lease {id:016x}: 6.0 s of 10 s left, key node/a.")),

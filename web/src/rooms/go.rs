@@ -11,7 +11,7 @@
 //!   [wg.Wait()]    [wg.Done()]  [wg.Done()]      the next step of each, not done yet
 //! ```
 
-use charts::Twin;
+use charts::Description;
 use goroutines::{Machine, Value};
 use labs::go::{Event, GoWorld};
 use lesson::{Branch, Entry};
@@ -58,8 +58,8 @@ impl Room for GoRoom {
         }
     }
 
-    fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &GoWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<GoWorld>, lang: Lang) -> Timeline {

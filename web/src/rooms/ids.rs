@@ -11,7 +11,7 @@
 //!
 //! Sonyflake's layout, with the machine below the sequence, is compared in words and not drawn.
 
-use charts::Twin;
+use charts::Description;
 use labs::ids::{Event, IdWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -57,8 +57,8 @@ impl Room for IdRoom {
         }
     }
 
-    fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<IdWorld>, lang: Lang) -> Timeline {
@@ -213,9 +213,9 @@ mod tests {
                 player.act(line.parse().expect("a line of the world"));
             }
             let last = player.last().expect("it was played").events();
-            let Twin {
+            let Description {
                 verdict, finding, ..
-            } = IdRoom::twin(player.world(), last, Lang::En);
+            } = IdRoom::description(player.world(), last, Lang::En);
             assert_eq!(format!("{verdict} {finding}"), words);
         }
     }

@@ -1,7 +1,7 @@
 //! Two services on the stage, with the same requests: a request is a square, and a queue is a tower. What an answer takes
 //! stands below, the exact value beside the simulated one where there is a formula.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::load::{Command, Event, Load, ms};
 use lesson::{Branch, Entry, Tell};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ impl Room for LoadRoom {
         }
     }
 
-    fn twin(world: &Load, _last: &[Event], lang: Lang) -> Twin {
+    fn description(world: &Load, _last: &[Event], lang: Lang) -> Description {
         let [a, b] = [0, 1].map(|side| world.times(side));
         let (verdict, finding) = if a.requests == 0 {
             let none = lang.say("No request has come yet.", "还没有请求。");
@@ -56,7 +56,7 @@ impl Room for LoadRoom {
             [vec![(server + 1).to_string()], queues.to_vec()].concat()
         });
         let headers = lang.say(["server", "at A", "at B"], ["服务器", "A", "B"]);
-        Twin {
+        Description {
             verdict,
             finding,
             table: Table {

@@ -5,15 +5,15 @@
 //! of its own and name it in [`for_rooms!`](crate::for_rooms).
 //!
 //! ```text
-//!   &World, &[Event] ──> draw    the picture on the stage
-//!                   ├──> twin    the same in one sentence and a table: print, search, screen readers, golden tests
-//!                   └──> points  the things in it that one can point at: predictions, the inspector
-//!   &Branch         ├──> timeline     the threads of the whole run, which are the timeline
-//!                   ├──> why       how a thing came to be as it is: a chain of events
-//!                   └──> workshop  experiments and files that lead to other runs
+//!   &World, &[Event] ──> draw         the picture on the stage
+//!                   ├──> description  the same in one sentence and a table: print, search, screen readers, golden tests
+//!                   └──> points       the things in it that one can point at: predictions, the inspector
+//!   &Branch         ├──> timeline     the whole run, a thread for each actor
+//!                   ├──> why          how a thing came to be as it is: a chain of events
+//!                   └──> workshop     experiments and files that lead to other runs
 //! ```
 
-use charts::Twin;
+use charts::Description;
 use lesson::{Branch, Entry, World};
 use yew::prelude::*;
 
@@ -87,8 +87,22 @@ pub trait Room: Clone + PartialEq + 'static {
     /// The picture.
     fn draw(scene: &Scene<Self::World>) -> Html;
 
-    /// What the picture says, in words.
-    fn twin(world: &Self::World, last: &[<Self::World as World>::Event], lang: Lang) -> Twin;
+    /// The text alternative: what the picture says, in words.
+    fn description(
+        world: &Self::World,
+        last: &[<Self::World as World>::Event],
+        lang: Lang,
+    ) -> Description;
+
+    /// The former name of [`Room::description`].
+    #[deprecated(note = "it is called `description`")]
+    fn twin(
+        world: &Self::World,
+        last: &[<Self::World as World>::Event],
+        lang: Lang,
+    ) -> Description {
+        Self::description(world, last, lang)
+    }
 
     /// The run as threads. Called once per change of the log, not per move of the needle.
     fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline;

@@ -1,6 +1,6 @@
 //! Two services under too much load, with the same requests: what comes each second, and what is answered in time.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::load::service::Trouble;
 use labs::overload::{Command, Event, Figures, Overload, percent};
 use lesson::{Branch, Entry, Tell};
@@ -49,7 +49,7 @@ impl Room for OverloadRoom {
         }
     }
 
-    fn twin(world: &Overload, _last: &[Event], lang: Lang) -> Twin {
+    fn description(world: &Overload, _last: &[Event], lang: Lang) -> Description {
         let [a, b] = [0, 1].map(|side| world.last(side));
         let (in_a, in_b) = (share(a, lang), share(b, lang));
         let [at_a, at_b] = [0, 1].map(|side| world.moments(side));
@@ -77,7 +77,7 @@ impl Room for OverloadRoom {
             ],
             ["到第几秒", "A 的调用", "A 的响应", "B 的调用", "B 的响应"],
         );
-        Twin {
+        Description {
             verdict: match a.answered().or(b.answered()) {
                 None => lang
                     .say("No request has come yet.", "还没有请求。")

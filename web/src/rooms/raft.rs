@@ -11,7 +11,7 @@
 //! square, down hatched; the colour is that of its term, whose number stands in it. Nothing is drawn that the world does not
 //! hold: a message in flight has no place on its way, so those of a link queue up before their receiver, oldest first.
 
-use charts::Twin;
+use charts::Description;
 use labs::raft::{Event, Raft};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -38,9 +38,9 @@ mod timeline;
 
 mod workshop;
 
+mod description;
 mod label;
 mod moment;
-mod twin;
 
 #[cfg(test)]
 mod tests;
@@ -71,8 +71,8 @@ impl Room for RaftRoom {
         }
     }
 
-    fn twin(world: &Raft, last: &[Event], lang: Lang) -> Twin {
-        twin::twin(world, last, lang)
+    fn description(world: &Raft, last: &[Event], lang: Lang) -> Description {
+        description::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<Raft>, lang: Lang) -> Timeline {

@@ -9,7 +9,7 @@
 //!   compares numbers            2        ×   from-b, 1 is older than 2
 //! ```
 
-use charts::Twin;
+use charts::Description;
 use labs::redis::{Event, RedisWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -44,8 +44,8 @@ impl Room for RedisRoom {
         }
     }
 
-    fn twin(world: &RedisWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &RedisWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<RedisWorld>, lang: Lang) -> Timeline {

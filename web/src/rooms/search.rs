@@ -13,7 +13,7 @@
 //! A room holds no state, so a picture shows a whole intersection at once: where each way has looked (dark), what it passed
 //! over without a look (pale), and, while they are few, the comparisons one below the other in the order they were made.
 
-use charts::Twin;
+use charts::Description;
 use labs::search::{Event, SearchWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -60,8 +60,8 @@ impl Room for SearchRoom {
         }
     }
 
-    fn twin(world: &SearchWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &SearchWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<SearchWorld>, lang: Lang) -> Timeline {

@@ -1,6 +1,6 @@
 //! The shuffle world on the stage: the row, the threads of the running trial, and the answer to the last question.
 
-use charts::Twin;
+use charts::Description;
 use labs::shuffle::{Event, Move, ShuffleWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -41,10 +41,10 @@ impl Room for ShuffleRoom {
         }
     }
 
-    fn twin(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Twin {
+    fn description(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Description {
         match world.answer() {
-            Some(answer) => answers::twin(answer, lang),
-            None => words::twin(world, last, lang),
+            Some(answer) => answers::description(answer, lang),
+            None => words::description(world, last, lang),
         }
     }
 

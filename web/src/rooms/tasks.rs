@@ -9,7 +9,7 @@
 //! Two lines are a primary, one is a replica. A node that is cut off and still believes to lead keeps its two lines: then a
 //! shard has them twice, and the epochs tell who is right. What the last line moved is drawn as arrows.
 
-use charts::Twin;
+use charts::Description;
 use labs::tasks::{Event, TaskWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -45,8 +45,8 @@ impl Room for TaskRoom {
         }
     }
 
-    fn twin(world: &TaskWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &TaskWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<TaskWorld>, lang: Lang) -> Timeline {

@@ -9,7 +9,7 @@
 //! through, on a dial what is new, and what cascaded from a coarse level to a finer one. With thousands of timers a heap
 //! shows its first levels, and a dial a bar per slot.
 
-use charts::Twin;
+use charts::Description;
 use labs::timers::{Event, TimerWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -55,8 +55,8 @@ impl Room for TimerRoom {
         }
     }
 
-    fn twin(world: &TimerWorld, last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, last, lang)
+    fn description(world: &TimerWorld, last: &[Event], lang: Lang) -> Description {
+        words::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<TimerWorld>, lang: Lang) -> Timeline {

@@ -1,6 +1,6 @@
 //! The write-ahead log on the stage, as a tape of records, and below it what the member and its backend file have.
 
-use charts::Twin;
+use charts::Description;
 use labs::wal::{Event, WalWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -44,8 +44,8 @@ impl Room for WalRoom {
         }
     }
 
-    fn twin(world: &WalWorld, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, lang)
+    fn description(world: &WalWorld, _last: &[Event], lang: Lang) -> Description {
+        words::description(world, lang)
     }
 
     fn timeline(branch: &Branch<WalWorld>, lang: Lang) -> Timeline {

@@ -1,6 +1,6 @@
 //! ZooKeeper on the stage: its nodes with their owners and watches, and a queue for a lock, drawn for both kinds of watches.
 
-use charts::Twin;
+use charts::Description;
 use labs::zookeeper::{Event, ZooWorld};
 use lesson::{Branch, Entry};
 use yew::prelude::*;
@@ -37,8 +37,8 @@ impl Room for ZooRoom {
         }
     }
 
-    fn twin(world: &ZooWorld, _last: &[Event], lang: Lang) -> Twin {
-        words::twin(world, lang)
+    fn description(world: &ZooWorld, _last: &[Event], lang: Lang) -> Description {
+        words::description(world, lang)
     }
 
     fn timeline(branch: &Branch<ZooWorld>, lang: Lang) -> Timeline {

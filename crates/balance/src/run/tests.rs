@@ -1,4 +1,4 @@
-//! The run against its plain twin, against itself in other slices, and against the exact values.
+//! The run against its reference model, against itself in other slices, and against the exact values.
 
 use super::*;
 use crate::exact::{first_two, order_chances, position_matrix};

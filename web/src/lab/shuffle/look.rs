@@ -93,8 +93,8 @@ fn result(view: &View, phase: Phase, lang: Lang) -> Html {
         };
         return html! { { words } };
     }
-    let verdict = view.matrix().twin(lang).verdict;
-    let first = view.first(None).twin(lang).finding;
+    let verdict = view.matrix().description(lang).verdict;
+    let first = view.first(None).description(lang).finding;
     html! {
         <>
             <b>{ verdict }</b>{ lang.say(" ", "") }{ first }{ lang.say(" ", "") }

@@ -202,7 +202,7 @@ pub fn LaboratoryPage(LaboratoryPageProps { page, assets }: &LaboratoryPageProps
 /// What a screen reader is told: beginnings and ends, and every quarter of a run that takes long.
 fn said(lab: &Lab, doing: Doing, views: &Views, lang: Lang) -> String {
     let results = || {
-        let [a, b] = [0, 1].map(|side| views.sides[side].matrix().twin(lang).sentence());
+        let [a, b] = [0, 1].map(|side| views.sides[side].matrix().description(lang).sentence());
         lang.say(format!("A: {a} B: {b}"), format!("A：{a}B：{b}"))
     };
     match doing {

@@ -92,7 +92,7 @@ fn ThreadsView(
         Some(swaps) if swaps.len() <= DRAWN_SWAPS => html! {
             <Picture {lang} drawn={Drawn::new(&threads(*n, swaps), *width, lang)} />
         },
-        Some(swaps) => note(&threads(*n, swaps).twin(lang).sentence()),
+        Some(swaps) => note(&threads(*n, swaps).description(lang).sentence()),
         None if *known => note(lang.say(
             "This program moves elements in other ways than swaps, so its trial has no threads.",
             "这个程序不只用交换来移动元素，画不出线图。",

@@ -125,7 +125,7 @@ pub fn Strip(
             </div>
             <p class="quiet">
                 { lang.say("Above A, below B. Filled: biased. ", "上为 A，下为 B。实心：有偏。") }
-                { &drawn.twin.finding }
+                { &drawn.description.finding }
                 { match trials {
                     Some(trials) => lang.say(
                         format!(" {} trials with each.", charts::count(trials, lang)),
@@ -140,7 +140,7 @@ pub fn Strip(
             <details class="numbers">
                 <summary>{ lang.say("The numbers", "数据表") }</summary>
                 <ul class="cols">
-                    { for strip.twin(lang).table.rows.iter().map(|row| html! { <li>{ format!("{}: {} / {}", row[0], row[1], row[2]) }</li> }) }
+                    { for strip.description(lang).table.rows.iter().map(|row| html! { <li>{ format!("{}: {} / {}", row[0], row[1], row[2]) }</li> }) }
                 </ul>
             </details>
         </section>

@@ -310,7 +310,7 @@ mod tests {
     fn before_a_run_the_exact_values_are_shown() {
         let (lab, exact) = lab();
         let views = Views::new(&lab, &exact, &[None, None], 68.0);
-        let sentence = |side: usize| views.sides[side].matrix().twin(Lang::En).sentence();
+        let sentence = |side: usize| views.sides[side].matrix().description(Lang::En).sentence();
         assert_eq!(
             sentence(0),
             "Unfair. Staying put: 0.2242. Any other position: 0.1293. Fair: 0.1429."

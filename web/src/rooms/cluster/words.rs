@@ -1,6 +1,6 @@
 //! The words of the stage around a cluster, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::cluster::{Cluster, Event, Role};
 use lesson::Tell;
 use server::Member;
@@ -219,7 +219,7 @@ pub(super) fn moment(last: &[Event], lang: Lang) -> String {
 }
 
 /// The same in words.
-pub(super) fn twin(world: &Cluster, lang: Lang) -> Twin {
+pub(super) fn description(world: &Cluster, lang: Lang) -> Description {
     let members = world.members();
     let leader = members.iter().find(|it| role(it) == Some(Role::Leader));
     let verdict = match leader {
@@ -254,7 +254,7 @@ pub(super) fn twin(world: &Cluster, lang: Lang) -> Twin {
         ],
         ["成员", "角色", "任期", "版本号", "日志落盘到", "提交到"],
     );
-    Twin {
+    Description {
         verdict,
         finding,
         table: Table {

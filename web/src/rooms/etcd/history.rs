@@ -193,12 +193,12 @@ fn change(view: &View, line: usize, row: &Row, committed: bool) -> Html {
     let (w, h) = BOX;
     let (x, y) = (x(view, row.kv.mod_revision), y(line));
     // A key may change twice under one main revision: then the later one stands aside.
-    let twins = view.changes().filter(|(_, other)| {
+    let alike = view.changes().filter(|(_, other)| {
         other.kv.key == row.kv.key
             && other.kv.mod_revision == row.kv.mod_revision
             && other.sub < row.sub
     });
-    let aside = ASIDE * twins.count() as f64;
+    let aside = ASIDE * alike.count() as f64;
     let (x, y) = (x + aside, y - h / 2.0 + aside / 2.0);
     let tombstone = row.kv.is_tombstone();
     let class = classes!(

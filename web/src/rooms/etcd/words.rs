@@ -1,6 +1,6 @@
 //! The words of the etcd room, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::etcd::{Ended, Etcd, Watching, range};
 use mvcc::watch::{Group, Place};
 use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
@@ -222,9 +222,9 @@ pub(super) fn two_steps_label(view: &View, lang: Lang) -> String {
 }
 
 /// The store in words.
-pub(super) fn twin(etcd: &Etcd, lang: Lang) -> Twin {
+pub(super) fn description(etcd: &Etcd, lang: Lang) -> Description {
     let view = View::of(etcd.store());
-    Twin {
+    Description {
         verdict: verdict(&view, lang),
         finding: finding(&view, lang) + watchers(etcd, lang).as_str() + leases(etcd, lang).as_str(),
         table: Table {

@@ -1,6 +1,6 @@
 //! The words of the stage of goroutines, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use goroutines::{Act, Found, Machine, Standing, Step, Value};
 use labs::go::{Event, GoWorld, Overwritten, Sampled, act, count, result};
 
@@ -279,7 +279,7 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words, with the last steps.
-pub(super) fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &GoWorld, last: &[Event], lang: Lang) -> Description {
     let headers = lang.say(
         ["step", "goroutine", "what it did", "line"],
         ["步", "goroutine", "做了什么", "代码行"],
@@ -290,7 +290,7 @@ pub(super) fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
         rows: Vec::new(),
     };
     let Some(machine) = world.machine() else {
-        return Twin {
+        return Description {
             verdict: String::new(),
             finding: empty(lang).to_string(),
             table,
@@ -345,7 +345,7 @@ pub(super) fn twin(world: &GoWorld, last: &[Event], lang: Lang) -> Twin {
     if let Some(asked) = asked {
         finding = lang.say(format!("{asked}. {finding}"), format!("{asked}。{finding}"));
     }
-    Twin {
+    Description {
         verdict,
         finding: finding.trim().to_string(),
         table,

@@ -1,6 +1,6 @@
 //! The words of the id room, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use ids::generator::Held;
 use ids::{Layout, calendar};
 use labs::ids::{Cause, Event, IdWorld, Issued};
@@ -421,7 +421,7 @@ pub(super) fn question_id(issued: &Issued, place: usize, lang: Lang) -> String {
 }
 
 /// The world in words.
-pub(super) fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
     let view = View::of(world);
     let made = world.issued().len();
     let layout = world.layout();
@@ -441,7 +441,7 @@ pub(super) fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
     );
     if made == 0 {
         let split = split(layout, lang);
-        return Twin {
+        return Description {
             verdict: lang.say(
                 format!("The bits: {split}."),
                 format!("各字段的位数：{split}。"),
@@ -492,7 +492,7 @@ pub(super) fn twin(world: &IdWorld, last: &[Event], lang: Lang) -> Twin {
     if finding.is_empty() {
         finding.push(buys);
     }
-    Twin {
+    Description {
         verdict,
         finding: finding.join(lang.say(" ", "")),
         table: latest(&view, lang),

@@ -150,7 +150,7 @@ fn a_trace_is_drawn_and_questioned_at_every_command() {
     for position in 0..=player.len() {
         let world = player.world_at(0, position);
         for lang in Lang::ALL {
-            let told = RaftRoom::twin(&world, &[], lang).sentence();
+            let told = RaftRoom::description(&world, &[], lang).sentence();
             assert!(position < 3 || told.contains("n1"), "{told}");
             for point in RaftRoom::points(&world, lang) {
                 why += usize::from(

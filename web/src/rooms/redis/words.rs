@@ -1,6 +1,6 @@
 //! The words of the stage around Redis, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::redis::{Event, Grant, RedisWorld, Write, seconds, told};
 
 use super::stores::STORES;
@@ -244,7 +244,7 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words, with every lock that was taken.
-pub(super) fn twin(world: &RedisWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &RedisWorld, last: &[Event], lang: Lang) -> Description {
     let headers = lang.say(
         ["lock", "client", "number", "from", "ended", "knew it"],
         ["锁", "客户端", "编号", "从", "结束于", "何时得知"],
@@ -277,7 +277,7 @@ pub(super) fn twin(world: &RedisWorld, last: &[Event], lang: Lang) -> Twin {
             )
         }
     };
-    Twin {
+    Description {
         verdict: title(world, lang) + lang.say(".", "。"),
         finding,
         table: Table {

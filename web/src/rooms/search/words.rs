@@ -1,7 +1,7 @@
 //! The words of the search room, in both languages.
 
 pub(super) use charts::grouped;
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::search::{Event, FED, Find, Row, Run, SearchWorld, way_name};
 use lesson::Tell;
 use postings::Message;
@@ -483,7 +483,7 @@ fn compared(
 }
 
 /// The stage in words.
-pub(super) fn twin(world: &SearchWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &SearchWorld, last: &[Event], lang: Lang) -> Description {
     let stop = lang.say(".", "。");
     let name = index(world.current(), lang);
     let state = state(world, lang);
@@ -515,7 +515,7 @@ pub(super) fn twin(world: &SearchWorld, last: &[Event], lang: Lang) -> Twin {
         Event::Feed(_) => Some(feeding::table(world, lang)),
         event => table(event, lang),
     });
-    Twin {
+    Description {
         verdict,
         finding,
         table: table.unwrap_or_else(|| match world.feed().is_some() && world.current() == FED {

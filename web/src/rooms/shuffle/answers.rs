@@ -1,6 +1,6 @@
 //! The answer to a question as a picture, and in words.
 
-use charts::{BiasMatrix, Chart, FirstPosition, Servers, Table, Twin};
+use charts::{BiasMatrix, Chart, Description, FirstPosition, Servers, Table};
 use labs::shuffle::{Answer, Clients, Load, Seeds, ShuffleWorld, Verdict, row};
 use yew::prelude::*;
 
@@ -167,13 +167,15 @@ fn shares(load: &Load) -> Vec<f64> {
 }
 
 /// An answer in words.
-pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
+pub(super) fn description(answer: &Answer, lang: Lang) -> Description {
     let settings = answer.settings();
     let name = words::shuffle_name(settings.shuffle, settings.n, lang);
     let fair = 1.0 / settings.n as f64;
     match answer {
-        Answer::Counted(counts, exact) => bias_matrix(counts, exact.cells(), None).twin(lang),
-        Answer::ChiSquared(_, verdict) => Twin {
+        Answer::Counted(counts, exact) => {
+            bias_matrix(counts, exact.cells(), None).description(lang)
+        }
+        Answer::ChiSquared(_, verdict) => Description {
             verdict: match verdict.is_biased() {
                 true => lang.say("Biased.", "有偏差。"),
                 false => lang.say("No bias found.", "没有发现偏差。"),
@@ -183,7 +185,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
             table: Table::default(),
         },
         Answer::Servers(_, load) => servers(load, lang),
-        Answer::P0(_, chance) => Twin {
+        Answer::P0(_, chance) => Description {
             verdict: lang.say(
                 format!("{name}: element 0 is first with {chance}."),
                 format!("{name}：元素 0 排第一的概率是 {chance}。"),
@@ -196,7 +198,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
         },
         Answer::First(_, chances) => {
             let (least, most) = bounds(chances.iter().map(|chance| chance.decimal));
-            Twin {
+            Description {
                 verdict: between(&name, least, most, fair, lang),
                 finding: lang.say(
                     "How likely each element is at position 0.".into(),
@@ -225,7 +227,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
                     )
                     .collect()
             };
-            Twin {
+            Description {
                 verdict: between(&name, least, most, fair, lang),
                 finding: lang.say(
                     "Exact chances of every element at every position.".into(),
@@ -243,7 +245,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
                 },
             }
         }
-        Answer::Permutations(_, spread) => Twin {
+        Answer::Permutations(_, spread) => Description {
             verdict: lang.say(
                 format!(
                     "{name}: {} of {} orders can come.",
@@ -278,7 +280,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
             let most = (0..second.len())
                 .max_by(|&a, &b| second[a].total_cmp(&second[b]))
                 .unwrap_or(0);
-            Twin {
+            Description {
                 verdict: lang.say(
                     format!("When server {dead} is down, server {most} gets {} of what was meant for it.", charts::percent(second[most], lang)),
                     format!("服务器 {dead} 宕机时，它的请求有 {} 转到服务器 {most}。", charts::percent(second[most], lang)),
@@ -295,7 +297,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
         }
         Answer::Clients(_, started) => {
             let (orders, count) = (&started.orders, started.orders.len());
-            Twin {
+            Description {
                 verdict: match started.loads().as_slice() {
                     [(only, _)] => lang.say(
                         format!("All {count} clients talk to server {only}."),
@@ -326,7 +328,7 @@ pub(super) fn twin(answer: &Answer, lang: Lang) -> Twin {
     }
 }
 
-fn servers(load: &Load, lang: Lang) -> Twin {
+fn servers(load: &Load, lang: Lang) -> Description {
     let shares = shares(load);
     let living: Vec<usize> = (0..shares.len())
         .filter(|&server| Some(server) != load.dead)
@@ -379,7 +381,7 @@ fn servers(load: &Load, lang: Lang) -> Twin {
         lang.say("share", "占比"),
         lang.say("exact", "精确值"),
     ];
-    Twin {
+    Description {
         verdict,
         finding,
         table: table(headers, rows),

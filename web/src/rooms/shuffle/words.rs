@@ -1,7 +1,7 @@
 //! The words of the shuffle room, in both languages.
 
 use balance::Shuffle;
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::shuffle::{Event, Move, ShuffleWorld, row};
 use yew::{Html, html};
 
@@ -108,8 +108,8 @@ pub(super) fn moved(how: Move, lang: Lang) -> String {
 }
 
 /// The row and the running trial in words.
-pub(super) fn twin(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Twin {
-    Twin {
+pub(super) fn description(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Description {
+    Description {
         verdict: state(world, lang),
         finding: finding(world, last, lang),
         table: table(world, lang),

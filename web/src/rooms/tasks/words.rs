@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::tasks::{Event, MOVED_OF, NodeState, TaskWorld};
 use timers::tasks::{self, Cluster, Delivery, Settings};
 
@@ -523,9 +523,9 @@ fn happened(event: &Event, lang: Lang) -> String {
 }
 
 /// The world in words.
-pub(super) fn twin(world: &TaskWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &TaskWorld, last: &[Event], lang: Lang) -> Description {
     let cluster = world.cluster();
-    Twin {
+    Description {
         verdict: verdict(cluster, lang),
         finding: finding(cluster, last, lang),
         table: Table {

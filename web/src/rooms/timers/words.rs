@@ -1,6 +1,6 @@
 //! The words of the timer room, in both languages.
 
-use charts::{Table, Twin, grouped};
+use charts::{Description, Table, grouped};
 use labs::timers::{Early, Event, Ranked, TimerWorld, Verdict};
 use timers::{Counts, Filed};
 
@@ -412,9 +412,9 @@ fn short(text: &str, lang: Lang) -> String {
 }
 
 /// The world in words.
-pub(super) fn twin(world: &TimerWorld, last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &TimerWorld, last: &[Event], lang: Lang) -> Description {
     let counts = world.counts();
-    Twin {
+    Description {
         verdict: verdict(world, lang),
         finding: finding(counts, last, lang),
         table: Table {

@@ -1,6 +1,6 @@
 //! The words of the stage around the write-ahead log, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::wal::{Action, Command, Event, Harm, WalWorld};
 use lesson::Tell;
 use mvcc::{Bytes, RangeRequest, Request};
@@ -223,11 +223,11 @@ pub(super) fn moment(command: &Command, last: &[Event], lang: Lang) -> String {
 }
 
 /// The same in words.
-pub(super) fn twin(world: &WalWorld, lang: Lang) -> Twin {
+pub(super) fn description(world: &WalWorld, lang: Lang) -> Description {
     let harmed = (1..=world.tape().len()).filter(|number| world.harm(*number).is_some());
     let harmed: Vec<String> = harmed.map(|number| record(world, number, lang)).collect();
     let end = lang.say(".", "。");
-    Twin {
+    Description {
         verdict: member(world, lang),
         finding: match harmed.is_empty() {
             true => title(world, lang) + end,

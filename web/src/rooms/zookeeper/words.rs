@@ -1,6 +1,6 @@
 //! The words of the stage around ZooKeeper, in both languages.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::zookeeper::{Event, Queue, ZooWorld};
 use lesson::Tell;
 use zookeeper::Kind;
@@ -179,7 +179,7 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
 }
 
 /// The same in words.
-pub(super) fn twin(world: &ZooWorld, lang: Lang) -> Twin {
+pub(super) fn description(world: &ZooWorld, lang: Lang) -> Description {
     let rows = rows(world, lang);
     let queues = world
         .queues()
@@ -189,7 +189,7 @@ pub(super) fn twin(world: &ZooWorld, lang: Lang) -> Twin {
     let mut finding: Vec<String> = queues.collect();
     finding.extend(world.clients().keys().map(|name| client(world, name, lang)));
     let count = rows.len();
-    Twin {
+    Description {
         verdict: match world.queues() {
             Some([queue, _]) if count == 0 => {
                 let holder = queue.holder().unwrap_or(lang.say("Nobody", "没有人"));

@@ -138,7 +138,7 @@ impl Component for FirstPicture {
                     <div class="promised">{ children.clone() }</div>
                     <div class="sheet">
                         { ring(lang, &self.run, self.at, said.clone(), self.alive.then_some(&toggle)) }
-                        <p class="twin-line" role="status">{ said.clone() }</p>
+                        <p class="description-line" role="status">{ said.clone() }</p>
                     </div>
                     <div class="cta">
                         { self.button(lang, &toggle) }

@@ -1,16 +1,16 @@
-//! The twin of a picture: one sentence for everyone, and a table for those who want it.
+//! The description of a picture: one sentence for everyone, and a table for those who want it.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use yew::prelude::*;
 
 use crate::parts::{Sign, icon};
 use crate::words::Lang;
 
-/// Properties of [`TwinView`].
+/// Properties of [`DescriptionView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct TwinViewProps {
+pub struct DescriptionViewProps {
     /// What the picture says.
-    pub twin: Twin,
+    pub description: Description,
     /// The language.
     pub lang: Lang,
 }
@@ -18,7 +18,7 @@ pub struct TwinViewProps {
 /// The sentence, with the table behind it. On a phone two lines of it have their place under the picture, and a button opens
 /// the rest: it hangs down over the prose, so that the picture stays as it is. Once open it is open for every frame.
 #[component]
-pub fn TwinView(TwinViewProps { twin, lang }: &TwinViewProps) -> Html {
+pub fn DescriptionView(DescriptionViewProps { description, lang }: &DescriptionViewProps) -> Html {
     let open = use_state(|| false);
     let turn = {
         let open = open.clone();
@@ -26,17 +26,17 @@ pub fn TwinView(TwinViewProps { twin, lang }: &TwinViewProps) -> Html {
     };
     let label = lang.say("The whole text, and its numbers", "全文和数字");
     html! {
-        <div class={classes!("twin", open.then_some("open"))}>
+        <div class={classes!("description", open.then_some("open"))}>
             <span class="as">{ lang.say("In words", "文字版") }</span>
             <div id="in-words">
                 <p role="status">
-                    if !twin.verdict.is_empty() { <b>{ &twin.verdict }</b>{ lang.say(" ", "") } }
-                    { &twin.finding }
+                    if !description.verdict.is_empty() { <b>{ &description.verdict }</b>{ lang.say(" ", "") } }
+                    { &description.finding }
                 </p>
-                if !twin.table.rows.is_empty() {
+                if !description.table.rows.is_empty() {
                     <details class="numbers">
                         <summary>{ lang.say("The numbers", "数字") }</summary>
-                        { table(&twin.table) }
+                        { table(&description.table) }
                     </details>
                 }
             </div>

@@ -1,11 +1,11 @@
-//! The twin of a picture: one sentence and a table that say the same to those who can't see it, and to everyone.
+//! The description of a picture: one sentence and a table that say the same to those who can't see it, and to everyone.
 
-/// The language of a twin and of the words inside a picture.
+/// The language of a description and of the words inside a picture.
 pub use lesson::Lang;
 
 /// What a picture says, in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Twin {
+pub struct Description {
     /// The verdict, a word or two to be set in bold ("Biased."); may be empty.
     pub verdict: String,
     /// The rest of the finding, in whole sentences. Empty if the picture is decoration.
@@ -14,7 +14,7 @@ pub struct Twin {
     pub table: Table,
 }
 
-impl Twin {
+impl Description {
     /// Verdict and finding as one line, for a label or a caption.
     pub fn sentence(&self) -> String {
         match (self.verdict.is_empty(), self.finding.is_empty()) {

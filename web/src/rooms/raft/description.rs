@@ -1,6 +1,6 @@
 //! The cluster in words: who leads, who does not follow, what is on its way, what is committed.
 
-use charts::{Table, Twin};
+use charts::{Description, Table};
 use labs::raft::{Event, Raft, Seen, Verdict, promises};
 use raft::{NodeId, Role};
 
@@ -9,9 +9,9 @@ use super::view::{COLUMNS, NodeView, Standing, View};
 use super::walls::Sides;
 use crate::words::Lang;
 
-pub(super) fn twin(world: &Raft, _last: &[Event], lang: Lang) -> Twin {
+pub(super) fn description(world: &Raft, _last: &[Event], lang: Lang) -> Description {
     let view = View::of(world);
-    Twin {
+    Description {
         verdict: leaders(&view, lang),
         finding: finding(&view, lang),
         table: Table {
