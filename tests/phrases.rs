@@ -9,7 +9,7 @@ use std::path::Path;
 
 use labs::samples::played;
 use lesson::{Block, Book, Challenge, Lesson, Player, Tell, Work, World, parse_script};
-use web::rooms::{Errand, Room, in_room_of};
+use web::rooms::{Room, Visitor, in_room_of};
 use web::words::Lang;
 
 /// A room whose own test holds its list: it knows of each event who says it, etcd-raft or we.
@@ -47,7 +47,7 @@ struct Moments<'a> {
     lesson: &'a Lesson,
 }
 
-impl Errand for Moments<'_> {
+impl Visitor for Moments<'_> {
     type Out = Vec<String>;
 
     fn run<R: Room>(self) -> Self::Out {
@@ -92,7 +92,7 @@ fn every_answer_and_refusal_is_said_in_chinese() {
 
 struct Answers;
 
-impl Errand for Answers {
+impl Visitor for Answers {
     type Out = BTreeSet<String>;
 
     /// What stays English.
@@ -521,7 +521,7 @@ struct Left<'a> {
     lesson: &'a Lesson,
 }
 
-impl Errand for Left<'_> {
+impl Visitor for Left<'_> {
     type Out = (usize, Vec<String>);
 
     fn run<R: Room>(self) -> Self::Out {

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use lesson::{Answer, Block, Lesson, Player, Translation};
 use similar::TextDiff;
 use tests::golden::{holds, updating};
-use web::rooms::{Errand, Room, Scene, in_room_of};
+use web::rooms::{Room, Scene, Visitor, in_room_of};
 use web::words::Lang;
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ struct CanBeShown<'a> {
     lang: Lang,
 }
 
-impl Errand for CanBeShown<'_> {
+impl Visitor for CanBeShown<'_> {
     type Out = ();
 
     fn run<R: Room>(self) {
@@ -107,7 +107,7 @@ struct CanBePointedAt<'a> {
     lesson: &'a Lesson,
 }
 
-impl Errand for CanBePointedAt<'_> {
+impl Visitor for CanBePointedAt<'_> {
     type Out = Vec<String>;
 
     fn run<R: Room>(self) -> Vec<String> {
@@ -159,7 +159,7 @@ struct Told<'a> {
     lang: Lang,
 }
 
-impl Errand for Told<'_> {
+impl Visitor for Told<'_> {
     type Out = String;
 
     fn run<R: Room>(self) -> String {
@@ -203,7 +203,7 @@ struct Pictures<'a> {
     lesson: &'a Lesson,
 }
 
-impl Errand for Pictures<'_> {
+impl Visitor for Pictures<'_> {
     type Out = Vec<(String, String)>;
 
     fn run<R: Room>(self) -> Vec<(String, String)> {
@@ -252,9 +252,9 @@ fn keep_whole(lesson: &str, pictures: &[(String, String)]) {
     }
 }
 
-/// Runs an errand in the room of the lesson's world.
-fn in_its_room<E: Errand>(lesson: &Lesson, errand: E) -> E::Out {
-    in_room_of(&lesson.world, errand)
+/// Runs a visitor in the room of the lesson's world.
+fn in_its_room<V: Visitor>(lesson: &Lesson, visitor: V) -> V::Out {
+    in_room_of(&lesson.world, visitor)
         .unwrap_or_else(|| panic!("no room for the world `{}` of {}", lesson.world, lesson.id))
 }
 

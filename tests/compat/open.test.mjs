@@ -20,7 +20,7 @@ const BLOCKED = /Service Worker registration blocked/; // a browser of its own f
 const READ = {
   lesson: (page) => page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(selector)];
-    const slider = document.querySelector('.weave');
+    const slider = document.querySelector('.timeline');
     const said = (within, words) => all(within).filter((block) => words.test(block.innerText)).length;
     return {
       position: Number(slider.getAttribute('aria-valuenow')),

@@ -8,10 +8,10 @@ import { LANGUAGES, THEMES, assertAccessible, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/elections/', zh: 'zh/lessons/elections/' };
 const NEXT = { en: 'One command on', zh: '前进一条命令' };
-const at = (page) => page.locator('.weave[role=slider]').getAttribute('aria-valuenow').then(Number);
+const at = (page) => page.locator('.timeline[role=slider]').getAttribute('aria-valuenow').then(Number);
 const next = (page, lang = 'en') => page.getByRole('button', { name: NEXT[lang], exact: true });
 const moves = (page, from) =>
-  page.waitForFunction((from) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) > from, from);
+  page.waitForFunction((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > from, from);
 
 // Runs with a host of its own. A service worker would answer with what it kept.
 async function on(habit, path, options, body) {

@@ -32,14 +32,14 @@ async function open(path, body, init) {
 // The run goes on by a command; back where it stands at its end. It is asked for at once: what is pressed before the program is
 // there is done then.
 async function moves(page) {
-  const [from, end] = await page.evaluate(() => ['now', 'max'].map((name) => Number(document.querySelector('.weave').getAttribute(`aria-value${name}`))));
+  const [from, end] = await page.evaluate(() => ['now', 'max'].map((name) => Number(document.querySelector('.timeline').getAttribute(`aria-value${name}`))));
   const button = page.getByRole('button', { name: from < end ? 'One command on' : 'One command back', exact: true });
-  const state = () => page.evaluate(() => [Number(document.querySelector('.weave').getAttribute('aria-valuenow')), document.querySelector('.predict.asked')?.id]);
+  const state = () => page.evaluate(() => [Number(document.querySelector('.timeline').getAttribute('aria-valuenow')), document.querySelector('.predict.asked')?.id]);
   // Each question that is open stops the run once.
   for (let [at, asked] = await state(); at === from; [at, asked] = await state()) {
     await button.click();
     await page.waitForFunction(([at, asked]) =>
-      Number(document.querySelector('.weave').getAttribute('aria-valuenow')) !== at || document.querySelector('.predict.asked')?.id !== asked, [at, asked ?? undefined]);
+      Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) !== at || document.querySelector('.predict.asked')?.id !== asked, [at, asked ?? undefined]);
   }
 }
 

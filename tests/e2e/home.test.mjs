@@ -83,7 +83,7 @@ test('time that runs can be stopped', () =>
 
 test('a pointer moves the needle', () =>
   visit('', {}, async (page) => {
-    const box = await page.locator('.cloth .weave').boundingBox();
+    const box = await page.locator('.home-timeline .timeline').boundingBox();
     await page.mouse.click(box.x, box.y + 60);
     assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0');
     await page.mouse.move(box.x + box.width * 0.5, box.y + 60);

@@ -27,7 +27,7 @@ for (const language of LANGUAGES) {
       await page.keyboard.press('ArrowRight');
       await stands(page, 0, 43);
       assert.equal(await page.locator('.stage .tabs [role=tab]').count(), 2, 'the first move has forked, the others follow it');
-      await page.locator('.weave[role=slider]').press('Control+z');
+      await page.locator('.timeline[role=slider]').press('Control+z');
       await stands(page, 0, 42);
       await assertAccessible(page);
     }));
@@ -78,8 +78,8 @@ test('processes act by buttons, and a chosen policy follows a step back', () =>
     for (const words of ['Make an id', 'Clock −1 ms', 'Make an id']) await page.locator('.stage .acts button', { hasText: words }).click();
     await page.locator('.stage .waits').waitFor();
     assert.match(await page.locator('.stage .waits').innerText(), /its clock shows 999, and must show 1000/);
-    await page.locator('.weave[role=slider]').press('Home');
-    await page.locator('.weave[role=slider]').press('ArrowRight');
+    await page.locator('.timeline[role=slider]').press('Home');
+    await page.locator('.timeline[role=slider]').press('ArrowRight');
     await page.locator('.stage .acts select').first().waitFor();
     assert.equal(await page.locator('.stage .acts select').first().inputValue(), 'policy bwmarrin');
   }));

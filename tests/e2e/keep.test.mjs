@@ -9,10 +9,10 @@ import { goOn, settled, visit } from './site.mjs';
 // One lesson of each world.
 const LESSONS = ['shuffle', 'mvcc', 'elections', 'snowflake', 'timers', 'tasks', 'postings'];
 
-const slider = (page) => page.locator('.weave[role=slider]');
+const slider = (page) => page.locator('.timeline[role=slider]');
 const now = async (page) => Number(await slider(page).getAttribute('aria-valuenow'));
 const standsAt = (page, position) =>
-  page.waitForFunction((position) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) === position, position);
+  page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 const text = (page, cell) => page.locator('.prose > .cell textarea').nth(cell);
 
 for (const lesson of LESSONS) {

@@ -13,7 +13,7 @@ const SAY = {
   zh: { trace: '运行记录', both: '并排同步', close: '关闭', restore: '恢复原文', unrestore: '找回我的文字', over: '从头开始', bring: '找回我的进度' },
 };
 
-const slider = (page) => page.locator('.weave[role=slider]');
+const slider = (page) => page.locator('.timeline[role=slider]');
 const now = async (page) => Number(await slider(page).getAttribute('aria-valuenow'));
 const length = async (page) => Number(await slider(page).getAttribute('aria-valuemax'));
 const cells = (page) => page.locator('.prose > .cell');
@@ -21,7 +21,7 @@ const chip = (cell) => cell.locator('header .chip').first();
 
 // The run stands there; a press is answered within a frame or two.
 const standsAt = (page, position) =>
-  page.waitForFunction((position) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) === position, position);
+  page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 
 // Types a text into a cell and runs it.
 async function run(cell, text) {
@@ -55,7 +55,7 @@ for (const language of LANGUAGES) {
       await page.keyboard.press('End');
       await standsAt(page, end);
       await page.keyboard.press('Shift+ArrowLeft');
-      await page.waitForFunction((end) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) < end, end);
+      await page.waitForFunction((end) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) < end, end);
       await page.keyboard.press('?');
       await page.locator('.keys').waitFor();
       await page.keyboard.press('Escape');
@@ -63,7 +63,7 @@ for (const language of LANGUAGES) {
     }));
 }
 
-test('a position far away is sought by a click on the cloth', () =>
+test('a position far away is sought by a click on the timeline', () =>
   visit(LESSON.en, {}, async (page) => {
     const box = await slider(page).boundingBox();
     await page.mouse.click(box.x + box.width - 4, box.y + 40);
@@ -76,7 +76,7 @@ test('it plays by itself and stops when someone acts', () =>
   visit(LESSON.en, {}, async (page) => {
     const before = await now(page);
     await page.locator('.transport .play').click();
-    await page.waitForFunction((before) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) > before, before);
+    await page.waitForFunction((before) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > before, before);
     await slider(page).press('ArrowLeft');
     const stopped = await now(page);
     await page.waitForTimeout(1500);
@@ -210,7 +210,7 @@ test('two futures stand side by side, with the first difference marked', () =>
     await page.getByRole('button', { name: SAY.en.both }).click();
     assert.equal(await page.locator('.stage .pic').count(), 2);
     assert.match(await page.locator('.differs').innerText(), /First difference: command \d+/);
-    await page.locator('.weave .difference').waitFor({ state: 'attached' });
+    await page.locator('.timeline .difference').waitFor({ state: 'attached' });
     await slider(page).press('Control+z');
     assert.equal(await page.locator('.stage [role=tab]').count(), 1, 'undo takes the fork back');
   }));
@@ -249,7 +249,7 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
       await page.keyboard.press('Enter');
       const drawer = await box('.drawer');
       assert.ok(drawer.y >= before.y + before.height, 'the inspector lies below the picture');
-      assert.ok(drawer.height >= 150 && drawer.y + drawer.height <= (await box('.loom')).y + 1, `it has its room: ${drawer.height} px`);
+      assert.ok(drawer.height >= 150 && drawer.y + drawer.height <= (await box('.player')).y + 1, `it has its room: ${drawer.height} px`);
       assert.deepEqual(await box('.stage .pics'), before, 'the picture stays as it is');
       await assertAccessible(page, 'the inspector');
       await assertFits(page, 'with the inspector');
@@ -267,7 +267,7 @@ for (const [width, height] of [[1280, 900], [390, 844], [640, 360]]) {
         const over = (selector) => document.querySelector(selector).getBoundingClientRect();
         const stage = over('.stage');
         const above = Math.max(over('.site-head').bottom, stage.width === innerWidth ? stage.bottom : 0);
-        return bottom <= above || top >= over('.loom').top ? focused.outerHTML.slice(0, 200) : '';
+        return bottom <= above || top >= over('.player').top ? focused.outerHTML.slice(0, 200) : '';
       });
       for (const [key, times] of [['Tab', 60], ['Shift+Tab', 40]]) {
         for (let press = 0; press < times; press++) {
@@ -508,7 +508,7 @@ test('words on the stage are in its picture', () =>
 
 test('where time passes the timeline goes by events or by time, and remembers which', () =>
   visit('lessons/timers/', {}, async (page) => {
-    const needle = () => page.locator('.weave .needle').getAttribute('x');
+    const needle = () => page.locator('.timeline .needle').getAttribute('x');
     const told = () => slider(page).getAttribute('aria-valuetext');
     await slider(page).focus();
     await page.keyboard.press('End');
@@ -517,15 +517,15 @@ test('where time passes the timeline goes by events or by time, and remembers wh
     const [position, even] = [await now(page), await needle()];
     assert.doesNotMatch(await told(), /tick/);
     await page.keyboard.press('t');
-    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.weave').getAttribute('aria-valuetext')));
+    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
     assert.equal(await now(page), position, 'the run stands where it stood');
-    assert.notEqual(await needle(), even, 'its place on the cloth is another');
-    assert.ok(await page.locator('.weave .fold').count() > 0, 'idle time is folded');
+    assert.notEqual(await needle(), even, 'its place on the timeline is another');
+    assert.ok(await page.locator('.timeline .fold').count() > 0, 'idle time is folded');
     await assertAccessible(page, 'lessons/timers/, by time');
     await page.reload();
-    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.weave').getAttribute('aria-valuetext')));
+    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
     await page.getByRole('radio', { name: 'Events' }).click();
-    await page.waitForFunction(() => !/tick/.test(document.querySelector('.weave').getAttribute('aria-valuetext')));
+    await page.waitForFunction(() => !/tick/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
   }));
 
 test('a wide table keeps its lines on a phone, and scrolls by keyboard', () =>

@@ -27,10 +27,10 @@ async function says(cell, words) {
   assert.fail(`the cell says ${await chip(cell).innerText()}, and not ${words}`);
 }
 
-const attribute = async (page, name) => Number(await page.locator('.weave[role=slider]').getAttribute(name));
+const attribute = async (page, name) => Number(await page.locator('.timeline[role=slider]').getAttribute(name));
 // The run has so many commands; a press is answered within a frame or two.
 const isLong = (page, length) =>
-  page.waitForFunction((length) => Number(document.querySelector('.weave').getAttribute('aria-valuemax')) === length, length);
+  page.waitForFunction((length) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) === length, length);
 
 // Puts a text into a cell at once, as pasted.
 async function put(cell, lines) {
@@ -97,9 +97,9 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
       assert.equal(await attribute(page, 'aria-valuenow'), ticks.length);
       t.diagnostic(`longest task while it ran ${running}; stopped after ${took.toFixed(0)} ms (bar 100) at ${kept} commands, longest task ${stopping}; after all ${await tasks(page)}`);
 
-      await page.locator('.weave[role=slider]').press('Control+z');
+      await page.locator('.timeline[role=slider]').press('Control+z');
       await isLong(page, kept); // what went on is one undo
-      await page.locator('.weave[role=slider]').press('Control+z');
+      await page.locator('.timeline[role=slider]').press('Control+z');
       await isLong(page, length);
     }));
 }
@@ -185,7 +185,7 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
       await page.waitForTimeout(600);
       assert.equal(await kept(), 2, 'what is saved stays');
       await notice.getByRole('button', { name: say.again }).click();
-      await page.waitForFunction((length) => Number(document.querySelector('.weave').getAttribute('aria-valuemax')) === length, length, { timeout: 60_000 });
+      await page.waitForFunction((length) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) === length, length, { timeout: 60_000 });
       assert.equal(await notice.count(), 0);
       t.diagnostic(`longest task while it was played ${await tasks(page)}`);
     }));

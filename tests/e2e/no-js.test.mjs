@@ -17,7 +17,7 @@ for (const lang of LANGUAGES) {
   test(`${lang}: the first picture stands there, with its sentence`, () =>
     visit(lang === 'zh' ? 'zh/' : '', { javascript: false }, async (page) => {
       assert.ok(await page.locator('.sheet svg').isVisible());
-      assert.ok(await page.locator('.cloth .th').count() >= 5, 'a thread for each node');
+      assert.ok(await page.locator('.home-timeline .th').count() >= 5, 'a thread for each node');
       assert.match(await page.locator('.description-line').innerText(), /n\d (leads|是领导者)/);
       assert.match(await page.locator('.cur').innerText(), /\d+ (lessons|课)/);
     }));

@@ -48,7 +48,7 @@ const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
 for (const lesson of LESSONS) {
   test(`${lesson}: the words on the stage are in its picture`, () =>
     visit(`lessons/${lesson}/`, { height: 4_000 }, async (page) => {
-      const slider = page.locator('.weave[role=slider]');
+      const slider = page.locator('.timeline[role=slider]');
       await slider.focus();
       await page.keyboard.press('Home');
       for (let step = 0; step < 3; step += 1) await page.keyboard.press('Shift+ArrowRight');

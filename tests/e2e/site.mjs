@@ -230,14 +230,14 @@ function listen(context, origin, complain) {
 
 // Goes on by a key of the player, past questions: each that is open stops the run once. Gives how often it stopped.
 export async function goOn(page, key = 'ArrowRight') {
-  const slider = page.locator('.weave[role=slider]');
-  const at = () => page.evaluate(() => [document.querySelector('.weave').getAttribute('aria-valuenow'), document.querySelector('.predict.asked')?.id]);
+  const slider = page.locator('.timeline[role=slider]');
+  const at = () => page.evaluate(() => [document.querySelector('.timeline').getAttribute('aria-valuenow'), document.querySelector('.predict.asked')?.id]);
   const [from] = await at();
   for (let stops = 0; ; stops += 1) {
     const [, asked] = await at();
     await slider.press(key);
     await page.waitForFunction(([from, asked]) =>
-      document.querySelector('.weave').getAttribute('aria-valuenow') !== from || document.querySelector('.predict.asked')?.id !== asked, [from, asked]);
+      document.querySelector('.timeline').getAttribute('aria-valuenow') !== from || document.querySelector('.predict.asked')?.id !== asked, [from, asked]);
     if ((await at())[0] !== from) return stops;
   }
 }

@@ -55,7 +55,7 @@ async function interact(page, name) {
   await press('/');
   for (const letter of 'seed') await press(letter);
   await press('Escape');
-  const slider = page.locator({ home: '[role=slider]', laboratory: '#n' }[name] ?? '.weave[role=slider]').first();
+  const slider = page.locator({ home: '[role=slider]', laboratory: '#n' }[name] ?? '.timeline[role=slider]').first();
   if (await slider.count()) {
     await slider.focus();
     for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'End', 'Home']) await press(key);
@@ -95,7 +95,7 @@ const LONG = {
 // Runs in the page: steps back and on, then jumps along the timeline. Each is marked for the trace from the key to the frame
 // after it has been drawn; a message that is posted in a frame's callback comes after that frame.
 async function steps() {
-  const slider = document.querySelector('.weave[role=slider]');
+  const slider = document.querySelector('.timeline[role=slider]');
   const drawn = () => new Promise((done) => requestAnimationFrame(() => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = done;
@@ -171,7 +171,7 @@ for (const [lesson, lines] of Object.entries(LONG)) {
           area.dispatchEvent(new InputEvent('input', { bubbles: true }));
         }, text.join('\n'));
         await area.press('Control+Enter');
-        await page.waitForFunction((count) => Number(document.querySelector('.weave').getAttribute('aria-valuemax')) >= count, count, { timeout: 120_000 });
+        await page.waitForFunction((count) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) >= count, count, { timeout: 120_000 });
         await settled(page);
         const took = await traced(page, steps);
         const said = ([median, slowest]) => `${median.toFixed(1)} ms, the slowest ${slowest.toFixed(1)}`;

@@ -71,11 +71,11 @@ test('a link opens whole, and marks what answers otherwise than it did', () =>
     const [unread, done] = await told.allInnerTexts();
     assert.match(unread, /put k < file.*left out/s);
     assert.match(done, /get a.*refused then/s);
-    const slider = page.locator('.weave[role=slider]');
+    const slider = page.locator('.timeline[role=slider]');
     assert.equal(await slider.getAttribute('aria-valuenow'), '3');
-    assert.equal(await page.locator('.weave .difference').count(), 2);
+    assert.equal(await page.locator('.timeline .difference').count(), 2);
     await told.nth(1).getByRole('button').click();
-    await page.waitForFunction(() => /refused then/.test(document.querySelector('.weave').getAttribute('aria-valuetext')));
+    await page.waitForFunction(() => /refused then/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
     await assertAccessible(page, 'a link that is told');
   }));
 

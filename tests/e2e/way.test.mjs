@@ -11,13 +11,13 @@ test('there are lessons', () => assert.ok(lessons().length > 1));
 // With all cells run a column is at most so much longer than with none.
 const LONGER_AT_MOST = 1.5;
 
-const now = (page) => page.locator('.weave[role=slider]').getAttribute('aria-valuenow').then(Number);
+const now = (page) => page.locator('.timeline[role=slider]').getAttribute('aria-valuenow').then(Number);
 
 for (const [i, lesson] of lessons().entries()) {
   const path = i % 2 === 0 ? lesson : `zh/${lesson}`;
   test(`${path}: the way from the first step to the end, and through its challenges`, () =>
     visit(path, { patience: 180_000 }, async (page) => {
-      const slider = page.locator('.weave[role=slider]');
+      const slider = page.locator('.timeline[role=slider]');
       const column = async () => {
         await drawn(page);
         return page.locator('article.prose').evaluate((article) => article.scrollHeight);
@@ -30,7 +30,7 @@ for (const [i, lesson] of lessons().entries()) {
         return blocks.slice(0, last).filter((block) => block.matches('.predict')).length;
       });
       await slider.press('Home');
-      await page.waitForFunction(() => document.querySelector('.weave').getAttribute('aria-valuenow') === '0');
+      await page.waitForFunction(() => document.querySelector('.timeline').getAttribute('aria-valuenow') === '0');
       const before = await column();
       const end = Number(await slider.getAttribute('aria-valuemax'));
       const told = new Set();
@@ -65,7 +65,7 @@ for (const [i, lesson] of lessons().entries()) {
       // And back again.
       for (const [key, place] of [['ArrowLeft', end - 1], ['Home', 0]]) {
         await slider.press(key);
-        await page.waitForFunction((place) => document.querySelector('.weave').getAttribute('aria-valuenow') === String(place), place);
+        await page.waitForFunction((place) => document.querySelector('.timeline').getAttribute('aria-valuenow') === String(place), place);
       }
       await solve(page);
     }));
@@ -90,7 +90,7 @@ async function solve(page) {
 
 test('a lesson that is done says so, also after a reload, and its progress never falls', () =>
   visit('lessons/snowflake/', { patience: 120_000 }, async (page) => {
-    const slider = page.locator('.weave[role=slider]');
+    const slider = page.locator('.timeline[role=slider]');
     await slider.press('End');
     for (const question of await page.locator('.predict').all()) {
       const point = question.locator('button', { hasText: 'Point at it' });

@@ -19,14 +19,14 @@ after(async () => {
   await site?.stop();
 });
 
-const place = () => Number(document.querySelector('.weave').getAttribute('aria-valuenow'));
+const place = () => Number(document.querySelector('.timeline').getAttribute('aria-valuenow'));
 
 // Back by a command: that is always possible, and no question stands in the way.
 async function moves() {
   const from = await browser.run(place);
   assert.ok(from > 0, 'the page begins behind a command');
   await browser.run(() => document.querySelector('button[aria-label="One command back"]').click());
-  await browser.until((from) => Number(document.querySelector('.weave').getAttribute('aria-valuenow')) === from - 1, from);
+  await browser.until((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === from - 1, from);
 }
 
 for (const lesson of ['majority-ok', 'inverted-index', 'elections', 'fair-shuffle', 'redis-lock']) {

@@ -16,7 +16,7 @@ use crate::by_id::ById;
 use crate::lab::load::state::Known;
 use crate::lesson_page::{Script, Stills};
 use crate::page::{Assets, Page, Place};
-use crate::rooms::{Errand, Room, ShuffleRoom, in_room_of};
+use crate::rooms::{Room, ShuffleRoom, Visitor, in_room_of};
 use crate::site::laboratories;
 use crate::site::search::gather::gather;
 use crate::site::swatch::Swatch;
@@ -264,7 +264,7 @@ pub fn body(page: &Page, assets: &Assets) -> String {
 
 struct RenderedLesson<'a>(&'a Page, &'a Assets);
 
-impl Errand for RenderedLesson<'_> {
+impl Visitor for RenderedLesson<'_> {
     type Out = String;
 
     fn run<R: Room>(self) -> String {
@@ -290,7 +290,7 @@ fn swatch(lesson: &Lesson) -> Swatch {
 
 struct Drawn<'a>(&'a Lesson);
 
-impl Errand for Drawn<'_> {
+impl Visitor for Drawn<'_> {
     type Out = Swatch;
 
     fn run<R: Room>(self) -> Swatch {
@@ -355,7 +355,7 @@ thread_local! {
 /// A lesson that prints in Chinese.
 struct Printing<'a>(&'a Lesson);
 
-impl Errand for Printing<'_> {
+impl Visitor for Printing<'_> {
     type Out = Lesson;
 
     fn run<R: Room>(self) -> Lesson {

@@ -75,7 +75,7 @@ const MARGIN: f64 = 30.0;
 const EDGE: f64 = 10.0;
 
 /// Where the threads run: a plain rectangle with one level per position and one column per swap.
-struct Loom {
+struct Layout {
     left: f64,
     top: f64,
     /// From one position to the next.
@@ -85,7 +85,7 @@ struct Loom {
     steps: usize,
 }
 
-impl Loom {
+impl Layout {
     fn y(&self, place: usize) -> f64 {
         self.top + place as f64 * self.pitch
     }
@@ -125,11 +125,11 @@ fn ease(t: f64) -> f64 {
     t * t * t * (t * (t * 6.0 - 15.0) + 10.0)
 }
 
-/// The cloth: first every thread, then each crossing again with a rim of paper, so that what moves passes over what stays
+/// Draws first every thread, then each crossing again with a rim of paper, so that what moves passes over what stays
 /// and one of the two over the other; last the thread that is pointed out, over all.
-fn weave<B: DrawingBackend>(
+fn draw_threads<B: DrawingBackend>(
     pen: &mut Pen<B>,
-    loom: &Loom,
+    layout: &Layout,
     places: &[Vec<usize>],
     highlight: Option<usize>,
     rim: f64,
@@ -137,17 +137,17 @@ fn weave<B: DrawingBackend>(
 ) {
     let others = || (0..places[0].len()).filter(|&v| Some(v) != highlight);
     for v in others() {
-        pen.path(Ink::Ink3, thin, &loom.way(v, places));
+        pen.path(Ink::Ink3, thin, &layout.way(v, places));
     }
     for (t, pair) in places.windows(2).enumerate() {
         for v in others().filter(|&v| pair[0][v] != pair[1][v]) {
-            let crossing: Vec<Point> = loom.crossing(t, pair[0][v], pair[1][v]).collect();
+            let crossing: Vec<Point> = layout.crossing(t, pair[0][v], pair[1][v]).collect();
             pen.path(Ink::Stage, rim, &crossing[1..crossing.len() - 1]);
             pen.path(Ink::Ink3, thin, &crossing);
         }
     }
     if let Some(v) = highlight {
-        let way = loom.way(v, places);
+        let way = layout.way(v, places);
         pen.path(Ink::Stage, rim, &way);
         pen.path(Ink::Accent, thin * 1.8, &way);
     }
@@ -161,7 +161,7 @@ impl Chart for Threads<'_> {
     fn draw<B: DrawingBackend>(&self, pen: &mut Pen<B>, _: Lang) {
         self.check();
         let steps = self.swaps.len().max(1);
-        let loom = Loom {
+        let layout = Layout {
             left: MARGIN,
             top: EDGE,
             pitch: self.pitch(),
@@ -169,23 +169,23 @@ impl Chart for Threads<'_> {
             steps,
         };
         let places = self.places();
-        let (rim, thin) = if loom.pitch >= 10.0 {
+        let (rim, thin) = if layout.pitch >= 10.0 {
             (6.0, 1.5)
         } else {
-            (loom.pitch * 0.6, 1.0)
+            (layout.pitch * 0.6, 1.0)
         };
-        weave(pen, &loom, &places, self.highlight, rim, thin);
+        draw_threads(pen, &layout, &places, self.highlight, rim, thin);
         for (t, &(i, _)) in self.swaps.iter().enumerate().filter(|(_, (i, j))| i == j) {
-            let centre = (loom.left + loom.step * (t as f64 + 0.5), loom.y(i));
+            let centre = (layout.left + layout.step * (t as f64 + 0.5), layout.y(i));
             let chosen = self.highlight.is_some_and(|v| places[t][v] == i);
             pen.ring(
                 if chosen { Ink::Accent } else { Ink::Ink3 },
                 1.25,
                 centre,
-                f64::min(3.0, loom.pitch / 2.0),
+                f64::min(3.0, layout.pitch / 2.0),
             );
         }
-        self.draw_ends(pen, &loom);
+        self.draw_ends(pen, &layout);
     }
 
     fn description(&self, lang: Lang) -> Description {
@@ -228,12 +228,12 @@ impl Chart for Threads<'_> {
 
 impl Threads<'_> {
     /// The names of the threads at both ends, as many as fit; the one that is pointed out always.
-    fn draw_ends<B: DrawingBackend>(&self, pen: &mut Pen<B>, loom: &Loom) {
+    fn draw_ends<B: DrawingBackend>(&self, pen: &mut Pen<B>, layout: &Layout) {
         let order = self.order_after();
-        let every = if loom.pitch >= 13.0 {
+        let every = if layout.pitch >= 13.0 {
             1
         } else {
-            (13.0 / loom.pitch).ceil() as usize
+            (13.0 / layout.pitch).ceil() as usize
         };
         let chosen = Type {
             ink: Ink::Accent,
@@ -263,7 +263,11 @@ impl Threads<'_> {
                 } else {
                     LABEL_END
                 };
-                pen.text(&place.to_string(), (loom.left - 8.0, loom.y(place)), set);
+                pen.text(
+                    &place.to_string(),
+                    (layout.left - 8.0, layout.y(place)),
+                    set,
+                );
             }
         }
         for place in (0..self.n).filter(|place| place % every == 0 || Some(*place) == end) {
@@ -271,7 +275,7 @@ impl Threads<'_> {
                 let set = if Some(place) == end { chosen } else { LABEL };
                 pen.text(
                     &order[place].to_string(),
-                    (loom.right() + 8.0, loom.y(place)),
+                    (layout.right() + 8.0, layout.y(place)),
                     set,
                 );
             }
@@ -307,7 +311,7 @@ impl Threads<'_> {
     }
 }
 
-/// A weave without letters, as a mark beside a name: decoration, computed from a real run.
+/// Threads without letters, as a mark beside a name: decoration, computed from a real run.
 #[derive(Clone, Copy, Debug)]
 pub struct Swatch<'a> {
     /// How many threads.
@@ -327,7 +331,7 @@ impl Chart for Swatch<'_> {
     fn draw<B: DrawingBackend>(&self, pen: &mut Pen<B>, _: Lang) {
         let steps = self.swaps.len().max(1);
         let edge = 2.0;
-        let loom = Loom {
+        let layout = Layout {
             left: 0.0,
             top: edge,
             pitch: (pen.height - 2.0 * edge) / (self.n.max(2) - 1) as f64,
@@ -335,12 +339,12 @@ impl Chart for Swatch<'_> {
             steps,
         };
         let places = places(self.n, self.swaps);
-        weave(
+        draw_threads(
             pen,
-            &loom,
+            &layout,
             &places,
             self.highlight,
-            f64::min(3.5, loom.pitch * 0.8),
+            f64::min(3.5, layout.pitch * 0.8),
             1.25,
         );
     }

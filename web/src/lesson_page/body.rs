@@ -93,7 +93,7 @@ pub fn LessonBody<R: Room>(props: &LessonBodyProps<R::World>) -> Html {
                 { article::view(&context) }
                 { stage::view(&context, onkeydown.clone()) }
             </main>
-            <section class="loom" aria-label={lang.say("Player", "播放器")} {onkeydown}>
+            <section class="player" aria-label={lang.say("Player", "播放器")} {onkeydown}>
                 { timeline_bar(&context, timeline.clone(), axis, steps) }
                 { transport::view(&context, &timeline, &help, &more) }
                 if *more { { transport::more(&context, &timeline) } }

@@ -129,7 +129,7 @@ mod tests {
     use labs::shuffle::ShuffleWorld;
     use lesson::{Player, World};
 
-    use crate::rooms::{Errand, Room, in_room_of};
+    use crate::rooms::{Room, Visitor, in_room_of};
 
     fn of<W: World>(line: &str) -> Vec<&'static str> {
         let words = offers(line, W::verbs(), W::offers());
@@ -233,7 +233,7 @@ mod tests {
     #[test]
     fn every_world_has_a_command_for_an_empty_cell() {
         struct Looked;
-        impl Errand for Looked {
+        impl Visitor for Looked {
             type Out = ();
             fn run<R: Room>(self) {
                 let look = look(R::World::verbs()).expect(R::World::NAME);

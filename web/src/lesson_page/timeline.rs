@@ -90,7 +90,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
     let stop = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
 
     html! {
-        <div ref={node} class="weave" role="slider" tabindex="0" aria-label={props.lang.say("Timeline", "时间线")}
+        <div ref={node} class="timeline" role="slider" tabindex="0" aria-label={props.lang.say("Timeline", "时间线")}
             aria-orientation="horizontal" aria-valuemin="0" aria-valuemax={props.axis.last().to_string()}
             aria-valuenow={props.position.to_string()} aria-valuetext={props.value_text.clone()}
             {onpointerdown} {onpointermove} onpointerup={stop.clone()} onpointercancel={stop}>

@@ -122,8 +122,12 @@ pub trait Room: Clone + PartialEq + 'static {
     }
 }
 
-/// Something that can be done in any room, for whoever has the name of a world only.
-pub trait Errand {
+#[deprecated(note = "it is called `Visitor`")]
+#[doc(hidden)]
+pub use Visitor as Errand;
+
+/// A visitor of rooms: generic code for a caller that has only the name of a world.
+pub trait Visitor {
     /// What comes of it.
     type Out;
 
@@ -157,11 +161,11 @@ macro_rules! for_rooms {
 
 macro_rules! by_name {
     ($($world:ident => $room:ty),+ $(,)?) => {
-        /// Runs an errand in the room of the world of that name; `None` where no room shows it. It names every room: whatever
+        /// Runs a visitor in the room of the world of that name; `None` where no room shows it. It names every room: whatever
         /// calls it carries them all, so only the pre-renderer and the tests do.
-        pub fn in_room_of<E: Errand>(world: &str, errand: E) -> Option<E::Out> {
+        pub fn in_room_of<V: Visitor>(world: &str, visitor: V) -> Option<V::Out> {
             $(if world == stringify!($world) {
-                return Some(errand.run::<$room>());
+                return Some(visitor.run::<$room>());
             })+
             None
         }

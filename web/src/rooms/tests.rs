@@ -7,9 +7,9 @@ use lesson::Player;
 use super::*;
 
 /// Does a task in each room.
-fn each<E: Errand<Out = ()> + Copy>(errand: E) {
+fn each<V: Visitor<Out = ()> + Copy>(visitor: V) {
     for world in NAMES {
-        in_room_of(world, errand).expect("every world has a room");
+        in_room_of(world, visitor).expect("every world has a room");
     }
 }
 
@@ -17,7 +17,7 @@ fn each<E: Errand<Out = ()> + Copy>(errand: E) {
 fn every_point_can_be_asked_why_and_has_an_id_of_its_own() {
     #[derive(Clone, Copy)]
     struct CanBeAsked;
-    impl Errand for CanBeAsked {
+    impl Visitor for CanBeAsked {
         type Out = ();
         fn run<R: Room>(self) {
             for seed in 0..8 {
@@ -49,7 +49,7 @@ fn every_point_can_be_asked_why_and_has_an_id_of_its_own() {
 fn what_a_command_did_is_told_on_one_short_line_in_both_languages() {
     #[derive(Clone, Copy)]
     struct IsTold;
-    impl Errand for IsTold {
+    impl Visitor for IsTold {
         type Out = ();
         fn run<R: Room>(self) {
             for seed in 0..20 {

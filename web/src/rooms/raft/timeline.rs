@@ -19,17 +19,17 @@ const STROKES_MAX: usize = 400;
 
 /// The threads of a whole branch. Linear in its events.
 pub(super) fn timeline(branch: &Branch<Raft>, lang: Lang) -> Timeline {
-    let mut weaver = Weaver::new(Timeline::of(branch));
+    let mut recorder = Recorder::new(Timeline::of(branch));
     for (position, entry) in branch.log().iter().enumerate() {
         let events = entry.events();
         let moment = |i: usize| position as f64 + (i + 1) as f64 / (events.len() + 1) as f64;
         for (i, event) in events.iter().enumerate() {
-            weaver.see(event, moment(i));
+            recorder.see(event, moment(i));
         }
     }
     Timeline {
         clock: Some(clock(branch)),
-        ..weaver.done((branch.len() as f64).max(1.0), lang)
+        ..recorder.done((branch.len() as f64).max(1.0), lang)
     }
 }
 
@@ -53,7 +53,7 @@ const FRESH: State = State {
     term: 0,
 };
 
-struct Weaver {
+struct Recorder {
     timeline: Timeline,
     /// By node: its state now, and since when.
     now: BTreeMap<NodeId, (f64, State)>,
@@ -64,18 +64,18 @@ struct Weaver {
     terms: Vec<(f64, Term)>,
 }
 
-impl Weaver {
+impl Recorder {
     /// A fresh world is `start 3`.
-    fn new(timeline: Timeline) -> Weaver {
-        let mut weaver = Weaver {
+    fn new(timeline: Timeline) -> Recorder {
+        let mut recorder = Recorder {
             timeline,
             now: BTreeMap::new(),
             pieces: BTreeMap::new(),
             flying: BTreeMap::new(),
             terms: Vec::new(),
         };
-        weaver.begin(Setup::new(3), 0.0);
-        weaver
+        recorder.begin(Setup::new(3), 0.0);
+        recorder
     }
 
     fn begin(&mut self, setup: Setup, at: f64) {

@@ -303,10 +303,10 @@ impl FirstPicture {
             Some(Ask::Seek(at.min(last)))
         });
         html! {
-            <div class="cloth" role="slider" tabindex="0" {onkeydown}
+            <div class="home-timeline" role="slider" tabindex="0" {onkeydown}
                 aria-label={lang.say("Timeline of the picture above", "上图的时间线")}
                 aria-valuemin="0" aria-valuemax={self.run.last().to_string()} aria-valuenow={at.to_string()} aria-valuetext={label}>
-                <div class="weave" ref={self.timeline.clone()} onpointerdown={point.clone()} onpointermove={point}>
+                <div class="timeline" ref={self.timeline.clone()} onpointerdown={point.clone()} onpointermove={point}>
                     { timeline::draw(lang, &self.run, at) }
                 </div>
             </div>

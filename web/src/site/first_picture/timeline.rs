@@ -36,7 +36,7 @@ pub fn draw(lang: Lang, run: &Run, at: usize) -> Html {
         wanted.map(stroke).collect()
     };
     html! {
-        <svg class="cloth-sheet" aria-hidden="true">
+        <svg class="home-threads" aria-hidden="true">
             <svg class="wv" viewBox={format!("0 0 {width} 160")} preserveAspectRatio="none" width="100%" height="160">
                 { for terms.iter().filter(|piece| piece.what > 0).map(|piece| html! {
                     <rect class={format!("band t{}", (piece.what - 1) % 6 + 1)} x={piece.from.to_string()} y="0" width={piece.length().to_string()} height="18" />
