@@ -37,14 +37,14 @@ mod command;
 pub use command::{Command, SourceName};
 
 mod event;
-pub use event::{Cause, Earlier, Event, Issued, Overtakes};
+pub use event::{Cause, Earlier, Event, Issued};
 
 /// The former name of [`Earlier`].
 #[deprecated(note = "it is called `Earlier`")]
 pub type Twin = Earlier;
 
 mod answers;
-pub use answers::{Compared, Wanted, What};
+pub use answers::{Compared, Overtakes, Wanted, What};
 
 mod calls;
 pub use calls::Queue;

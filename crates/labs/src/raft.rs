@@ -74,7 +74,7 @@ mod clients;
 pub use clients::{Asked, End, History, OPERATIONS_MAX, Operation, Verdict};
 
 mod command;
-pub use command::{Command, Deed, TICKS_MAX, Way};
+pub use command::{Command, Deed, TICKS_MAX};
 
 mod event;
 pub use event::Event;
@@ -105,6 +105,9 @@ mod trace;
 pub use trace::{TraceError, TraceFile, Traced};
 
 mod verbs;
+
+mod way;
+pub use way::Way;
 
 mod words;
 pub use words::{Links, Pick};

@@ -27,7 +27,10 @@ mod command;
 pub use command::Command;
 
 mod event;
-pub use event::{Event, STRUCTURES, structure};
+pub use event::Event;
+
+mod structure;
+pub use structure::{STRUCTURES, structure};
 
 mod before;
 pub use before::Before;

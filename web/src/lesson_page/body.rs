@@ -7,10 +7,11 @@ use lesson::{Block, Branch, Entry, World};
 use yew::prelude::*;
 
 use super::axis::Axis;
+use super::clock::now;
 use super::context::{Context, Shared};
 use super::judges::{self, Judges};
 use super::keep::{use_kept, use_kept_view};
-use super::running::{now, use_running};
+use super::running::use_running;
 use super::script::Script;
 use super::sight::{use_following, use_look, use_question};
 use super::state::{Message, State};

@@ -7,29 +7,12 @@ use yew::prelude::*;
 
 use super::completion::look;
 use super::editor::{Edited, Editor};
-use super::output::{self, Done};
+use super::output::{self, CellViewProps};
 use super::running::Running;
 use super::state::{CellState, Message, Origin, Status};
 use crate::parts::{Sign, Tone, button, chip};
 use crate::rooms::Room;
 use crate::words::Lang;
-
-/// Properties of [`CellView`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct CellViewProps<W: World> {
-    /// Its place among the cells.
-    pub index: usize,
-    /// The cell.
-    pub cell: CellState,
-    /// What it is like now.
-    pub status: Status,
-    /// What it has done, the latest of it.
-    pub done: Done<W>,
-    /// The language.
-    pub lang: Lang,
-    /// Where messages go.
-    pub send: Callback<Message>,
-}
 
 /// One cell.
 #[component]

@@ -36,6 +36,7 @@ mod article;
 mod attempt;
 mod caret;
 mod cell;
+mod clock;
 mod completion;
 mod editor;
 mod judges;
@@ -60,6 +61,7 @@ mod keys;
 
 pub mod axis;
 mod keep;
+mod scale;
 mod threads;
 mod timeline;
 mod transport;

@@ -6,11 +6,27 @@ use lesson::{Entry, Refusal, Sentence, World};
 use yew::prelude::*;
 
 use super::caret::caret;
-use super::cell::CellViewProps;
 use super::completion::meant;
-use super::state::{Failure, Message, Printed, Status, as_error, is_expected};
+use super::state::{CellState, Failure, Message, Printed, Status, as_error, is_expected};
 use crate::rooms::Room;
 use crate::words::{Lang, plural};
+
+/// Properties of a cell, from which its output is drawn too.
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct CellViewProps<W: World> {
+    /// Its place among the cells.
+    pub index: usize,
+    /// The cell.
+    pub cell: CellState,
+    /// What it is like now.
+    pub status: Status,
+    /// What it has done, the latest of it.
+    pub done: Done<W>,
+    /// The language.
+    pub lang: Lang,
+    /// Where messages go.
+    pub send: Callback<Message>,
+}
 
 /// The commands of a cell that were done, the latest of them: of so many it shows what they printed. A cell of thousands
 /// would be drawn anew at every step.

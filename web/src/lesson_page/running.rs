@@ -6,12 +6,10 @@ use lesson::World;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::clock::{SLICE_MS, now};
 use super::state::{Errand, Message, Progress};
 use crate::parts::{Sign, icon};
 use crate::words::Lang;
-
-/// As in a worker: what is waiting in the page waits no longer than half a frame.
-pub const SLICE_MS: f64 = 8.0;
 
 /// By then the browser has painted what was said last. A part of what runs may take longer than a slice.
 const PAINTED_MS: u32 = 40;
@@ -43,12 +41,6 @@ async fn run<W: World>(errand: Errand<W>, send: Callback<Message>) {
         }
     }
     send.emit(Message::Ran(now() - start));
-}
-
-/// Milliseconds on the browser's clock; it stands still where there is none.
-pub fn now() -> f64 {
-    let clock = gloo_utils::window().performance();
-    clock.map_or(0.0, |clock| clock.now())
 }
 
 /// Properties of [`Running`].

@@ -41,7 +41,7 @@ impl<W: World> Script<W> {
     /// If a cell cannot be read.
     #[cfg(target_arch = "wasm32")]
     pub async fn in_slices(lesson: &Lesson) -> Self {
-        use super::running::{SLICE_MS, now};
+        use super::clock::{SLICE_MS, now};
         let mut rehearsal = rehearsal(lesson);
         let mut start = now();
         while rehearsal.advance() {

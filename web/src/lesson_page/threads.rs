@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::axis::Axis;
-use super::timeline::{HEIGHT, RULER, Scale, WIDTH, units};
+use super::scale::{HEIGHT, RULER, Scale, WIDTH, units};
 use crate::rooms::{Band, Clock, Line, Stroke, Thread, Tick, TickKind, Timeline, Tone};
 use crate::words::Lang;
 

@@ -21,6 +21,7 @@ use crate::words::Lang;
 
 mod view;
 
+mod geometry;
 mod ring;
 mod signs;
 mod walls;

@@ -25,6 +25,7 @@ mod stores;
 mod reasons;
 mod timeline;
 
+mod view;
 mod words;
 
 /// The stage of [`RedisWorld`].
@@ -61,7 +62,7 @@ impl Room for RedisRoom {
             label: words::client(world, name, lang),
             id: client_id(name),
         });
-        let stores = stores::shown(world).iter().map(|id| Point {
+        let stores = view::shown(world).iter().map(|id| Point {
             id: (*id).to_string(),
             label: words::store(world, id, lang),
         });

@@ -38,6 +38,7 @@ mod terms;
 mod reasons;
 mod timeline;
 
+mod view;
 mod words;
 
 mod workshop;

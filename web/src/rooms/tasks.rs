@@ -25,6 +25,7 @@ mod score;
 mod reasons;
 mod timeline;
 
+mod view;
 mod words;
 
 /// The stage of [`TaskWorld`].
@@ -63,12 +64,12 @@ impl Room for TaskRoom {
             id: node_id(node),
             label: words::node(cluster, node, lang),
         });
-        let copies = cluster::copies(cluster);
+        let copies = view::copies(cluster);
         let copies = copies.into_iter().flatten().map(|copy| Point {
             id: copy_id(copy.shard, copy.node),
             label: words::copy(cluster, &copy, lang),
         });
-        let tasks = effects::shown(cluster).into_iter().map(|task| Point {
+        let tasks = view::shown(cluster).into_iter().map(|task| Point {
             id: task_id(task),
             label: words::task(cluster, task, lang),
         });

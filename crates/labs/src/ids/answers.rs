@@ -8,8 +8,16 @@ use ids::{Layout, Parts, calendar, text};
 use lesson::{Lang, Sentence, Tell};
 
 use super::command::Need;
-use super::event::Overtakes;
 use super::{Event, IdWorld};
+
+/// How an id can be out of order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Overtakes {
+    /// Only ids of its own millisecond stand behind it: their nodes decided, which know nothing of before and after.
+    InItsMillisecond,
+    /// An id of an earlier millisecond stands behind it: a clock was wrong.
+    FromLater,
+}
 
 /// Something that a layout should have enough of.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,7 +9,7 @@ use ids::{Layout, Parts, calendar};
 use lesson::{Lang, Sentence, Tell};
 
 use super::Storm;
-use super::answers::{Compared, Wanted, compared};
+use super::answers::{Compared, Overtakes, Wanted, compared};
 
 /// An id that was made.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,15 +39,6 @@ pub struct Earlier {
     pub place: usize,
     /// How it could be made again.
     pub cause: Cause,
-}
-
-/// How an id can be out of order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Overtakes {
-    /// Only ids of its own millisecond stand behind it: their nodes decided, which know nothing of before and after.
-    InItsMillisecond,
-    /// An id of an earlier millisecond stands behind it: a clock was wrong.
-    FromLater,
 }
 
 /// How an id can be made twice. There is no other way: time, node and step must all be equal.

@@ -6,9 +6,10 @@ use sim::{Action, Refused};
 
 use super::Raft;
 use super::clients::Asked;
-use super::command::{Command, Way};
+use super::command::Command;
 use super::event::Event;
 use super::refusal;
+use super::way::Way;
 
 impl Raft {
     /// A client asks; a read may go by the name of an operation that was asked before.

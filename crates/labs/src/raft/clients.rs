@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 use raft::{Index, NodeId};
 
-use super::command::Way;
+use super::way::Way;
 
 /// What a client asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,6 +10,7 @@ use sim::Link;
 use super::setup::Setup;
 use super::trace::Traced;
 use super::verbs::VERBS;
+use super::way::{WAYS, Way};
 use super::words::{self, Links, Pick};
 use crate::help::Help;
 use crate::line::{Line, in_quotes, read};
@@ -186,26 +187,6 @@ impl Deed {
         node.map_or(Command::All(self), |node| self.with(node))
     }
 }
-
-/// How a read is answered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
-    /// From the node's own state, at once: it may be stale.
-    Local,
-    /// As an entry of the log, when it is applied.
-    Log,
-    /// When a quorum has confirmed that the leader still leads (ReadIndex).
-    Index,
-    /// By the leader's lease.
-    Lease,
-}
-
-const WAYS: [(&str, Way); 4] = [
-    ("local", Way::Local),
-    ("log", Way::Log),
-    ("index", Way::Index),
-    ("lease", Way::Lease),
-];
 
 const TRANSITIONS: [(&str, Transition); 3] = [
     ("auto", Transition::Auto),
@@ -450,13 +431,6 @@ struct At(Option<NodeId>);
 impl fmt::Display for At {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.map_or(Ok(()), |at| write!(f, " at={at}"))
-    }
-}
-
-impl fmt::Display for Way {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = WAYS.iter().find(|(_, way)| way == self);
-        f.write_str(name.expect("every way has a name").0)
     }
 }
 

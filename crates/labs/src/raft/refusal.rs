@@ -6,8 +6,9 @@ use sim::{Happening, Link, Refused};
 
 use super::Raft;
 use super::clients::Asked;
-use super::command::{Command, Way};
+use super::command::Command;
 use super::setup::{Setup, Storage};
+use super::way::Way;
 
 /// The cluster's refusal as the world's.
 pub(super) fn refused(command: &Command, world: &Raft, refused: Refused) -> Refusal {

@@ -7,7 +7,7 @@ use timers::coarse::{Coarse, Rounding};
 use timers::wheel::Place;
 use timers::{Filed, Heap};
 
-use super::event::structure;
+use super::structure::structure;
 use super::table::left;
 use super::{Event, TimerWorld};
 

@@ -7,6 +7,7 @@ use timers::Counts;
 
 use super::asked::{Early, Ranked};
 use super::joined;
+use super::structure::structure;
 use super::table::{left, right};
 
 /// Something that happened.
@@ -75,16 +76,6 @@ pub enum Event {
     Coarse(Early),
     /// What lies in a structure, a line or more.
     Held(Sentence),
-}
-
-/// The names of the four structures.
-pub const STRUCTURES: [&str; 4] = ["binary heap", "4-ary heap", "hashed wheel", "wheel"];
-
-/// The name of a structure, in the order of [`STRUCTURES`].
-#[must_use]
-pub fn structure(structure: usize, lang: Lang) -> &'static str {
-    const CHINESE: [&str; 4] = ["二叉堆", "四叉堆", "单级时间轮", "多级时间轮"];
-    lang.say(STRUCTURES[structure], CHINESE[structure])
 }
 
 /// The columns of what was done: a title in English and in Chinese, how wide it is, and its number.

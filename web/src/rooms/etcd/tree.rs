@@ -210,23 +210,3 @@ fn names<'a>(
         .collect();
     names.join(" ")
 }
-
-/// Ranges that contain a key, that were looked at in vain, and that were never entered; of the whole tree.
-pub(super) fn searched(root: Option<&Node>, key: &[u8]) -> [usize; 3] {
-    fn count(node: Option<&Node>, entered: bool, key: &[u8], counts: &mut [usize; 3]) {
-        let Some(node) = node else { return };
-        let entered = entered && node.max_end.is_after(key);
-        let begun = *node.start <= *key;
-        count(node.left(), entered, key, counts);
-        let at = match (entered, begun && node.end.is_after(key)) {
-            (true, true) => 0,
-            (true, false) => 1,
-            (false, _) => 2,
-        };
-        counts[at] += 1;
-        count(node.right(), entered && begun, key, counts);
-    }
-    let mut counts = [0; 3];
-    count(root, true, key, &mut counts);
-    counts
-}

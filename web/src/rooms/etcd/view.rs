@@ -1,5 +1,6 @@
 //! Which part of a store is drawn: the latest revisions, the keys that they touched, the latest rows.
 
+use mvcc::watch::interval_tree::Node;
 use mvcc::{Bytes, KeyIndex, Row, RowId, Store};
 
 /// Revisions side by side.
@@ -76,4 +77,24 @@ impl<'a> View<'a> {
         changes.sort_by_key(|(id, _)| *id);
         changes.into_iter()
     }
+}
+
+/// Ranges that contain a key, that were looked at in vain, and that were never entered; of the whole tree.
+pub(super) fn searched(root: Option<&Node>, key: &[u8]) -> [usize; 3] {
+    fn count(node: Option<&Node>, entered: bool, key: &[u8], counts: &mut [usize; 3]) {
+        let Some(node) = node else { return };
+        let entered = entered && node.max_end.is_after(key);
+        let begun = *node.start <= *key;
+        count(node.left(), entered, key, counts);
+        let at = match (entered, begun && node.end.is_after(key)) {
+            (true, true) => 0,
+            (true, false) => 1,
+            (false, _) => 2,
+        };
+        counts[at] += 1;
+        count(node.right(), entered && begun, key, counts);
+    }
+    let mut counts = [0; 3];
+    count(root, true, key, &mut counts);
+    counts
 }

@@ -415,7 +415,7 @@ pub(super) fn tree_label(group: &Group, key: Option<&[u8]>, lang: Lang) -> Strin
             .say("Nothing has changed yet", "还没有改动")
             .to_string();
     };
-    let [contains, looked, skipped] = super::tree::searched(group.ranges().root(), key);
+    let [contains, looked, skipped] = super::view::searched(group.ranges().root(), key);
     let (key, n) = (whole(key), group.watchers_of(key).len());
     lang.say(
         format!(

@@ -8,6 +8,7 @@ use raft::{Message, NodeId, Role};
 use sim::Happening;
 use yew::prelude::*;
 
+use super::geometry::{At, Ring};
 use super::view::{NodeView, Standing, View, WAITING_MAX, Way, term_class};
 use super::{label, signs, walls};
 use crate::rooms::{Scene, thing};
@@ -20,75 +21,6 @@ const OUTER: f64 = 33.0;
 const ASIDE: f64 = 9.0;
 /// From one message that waits to the next.
 const STEP: f64 = 23.0;
-
-/// Where nodes stand.
-pub(super) struct Ring {
-    pub nodes: u64,
-    pub radius: f64,
-}
-
-/// A place in the drawing; the middle of the ring is (0, 0).
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct At {
-    pub x: f64,
-    pub y: f64,
-}
-
-impl At {
-    /// On the way from here to there: at a distance from here, and so far to the right of the way.
-    fn towards(self, to: At, distance: f64, aside: f64) -> At {
-        let length = self.distance(to).max(1.0);
-        let (ux, uy) = ((to.x - self.x) / length, (to.y - self.y) / length);
-        At::new(
-            self.x + ux * distance - uy * aside,
-            self.y + uy * distance + ux * aside,
-        )
-    }
-
-    fn distance(self, to: At) -> f64 {
-        ((to.x - self.x).powi(2) + (to.y - self.y).powi(2)).sqrt()
-    }
-
-    /// Tenths are enough, and the same on every machine.
-    pub(super) fn new(x: f64, y: f64) -> At {
-        // The last term makes -0 a plain 0.
-        let tenths = |v: f64| (v * 10.0).round() / 10.0 + 0.0;
-        At {
-            x: tenths(x),
-            y: tenths(y),
-        }
-    }
-
-    pub(super) fn path(self) -> String {
-        format!("{} {}", self.x, self.y)
-    }
-}
-
-impl Ring {
-    pub(super) fn of(nodes: u64) -> Ring {
-        let radius = match nodes {
-            0 | 1 => 0.0,
-            2..=5 => 108.0,
-            more => 108.0 + 16.0 * (more - 5) as f64,
-        };
-        Ring { nodes, radius }
-    }
-
-    /// In degrees: node 1 at the top, then clockwise; two stand side by side.
-    pub(super) fn degrees(&self, place: f64) -> f64 {
-        let first = if self.nodes == 2 { 180.0 } else { -90.0 };
-        first + 360.0 * place / self.nodes as f64
-    }
-
-    pub(super) fn at(&self, place: f64, radius: f64) -> At {
-        let angle = self.degrees(place) * PI / 180.0;
-        At::new(radius * angle.cos(), radius * angle.sin())
-    }
-
-    pub(super) fn node(&self, id: NodeId) -> At {
-        self.at(id as f64 - 1.0, self.radius)
-    }
-}
 
 /// Nodes, links, messages and walls.
 pub(super) fn draw(view: &View, scene: &Scene<Raft>) -> Html {

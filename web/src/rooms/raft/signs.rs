@@ -13,7 +13,7 @@
 use raft::{Message, MessageKind};
 use yew::prelude::*;
 
-use super::ring::At;
+use super::geometry::At;
 use crate::words::Lang;
 
 /// The outline of a kind and of its reply.

@@ -5,7 +5,7 @@ use raft::NodeId;
 use sim::Link;
 use yew::prelude::*;
 
-use super::ring::{At, Ring};
+use super::geometry::{At, Ring};
 
 /// What stands between the nodes.
 pub(super) fn draw(world: &Raft, ring: &Ring) -> Html {

@@ -3,7 +3,7 @@
 use labs::redis::{Event, RedisWorld, told};
 use lesson::Branch;
 
-use super::{stores, words};
+use super::{view, words};
 use crate::rooms::{Reason, Room, Why};
 use crate::words::Lang;
 
@@ -44,7 +44,7 @@ pub(super) fn why(
                     | Event::Over((_, who)),
                 ) if who == name => Some(lesson::Tell::told(event, lang)),
                 (None, Event::Wrote(write)) => {
-                    let is_plain = point == stores::STORES[0];
+                    let is_plain = point == view::STORES[0];
                     Some(words::wrote(write, is_plain || write.is_taken, lang))
                 }
                 _ => None,

@@ -4,11 +4,9 @@ use labs::redis::{RedisWorld, Write};
 use yew::prelude::*;
 
 use super::scale::{LEFT, Scale, WIDTH};
+use super::view::{STORES, shown};
 use super::words;
 use crate::rooms::{Scene, thing};
-
-/// Their ids, as lessons name them.
-pub(super) const STORES: [&str; 2] = ["plain store", "fenced store"];
 
 const STORE: f64 = 62.0;
 const MARK: f64 = 16.0;
@@ -17,15 +15,6 @@ pub(super) fn height(world: &RedisWorld) -> f64 {
     match shown(world) {
         [] => 0.0,
         shown => STORE * shown.len() as f64 + 6.0,
-    }
-}
-
-/// The stores that have something to tell.
-pub(super) fn shown(world: &RedisWorld) -> &'static [&'static str] {
-    match (world.store().writes.is_empty(), world.store().has_numbers()) {
-        (true, _) => &[],
-        (_, false) => &STORES[..1],
-        _ => &STORES,
     }
 }
 

@@ -3,7 +3,7 @@
 use charts::{Description, Table};
 use labs::redis::{Event, Grant, RedisWorld, Write, seconds, told};
 
-use super::stores::STORES;
+use super::view::STORES;
 use crate::words::Lang;
 
 pub(super) fn empty(lang: Lang) -> &'static str {
@@ -269,7 +269,7 @@ pub(super) fn description(world: &RedisWorld, last: &[Event], lang: Lang) -> Des
     let finding = match (wrote, world.store().writes.is_empty()) {
         (_, true) => String::new(),
         (_, false) => {
-            let stores = super::stores::shown(world).iter();
+            let stores = super::view::shown(world).iter();
             let stores: Vec<String> = stores.map(|id| store(world, id, lang)).collect();
             lang.say(
                 format!("{}.", stores.join("; ")),

@@ -16,6 +16,7 @@ use postings::feed::{Difference, Row};
 use postings::segment::Document;
 use yew::prelude::*;
 
+use super::view::{Standing, shown_rows, standing};
 use super::{progress, words};
 use crate::rooms::{Point, Scene, thing};
 use crate::words::Lang;
@@ -25,8 +26,6 @@ const ROW: f64 = 34.0;
 /// The boxes of a row and of a document.
 const LEFT: (f64, f64) = (1.0, 158.0);
 const RIGHT: (f64, f64) = (200.0, 139.0);
-/// Rows and documents that are drawn: the newest.
-const ROWS: usize = 14;
 const OTHERS: usize = 6;
 
 /// Nothing as long as there is neither a row nor a feed.
@@ -47,32 +46,6 @@ pub(super) fn draw(scene: &Scene<SearchWorld>) -> Html {
     }
 }
 
-/// How a row stands in the index.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Standing {
-    /// There is no feed yet.
-    Unfed,
-    Missing,
-    Stale,
-    Waiting,
-    Same,
-}
-
-pub(super) fn standing(row: u64, difference: Option<&Difference>) -> Standing {
-    let Some(difference) = difference else {
-        return Standing::Unfed;
-    };
-    if difference.missing.contains(&row) {
-        Standing::Missing
-    } else if difference.stale.contains(&row) {
-        Standing::Stale
-    } else if difference.waiting.contains(&row) {
-        Standing::Waiting
-    } else {
-        Standing::Same
-    }
-}
-
 /// The id of the document that counts for a row: its key, or the newest that was made up for it.
 fn document_of(world: &SearchWorld, row: &Row, difference: &Difference) -> Option<String> {
     if let Some(key) = &row.key {
@@ -85,12 +58,6 @@ fn document_of(world: &SearchWorld, row: &Row, difference: &Difference) -> Optio
         .filter(|id| feed.row_of(id) == Some(row.number));
     mine.filter(|id| index.get(id).is_some() && !difference.doubles.contains(id))
         .last()
-}
-
-/// The rows that are drawn.
-pub(super) fn shown_rows(world: &SearchWorld) -> Vec<&Row> {
-    let rows: Vec<&Row> = world.table().rows().collect();
-    rows[rows.len().saturating_sub(ROWS)..].to_vec()
 }
 
 /// Documents without a row, and second documents of a row: drawn below, with nothing on the left.

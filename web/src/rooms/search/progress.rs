@@ -11,7 +11,7 @@ use labs::search::{SearchWorld, row_name};
 use postings::feed::{Difference, Feed, Row, Way};
 use yew::prelude::*;
 
-use super::fed::{Standing, shown_rows, standing};
+use super::view::{Standing, shown_rows, standing};
 use super::words;
 use crate::words::Lang;
 

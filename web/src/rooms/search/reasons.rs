@@ -4,7 +4,7 @@ use labs::search::{Event, SearchWorld};
 use lesson::Branch;
 use postings::feed::Place;
 
-use super::{fed, trees, words};
+use super::{view, words};
 use crate::rooms::{Reason, Why, history_of};
 use crate::words::Lang;
 
@@ -54,7 +54,7 @@ fn state(world: &SearchWorld, point: &str, lang: Lang) -> Option<String> {
         }
         Some(("row", number)) => {
             let row = world.table().row(&Place::Row(number.parse().ok()?))?;
-            let state = fed::standing(row.number, world.difference().as_ref());
+            let state = view::standing(row.number, world.difference().as_ref());
             Some(words::row(row, state, lang))
         }
         Some(("document", id)) => {
@@ -75,11 +75,11 @@ fn node(branch: &Branch<SearchWorld>, position: usize, at: usize, lang: Lang) ->
         _ => None,
     })?;
     let tree = translation.tree.as_ref()?;
-    let nodes = trees::flat(tree);
+    let nodes = view::flat(tree);
     let node = nodes.get(at)?.node;
-    let what = words::became(trees::letter(at), node, lang);
+    let what = words::became(view::letter(at), node, lang);
     Some(Why {
-        question: words::question(&format!("node {}", trees::letter(at)), lang),
+        question: words::question(&format!("node {}", view::letter(at)), lang),
         chain: vec![Reason {
             position,
             what,

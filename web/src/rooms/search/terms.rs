@@ -4,6 +4,7 @@ use labs::search::{Event, SearchWorld};
 use yew::prelude::*;
 
 use super::lane::{self, Axis};
+use super::view::{TERMS, longest};
 use super::words;
 use crate::rooms::{Point, Scene, thing};
 use crate::words::Lang;
@@ -12,8 +13,6 @@ const WIDTH: f64 = 328.0;
 const ROW: f64 = 24.0;
 /// Where the lanes begin.
 const LEFT: f64 = 112.0;
-/// Terms that are drawn: the longest lists.
-const TERMS: usize = 12;
 /// Lists of one's own that are drawn.
 const LISTS: usize = 8;
 
@@ -99,24 +98,6 @@ fn panel(scene: &Scene<SearchWorld>, kind: &str, title: String, rows: &[Row]) ->
             </svg>
         </figure>
     }
-}
-
-/// The terms with the longest lists, the longest first, equal ones in byte order; and how many terms there are.
-pub(super) fn longest(world: &SearchWorld) -> (Vec<(String, usize)>, usize) {
-    let mut best: Vec<(&str, usize)> = Vec::with_capacity(TERMS + 1);
-    let mut all = 0;
-    world.each_term(|term, length| {
-        all += 1;
-        if best.len() < TERMS || best.last().is_some_and(|(_, least)| *least < length) {
-            let at = best.partition_point(|(_, longer)| *longer >= length);
-            best.insert(at, (term, length));
-            best.truncate(TERMS);
-        }
-    });
-    let best = best
-        .into_iter()
-        .map(|(term, length)| (term.to_string(), length));
-    (best.collect(), all)
 }
 
 /// What the last line asked for by name.

@@ -1,11 +1,12 @@
 //! A WHERE clause three times: as it is written, as a tree, and as query DSL. One letter is one node in all three.
 
 use labs::search::SearchWorld;
+use postings::dsl;
 use postings::json::Json;
-use postings::sql::{Node, Translation};
-use postings::{Query, dsl};
+use postings::sql::Translation;
 use yew::prelude::*;
 
+use super::view::{Flat, flat, letter};
 use super::words;
 use crate::rooms::{Scene, thing};
 
@@ -17,37 +18,6 @@ const INDENT: f64 = 22.0;
 const NODES: usize = 26;
 /// What a row of letters has room for.
 const ROOM: f64 = 300.0;
-
-/// A node, how deep it lies, and its parent's row.
-#[derive(Clone, Copy)]
-pub(super) struct Flat<'a> {
-    pub(super) node: &'a Node,
-    depth: usize,
-    parent: Option<usize>,
-}
-
-/// The nodes of a tree, parents first.
-pub(super) fn flat(tree: &Node) -> Vec<Flat<'_>> {
-    fn walk<'a>(node: &'a Node, depth: usize, parent: Option<usize>, into: &mut Vec<Flat<'a>>) {
-        let at = into.len();
-        into.push(Flat {
-            node,
-            depth,
-            parent,
-        });
-        for child in &node.children {
-            walk(child, depth + 1, Some(at), into);
-        }
-    }
-    let mut nodes = Vec::new();
-    walk(tree, 0, None, &mut nodes);
-    nodes
-}
-
-/// The letter of a node.
-pub(super) fn letter(at: usize) -> char {
-    (b'a' + (at % 26) as u8) as char
-}
 
 pub(super) fn draw(scene: &Scene<SearchWorld>, sql: &str, translation: &Translation) -> Html {
     let Some(tree) = &translation.tree else {
@@ -174,34 +144,6 @@ fn in_dsl(body: &Json, pointer: &str) -> String {
                 }
                 _ => short,
             }
-        }
-    }
-}
-
-/// A query on one line: `must(user_id: 1, should(star_num: 4, star_num: 5))`.
-pub(super) fn shape(query: &Query) -> String {
-    match query {
-        Query::Bool(clauses) => {
-            let kinds = [
-                ("must", &clauses.must),
-                ("filter", &clauses.filter),
-                ("should", &clauses.should),
-                ("must_not", &clauses.must_not),
-            ];
-            let some = kinds
-                .iter()
-                .filter(|(_, clauses)| !clauses.queries.is_empty());
-            let some = some.map(|(kind, clauses)| {
-                let each: Vec<String> = clauses.queries.iter().map(shape).collect();
-                format!("{kind}({})", each.join(", "))
-            });
-            some.collect::<Vec<_>>().join(" ")
-        }
-        Query::MatchPhrase { field, query } => format!("{field}: {}", query.to_text()),
-        Query::MatchAll => "match_all".to_string(),
-        other => {
-            let json = dsl::write_query(other).compact().replace('"', "");
-            json[1..json.len() - 1].to_string()
         }
     }
 }

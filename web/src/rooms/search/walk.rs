@@ -8,7 +8,6 @@
 //!          17  40  99
 //! ```
 
-use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use labs::search::{Course, SearchWorld, Standing, Walk, way_name};
@@ -229,15 +228,6 @@ fn shown(
         }
     }
     set
-}
-
-/// What a comparison says.
-pub(super) fn sign(found: Ordering) -> &'static str {
-    match found {
-        Ordering::Less => "<",
-        Ordering::Equal => "=",
-        Ordering::Greater => ">",
-    }
 }
 
 #[cfg(test)]

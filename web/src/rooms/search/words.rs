@@ -363,7 +363,7 @@ pub(super) fn moment(last: &[Event], lang: Lang) -> String {
             found @ Event::Found { .. },
         ] => {
             let (query, found) = (translation.search.query.as_ref(), first_hits(found, lang));
-            let shape = query.map(super::trees::shape).unwrap_or_default();
+            let shape = query.map(super::view::shape).unwrap_or_default();
             format!("{found}{}{shape}", lang.say("; ", "；"))
         }
         [found @ Event::Found { .. }] => first_hits(found, lang),
@@ -413,7 +413,7 @@ fn happened(event: &Event, lang: Lang) -> String {
         Event::Found { found, .. } => hits(found.total, found.hits.len(), lang),
         Event::Translated { translation, .. } => {
             let query = translation.search.query.as_ref();
-            query.map(super::trees::shape).unwrap_or_default()
+            query.map(super::view::shape).unwrap_or_default()
         }
         Event::Ladder {
             terms,
@@ -567,7 +567,7 @@ fn table(event: &Event, lang: Lang) -> Option<Table> {
         ),
         Event::Translated { translation, .. } => {
             let tree = translation.tree.as_ref()?;
-            let nodes = super::trees::flat(tree);
+            let nodes = super::view::flat(tree);
             made(
                 lang.say("The same tree, twice", "同一棵树，两种写法"),
                 &lang.say(["node", "WHERE", "DSL"], ["节点", "WHERE", "DSL"]),
@@ -577,7 +577,7 @@ fn table(event: &Event, lang: Lang) -> Option<Table> {
                     .enumerate()
                     .map(|(at, flat)| {
                         vec![
-                            super::trees::letter(at).to_string(),
+                            super::view::letter(at).to_string(),
                             flat.node.label.clone(),
                             flat.node.dsl.clone(),
                         ]
@@ -604,7 +604,7 @@ fn table(event: &Event, lang: Lang) -> Option<Table> {
 
 /// The longest lists.
 fn of_terms(world: &SearchWorld, lang: Lang) -> Table {
-    let terms = super::terms::longest(world).0.into_iter();
+    let terms = super::view::longest(world).0.into_iter();
     let terms = terms.map(|(term, _)| {
         let list = world.list_of(&term);
         (term, list)

@@ -4,6 +4,7 @@ use labs::tasks::TaskWorld;
 use timers::tasks::{self, Call, Cluster};
 use yew::prelude::*;
 
+use super::view::{CopyOf, copies};
 use super::{copy_id, node_id, words};
 use crate::rooms::{Scene, thing};
 
@@ -22,39 +23,6 @@ const ARROWS_MAX: usize = 12;
 /// A call on its way, and from one to the next below it.
 const CALL: (f64, f64) = (26.0, 16.0);
 const CALL_STEP: f64 = 17.0;
-
-/// A node's copy of a shard.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct CopyOf {
-    pub shard: u32,
-    pub node: u32,
-    /// The epoch, if the node believes to lead the shard.
-    pub leads: Option<u64>,
-    /// Whether the coordinator has it as the primary.
-    pub is_primary: bool,
-    pub pending: usize,
-}
-
-/// The copies of each node, by shard.
-pub(super) fn copies(cluster: &Cluster) -> Vec<Vec<CopyOf>> {
-    (0..cluster.settings().nodes)
-        .map(|node| {
-            cluster
-                .copies(node)
-                .map(|shard| CopyOf {
-                    shard,
-                    node,
-                    leads: cluster
-                        .leads(node)
-                        .find(|lead| lead.0 == shard)
-                        .map(|lead| lead.1),
-                    is_primary: cluster.shards()[shard as usize].primary == Some(node),
-                    pending: cluster.tasks(node, shard).count(),
-                })
-                .collect()
-        })
-        .collect()
-}
 
 /// A node's lane.
 struct Lane {

@@ -1,60 +1,16 @@
 //! Every task as a cell: what became of it.
 
 use labs::tasks::TaskWorld;
-use timers::tasks::Cluster;
 use yew::prelude::*;
 
+use super::view::{Fate, shown};
 use super::{task_id, words};
 use crate::rooms::{Scene, thing};
 
-/// Tasks that are drawn; of more, those that went wrong before those that are late, and these before all others.
-const SHOWN: usize = 66;
 const PER_LINE: usize = 22;
 const CELL: (f64, f64) = (26.0, 24.0);
 const STEP: (f64, f64) = (31.0, 42.0);
 const WIDTH: f64 = 690.0;
-
-/// What became of a task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
-    /// Its time has not come.
-    Waits,
-    /// Its time has come, and it has had no effect yet.
-    Due,
-    /// One effect.
-    Done,
-    /// More than one.
-    Doubled(u32),
-    /// None, and none to come.
-    Lost,
-}
-
-impl Fate {
-    pub fn of(cluster: &Cluster, task: u64) -> Fate {
-        match cluster.effects(task) {
-            1 => Fate::Done,
-            0 if cluster.is_lost(task) => Fate::Lost,
-            0 if cluster.due(task).is_some_and(|due| due <= cluster.now()) => Fate::Due,
-            0 => Fate::Waits,
-            times => Fate::Doubled(times),
-        }
-    }
-}
-
-/// The tasks that are drawn, by number.
-pub(super) fn shown(cluster: &Cluster) -> Vec<u64> {
-    let mut tasks: Vec<u64> = cluster.scheduled().map(|(task, _)| task).collect();
-    if tasks.len() > SHOWN {
-        tasks.sort_by_key(|&task| match Fate::of(cluster, task) {
-            Fate::Doubled(_) | Fate::Lost => 0,
-            Fate::Due => 1,
-            Fate::Waits | Fate::Done => 2,
-        });
-        tasks.truncate(SHOWN);
-        tasks.sort_unstable();
-    }
-    tasks
-}
 
 pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);

@@ -6,8 +6,7 @@ use charts::{Description, Table};
 use labs::tasks::{Event, MOVED_OF, NodeState, TaskWorld};
 use timers::tasks::{self, Cluster, Delivery, Settings};
 
-use super::cluster::CopyOf;
-use super::effects::Fate;
+use super::view::{CopyOf, Fate};
 use crate::words::{Lang, plural};
 
 /// Tasks of a shard that the table names.

@@ -6,7 +6,7 @@ use postings::Value;
 use postings::feed::{Difference, Row};
 
 use super::{ROWS, count, fitted};
-use crate::rooms::search::fed::{self, Standing};
+use crate::rooms::search::view::{self, Standing};
 use crate::words::Lang;
 
 /// How many rows there are, and what the index lacks.
@@ -159,7 +159,7 @@ pub(in crate::rooms::search) fn read_to(position: usize, lang: Lang) -> String {
 pub(super) fn table(world: &SearchWorld, lang: Lang) -> Table {
     let difference = world.difference();
     let rows = world.table().rows().take(ROWS).map(|row| {
-        let state = fed::standing(row.number, difference.as_ref());
+        let state = view::standing(row.number, difference.as_ref());
         let time = row
             .updated
             .map_or("-".to_string(), |seconds| format!("{seconds} s"));

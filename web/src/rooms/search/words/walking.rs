@@ -4,7 +4,7 @@ use charts::Table;
 use labs::search::{Course, Standing, Walk, way_name};
 
 use super::{comparisons, count, grouped, skipped};
-use crate::rooms::search::walk::sign;
+use crate::rooms::search::view::sign;
 use crate::words::Lang;
 
 /// What is walked through.

@@ -1,0 +1,84 @@
+//! The timeline's scale: from positions of the log to coordinates, and back.
+
+use super::axis::Axis;
+
+/// The height of the timeline in its own units; the page scales it.
+pub(super) const HEIGHT: f64 = 96.0;
+
+/// How high the painted ruler at the top is.
+pub(super) const RULER: f64 = 14.0;
+
+/// The width in units of the nested drawings that need paths.
+pub(super) const WIDTH: f64 = 1000.0;
+
+/// Positions of the log to places on the timeline, with a little air at both ends.
+#[derive(Clone, Copy)]
+pub(super) struct Scale<'a> {
+    pub(super) axis: &'a Axis,
+}
+
+impl Scale<'_> {
+    /// In the axis' own units, as is what follows.
+    fn air(self) -> f64 {
+        (self.axis.end() * 0.03).clamp(0.05, 0.4)
+    }
+
+    fn whole(self) -> f64 {
+        self.axis.end() + 2.0 * self.air()
+    }
+
+    pub(super) fn share(self, position: f64) -> f64 {
+        (self.axis.place(position) + self.air()) / self.whole()
+    }
+
+    pub(super) fn x(self, position: f64) -> f64 {
+        WIDTH * self.share(position)
+    }
+
+    pub(super) fn unit(self, position: f64) -> String {
+        units(self.x(position))
+    }
+
+    pub(super) fn percent(self, position: f64) -> String {
+        format!("{:.3}%", 100.0 * self.share(position))
+    }
+
+    /// The share of the width between two positions.
+    pub(super) fn share_of(self, from: f64, to: f64) -> f64 {
+        self.share(to) - self.share(from)
+    }
+
+    pub(super) fn width(self, from: f64, to: f64) -> String {
+        format!("{:.3}%", 100.0 * self.share_of(from, to))
+    }
+
+    /// The position nearest to a share of the width.
+    pub(super) fn position_at(self, share: f64) -> usize {
+        self.axis.position_at(share * self.whole() - self.air())
+    }
+}
+
+/// A length with one digit after the point, as short as it goes.
+pub(super) fn units(length: f64) -> String {
+    let text = format!("{length:.1}");
+    text.strip_suffix(".0").map(str::to_string).unwrap_or(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson_page::axis::By;
+
+    #[test]
+    fn a_click_goes_to_the_nearest_position_and_never_beyond_the_ends() {
+        let axis = Axis::of(By::Events, 9, None);
+        let scale = Scale { axis: &axis };
+        for position in 0..=9 {
+            assert_eq!(scale.position_at(scale.share(position as f64)), position);
+        }
+        assert_eq!(scale.position_at(-3.0), 0);
+        assert_eq!(scale.position_at(f64::from(1_000)), 9);
+        let axis = Axis::of(By::Events, 0, None);
+        assert_eq!(Scale { axis: &axis }.position_at(0.7), 0);
+    }
+}

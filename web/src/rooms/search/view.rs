@@ -1,0 +1,132 @@
+//! The view: the part of the world that is shown, chosen once for the picture and for its words.
+
+use std::cmp::Ordering;
+
+use labs::search::SearchWorld;
+use postings::feed::{Difference, Row};
+use postings::sql::Node;
+use postings::{Query, dsl};
+
+/// Terms that are drawn: the longest lists.
+pub(super) const TERMS: usize = 12;
+
+/// The terms with the longest lists, the longest first, equal ones in byte order; and how many terms there are.
+pub(super) fn longest(world: &SearchWorld) -> (Vec<(String, usize)>, usize) {
+    let mut best: Vec<(&str, usize)> = Vec::with_capacity(TERMS + 1);
+    let mut all = 0;
+    world.each_term(|term, length| {
+        all += 1;
+        if best.len() < TERMS || best.last().is_some_and(|(_, least)| *least < length) {
+            let at = best.partition_point(|(_, longer)| *longer >= length);
+            best.insert(at, (term, length));
+            best.truncate(TERMS);
+        }
+    });
+    let best = best
+        .into_iter()
+        .map(|(term, length)| (term.to_string(), length));
+    (best.collect(), all)
+}
+
+/// Rows and documents that are drawn: the newest.
+const ROWS: usize = 14;
+
+/// The rows that are drawn.
+pub(super) fn shown_rows(world: &SearchWorld) -> Vec<&Row> {
+    let rows: Vec<&Row> = world.table().rows().collect();
+    rows[rows.len().saturating_sub(ROWS)..].to_vec()
+}
+
+/// How a row stands in the index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Standing {
+    /// There is no feed yet.
+    Unfed,
+    Missing,
+    Stale,
+    Waiting,
+    Same,
+}
+
+pub(super) fn standing(row: u64, difference: Option<&Difference>) -> Standing {
+    let Some(difference) = difference else {
+        return Standing::Unfed;
+    };
+    if difference.missing.contains(&row) {
+        Standing::Missing
+    } else if difference.stale.contains(&row) {
+        Standing::Stale
+    } else if difference.waiting.contains(&row) {
+        Standing::Waiting
+    } else {
+        Standing::Same
+    }
+}
+
+/// A node, how deep it lies, and its parent's row.
+#[derive(Clone, Copy)]
+pub(super) struct Flat<'a> {
+    pub(super) node: &'a Node,
+    pub(super) depth: usize,
+    pub(super) parent: Option<usize>,
+}
+
+/// The nodes of a tree, parents first.
+pub(super) fn flat(tree: &Node) -> Vec<Flat<'_>> {
+    fn walk<'a>(node: &'a Node, depth: usize, parent: Option<usize>, into: &mut Vec<Flat<'a>>) {
+        let at = into.len();
+        into.push(Flat {
+            node,
+            depth,
+            parent,
+        });
+        for child in &node.children {
+            walk(child, depth + 1, Some(at), into);
+        }
+    }
+    let mut nodes = Vec::new();
+    walk(tree, 0, None, &mut nodes);
+    nodes
+}
+
+/// The letter of a node.
+pub(super) fn letter(at: usize) -> char {
+    (b'a' + (at % 26) as u8) as char
+}
+
+/// A query on one line: `must(user_id: 1, should(star_num: 4, star_num: 5))`.
+pub(super) fn shape(query: &Query) -> String {
+    match query {
+        Query::Bool(clauses) => {
+            let kinds = [
+                ("must", &clauses.must),
+                ("filter", &clauses.filter),
+                ("should", &clauses.should),
+                ("must_not", &clauses.must_not),
+            ];
+            let some = kinds
+                .iter()
+                .filter(|(_, clauses)| !clauses.queries.is_empty());
+            let some = some.map(|(kind, clauses)| {
+                let each: Vec<String> = clauses.queries.iter().map(shape).collect();
+                format!("{kind}({})", each.join(", "))
+            });
+            some.collect::<Vec<_>>().join(" ")
+        }
+        Query::MatchPhrase { field, query } => format!("{field}: {}", query.to_text()),
+        Query::MatchAll => "match_all".to_string(),
+        other => {
+            let json = dsl::write_query(other).compact().replace('"', "");
+            json[1..json.len() - 1].to_string()
+        }
+    }
+}
+
+/// The sign of a comparison.
+pub(super) fn sign(found: Ordering) -> &'static str {
+    match found {
+        Ordering::Less => "<",
+        Ordering::Equal => "=",
+        Ordering::Greater => ">",
+    }
+}
