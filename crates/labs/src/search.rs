@@ -54,6 +54,8 @@ mod feeding;
 pub use feeding::{FED, row_name};
 
 mod finding;
+mod inspecting;
+
 mod intersecting;
 
 mod passage;
@@ -233,54 +235,9 @@ impl World for SearchWorld {
             }
             Command::Index { name, fields } => Ok(self.make(name, fields)),
             Command::Load(name) => Ok(self.load(name)),
-            Command::Text { name, lines } => {
-                let documents = text::documents(name, lines);
-                let count = documents.len();
-                let mut next = self.index().clone();
-                for (id, text) in documents {
-                    let document = Document::from([(TEXT.to_string(), Value::from(text))]);
-                    next.put(&id, document).map_err(unfit)?;
-                }
-                *self.index_mut() = next;
-                let mut events = vec![Event::Stored { count }];
-                events.extend(self.refresh());
-                Ok(events)
-            }
-            Command::Analyze { analyzer, text } => {
-                let of_text = match self.index().mapping().fields.get(TEXT) {
-                    Some(Kind::Text(analyzer)) => *analyzer,
-                    _ => Analyzer::default(),
-                };
-                let analyzer = analyzer.unwrap_or(of_text);
-                Ok(vec![Event::Analyzed {
-                    text: text.clone(),
-                    tokens: analyzer.analyze(text),
-                }])
-            }
-            Command::Postings(term) => {
-                let mut entries = Vec::new();
-                let name = single::field_for(self.index().mapping(), TEXT, term);
-                for part in self.index().parts() {
-                    let Some(field) = part.segment.field(&name) else {
-                        continue;
-                    };
-                    let Some(list) = field.postings(term) else {
-                        continue;
-                    };
-                    for &doc in list.docs() {
-                        let start = field.stretch(doc).start;
-                        let places = list.places_in(doc).iter().map(|place| place - start);
-                        entries.push((part.segment.ids()[doc as usize].clone(), places.collect()));
-                    }
-                }
-                let single = (name != TEXT).then(|| term.chars().next()).flatten();
-                let mut events = vec![Event::Postings {
-                    term: term.clone(),
-                    entries,
-                }];
-                events.extend(single.map(Event::Alone));
-                Ok(events)
-            }
+            Command::Text { name, lines } => self.put_text(name, lines),
+            Command::Analyze { analyzer, text } => Ok(self.analyze(*analyzer, text)),
+            Command::Postings(term) => Ok(self.postings(term)),
             Command::Find { how, text } => self.find(*how, text),
             Command::List { name, list } => {
                 self.lists.insert(name.clone(), list.clone());
@@ -303,24 +260,7 @@ impl World for SearchWorld {
                 self.name(index)?;
                 Ok(self.refresh())
             }
-            Command::Merge(index) => {
-                let name = if index.is_empty() {
-                    &self.current
-                } else {
-                    index
-                };
-                let segments = self.of_name(name)?.parts().len();
-                if segments == 0 {
-                    return Err(refuse(
-                        ["there is no segment to merge", "没有段可以合并"],
-                        ["nothing was refreshed yet", "还没有刷新过"],
-                    ));
-                }
-                self.name(index)?;
-                let merge = self.index_mut().merge(0..segments);
-                let index = self.current.clone();
-                Ok(vec![Event::Merged { index, merge }])
-            }
+            Command::Merge(index) => self.merge(index),
             Command::Every(ms) => {
                 self.refresh_ms = *ms;
                 self.refreshed_ms = self.now_ms;
@@ -403,6 +343,41 @@ impl SearchWorld {
             id: id.to_string(),
             is_new,
         }])
+    }
+
+    /// Indexes a text line by line: all of it, or nothing.
+    fn put_text(&mut self, name: &str, lines: &str) -> Result<Vec<Event>, Refusal> {
+        let documents = text::documents(name, lines);
+        let count = documents.len();
+        let mut next = self.index().clone();
+        for (id, text) in documents {
+            let document = Document::from([(TEXT.to_string(), Value::from(text))]);
+            next.put(&id, document).map_err(unfit)?;
+        }
+        *self.index_mut() = next;
+        let mut events = vec![Event::Stored { count }];
+        events.extend(self.refresh());
+        Ok(events)
+    }
+
+    /// A force merge: all segments become one.
+    fn merge(&mut self, index: &str) -> Result<Vec<Event>, Refusal> {
+        let name = if index.is_empty() {
+            &self.current
+        } else {
+            index
+        };
+        let segments = self.of_name(name)?.parts().len();
+        if segments == 0 {
+            return Err(refuse(
+                ["there is no segment to merge", "没有段可以合并"],
+                ["nothing was refreshed yet", "还没有刷新过"],
+            ));
+        }
+        self.name(index)?;
+        let merge = self.index_mut().merge(0..segments);
+        let index = self.current.clone();
+        Ok(vec![Event::Merged { index, merge }])
     }
 
     fn make(&mut self, name: &str, fields: &[(String, Kind)]) -> Vec<Event> {

@@ -6,10 +6,18 @@ use std::rc::Rc;
 use lesson::{Offer, Verb};
 use yew::prelude::*;
 
-use super::completion::{Word, comes_before_verb, current_line, last_word, offers, verb_at};
+use super::completion::{Word, current_line, last_word, offers, verb_at};
 use super::state::{Failure, Message};
-use crate::parts::incoming;
 use crate::words::Lang;
+
+mod colours;
+use colours::{COLOURED_MAX, colours};
+
+mod history;
+use history::use_history;
+
+mod limit;
+use limit::use_limit;
 
 /// Properties of [`Editor`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -109,9 +117,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     let cursor = use_state(|| None::<usize>);
     let chosen = use_state(|| 0_usize);
     let closed = use_state(|| false);
-    let recalled = use_mut_ref(|| None::<usize>);
-    // The bytes of what was pasted and not taken.
-    let too_long = use_state(|| None::<usize>);
+    let history = use_history(history.clone());
+    let limit = use_limit(text.len());
 
     let line = cursor.map(|at| current_line(text, at)).unwrap_or_default();
     let offered = if cursor.is_some() && !*closed {
@@ -129,44 +136,21 @@ pub fn Editor(props: &EditorProps) -> Html {
         move || cursor.set(position_in(&node))
     };
     let oninput = {
-        let (on_edit, note, closed, recalled) = (
-            on_edit.clone(),
-            note_cursor.clone(),
-            closed.clone(),
-            recalled.clone(),
-        );
-        let (text, too_long) = (text.clone(), too_long.setter());
+        let (on_edit, note, closed) = (on_edit.clone(), note_cursor.clone(), closed.clone());
+        let (text, limit, history) = (text.clone(), limit.clone(), history.clone());
         Callback::from(move |event: InputEvent| {
             let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();
             let value = area.value();
-            // One that was long before may always become shorter.
-            if value.len() > TEXT_MAX.max(text.len()) {
-                area.set_value(&text);
-                too_long.set(Some(value.len()));
-                return;
+            if !limit.admits(value.len()) {
+                return area.set_value(&text);
             }
-            too_long.set(None);
             on_edit.emit(value);
             closed.set(false);
-            *recalled.borrow_mut() = None;
+            history.reset();
             note();
         })
     };
-    let refuse = {
-        let (held, too_long) = (text.len(), too_long.setter());
-        move |event: &Event| {
-            let bytes = incoming::bytes_with(event);
-            if let Some(bytes) = bytes.filter(|&bytes| bytes > TEXT_MAX.max(held)) {
-                event.prevent_default();
-                too_long.set(Some(bytes));
-            }
-        }
-    };
-    let onpaste = {
-        let refuse = refuse.clone();
-        Callback::from(move |event: Event| refuse(&event))
-    };
-    let ondrop = Callback::from(move |event: DragEvent| refuse(&event));
+    let (onpaste, ondrop) = (limit.guard::<Event>(), limit.guard::<DragEvent>());
     let complete = {
         let (node, text, on_edit) = (node.clone(), text.clone(), on_edit.clone());
         let cursor = cursor.clone();
@@ -197,13 +181,7 @@ pub fn Editor(props: &EditorProps) -> Html {
             closed.clone(),
             text.clone(),
         );
-        let (complete, on_run, on_edit, history, recalled) = (
-            complete.clone(),
-            on_run.clone(),
-            on_edit.clone(),
-            history.clone(),
-            recalled.clone(),
-        );
+        let complete = complete.clone();
         Callback::from(move |event: KeyboardEvent| {
             // The player's keys are not for one who types.
             event.stop_propagation();
@@ -230,17 +208,9 @@ pub fn Editor(props: &EditorProps) -> Html {
                     event.prevent_default();
                     chosen.set((pick + offered.len() - 1) % offered.len());
                 }
-                key @ ("ArrowUp" | "ArrowDown") if !history.is_empty() => {
+                key @ ("ArrowUp" | "ArrowDown") => {
                     let at = position_in(&node).unwrap_or(0);
-                    let older = key == "ArrowUp";
-                    let at_edge = if older {
-                        !text[..at].contains('\n')
-                    } else {
-                        !text[at..].contains('\n')
-                    };
-                    if at_edge
-                        && let Some(text) = recall(&history, &mut recalled.borrow_mut(), older)
-                    {
+                    if let Some(text) = history.step(&text, at, key == "ArrowUp") {
                         event.prevent_default();
                         on_edit.emit(text);
                     }
@@ -286,7 +256,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                 }
             </div>
         </div>
-        if let Some(bytes) = *too_long { <p class="too-long" role="alert">{ refused(bytes, *lang) }</p> }
+        { limit.alert(*lang) }
         </>
     }
 }
@@ -295,32 +265,6 @@ pub fn Editor(props: &EditorProps) -> Html {
 /// marks it by the code 229 only.
 pub(super) fn is_composing(event: &KeyboardEvent) -> bool {
     event.is_composing() || event.key_code() == 229
-}
-
-/// The longest text of a cell, in bytes: it is laid out twice, kept with every change, and read at every key.
-const TEXT_MAX: usize = 200_000;
-
-/// Why a text was not taken, and where a long one belongs.
-fn refused(bytes: usize, lang: Lang) -> String {
-    let (bytes, most) = (bytes.div_ceil(1_000), TEXT_MAX / 1_000);
-    lang.say(
-        format!(
-            "That is too long for a cell: {bytes} KB, of {most} KB at most. The cell is as it was. A lesson that searches \
-             has a field for a long text below, under “Try further”."
-        ),
-        format!(
-            "单元格里放不下：{bytes} KB，最多 {most} KB，单元格的内容没有变。要搜索一篇长文，请用课文下方“继续试验”里的文本框。"
-        ),
-    )
-}
-
-/// An older or newer text of the history.
-fn recall(history: &[String], recalled: &mut Option<usize>, older: bool) -> Option<String> {
-    let now = recalled.unwrap_or(history.len());
-    let to = if older { now.checked_sub(1)? } else { now + 1 };
-    let text = history.get(to)?.clone();
-    *recalled = Some(to);
-    Some(text)
 }
 
 /// The byte position of the cursor.
@@ -335,64 +279,4 @@ fn position_in(node: &NodeRef) -> Option<usize> {
         here
     });
     Some(at.map_or(value.len(), |(at, _)| at))
-}
-
-/// The longest text that is coloured, in bytes: each word is an element of the page. A longer one scrolls in a field of its
-/// own: as high as it is, it would be laid out twice at every key, with all that stands below.
-const COLOURED_MAX: usize = 5_000;
-
-/// The text in colours: verbs, options, comments, and what could not be read.
-fn colours(text: &str, verbs: &[Verb], failure: Option<&Failure>) -> Html {
-    if text.len() > COLOURED_MAX {
-        return html! { <>{ text }{ "\u{200b}" }</> };
-    }
-    let mut offset = 0;
-    let lines = text.split_inclusive('\n').map(|line| {
-        let start = offset;
-        offset += line.len();
-        if line.trim_start().starts_with('#') {
-            return html! { <i class="comment">{ line }</i> };
-        }
-        let mut first = true;
-        let mut at = start;
-        line.split_inclusive(char::is_whitespace)
-            .map(|word| {
-                let bare = word.trim_end();
-                let span = at..at + bare.len();
-                at += word.len();
-                let wrong = failure.is_some_and(|failure| {
-                    !bare.is_empty()
-                        && failure.span.start < span.end
-                        && span.start < failure.span.end
-                });
-                let verb = first && verbs.iter().any(|verb| verb.name == bare);
-                first &= comes_before_verb(bare);
-                let flag = bare.starts_with('-') || bare.contains('=');
-                let class = classes!(
-                    verb.then_some("verb"),
-                    (flag && !verb).then_some("flag"),
-                    wrong.then_some("wrong")
-                );
-                html! { <><span {class}>{ bare }</span>{ &word[bare.len()..] }</> }
-            })
-            .collect::<Html>()
-    });
-    // The last line break needs something after it to be as high as in the text area.
-    html! { <>{ for lines }{ "\u{200b}" }</> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_history_stops_at_its_ends() {
-        let history = ["a".to_string(), "b".to_string()];
-        let mut at = None;
-        assert_eq!(recall(&history, &mut at, true).as_deref(), Some("b"));
-        assert_eq!(recall(&history, &mut at, true).as_deref(), Some("a"));
-        assert_eq!(recall(&history, &mut at, true), None);
-        assert_eq!(recall(&history, &mut at, false).as_deref(), Some("b"));
-        assert_eq!(recall(&history, &mut at, false), None);
-    }
 }

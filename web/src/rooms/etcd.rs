@@ -32,6 +32,7 @@ mod watchers;
 mod reasons;
 mod timeline;
 
+mod description;
 mod moment;
 mod words;
 
@@ -58,7 +59,7 @@ impl Room for EtcdRoom {
     }
 
     fn description(etcd: &Etcd, _last: &[Event], lang: Lang) -> Description {
-        words::description(etcd, lang)
+        description::description(etcd, lang)
     }
 
     fn timeline(branch: &Branch<Etcd>, lang: Lang) -> Timeline {

@@ -32,6 +32,7 @@ mod history;
 mod reasons;
 mod timeline;
 
+mod description;
 mod moment;
 mod words;
 
@@ -58,7 +59,7 @@ impl Room for IdRoom {
     }
 
     fn description(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
-        words::description(world, last, lang)
+        description::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<IdWorld>, lang: Lang) -> Timeline {

@@ -12,7 +12,9 @@ mod row;
 mod threads;
 
 mod answers;
+mod description;
 mod exact;
+mod view;
 
 mod moments;
 mod timeline;
@@ -43,7 +45,7 @@ impl Room for ShuffleRoom {
 
     fn description(world: &ShuffleWorld, last: &[Event], lang: Lang) -> Description {
         match world.answer() {
-            Some(answer) => answers::description(answer, lang),
+            Some(answer) => description::description(answer, lang),
             None => words::description(world, last, lang),
         }
     }

@@ -25,6 +25,8 @@ mod score;
 mod reasons;
 mod timeline;
 
+mod description;
+mod moment;
 mod view;
 mod words;
 
@@ -47,7 +49,7 @@ impl Room for TaskRoom {
     }
 
     fn description(world: &TaskWorld, last: &[Event], lang: Lang) -> Description {
-        words::description(world, last, lang)
+        description::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<TaskWorld>, lang: Lang) -> Timeline {
@@ -55,7 +57,7 @@ impl Room for TaskRoom {
     }
 
     fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
-        words::moment(entry.events(), lang)
+        moment::moment(entry.events(), lang)
     }
 
     fn points(world: &TaskWorld, lang: Lang) -> Vec<Point> {
@@ -114,7 +116,7 @@ mod tests {
             Event::Cluster(timers::tasks::Event::Copied { at, shard, to })
         };
         let events = [copied(1), copied(4), Event::Time(9)];
-        let told = Lang::ALL.map(|lang| words::moment(&events, lang));
+        let told = Lang::ALL.map(|lang| moment::moment(&events, lang));
         assert_eq!(
             told,
             ["shards 1 and 4 get a new copy", "分片 1、4 有了新副本"]

@@ -29,6 +29,7 @@ mod place;
 mod reasons;
 mod timeline;
 
+mod description;
 mod words;
 
 /// The stage of [`TimerWorld`].
@@ -56,7 +57,7 @@ impl Room for TimerRoom {
     }
 
     fn description(world: &TimerWorld, last: &[Event], lang: Lang) -> Description {
-        words::description(world, last, lang)
+        description::description(world, last, lang)
     }
 
     fn timeline(branch: &Branch<TimerWorld>, lang: Lang) -> Timeline {

@@ -6,7 +6,7 @@ use sim::Action;
 
 use super::Raft;
 use super::clients::Asked;
-use super::command::Command;
+use super::command::{Command, Deed};
 use super::event::Event;
 use super::refusal;
 use super::words::Pick;
@@ -62,22 +62,10 @@ impl Raft {
                 events.push(Event::Duplicated(message));
                 Ok(())
             }
-            Command::Delay(pick) => {
-                let (link, at) = self.picked(command, *pick, false)?;
-                let message = self.copy_to_the_end(command, link, at)?;
-                self.act(command, &Action::Drop(link, at), &mut Vec::new())?;
-                events.push(Event::Delayed(message));
-                Ok(())
-            }
+            Command::Delay(pick) => self.delay(command, *pick, events),
             Command::Cut(links) => self.switch_links(links, true, events),
             Command::Heal(Some(links)) => self.switch_links(links, false, events),
-            Command::Heal(None) => {
-                for link in self.cuts().collect::<Vec<_>>() {
-                    self.act(command, &Action::Heal(link), events)?;
-                    events.push(Event::Healed(link));
-                }
-                Ok(())
-            }
+            Command::Heal(None) => self.heal_all(command, events),
             Command::Crash(id) => self.act(command, &Action::Crash(*id), events),
             Command::Restart { node, pre_vote } => {
                 if let Some(on) = *pre_vote {
@@ -85,29 +73,11 @@ impl Raft {
                 }
                 self.act(command, &Action::Restart(*node), events)
             }
-            Command::All(deed) => {
-                let mut refusals = Vec::new();
-                for id in 1..=self.setup.nodes {
-                    let done = self.perform(&deed.with(id), events);
-                    refusals.extend(done.err());
-                }
-                // Who can't is passed over, unless nobody can.
-                match refusals.len() as NodeId == self.setup.nodes {
-                    true => Err(refusals.swap_remove(0)),
-                    false => Ok(()),
-                }
-            }
+            Command::All(deed) => self.on_every_node(deed, events),
             Command::Work(id) => self.act(command, &Action::Work(*id), events),
             Command::Persist(id) => self.act(command, &Action::Write(*id), events),
             Command::Apply(id) => self.act(command, &Action::Apply(*id), events),
-            Command::Propose(id, text) => {
-                let action = Action::Propose(*id, text.clone());
-                let happenings = self.try_act(command, &action)?;
-                // Nobody waits for it, but a read may see it.
-                self.history.ask(None, *id, Asked::Write(text.clone()));
-                self.follow(&action, happenings, events);
-                Ok(())
-            }
+            Command::Propose(id, text) => self.propose(command, *id, text, events),
             Command::Write {
                 client,
                 node,
@@ -203,5 +173,56 @@ impl Raft {
                 Ok(())
             }
         }
+    }
+
+    /// Moves a message to the end of its link.
+    fn delay(
+        &mut self,
+        command: &Command,
+        pick: Pick,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let (link, at) = self.picked(command, pick, false)?;
+        let message = self.copy_to_the_end(command, link, at)?;
+        self.act(command, &Action::Drop(link, at), &mut Vec::new())?;
+        events.push(Event::Delayed(message));
+        Ok(())
+    }
+
+    fn heal_all(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        for link in self.cuts().collect::<Vec<_>>() {
+            self.act(command, &Action::Heal(link), events)?;
+            events.push(Event::Healed(link));
+        }
+        Ok(())
+    }
+
+    /// Nodes that refuse are skipped, unless all of them do.
+    fn on_every_node(&mut self, deed: &Deed, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        let mut refusals = Vec::new();
+        for id in 1..=self.setup.nodes {
+            let done = self.perform(&deed.with(id), events);
+            refusals.extend(done.err());
+        }
+        match refusals.len() as NodeId == self.setup.nodes {
+            true => Err(refusals.swap_remove(0)),
+            false => Ok(()),
+        }
+    }
+
+    /// A proposal without a client.
+    fn propose(
+        &mut self,
+        command: &Command,
+        id: NodeId,
+        text: &str,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let action = Action::Propose(id, text.to_string());
+        let happenings = self.try_act(command, &action)?;
+        // Nobody waits for it, but a read may see it.
+        self.history.ask(None, id, Asked::Write(text.to_string()));
+        self.follow(&action, happenings, events);
+        Ok(())
     }
 }

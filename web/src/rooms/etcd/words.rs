@@ -1,6 +1,5 @@
 //! The words of the etcd room, in both languages.
 
-use charts::{Description, Table};
 use labs::etcd::{Ended, Etcd, Watching, range};
 use mvcc::watch::{Group, Place};
 use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
@@ -8,15 +7,7 @@ use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
 use super::view::View;
 use crate::words::{Lang, plural};
 
-/// Watchers that the sentence names.
-const WATCHERS_MAX: usize = 4;
-
-/// Leases that the sentence names, and keys of one.
-const LEASES_MAX: usize = 3;
 const LEASE_KEYS_MAX: usize = 4;
-
-/// The latest versions of a key that the table names.
-const VERSIONS_MAX: usize = 8;
 
 /// Bytes as text; what is no text is escaped.
 pub(super) fn whole(bytes: &[u8]) -> String {
@@ -221,78 +212,6 @@ pub(super) fn two_steps_label(view: &View, lang: Lang) -> String {
     )
 }
 
-/// The store in words.
-pub(super) fn description(etcd: &Etcd, lang: Lang) -> Description {
-    let view = View::of(etcd.store());
-    Description {
-        verdict: verdict(&view, lang),
-        finding: finding(&view, lang) + watchers(etcd, lang).as_str() + leases(etcd, lang).as_str(),
-        table: Table {
-            caption: lang.say("Keys", "各个键").to_string(),
-            headers: [
-                lang.say("key", "键"),
-                lang.say("value", "值"),
-                lang.say("created", "创建于"),
-                lang.say("modified", "最近修改于"),
-                "version",
-                lang.say("revisions by generation", "各世代的版本号"),
-            ]
-            .map(str::to_string)
-            .to_vec(),
-            rows: view.keys.iter().map(|key| table_row(&view, key)).collect(),
-        },
-    }
-}
-
-fn verdict(view: &View, lang: Lang) -> String {
-    let (revision, compacted) = (view.last, view.store.compact_revision());
-    if compacted < 1 {
-        return lang.say(
-            format!("The store is at revision {revision}."),
-            format!("当前版本号是 {revision}。"),
-        );
-    }
-    lang.say(
-        format!("The store is at revision {revision}, compacted at {compacted}."),
-        format!("当前版本号是 {revision}，已压缩到 {compacted}。"),
-    )
-}
-
-fn finding(view: &View, lang: Lang) -> String {
-    let backend = view.store.backend();
-    let rows = backend.len();
-    if rows == 0 {
-        return lang.say(
-            "It holds no row.".to_string(),
-            "后端里一行也没有。".to_string(),
-        );
-    }
-    let buffered = backend
-        .rows_at(backend.next_row().saturating_sub(backend.pending() as u64))
-        .filter(|(id, _)| !backend.is_committed(*id))
-        .count();
-    let keys = view.keys.len() + view.more_keys;
-    let held = lang.say(
-        format!(
-            "The index knows {}, the backend holds {}.",
-            plural(keys, "key"),
-            plural(rows, "row")
-        ),
-        format!("索引里有 {keys} 个键，后端有 {rows} 行。"),
-    );
-    let disk = match buffered {
-        0 => lang.say(
-            " All of it is on disk.".to_string(),
-            "全部已经落盘。".to_string(),
-        ),
-        n => lang.say(
-            format!(" In the buffer, not yet in the file: {}.", plural(n, "row")),
-            format!("其中 {n} 行还在缓冲里，没有写进文件。"),
-        ),
-    };
-    format!("{held}{disk}")
-}
-
 /// A terminal's name as one types it.
 pub(super) fn terminal(name: Option<&str>, lang: Lang) -> String {
     name.map_or_else(
@@ -426,27 +345,6 @@ pub(super) fn tree_label(group: &Group, key: Option<&[u8]>, lang: Lang) -> Strin
     )
 }
 
-/// The watchers in a few sentences; nothing while nobody watches.
-fn watchers(etcd: &Etcd, lang: Lang) -> String {
-    let revision = etcd.store().revision();
-    let watching = etcd.watching();
-    let shown = watching.iter().take(WATCHERS_MAX);
-    let mut told: String = shown
-        .map(|it| {
-            let label = watcher_label(it, revision, lang);
-            lang.say(format!(" {label}."), format!("{label}。"))
-        })
-        .collect();
-    let more = watching.len().saturating_sub(WATCHERS_MAX);
-    if more > 0 {
-        told += &lang.say(
-            format!(" {more} more watch."),
-            format!("另有 {more} 个 watcher。"),
-        );
-    }
-    told
-}
-
 /// A lease's id as etcdctl writes it.
 pub(super) fn lease(id: i64) -> String {
     format!("{id:016x}")
@@ -572,60 +470,6 @@ pub(super) fn hangs(key: &[u8], now: bool, lang: Lang) -> String {
             format!("{key} 不再绑定到它"),
         ),
     }
-}
-
-/// The leases in a few sentences; nothing while there is none.
-fn leases(etcd: &Etcd, lang: Lang) -> String {
-    let (store, ended) = (etcd.store(), etcd.ended());
-    let alive = store.leases().by_expiry();
-    let alive = alive.map(|(id, lease)| lease_label(id, lease, store.now_ms(), lang));
-    let labels = ended
-        .iter()
-        .map(|ended| ended_label(ended, lang))
-        .chain(alive);
-    let mut told: String = labels
-        .take(LEASES_MAX)
-        .map(|label| lang.say(format!(" {label}."), format!("{label}。")))
-        .collect();
-    let more = (ended.len() + store.leases().len()).saturating_sub(LEASES_MAX);
-    if more > 0 {
-        let more = more_leases(more, lang);
-        told += &lang.say(format!(" {more}."), format!("{more}。"));
-    }
-    told
-}
-
-fn table_row(view: &View, key: &KeyIndex) -> Vec<String> {
-    let row = key
-        .entries()
-        .last()
-        .and_then(|entry| view.store.backend().row(entry.row()));
-    let hidden = key.entries().len().saturating_sub(VERSIONS_MAX);
-    let mut generations: Vec<String> = key.entries()[hidden..]
-        .split_inclusive(|entry| entry.is_tombstone())
-        .map(|life| {
-            let versions: Vec<String> = life.iter().map(version).collect();
-            format!("{{{}}}", versions.join(", "))
-        })
-        .collect();
-    if hidden > 0 {
-        generations.insert(0, "…".to_string());
-    }
-    let alive = |text: String| {
-        if key.is_alive() {
-            text
-        } else {
-            "–".to_string()
-        }
-    };
-    vec![
-        whole(key.key()),
-        alive(row.map_or_else(String::new, |row| whole(&row.kv.value))),
-        alive(key.created().main.to_string()),
-        key.modified().main.to_string(),
-        alive(key.version().to_string()),
-        generations.join(" "),
-    ]
 }
 
 /// Above a queue.

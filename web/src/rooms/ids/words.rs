@@ -1,6 +1,5 @@
 //! The words of the id room, in both languages.
 
-use charts::{Description, Table};
 use ids::generator::Held;
 use ids::{Layout, calendar};
 use labs::ids::{Cause, Event, IdWorld, Issued};
@@ -27,7 +26,7 @@ pub(super) fn tail(time: i64) -> String {
     }
 }
 
-fn field_name(field: &str, lang: Lang) -> &'static str {
+pub(super) fn field_name(field: &str, lang: Lang) -> &'static str {
     match field {
         "time" => lang.say("time", "时间"),
         "node" => lang.say("node", "机器 ID"),
@@ -35,7 +34,7 @@ fn field_name(field: &str, lang: Lang) -> &'static str {
     }
 }
 
-fn bits_in(field: &str, layout: Layout) -> u8 {
+pub(super) fn bits_in(field: &str, layout: Layout) -> u8 {
     match field {
         "time" => layout.time_bits(),
         "node" => layout.node_bits(),
@@ -417,191 +416,5 @@ pub(super) fn question_id(issued: &Issued, place: usize, lang: Lang) -> String {
                 format!("第 {number} 个 ID 为什么与第 {first} 个相同？"),
             )
         }
-    }
-}
-
-/// The world in words.
-pub(super) fn description(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
-    let view = View::of(world);
-    let made = world.issued().len();
-    let layout = world.layout();
-    let buys = lang.say(
-        format!(
-            "It lasts {}, for {}, each {}.",
-            years(layout, lang),
-            nodes(layout, lang),
-            rate(layout, lang)
-        ),
-        format!(
-            "能用 {}，{}，每个节点{}。",
-            years(layout, lang),
-            nodes(layout, lang),
-            rate(layout, lang)
-        ),
-    );
-    if made == 0 {
-        let split = split(layout, lang);
-        return Description {
-            verdict: lang.say(
-                format!("The bits: {split}."),
-                format!("各字段的位数：{split}。"),
-            ),
-            finding: buys + running(world, lang).as_str(),
-            table: fields(world, lang),
-        };
-    }
-    let twice = world.duplicates();
-    let verdict = match twice {
-        0 => lang.say(
-            format!("{} made, none twice.", id_count(made)),
-            format!("生成了 {made} 个 ID，没有重复。"),
-        ),
-        _ => lang.say(
-            format!(
-                "{} made, {twice} of them had existed before.",
-                id_count(made)
-            ),
-            format!("生成了 {made} 个 ID，其中 {twice} 个早已有过。"),
-        ),
-    };
-    let latest_twice = view
-        .columns
-        .iter()
-        .rev()
-        .find(|&&place| world.issued()[place].earlier.is_some());
-    let mut finding = held_up(world, last, lang);
-    if let Some(&place) = latest_twice {
-        finding.push(repeated(world, place, lang));
-    }
-    let ids = world.issued().iter();
-    let early = ids.filter(|issued| issued.overtakes.is_some()).count();
-    if early > 0 {
-        finding.push(lang.say(
-            format!(
-                "{} later and yet {} before an earlier one.",
-                if early == 1 {
-                    "One was made".to_string()
-                } else {
-                    format!("{early} were made")
-                },
-                if early == 1 { "sorts" } else { "sort" }
-            ),
-            format!("有 {early} 个生成在后，却排在先生成的前面。"),
-        ));
-    }
-    if finding.is_empty() {
-        finding.push(buys);
-    }
-    Description {
-        verdict,
-        finding: finding.join(lang.say(" ", "")),
-        table: latest(&view, lang),
-    }
-}
-
-fn id_count(n: usize) -> String {
-    format!("{n} id{}", if n == 1 { "" } else { "s" })
-}
-
-fn running(world: &IdWorld, lang: Lang) -> String {
-    let told: Vec<String> = world
-        .processes()
-        .iter()
-        .map(|(name, process)| {
-            let node = process.generator.node();
-            lang.say(
-                format!("{name} is node {node}"),
-                format!("{name} 的机器 ID 是 {node}"),
-            )
-        })
-        .collect();
-    match told.is_empty() {
-        true => String::new(),
-        false => lang.say(
-            format!(" {}.", told.join(", ")),
-            format!("{}。", told.join("，")),
-        ),
-    }
-}
-
-/// What each field has and buys.
-fn fields(world: &IdWorld, lang: Lang) -> Table {
-    let layout = world.layout();
-    let row = |field: &str, buys: String| {
-        vec![
-            field_name(field, lang).to_string(),
-            bits_in(field, layout).to_string(),
-            buys,
-        ]
-    };
-    Table {
-        caption: lang.say("Fields", "各字段").to_string(),
-        headers: [
-            lang.say("field", "字段"),
-            lang.say("bits", "位数"),
-            lang.say("buys", "换来"),
-        ]
-        .map(str::to_string)
-        .to_vec(),
-        rows: vec![
-            row(
-                "time",
-                lang.say(
-                    format!("{} ({})", years(layout, lang), until(layout, lang)),
-                    format!("{}（{}）", years(layout, lang), until(layout, lang)),
-                ),
-            ),
-            row("node", nodes(layout, lang)),
-            row("step", rate(layout, lang)),
-        ],
-    }
-}
-
-/// The ids that are drawn.
-fn latest(view: &View, lang: Lang) -> Table {
-    let order = view.sorted();
-    let rows = view.columns.iter().enumerate().map(|(column, &place)| {
-        let issued = &view.world.issued()[place];
-        let rank = order.iter().position(|&other| other == column);
-        let same = match &issued.earlier {
-            Some(earlier) => lang.say(
-                format!("id {}", earlier.place + 1),
-                format!("第 {} 个", earlier.place + 1),
-            ),
-            None => "–".to_string(),
-        };
-        vec![
-            (place + 1).to_string(),
-            issued.by.clone(),
-            issued.at.to_string(),
-            issued.id.to_string(),
-            issued.parts.time.to_string(),
-            issued.parts.node.to_string(),
-            issued.parts.step.to_string(),
-            rank.map_or_else(String::new, |rank| (rank + 1).to_string()),
-            same,
-        ]
-    });
-    Table {
-        caption: lang
-            .say(
-                "Ids in the order in which they were made",
-                "按生成先后排列的 ID",
-            )
-            .to_string(),
-        headers: [
-            lang.say("no.", "序"),
-            lang.say("by", "谁"),
-            lang.say("made at", "生成于"),
-            lang.say("id", "ID"),
-            field_name("time", lang),
-            field_name("node", lang),
-            field_name("step", lang),
-            lang.say("sorted", "排序后"),
-            lang.say("same as", "同于"),
-        ]
-        .map(str::to_string)
-        .to_vec(),
-        rows: rows.collect(),
     }
 }

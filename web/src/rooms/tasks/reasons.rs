@@ -4,7 +4,7 @@ use labs::tasks::{Event, TaskWorld};
 use lesson::Branch;
 use timers::tasks::{self, Settings};
 
-use super::words;
+use super::{moment, words};
 use crate::rooms::{Reason, Why};
 use crate::words::Lang;
 
@@ -111,10 +111,10 @@ pub(super) fn why(
                     chain.clear();
                 }
                 Event::Cluster(event) if subject.is_in(event, &settings) => {
-                    link(words::reason(event, lang), words::at(event.at(), lang));
+                    link(moment::reason(event, lang), words::at(event.at(), lang));
                 }
                 event if subject.is_begun_by(event) => {
-                    link(words::begun(event, lang), entry.command.to_string());
+                    link(moment::begun(event, lang), entry.command.to_string());
                 }
                 _ => {}
             }

@@ -1,0 +1,51 @@
+//! Syntax highlighting of a cell.
+
+use lesson::Verb;
+use yew::prelude::*;
+
+use crate::lesson_page::completion::comes_before_verb;
+use crate::lesson_page::state::Failure;
+
+/// The longest text that is coloured, in bytes: each word is an element of the page. A longer one scrolls in a field of its
+/// own: as high as it is, it would be laid out twice at every key, with all that stands below.
+pub(super) const COLOURED_MAX: usize = 5_000;
+
+/// The text in colours: verbs, options, comments, and what could not be read.
+pub(super) fn colours(text: &str, verbs: &[Verb], failure: Option<&Failure>) -> Html {
+    if text.len() > COLOURED_MAX {
+        return html! { <>{ text }{ "\u{200b}" }</> };
+    }
+    let mut offset = 0;
+    let lines = text.split_inclusive('\n').map(|line| {
+        let start = offset;
+        offset += line.len();
+        if line.trim_start().starts_with('#') {
+            return html! { <i class="comment">{ line }</i> };
+        }
+        let mut first = true;
+        let mut at = start;
+        line.split_inclusive(char::is_whitespace)
+            .map(|word| {
+                let bare = word.trim_end();
+                let span = at..at + bare.len();
+                at += word.len();
+                let wrong = failure.is_some_and(|failure| {
+                    !bare.is_empty()
+                        && failure.span.start < span.end
+                        && span.start < failure.span.end
+                });
+                let verb = first && verbs.iter().any(|verb| verb.name == bare);
+                first &= comes_before_verb(bare);
+                let flag = bare.starts_with('-') || bare.contains('=');
+                let class = classes!(
+                    verb.then_some("verb"),
+                    (flag && !verb).then_some("flag"),
+                    wrong.then_some("wrong")
+                );
+                html! { <><span {class}>{ bare }</span>{ &word[bare.len()..] }</> }
+            })
+            .collect::<Html>()
+    });
+    // The last line break needs something after it to be as high as in the text area.
+    html! { <>{ for lines }{ "\u{200b}" }</> }
+}

@@ -1,0 +1,67 @@
+//! Command history: the arrow keys bring back texts that were run, as in a shell.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+/// The texts that were run, and which of them stands in the field.
+#[derive(Clone)]
+pub(super) struct History {
+    texts: Rc<Vec<String>>,
+    recalled: Rc<RefCell<Option<usize>>>,
+}
+
+#[hook]
+pub(super) fn use_history(texts: Rc<Vec<String>>) -> History {
+    let recalled = use_mut_ref(|| None);
+    History { texts, recalled }
+}
+
+impl History {
+    /// The text for an arrow key; none while the cursor can still go up or down within the text.
+    pub(super) fn step(&self, text: &str, cursor: usize, older: bool) -> Option<String> {
+        if self.texts.is_empty() {
+            return None;
+        }
+        let ahead = if older {
+            &text[..cursor]
+        } else {
+            &text[cursor..]
+        };
+        if ahead.contains('\n') {
+            return None;
+        }
+        recall(&self.texts, &mut self.recalled.borrow_mut(), older)
+    }
+
+    /// After an edit the next step begins at the newest text again.
+    pub(super) fn reset(&self) {
+        self.recalled.take();
+    }
+}
+
+/// An older or newer text of the history.
+fn recall(history: &[String], recalled: &mut Option<usize>, older: bool) -> Option<String> {
+    let now = recalled.unwrap_or(history.len());
+    let to = if older { now.checked_sub(1)? } else { now + 1 };
+    let text = history.get(to)?.clone();
+    *recalled = Some(to);
+    Some(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_history_stops_at_its_ends() {
+        let history = ["a".to_string(), "b".to_string()];
+        let mut at = None;
+        assert_eq!(recall(&history, &mut at, true).as_deref(), Some("b"));
+        assert_eq!(recall(&history, &mut at, true).as_deref(), Some("a"));
+        assert_eq!(recall(&history, &mut at, true), None);
+        assert_eq!(recall(&history, &mut at, false).as_deref(), Some("b"));
+        assert_eq!(recall(&history, &mut at, false), None);
+    }
+}

@@ -1,0 +1,64 @@
+//! The length limit of a cell. A text beyond it is refused before the browser lays it out.
+
+use yew::prelude::*;
+
+use crate::parts::incoming;
+use crate::words::Lang;
+
+/// The longest text of a cell, in bytes: it is laid out twice, kept with every change, and read at every key.
+const TEXT_MAX: usize = 200_000;
+
+/// The limit of one field, and the length of the text that it refused last.
+#[derive(Clone)]
+pub(super) struct Limit {
+    most: usize,
+    refused: UseStateHandle<Option<usize>>,
+}
+
+/// `held` is the length of the text now: one that is too long already may always become shorter.
+#[hook]
+pub(super) fn use_limit(held: usize) -> Limit {
+    let refused = use_state_eq(|| None);
+    Limit {
+        most: TEXT_MAX.max(held),
+        refused,
+    }
+}
+
+impl Limit {
+    /// Whether a text of this length is taken. If not, the alert says so.
+    pub(super) fn admits(&self, bytes: usize) -> bool {
+        let fits = bytes <= self.most;
+        self.refused.set((!fits).then_some(bytes));
+        fits
+    }
+
+    /// A listener that cancels a paste or a drop of too much.
+    pub(super) fn guard<E: AsRef<Event>>(&self) -> Callback<E> {
+        let limit = self.clone();
+        Callback::from(move |event: E| {
+            let event = event.as_ref();
+            if incoming::bytes_with(event).is_some_and(|bytes| !limit.admits(bytes)) {
+                event.prevent_default();
+            }
+        })
+    }
+
+    pub(super) fn alert(&self, lang: Lang) -> Html {
+        html! { if let Some(bytes) = *self.refused { <p class="too-long" role="alert">{ refused(bytes, lang) }</p> } }
+    }
+}
+
+/// Why a text was not taken, and where a long one belongs.
+fn refused(bytes: usize, lang: Lang) -> String {
+    let (bytes, most) = (bytes.div_ceil(1_000), TEXT_MAX / 1_000);
+    lang.say(
+        format!(
+            "That is too long for a cell: {bytes} KB, of {most} KB at most. The cell is as it was. A lesson that searches \
+             has a field for a long text below, under “Try further”."
+        ),
+        format!(
+            "单元格里放不下：{bytes} KB，最多 {most} KB，单元格的内容没有变。要搜索一篇长文，请用课文下方“继续试验”里的文本框。"
+        ),
+    )
+}

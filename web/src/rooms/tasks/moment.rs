@@ -1,0 +1,388 @@
+//! The last command and its effect in a few words, for the line beside the buttons.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use labs::tasks::{Event, MOVED_OF, NodeState};
+use timers::tasks::{self};
+
+use super::words::{node_name, settings};
+use crate::words::{Lang, plural};
+
+/// Tasks or shards that one line names.
+const FEW: usize = 4;
+
+/// What just happened, or what was answered, in a few words.
+pub(super) fn moment(last: &[Event], lang: Lang) -> String {
+    let cluster: Vec<&tasks::Event> = last
+        .iter()
+        .filter_map(|event| match event {
+            Event::Cluster(event) => Some(event),
+            _ => None,
+        })
+        .collect();
+    let told = passed(&cluster, lang);
+    match (told.is_empty(), last.first()) {
+        (false, _) => told.join(lang.say("; ", "；")),
+        (true, Some(event)) => happened(event, lang),
+        (true, None) => String::new(),
+    }
+}
+
+/// What happened in the cluster while time passed, kind by kind.
+fn passed(events: &[&tasks::Event], lang: Lang) -> Vec<String> {
+    use tasks::Event::{
+        Copied, Effect, Fenced, Loaded, Orphaned, Promoted, Sent, Suppressed, TimedOut,
+    };
+    let all = |of: fn(&tasks::Event) -> Option<u64>| -> Vec<u64> {
+        events.iter().filter_map(|event| of(event)).collect()
+    };
+    let mut told = Vec::new();
+    let mut tell = |numbers: Vec<u64>, say: &dyn Fn(&str, bool) -> String, thing: [&str; 3]| {
+        if !numbers.is_empty() {
+            told.push(say(&named(&numbers, thing, lang), numbers.len() == 1));
+        }
+    };
+    let shards = ["shard", "shards", "分片"];
+    let tasks = ["task", "tasks", "任务"];
+    let loaded = all(|event| match event {
+        Loaded { shard, .. } => Some(u64::from(*shard)),
+        _ => None,
+    });
+    tell(
+        loaded,
+        &|shards, one| {
+            let s = if one { "s" } else { "" };
+            lang.say(
+                format!("{shards} load{s} the hour"),
+                format!("{shards}加载这一小时"),
+            )
+        },
+        shards,
+    );
+    let heirs: BTreeSet<u32> = events
+        .iter()
+        .filter_map(|event| match event {
+            Promoted { to, .. } => Some(*to),
+            _ => None,
+        })
+        .collect();
+    for heir in heirs {
+        let taken = events.iter().filter_map(|event| match event {
+            Promoted { shard, to, .. } if *to == heir => Some(u64::from(*shard)),
+            _ => None,
+        });
+        tell(
+            taken.collect(),
+            &|shards, _| {
+                lang.say(
+                    format!("node {heir} takes over {shards}"),
+                    format!("节点 {heir} 接管{}", shards.trim_end()),
+                )
+            },
+            shards,
+        );
+    }
+    let orphaned = all(|event| match event {
+        Orphaned { shard, .. } => Some(u64::from(*shard)),
+        _ => None,
+    });
+    tell(
+        orphaned,
+        &|shards, _| {
+            lang.say(
+                format!("nobody has {shards}"),
+                format!("{shards}没有节点接管"),
+            )
+        },
+        shards,
+    );
+    let done = all(|event| match event {
+        Effect { task, times: 1, .. } => Some(*task),
+        _ => None,
+    });
+    tell(
+        done,
+        &|tasks, one| {
+            let s = if one { "s" } else { "" };
+            lang.say(format!("{tasks} take{s} effect"), format!("{tasks}生效"))
+        },
+        tasks,
+    );
+    let again = all(|event| match event {
+        Effect {
+            task, times: 2.., ..
+        } => Some(*task),
+        _ => None,
+    });
+    tell(
+        again,
+        &|tasks, one| {
+            let s = if one { "s" } else { "" };
+            lang.say(
+                format!("{tasks} take{s} effect AGAIN"),
+                format!("{tasks}重复生效"),
+            )
+        },
+        tasks,
+    );
+    let suppressed = all(|event| match event {
+        Suppressed { task, .. } => Some(*task),
+        _ => None,
+    });
+    tell(
+        suppressed,
+        &|tasks, one| {
+            let s = if one { "s" } else { "" };
+            lang.say(
+                format!("{tasks} come{s} again, without effect"),
+                format!("{tasks}又来了，按键去重"),
+            )
+        },
+        tasks,
+    );
+    let fenced = all(|event| match event {
+        Fenced { task, .. } => Some(*task),
+        _ => None,
+    });
+    tell(
+        fenced,
+        &|tasks, _| {
+            lang.say(
+                format!("{tasks} refused: old epoch"),
+                format!("{tasks}被拒绝：纪元过时"),
+            )
+        },
+        tasks,
+    );
+    let late = all(|event| match event {
+        TimedOut { task, .. } => Some(*task),
+        _ => None,
+    });
+    if !late.is_empty() {
+        let count = late.len();
+        told.push(lang.say(plural(count, "timeout"), format!("{count} 次超时")));
+    }
+    let sent = all(|event| match event {
+        Sent { task, .. } => Some(*task),
+        _ => None,
+    });
+    if told.is_empty() && !sent.is_empty() {
+        let is = if sent.len() == 1 { "is" } else { "are" };
+        let tasks = named(&sent, tasks, lang);
+        told.push(lang.say(format!("{tasks} {is} sent"), format!("{tasks}已发出")));
+    }
+    let copied = all(|event| match event {
+        Copied { shard, .. } => Some(u64::from(*shard)),
+        _ => None,
+    });
+    if told.is_empty() && !copied.is_empty() {
+        let s = if copied.len() == 1 { "s" } else { "" };
+        let shards = named(&copied, shards, lang);
+        told.push(lang.say(
+            format!("{shards} get{s} a new copy"),
+            format!("{shards}有了新副本"),
+        ));
+    }
+    told
+}
+
+/// `task 3`, `tasks 0, 1 and 2`, or how many, where they are more than one wants to read. In Chinese a space stands behind
+/// a digit, so that a verb can follow.
+fn named(numbers: &[u64], [one, many, zh]: [&str; 3], lang: Lang) -> String {
+    let list: BTreeSet<u64> = numbers.iter().copied().collect();
+    let list: Vec<String> = list.iter().map(u64::to_string).collect();
+    match &list[..] {
+        [only] => lang.say(format!("{one} {only}"), format!("{zh} {only} ")),
+        [first @ .., last] if list.len() <= FEW => lang.say(
+            format!("{many} {} and {last}", first.join(", ")),
+            format!("{zh} {} ", list.join("、")),
+        ),
+        _ => lang.say(
+            format!("{} {many}", list.len()),
+            format!("{} 个{zh}", list.len()),
+        ),
+    }
+}
+
+fn happened(event: &Event, lang: Lang) -> String {
+    match event {
+        Event::Help(_) => String::new(),
+        Event::Built(built) => {
+            let mut told = settings(built, lang);
+            let extras = [
+                (
+                    built.idempotent,
+                    lang.say("consumer keeps keys", "消费者按键去重"),
+                ),
+                (
+                    built.fencing,
+                    lang.say("consumer checks epochs", "消费者检查纪元"),
+                ),
+                (
+                    built.hour > 0 && !built.tell,
+                    lang.say("tell=no", "tell=no"),
+                ),
+            ];
+            for (_, extra) in extras.iter().filter(|(is, _)| *is) {
+                told += lang.say(", ", "，");
+                told += extra;
+            }
+            told
+        }
+        Event::Scheduled { task, shard } => lang.say(
+            format!("task {task} goes to shard {shard}"),
+            format!("任务 {task} 归分片 {shard}"),
+        ),
+        Event::Many { count, from } => lang.say(
+            format!("{count} tasks are scheduled, due from {from} on"),
+            format!("安排了 {count} 个任务，从 {from} 起陆续到期"),
+        ),
+        Event::Node { node, state } => {
+            let name = node_name(*node, lang);
+            match state {
+                NodeState::Dead => lang.say(format!("{name} dies"), format!("{name} 宕机")),
+                NodeState::Cut => lang.say(
+                    format!("{name} is cut off: it reaches the consumer only"),
+                    format!("{name} 失联，只连得上消费者"),
+                ),
+                NodeState::Back => lang.say(format!("{name} is back"), format!("{name} 恢复")),
+            }
+        }
+        Event::Slow(ticks) => lang.say(
+            format!("the consumer takes {ticks} for a task"),
+            format!("消费者处理一个任务要 {ticks} 个刻度"),
+        ),
+        Event::Lose(replies) => lang.say(
+            match replies {
+                1 => "the next reply will be lost".to_string(),
+                _ => format!("{replies} replies will be lost"),
+            },
+            format!("接下来 {replies} 个响应会丢失"),
+        ),
+        Event::Time(now) => lang.say(
+            format!("nothing happens up to {now}"),
+            format!("到 {now} 为止什么也没发生"),
+        ),
+        // Told by `passed`.
+        Event::Cluster(_) => String::new(),
+        Event::Moved {
+            from,
+            to,
+            modulo,
+            slots,
+        } => {
+            let [modulo, slots] =
+                [modulo, slots].map(|moved| 100.0 * *moved as f64 / MOVED_OF as f64);
+            lang.say(
+                format!(
+                    "{from} to {to} nodes: {modulo:.1} % move by modulo, {slots:.1} % by slots"
+                ),
+                format!("{from} 个节点到 {to} 个：取模要搬 {modulo:.1} %，分槽要搬 {slots:.1} %"),
+            )
+        }
+        Event::Score(score) => {
+            let mut told = lang.say(
+                format!(
+                    "{} due, {} done, {} lost, {} doubled",
+                    score.due, score.done, score.lost, score.doubled
+                ),
+                format!(
+                    "到期 {}，完成 {}，丢失 {}，重复生效 {}",
+                    score.due, score.done, score.lost, score.doubled
+                ),
+            );
+            for (count, [en, zh]) in [
+                (score.suppressed, ["suppressed", "去重"]),
+                (score.fenced, ["fenced", "拒绝旧纪元"]),
+            ] {
+                if count > 0 {
+                    told += &lang.say(format!(", {count} {en}"), format!("，{zh} {count}"));
+                }
+            }
+            told
+        }
+        Event::Shards(shards) => {
+            let mut led: BTreeMap<Option<u32>, Vec<String>> = BTreeMap::new();
+            for (shard, placement) in shards.iter().enumerate() {
+                let led = led.entry(placement.primary).or_default();
+                led.push(shard.to_string());
+            }
+            let led: Vec<String> = led
+                .into_iter()
+                .map(|(node, shards)| match node {
+                    Some(node) => lang.say(
+                        format!("node {node} leads {}", shards.join(", ")),
+                        format!("节点 {node} 主管 {}", shards.join("、")),
+                    ),
+                    None => lang.say(
+                        format!("nobody leads {}", shards.join(", ")),
+                        format!("{} 没有主副本", shards.join("、")),
+                    ),
+                })
+                .collect();
+            lang.say(
+                format!("shards: {}", led.join("; ")),
+                format!("分片：{}", led.join("；")),
+            )
+        }
+    }
+}
+
+/// An event of the cluster, as a link of a chain.
+pub(super) fn reason(event: &tasks::Event, lang: Lang) -> String {
+    match *event {
+        tasks::Event::Sent { node, task, .. } => lang.say(
+            format!("Node {node} sends task {task}"),
+            format!("节点 {node} 发出任务 {task}"),
+        ),
+        tasks::Event::Effect { task, times: 1, .. } => lang.say(
+            format!("Task {task} takes effect"),
+            format!("任务 {task} 生效"),
+        ),
+        tasks::Event::Effect { task, times, .. } => lang.say(
+            format!("Task {task} takes effect again: {times} times by now"),
+            format!("任务 {task} 又生效了：至今 {times} 次"),
+        ),
+        tasks::Event::Suppressed { task, .. } => lang.say(
+            format!("The consumer knows the key of task {task}, and does nothing"),
+            format!("消费者认得任务 {task} 的键，不再执行"),
+        ),
+        tasks::Event::Fenced { task, node, .. } => lang.say(
+            format!("Task {task} from node {node} is refused: its epoch is old"),
+            format!("节点 {node} 发来的任务 {task} 被拒绝：纪元已过时"),
+        ),
+        tasks::Event::TimedOut { node, task, .. } => lang.say(
+            format!("Node {node} waits no longer for the reply to task {task}"),
+            format!("节点 {node} 等不到任务 {task} 的响应"),
+        ),
+        tasks::Event::Promoted {
+            shard,
+            from,
+            to,
+            epoch,
+            ..
+        } => lang.say(
+            format!("Node {from} counts as dead: node {to} leads shard {shard}, epoch {epoch}"),
+            format!("节点 {from} 判定为宕机：节点 {to} 主管分片 {shard}，纪元 {epoch}"),
+        ),
+        tasks::Event::Copied { shard, to, .. } => lang.say(
+            format!("Node {to} gets a copy of shard {shard}"),
+            format!("节点 {to} 得到分片 {shard} 的副本"),
+        ),
+        tasks::Event::Loaded {
+            shard, to, tasks, ..
+        } => lang.say(
+            format!("Node {to} loads {tasks} tasks of shard {shard} for this hour"),
+            format!("节点 {to} 为分片 {shard} 加载这一小时的 {tasks} 个任务"),
+        ),
+        tasks::Event::Orphaned { shard, .. } => lang.say(
+            format!("Shard {shard} has no copy left"),
+            format!("分片 {shard} 一个副本也没有了"),
+        ),
+    }
+}
+
+/// The beginning of a chain.
+pub(super) fn begun(event: &Event, lang: Lang) -> String {
+    happened(event, lang)
+}
