@@ -28,7 +28,7 @@ impl Room for ClusterRoom {
 
     fn draw(scene: &Scene<Cluster>) -> Html {
         html! {
-            <div class="cluster-room">
+            <div class="room cluster-room">
                 { acts::draw(scene) }
                 { picture::draw(scene) }
                 { acts::survive(scene) }

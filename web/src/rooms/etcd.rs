@@ -46,7 +46,7 @@ impl Room for EtcdRoom {
     fn draw(scene: &Scene<Etcd>) -> Html {
         let view = view::View::of(scene.world.store());
         html! {
-            <div class="etcd-room">
+            <div class="room etcd-room">
                 { queues::draw(scene) }
                 { watchers::draw(scene) }
                 { tree::draw(two_steps::followed(&view, scene.pointed).map(|key| &**key.key()), scene) }

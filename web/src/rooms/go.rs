@@ -39,7 +39,7 @@ impl Room for GoRoom {
 
     fn draw(scene: &Scene<GoWorld>) -> Html {
         let Some(machine) = scene.world.machine() else {
-            return html! { <div class="go-room"><p class="empty">{ words::empty(scene.lang) }</p></div> };
+            return html! { <div class="room go-room"><p class="empty">{ words::empty(scene.lang) }</p></div> };
         };
         // What was just asked comes first.
         let is_asked = scene
@@ -47,7 +47,7 @@ impl Room for GoRoom {
             .iter()
             .any(|event| matches!(event, Event::Found(_) | Event::Sampled(_)));
         html! {
-            <div class="go-room">
+            <div class="room go-room">
                 if is_asked { { results::draw(scene) } }
                 { variables::draw(scene, &machine) }
                 { grid::draw(scene, &machine) }

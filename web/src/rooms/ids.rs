@@ -48,7 +48,7 @@ impl Room for IdRoom {
         let shown = view.shown(scene.pointed, scene.last);
         let started = !scene.world.processes().is_empty() || !view.columns.is_empty();
         html! {
-            <div class={classes!("id-room", view.leads().then_some("streams-first"))}>
+            <div class={classes!("room", "id-room", view.leads().then_some("streams-first"))}>
                 <Ribbon layout={scene.world.layout()} id={shown} lang={scene.lang}
                     pointed={scene.pointed.map(|point| AttrValue::from(point.to_string()))}
                     on_point={scene.on_point.clone()} on_act={scene.on_act.clone()} />

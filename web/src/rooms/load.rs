@@ -24,7 +24,7 @@ impl Room for LoadRoom {
 
     fn draw(scene: &Scene<Load>) -> Html {
         html! {
-            <div class="load-room">
+            <div class="room load-room">
                 { acts(scene) }
                 { towers::draw(scene) }
                 { figures(scene.world, scene.lang) }

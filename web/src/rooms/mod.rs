@@ -25,6 +25,8 @@ pub use timeline::{Band, Clock, Line, Piece, Stroke, Thread, Tick, TickKind, Tim
 mod workshop;
 pub use workshop::{Run, Variation, Workshop};
 
+pub mod draw;
+
 mod point;
 pub use point::{pointable, thing};
 

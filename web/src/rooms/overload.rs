@@ -7,7 +7,7 @@ use lesson::{Branch, Entry, Tell};
 use yew::prelude::*;
 
 use super::{
-    Band, Line, Point, Room, Scene, Thread, TickKind, Timeline, Tone, Why, history_of, thing,
+    Band, Line, Point, Room, Scene, Thread, TickKind, Timeline, Tone, Why, draw, history_of, thing,
 };
 use crate::words::Lang;
 
@@ -42,7 +42,7 @@ impl Room for OverloadRoom {
             _ => seconds.next_multiple_of(10).max(WIDE),
         };
         html! {
-            <div class="overload-room">
+            <div class="room overload-room">
                 { acts(scene) }
                 <div class="both">{ for (0..2).map(|side| pane(scene, side, top, wide)) }</div>
             </div>
@@ -273,15 +273,15 @@ fn pane(scene: &Scene<Overload>, side: usize, top: u32, wide: usize) -> Html {
         high: HIGH,
         id: format!("{}-{}", scene.id, id(side)),
     };
-    let reach = html! { <rect class="reach" x="0" y="0" width={WIDTH.to_string()} height={HIGH.to_string()} /> };
+    let reach = draw::rect("reach", (0, 0), (WIDTH, HIGH));
     let label = label(world, side, lang);
     html! {
         <section class="side">
             <p class="who"><b>{ SIDES[side] }</b>{ " " }{ world.about(side).in_lang(lang) }</p>
-            <svg class="st rates" viewBox={format!("0 0 {WIDTH} {HIGH}")} width={WIDTH.to_string()} height={HIGH.to_string()} role="group" aria-label={SIDES[side].to_string()}>
+            { draw::picture("rates", (WIDTH, HIGH), SIDES[side].to_string(), html! { <>
                 <g aria-hidden="true">{ rates.draw(lang) }</g>
                 { thing(scene, id(side), label, reach) }
-            </svg>
+            </> }) }
         </section>
     }
 }

@@ -8,7 +8,7 @@
 use lesson::World;
 use yew::prelude::*;
 
-use super::{Scene, thing};
+use super::{Scene, draw, thing};
 
 /// One who has the lock or waits for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,42 +54,42 @@ pub fn queue<W: World>(scene: &Scene<W>, title: &str, places: &[Place]) -> Html 
         let (x, y) = ((at % PER_LINE) as f64, (at / PER_LINE) as f64);
         (10.0 + STEP * x, 14.0 + LINE * y)
     };
-    html! {
-        <figure class="queue">
-            <figcaption>{ title.to_string() }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={title.to_string()}>
+    let caption = title.to_string();
+    let body = html! {
+        <>
+            { for places.iter().enumerate().map(|(at, place)| {
+                let (x, y) = corner(at);
+                let class = classes!("place", place.holds.then_some("holds"), place.is_woken.then_some("woken"));
+                let drawing = html! {
+                    <g {class}>
+                        { draw::rect("", (x, y), (CHIP.0, CHIP.1)) }
+                        if place.holds {
+                            { draw::rect("inner", (x + 3.5, y + 3.5), (CHIP.0 - 7.0, CHIP.1 - 7.0)) }
+                        }
+                    </g>
+                };
+                thing(scene, place.id.clone(), place.label.clone(), drawing)
+            }) }
+            <g class="letters" aria-hidden="true">
                 { for places.iter().enumerate().map(|(at, place)| {
                     let (x, y) = corner(at);
-                    let class = classes!("place", place.holds.then_some("holds"), place.is_woken.then_some("woken"));
-                    let drawing = html! {
-                        <g {class}>
-                            <rect x={x.to_string()} y={y.to_string()} width={CHIP.0.to_string()} height={CHIP.1.to_string()} />
-                            if place.holds {
-                                <rect class="inner" x={(x + 3.5).to_string()} y={(y + 3.5).to_string()} width={(CHIP.0 - 7.0).to_string()} height={(CHIP.1 - 7.0).to_string()} />
-                            }
-                        </g>
+                    let middle = x + CHIP.0 / 2.0;
+                    let way = match place.watches {
+                        Watches::Before => format!("M{x} {0}h-13m5 -4l-5 4l5 4", y + CHIP.1 / 2.0),
+                        Watches::Children => format!("M{middle} {y}v-8M{x} {0}h{STEP}", y - 8.0),
+                        Watches::Nothing => String::new(),
                     };
-                    thing(scene, place.id.clone(), place.label.clone(), drawing)
+                    html! {
+                        <>
+                            <path class="acc" d={way} />
+                            { draw::text("t13 mid", (middle, y + 17.0), place.name.clone()) }
+                            { draw::text("q mid m", (middle, y + 31.0), place.number.clone()) }
+                        </>
+                    }
                 }) }
-                <g class="letters" aria-hidden="true">
-                    { for places.iter().enumerate().map(|(at, place)| {
-                        let (x, y) = corner(at);
-                        let middle = x + CHIP.0 / 2.0;
-                        let way = match place.watches {
-                            Watches::Before => format!("M{x} {0}h-13m5 -4l-5 4l5 4", y + CHIP.1 / 2.0),
-                            Watches::Children => format!("M{middle} {y}v-8M{x} {0}h{STEP}", y - 8.0),
-                            Watches::Nothing => String::new(),
-                        };
-                        html! {
-                            <>
-                                <path class="acc" d={way} />
-                                <text class="t13 mid" x={middle.to_string()} y={(y + 17.0).to_string()}>{ place.name.clone() }</text>
-                                <text class="q mid m" x={middle.to_string()} y={(y + 31.0).to_string()}>{ place.number.clone() }</text>
-                            </>
-                        }
-                    }) }
-                </g>
-            </svg>
-        </figure>
-    }
+            </g>
+        </>
+    };
+    let picture = draw::picture("", (WIDTH, height), title.to_string(), body);
+    draw::figure("queue", caption, picture)
 }

@@ -56,7 +56,7 @@ impl Room for RaftRoom {
     fn draw(scene: &Scene<Raft>) -> Html {
         let view = view::View::of(scene.world);
         html! {
-            <div class="raft-room">
+            <div class="room raft-room">
                 <div class="ring-row">
                     { ring::draw(&view, scene) }
                     // Beside the ring: the logs below stay where they are, however many buttons there are.

@@ -37,7 +37,7 @@ impl Room for RedisRoom {
 
     fn draw(scene: &Scene<RedisWorld>) -> Html {
         html! {
-            <div class="redis-room">
+            <div class="room redis-room">
                 { lanes::draw(scene) }
                 { stores::servers(scene) }
                 { acts::draw(scene) }

@@ -52,7 +52,7 @@ impl Room for SearchRoom {
 
     fn draw(scene: &Scene<SearchWorld>) -> Html {
         html! {
-            <div class="search-room">
+            <div class="room search-room">
                 { for scene.last.iter().map(|event| looked_at(scene, event)) }
                 { fed::draw(scene) }
                 { segments::draw(scene) }

@@ -32,7 +32,7 @@ impl Room for ShuffleRoom {
     fn draw(scene: &Scene<ShuffleWorld>) -> Html {
         let answer = scene.world.answer();
         html! {
-            <div class={classes!("shuffle-room", answer.is_some().then_some("answered"))}>
+            <div class={classes!("room", "shuffle-room", answer.is_some().then_some("answered"))}>
                 { row::draw(scene) }
                 if let Some(answer) = answer {
                     { answers::draw(answer, scene) }

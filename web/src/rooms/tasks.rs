@@ -39,7 +39,7 @@ impl Room for TaskRoom {
 
     fn draw(scene: &Scene<TaskWorld>) -> Html {
         html! {
-            <div class="task-room">
+            <div class="room task-room">
                 { moving::draw(scene) }
                 { score::draw(scene) }
                 { cluster::draw(scene) }

@@ -43,7 +43,7 @@ impl Room for TimerRoom {
         let world = scene.world;
         let before = world.before();
         html! {
-            <div class="timer-room">
+            <div class="room timer-room">
                 { for scene.last.iter().map(|event| match event {
                     Event::Coarse(early) => early::draw(scene, early),
                     _ => html! {},

@@ -26,7 +26,7 @@ impl Room for WalRoom {
         let (world, lang) = (scene.world, scene.lang);
         let rows = words::rows(world, lang);
         html! {
-            <div class="wal-room">
+            <div class="room wal-room">
                 { tape::draw(scene) }
                 <p>{ words::member(world, lang) }</p>
                 if !rows.is_empty() {

@@ -27,7 +27,7 @@ impl Room for ZooRoom {
         let (world, lang) = (scene.world, scene.lang);
         let by_hand = places::by_hand(world, lang);
         html! {
-            <div class="zoo-room">
+            <div class="room zoo-room">
                 if let Some(queues) = world.queues() {
                     { for queues.iter().map(|it| queue(scene, &words::queue_title(it, lang), &places::of_queue(it, lang))) }
                 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::place::{Arc, Column, EDGE, HEIGHT, RING, WIDTH};
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 
 pub(super) fn draw(scene: &Scene<Cluster>) -> Html {
@@ -20,25 +20,26 @@ pub(super) fn draw(scene: &Scene<Cluster>) -> Html {
         .followed()
         .is_some_and(|it| !it.reads && it.entry.is_some());
     let hatch = format!("{}-hatch", scene.id);
-    html! {
-        <svg class="st cross" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} width={WIDTH.to_string()} height={HEIGHT.to_string()} role="group"
-            aria-label={lang.say("Members, their memory above the line and their disks below", "各成员：线以上是内存，线以下是磁盘")}>
-            <defs>
-                <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                    <path class="thin" d="M0 0V6" />
-                </pattern>
-            </defs>
+    draw::picture(
+        "cross",
+        (WIDTH, HEIGHT),
+        lang.say(
+            "Members, their memory above the line and their disks below",
+            "各成员：线以上是内存，线以下是磁盘",
+        ),
+        html! { <>
+            { draw::hatch(&hatch) }
             if let Some(at) = members.iter().position(|member| Some(member.name()) == scene.pointed) {
-                <rect class="picked" x={(column(at).x - column(at).width / 2.0).to_string()} y="80" width={column(at).width.to_string()} height={(HEIGHT - 80.0).to_string()} />
+                { draw::rect("picked", (column(at).x - column(at).width / 2.0, 80), (column(at).width, HEIGHT - 80.0)) }
             }
             { messages(world, &members, lang) }
             <path class="edge" d={format!("M0 {}H{WIDTH}M0 {}H{WIDTH}", EDGE - 1.5, EDGE + 1.5)} />
             <g aria-hidden="true" class="sides">
-                <text class="t13 strong-text" x="0" y="214">{ lang.say("In memory", "内存") }</text>
-                <text class="q small-text" x="0" y="230">{ lang.say("can be lost", "可能丢失") }</text>
-                <text class="t13 strong-text" x="0" y="275">{ lang.say("On disk", "磁盘") }</text>
-                <text class="q small-text" x="0" y="291">{ lang.say("stays", "会留下") }</text>
-                if follows { <text class="t13 strong-text" x="0" y="406">{ lang.say("If power fails", "如果断电") }</text> }
+                { draw::text("t13 strong-text", (0, 214), lang.say("In memory", "内存")) }
+                { draw::text("q small-text", (0, 230), lang.say("can be lost", "可能丢失")) }
+                { draw::text("t13 strong-text", (0, 275), lang.say("On disk", "磁盘")) }
+                { draw::text("q small-text", (0, 291), lang.say("stays", "会留下")) }
+                if follows { { draw::text("t13 strong-text", (0, 406), lang.say("If power fails", "如果断电")) } }
             </g>
             { for members.iter().enumerate().map(|(at, member)| {
                 let drawing = self::member(world, member, column(at), &hatch);
@@ -50,12 +51,12 @@ pub(super) fn draw(scene: &Scene<Cluster>) -> Html {
                     </>
                 }
             }) }
-        </svg>
-    }
+        </> },
+    )
 }
 
 fn text(class: &'static str, x: f64, y: f64, text: impl Into<AttrValue>) -> Html {
-    html! { <text class={class} x={format!("{x:.1}")} y={y.to_string()}>{ text.into() }</text> }
+    draw::text(class, (format!("{x:.1}"), y), text.into())
 }
 
 fn rect(class: &'static str, x: f64, y: f64, width: f64, height: f64) -> Html {
@@ -76,15 +77,15 @@ fn member(world: &Cluster, member: &Member, column: Column, hatch: &str) -> Html
     let entry = world.followed().and_then(|followed| followed.entry);
     html! {
         <g class={classes!("member", tone, standing.is_none().then_some("down"))}>
-            <rect class="reach" x={(column.x - column.width / 2.0 + 2.0).to_string()} y="82" width={(column.width - 4.0).to_string()} height={(HEIGHT - 84.0).to_string()} />
-            if standing == Some(Role::Leader) { <circle class="rim" cx={x.clone()} cy={RING.to_string()} r="33" /> }
+            { draw::rect("reach", (column.x - column.width / 2.0 + 2.0, 82), (column.width - 4.0, HEIGHT - 84.0)) }
+            if standing == Some(Role::Leader) { { draw::circle("rim", (x.clone(), RING), 33) } }
             if standing.is_none() {
-                <circle class="rim" cx={x.clone()} cy={RING.to_string()} r="27" />
+                { draw::circle("rim", (x.clone(), RING), 27) }
                 <circle cx={x.clone()} cy={RING.to_string()} r="27" fill={format!("url(#{hatch})")} />
             } else {
-                <circle class={classes!("rim", (standing == Some(Role::Candidate)).then_some("stands"))} cx={x.clone()} cy={RING.to_string()} r="27" />
+                { draw::circle(classes!("rim", (standing == Some(Role::Candidate)).then_some("stands")), (x.clone(), RING), 27) }
             }
-            if is_cut { <circle class="wall" cx={x} cy={RING.to_string()} r="40" /> }
+            if is_cut { { draw::circle("wall", (x, RING), 40) } }
             if has.writing { <g class="sinking">{ rect("", column.log(), 201.0, slip, 38.0) }</g> }
             if has.applied && !has.stored || world.sees(member).is_some() { <g class="slip">{ rect("", column.db(), 201.0, slip, 38.0) }</g> }
             if has.logged { <g class="slip">{ rect("", column.log(), 262.0, slip, 38.0) }</g> } else if entry.is_some() { { rect("slot", column.log(), 262.0, slip, 38.0) } }

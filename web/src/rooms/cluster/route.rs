@@ -4,7 +4,7 @@
 use labs::cluster::{Cluster, Followed, Stage};
 use yew::prelude::*;
 
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 use crate::words::Lang;
 
 /// A stage on the way: how far one must be for it to be past, where it stands, and what it is called.
@@ -96,8 +96,11 @@ pub(super) fn draw(scene: &Scene<Cluster>) -> Html {
         format!("The way of `{}`: {}", followed.label, now.name),
         format!("`{}` 走到：{}", followed.label, now.name),
     );
-    html! {
-        <svg class="st route" viewBox={format!("0 0 {WIDTH} 74")} width={WIDTH.to_string()} height="74" role="img" aria-label={label}>
+    draw::image(
+        "route",
+        (WIDTH, 74),
+        label,
+        html! { <>
             <path class="rail" d={format!("M{first} {Y}H{end}{}", beside(end))} />
             <path class="rail went" d={format!("M{first} {Y}H{}{}", now.x, beside(now.x))} />
             { for stops.iter().enumerate().map(|(at, stop)| {
@@ -109,12 +112,12 @@ pub(super) fn draw(scene: &Scene<Cluster>) -> Html {
                 };
                 html! {
                     <>
-                        <circle class={class} cx={stop.x.to_string()} cy={y.to_string()} r={r} />
-                        <text class={classes!("mid", (at == last).then_some("strong-text"), (!past(stop)).then_some("q3"))} x={stop.x.to_string()} y={letters.to_string()}>{ stop.name }</text>
+                        { draw::circle(class, (stop.x, y), r) }
+                        { draw::text(classes!("mid", (at == last).then_some("strong-text"), (!past(stop)).then_some("q3")), (stop.x, letters), stop.name) }
                     </>
                 }
             }) }
-            <text class="t13 strong-text" x="0" y="46">{ lang.say("Where it is", "走到哪里") }</text>
-        </svg>
-    }
+            { draw::text("t13 strong-text", (0, 46), lang.say("Where it is", "走到哪里")) }
+        </> },
+    )
 }

@@ -6,6 +6,7 @@ use lesson::Tell;
 use server::Member;
 use sim::Link;
 
+use crate::rooms::draw;
 use crate::words::Lang;
 
 /// What a letter in a slip takes.
@@ -13,15 +14,7 @@ const LETTER: f64 = 7.4;
 
 /// As much of a text as a slip has room for.
 pub(super) fn short(text: &str, width: f64) -> String {
-    let most = (width / LETTER) as usize;
-    match text.chars().count() > most {
-        true => text
-            .chars()
-            .take(most.saturating_sub(1))
-            .chain(['…'])
-            .collect(),
-        false => text.to_string(),
-    }
+    draw::truncated(text, (width / LETTER) as usize)
 }
 
 /// `20 kB`

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::view::{COLUMNS, View};
 use super::{change_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use labs::etcd::Etcd;
 
 const LEFT: f64 = 82.0;
@@ -33,24 +33,19 @@ pub(super) fn draw(view: &View, scene: &Scene<Etcd>) -> Html {
         // What can be scrolled must hold something that takes the focus: without a change the grid shrinks instead.
         <figure class={classes!("history", view.changes().next().is_none().then_some("bare"))}>
             <figcaption>{ lang.say("History: every key at every revision", "历史：每个键在每个版本号上的值") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {width} {height}")} width={width.to_string()} height={height.to_string()}
-                role="group" aria-label={words::history_label(view, lang)}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
+            { draw::picture("", (width, height), words::history_label(view, lang), html! { <>
+                { draw::hatch(&hatch) }
                 <g aria-hidden="true">
                     { compacted(view, &hatch, bottom, scene) }
-                    <text class="q" x="8" y="30">{ lang.say("revision", "版本号") }</text>
+                    { draw::text("q", (8, 30), lang.say("revision", "版本号")) }
                     { for (view.first..=view.last).map(|main| column(view, main, bottom)) }
                     { transactions(view) }
                     { for view.keys.iter().enumerate().map(|(line, key)| lives(view, line, key)) }
                     if view.keys.is_empty() {
-                        <text class="q" x="8" y={(TOP + 22.0).to_string()}>{ words::empty(lang) }</text>
+                        { draw::text("q", (8, TOP + 22.0), words::empty(lang)) }
                     }
                     if view.more_keys > 0 {
-                        <text class="q" x="8" y={(bottom + 16.0).to_string()}>{ words::more_keys(view.more_keys, lang) }</text>
+                        { draw::text("q", (8, bottom + 16.0), words::more_keys(view.more_keys, lang)) }
                     }
                 </g>
                 <g aria-hidden="true">
@@ -62,7 +57,7 @@ pub(super) fn draw(view: &View, scene: &Scene<Etcd>) -> Html {
                     let label = words::change_label(row, lang);
                     thing(scene, change_id(&row.kv.key, row.revision()), label, change(view, line, row, committed))
                 }) }
-            </svg>
+            </> }) }
             { legend(scene) }
         </figure>
     }
@@ -74,12 +69,12 @@ fn legend(scene: &Scene<Etcd>) -> Html {
     let sign = |class: &'static str, cross: bool, words: &'static str| {
         html! {
             <span>
-                <svg class="st" viewBox="0 0 20 16" width="20" height="16" aria-hidden="true">
+                { draw::symbol((20, 16), html! {
                     <g class={classes!("change", class)}>
                         <rect x="2" y="2" width="16" height="12" />
                         if cross { <path class="line" d="M6 4l8 8m0-8l-8 8" /> }
                     </g>
-                </svg>
+                }) }
                 { words }
             </span>
         }
@@ -106,7 +101,7 @@ fn column(view: &View, main: i64, bottom: f64) -> Html {
     let class = if main == view.last { "acct" } else { "q" };
     html! {
         <>
-            <text class={classes!("mid", class)} x={at.to_string()} y="30">{ main }</text>
+            { draw::text(classes!("mid", class), (at, 30), main) }
             <path class="link" d={format!("M{at} 38V{bottom}")} />
         </>
     }
@@ -140,7 +135,7 @@ fn compacted(view: &View, hatch: &str, bottom: f64, scene: &Scene<Etcd>) -> Html
         <>
             <rect class="gone" x={LEFT.to_string()} y="16" width={(columns * COLUMN).to_string()} height={(bottom - 16.0).to_string()}
                 fill={format!("url(#{hatch})")} />
-            <text class="q" x={(LEFT + 50.0).to_string()} y={(bottom + 16.0).to_string()}>{ words::compacted(at, scene.lang) }</text>
+            { draw::text("q", (LEFT + 50.0, bottom + 16.0), words::compacted(at, scene.lang)) }
         </>
     }
 }
@@ -153,7 +148,7 @@ fn lives(view: &View, line: usize, key: &KeyIndex) -> Html {
         .filter(|generation| !generation.entries.is_empty());
     html! {
         <>
-            <text class="m t13" x="8" y={(y + 4.0).to_string()}>{ words::short_key(key.key(), 9) }</text>
+            { draw::text("m t13", (8, y + 4.0), words::short_key(key.key(), 9)) }
             { for lives.map(|generation| {
                 let entries = generation.entries;
                 let (begun, end) = (entries[0].revision().main, entries[entries.len() - 1]);
@@ -181,9 +176,9 @@ fn needle(view: &View, scene: &Scene<Etcd>, bottom: f64) -> Html {
     html! {
         <>
             <path class="needle" d={format!("M{at} 34V{bottom}")} />
-            <rect class="needle-head" x={(at - 15.0).to_string()} y="16" width="30" height="19" />
-            <text class="mid needle-number" x={at.to_string()} y="30">{ main }</text>
-            <text class="mid acct" x={label.to_string()} y="12">{ words::reading(main, scene.lang) }</text>
+            { draw::rect("needle-head", (at - 15.0, 16), (30, 19)) }
+            { draw::text("mid needle-number", (at, 30), main) }
+            { draw::text("mid acct", (label, 12), words::reading(main, scene.lang)) }
         </>
     }
 }
@@ -208,11 +203,11 @@ fn change(view: &View, line: usize, row: &Row, committed: bool) -> Html {
     );
     html! {
         <g {class}>
-            <rect x={(x - w / 2.0).to_string()} y={y.to_string()} width={w.to_string()} height={h.to_string()} />
+            { draw::rect("", (x - w / 2.0, y), (w, h)) }
             if tombstone {
                 <path class="line" d={format!("M{} {}l14 14m0-14l-14 14", x - 7.0, y + 6.0)} />
             } else {
-                <text class="mid m" x={x.to_string()} y={(y + 17.0).to_string()}>{ words::short_value(&row.kv.value, 5) }</text>
+                { draw::text("mid m", (x, y + 17.0), words::short_value(&row.kv.value, 5)) }
             }
         </g>
     }

@@ -12,7 +12,7 @@ use mvcc::{Bytes, Lease};
 use yew::prelude::*;
 
 use super::{lease_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 690.0;
 const TOP: f64 = 8.0;
@@ -45,24 +45,35 @@ pub(super) fn draw(scene: &Scene<Etcd>) -> Html {
     let more = (leases.len() + scene.world.ended().len()) - rows.len();
     let bottom = TOP + ROW * rows.len() as f64;
     let height = bottom + if more > 0 { 20.0 } else { 4.0 };
-    html! {
-        <figure class={classes!("leases", leases.is_empty().then_some("bare"))}>
-            <figcaption>{ lang.say("Leases: what ends when nobody renews it", "租约：不续约就会到期") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::leases_label(scene.world, lang)}>
-                { for rows.iter().enumerate().map(|(i, row)| {
-                    let y = TOP + ROW * i as f64;
-                    match row {
-                        Row::Alive(id, lease) => alive_row(y, *id, lease, scene),
-                        Row::Ended(ended) => ended_row(y, ended, scene),
-                    }
-                }) }
-                if more > 0 {
-                    <text class="q" aria-hidden="true" x="8" y={(bottom + 14.0).to_string()}>{ words::more_leases(more, lang) }</text>
+    let caption = lang.say(
+        "Leases: what ends when nobody renews it",
+        "租约：不续约就会到期",
+    );
+    let body = html! {
+        <>
+            { for rows.iter().enumerate().map(|(i, row)| {
+                let y = TOP + ROW * i as f64;
+                match row {
+                    Row::Alive(id, lease) => alive_row(y, *id, lease, scene),
+                    Row::Ended(ended) => ended_row(y, ended, scene),
                 }
-            </svg>
-        </figure>
-    }
+            }) }
+            if more > 0 {
+                <text class="q" aria-hidden="true" x="8" y={(bottom + 14.0).to_string()}>{ words::more_leases(more, lang) }</text>
+            }
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, height),
+        words::leases_label(scene.world, lang),
+        body,
+    );
+    draw::figure(
+        classes!("leases", leases.is_empty().then_some("bare")),
+        caption,
+        picture,
+    )
 }
 
 fn alive_row(y: f64, id: i64, lease: &Lease, scene: &Scene<Etcd>) -> Html {
@@ -72,7 +83,7 @@ fn alive_row(y: f64, id: i64, lease: &Lease, scene: &Scene<Etcd>) -> Html {
     let (mid, end) = (y + 15.0, RAIL.0 + share * (RAIL.1 - RAIL.0));
     let drawing = html! {
         <g class="lease">
-            <rect class="reach" x="2" y={y.to_string()} width={(WIDTH - 4.0).to_string()} height={(ROW - 4.0).to_string()} />
+            { draw::rect("reach", (2, y), (WIDTH - 4.0, ROW - 4.0)) }
             <path class="spent" d={format!("M{end} {mid}H{}", RAIL.1)} />
             if share > 0.0 { <path class="time" d={format!("M{} {mid}H{end}", RAIL.0)} /> }
             <path class="line" d={format!("M{end} {}v18", mid - 9.0)} />
@@ -83,8 +94,8 @@ fn alive_row(y: f64, id: i64, lease: &Lease, scene: &Scene<Etcd>) -> Html {
         <>
             { thing(scene, lease_id(id), words::lease_label(id, lease, now, lang), drawing) }
             <g class="letters" aria-hidden="true">
-                <text class="m" x="8" y={(y + 19.0).to_string()}>{ words::lease(id) }</text>
-                <text class="q" x={TIME.to_string()} y={(y + 19.0).to_string()}>{ words::left_of(lease, now, lang) }</text>
+                { draw::text("m", (8, y + 19.0), words::lease(id)) }
+                { draw::text("q", (TIME, y + 19.0), words::left_of(lease, now, lang)) }
                 { keys_of(y, &keys, false, scene) }
             </g>
         </>
@@ -99,8 +110,8 @@ fn ended_row(y: f64, ended: &Ended, scene: &Scene<Etcd>) -> Html {
             <path class="spent" d={format!("M{} {mid}H{}", RAIL.0, RAIL.1)} />
             <path class="line" d={format!("M{} {}l12 12m0-12l-12 12", RAIL.1 - 6.0, mid - 6.0)} />
             <g aria-hidden="true">
-                <text class="m" x="8" y={(y + 19.0).to_string()}>{ words::lease(ended.id) }</text>
-                <text class="t13 group" x={TIME.to_string()} y={(y + 19.0).to_string()}>{ words::how_ended(ended, scene.lang) }</text>
+                { draw::text("m", (8, y + 19.0), words::lease(ended.id)) }
+                { draw::text("t13 group", (TIME, y + 19.0), words::how_ended(ended, scene.lang)) }
                 { keys_of(y, &keys, true, scene) }
             </g>
         </g>
@@ -113,19 +124,19 @@ fn keys_of(y: f64, keys: &[&Bytes], gone: bool, scene: &Scene<Etcd>) -> Html {
     let more = keys.len().saturating_sub(KEYS_MAX);
     let at = |i: usize| KEYS + i as f64 * (w + 6.0);
     if keys.is_empty() {
-        return html! { <text class="q" x={KEYS.to_string()} y={(y + 19.0).to_string()}>{ words::no_keys(scene.lang) }</text> };
+        return draw::text("q", (KEYS, y + 19.0), words::no_keys(scene.lang));
     }
     html! {
         <>
             { for keys.iter().take(KEYS_MAX).enumerate().map(|(i, key)| html! {
                 <g class={classes!("version", gone.then_some("buffered"))}>
-                    <rect x={at(i).to_string()} y={(y + 4.0).to_string()} width={w.to_string()} height={h.to_string()} />
-                    <text class="mid m" x={(at(i) + w / 2.0).to_string()} y={(y + 19.0).to_string()}>{ words::short_key(key, 8) }</text>
+                    { draw::rect("", (at(i), y + 4.0), (w, h)) }
+                    { draw::text("mid m", (at(i) + w / 2.0, y + 19.0), words::short_key(key, 8)) }
                     if gone { <path class="thin" d={format!("M{} {}l{w} {}", at(i), y + 4.0 + h, -h)} /> }
                 </g>
             }) }
             if more > 0 {
-                <text class="q" x={(at(KEYS_MAX) - 2.0).to_string()} y={(y + 19.0).to_string()}>{ format!("+{more}") }</text>
+                { draw::text("q", (at(KEYS_MAX) - 2.0, y + 19.0), format!("+{more}")) }
             }
         </>
     }

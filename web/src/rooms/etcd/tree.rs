@@ -9,7 +9,7 @@ use mvcc::watch::interval_tree::{End, Node};
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 const WIDTH: f64 = 690.0;
 const BOX: (f64, f64) = (112.0, 46.0);
@@ -71,12 +71,11 @@ fn group(
     html! {
         <figure class="tree" tabindex="0">
             <figcaption>{ name }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="img" aria-label={label}>
+            { draw::image("", (WIDTH, height), label, html! { <>
                 { keys(group, key, watching, scene) }
                 { for placed.iter().enumerate().map(|(i, it)| edge(i, it, &placed)) }
                 { for placed.iter().enumerate().map(|(i, it)| range(x(i, placed.len()), it, watching, scene)) }
-            </svg>
+            </> }) }
         </figure>
     }
 }
@@ -173,10 +172,10 @@ fn range(x: f64, it: &Placed, watching: &[Watching], scene: &Scene<Etcd>) -> Htm
     let names = names(node.watchers.iter(), watching, scene);
     html! {
         <g class={classes!("range", class)}>
-            <rect x={(x - BOX.0 / 2.0).to_string()} y={y.to_string()} width={BOX.0.to_string()} height={BOX.1.to_string()} />
-            <text class="mid m" x={x.to_string()} y={(y + 14.0).to_string()}>{ format!("[{}, {})", words::short(&node.start, 6), end(&node.end)) }</text>
-            <text class="mid" x={x.to_string()} y={(y + 27.0).to_string()}>{ words::short(names.as_bytes(), 15) }</text>
-            <text class="mid q" x={x.to_string()} y={(y + 40.0).to_string()}>{ words::furthest(&end(&node.max_end), lang) }</text>
+            { draw::rect("", (x - BOX.0 / 2.0, y), (BOX.0, BOX.1)) }
+            { draw::text("mid m", (x, y + 14.0), format!("[{}, {})", words::short(&node.start, 6), end(&node.end))) }
+            { draw::text("mid", (x, y + 27.0), words::short(names.as_bytes(), 15)) }
+            { draw::text("mid q", (x, y + 40.0), words::furthest(&end(&node.max_end), lang)) }
         </g>
     }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::view::View;
 use super::{key_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 use labs::etcd::Etcd;
 
@@ -36,41 +36,48 @@ pub(super) fn draw(view: &View, scene: &Scene<Etcd>) -> Html {
     ];
     let height = heights[0].max(heights[1]) + 24.0;
     let followed = followed(view, scene.pointed);
-    html! {
-        <figure class="two-steps">
-            <figcaption>{ lang.say("Reading in two steps: the index leads to a revision, the revision to a row", "读取分两步：从索引到版本号，从版本号到行") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::two_steps_label(view, lang)}>
-                <g aria-hidden="true">
-                    <text class="q" x="8" y="18">
-                        <tspan class="t14">{ lang.say("Key index", "键索引") }</tspan>
-                        <tspan dx="8">{ lang.say("in memory, a B-tree", "在内存里，B 树") }</tspan>
-                    </text>
-                    <text class="q" x={ROWS.to_string()} y="18">
-                        <tspan class="t14">{ lang.say("Backend", "后端") }</tspan>
-                        <tspan dx="8">{ lang.say("rows in order of revision bytes", "行按版本号的字节排列") }</tspan>
-                    </text>
-                    { for view.rows.iter().enumerate().map(|(i, (id, row))| {
-                        let marked = followed.is_some_and(|key| *key.key() == row.kv.key);
-                        backend_row(row, row_y(view, i), marked, view.store.backend().is_committed(*id), lang)
-                    }) }
-                    { buffer_line(view, lang) }
-                    if view.earlier > 0 {
-                        <text class="q" x={ROWS.to_string()} y={(height - 6.0).to_string()}>{ words::earlier_rows(view.earlier, lang) }</text>
-                    }
-                    if let Some(key) = followed { { ways(view, key) } }
-                </g>
-                { for view.keys.iter().enumerate().map(|(line, key)| {
-                    html! {
-                        <>
-                            { thing(scene, key_id(key.key()), words::key_label(key, lang), index_line(line)) }
-                            { versions(view, line, key) }
-                        </>
-                    }
+    let caption = lang.say(
+        "Reading in two steps: the index leads to a revision, the revision to a row",
+        "读取分两步：从索引到版本号，从版本号到行",
+    );
+    let body = html! {
+        <>
+            <g aria-hidden="true">
+                <text class="q" x="8" y="18">
+                    <tspan class="t14">{ lang.say("Key index", "键索引") }</tspan>
+                    <tspan dx="8">{ lang.say("in memory, a B-tree", "在内存里，B 树") }</tspan>
+                </text>
+                <text class="q" x={ROWS.to_string()} y="18">
+                    <tspan class="t14">{ lang.say("Backend", "后端") }</tspan>
+                    <tspan dx="8">{ lang.say("rows in order of revision bytes", "行按版本号的字节排列") }</tspan>
+                </text>
+                { for view.rows.iter().enumerate().map(|(i, (id, row))| {
+                    let marked = followed.is_some_and(|key| *key.key() == row.kv.key);
+                    backend_row(row, row_y(view, i), marked, view.store.backend().is_committed(*id), lang)
                 }) }
-            </svg>
-        </figure>
-    }
+                { buffer_line(view, lang) }
+                if view.earlier > 0 {
+                    { draw::text("q", (ROWS, height - 6.0), words::earlier_rows(view.earlier, lang)) }
+                }
+                if let Some(key) = followed { { ways(view, key) } }
+            </g>
+            { for view.keys.iter().enumerate().map(|(line, key)| {
+                html! {
+                    <>
+                        { thing(scene, key_id(key.key()), words::key_label(key, lang), index_line(line)) }
+                        { versions(view, line, key) }
+                    </>
+                }
+            }) }
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, height),
+        words::two_steps_label(view, lang),
+        body,
+    );
+    draw::figure("two-steps", caption, picture)
 }
 
 /// The key whose ways are drawn: the one pointed at, or the one that changed last.
@@ -105,14 +112,14 @@ fn backend_row(row: &Row, y: f64, marked: bool, committed: bool, lang: Lang) -> 
     let tombstone = row.kv.is_tombstone();
     html! {
         <g class={classes!("backend-row", marked.then_some("marked"), (!committed).then_some("buffered"))}>
-            <rect x={ROWS.to_string()} y={y.to_string()} width={(WIDTH - ROWS).to_string()} height={(ROW - 2.0).to_string()} />
-            <text class="m" x={(ROWS + 8.0).to_string()} y={text.clone()}>{ words::revision_bytes(row.revision(), tombstone) }</text>
-            <text class="m" x={(ROWS + 130.0).to_string()} y={text.clone()}>{ words::short_key(&row.kv.key, 8) }</text>
+            { draw::rect("", (ROWS, y), (WIDTH - ROWS, ROW - 2.0)) }
+            { draw::text("m", (ROWS + 8.0, text.clone()), words::revision_bytes(row.revision(), tombstone)) }
+            { draw::text("m", (ROWS + 130.0, text.clone()), words::short_key(&row.kv.key, 8)) }
             if tombstone {
-                <text class="q" x={(ROWS + 198.0).to_string()} y={text}>{ lang.say("tombstone", "墓碑") }</text>
+                { draw::text("q", (ROWS + 198.0, text), lang.say("tombstone", "墓碑")) }
             } else {
-                <text class="m" x={(ROWS + 198.0).to_string()} y={text.clone()}>{ words::short_value(&row.kv.value, 5) }</text>
-                <text class="q" x={(ROWS + 246.0).to_string()} y={text}>{ words::created(&row.kv, lang) }</text>
+                { draw::text("m", (ROWS + 198.0, text.clone()), words::short_value(&row.kv.value, 5)) }
+                { draw::text("q", (ROWS + 246.0, text), words::created(&row.kv, lang)) }
             }
             <path class="rule" d={format!("M{ROWS} {below}H{WIDTH}")} />
         </g>
@@ -129,9 +136,7 @@ fn buffer_line(view: &View, lang: Lang) -> Html {
     html! {
         <>
             <path class="line" d={format!("M{ROWS} {y}H{WIDTH}M{ROWS} {}H{WIDTH}", y + 3.0)} />
-            <text class="q" x={(ROWS + 8.0).to_string()} y={(y + 18.0).to_string()}>
-                { lang.say("buffer: can be read, is on disk with the next commit", "缓冲：已经可读，下一次提交时落盘") }
-            </text>
+            { draw::text("q", (ROWS + 8.0, y + 18.0), lang.say("buffer: can be read, is on disk with the next commit", "缓冲：已经可读，下一次提交时落盘")) }
         </>
     }
 }
@@ -159,16 +164,16 @@ fn versions(view: &View, line: usize, key: &KeyIndex) -> Html {
     let boxes = boxes(line, key);
     html! {
         <g class="index-line letters">
-            <text class="m t13" x="8" y={(y + 16.0).to_string()}>{ words::key_end(key.key(), 7) }</text>
+            { draw::text("m t13", (8, y + 16.0), words::key_end(key.key(), 7)) }
             if boxes.len() < key.entries().len() {
-                <text class="q" x={(NAME - 2.0).to_string()} y={(y + 16.0).to_string()}>{ "…" }</text>
+                { draw::text("q", (NAME - 2.0, y + 16.0), "…") }
             }
             { for boxes.iter().map(|(x, y, entry)| {
                 let committed = view.store.backend().is_committed(entry.row());
                 html! {
                     <g class={classes!("version", (!committed).then_some("buffered"))}>
-                        <rect x={x.to_string()} y={y.to_string()} width={BOX.0.to_string()} height={BOX.1.to_string()} />
-                        <text class="mid m" x={(x + BOX.0 / 2.0).to_string()} y={(y + 16.0).to_string()}>{ words::version(entry) }</text>
+                        { draw::rect("", (x, y), (BOX.0, BOX.1)) }
+                        { draw::text("mid m", (x + BOX.0 / 2.0, y + 16.0), words::version(entry)) }
                         if entry.is_tombstone() {
                             // The wall behind a life.
                             <path class="line" d={format!("M{} {}v{}", x + BOX.0 + GAPS.1 / 2.0, y - 2.0, BOX.1 + 4.0)} />
@@ -183,9 +188,7 @@ fn versions(view: &View, line: usize, key: &KeyIndex) -> Html {
 /// The ground of a line of the index: all of it can be pointed at.
 fn reach(line: usize, class: &'static str) -> Html {
     let y = TOP + KEY * line as f64 - 6.0;
-    html! {
-        <rect {class} x="0" y={y.to_string()} width={(ROWS - 20.0).to_string()} height={(KEY - 6.0).to_string()} />
-    }
+    draw::rect(class, (0, y), (ROWS - 20.0, KEY - 6.0))
 }
 
 /// Lines from the versions of one key to their rows. Each leaves in a lane of its own between two lines of the index, the

@@ -19,7 +19,7 @@ use mvcc::watch::Place;
 use yew::prelude::*;
 
 use super::{watcher_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 690.0;
 /// Where the rails begin and end: the oldest revision that matters, and where the store is.
@@ -110,44 +110,50 @@ pub(super) fn draw(scene: &Scene<Etcd>) -> Html {
     }
     let bottom = y;
     let hatch = format!("{}-past", scene.id);
-    html! {
-        <figure class="watchers">
-            <figcaption>{ lang.say("Watchers: how far the server has told each of them", "Watcher：服务器已经通知到哪个版本号") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {}", bottom + 6.0)} width={WIDTH.to_string()} height={(bottom + 6.0).to_string()}
-                role="group" aria-label={words::watchers_label(&watching, lang)}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
-                <g aria-hidden="true">
-                    if compacted > rail.low {
-                        <rect class="gone" x={RAIL.0.to_string()} y={(TOP - 8.0).to_string()} width={(rail.x(compacted) - RAIL.0).to_string()}
-                            height={(bottom - TOP + 8.0).to_string()} fill={format!("url(#{hatch})")} />
-                    }
-                    <text class="q" x="8" y="18">{ lang.say("revision", "版本号") }</text>
-                    <text class="q mid" x={RAIL.0.to_string()} y="18">{ rail.low.max(1) }</text>
-                    if compacted > rail.low {
-                        // Between its neighbours, wherever the hatching ends.
-                        <text class="q mid" x={rail.x(compacted).clamp(RAIL.0 + 78.0, RAIL.1 - 108.0).to_string()} y="18">{ words::compacted_here(compacted, lang) }</text>
-                    }
-                    <text class="mid acct" x={RAIL.1.to_string()} y="18">{ words::store_at(rail.high, lang) }</text>
-                    <path class="acc" d={format!("M{} 26V{bottom}", RAIL.1)} />
-                </g>
-                { for rows }
-            </svg>
-            { legend(scene) }
-        </figure>
-    }
+    let caption = lang.say(
+        "Watchers: how far the server has told each of them",
+        "Watcher：服务器已经通知到哪个版本号",
+    );
+    let body = html! {
+        <>
+            { draw::hatch(&hatch) }
+            <g aria-hidden="true">
+                if compacted > rail.low {
+                    <rect class="gone" x={RAIL.0.to_string()} y={(TOP - 8.0).to_string()} width={(rail.x(compacted) - RAIL.0).to_string()}
+                        height={(bottom - TOP + 8.0).to_string()} fill={format!("url(#{hatch})")} />
+                }
+                { draw::text("q", (8, 18), lang.say("revision", "版本号")) }
+                { draw::text("q mid", (RAIL.0, 18), rail.low.max(1)) }
+                if compacted > rail.low {
+                    // Between its neighbours, wherever the hatching ends.
+                    { draw::text("q mid", (rail.x(compacted).clamp(RAIL.0 + 78.0, RAIL.1 - 108.0), 18), words::compacted_here(compacted, lang)) }
+                }
+                { draw::text("mid acct", (RAIL.1, 18), words::store_at(rail.high, lang)) }
+                <path class="acc" d={format!("M{} 26V{bottom}", RAIL.1)} />
+            </g>
+            { for rows }
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, bottom + 6.0),
+        words::watchers_label(&watching, lang),
+        body,
+    );
+    draw::figure(
+        "watchers",
+        caption,
+        html! { <>{ picture }{ legend(scene) }</> },
+    )
 }
 
 fn heading(y: f64, place: Place, note: String, scene: &Scene<Etcd>) -> Html {
     let (name, about) = words::group(place, scene.lang);
     html! {
         <g aria-hidden="true">
-            <text class="t13 group" x="8" y={(y + 18.0).to_string()}>{ name }</text>
-            <text class="q" x="92" y={(y + 18.0).to_string()}>{ about }</text>
-            <text class="q" x={(RAIL.0 + 12.0).to_string()} y={(y + 18.0).to_string()}>{ note }</text>
+            { draw::text("t13 group", (8, y + 18.0), name) }
+            { draw::text("q", (92, y + 18.0), about) }
+            { draw::text("q", (RAIL.0 + 12.0, y + 18.0), note) }
             <path class="link" d={format!("M8 {}H{WIDTH}", y + 1.0)} />
         </g>
     }
@@ -164,7 +170,7 @@ fn told_everything(y: f64, watching: &[&Watching], scene: &Scene<Etcd>) -> Html 
         let letters = 20 - name.chars().count();
         let drawing = html! {
             <g class="watcher">
-                <rect class="reach" x={x.to_string()} y={y.to_string()} width={(CHIP.0 - 6.0).to_string()} height={(CHIP.1 - 2.0).to_string()} />
+                { draw::rect("reach", (x, y), (CHIP.0 - 6.0, CHIP.1 - 2.0)) }
                 <path class="told" d={format!("M{} {}h10", x + 4.0, y + 10.0)} />
             </g>
         };
@@ -189,12 +195,12 @@ fn watcher(y: f64, it: &Watching, rail: &Rail, scene: &Scene<Etcd>) -> Html {
         <>
             { thing(scene, watcher_id(it), label, progress(y, it, rail)) }
             <g class="letters" aria-hidden="true">
-                <text class="m t13 group" x="20" y={above.clone()}>{ words::short(words::terminal(it.terminal, lang).as_bytes(), 8) }</text>
-                <text class="m" x="92" y={above.clone()}>{ words::next(it.next, lang) }</text>
+                { draw::text("m t13 group", (20, above.clone()), words::short(words::terminal(it.terminal, lang).as_bytes(), 8)) }
+                { draw::text("m", (92, above.clone()), words::next(it.next, lang)) }
                 if !it.unread.is_empty() {
-                    <text class="q" x="178" y={above}>{ unread }</text>
+                    { draw::text("q", (178, above), unread) }
                 }
-                <text class="m" x="20" y={below}>{ words::short(range(it.watcher).as_bytes(), 30) }</text>
+                { draw::text("m", (20, below), words::short(range(it.watcher).as_bytes(), 30)) }
             </g>
         </>
     }
@@ -209,11 +215,11 @@ fn progress(y: f64, it: &Watching, rail: &Rail) -> Html {
     let given = rail.x(it.next.min(rail.high + 1) - 1);
     html! {
         <g class="watcher">
-            <rect class="reach" x="8" y={(y - 1.0).to_string()} width={(WIDTH - 10.0).to_string()} height={(ROW - 2.0).to_string()} />
+            { draw::rect("reach", (8, y - 1.0), (WIDTH - 10.0, ROW - 2.0)) }
             if given < RAIL.1 { <path class="untold" d={format!("M{given} {mid}H{}", RAIL.1)} /> }
             if read > began { <path class="told" d={format!("M{began} {mid}H{read}")} /> }
             if !it.unread.is_empty() {
-                <rect class="unread" x={read.to_string()} y={(mid - 6.0).to_string()} width={(given - read).max(6.0).to_string()} height="12" />
+                { draw::rect("unread", (read, mid - 6.0), ((given - read).max(6.0), 12)) }
             }
             <path class="line" d={format!("M{given} {}v18", mid - 9.0)} />
         </g>
@@ -226,7 +232,7 @@ fn legend(scene: &Scene<Etcd>) -> Html {
     let sign = |drawing: Html, words: &'static str| {
         html! {
             <span>
-                <svg class="st" viewBox="0 0 20 16" width="20" height="16" aria-hidden="true"><g class="watcher">{ drawing }</g></svg>
+                { draw::symbol((20, 16), html! { <g class="watcher">{ drawing }</g> }) }
                 { words }
             </span>
         }

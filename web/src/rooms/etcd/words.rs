@@ -5,6 +5,7 @@ use mvcc::watch::{Group, Place};
 use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
 
 use super::view::View;
+use crate::rooms::draw;
 use crate::words::{Lang, plural};
 
 const LEASE_KEYS_MAX: usize = 4;
@@ -19,12 +20,7 @@ pub(super) fn whole(bytes: &[u8]) -> String {
 
 /// The same, cut where a box ends.
 pub(super) fn short(bytes: &[u8], letters: usize) -> String {
-    let text = whole(bytes);
-    if text.chars().count() <= letters {
-        return text;
-    }
-    let cut: String = text.chars().take(letters - 1).collect();
-    cut + "…"
+    draw::truncated(&whole(bytes), letters)
 }
 
 /// A key, cut in its middle: keys that begin alike are told apart by their ends.

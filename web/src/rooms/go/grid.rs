@@ -7,7 +7,7 @@ use labs::go::{GoWorld, overwrites};
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 690.0;
 /// Columns that have room side by side, and steps that are drawn.
@@ -45,66 +45,70 @@ pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
     let is_over = machine.outcome().is_some();
     let bottom = HEAD + ROW * (steps.len() - first) as f64;
     let height = bottom + if is_over { 6.0 } else { NEXT + 8.0 };
-    html! {
-        <figure>
-            <figcaption>{ words::grid_title(world, machine, columns.len(), lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::grid_label(steps.len(), lang)}>
-                { for columns.iter().enumerate().map(|(column, &at)| {
-                    let standing = machine.goroutines()[at].standing;
-                    let class = match standing {
-                        Standing::Ready => "ready",
-                        Standing::Over => "over",
-                        Standing::Waits(_) | Standing::Asleep => "waits",
+    let caption = words::grid_title(world, machine, columns.len(), lang);
+    let body = html! {
+        <>
+            { for columns.iter().enumerate().map(|(column, &at)| {
+                let standing = machine.goroutines()[at].standing;
+                let class = match standing {
+                    Standing::Ready => "ready",
+                    Standing::Over => "over",
+                    Standing::Waits(_) | Standing::Asleep => "waits",
+                };
+                let drawing = html! {
+                    <g class={classes!("goroutine", class)}>
+                        { draw::rect("", (x(column), 2), (width, HEAD - 8.0)) }
+                        if !is_over && standing != Standing::Over {
+                            { draw::rect("next", (x(column), bottom + 3.0), (width, NEXT)) }
+                        }
+                    </g>
+                };
+                thing(scene, format!("g{}", at + 1), words::goroutine(machine, at, lang), drawing)
+            }) }
+            <g class="letters" aria-hidden="true">
+                { for columns.iter().enumerate().map(|(column, &at)| head(machine, at, x(column), width, scene)) }
+                { for steps[first..].iter().zip(&lost[first..]).enumerate().filter_map(|(row, (step, lost))| {
+                    let column = columns.iter().position(|&at| at == step.goroutine)?;
+                    let y = HEAD + ROW * row as f64;
+                    let text = match lost {
+                        Some(lost) => words::overwrites(&step.did, lost, lang),
+                        None => labs::go::act(&step.did, lang),
                     };
-                    let drawing = html! {
-                        <g class={classes!("goroutine", class)}>
-                            <rect x={x(column).to_string()} y="2" width={width.to_string()} height={(HEAD - 8.0).to_string()} />
-                            if !is_over && standing != Standing::Over {
-                                <rect class="next" x={x(column).to_string()} y={(bottom + 3.0).to_string()} width={width.to_string()} height={NEXT.to_string()} />
-                            }
+                    let class = match (&step.did, lost) {
+                        (_, Some(_)) | (Act::Fails(_), _) => "step lost",
+                        (Act::Writes(..), _) => "step writes",
+                        _ => "step",
+                    };
+                    Some(html! {
+                        <g {class}>
+                            <path class="link" d={format!("M2 {0}H{1}", y + ROW - 1.0, WIDTH - 2.0)} />
+                            { draw::rect("", (x(column), y + 2.0), (width, ROW - 5.0)) }
+                            { draw::text("t13", (x(column) + 7.0, y + 16.5), words::fit(&text, width - 12.0)) }
                         </g>
-                    };
-                    thing(scene, format!("g{}", at + 1), words::goroutine(machine, at, lang), drawing)
+                    })
                 }) }
-                <g class="letters" aria-hidden="true">
-                    { for columns.iter().enumerate().map(|(column, &at)| head(machine, at, x(column), width, scene)) }
-                    { for steps[first..].iter().zip(&lost[first..]).enumerate().filter_map(|(row, (step, lost))| {
-                        let column = columns.iter().position(|&at| at == step.goroutine)?;
-                        let y = HEAD + ROW * row as f64;
-                        let text = match lost {
-                            Some(lost) => words::overwrites(&step.did, lost, lang),
-                            None => labs::go::act(&step.did, lang),
-                        };
-                        let class = match (&step.did, lost) {
-                            (_, Some(_)) | (Act::Fails(_), _) => "step lost",
-                            (Act::Writes(..), _) => "step writes",
-                            _ => "step",
-                        };
-                        Some(html! {
-                            <g {class}>
-                                <path class="link" d={format!("M2 {0}H{1}", y + ROW - 1.0, WIDTH - 2.0)} />
-                                <rect x={x(column).to_string()} y={(y + 2.0).to_string()} width={width.to_string()} height={(ROW - 5.0).to_string()} />
-                                <text class="t13" x={(x(column) + 7.0).to_string()} y={(y + 16.5).to_string()}>{ words::fit(&text, width - 12.0) }</text>
-                            </g>
-                        })
-                    }) }
-                    if !is_over {
-                        { for columns.iter().enumerate().map(|(column, &at)| next(scene, machine, at, (x(column), bottom + 3.0), width)) }
-                    }
-                </g>
-            </svg>
-        </figure>
-    }
+                if !is_over {
+                    { for columns.iter().enumerate().map(|(column, &at)| next(scene, machine, at, (x(column), bottom + 3.0), width)) }
+                }
+            </g>
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, height),
+        words::grid_label(steps.len(), lang),
+        body,
+    );
+    draw::figure("", caption, picture)
 }
 
 fn head(machine: &Machine<'_>, at: usize, x: f64, width: f64, scene: &Scene<GoWorld>) -> Html {
     let goroutine = &machine.goroutines()[at];
     html! {
         <>
-            <text class="t14" x={(x + 7.0).to_string()} y="17">{ format!("g{}", at + 1) }</text>
-            <text class="q m" x={(x + 34.0).to_string()} y="17">{ words::fit(goroutine.function, width - 40.0) }</text>
-            <text class="q" x={(x + 7.0).to_string()} y="32">{ words::fit(&words::standing(goroutine.standing, scene.lang), width - 12.0) }</text>
+            { draw::text("t14", (x + 7.0, 17), format!("g{}", at + 1)) }
+            { draw::text("q m", (x + 34.0, 17), words::fit(goroutine.function, width - 40.0)) }
+            { draw::text("q", (x + 7.0, 32), words::fit(&words::standing(goroutine.standing, scene.lang), width - 12.0)) }
         </>
     }
 }
@@ -127,8 +131,8 @@ fn next(
     };
     html! {
         <>
-            <text class="m" x={(x + 7.0).to_string()} y={(y + 18.0).to_string()}>{ words::fit_mono(source, width - 12.0) }</text>
-            <text class="q" x={(x + 7.0).to_string()} y={(y + 35.0).to_string()}>{ words::fit(&then, width - 12.0) }</text>
+            { draw::text("m", (x + 7.0, y + 18.0), words::fit_mono(source, width - 12.0)) }
+            { draw::text("q", (x + 7.0, y + 35.0), words::fit(&then, width - 12.0)) }
         </>
     }
 }

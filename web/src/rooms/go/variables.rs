@@ -5,7 +5,7 @@ use labs::go::GoWorld;
 use yew::prelude::*;
 
 use super::{shown, variable_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 
 const WIDTH: f64 = 690.0;
@@ -19,34 +19,33 @@ pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
         return html! {};
     }
     let height = BOX.1 + 4.0;
-    html! {
-        <figure>
-            <figcaption>{ lang.say("Shared by all goroutines", "所有 goroutine 共享") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={lang.say("Variables", "变量")}>
+    let caption = lang.say("Shared by all goroutines", "所有 goroutine 共享");
+    let body = html! {
+        <>
+            { for variables.iter().enumerate().map(|(i, (name, value))| {
+                let x = 2.0 + STEP * i as f64;
+                let drawing = html! {
+                    <g class="shared">
+                        { draw::rect("", (x, 2), (BOX.0, BOX.1)) }
+                    </g>
+                };
+                thing(scene, variable_id(name), words::variable(name, value, machine, lang), drawing)
+            }) }
+            <g class="letters" aria-hidden="true">
                 { for variables.iter().enumerate().map(|(i, (name, value))| {
-                    let x = 2.0 + STEP * i as f64;
-                    let drawing = html! {
-                        <g class="shared">
-                            <rect x={x.to_string()} y="2" width={BOX.0.to_string()} height={BOX.1.to_string()} />
-                        </g>
-                    };
-                    thing(scene, variable_id(name), words::variable(name, value, machine, lang), drawing)
+                    let x = 10.0 + STEP * i as f64;
+                    html! {
+                        <>
+                            { draw::text("q m", (x, 18), words::fit(name, BOX.0 - 14.0)) }
+                            { draw::text("t14", (x, 38), words::fit(&words::value(value, machine, lang), BOX.0 - 14.0)) }
+                        </>
+                    }
                 }) }
-                <g class="letters" aria-hidden="true">
-                    { for variables.iter().enumerate().map(|(i, (name, value))| {
-                        let x = 10.0 + STEP * i as f64;
-                        html! {
-                            <>
-                                <text class="q m" x={x.to_string()} y="18">{ words::fit(name, BOX.0 - 14.0) }</text>
-                                <text class="t14" x={x.to_string()} y="38">{ words::fit(&words::value(value, machine, lang), BOX.0 - 14.0) }</text>
-                            </>
-                        }
-                    }) }
-                </g>
-            </svg>
-        </figure>
-    }
+            </g>
+        </>
+    };
+    let picture = draw::picture("", (WIDTH, height), lang.say("Variables", "变量"), body);
+    draw::figure("", caption, picture)
 }
 
 /// What the program has printed, and how it failed.

@@ -7,6 +7,7 @@ use labs::ids::{Command, Event, IdWorld, Issued, Wanted};
 use lesson::{Entry, Tell};
 
 use super::words;
+use crate::rooms::draw;
 use crate::words::Lang;
 
 /// A line is cut here: about as much as stands beside a stage without a break.
@@ -49,7 +50,7 @@ pub(super) fn moment(entry: &Entry<IdWorld>, lang: Lang) -> String {
     {
         told.push(chosen(policy.name(), does(policy, lang), lang));
     }
-    words::cut(&told.join(lang.say("; ", "；")), LETTERS)
+    draw::truncated(&told.join(lang.say("; ", "；")), LETTERS)
 }
 
 fn shortly(event: &Event, lang: Lang) -> String {

@@ -7,7 +7,7 @@ use ids::{Layout, calendar};
 use yew::prelude::*;
 
 use super::{field_id, words};
-use crate::rooms::pointable;
+use crate::rooms::{draw, pointable};
 use crate::words::Lang;
 
 /// The parts of an id, from the highest bit.
@@ -145,7 +145,7 @@ pub(super) fn Ribbon(props: &RibbonProps) -> Html {
                 <svg ref={node} class="st" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} width={WIDTH.to_string()} height={HEIGHT.to_string()}
                     role="group" aria-label={words::ribbon_label(layout, lang)}
                     {onpointermove} {onpointerup} {onpointercancel}>
-                    <rect class="sign" x={LEFT.to_string()} y={TOP.to_string()} width={CELL.to_string()} height={HIGH.to_string()} />
+                    { draw::rect("sign", (LEFT, TOP), (CELL, HIGH)) }
                     { for FIELDS.iter().map(|field| shown(field)) }
                     <g class="letters" aria-hidden="true">
                         { draw_bits(props.id) }
@@ -231,10 +231,11 @@ fn reach(field: &str, layout: Layout) -> (i32, i32) {
 
 fn draw_field(field: &'static str, layout: Layout) -> Html {
     let (from, to) = reach(field, layout);
-    html! {
-        <rect class={classes!("field", field)} x={x(from).to_string()} y={TOP.to_string()}
-            width={(x(to) - x(from)).to_string()} height={HIGH.to_string()} />
-    }
+    draw::rect(
+        classes!("field", field),
+        (x(from), TOP),
+        (x(to) - x(from), HIGH),
+    )
 }
 
 /// The bits of an id; of none, a dot each.
@@ -245,9 +246,7 @@ fn draw_bits(id: Option<i64>) -> Html {
     };
     html! {
         <>
-            { for (0..64).map(|i| html! {
-                <text class="m mid bit" x={(x(i) + CELL / 2.0).to_string()} y={(TOP + 21.5).to_string()}>{ bit(i) }</text>
-            }) }
+            { for (0..64).map(|i| draw::text("m mid bit", (x(i) + CELL / 2.0, TOP + 21.5), bit(i))) }
             { for (0..=8).map(|byte| html! {
                 <path class="thin" d={format!("M{} {BOTTOM}v4", x(8 * byte))} />
             }) }
@@ -276,15 +275,15 @@ fn draw_words(layout: Layout, id: Option<i64>, lang: Lang) -> Html {
     let second = BOTTOM + 69.0;
     html! {
         <>
-            <text class="t14" x={x(from).to_string()} y={first.to_string()}>{ words::field("time", layout, lang) }</text>
-            <text class="mid t14" x={node_middle.to_string()} y={first.to_string()}>{ words::field("node", layout, lang) }</text>
-            <text class="end t14" x={x(64).to_string()} y={first.to_string()}>{ words::field("step", layout, lang) }</text>
+            { draw::text("t14", (x(from), first), words::field("time", layout, lang)) }
+            { draw::text("mid t14", (node_middle, first), words::field("node", layout, lang)) }
+            { draw::text("end t14", (x(64), first), words::field("step", layout, lang)) }
             if let (Some(parts), Some(id)) = (parts, id) {
                 <text class="q" x={x(from).to_string()} y={second.to_string()}>
                     <tspan class="long">{ format!("{} = ", parts.time) }</tspan>{ calendar::iso(layout.time_ms(id)) }
                 </text>
-                <text class="q mid" x={node_middle.to_string()} y={second.to_string()}>{ parts.node }</text>
-                <text class="q end" x={x(64).to_string()} y={second.to_string()}>{ parts.step }</text>
+                { draw::text("q mid", (node_middle, second), parts.node) }
+                { draw::text("q end", (x(64), second), parts.step) }
             }
         </>
     }
@@ -319,9 +318,9 @@ fn draw_handle(
     html! {
         <g class="handle" role="slider" tabindex="0" aria-label={label} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
             aria-valuenow={at.to_string()} aria-valuetext={words::split(layout, lang)} {onpointerdown} {onkeydown}>
-            <rect class="grip" x={(x(at) - 22.0).to_string()} y={reach.0.to_string()} width="44" height={reach.1.to_string()} />
+            { draw::rect("grip", (x(at) - 22.0, reach.0), (44, reach.1)) }
             <path class="acc" d={format!("M{} {}V{}", x(at), TOP.min(knob), BOTTOM.max(knob))} />
-            <circle class="knob" cx={x(at).to_string()} cy={knob.to_string()} r="8" />
+            { draw::circle("knob", (x(at), knob), 8) }
             <path class="arrows" d={format!("M{} {knob}l6 -5v10zM{} {knob}l-6 -5v10z", x(at) - 16.0, x(at) + 16.0)} />
         </g>
     }

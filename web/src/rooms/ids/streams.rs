@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::view::{COLUMNS, View};
 use super::{made_id, process_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const LEFT: f64 = 100.0;
 const COLUMN: f64 = 45.0;
@@ -32,14 +32,13 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>) -> Html {
     html! {
         <figure class="streams">
             <figcaption>{ lang.say("Ids as they are made, and sorted", "ID 的生成顺序与排序结果") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::streams_label(view, lang)}>
+            { draw::picture("", (WIDTH, height), words::streams_label(view, lang), html! { <>
                 <g aria-hidden="true">
-                    <text class="q" x="4" y="20">{ lang.say("true time, ms", "真实时间 ms") }</text>
+                    { draw::text("q", (4, 20), lang.say("true time, ms", "真实时间 ms")) }
                     { times(view, bottom) }
                     if made {
                         { sorted(view, bottom) }
-                        <text class="q" x="4" y={(bottom + FALL + 15.0).to_string()}>{ lang.say("sorted by id", "按 ID 排序") }</text>
+                        { draw::text("q", (4, bottom + FALL + 15.0), lang.say("sorted by id", "按 ID 排序")) }
                     }
                     { for view.rows.iter().enumerate().map(|(row, _)| html! {
                         <path class="link" d={format!("M{LEFT} {}H{}", y(row), WIDTH - 4.0)} />
@@ -49,9 +48,7 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>) -> Html {
                 </g>
                 { for view.rows.iter().enumerate().map(|(row, name)| {
                     let label = words::process_label(scene.world, name, lang);
-                    thing(scene, process_id(name), label, html! {
-                        <rect class="reach" x="2" y={(y(row) - 20.0).to_string()} width={(LEFT - 8.0).to_string()} height="40" />
-                    })
+                    thing(scene, process_id(name), label, draw::rect("reach", (2, y(row) - 20.0), (LEFT - 8.0, 40)))
                 }) }
                 { for view.columns.iter().enumerate().map(|(column, &place)| {
                     let issued = &scene.world.issued()[place];
@@ -65,13 +62,13 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>) -> Html {
                         let (x, y) = (x(column), y(row_of(view, issued)));
                         html! {
                             <>
-                                <text class="m mid" x={x.to_string()} y={(y - 3.0).to_string()}>{ words::tail(issued.parts.time) }</text>
-                                <text class="m mid q" x={x.to_string()} y={(y + 12.0).to_string()}>{ issued.parts.step }</text>
+                                { draw::text("m mid", (x, y - 3.0), words::tail(issued.parts.time)) }
+                                { draw::text("m mid q", (x, y + 12.0), issued.parts.step) }
                             </>
                         }
                     }) }
                 </g>
-            </svg>
+            </> }) }
             if made { { legend(scene) } }
             { waits(scene) }
             { reasons(view, scene) }
@@ -108,9 +105,9 @@ fn times(view: &View, bottom: f64) -> Html {
                     <>
                         if later {
                             <path class="thin" d={format!("M{left} 24V{bottom}")} />
-                            <text class="m" x={(left + 4.0).to_string()} y="20">{ ids[place].at }</text>
+                            { draw::text("m", (left + 4.0, 20), ids[place].at) }
                         }
-                        if gap { <text class="mid t14" x={left.to_string()} y={(TOP + 2.0).to_string()}>{ "⋯" }</text> }
+                        if gap { { draw::text("mid t14", (left, TOP + 2.0), "⋯") } }
                     </>
                 }
             }) }
@@ -125,7 +122,7 @@ fn made_box(view: &View, column: usize, issued: &Issued) -> Html {
     let twice = issued.earlier.is_some();
     html! {
         <g class={classes!("made", twice.then_some("twice"))}>
-            <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()} />
+            { draw::rect("", (left, top), (width, height)) }
             if twice {
                 <path class="cross" d={format!("M{} {}l10 10m-10 0l10 -10", left - 5.0, top - 5.0)} />
             }
@@ -168,9 +165,9 @@ fn sorted(view: &View, bottom: f64) -> Html {
                 html! {
                     <>
                         <path {class} d={format!("M{x0} {y0}V{bottom}C{x0} {} {x1} {} {x1} {top}", bottom + FALL / 2.0, bottom + FALL / 2.0)} />
-                        <rect class="slot" x={(x1 - 18.0).to_string()} y={top.to_string()} width="36" height={SORTED.to_string()} />
+                        { draw::rect("slot", (x1 - 18.0, top), (36, SORTED)) }
                         if same { <path class="same" d={format!("M{} {}h12m-12 4h12", x1 - COLUMN / 2.0 - 6.0, top + 8.0)} /> }
-                        <text class="mid q" x={x1.to_string()} y={(top + 14.5).to_string()}>{ words::cut(&issued.by, 5) }</text>
+                        { draw::text("mid q", (x1, top + 14.5), draw::truncated(&issued.by, 5)) }
                     </>
                 }
             }) }
@@ -185,13 +182,13 @@ fn named(view: &View, row: usize, name: &str, scene: &Scene<IdWorld>) -> Html {
     html! {
         <>
             <text class="t14" x="8" y={first.to_string()}>
-                { words::cut(name, 12) }
+                { draw::truncated(name, 12) }
                 if let Some(own) = words::own_policy(view.world, name).filter(|_| name.len() < 4) {
                     <tspan class="q" dx="6">{ own }</tspan>
                 }
             </text>
             { match view.world.processes().get(name) {
-                None => html! { <text class="q" x="8" y={second}>{ lang.say("gone", "已宕机") }</text> },
+                None => draw::text("q", (8, second), lang.say("gone", "已宕机")),
                 Some(process) => html! {
                     <text class="q" x="8" y={second}>
                         { words::node_of(process.generator.node(), lang) }
@@ -217,7 +214,9 @@ fn held(view: &View, scene: &Scene<IdWorld>) -> Html {
     let boxes = view.rows.iter().enumerate().filter_map(|(row, name)| {
         let queue = scene.world.processes().get(*name)?.queue;
         let (needs, sign) = match queue.filter(|queue| queue.calls > 0) {
-            Some(queue) if queue.calls > 1 => (words::tail(queue.until), format!("{} …", queue.calls)),
+            Some(queue) if queue.calls > 1 => {
+                (words::tail(queue.until), format!("{} …", queue.calls))
+            }
             Some(queue) => (words::tail(queue.until), "…".to_string()),
             None if refused(name) => ("–".to_string(), "×".to_string()),
             None => return None,
@@ -225,9 +224,9 @@ fn held(view: &View, scene: &Scene<IdWorld>) -> Html {
         let (x, y) = (x(column), y(row));
         Some(html! {
             <g class="made held">
-                <rect x={(x - BOX.0 / 2.0).to_string()} y={(y - BOX.1 / 2.0).to_string()} width={BOX.0.to_string()} height={BOX.1.to_string()} />
-                <text class="m mid" x={x.to_string()} y={(y - 3.0).to_string()}>{ needs }</text>
-                <text class="m mid q" x={x.to_string()} y={(y + 12.0).to_string()}>{ sign }</text>
+                { draw::rect("", (x - BOX.0 / 2.0, y - BOX.1 / 2.0), (BOX.0, BOX.1)) }
+                { draw::text("m mid", (x, y - 3.0), needs) }
+                { draw::text("m mid q", (x, y + 12.0), sign) }
             </g>
         })
     });
@@ -239,15 +238,15 @@ fn legend(scene: &Scene<IdWorld>) -> Html {
     html! {
         <p class="legend">
             <span>
-                <svg class="st" viewBox="0 0 20 18" width="20" height="18" aria-hidden="true"><g class="made"><rect x="1" y="1" width="18" height="16" /></g></svg>
+                { draw::symbol((20, 18), html! { <g class="made"><rect x="1" y="1" width="18" height="16" /></g> }) }
                 { lang.say("time in the id, and below it the step", "ID 中的时间，下面是序列号") }
             </span>
             <span>
-                <svg class="st" viewBox="0 0 20 18" width="20" height="18" aria-hidden="true"><g class="made twice"><rect x="4" y="4" width="14" height="12" /><path class="cross" d="M1 1l7 7m-7 0l7 -7" /></g></svg>
+                { draw::symbol((20, 18), html! { <g class="made twice"><rect x="4" y="4" width="14" height="12" /><path class="cross" d="M1 1l7 7m-7 0l7 -7" /></g> }) }
                 { lang.say("existed already", "早已有过") }
             </span>
             <span>
-                <svg class="st" viewBox="0 0 20 18" width="20" height="18" aria-hidden="true"><path class="way over" d="M0 9H20" /></svg>
+                { draw::symbol((20, 18), html! { <path class="way over" d="M0 9H20" /> }) }
                 { lang.say("made later, sorts earlier", "生成在后，排在前") }
             </span>
         </p>

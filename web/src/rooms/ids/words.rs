@@ -8,15 +8,6 @@ use lesson::Tell;
 use super::view::View;
 use crate::words::Lang;
 
-/// Letters of a name or a line, cut where a box ends.
-pub(super) fn cut(text: &str, letters: usize) -> String {
-    if text.chars().count() <= letters {
-        return text.to_string();
-    }
-    let start: String = text.chars().take(letters - 1).collect();
-    start + "…"
-}
-
 /// A time as a box shows it: its last five digits.
 pub(super) fn tail(time: i64) -> String {
     let text = time.to_string();

@@ -4,7 +4,7 @@ use labs::load::Load;
 use yew::prelude::*;
 
 use super::{SIDES, id, label, time};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 784.0;
 const HEIGHT: f64 = 330.0;
@@ -25,9 +25,11 @@ pub(super) fn draw(scene: &Scene<Load>) -> Html {
     let rows = queues.iter().flatten().map(|queue| queue.div_ceil(wide));
     let rows = rows.max().unwrap_or(0) as f64;
     let high = (HIGHEST / rows.max(1.0)).min(SQUARE);
-    html! {
-        <svg class="st towers" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} width={WIDTH.to_string()} height={HEIGHT.to_string()} role="group"
-            aria-label={lang.say("The queues of both services", "两个服务的队列")}>
+    draw::picture(
+        "towers",
+        (WIDTH, HEIGHT),
+        lang.say("The queues of both services", "两个服务的队列"),
+        html! { <>
             { for queues.iter().enumerate().map(|(side, queues)| {
                 let left = side as f64 * SECOND;
                 html! {
@@ -38,7 +40,7 @@ pub(super) fn draw(scene: &Scene<Load>) -> Html {
                             let x = left + server as f64 * column;
                             let drawing = html! {
                                 <g class={classes!("tower", world.is_stopped(server).then_some("stopped"))}>
-                                    <rect class="reach" x={format!("{x:.1}")} y="70" width={format!("{column:.1}")} height={(GROUND - 70.0).to_string()} />
+                                    { draw::rect("reach", (format!("{x:.1}"), 70), (format!("{column:.1}"), GROUND - 70.0)) }
                                     <path d={squares(x + 2.0, queue, wide, high)} />
                                 </g>
                             };
@@ -55,8 +57,8 @@ pub(super) fn draw(scene: &Scene<Load>) -> Html {
                     </>
                 }
             }) }
-        </svg>
-    }
+        </> },
+    )
 }
 
 /// Who gets the requests, and what the slowest hundredth takes.
@@ -71,7 +73,7 @@ fn head(world: &Load, side: usize, left: f64, scene: &Scene<Load>) -> Html {
         <g class="letters" aria-hidden="true">
             <text class="t14 side" x={left.to_string()} y="20">{ SIDES[side] }<tspan class={classes!(is_long.then_some("long"))}>{ format!(" {way}") }</tspan></text>
             if times.requests > 0 {
-                <text class="q" x={left.to_string()} y="42">{ lang.say(format!("1 in 100 takes over {slow}"), format!("每 100 个有 1 个超过 {slow}")) }</text>
+                { draw::text("q", (left, 42), lang.say(format!("1 in 100 takes over {slow}"), format!("每 100 个有 1 个超过 {slow}"))) }
             }
         </g>
     }

@@ -5,6 +5,7 @@ use labs::load::breaker::State;
 use labs::load::service::Moment;
 use yew::prelude::*;
 
+use crate::rooms::draw;
 use crate::words::Lang;
 
 /// What is drawn.
@@ -82,14 +83,14 @@ impl Rates<'_> {
         let ticks = (0..=self.wide).step_by(tick(self.wide));
         html! {
             <>
-                <defs><pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M0 0V6" class="hatch" /></pattern></defs>
+                { draw::hatch(&hatch) }
                 { for self.incidents.iter().map(|(from, to, word)| {
                     let (from, to) = (self.x(*from), self.x(*to));
                     let (x, anchor) = if from < WIDTH / 2.0 { (from, "") } else { (to, "end") };
                     html! {
                         <>
                             <rect x={format!("{from:.1}")} y={TOP.to_string()} width={format!("{:.1}", to - from)} height={(ground - TOP).to_string()} fill={format!("url(#{hatch})")} />
-                            <text class={classes!("b", anchor)} x={format!("{x:.1}")} y="14">{ word }</text>
+                            { draw::text(classes!("b", anchor), (format!("{x:.1}"), 14), word) }
                         </>
                     }
                 }) }
@@ -98,14 +99,14 @@ impl Rates<'_> {
                     <path class="called" d={format!("M{calls}")} />
                 }
                 <path class="most" d={format!("M{LEFT} {capacity:.1}H{:.1}", WIDTH - LEFT)} />
-                <text class="q end halo" x={(WIDTH - LEFT).to_string()} y={format!("{:.1}", capacity - 5.0)}>{ lang.say(format!("they can do {most} a second"), format!("每秒最多处理 {most} 个")) }</text>
+                { draw::text("q end halo", (WIDTH - LEFT, format!("{:.1}", capacity - 5.0)), lang.say(format!("they can do {most} a second"), format!("每秒最多处理 {most} 个"))) }
                 <path class="ground" d={format!("M{LEFT} {ground}H{:.1}", WIDTH - LEFT)} />
                 { self.breaker(lang) }
                 { for ticks.map(|second| {
                     let (x, end) = (self.x(second as f64), second == self.wide);
                     let anchor = match second { 0 => "", _ if end => "end", _ => "mid" };
                     let text = if end { lang.say(format!("{second} s"), format!("{second} 秒")) } else { second.to_string() };
-                    html! { <text class={classes!("q", anchor)} x={format!("{x:.1}")} y={base.to_string()}>{ text }</text> }
+                    draw::text(classes!("q", anchor), (format!("{x:.1}"), base), text)
                 }) }
             </>
         }
@@ -138,7 +139,7 @@ impl Rates<'_> {
                     <path {class} d={format!("M{from:.1} {line}H{:.1}", to.max(from + 1.0))} />
                 }) }
                 if is_open {
-                    <text class="q3 end" x={(WIDTH - LEFT).to_string()} y={(line + 11.0).to_string()}>{ lang.say("the breaker is open", "熔断器断开") }</text>
+                    { draw::text("q3 end", (WIDTH - LEFT, line + 11.0), lang.say("the breaker is open", "熔断器断开")) }
                 }
             </g>
         }

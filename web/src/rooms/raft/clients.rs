@@ -4,7 +4,7 @@ use labs::raft::{Asked, End, History, Operation, Raft, Verdict};
 use yew::prelude::*;
 
 use super::label;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 
 const LEFT: f64 = 54.0;
@@ -30,14 +30,13 @@ pub(super) fn draw(scene: &Scene<Raft>) -> Html {
                 { lang.say("Clients", "客户端") }
                 { verdict(history, lang) }
             </figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={label::history(history, lang)}>
+            { draw::picture("", (WIDTH, height), label::history(history, lang), html! { <>
                 <g aria-hidden="true">
                     { for clients.iter().enumerate().map(|(row, client)| {
                         let y = ROW * row as f64 + 27.0;
                         html! {
                             <>
-                                <text class="t13" x="2" y={(y + 4.0).to_string()}>{ *client }</text>
+                                { draw::text("t13", (2, y + 4.0), *client) }
                                 <path class="link" d={format!("M{LEFT} {y}H{}", WIDTH - 4.0)} />
                             </>
                         }
@@ -51,7 +50,7 @@ pub(super) fn draw(scene: &Scene<Raft>) -> Html {
                     let bar = thing(scene, id, label::operation(number, operation, lang), bar(operation, row, from, offends));
                     Some(html! { <>{ bar }{ letters(operation, row, from) }</> })
                 }) }
-            </svg>
+            </> }) }
         </figure>
     }
 }
@@ -115,7 +114,7 @@ fn bar(operation: &Operation, row: usize, first: u64, offends: bool) -> Html {
     let is_write = matches!(operation.asked, Asked::Write(_));
     html! {
         <g class={classes!("operation", class, is_write.then_some("write"), offends.then_some("offends"))}>
-            <rect class="reach" x={(from - 4.0).to_string()} y={(y - 22.0).to_string()} width={(to - from + 8.0).to_string()} height="30" />
+            { draw::rect("reach", (from - 4.0, y - 22.0), (to - from + 8.0, 30)) }
             <path class="span" d={format!("M{from} {y}H{to}")} />
             <path class="end" d={format!("M{from} {}v12", y - 6.0)} />
             if class == "answered" { <path class="end" d={format!("M{to} {}v12", y - 6.0)} /> }
@@ -126,9 +125,9 @@ fn bar(operation: &Operation, row: usize, first: u64, offends: bool) -> Html {
 
 fn letters(operation: &Operation, row: usize, first: u64) -> Html {
     let text = match (&operation.asked, &operation.end) {
-        (Asked::Write(value), _) => format!("w {}", label::short(value, 6)),
+        (Asked::Write(value), _) => format!("w {}", draw::truncated(value, 6)),
         (Asked::Read(_), End::Answered { value, .. }) if value.is_empty() => "r ∅".to_string(),
-        (Asked::Read(_), End::Answered { value, .. }) => format!("r {}", label::short(value, 6)),
+        (Asked::Read(_), End::Answered { value, .. }) => format!("r {}", draw::truncated(value, 6)),
         (Asked::Read(_), _) => "r ?".to_string(),
     };
     let (x, y) = (x(operation.invoked, first), ROW * row as f64 + 18.0);

@@ -11,6 +11,7 @@ use labs::raft::{Asked, Cell, End, History, Operation, Verdict};
 use raft::{Message, MessageKind, NodeId, Role};
 
 use super::view::{NodeView, Standing, View};
+use crate::rooms::draw;
 use crate::words::{Lang, plural};
 
 pub(super) fn node_id(id: NodeId) -> String {
@@ -48,23 +49,14 @@ pub(super) fn listed(names: impl Iterator<Item = String>, lang: Lang) -> String 
     }
 }
 
-/// Text cut to so many letters.
-pub(super) fn short(text: &str, letters: usize) -> String {
-    if text.chars().count() <= letters {
-        return text.to_string();
-    }
-    let cut: String = text.chars().take(letters - 1).collect();
-    cut + "…"
-}
-
 /// What an entry says, as it fits into a cell: `a=5` for `a#3=5`, whose number the label tells.
 pub(super) fn cell(text: &str, letters: usize) -> String {
     match text.split_once('#') {
         Some((client, request)) => {
             let asked = request.trim_start_matches(|c: char| c.is_ascii_digit());
-            short(&format!("{client}{asked}"), letters)
+            draw::truncated(&format!("{client}{asked}"), letters)
         }
-        None => short(text, letters),
+        None => draw::truncated(text, letters),
     }
 }
 

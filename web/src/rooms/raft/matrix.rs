@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::label;
 use super::view::{COLUMNS, NodeView, View, term_class};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 
 const LEFT: f64 = 46.0;
@@ -25,18 +25,11 @@ pub(super) fn draw(view: &View, scene: &Scene<Raft>) -> Html {
     let hatch = format!("{}-saved", scene.id);
     html! {
         <figure class={classes!("logs", view.nodes.iter().all(|node| node.seen.log.is_empty()).then_some("bare"))}>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {}", bottom + 6.0)} width={WIDTH.to_string()} height={(bottom + 6.0).to_string()}
-                role="group" aria-label={label::matrix(view, lang)}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
+            { draw::picture("", (WIDTH, bottom + 6.0), label::matrix(view, lang), html! { <>
+                { draw::hatch(&hatch) }
                 <g aria-hidden="true">
-                    <text class="q" x="2" y="14">{ lang.say("index", "索引") }</text>
-                    { for (view.first..=view.last).map(|index| html! {
-                        <text class="mid q" x={(x(view, index) + BOX.0 / 2.0).to_string()} y="14">{ index }</text>
-                    }) }
+                    { draw::text("q", (2, 14), lang.say("index", "索引")) }
+                    { for (view.first..=view.last).map(|index| draw::text("mid q", (x(view, index) + BOX.0 / 2.0, 14), index)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| name(node, row)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| saved(view, node, row, &hatch)) }
                     { commit_line(view, bottom) }
@@ -52,7 +45,7 @@ pub(super) fn draw(view: &View, scene: &Scene<Raft>) -> Html {
                         }
                     })
                 }) }
-            </svg>
+            </> }) }
             { legend(view, &hatch, lang) }
         </figure>
     }
@@ -68,10 +61,15 @@ fn y(row: usize) -> f64 {
 
 fn name(node: &NodeView, row: usize) -> Html {
     let text = format!("n{}{}", node.seen.id, if node.leads() { " L" } else { "" });
-    html! {
-        <text class={classes!("t13", node.leads().then_some("strong-letter"), node.seen.role.is_none().then_some("q3"))}
-            x="2" y={(y(row) + 20.0).to_string()}>{ text }</text>
-    }
+    draw::text(
+        classes!(
+            "t13",
+            node.leads().then_some("strong-letter"),
+            node.seen.role.is_none().then_some("q3")
+        ),
+        (2, y(row) + 20.0),
+        text,
+    )
 }
 
 /// What is in the snapshot, and not in the log any more.
@@ -91,7 +89,7 @@ fn saved(view: &View, node: &NodeView, row: usize, hatch: &str) -> Html {
 fn entry(view: &View, node: &NodeView, cell: &Cell, row: usize) -> Html {
     html! {
         <g class={entry_class(node, cell)} transform={format!("translate({} {})", x(view, cell.index), y(row))}>
-            <rect x="1" y="1" width={(BOX.0 - 2.0).to_string()} height={(BOX.1 - 2.0).to_string()} />
+            { draw::rect("", (1, 1), (BOX.0 - 2.0, BOX.1 - 2.0)) }
             if cell.index <= node.seen.applied {
                 <path class="applied" d={format!("M{} 16h16", BOX.0 / 2.0 - 8.0)} />
             }
@@ -116,7 +114,7 @@ fn letters(view: &View, node: &NodeView, cell: &Cell, row: usize) -> Html {
     let length = (text.chars().count() == LETTERS).then(|| (BOX.0 - 8.0).to_string());
     html! {
         <g class={classes!(entry_class(node, cell), "letters")} aria-hidden="true">
-            <text class="mid strong-letter" x={x.to_string()} y={(y + 12.5).to_string()}>{ cell.term }</text>
+            { draw::text("mid strong-letter", (x, y + 12.5), cell.term) }
             <text class="mid" x={x.to_string()} y={(y + 27.0).to_string()} textLength={length.clone()} lengthAdjust={length.map(|_| "spacingAndGlyphs")}>{ text }</text>
         </g>
     }
@@ -136,12 +134,12 @@ fn legend(view: &View, hatch: &str, lang: Lang) -> Html {
     let sample = |class: &'static str, applied: bool, words: &'static str| {
         html! {
             <span>
-                <svg class="st" viewBox="0 0 20 16" width="20" height="16" aria-hidden="true">
+                { draw::symbol((20, 16), html! {
                     <g class={classes!("entry", "sample", class)}>
                         <rect x="1" y="1" width="18" height="14" />
                         if applied { <path class="applied" d="M5 11.5h10" /> }
                     </g>
-                </svg>
+                }) }
                 { words }
             </span>
         }
@@ -153,9 +151,9 @@ fn legend(view: &View, hatch: &str, lang: Lang) -> Html {
     html! {
         <p class="legend narrow-hide">
             <span>
-                <svg class="st" viewBox="0 0 20 16" width="20" height="16" aria-hidden="true">
+                { draw::symbol((20, 16), html! {
                     <rect class="saved" x="1" y="1" width="18" height="14" fill={format!("url(#{hatch})")} />
-                </svg>
+                }) }
                 { lang.say("in the snapshot", "在快照里") }
             </span>
             { sample("committed", true, lang.say("applied", "已应用")) }
@@ -163,7 +161,7 @@ fn legend(view: &View, hatch: &str, lang: Lang) -> Html {
             { sample("", false, lang.say("not committed", "未提交")) }
             if has_volatile { { sample("volatile", false, lang.say("not on disk yet", "尚未落盘")) } }
             <span>
-                <svg class="st" viewBox="0 0 20 16" width="20" height="16" aria-hidden="true"><path class="commit" d="M8.5 0v16M11.5 0v16" /></svg>
+                { draw::symbol((20, 16), html! { <path class="commit" d="M8.5 0v16M11.5 0v16" /> }) }
                 { lang.say("commit index", "提交索引") }
             </span>
         </p>

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::geometry::{At, Ring};
 use super::view::{NodeView, Standing, View, WAITING_MAX, Way, term_class};
 use super::{label, signs, walls};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 use crate::words::Lang;
 
 const NODE: f64 = 27.0;
@@ -57,11 +57,7 @@ pub(super) fn draw(view: &View, scene: &Scene<Raft>) -> Html {
         <figure class="ring-figure">
             <svg class="st" viewBox={format!("{} {width} {height}", at.path())} width={width.to_string()} height={height.to_string()}
                 role="group" aria-label={label::ring(view, lang)}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
+                { draw::hatch(&hatch) }
                 <g aria-hidden="true">
                     { for links(&places) }
                     { for traces(scene.last, &ring) }
@@ -237,7 +233,7 @@ fn pips(node: &NodeView, at: At) -> Html {
         );
         html! {
             <>
-                <circle {class} cx={x.to_string()} cy={y.to_string()} r="4" />
+                { draw::circle(class, (x, y), 4) }
                 if *vote == Some(false) {
                     <path class="pip-cross" d={format!("M{} {}l6 6m0 -6l-6 6", x - 3.0, y - 3.0)} />
                 }
@@ -267,7 +263,7 @@ fn letters(node: &NodeView, at: At, lang: Lang) -> Html {
             <text class="mid halo" y={y.to_string()}>{ label::role(node, lang) }</text>
             // At the outer side of its ring, where no link begins.
             if let Some(left) = node.ticks_left() {
-                <text class="mid halo ticks-left" x={if at.x < -1.0 { "-46" } else { "46" }} y="5">{ left }</text>
+                { draw::text("mid halo ticks-left", (if at.x < -1.0 { "-46" } else { "46" }, 5), left) }
             }
         </g>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::scale::{LEFT, Scale, WIDTH};
 use super::{client_id, colour, stores, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const TOP: f64 = 26.0;
 /// The lane of Redis, and those of the clients below it.
@@ -45,31 +45,34 @@ pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
     let height = guarded + stores::height(world) + 4.0;
     let hatch = format!("{}-paused", scene.id);
     let now = scale.x(world.now());
-    html! {
-        <figure>
-            <figcaption>{ words::title(world, lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={lang.say("Redis, its clients and what the lock guards, over time", "Redis、客户端和锁所保护的存储，按时间排列")}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
-                <g class="letters" aria-hidden="true">
-                    { for scale.marks().into_iter().map(|mark| html! {
-                        <>
-                            <path class="link" d={format!("M{} {TOP}V{height}", scale.x(mark))} />
-                            <text class="q mid" x={scale.x(mark).to_string()} y="14">{ words::clock(mark) }</text>
-                        </>
-                    }) }
-                    { server(scene, &scale) }
-                </g>
-                { for clients.iter().enumerate().map(|(at, name)| client(scene, &scale, name, lane(at), &hatch)) }
-                { stores::draw(scene, &scale, guarded) }
-                <path class="acc" d={format!("M{now} {}V{height}", TOP - 6.0)} />
-            </svg>
-        </figure>
-    }
+    let caption = words::title(world, lang);
+    let body = html! {
+        <>
+            { draw::hatch(&hatch) }
+            <g class="letters" aria-hidden="true">
+                { for scale.marks().into_iter().map(|mark| html! {
+                    <>
+                        <path class="link" d={format!("M{} {TOP}V{height}", scale.x(mark))} />
+                        { draw::text("q mid", (scale.x(mark), 14), words::clock(mark)) }
+                    </>
+                }) }
+                { server(scene, &scale) }
+            </g>
+            { for clients.iter().enumerate().map(|(at, name)| client(scene, &scale, name, lane(at), &hatch)) }
+            { stores::draw(scene, &scale, guarded) }
+            <path class="acc" d={format!("M{now} {}V{height}", TOP - 6.0)} />
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, height),
+        lang.say(
+            "Redis, its clients and what the lock guards, over time",
+            "Redis、客户端和锁所保护的存储，按时间排列",
+        ),
+        body,
+    );
+    draw::figure("", caption, picture)
 }
 
 /// The time limits run down, all with one slope: three seconds are higher than two.
@@ -88,7 +91,7 @@ fn server(scene: &Scene<RedisWorld>, scale: &Scale) -> Html {
     let height = |left: i64| (SERVER - 12.0) * (left.max(0) as f64 / longest).min(1.0);
     html! {
         <>
-            <text class="t13" x="2" y={(base - 4.0).to_string()}>{ "Redis" }</text>
+            { draw::text("t13", (2, base - 4.0), "Redis") }
             { for seen.into_iter().map(|(at, grant)| {
                 let end = grant.ended.unwrap_or(world.now());
                 let ends = grant.limits.iter().skip(1).map(|limit| limit.0).chain([end]);
@@ -103,7 +106,7 @@ fn server(scene: &Scene<RedisWorld>, scale: &Scale) -> Html {
             }) }
             <path class="line" d={format!("M{LEFT} {base}H{}", WIDTH - 2.0)} />
             if world.network().server(world.port()).is_none() {
-                <text class="wrong end" x={(WIDTH - 6.0).to_string()} y={(base - 6.0).to_string()}>{ lang.say("dead", "宕机") }</text>
+                { draw::text("wrong end", (WIDTH - 6.0, base - 6.0), lang.say("dead", "宕机")) }
             }
         </>
     }
@@ -122,7 +125,7 @@ fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &
     let now = world.now();
     let drawing = html! {
         <g class="lane">
-            <rect class="ground" x="0" y={(y + 12.0).to_string()} width={WIDTH.to_string()} height={(CLIENT - 14.0).to_string()} />
+            { draw::rect("ground", (0, y + 12.0), (WIDTH, CLIENT - 14.0)) }
             <path class="path" d={format!("M{LEFT} {}H{}", bar + BAR / 2.0, scale.x(now))} />
             { for grants.iter().map(|(at, grant)| {
                 let end = grant.ended.unwrap_or(now);
@@ -130,9 +133,9 @@ fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &
                 let believed = scale.x(grant.known.unwrap_or(now));
                 html! {
                     <>
-                        <rect class={classes!("tf", colour(*at))} x={from.to_string()} y={bar.to_string()} width={(to - from).max(2.0).to_string()} height={BAR.to_string()} />
+                        { draw::rect(classes!("tf", colour(*at)), (from, bar), ((to - from).max(2.0), BAR)) }
                         if believed > to + 1.0 {
-                            <rect class={classes!("ts", "believes", colour(*at))} x={to.to_string()} y={(bar + 1.0).to_string()} width={(believed - to - 1.0).to_string()} height={(BAR - 2.0).to_string()} />
+                            { draw::rect(classes!("ts", "believes", colour(*at)), (to, bar + 1.0), (believed - to - 1.0, BAR - 2.0)) }
                         }
                     </>
                 }
@@ -143,7 +146,7 @@ fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &
             }) }
             { for world.clients().get(name).into_iter().flat_map(|client| &client.cuts).map(|&(from, to)| {
                 let (from, to) = (scale.x(from), scale.x(to.unwrap_or(now)));
-                html! { <rect class="cut-off" x={from.to_string()} y={(bar - 9.0).to_string()} width={(to - from).max(2.0).to_string()} height="9" /> }
+                draw::rect("cut-off", (from, bar - 9.0), ((to - from).max(2.0), 9))
             }) }
         </g>
     };
@@ -151,7 +154,7 @@ fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &
         <>
             { thing(scene, client_id(name), words::client(world, name, lang), drawing) }
             <g class="letters" aria-hidden="true">
-                <text class="t14" x="2" y={(bar + 17.0).to_string()}>{ name.to_string() }</text>
+                { draw::text("t14", (2, bar + 17.0), name.to_string()) }
                 { for grants.iter().map(|(at, grant)| {
                     let end = grant.ended.unwrap_or(now);
                     let (from, to) = (scale.x(grant.from), scale.x(end));
@@ -159,9 +162,9 @@ fn client(scene: &Scene<RedisWorld>, scale: &Scale, name: &str, y: f64, hatch: &
                     let y = (bar + 17.0).to_string();
                     html! {
                         <>
-                            <text class={classes!("t13", "on", colour(*at))} x={(from + 6.0).to_string()} y={y.clone()}>{ words::holds(grant, to - from - 10.0, lang) }</text>
+                            { draw::text(classes!("t13", "on", colour(*at)), (from + 6.0, y.clone()), words::holds(grant, to - from - 10.0, lang)) }
                             if believed > to + 1.0 {
-                                <text class="t13" x={(to + 6.0).to_string()} {y}>{ words::believes(believed - to - 10.0, lang) }</text>
+                                { draw::text("t13", (to + 6.0, y), words::believes(believed - to - 10.0, lang)) }
                             }
                         </>
                     }

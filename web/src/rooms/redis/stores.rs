@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::scale::{LEFT, Scale, WIDTH};
 use super::view::{STORES, shown};
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const STORE: f64 = 62.0;
 const MARK: f64 = 16.0;
@@ -29,15 +29,13 @@ pub(super) fn draw(scene: &Scene<RedisWorld>, scale: &Scale, top: f64) -> Html {
     html! {
         { for shown(world).iter().enumerate().map(|(at, id)| {
             let y = top + 6.0 + STORE * at as f64;
-            let drawing = html! {
-                <rect class="ground" x="0" y={y.to_string()} width={WIDTH.to_string()} height={(STORE - 4.0).to_string()} />
-            };
+            let drawing = draw::rect("ground", (0, y), (WIDTH, STORE - 4.0));
             html! {
                 <>
                     { thing(scene, *id, words::store(world, id, lang), drawing) }
                     <g class="letters" aria-hidden="true">
-                        <text class="t13" x="2" y={(y + 14.0).to_string()}>{ words::store_name(id, lang) }</text>
-                        <text class="q end" x={(WIDTH - 6.0).to_string()} y={(y + 14.0).to_string()}>{ words::store_holds(world, id, lang) }</text>
+                        { draw::text("t13", (2, y + 14.0), words::store_name(id, lang)) }
+                        { draw::text("q end", (WIDTH - 6.0, y + 14.0), words::store_holds(world, id, lang)) }
                         <path class="line" d={format!("M{LEFT} {0}H{1}", y + STORE - 8.0, WIDTH - 2.0)} />
                         { for writes.iter().map(|write| mark(write, is_taken(id, write), scale.x(write.at), y + STORE - 8.0)) }
                     </g>
@@ -56,8 +54,8 @@ fn mark(write: &Write, is_taken: bool, x: f64, base: f64) -> Html {
         .map_or_else(|| "–".to_string(), |number| number.to_string());
     html! {
         <>
-            <rect class={if is_taken { "msg" } else { "refused" }} x={x.to_string()} y={y.to_string()} width={MARK.to_string()} height={MARK.to_string()} />
-            <text class={classes!("t13", "mid", is_taken.then_some("inv"))} x={(x + MARK / 2.0).to_string()} y={(y + 12.5).to_string()}>{ number }</text>
+            { draw::rect(if is_taken { "msg" } else { "refused" }, (x, y), (MARK, MARK)) }
+            { draw::text(classes!("t13", "mid", is_taken.then_some("inv")), (x + MARK / 2.0, y + 12.5), number) }
             if !is_taken {
                 <path class="cross" d={format!("M{x} {y}l{MARK} {MARK}M{} {y}l-{MARK} {MARK}", x + MARK)} />
             }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use super::view::{Standing, shown_rows, standing};
 use super::{progress, words};
-use crate::rooms::{Point, Scene, thing};
+use crate::rooms::{Point, Scene, draw, thing};
 use crate::words::Lang;
 
 const WIDTH: f64 = 340.0;
@@ -79,9 +79,9 @@ fn side_by_side(scene: &Scene<SearchWorld>, difference: Option<&Difference>) -> 
     let title = lang.say("Rows and their documents", "行与对应的文档");
     html! {
         <figure class="fed">
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={title}>
-                <text class="q" x="2" y="12">{ words::rows(world.table().len(), lang) }</text>
-                if difference.is_some() { <text class="q" x={RIGHT.0.to_string()} y="12">{ lang.say("index rows", "索引 rows") }</text> }
+            { draw::picture("", (WIDTH, height), title, html! { <>
+                { draw::text("q", (2, 12), words::rows(world.table().len(), lang)) }
+                if difference.is_some() { { draw::text("q", (RIGHT.0, 12), lang.say("index rows", "索引 rows")) } }
                 { for rows.iter().enumerate().map(|(at, row)| {
                     let y = 20.0 + ROW * at as f64;
                     html! { <>{ row_box(scene, row, y, difference) }{ document_box(scene, row, y, difference) }</> }
@@ -89,7 +89,7 @@ fn side_by_side(scene: &Scene<SearchWorld>, difference: Option<&Difference>) -> 
                 { for others.iter().enumerate().map(|(at, (id, is_ghost))| {
                     other_box(scene, id, *is_ghost, 20.0 + ROW * (rows.len() + at) as f64)
                 }) }
-            </svg>
+            </> }) }
         </figure>
     }
 }
@@ -97,13 +97,13 @@ fn side_by_side(scene: &Scene<SearchWorld>, difference: Option<&Difference>) -> 
 fn row_box(scene: &Scene<SearchWorld>, row: &Row, y: f64, difference: Option<&Difference>) -> Html {
     let lang = scene.lang;
     let label = words::row(row, standing(row.number, difference), lang);
-    let body = html! { <rect class="row-box" x={LEFT.0.to_string()} y={(y + 1.0).to_string()} width={LEFT.1.to_string()} height={(ROW - 4.0).to_string()} /> };
+    let body = draw::rect("row-box", (LEFT.0, y + 1.0), (LEFT.1, ROW - 4.0));
     html! {
         <>
             { thing(scene, format!("row {}", row.number), label, body) }
             <g class="letters" aria-hidden="true">
-                <text class="t13" x="7" y={(y + 14.0).to_string()}>{ words::fitted(&format!("{}  {}", key(row), text(&row.document)), 144.0) }</text>
-                <text class="q" x="7" y={(y + 27.0).to_string()}>{ words::updated(row.updated, lang) }</text>
+                { draw::text("t13", (7, y + 14.0), words::fitted(&format!("{}  {}", key(row), text(&row.document)), 144.0)) }
+                { draw::text("q", (7, y + 27.0), words::updated(row.updated, lang)) }
             </g>
         </>
     }
@@ -145,13 +145,13 @@ fn document_box(
     html! {
         <g class="letters" aria-hidden="true">
             if let Some(class) = tie { <path {class} d={format!("M{} {middle}H{x}", LEFT.0 + LEFT.1)} /> }
-            if state == Standing::Stale { <text class="t13 mid halo sign" x={((LEFT.0 + LEFT.1 + x) / 2.0).to_string()} y={(middle + 4.5).to_string()}>{ "≠" }</text> }
-            <rect {class} x={x.to_string()} y={(y + 1.0).to_string()} width={RIGHT.1.to_string()} height={(ROW - 4.0).to_string()} />
+            if state == Standing::Stale { { draw::text("t13 mid halo sign", ((LEFT.0 + LEFT.1 + x) / 2.0, middle + 4.5), "≠") } }
+            { draw::rect(class, (x, y + 1.0), (RIGHT.1, ROW - 4.0)) }
             if state == Standing::Missing {
-                <text class="t13" x={(x + 7.0).to_string()} y={(middle + 4.5).to_string()}>{ words::standing(state, scene.lang) }</text>
+                { draw::text("t13", (x + 7.0, middle + 4.5), words::standing(state, scene.lang)) }
             } else {
-                <text class="t13" x={(x + 7.0).to_string()} y={(y + 14.0).to_string()}>{ words::fitted(&format!("{id}  {document}"), 126.0) }</text>
-                <text class="q" x={(x + 7.0).to_string()} y={(y + 27.0).to_string()}>{ words::standing(state, scene.lang) }</text>
+                { draw::text("t13", (x + 7.0, y + 14.0), words::fitted(&format!("{id}  {document}"), 126.0)) }
+                { draw::text("q", (x + 7.0, y + 27.0), words::standing(state, scene.lang)) }
             }
         </g>
     }
@@ -172,13 +172,13 @@ fn other_box(scene: &Scene<SearchWorld>, id: &str, is_ghost: bool, y: f64) -> Ht
         "document-box stale"
     };
     let label = words::other(id, is_ghost, scene.lang);
-    let body = html! { <rect {class} x={x.to_string()} y={(y + 1.0).to_string()} width={RIGHT.1.to_string()} height={(ROW - 4.0).to_string()} /> };
+    let body = draw::rect(class, (x, y + 1.0), (RIGHT.1, ROW - 4.0));
     html! {
         <>
             { thing(scene, format!("document {id}"), label, body) }
             <g class="letters" aria-hidden="true">
-                <text class="t13" x={(x + 7.0).to_string()} y={(y + 14.0).to_string()}>{ words::fitted(&format!("{id}  {document}"), 126.0) }</text>
-                <text class="q" x={(x + 7.0).to_string()} y={(y + 27.0).to_string()}>{ words::kind(is_ghost, scene.lang) }</text>
+                { draw::text("t13", (x + 7.0, y + 14.0), words::fitted(&format!("{id}  {document}"), 126.0)) }
+                { draw::text("q", (x + 7.0, y + 27.0), words::kind(is_ghost, scene.lang)) }
             </g>
         </>
     }

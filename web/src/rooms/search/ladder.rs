@@ -5,7 +5,7 @@ use postings::Analyzer;
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 /// Texts that are drawn.
 const ROWS: usize = 20;
@@ -58,14 +58,11 @@ fn ladder(
     html! {
         <figure class={classes!("ladder", (!is_phrase).then_some("nearly"))}>
             <figcaption><b>{ &row.id }</b><span class="sum">{ words::holds(is_phrase, scene.lang) }</span></figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="img" aria-label={words::ladder_label(row, terms, scene.lang)}>
-                if is_cut { <text class="t13" x="0" y="14">{ "…" }</text> }
-                { for pieces.iter().filter(|piece| piece.from >= 0.0 && piece.to <= WIDTH).map(|piece| html! {
-                    <text class="t13" x={piece.from.to_string()} y="14">{ &piece.letters }</text>
-                }) }
+            { draw::image("", (WIDTH, height), words::ladder_label(row, terms, scene.lang), html! { <>
+                if is_cut { { draw::text("t13", (0, 14), "…") } }
+                { for pieces.iter().filter(|piece| piece.from >= 0.0 && piece.to <= WIDTH).map(|piece| draw::text("t13", (piece.from, 14), &piece.letters)) }
                 { for (0..rungs).map(|at| rung(row, terms, at, &pieces)) }
-            </svg>
+            </> }) }
         </figure>
     }
 }
@@ -114,7 +111,7 @@ fn rung(row: &Row, terms: &[(String, u32)], at: usize, pieces: &[Piece]) -> Html
         Some(html! {
             <>
                 if tied { <path class={if in_phrase { "acc" } else { "thin" }} d={format!("M{} {}v-{}", x + 4.0, y + 1.0, RUNG - 3.0)} /> }
-                <rect {class} x={x.to_string()} y={y.to_string()} width={format!("{:.1}", to - x - 2.0)} height="6" />
+                { draw::rect(class, (x, y), (format!("{:.1}", to - x - 2.0), 6)) }
             </>
         })
     });

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::view::{Standing, shown_rows, standing};
 use super::words;
+use crate::rooms::draw;
 use crate::words::Lang;
 
 /// Changes of the log that are drawn: the newest.
@@ -59,8 +60,8 @@ fn times(
     html! {
         <figure class="progress">
             <figcaption><b>{ lang.say("Feed by update time", "按更新时间同步") }</b><span class="kinds">{ said.clone() }</span></figcaption>
-            <svg class="st" viewBox={format!("0 0 {STRIP} 122")} width={STRIP.to_string()} height="122" role="img" aria-label={said}>
-                <rect class="asked-for" x={format!("{asked:.1}")} y="14" width={format!("{:.1}", STRIP - 1.0 - asked)} height={(base - 14.0).to_string()} />
+            { draw::image("", (STRIP, 122), said, html! { <>
+                { draw::rect("asked-for", (format!("{asked:.1}"), 14), (format!("{:.1}", STRIP - 1.0 - asked), base - 14.0)) }
                 <path class="line" d={format!("M1 {base}H{}", STRIP - 1.0)} />
                 if let Some(last) = last {
                     <path class="needle" d={format!("M{0:.1} 14V{1}", x(last as f64), base + 6.0)} />
@@ -78,14 +79,14 @@ fn times(
                     };
                     html! {
                         <>
-                            <circle {class} cx={format!("{:.1}", x(*time as f64))} cy={y.to_string()} r="9" />
-                            <text class={classes!("mid", (class == "mark").then_some("on-dark"))} x={format!("{:.1}", x(*time as f64))} y={(y + 4.0).to_string()}>{ words::fitted(&row_mark(row), 22.0) }</text>
+                            { draw::circle(class, (format!("{:.1}", x(*time as f64)), y), 9) }
+                            { draw::text(classes!("mid", (class == "mark").then_some("on-dark")), (format!("{:.1}", x(*time as f64)), y + 4.0), words::fitted(&row_mark(row), 22.0)) }
                         </>
                     }
                 }) }
-                <text class="q" x="2" y={(base + 14.0).to_string()}>{ "0 s" }</text>
-                <text class="q end" x={(STRIP - 2.0).to_string()} y={(base + 14.0).to_string()}>{ format!("{most} s") }</text>
-            </svg>
+                { draw::text("q", (2, base + 14.0), "0 s") }
+                { draw::text("q end", (STRIP - 2.0, base + 14.0), format!("{most} s")) }
+            </> }) }
             if rows.iter().any(|row| row.updated.is_none()) {
                 <p class="kinds">{ words::unstamped(&rows.iter().filter(|row| row.updated.is_none()).map(|row| row_name(row)).collect::<Vec<_>>(), lang) }</p>
             }
@@ -110,14 +111,14 @@ fn log(world: &SearchWorld, position: usize, lang: Lang) -> Html {
     html! {
         <figure class="progress">
             <figcaption><b>{ lang.say("Feed by the change log", "按变更日志同步") }</b><span class="kinds">{ said.clone() }</span></figcaption>
-            <svg class="st" viewBox={format!("0 0 {STRIP} 66")} width={STRIP.to_string()} height="66" role="img" aria-label={said}>
+            { draw::image("", (STRIP, 66), said, html! { <>
                 { for changes.iter().enumerate().skip(first).map(|(at, change)| {
                     let name = change.key.clone().unwrap_or_else(|| format!("-{}", change.row));
                     let class = if at < position { "doc" } else { "doc waits" };
                     html! {
                         <>
-                            <rect {class} x={format!("{:.1}", x(at) + 1.0)} y="14" width={format!("{:.1}", step - 2.0)} height="22" />
-                            <text class="mid" x={format!("{:.1}", x(at) + step / 2.0)} y="29.5">{ words::fitted(&name, step - 4.0) }</text>
+                            { draw::rect(class, (format!("{:.1}", x(at) + 1.0), 14), (format!("{:.1}", step - 2.0), 22)) }
+                            { draw::text("mid", (format!("{:.1}", x(at) + step / 2.0), 29.5), words::fitted(&name, step - 4.0)) }
                             if change.after.is_none() { <path class="line" d={format!("M{:.1} 33l{:.1} -16", x(at) + 4.0, step - 8.0)} /> }
                         </>
                     }
@@ -126,7 +127,7 @@ fn log(world: &SearchWorld, position: usize, lang: Lang) -> Html {
                     <path class="needle" d={format!("M{0:.1} 8V44", x(position))} />
                     <text class="q" text-anchor={if position - first > CHANGES / 2 { "end" } else { "start" }} x={format!("{:.1}", x(position))} y="60">{ words::read_to(position, lang) }</text>
                 }
-            </svg>
+            </> }) }
         </figure>
     }
 }

@@ -4,7 +4,7 @@ use labs::search::SearchWorld;
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::{Point, Scene, thing};
+use crate::rooms::{Point, Scene, draw, thing};
 use crate::words::Lang;
 
 const CELL: (f64, f64) = (26.0, 20.0);
@@ -81,27 +81,27 @@ fn store(scene: &Scene<SearchWorld>, id: String, label: String, cells: &[Cell]) 
     } else {
         "store"
     };
-    html! {
-        <figure>
-            <figcaption>{ &label }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {width} {height}")} width={width.to_string()} height={height.to_string()} role="group" aria-label={label.clone()}>
-                { thing(scene, id, label.clone(), html! { <rect {class} x="1" y="1" width={(width - 2.0).to_string()} height={(height - 2.0).to_string()} /> }) }
-                <g class="letters" aria-hidden="true">
-                    { for cells.iter().take(shown).enumerate().map(|(at, cell)| {
-                        let (x, y) = (4.0 + CELL.0 * (at % ACROSS) as f64, 4.0 + CELL.1 * (at / ACROSS) as f64);
-                        let letters = if cell.id.chars().count() <= LETTERS { cell.id } else { "·" };
-                        html! {
-                            <>
-                                <rect class={cell.class} x={(x + 1.0).to_string()} y={(y + 1.0).to_string()} width={(CELL.0 - 2.0).to_string()} height={(CELL.1 - 2.0).to_string()} />
-                                <text class="mid" x={(x + CELL.0 / 2.0).to_string()} y={(y + 14.5).to_string()}>{ letters }</text>
-                                if cell.class == "doc gone" { <path class="line" d={format!("M{} {}l{} -{}", x + 3.0, y + CELL.1 - 3.0, CELL.0 - 6.0, CELL.1 - 6.0)} /> }
-                            </>
-                        }
-                    }) }
-                </g>
-            </svg>
-        </figure>
-    }
+    let caption = &label;
+    let body = html! {
+        <>
+            { thing(scene, id, label.clone(), draw::rect(class, (1, 1), (width - 2.0, height - 2.0))) }
+            <g class="letters" aria-hidden="true">
+                { for cells.iter().take(shown).enumerate().map(|(at, cell)| {
+                    let (x, y) = (4.0 + CELL.0 * (at % ACROSS) as f64, 4.0 + CELL.1 * (at / ACROSS) as f64);
+                    let letters = if cell.id.chars().count() <= LETTERS { cell.id } else { "·" };
+                    html! {
+                        <>
+                            { draw::rect(cell.class, (x + 1.0, y + 1.0), (CELL.0 - 2.0, CELL.1 - 2.0)) }
+                            { draw::text("mid", (x + CELL.0 / 2.0, y + 14.5), letters) }
+                            if cell.class == "doc gone" { <path class="line" d={format!("M{} {}l{} -{}", x + 3.0, y + CELL.1 - 3.0, CELL.0 - 6.0, CELL.1 - 6.0)} /> }
+                        </>
+                    }
+                }) }
+            </g>
+        </>
+    };
+    let picture = draw::picture("", (width, height), label.clone(), body);
+    draw::figure("", caption, picture)
 }
 
 /// The buffer and all segments that are drawn.

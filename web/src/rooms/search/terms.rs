@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::lane::{self, Axis};
 use super::view::{TERMS, longest};
 use super::words;
-use crate::rooms::{Point, Scene, thing};
+use crate::rooms::{Point, Scene, draw, thing};
 use crate::words::Lang;
 
 const WIDTH: f64 = 328.0;
@@ -73,29 +73,27 @@ fn panel(scene: &Scene<SearchWorld>, kind: &str, title: String, rows: &[Row]) ->
     html! {
         <figure>
             <figcaption><b>{ &title }</b></figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={title.clone()}>
+            { draw::picture("", (WIDTH, height), title.clone(), html! { <>
                 { for rows.iter().enumerate().map(|(at, row)| {
                     let class = if row.asked { "row asked" } else { "row" };
                     let label = words::list(kind, row.name, row.list.len(), scene.lang);
-                    thing(scene, format!("{kind} {}", row.name), label, html! {
-                        <rect {class} x="1" y={(ROW * at as f64 + 1.0).to_string()} width={(WIDTH - 2.0).to_string()} height={(ROW - 2.0).to_string()} />
-                    })
+                    thing(scene, format!("{kind} {}", row.name), label, draw::rect(class, (1, ROW * at as f64 + 1.0), (WIDTH - 2.0, ROW - 2.0)))
                 }) }
                 <g class="letters" aria-hidden="true">
                     { for rows.iter().enumerate().map(|(at, row)| {
                         let y = ROW * at as f64;
                         html! {
                             <>
-                                <text class="t13" x="6" y={(y + 16.5).to_string()}>{ words::fitted(row.name, 66.0) }</text>
-                                <text class="q end" x={(LEFT - 6.0).to_string()} y={(y + 16.5).to_string()}>{ row.list.len() }</text>
+                                { draw::text("t13", (6, y + 16.5), words::fitted(row.name, 66.0)) }
+                                { draw::text("q end", (LEFT - 6.0, y + 16.5), row.list.len()) }
                                 { lane::draw(axis, &row.list, None, (y + 6.0, 12.0)) }
                             </>
                         }
                     }) }
-                    <text class="q3" x={LEFT.to_string()} y={(height - 4.0).to_string()}>{ axis.from }</text>
-                    <text class="q3 end" x={(WIDTH - 4.0).to_string()} y={(height - 4.0).to_string()}>{ axis.to }</text>
+                    { draw::text("q3", (LEFT, height - 4.0), axis.from) }
+                    { draw::text("q3 end", (WIDTH - 4.0, height - 4.0), axis.to) }
                 </g>
-            </svg>
+            </> }) }
         </figure>
     }
 }

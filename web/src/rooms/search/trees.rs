@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::view::{Flat, flat, letter};
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 328.0;
 const ROW: f64 = 26.0;
@@ -58,7 +58,7 @@ fn column(
     html! {
         <figure>
             <figcaption><b>{ title }</b></figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={title}>
+            { draw::picture("", (WIDTH, height), title, html! { <>
                 <g aria-hidden="true">
                     { for nodes.iter().enumerate().filter_map(|(at, flat)| {
                         let ((x, y), (px, py)) = (corner(at), corner(flat.parent?));
@@ -70,9 +70,7 @@ fn column(
                     let label = format!("{}: {}", letter(at), labels[at]);
                     let width = WIDTH - x - 1.0;
                     let class = if flat.node.children.is_empty() { "node" } else { "node inner" };
-                    thing(scene, format!("node {at}"), label, html! {
-                        <rect {class} x={x.to_string()} y={y.to_string()} width={width.to_string()} height="22" />
-                    })
+                    thing(scene, format!("node {at}"), label, draw::rect(class, (x, y), (width, 22)))
                 }) }
                 <g class="letters" aria-hidden="true">
                     { for (0..nodes.len()).map(|at| {
@@ -80,13 +78,13 @@ fn column(
                         let room = ROOM - x;
                         html! {
                             <>
-                                <text class="m tag" x={(x + 6.0).to_string()} y={(y + 15.5).to_string()}>{ letter(at) }</text>
-                                <text class="m" x={(x + 22.0).to_string()} y={(y + 15.5).to_string()}>{ words::fitted(&labels[at], room) }</text>
+                                { draw::text("m tag", (x + 6.0, y + 15.5), letter(at)) }
+                                { draw::text("m", (x + 22.0, y + 15.5), words::fitted(&labels[at], room)) }
                             </>
                         }
                     }) }
                 </g>
-            </svg>
+            </> }) }
         </figure>
     }
 }

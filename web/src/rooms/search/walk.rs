@@ -14,7 +14,7 @@ use labs::search::{Course, SearchWorld, Standing, Walk, way_name};
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 const WIDTH: f64 = 328.0;
 /// Lists that are drawn.
@@ -92,10 +92,9 @@ fn panel(
                 </svg>
                 <span class="kinds">{ words::skipped(now.skipped, lang) }</span>
             </figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="img" aria-label={words::walk_label(way_name(run.way), &pair, now, lang)}>
+            { draw::image("", (WIDTH, height), words::walk_label(way_name(run.way), &pair, now, lang), html! { <>
                 { for (0..lanes).map(|list| lane(course, now, list)) }
-            </svg>
+            </> }) }
             <p class="kinds mono">{ pair }</p>
             <p class="kinds">{ words::hits_so_far(&now.hits, HITS, lang) }</p>
         </figure>
@@ -145,8 +144,8 @@ fn lane(course: &Course, now: &Standing, list: usize) -> Html {
         .map(|pair| pair.holder_at);
     html! {
         <>
-            <text class="q" x="2" y={(top + 11.0).to_string()}>{ words::fitted(&course.names[list], 150.0) }</text>
-            <text class="q end" x={(WIDTH - 2.0).to_string()} y={(top + 11.0).to_string()}>{ format!("{} / {}", cursor, numbers.len()) }</text>
+            { draw::text("q", (2, top + 11.0), words::fitted(&course.names[list], 150.0)) }
+            { draw::text("q end", (WIDTH - 2.0, top + 11.0), format!("{} / {}", cursor, numbers.len())) }
             { for placed.iter().map(|&(at, x)| {
                 let looked = pair.is_some_and(|pair| pair.at == at);
                 let class = classes!(
@@ -157,14 +156,12 @@ fn lane(course: &Course, now: &Standing, list: usize) -> Html {
                 );
                 html! {
                     <>
-                        <rect {class} x={(x + 1.0).to_string()} y={y.to_string()} width={(step - 2.0).to_string()} height={BOX.to_string()} />
-                        <text class={classes!("mid", looked.then_some("on-dark"))} x={(x + step / 2.0).to_string()} y={(y + 15.5).to_string()}>{ numbers[at] }</text>
+                        { draw::rect(class, (x + 1.0, y), (step - 2.0, BOX)) }
+                        { draw::text(classes!("mid", looked.then_some("on-dark")), (x + step / 2.0, y + 15.5), numbers[at]) }
                     </>
                 }
             }) }
-            { for gaps.iter().map(|(count, x)| html! {
-                <text class="q mid" x={(x + step / 2.0).to_string()} y={(y + 15.5).to_string()}>{ format!("·{count}·") }</text>
-            }) }
+            { for gaps.iter().map(|(count, x)| draw::text("q mid", (x + step / 2.0, y + 15.5), format!("·{count}·"))) }
             if let Some(x) = middle(cursor) {
                 <path class="cursor" d={format!("M{x:.1} {:.1}l-4 -6h8z", y - 2.0)} />
             }
@@ -184,7 +181,7 @@ fn arc(from: Option<f64>, to: Option<f64>, count: usize, y: f64) -> Html {
     html! {
         <>
             <path class="jump" d={format!("M{from:.1} {y:.1}C{from:.1} {:.1} {to:.1} {:.1} {to:.1} {y:.1}", y - 16.0, y - 16.0)} />
-            if count > 1 { <text class="q mid halo" x={format!("{middle:.1}")} y={(y - 8.0).to_string()}>{ format!("+{count}") }</text> }
+            if count > 1 { { draw::text("q mid halo", (format!("{middle:.1}"), y - 8.0), format!("+{count}")) } }
         </>
     }
 }

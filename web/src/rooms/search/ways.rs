@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::lane::{self, Axis};
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 use crate::words::Lang;
 
 const WIDTH: f64 = 328.0;
@@ -101,9 +101,8 @@ fn panel(axis: Axis, lists: &[Vec<u32>], hits: &[u32], run: &Run, most: u64, lan
                 <svg class="bar" width="100%" height="5" aria-hidden="true"><rect width={format!("{share:.1}%")} height="5" /></svg>
                 <span class="kinds">{ words::skipped(counts.skipped, lang) }</span>
             </figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="img" aria-label={words::way_label(way_name(run.way), counts, lang)}>
-                { for hits.iter().take(HITS).map(|hit| html! { <circle class="hit" cx={format!("{:.1}", axis.x(*hit))} cy="6" r="3" /> }) }
+            { draw::image("", (WIDTH, height), words::way_label(way_name(run.way), counts, lang), html! { <>
+                { for hits.iter().take(HITS).map(|hit| draw::circle("hit", (format!("{:.1}", axis.x(*hit)), 6), 3)) }
                 { for (0..lanes).map(|at| html! {
                     <>
                         <path class="link" d={format!("M{} {}h{}", axis.left, 14.0 + LANE * at as f64 + 14.5, axis.width)} />
@@ -111,7 +110,7 @@ fn panel(axis: Axis, lists: &[Vec<u32>], hits: &[u32], run: &Run, most: u64, lan
                     </>
                 }) }
                 { steps(axis, lists, run, below, lang) }
-            </svg>
+            </> }) }
         </figure>
     }
 }
@@ -119,7 +118,7 @@ fn panel(axis: Axis, lists: &[Vec<u32>], hits: &[u32], run: &Run, most: u64, lan
 /// The comparisons one below the other; a sentence where they are too many.
 fn steps(axis: Axis, lists: &[Vec<u32>], run: &Run, top: f64, lang: Lang) -> Html {
     if run.trace.counts.comparisons > TRACK {
-        return html! { <text class="q" x={axis.left.to_string()} y={(top + 13.0).to_string()}>{ words::too_many(lang) }</text> };
+        return draw::text("q", (axis.left, top + 13.0), words::too_many(lang));
     }
     let mut y = top + 4.0;
     let mut way = String::new();
@@ -130,7 +129,11 @@ fn steps(axis: Axis, lists: &[Vec<u32>], run: &Run, top: f64, lang: Lang) -> Htm
                 let x = axis.x(lists[list][at]);
                 way += &format!("{}{x:.1} {y:.1}", if way.is_empty() { "M" } else { "L" });
                 let class = if list == 0 { "lead" } else { "look" };
-                marks.push(html! { <circle {class} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="1.8" /> });
+                marks.push(draw::circle(
+                    class,
+                    (format!("{x:.1}"), format!("{y:.1}")),
+                    1.8,
+                ));
                 y += 3.0;
             }
             Step::Hit { doc } => {

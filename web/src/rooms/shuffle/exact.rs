@@ -4,6 +4,7 @@ use balance::Square;
 use labs::shuffle::{Chance, Spread};
 use yew::prelude::*;
 
+use crate::rooms::draw;
 use crate::words::Lang;
 
 /// A bar: its name, how long it is, and what stands behind it.
@@ -60,28 +61,34 @@ pub(super) fn bars(caption: &str, bars: &[Bar], of: usize, lang: Lang) -> Html {
     let scale = LENGTH / most;
     let height = TOP + ROW * bars.len() as f64 + 8.0;
     let line = LEFT + fair * scale;
-    html! {
-        <figure class="chart">
-            <figcaption>{ caption }</figcaption>
-            <svg class="st bars" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="img"
-                aria-label={bars.iter().map(|bar| format!("{}: {}", bar.name, bar.words)).collect::<Vec<_>>().join("; ")}>
-                { for bars.iter().enumerate().map(|(i, bar)| {
-                    let y = TOP + ROW * i as f64;
-                    let off = bar.share / fair - 1.0;
-                    let fill = if off.abs() < 1e-9 { "var(--power-3)" } else if off > 0.0 { "var(--high)" } else { "var(--low-bar)" };
-                    html! {
-                        <g>
-                            <text class="end q" x={(LEFT - 8.0).to_string()} y={(y + 16.0).to_string()}>{ &bar.name }</text>
-                            <rect x={LEFT.to_string()} y={(y + 4.0).to_string()} width={format!("{:.1}", bar.share * scale)} height="16" {fill} />
-                            <text x={format!("{:.1}", LEFT + (bar.share * scale).max(fair * scale) + 8.0)} y={(y + 16.0).to_string()}>{ &bar.words }</text>
-                        </g>
-                    }
-                }) }
-                <path class="line" d={format!("M{:.1} {}V{}M{:.1} {}V{}", line - 1.5, TOP - 4.0, height - 4.0, line + 1.5, TOP - 4.0, height - 4.0)} />
-                <text class="mid q" x={format!("{line:.1}")} y="14">{ lang.say(format!("fair: 1/{of}"), format!("公平：1/{of}")) }</text>
-            </svg>
-        </figure>
-    }
+    let body = html! {
+        <>
+            { for bars.iter().enumerate().map(|(i, bar)| {
+                let y = TOP + ROW * i as f64;
+                let off = bar.share / fair - 1.0;
+                let fill = if off.abs() < 1e-9 { "var(--power-3)" } else if off > 0.0 { "var(--high)" } else { "var(--low-bar)" };
+                html! {
+                    <g>
+                        { draw::text("end q", (LEFT - 8.0, y + 16.0), &bar.name) }
+                        <rect x={LEFT.to_string()} y={(y + 4.0).to_string()} width={format!("{:.1}", bar.share * scale)} height="16" {fill} />
+                        { draw::text("", (format!("{:.1}", LEFT + (bar.share * scale).max(fair * scale) + 8.0), y + 16.0), &bar.words) }
+                    </g>
+                }
+            }) }
+            <path class="line" d={format!("M{:.1} {}V{}M{:.1} {}V{}", line - 1.5, TOP - 4.0, height - 4.0, line + 1.5, TOP - 4.0, height - 4.0)} />
+            { draw::text("mid q", (format!("{line:.1}"), 14), lang.say(format!("fair: 1/{of}"), format!("公平：1/{of}"))) }
+        </>
+    };
+    let picture = draw::image(
+        "bars",
+        (WIDTH, height),
+        bars.iter()
+            .map(|bar| format!("{}: {}", bar.name, bar.words))
+            .collect::<Vec<_>>()
+            .join("; "),
+        body,
+    );
+    draw::figure("chart", caption, picture)
 }
 
 /// At this many doublings or halvings a cell's colour is full, as in the counted matrix.
@@ -95,37 +102,46 @@ pub(super) fn matrix(matrix: &Square<f64>, lang: Lang) -> Html {
     let size = cell * n as f64;
     let digits = cell >= 38.0;
     let at = |i: usize| cell * i as f64;
-    html! {
-        <figure class="chart">
-            <figcaption>{ lang.say("Where every element ends, exactly", "每个元素最后在哪里，精确值") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {} {}", left + size + 8.0, top + size + 8.0)} width={(left + size + 8.0).to_string()}
-                height={(top + size + 8.0).to_string()} role="img" aria-label={lang.say("Exact chances; the table has the numbers", "精确概率，数字见表格")}>
-                <text class="q" x={left.to_string()} y="12">{ lang.say("position after →", "之后的位置 →") }</text>
-                <text class="end q" transform={format!("translate(12 {top}) rotate(-90)")}>{ lang.say("← element before", "← 之前的元素") }</text>
-                if cell >= 14.0 {
-                    { for (0..n).map(|i| html! {
-                        <>
-                            <text class="mid q" x={(left + at(i) + cell / 2.0).to_string()} y={(top - 8.0).to_string()}>{ i }</text>
-                            <text class="end q" x={(left - 8.0).to_string()} y={(top + at(i) + cell / 2.0 + 4.0).to_string()}>{ i }</text>
-                        </>
-                    }) }
-                }
-                { for (0..n).flat_map(|row| (0..n).map(move |column| (row, column))).map(|(row, column)| {
-                    let share = matrix.at(row, column);
-                    let (fill, strong) = ink(share, 1.0 / n as f64);
-                    html! {
-                        <>
-                            <rect x={(left + at(column)).to_string()} y={(top + at(row)).to_string()} width={(cell - 1.0).to_string()} height={(cell - 1.0).to_string()} {fill} />
-                            if digits {
-                                <text class={classes!("mid", strong.then_some("strong"))} x={(left + at(column) + cell / 2.0).to_string()}
-                                    y={(top + at(row) + cell / 2.0 + 4.0).to_string()}>{ charts::share_tight(share, 4) }</text>
-                            }
-                        </>
-                    }
+    let caption = lang.say(
+        "Where every element ends, exactly",
+        "每个元素最后在哪里，精确值",
+    );
+    let body = html! {
+        <>
+            { draw::text("q", (left, 12), lang.say("position after →", "之后的位置 →")) }
+            <text class="end q" transform={format!("translate(12 {top}) rotate(-90)")}>{ lang.say("← element before", "← 之前的元素") }</text>
+            if cell >= 14.0 {
+                { for (0..n).map(|i| html! {
+                    <>
+                        { draw::text("mid q", (left + at(i) + cell / 2.0, top - 8.0), i) }
+                        { draw::text("end q", (left - 8.0, top + at(i) + cell / 2.0 + 4.0), i) }
+                    </>
                 }) }
-            </svg>
-        </figure>
-    }
+            }
+            { for (0..n).flat_map(|row| (0..n).map(move |column| (row, column))).map(|(row, column)| {
+                let share = matrix.at(row, column);
+                let (fill, strong) = ink(share, 1.0 / n as f64);
+                html! {
+                    <>
+                        <rect x={(left + at(column)).to_string()} y={(top + at(row)).to_string()} width={(cell - 1.0).to_string()} height={(cell - 1.0).to_string()} {fill} />
+                        if digits {
+                            { draw::text(classes!("mid", strong.then_some("strong")), (left + at(column) + cell / 2.0, top + at(row) + cell / 2.0 + 4.0), charts::share_tight(share, 4)) }
+                        }
+                    </>
+                }
+            }) }
+        </>
+    };
+    let picture = draw::image(
+        "",
+        (left + size + 8.0, top + size + 8.0),
+        lang.say(
+            "Exact chances; the table has the numbers",
+            "精确概率，数字见表格",
+        ),
+        body,
+    );
+    draw::figure("chart", caption, picture)
 }
 
 /// The colour of a share, and whether text on it must be light.

@@ -8,7 +8,7 @@ use labs::shuffle::{Move, ShuffleWorld};
 use yew::prelude::*;
 
 use super::{last_move, point_id, touches, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 /// How many boxes stand in one line of the drawing.
 const PER_LINE: usize = 15;
@@ -65,8 +65,8 @@ fn draw_numbers(boxes: &Boxes, position: usize, element: u8) -> Html {
     let (x, y) = boxes.top(position);
     html! {
         <>
-            <text class="mid q" x={x.to_string()} y={(y - 8.0).to_string()}>{ position }</text>
-            <text class={classes!("mid", "el", (element == 0).then_some("zero"))} x={x.to_string()} y={(y + boxes.size / 2.0 + 6.0).to_string()}>{ element }</text>
+            { draw::text("mid q", (x, y - 8.0), position) }
+            { draw::text(classes!("mid", "el", (element == 0).then_some("zero")), (x, y + boxes.size / 2.0 + 6.0), element) }
         </>
     }
 }
@@ -112,9 +112,7 @@ fn draw_draws(boxes: &Boxes, width: f64, scene: &Scene<ShuffleWorld>) -> Html {
                 html! {
                     <g>
                         <path class="accf" d={format!("M{x} {}l-5 8h10z", y + 4.0)} />
-                        <text class="mid acct" x={x.clamp(LABEL_HALF, width - LABEL_HALF).to_string()} y={(y + if close { 40.0 } else { 25.0 }).to_string()}>
-                            { format!("rand({bound}) = {value}") }
-                        </text>
+                        { draw::text("mid acct", (x.clamp(LABEL_HALF, width - LABEL_HALF), y + if close { 40.0 } else { 25.0 }), format!("rand({bound}) = {value}")) }
                     </g>
                 }
             }) }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::row::ENLARGED;
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 const LEFT: f64 = 34.0;
 const TOP: f64 = 14.0;
@@ -45,8 +45,8 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
                         let class = if element == 0 { "acct" } else { "q" };
                         html! {
                             <>
-                                <text class={classes!("end", class)} x={(LEFT - 8.0).to_string()} y={(first.1 + 4.0).to_string()}>{ element }</text>
-                                <text {class} x={(end + 8.0).to_string()} y={(last.1 + 4.0).to_string()}>{ element }</text>
+                                { draw::text(classes!("end", class), (LEFT - 8.0, first.1 + 4.0), element) }
+                                { draw::text(class, (end + 8.0, last.1 + 4.0), element) }
                             </>
                         }
                     }) }

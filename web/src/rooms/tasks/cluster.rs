@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::view::{CopyOf, copies};
 use super::{copy_id, node_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 690.0;
 /// Where copies begin, and how many stand side by side.
@@ -79,27 +79,30 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
         .max(TOP + 130.0);
     let height = bottom + 6.0;
     let hatch = format!("{}-dead", scene.id);
-    html! {
-        <figure>
-            <figcaption>{ lang.say("Nodes and their shards: two lines lead, one line follows, e is the epoch", "节点与分片：双线是主副本，单线是从副本，e 是纪元") }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::cluster_label(cluster, lang)}>
-                <defs>
-                    <pattern id={hatch.clone()} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <path class="thin" d="M0 0V6" />
-                    </pattern>
-                </defs>
-                { for lanes.iter().map(|lane| node(scene, lane, &hatch)) }
-                { for lanes.iter().flat_map(|lane| lane.copies.iter().enumerate().map(move |(i, copy)| chip(scene, lane, i, copy))) }
-                <g class="letters" aria-hidden="true">
-                    { for lanes.iter().map(|lane| names(scene, lane)) }
-                    { consumer(scene, bottom) }
-                    { for lanes.iter().map(|lane| calls(cluster, lane)) }
-                    { arrows(scene, &lanes) }
-                </g>
-            </svg>
-        </figure>
-    }
+    let caption = lang.say(
+        "Nodes and their shards: two lines lead, one line follows, e is the epoch",
+        "节点与分片：双线是主副本，单线是从副本，e 是纪元",
+    );
+    let body = html! {
+        <>
+            { draw::hatch(&hatch) }
+            { for lanes.iter().map(|lane| node(scene, lane, &hatch)) }
+            { for lanes.iter().flat_map(|lane| lane.copies.iter().enumerate().map(move |(i, copy)| chip(scene, lane, i, copy))) }
+            <g class="letters" aria-hidden="true">
+                { for lanes.iter().map(|lane| names(scene, lane)) }
+                { consumer(scene, bottom) }
+                { for lanes.iter().map(|lane| calls(cluster, lane)) }
+                { arrows(scene, &lanes) }
+            </g>
+        </>
+    };
+    let picture = draw::picture(
+        "",
+        (WIDTH, height),
+        words::cluster_label(cluster, lang),
+        body,
+    );
+    draw::figure("", caption, picture)
 }
 
 fn node(scene: &Scene<TaskWorld>, lane: &Lane, hatch: &str) -> Html {
@@ -112,7 +115,7 @@ fn node(scene: &Scene<TaskWorld>, lane: &Lane, hatch: &str) -> Html {
     let (y, height) = (lane.y + 4.0, lane.height - 8.0);
     let drawing = html! {
         <g class={classes!("machine", class)}>
-            <rect x="2" y={y.to_string()} width="78" height={height.to_string()} />
+            { draw::rect("", (2, y), (78, height)) }
             if class == "dead" { <rect class="hatched" x="2" y={y.to_string()} width="78" height={height.to_string()} fill={format!("url(#{hatch})")} /> }
         </g>
     };
@@ -130,21 +133,21 @@ fn names(scene: &Scene<TaskWorld>, lane: &Lane) -> Html {
     let middle = lane.middle();
     html! {
         <>
-            <rect class="ground" x="9" y={(middle - 17.0).to_string()} width="64" height="34" />
-            <text class="t14 mid" x="41" y={(middle - 3.0).to_string()}>{ words::node_name(lane.node, lang) }</text>
-            <text class="q mid" x="41" y={(middle + 13.0).to_string()}>{ words::node_state(cluster, lane.node, lang) }</text>
+            { draw::rect("ground", (9, middle - 17.0), (64, 34)) }
+            { draw::text("t14 mid", (41, middle - 3.0), words::node_name(lane.node, lang)) }
+            { draw::text("q mid", (41, middle + 13.0), words::node_state(cluster, lane.node, lang)) }
             if lane.copies.is_empty() {
-                <text class="q" x={COPIES.to_string()} y={(middle + 4.0).to_string()}>{ words::no_copies(cluster.is_dead(lane.node), lang) }</text>
+                { draw::text("q", (COPIES, middle + 4.0), words::no_copies(cluster.is_dead(lane.node), lang)) }
             }
             { for lane.copies.iter().enumerate().map(|(i, copy)| {
                 let (x, y) = lane.corner(i);
                 html! {
                     <>
-                        <text class="shard" x={(x + 8.0).to_string()} y={(y + 16.0).to_string()}>{ copy.shard }</text>
+                        { draw::text("shard", (x + 8.0, y + 16.0), copy.shard) }
                         if let Some(epoch) = copy.leads {
-                            <text class="q end" x={(x + CHIP.0 - 7.0).to_string()} y={(y + 16.0).to_string()}>{ format!("e{epoch}") }</text>
+                            { draw::text("q end", (x + CHIP.0 - 7.0, y + 16.0), format!("e{epoch}")) }
                         }
-                        <text class="q" x={(x + 8.0).to_string()} y={(y + 31.0).to_string()}>{ words::pending(copy.pending, lang) }</text>
+                        { draw::text("q", (x + 8.0, y + 31.0), words::pending(copy.pending, lang)) }
                     </>
                 }
             }) }
@@ -163,9 +166,9 @@ fn chip(scene: &Scene<TaskWorld>, lane: &Lane, i: usize, copy: &CopyOf) -> Html 
     };
     let drawing = html! {
         <g class={classes!("copy", class)}>
-            <rect x={x.to_string()} y={y.to_string()} width={CHIP.0.to_string()} height={CHIP.1.to_string()} />
+            { draw::rect("", (x, y), (CHIP.0, CHIP.1)) }
             if copy.leads.is_some() {
-                <rect class="inner" x={(x + 3.5).to_string()} y={(y + 3.5).to_string()} width={(CHIP.0 - 7.0).to_string()} height={(CHIP.1 - 7.0).to_string()} />
+                { draw::rect("inner", (x + 3.5, y + 3.5), (CHIP.0 - 7.0, CHIP.1 - 7.0)) }
             }
         </g>
     };
@@ -179,11 +182,9 @@ fn consumer(scene: &Scene<TaskWorld>, bottom: f64) -> Html {
     let middle = CONSUMER + (WIDTH - CONSUMER) / 2.0;
     html! {
         <>
-            <rect class="ring" x={CONSUMER.to_string()} y={(TOP + 4.0).to_string()} width={(WIDTH - CONSUMER - 2.0).to_string()} height={(bottom - TOP - 8.0).to_string()} />
-            <text class="t14 mid" x={middle.to_string()} y={(TOP + 26.0).to_string()}>{ lang.say("consumer", "消费者") }</text>
-            { for lines.iter().enumerate().map(|(i, line)| html! {
-                <text class="q mid" x={middle.to_string()} y={(TOP + 48.0 + 17.0 * i as f64).to_string()}>{ line.clone() }</text>
-            }) }
+            { draw::rect("ring", (CONSUMER, TOP + 4.0), (WIDTH - CONSUMER - 2.0, bottom - TOP - 8.0)) }
+            { draw::text("t14 mid", (middle, TOP + 26.0), lang.say("consumer", "消费者")) }
+            { for lines.iter().enumerate().map(|(i, line)| draw::text("q mid", (middle, TOP + 48.0 + 17.0 * i as f64), line.clone())) }
         </>
     }
 }
@@ -212,15 +213,13 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
                 html! {
                     <>
                         <path class="path" d={format!("M{LEAVES} {y}H{}", CONSUMER - 4.0)} />
-                        <rect {class} x={x.to_string()} y={(y - CALL.1 / 2.0).to_string()} width={CALL.0.to_string()} height={CALL.1.to_string()} />
-                        <text class={text} x={(x + CALL.0 / 2.0).to_string()} y={(y + 4.5).to_string()}>{ words::short(call.task) }</text>
+                        { draw::rect(class, (x, y - CALL.1 / 2.0), (CALL.0, CALL.1)) }
+                        { draw::text(text, (x + CALL.0 / 2.0, y + 4.5), words::short(call.task)) }
                     </>
                 }
             }) }
             if shown < calls.len() {
-                <text class="q mid" x={(LEAVES + (CONSUMER - LEAVES) / 2.0).to_string()} y={(first + CALL_STEP * shown as f64 + 4.5).to_string()}>
-                    { format!("+{}", calls.len() - shown) }
-                </text>
+                { draw::text("q mid", (LEAVES + (CONSUMER - LEAVES) / 2.0, first + CALL_STEP * shown as f64 + 4.5), format!("+{}", calls.len() - shown)) }
             }
         </>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::view::{Fate, shown};
 use super::{task_id, words};
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const PER_LINE: usize = 22;
 const CELL: (f64, f64) = (26.0, 24.0);
@@ -21,22 +21,25 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     }
     let lines = tasks.len().div_ceil(PER_LINE) as f64;
     let height = STEP.1 * lines + 4.0;
-    html! {
-        <figure>
-            <figcaption>{ words::effects_title(all, tasks.len(), lang) }</figcaption>
-            <svg class="st effects" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-                role="group" aria-label={words::effects_label(all, lang)}>
-                { for tasks.iter().enumerate().map(|(i, &task)| {
-                    let label = words::task(cluster, task, lang);
-                    thing(scene, task_id(task), label, ground(corner(i), Fate::of(cluster, task)))
-                }) }
-                <g class="letters" aria-hidden="true">
-                    { for tasks.iter().enumerate().map(|(i, &task)| letters(corner(i), task, Fate::of(cluster, task))) }
-                </g>
-            </svg>
-            { legend(scene) }
-        </figure>
-    }
+    let caption = words::effects_title(all, tasks.len(), lang);
+    let body = html! {
+        <>
+            { for tasks.iter().enumerate().map(|(i, &task)| {
+                let label = words::task(cluster, task, lang);
+                thing(scene, task_id(task), label, ground(corner(i), Fate::of(cluster, task)))
+            }) }
+            <g class="letters" aria-hidden="true">
+                { for tasks.iter().enumerate().map(|(i, &task)| letters(corner(i), task, Fate::of(cluster, task))) }
+            </g>
+        </>
+    };
+    let picture = draw::picture(
+        "effects",
+        (WIDTH, height),
+        words::effects_label(all, lang),
+        body,
+    );
+    draw::figure("", caption, html! { <>{ picture }{ legend(scene) }</> })
 }
 
 fn corner(i: usize) -> (f64, f64) {
@@ -57,8 +60,8 @@ fn ground((x, y): (f64, f64), fate: Fate) -> Html {
     let doubled = matches!(fate, Fate::Doubled(_));
     html! {
         <g class={classes!("fate", class)}>
-            if doubled { <rect class="behind" x={(x + 4.0).to_string()} y={(y + 4.0).to_string()} width={CELL.0.to_string()} height={CELL.1.to_string()} /> }
-            <rect x={x.to_string()} y={y.to_string()} width={CELL.0.to_string()} height={CELL.1.to_string()} />
+            if doubled { { draw::rect("behind", (x + 4.0, y + 4.0), (CELL.0, CELL.1)) } }
+            { draw::rect("", (x, y), (CELL.0, CELL.1)) }
         </g>
     }
 }
@@ -68,9 +71,9 @@ fn letters((x, y): (f64, f64), task: u64, fate: Fate) -> Html {
     let filled = matches!(fate, Fate::Done | Fate::Doubled(_));
     html! {
         <>
-            <text class={classes!("m", "mid", filled.then_some("inv"))} x={middle.to_string()} y={base.to_string()}>{ words::short(task) }</text>
+            { draw::text(classes!("m", "mid", filled.then_some("inv")), (middle, base), words::short(task)) }
             if let Fate::Doubled(times) = fate {
-                <text class="mid wrong" x={(middle + 2.0).to_string()} y={(y + CELL.1 + 16.0).to_string()}>{ format!("×{times}") }</text>
+                { draw::text("mid wrong", (middle + 2.0, y + CELL.1 + 16.0), format!("×{times}")) }
             }
             if fate == Fate::Lost { <path class="cross" d={format!("M{x} {y}l{} {}m0 -{}l-{} {}", CELL.0, CELL.1, CELL.1, CELL.0, CELL.1)} /> }
         </>

@@ -4,7 +4,7 @@ use labs::tasks::{Event, MOVED_OF, TaskWorld};
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 /// Tasks that are drawn one by one.
 const TASKS: u64 = 22;
@@ -31,11 +31,11 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
         // It may be wider than a phone, and holds nothing else that takes the focus.
         <figure class="moving" tabindex="0">
             <figcaption>{ words::moving_title(from, to, lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} 84")} width={WIDTH.to_string()} height="84" role="img" aria-label={words::moving_label(from, to, lang)}>
+            { draw::image("", (WIDTH, 84), words::moving_label(from, to, lang), html! { <>
                 { row(18.0, lang.say("task", "任务"), |task| (task, false)) }
                 { row(46.0, &format!("% {from}"), |task| (task % from, false)) }
                 { row(72.0, &format!("% {to}"), |task| (task % to, task % from != task % to)) }
-            </svg>
+            </> }) }
             { bar(lang.say("task % nodes", "任务号 % 节点数"), modulo) }
             { bar(lang.say("1000 slots, held by nodes", "1000 个槽，由节点持有"), slots) }
         </figure>
@@ -45,14 +45,14 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
 fn row(y: f64, name: &str, node: impl Fn(u64) -> (u64, bool)) -> Html {
     html! {
         <>
-            <text class="q" x="2" y={y.to_string()}>{ name.to_string() }</text>
+            { draw::text("q", (2, y), name.to_string()) }
             { for (0..TASKS).map(|task| {
                 let (node, moved) = node(task);
                 let x = LEFT + STEP * task as f64;
                 html! {
                     <>
-                        if moved { <rect class="moved" x={x.to_string()} y={(y - 16.0).to_string()} width={(STEP - 3.0).to_string()} height="22" /> }
-                        <text class={classes!("m", "mid", moved.then_some("acct"))} x={(x + (STEP - 3.0) / 2.0).to_string()} y={y.to_string()}>{ node }</text>
+                        if moved { { draw::rect("moved", (x, y - 16.0), (STEP - 3.0, 22)) } }
+                        { draw::text(classes!("m", "mid", moved.then_some("acct")), (x + (STEP - 3.0) / 2.0, y), node) }
                     </>
                 }
             }) }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::geometry::Ring;
 use super::place::{self, Place, Run, SLOTS_MAX};
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 328.0;
 /// From one entry of a slot to the next, inwards.
@@ -46,13 +46,15 @@ pub(super) fn hashed(scene: &Scene<TimerWorld>) -> Html {
         run: |_, run| Place::HashedRun(run),
         level: 1,
     };
-    html! {
-        <svg class="st dial" viewBox={format!("0 0 {WIDTH} 238")} width={WIDTH.to_string()} height="238"
-            role="group" aria-label={words::hashed_label(world, lang)}>
+    draw::picture(
+        "dial",
+        (WIDTH, 238),
+        words::hashed_label(world, lang),
+        html! { <>
             { draw(scene, &dial) }
             <text class="mid t13" aria-hidden="true" x={dial.ring.x.to_string()} y={(dial.ring.y + 5.0).to_string()}>{ words::clock(world.now()) }</text>
-        </svg>
-    }
+        </> },
+    )
 }
 
 /// The hierarchical wheel: the first level large, what is coarser beside it.
@@ -64,22 +66,24 @@ pub(super) fn wheel(scene: &Scene<TimerWorld>) -> Html {
         .collect();
     let height = if dials.len() > 2 { 262.0 } else { 238.0 };
     let hidden = world.wheel().queue().shape().len() - levels.len();
-    html! {
-        <svg class="st dial" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-            role="group" aria-label={words::wheel_label(world, lang)}>
+    draw::picture(
+        "dial",
+        (WIDTH, height),
+        words::wheel_label(world, lang),
+        html! { <>
             { for dials.iter().map(|dial| draw(scene, dial)) }
             <g class="letters" aria-hidden="true">
                 { for dials.iter().map(|dial| {
                     let y = dial.ring.y + dial.ring.radius + 26.0;
                     let span = world.wheel().queue().shape()[..dial.level - 1].iter().product::<usize>();
-                    html! { <text class="q mid" x={dial.ring.x.to_string()} y={y.to_string()}>{ words::level(dial.level, span, lang) }</text> }
+                    draw::text("q mid", (dial.ring.x, y), words::level(dial.level, span, lang))
                 }) }
-                <text class="mid t13" x={dials[0].ring.x.to_string()} y={(dials[0].ring.y + 5.0).to_string()}>{ words::clock(world.now()) }</text>
-                if hidden > 0 { <text class="q end" x={WIDTH.to_string()} y={(height - 4.0).to_string()}>{ words::coarser(hidden, lang) }</text> }
+                { draw::text("mid t13", (dials[0].ring.x, dials[0].ring.y + 5.0), words::clock(world.now())) }
+                if hidden > 0 { { draw::text("q end", (WIDTH, height - 4.0), words::coarser(hidden, lang)) } }
                 { cascades(scene, &dials) }
             </g>
-        </svg>
-    }
+        </> },
+    )
 }
 
 fn level_dial<'a>(world: &'a TimerWorld, levels: &[usize], level: usize) -> Dial<'a> {
@@ -127,7 +131,7 @@ fn draw(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
             <g class="letters" aria-hidden="true">
                 { for (0..ring.slots).map(|slot| {
                     let (x, y) = ring.at(slot, ring.radius + 9.0);
-                    html! { <text class="q3 mid" x={x.to_string()} y={(y + 4.0).to_string()}>{ slot }</text> }
+                    draw::text("q3 mid", (x, y + 4.0), slot)
                 }) }
                 { for dial.slots.iter().enumerate().map(|(slot, timers)| entries(scene, dial, slot, timers)) }
                 <path class="pivot" d={ring.pointer(dial.hand)} />
@@ -165,7 +169,7 @@ fn entries(scene: &Scene<TimerWorld>, dial: &Dial, slot: usize, timers: &[Filed]
                 let half = 3.8 * text.len() as f64;
                 html! {
                     <>
-                        <text class={classes!("m", "mid", fresh.then_some("acct"), stale.then_some("stale"))} x={x.to_string()} y={(y + 4.0).to_string()}>{ text }</text>
+                        { draw::text(classes!("m", "mid", fresh.then_some("acct"), stale.then_some("stale")), (x, y + 4.0), text) }
                         if stale { <path class="line" d={format!("M{} {y}h{}", x - half, 2.0 * half)} /> }
                     </>
                 }
@@ -179,7 +183,7 @@ fn entries(scene: &Scene<TimerWorld>, dial: &Dial, slot: usize, timers: &[Filed]
 
 fn count(ring: Ring, slot: usize, radius: f64, count: usize) -> Html {
     let (x, y) = ring.at(slot, radius);
-    html! { <text class="q mid" x={x.to_string()} y={(y + 4.0).to_string()}>{ format!("+{count}") }</text> }
+    draw::text("q mid", (x, y + 4.0), format!("+{count}"))
 }
 
 /// Too many slots for words: a bar for each that holds something, as long as the slot is full. One points at a run of them.
@@ -208,7 +212,7 @@ fn bars(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
             <g class="letters" aria-hidden="true">
                 { for numbered.map(|slot| {
                     let (x, y) = ring.at(slot, ring.radius + 9.0);
-                    html! { <text class="q3 mid" x={x.to_string()} y={(y + 4.0).to_string()}>{ slot }</text> }
+                    draw::text("q3 mid", (x, y + 4.0), slot)
                 }) }
                 { for dial.slots.iter().enumerate().filter(|(_, timers)| !timers.is_empty()).map(|(slot, timers)| {
                     let length = (reach * timers.len() as f64 / most as f64).max(3.0);
@@ -243,7 +247,7 @@ fn cascades(scene: &Scene<TimerWorld>, dials: &[Dial]) -> Html {
             Some(html! {
                 <>
                     <path class="acc" d={format!("M{ax} {ay}C{ax} {lift} {bx} {lift} {bx} {by}")} />
-                    <circle class="accf" cx={bx.to_string()} cy={by.to_string()} r="3.5" />
+                    { draw::circle("accf", (bx, by), 3.5) }
                 </>
             })
         }) }

@@ -12,7 +12,7 @@ use labs::timers::{Early, TimerWorld};
 use yew::prelude::*;
 
 use super::words::{self, signed};
-use crate::rooms::Scene;
+use crate::rooms::{Scene, draw};
 
 const WIDTH: f64 = 480.0;
 /// Where a tick too early and a tick too late lie.
@@ -28,12 +28,11 @@ pub(super) fn draw(scene: &Scene<TimerWorld>, early: &Early) -> Html {
     html! {
         <figure class="early">
             <figcaption><b>{ words::coarse_title(early, lang) }</b></figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {bottom}")} width={WIDTH.to_string()} height={bottom.to_string()}
-                role="img" aria-label={words::coarse_ways(early, lang)}>
+            { draw::image("", (WIDTH, bottom), words::coarse_ways(early, lang), html! {
                 <g aria-hidden="true">
                     { for [(-(early.tick as i64), signed(-(early.tick as i64))), (0, lang.say("due", "到期").to_string()), (early.tick as i64, signed(early.tick as i64))].into_iter().map(|(off, words)| html! {
                         <>
-                            <text class="q mid" x={x(off).to_string()} y="14">{ words }</text>
+                            { draw::text("q mid", (x(off), 14), words) }
                             <path class={if off == 0 { "acc" } else { "thin" }} d={format!("M{} 22V{bottom}", x(off))} />
                         </>
                     }) }
@@ -42,17 +41,17 @@ pub(super) fn draw(scene: &Scene<TimerWorld>, early: &Early) -> Html {
                         let [least, most] = off.range;
                         html! {
                             <>
-                                <text class="t13" x="2" y={(y + 4.0).to_string()}>{ labs::timers::rounding(way, lang) }</text>
+                                { draw::text("t13", (2, y + 4.0), labs::timers::rounding(way, lang)) }
                                 if least < 0 { <path class="too-early" d={format!("M{} {y}H{}", x(least), x(most.min(0)))} /> }
                                 if most > 0 { <path class="late" d={format!("M{} {y}H{}", x(least.max(0)), x(most))} /> }
-                                if least < 0 { <text class="m end" x={(x(least) - 8.0).to_string()} y={(y + 4.0).to_string()}>{ signed(least) }</text> }
-                                if most > 0 { <text class="m" x={(x(most) + 8.0).to_string()} y={(y + 4.0).to_string()}>{ signed(most) }</text> }
-                                <circle cx={x(off.here).to_string()} cy={y.to_string()} r="4.5" />
+                                if least < 0 { { draw::text("m end", (x(least) - 8.0, y + 4.0), signed(least)) } }
+                                if most > 0 { { draw::text("m", (x(most) + 8.0, y + 4.0), signed(most)) } }
+                                { draw::circle("", (x(off.here), y), 4.5) }
                             </>
                         }
                     }) }
                 </g>
-            </svg>
+            }) }
             <p class="kinds">{ lang.say("The line: added at any moment of a tick. The dot: added now.", "线段：在一个刻度内的任意时刻添加。圆点：现在添加。") }</p>
         </figure>
     }

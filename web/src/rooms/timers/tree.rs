@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::place::{BINARY_MAX, FOUR_MAX, Place};
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 328.0;
 const BOX: (f64, f64) = (38.0, 24.0);
@@ -69,13 +69,15 @@ pub(super) fn draw(
         2 => Place::Binary(at),
         _ => Place::Four(at),
     };
-    html! {
-        <svg class="st tree" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()}
-            role="group" aria-label={words::tree_label(name, array.len(), lang)}>
+    draw::picture(
+        "tree",
+        (WIDTH, height),
+        words::tree_label(name, array.len(), lang),
+        html! { <>
             <g aria-hidden="true">
                 { for (1..shown).map(|at| edge(arity, at, moved(at) && moved((at - 1) / arity))) }
                 if array.is_empty() {
-                    <text class="q mid" x={(WIDTH / 2.0).to_string()} y="17">{ lang.say("empty", "空") }</text>
+                    { draw::text("q mid", (WIDTH / 2.0, 17), lang.say("empty", "空")) }
                 }
             </g>
             { for (0..shown).map(|at| {
@@ -85,15 +87,15 @@ pub(super) fn draw(
             <g class="letters" aria-hidden="true">
                 { for array[..shown].iter().enumerate().map(|(at, timer)| {
                     let (x, y) = corner(arity, at);
-                    html! { <text class="m mid" x={(x + BOX.0 / 2.0).to_string()} y={(y + 16.0).to_string()}>{ words::deadline(timer.deadline) }</text> }
+                    draw::text("m mid", (x + BOX.0 / 2.0, y + 16.0), words::deadline(timer.deadline))
                 }) }
                 { for array[..shown].iter().enumerate().map(|(at, timer)| cell(cells, at, timer, strip, moved(at))) }
                 if array.len() > shown {
-                    <text class="q end" x={WIDTH.to_string()} y={(bottom + 15.0).to_string()}>{ words::more(array.len() - shown, lang) }</text>
+                    { draw::text("q end", (WIDTH, bottom + 15.0), words::more(array.len() - shown, lang)) }
                 }
             </g>
-        </svg>
-    }
+        </> },
+    )
 }
 
 /// The upper left corner of a node.
@@ -133,10 +135,11 @@ fn edge(arity: usize, at: usize, moved: bool) -> Html {
 }
 
 fn ground((x, y): (f64, f64), moved: bool) -> Html {
-    html! {
-        <rect class={classes!("node", moved.then_some("moved"))} x={x.to_string()} y={y.to_string()}
-            width={BOX.0.to_string()} height={BOX.1.to_string()} />
-    }
+    draw::rect(
+        classes!("node", moved.then_some("moved")),
+        (x, y),
+        (BOX.0, BOX.1),
+    )
 }
 
 /// A cell of the array, with its index below.
@@ -146,10 +149,9 @@ fn cell(cells: Cells, at: usize, timer: &Filed, top: f64, moved: bool) -> Html {
     let middle = (x + cells.width / 2.0).to_string();
     html! {
         <>
-            <rect class={classes!("cell-of", moved.then_some("moved"))} x={x.to_string()} y={y.to_string()}
-                width={cells.width.to_string()} height={CELL.to_string()} />
-            <text class="m mid" x={middle.clone()} y={(y + 14.5).to_string()}>{ words::deadline(timer.deadline) }</text>
-            <text class="q3 mid" x={middle} y={(y + 33.0).to_string()}>{ at }</text>
+            { draw::rect(classes!("cell-of", moved.then_some("moved")), (x, y), (cells.width, CELL)) }
+            { draw::text("m mid", (middle.clone(), y + 14.5), words::deadline(timer.deadline)) }
+            { draw::text("q3 mid", (middle, y + 33.0), at) }
         </>
     }
 }

@@ -6,7 +6,7 @@ use labs::wal::{Harm, WalWorld};
 use yew::prelude::*;
 
 use super::words;
-use crate::rooms::{Scene, thing};
+use crate::rooms::{Scene, draw, thing};
 
 const WIDTH: f64 = 690.0;
 const PER_LINE: usize = 8;
@@ -32,43 +32,43 @@ pub(super) fn draw(scene: &Scene<WalWorld>) -> Html {
         let (x, y) = ((at % PER_LINE) as f64, (at / PER_LINE) as f64);
         (3.0 + STEP.0 * x, 4.0 + STEP.1 * y)
     };
-    html! {
-        <figure class="queue">
-            <figcaption>{ words::title(world, lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {WIDTH} {height}")} width={WIDTH.to_string()} height={height.to_string()} role="group" aria-label={words::title(world, lang)}>
-                { for shown.clone().map(|number| {
-                    let (x, y) = corner(number);
-                    let harm = world.harm(number);
-                    let class = classes!("place", words::is_entry(world, number).then_some("woken"), harm.map(|_| "harmed"));
-                    let drawing = html! {
-                        <g {class}>
-                            <rect x={x.to_string()} y={y.to_string()} width={CHIP.0.to_string()} height={CHIP.1.to_string()} />
-                            if let Some(harm) = harm {
-                                <path class="harm" d={match harm {
-                                    Harm::Flipped => format!("M{} {y}v{}", x + CHIP.0 - 10.0, CHIP.1),
-                                    _ => format!("M{x} {y}l{} {}M{x} {}l{} -{}", CHIP.0, CHIP.1, y + CHIP.1, CHIP.0, CHIP.1),
-                                }} />
-                            }
-                        </g>
-                    };
-                    thing(scene, format!("record {number}"), words::record(world, number, lang), drawing)
-                }) }
-                <g class="letters" aria-hidden="true">
-                    { for shown.map(|number| {
-                        let (x, y) = corner(number);
-                        let (kind, detail) = words::chip(world, number, lang);
-                        let is_last = number == world.tape().len() || (number - first) % PER_LINE == PER_LINE - 1;
-                        let link = format!("M{} {}h{}", x + CHIP.0, y + CHIP.1 / 2.0, STEP.0 - CHIP.0);
-                        html! {
-                            <>
-                                if !is_last { <path class="acc" d={link} /> }
-                                <text class="q" x={(x + 5.0).to_string()} y={(y + 16.0).to_string()}>{ format!("{number} {kind}") }</text>
-                                <text class="q m" x={(x + 5.0).to_string()} y={(y + 33.0).to_string()}>{ detail }</text>
-                            </>
+    let caption = words::title(world, lang);
+    let body = html! {
+        <>
+            { for shown.clone().map(|number| {
+                let (x, y) = corner(number);
+                let harm = world.harm(number);
+                let class = classes!("place", words::is_entry(world, number).then_some("woken"), harm.map(|_| "harmed"));
+                let drawing = html! {
+                    <g {class}>
+                        { draw::rect("", (x, y), (CHIP.0, CHIP.1)) }
+                        if let Some(harm) = harm {
+                            <path class="harm" d={match harm {
+                                Harm::Flipped => format!("M{} {y}v{}", x + CHIP.0 - 10.0, CHIP.1),
+                                _ => format!("M{x} {y}l{} {}M{x} {}l{} -{}", CHIP.0, CHIP.1, y + CHIP.1, CHIP.0, CHIP.1),
+                            }} />
                         }
-                    }) }
-                </g>
-            </svg>
-        </figure>
-    }
+                    </g>
+                };
+                thing(scene, format!("record {number}"), words::record(world, number, lang), drawing)
+            }) }
+            <g class="letters" aria-hidden="true">
+                { for shown.map(|number| {
+                    let (x, y) = corner(number);
+                    let (kind, detail) = words::chip(world, number, lang);
+                    let is_last = number == world.tape().len() || (number - first) % PER_LINE == PER_LINE - 1;
+                    let link = format!("M{} {}h{}", x + CHIP.0, y + CHIP.1 / 2.0, STEP.0 - CHIP.0);
+                    html! {
+                        <>
+                            if !is_last { <path class="acc" d={link} /> }
+                            { draw::text("q", (x + 5.0, y + 16.0), format!("{number} {kind}")) }
+                            { draw::text("q m", (x + 5.0, y + 33.0), detail) }
+                        </>
+                    }
+                }) }
+            </g>
+        </>
+    };
+    let picture = draw::picture("", (WIDTH, height), words::title(world, lang), body);
+    draw::figure("queue", caption, picture)
 }

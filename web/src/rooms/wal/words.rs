@@ -6,6 +6,7 @@ use lesson::Tell;
 use mvcc::{Bytes, RangeRequest, Request};
 use wal::{Entry, HardState, Kind, Mark, Proposal, Requested};
 
+use crate::rooms::draw;
 use crate::words::{Lang, plural};
 
 /// Keys that have room.
@@ -37,10 +38,7 @@ pub(super) fn is_entry(world: &WalWorld, number: usize) -> bool {
 }
 
 fn short(text: &str) -> String {
-    match text.chars().count() > DETAIL {
-        true => text.chars().take(DETAIL - 1).chain(['…']).collect(),
-        false => text.to_string(),
-    }
+    draw::truncated(text, DETAIL)
 }
 
 /// What a record is, and what it holds, each in a word.

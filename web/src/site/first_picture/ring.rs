@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::cluster::{Flight, Kind, MAJORITY, NODES, Seen, TRAVEL, place};
 use super::run::Run;
+use crate::rooms::draw;
 use crate::words::Lang;
 
 const NODE: f64 = 27.0;
@@ -32,11 +33,7 @@ pub fn ring(
     let nodes = run.nodes(at);
     html! {
         <svg class="st" viewBox="0 0 430 336" role="group" aria-label={label}>
-            <defs>
-                <pattern id="dead" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                    <path class="thin" d="M0 0V6" />
-                </pattern>
-            </defs>
+            { draw::hatch("dead") }
             <g aria-hidden="true">
                 { for (1..=NODES as NodeId).flat_map(|a| (a + 1..=NODES as NodeId).map(move |b| (a, b))).map(|(a, b)| {
                     let ((x, y), (to_x, to_y)) = (middle(a), middle(b));

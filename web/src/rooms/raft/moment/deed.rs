@@ -6,6 +6,7 @@ use sim::Happening;
 
 use super::elections::Elections;
 use super::{WIDTH, answers, happenings, names, progress};
+use crate::rooms::draw;
 use crate::rooms::raft::label;
 use crate::words::{Lang, plural};
 
@@ -181,7 +182,7 @@ pub(super) fn told(command: &Command, events: &[Event], lang: Lang) -> Vec<Strin
             });
             follows = Elections::of(events).told(lang);
             if follows.is_empty() {
-                clauses.extend(text.map(|text| label::short(text, WIDTH)));
+                clauses.extend(text.map(|text| draw::truncated(text, WIDTH)));
             }
             return [follows, clauses].concat();
         }

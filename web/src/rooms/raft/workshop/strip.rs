@@ -5,7 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::{Assets, Page};
-use crate::rooms::Run;
+use crate::rooms::{Run, draw};
 use crate::words::Lang;
 use crate::worker::{Ask, Hand, News, Tell};
 
@@ -225,7 +225,7 @@ fn picture(
                 aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={chosen.to_string()} aria-valuetext={said.clone()}>
                 <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true" focusable="false">
                     { for bars(outcomes).into_iter().enumerate().map(|(class, d)| html! { <path class={CLASSES[class]} {d} /> }) }
-                    <rect class="chosen" x={x.to_string()} y={y.to_string()} width={CELL.to_string()} height={CELL.to_string()} />
+                    { draw::rect("chosen", (x, y), (CELL, CELL)) }
                 </svg>
             </div>
             <p class="legend">
