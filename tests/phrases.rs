@@ -1,4 +1,4 @@
-//! What a Chinese lesson prints: our own sentences in Chinese, what a real system prints as the system prints it.
+//! The output of Chinese lessons: our own sentences in Chinese, what a real system prints as the system prints it.
 //!
 //! Every cell and every solution of every lesson is played; each line of output, each refusal and each goal of a challenge
 //! is looked at as a Chinese page shows it.
@@ -95,7 +95,7 @@ struct Answers;
 impl Visitor for Answers {
     type Out = BTreeSet<String>;
 
-    /// What stays English.
+    /// The words that stay English.
     fn run<R: Room>(self) -> Self::Out {
         let (names, real) = of(R::World::NAME);
         let mut left = BTreeSet::new();
@@ -120,7 +120,7 @@ impl Visitor for Answers {
 const SHUFFLE: &[&str] = &[
     "pcg", "less", "show", "swap", "rand", "sattolo", "fisher", "for", "let",
 ];
-/// What the groups and the program are called.
+/// The names of the groups and of the program.
 const ETCD: &[&str] = &["etcd", "watcher", "synced", "unsynced", "victim"];
 /// Policies, sources and encodings.
 const IDS: &[&str] = &[
@@ -396,7 +396,7 @@ fn by_bwmarrin(_: &str, line: &str) -> bool {
     line.starts_with("Remember, you have a total 22 bits")
 }
 
-/// What a program prints, and how it breaks off.
+/// The output of a program, and its failure.
 fn by_go(command: &str, line: &str) -> bool {
     const BREAKS_OFF: [&str; 4] = ["fatal error: ", "panic: ", "goroutine ", "exit status "];
     let is_printed = ["run", "output"].contains(&command) || command.starts_with("play ");
@@ -408,7 +408,7 @@ fn by_go(command: &str, line: &str) -> bool {
     BREAKS_OFF.iter().any(|begin| line.starts_with(begin)) || is_printed && !of_ours(line)
 }
 
-/// What redis-cli prints, and scripts.
+/// The output of redis-cli, and scripts.
 fn by_redis(command: &str, line: &str) -> bool {
     const BEGINNINGS: [&str; 12] = [
         "(",
@@ -445,7 +445,7 @@ fn by_zookeeper(command: &str, line: &str) -> bool {
     line.starts_with('@') && line.contains(" | ") || !is_ours
 }
 
-/// What etcd writes to its log, and etcdctl prints.
+/// The log of etcd, and the output of etcdctl.
 fn by_etcd(command: &str, line: &str) -> bool {
     let is_asked = ["put ", "get "]
         .iter()
@@ -453,7 +453,7 @@ fn by_etcd(command: &str, line: &str) -> bool {
     line.starts_with('{') || is_asked && line != "no answer comes"
 }
 
-/// What etcdctl prints, at once or behind the number of its command, and what a member writes to its log.
+/// The output of etcdctl, at once or behind the number of its command, and a member's log.
 fn by_members(command: &str, line: &str) -> bool {
     // All that the world says by itself; of what a watch prints a line can begin with anything.
     const OURS: [&str; 12] = [
@@ -483,7 +483,7 @@ fn by_a_document(_: &str, line: &str) -> bool {
     line.starts_with("✓ ") || line.starts_with("  ") || line.contains(['{', '}', '[', ']'])
 }
 
-/// What a world's own sentences may leave as it is, and what in it a real system says.
+/// The exceptions of a world: words that its own sentences may keep, and the output of the real system.
 fn of(world: &str) -> (&'static [&'static str], Real) {
     match world {
         "shuffle" => (SHUFFLE, nothing),

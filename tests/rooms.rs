@@ -42,7 +42,7 @@ fn every_step_of_every_lesson_is_drawn_as_recorded() {
     }
 }
 
-/// What a stage must never hold, at any position in any language: a style attribute (the policy forbids it), a number that
+/// Markup that a stage must never hold, at any position in any language: a style attribute (the policy forbids it), a number that
 /// is none, a picture without a name.
 #[test]
 fn every_stage_can_be_shown_under_the_policy_and_has_a_name() {

@@ -1,4 +1,4 @@
-//! What keeps the house tidy: the arrows of ARCHITECTURE.md, lessons that are listed and complete, no file that nobody
+//! The repository's own lints: the arrows of ARCHITECTURE.md, lessons that are listed and complete, no file that nobody
 //! reads, pages that the content security policy allows, and nothing of the machine that they were written on.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,7 +52,7 @@ fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
     found
 }
 
-/// What a package of the workspace needs to be built (not what its tests need).
+/// The dependencies of each package of the workspace, without those of its tests.
 fn needs() -> BTreeMap<String, BTreeSet<String>> {
     let output = Command::new(env!("CARGO"))
         .args([
@@ -106,7 +106,7 @@ const HOUSE: [&str; 13] = [
     "tests",
 ];
 
-/// What an engine may need from outside, and nothing else.
+/// The allowed external dependencies of engines.
 const ENGINES_MAY_NEED: [(&str, &str); 18] = [
     ("balance", "statrs"),
     ("load", "fastrand"),
@@ -288,7 +288,7 @@ fn no_source_file_is_dead() {
     assert!(dead.is_empty(), "nobody declares {dead:?}");
 }
 
-/// What cargo itself starts from.
+/// Whether a file is a crate root.
 fn is_root(file: &Path) -> bool {
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
     let folder = file.parent().expect("a file lies in a folder");
@@ -345,7 +345,7 @@ fn read_if_there(file: &Path) -> String {
     fs::read_to_string(file).unwrap_or_default()
 }
 
-/// What is no Rust is read by whoever names it: a picture by a page, a helper by a script, a golden file by its test.
+/// A file that is no Rust counts as used where it is named: a picture by a page, a helper by a script, a golden file by its test.
 #[test]
 fn no_picture_helper_or_golden_file_is_dead() {
     let pages = [files("web/src", ".rs"), files("web/static", "")].concat();
@@ -414,7 +414,7 @@ fn a_remainder_is_taken_before_a_number_is_cut_to_the_machine() {
     }
 }
 
-/// Who forbids sites to keep data has a storage whose mere mention throws: one place knows it.
+/// Where site data is blocked, the mere mention of the storage throws: one place knows it.
 #[test]
 fn only_one_module_asks_for_the_browser_s_storage() {
     let asks = |file: &PathBuf| {

@@ -30,7 +30,7 @@ pub struct Page {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Place {
-    /// What this is, a first picture, the curriculum.
+    /// The introduction, a first picture, the curriculum.
     Home {
         /// The swatches of the lessons that are written, by their folders.
         swatches: Rc<ById<Swatch>>,
@@ -44,7 +44,7 @@ pub enum Place {
     Laboratory,
     /// The laboratory of services under load.
     LoadLaboratory {
-        /// What its first settings come to.
+        /// The results of its default settings.
         known: Rc<Known>,
     },
     /// Which laboratories there are: what is left of the address of one when its end is cut off.
@@ -54,7 +54,7 @@ pub enum Place {
         /// The glossary, read.
         glossary: Rc<Glossary>,
     },
-    /// What a plain host shows for an unknown address.
+    /// The 404 page.
     NotFound,
 }
 
@@ -162,7 +162,7 @@ pub struct Assets {
     pub worker: String,
     /// The worker that runs a learner's own program.
     pub script_worker: String,
-    /// What search looks through; fetched at the first search.
+    /// The search index; fetched at the first search.
     pub search: String,
     /// Changes with every byte of the site.
     pub version: String,

@@ -1,4 +1,4 @@
-//! What the colours of a matrix mean, as a picture of its own: one key serves several matrices.
+//! The colour legend of a matrix, as a picture of its own: one key serves several matrices.
 
 use plotters_backend::DrawingBackend;
 

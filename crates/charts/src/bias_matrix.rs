@@ -22,7 +22,7 @@ use crate::number::{Reader, share_tight};
 use crate::pen::{LABEL, LABEL_END, LABEL_MIDDLE, Pen, Type};
 use crate::{Chart, Description, Ink, Lang, Table, width_of};
 
-/// What was counted in a run.
+/// The counts of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct BiasMatrix<'a> {
     /// How many elements, 2 or more.

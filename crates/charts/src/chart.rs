@@ -1,4 +1,4 @@
-//! What every chart can do, and the three places a chart can go: a page, a file, a canvas.
+//! The trait of charts, and the three places a chart can go: a page, a file, a canvas.
 
 use plotters::drawing::IntoDrawingArea;
 use plotters::prelude::DrawingAreaErrorKind;

@@ -16,7 +16,7 @@ use crate::{Chart, Description, Ink, Lang, Table};
 pub struct ChiSquared<'a> {
     /// Degrees of freedom of the statistic.
     pub degrees: u32,
-    /// What 99.9 % of fair shuffles stay below.
+    /// The critical value: what 99.9 % of fair shuffles stay below.
     pub limit: f64,
     /// Shuffle A: trials so far and chi-squared, by rising trials, the first at 1 trial or more.
     pub a: &'a [(u64, f64)],
@@ -154,7 +154,7 @@ impl ChiSquared<'_> {
         names
     }
 
-    /// What the dashes mean, below the picture: inside, the courses leave no place that is always free.
+    /// The legend of the dashes, below the picture: inside, the courses leave no place that is always free.
     fn draw_limit_words<B: DrawingBackend>(&self, pen: &mut Pen<B>, y: f64, lang: Lang) {
         let value = self.limit.round();
         let words = lang.say(

@@ -3,7 +3,7 @@
 /// The language of a description and of the words inside a picture.
 pub use lesson::Lang;
 
-/// What a picture says, in words.
+/// The text alternative of a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Description {
     /// The verdict, a word or two to be set in bold ("Biased."); may be empty.
@@ -32,7 +32,7 @@ impl Description {
 /// A table of words: every row is as long as the headers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
-    /// What the rows are.
+    /// The caption, which names the rows.
     pub caption: String,
     /// One name per column.
     pub headers: Vec<String>,

@@ -160,18 +160,18 @@ impl Frame {
     }
 }
 
-/// What a line says. Each has a shape of its own, in the picture and in the key.
+/// The meaning of a line. Each has a shape of its own, in the picture and in the key.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Line {
-    /// What a fair shuffle would draw.
+    /// A run of a fair shuffle.
     FairRun,
     /// The fair share, as in every picture.
     FairShare,
     /// The fair share, where mathematics gives it to every order.
     ExactlyFair,
-    /// What has been counted.
+    /// The observed counts.
     Counted(Ink),
-    /// What mathematics knows.
+    /// The exact distribution.
     Exact,
 }
 
@@ -272,7 +272,7 @@ impl Chart for Permutations<'_> {
     }
 }
 
-/// What the lines are, each beside a piece of itself, the uppermost first.
+/// The legend: each line's name beside a piece of it, the uppermost first.
 fn draw_key<B: DrawingBackend>(pen: &mut Pen<B>, lines: &[(Line, Vec<Point>)], y: f64, lang: Lang) {
     let set = Type {
         size: 12.0,
@@ -409,7 +409,7 @@ impl Permutations<'_> {
         )
     }
 
-    /// What mathematics says before the run.
+    /// The exact result, known before the run.
     fn exact_finding(&self, exact: &[f64], orders: &str, lang: Lang) -> String {
         let distance = Self::distance(exact);
         if distance < 1e-9 {

@@ -328,7 +328,7 @@ impl Numbers {
     }
 }
 
-/// What the modules import: the program's memory, its table, and those of its globals that one of them uses.
+/// The imports of the modules: the program's memory, its table, and those of its globals that one of them uses.
 #[derive(Default)]
 struct Imports {
     section: ImportSection,

@@ -47,7 +47,7 @@ pub struct GoWorld {
     program: Option<Running>,
     found: Option<Rc<Found>>,
     sampled: Option<Rc<Sampled>>,
-    /// What is under way between two parts of a command.
+    /// The search in progress, between two parts of a command.
     search: Option<Box<Search>>,
 }
 
@@ -80,7 +80,7 @@ impl Running {
     }
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl GoWorld {
     /// The program, if there is one.
     #[must_use]
@@ -101,13 +101,13 @@ impl GoWorld {
         self.program.as_ref().map_or(&[], |it| &it.steps)
     }
 
-    /// What all its schedules lead to, once that was asked for.
+    /// The outcomes of all schedules, once they were asked for.
     #[must_use]
     pub fn found(&self) -> Option<&Found> {
         self.found.as_deref()
     }
 
-    /// What runs by chance led to, once there were some.
+    /// The outcomes of random runs, once there were some.
     #[must_use]
     pub fn sampled(&self) -> Option<&Sampled> {
         self.sampled.as_deref()
@@ -168,7 +168,7 @@ impl World for GoWorld {
         matches!(command, Command::Help(_) | Command::Output)
     }
 
-    /// What a whole run printed says enough.
+    /// The output of a whole run says enough.
     fn is_told(event: &Event) -> bool {
         !matches!(event, Event::Steps { each: false, .. })
     }
@@ -322,7 +322,7 @@ impl GoWorld {
         Ok(self.told(done, false, 0))
     }
 
-    /// What steps are told as. What the program printed before is left out.
+    /// The events of some steps. What the program printed before is left out.
     fn told(&self, steps: Vec<Step>, each: bool, printed: usize) -> Vec<Event> {
         let machine = self.machine().expect("it has just done a step");
         let mut events = vec![Event::Steps { steps, each }];
@@ -378,7 +378,7 @@ impl GoWorld {
     }
 }
 
-/// What Go says when a program breaks off: the message, and where its goroutines are, by their numbers.
+/// Go's message when a program breaks off: the message, and where its goroutines are, by their numbers.
 #[must_use]
 pub fn failure(machine: &Machine<'_>, outcome: &Outcome) -> Vec<String> {
     let message = outcome.stderr.first().cloned().unwrap_or_default();

@@ -76,7 +76,7 @@ pub struct IdWorld {
     duplicates: u64,
     /// Against which a new id is held to see whether it is out of order.
     highest: Highest,
-    /// What storms draw from.
+    /// The state of the random generator for storms.
     random: u64,
 }
 
@@ -87,13 +87,13 @@ pub type IdBench = IdWorld;
 /// A process and the machine it runs on.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Process {
-    /// What it is called with its registry.
+    /// Its number in the registry.
     pub number: u32,
-    /// What lies on its machine.
+    /// The state of its machine.
     pub machine: Machine,
     /// How far the machine's clock is from the time.
     pub skew: i64,
-    /// What makes its ids.
+    /// Its id generator.
     pub generator: Generator,
     /// Its calls that have not returned.
     pub queue: Option<Queue>,
@@ -119,7 +119,7 @@ impl Default for Highest {
     }
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl IdWorld {
     /// How the bits are split.
     #[must_use]
@@ -127,13 +127,13 @@ impl IdWorld {
         self.layout
     }
 
-    /// What generators do when their clock goes back.
+    /// The policy for a clock that goes back.
     #[must_use]
     pub fn backwards(&self) -> Backwards {
         self.backwards
     }
 
-    /// Who gives out node numbers.
+    /// The source of node numbers.
     #[must_use]
     pub fn source(&self) -> Source {
         self.source
@@ -295,7 +295,7 @@ impl IdWorld {
         })
     }
 
-    /// What the clock of a process shows.
+    /// The time on the clock of a process.
     fn clock(&self, process: &Process) -> i64 {
         self.now.saturating_add(process.skew)
     }

@@ -128,7 +128,7 @@ pub struct Raft {
     machines: BTreeMap<(Index, Term), Rc<Machine>>,
     /// Which operation used the name of another last.
     named: BTreeMap<usize, usize>,
-    /// What each node has applied.
+    /// The applied state of each node.
     applied: BTreeMap<NodeId, (Index, Term)>,
     /// Hides the cluster while a trace plays.
     trace: Option<Box<Environment>>,
@@ -143,7 +143,7 @@ struct Sent {
     due: u64,
 }
 
-/// What the entries of the log make, one after the other.
+/// The state machine, to which the entries of the log are applied in order.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Machine {
     register: String,
@@ -151,7 +151,7 @@ struct Machine {
     done: BTreeMap<String, usize>,
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl Raft {
     /// The nodes, the network, and the observer of both; hidden while a trace plays.
     #[must_use]
@@ -187,7 +187,7 @@ impl Raft {
             .collect()
     }
 
-    /// What is in a node's register; empty if it was never written.
+    /// The value of a node's register; empty if it was never written.
     #[must_use]
     pub fn register(&self, node: NodeId) -> &str {
         let applied = self.applied.get(&node);
@@ -267,7 +267,7 @@ impl Raft {
         self.cluster.violation().filter(|_| self.trace.is_none())
     }
 
-    /// What clients asked for and were told, with the verdict.
+    /// The history of client operations, with the verdict.
     #[must_use]
     pub fn history(&self) -> &History {
         &self.history

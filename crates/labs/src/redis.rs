@@ -39,13 +39,13 @@ pub use store::{Store, Write};
 /// When a world begins, in milliseconds since 1970: the clock of a server shows it.
 pub const START: i64 = 1_700_000_000_000;
 
-/// What a client does takes so long, in milliseconds: more than in most networks, so that one can see it.
+/// The duration of a client's action, in milliseconds: more than in most networks, so that one can see it.
 pub const STEP_MS: i64 = 100;
 
 /// Time may pass so long in one line, in milliseconds.
 const SLEEP_MAX: i64 = 3_600_000;
 
-/// What a client sends may be so long on its way, in milliseconds.
+/// The longest network delay of a client, in milliseconds.
 const DELAY_MAX: i64 = 60_000;
 
 /// Two servers, some clients, and what they guard.
@@ -71,7 +71,7 @@ pub struct Client {
     pub pauses: Vec<(i64, Option<i64>)>,
     /// From when to when it was cut off from the servers.
     pub cuts: Vec<(i64, Option<i64>)>,
-    /// What it sends is so many milliseconds on its way.
+    /// Its network delay, in milliseconds.
     pub delay: i64,
 }
 
@@ -89,7 +89,7 @@ impl Client {
     }
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl RedisWorld {
     /// Milliseconds since the start.
     #[must_use]
@@ -115,13 +115,13 @@ impl RedisWorld {
         &self.clients
     }
 
-    /// Who got which lock, and who believes to have it.
+    /// The holders of locks, real and believed.
     #[must_use]
     pub fn locks(&self) -> &Locks {
         &self.locks
     }
 
-    /// What the lock guards.
+    /// The store that the lock guards.
     #[must_use]
     pub fn store(&self) -> &Store {
         &self.store
@@ -168,7 +168,7 @@ impl World for RedisWorld {
         Ok(events)
     }
 
-    /// What `redis-cli` prints is told as it is; what that means for a lock is the stage's to say.
+    /// The output of `redis-cli` is told as it is; what that means for a lock is the stage's to say.
     fn is_told(event: &Event) -> bool {
         match event {
             Event::Lock(_) | Event::Over(_) => false,
@@ -365,7 +365,7 @@ impl RedisWorld {
         Ok(events)
     }
 
-    /// What has come for clients that listen.
+    /// The messages that have come for subscribers.
     fn heard(&mut self) -> Vec<Event> {
         let mut heard = Vec::new();
         for (name, client) in &mut self.clients {

@@ -108,7 +108,7 @@ pub struct SearchWorld {
 #[deprecated(note = "it is called `SearchWorld`")]
 pub type SearchBench = SearchWorld;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl SearchWorld {
     /// The index that was last named.
     #[must_use]

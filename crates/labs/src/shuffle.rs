@@ -72,7 +72,7 @@ pub struct ShuffleWorld {
     running: Option<Trial>,
     /// Trials begun with these choices.
     trials: u64,
-    /// What the last trial has done so far.
+    /// The moves of the last trial so far.
     acts: Vec<Act>,
     /// The reply to the last `run`.
     counts: Option<Rc<Reply>>,
@@ -84,7 +84,7 @@ pub struct ShuffleWorld {
 #[deprecated(note = "it is called `ShuffleWorld`")]
 pub type Bench = ShuffleWorld;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl ShuffleWorld {
     /// The row as it lies there.
     #[must_use]
@@ -110,13 +110,13 @@ impl ShuffleWorld {
         self.trials
     }
 
-    /// What the last trial did, from its start.
+    /// The moves of the last trial, from its start.
     #[must_use]
     pub fn acts(&self) -> &[Act] {
         &self.acts
     }
 
-    /// What was counted last with these choices.
+    /// The latest counts with these settings.
     #[must_use]
     pub fn counts(&self) -> Option<&Counts> {
         self.counts_with_exact().map(|(counts, _)| counts)

@@ -41,7 +41,7 @@ pub struct TaskWorld {
 #[deprecated(note = "it is called `TaskWorld`")]
 pub type TaskBench = TaskWorld;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl TaskWorld {
     /// The cluster.
     #[must_use]
@@ -49,7 +49,7 @@ impl TaskWorld {
         &self.cluster
     }
 
-    /// What happened in the cluster in the last line that changed it; empty if time stood still.
+    /// The cluster's events in the last line that changed it; empty if time stood still.
     #[must_use]
     pub fn recent(&self) -> &[tasks::Event] {
         &self.recent
@@ -121,7 +121,7 @@ impl World for TaskWorld {
 }
 
 impl TaskWorld {
-    /// What only asks.
+    /// Read-only commands.
     fn answer(&self, command: &Command) -> Option<Event> {
         match *command {
             Command::Shards => Some(Event::Shards(self.cluster.shards().to_vec())),
@@ -136,7 +136,7 @@ impl TaskWorld {
         }
     }
 
-    /// What changes it.
+    /// Commands that change the world.
     fn change(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
         Ok(match *command {
             Command::Help(help) => vec![Event::Help(help.answer())],
@@ -235,7 +235,7 @@ impl TaskWorld {
         })
     }
 
-    /// What happened while time passed.
+    /// The events while time passed.
     fn passed(&self) -> Vec<Event> {
         let happened = self.recent.iter().copied().map(Event::Cluster);
         happened.chain([Event::Time(self.cluster.now())]).collect()
@@ -256,7 +256,7 @@ impl TaskWorld {
     }
 }
 
-/// What the engine refuses, in both languages.
+/// An error of the engine as a refusal, in both languages.
 fn refused(refusal: tasks::Refusal) -> Refusal {
     use tasks::Refusal::{Known, NoPrimary, Node, Replicas, Settings};
     let zh = match refusal {

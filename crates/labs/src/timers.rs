@@ -69,7 +69,7 @@ pub struct TimerWorld {
 #[deprecated(note = "it is called `TimerWorld`")]
 pub type TimerBench = TimerWorld;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl TimerWorld {
     /// The binary heap.
     #[must_use]
@@ -113,7 +113,7 @@ impl TimerWorld {
         &self.before
     }
 
-    /// What each structure has done, in the order of [`STRUCTURES`].
+    /// The operation counts of each structure, in the order of [`STRUCTURES`].
     #[must_use]
     pub fn counts(&self) -> [Counts; 4] {
         [
@@ -163,7 +163,7 @@ impl World for TimerWorld {
 }
 
 impl TimerWorld {
-    /// What only asks.
+    /// Read-only commands.
     fn answer(&self, command: &Command) -> Option<Vec<Event>> {
         let held = |text: Sentence| Some(vec![Event::Held(text)]);
         match *command {
@@ -190,7 +190,7 @@ impl TimerWorld {
         }
     }
 
-    /// What changes it.
+    /// Commands that change the world.
     fn change(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
         Ok(match command {
             Command::New { slots, bits } => {
@@ -367,7 +367,7 @@ impl TimerWorld {
     }
 }
 
-/// What the engine refuses, in both languages.
+/// An error of the engine as a refusal, in both languages.
 fn refused(refusal: timers::Refusal) -> Refusal {
     use timers::Refusal::{Id, Pending, Period, TooFar, Unknown};
     let zh = match refusal {

@@ -41,7 +41,7 @@ pub struct WalWorld {
 #[deprecated(note = "it is called `WalWorld`")]
 pub type WalBench = WalWorld;
 
-/// What was done to a record.
+/// Damage to a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Harm {
     /// A bit of its data is another.
@@ -52,7 +52,7 @@ pub enum Harm {
     Torn,
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl WalWorld {
     /// The member, if it runs.
     #[must_use]
@@ -72,7 +72,7 @@ impl WalWorld {
         &self.tape
     }
 
-    /// What was done to a record, counted from 1.
+    /// The damage to a record, counted from 1.
     #[must_use]
     pub fn harm(&self, record: usize) -> Option<Harm> {
         self.harms.get(&record).copied()
@@ -150,7 +150,7 @@ impl World for WalWorld {
 }
 
 impl WalWorld {
-    /// What is refused is refused before anything was changed.
+    /// A refusal comes before any change.
     fn perform(&mut self, action: &Action) -> Result<Vec<Event>, Refusal> {
         Ok(vec![match action {
             Action::Put(key, value) => {

@@ -21,7 +21,7 @@ use crate::zookeeper::ZooWorld;
 
 /// A task for any world, given to the one that has a certain name: a visitor.
 pub trait Task {
-    /// What comes of it.
+    /// The result of the visit.
     type Output;
 
     /// Does it with a world.

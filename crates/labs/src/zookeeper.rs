@@ -68,7 +68,7 @@ impl Queue {
         }
     }
 
-    /// Who has the lock.
+    /// The holder of the lock.
     #[must_use]
     pub fn holder(&self) -> Option<&str> {
         self.recipe.holder(&self.server)
@@ -96,7 +96,7 @@ impl Queue {
     }
 }
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl ZooWorld {
     /// The server that the clients talk to.
     #[must_use]
@@ -268,7 +268,7 @@ impl ZooWorld {
         Ok(events)
     }
 
-    /// What other clients hear meanwhile.
+    /// The notifications that other clients get meanwhile.
     fn told(&mut self) -> Vec<Event> {
         let mut told = Vec::new();
         for (name, cli) in &mut self.clients {

@@ -1,4 +1,4 @@
-//! What a lock with a time limit promises, tried on random runs of clients that are paused, cut off or slow, and of servers
+//! The guarantees of a lock with a time limit, tried on random runs of clients that are paused, cut off or slow, and of servers
 //! that fail.
 //!
 //! Every client plays by the rules: it takes the lock by `lock.lua`, writes with the number that it got, and releases only its own. Its

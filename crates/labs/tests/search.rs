@@ -28,7 +28,7 @@ fn assert_told_in_chinese(event: &impl Tell) {
     }
 }
 
-/// What a script prints. Each command is held to its canonical line, and a refused one must change nothing.
+/// The output of a script. Each command is held to its canonical line, and a refused one must change nothing.
 fn played(script: &str) -> String {
     let mut world = SearchWorld::new(42);
     let mut out = String::new();

@@ -330,7 +330,7 @@ const SAMPLES: &str = "show\nswap 1 9\nservers\ndraw\nswap 0 1\nreset\nshuffle s
     exact failover 2\nservers\nservers dead=2 retries=0\nservers dead=9\nclients 2 seeds=own\nclients 2\nclients 3 dead=0\n\
     shuffle two_random_n_swaps k=23\nexact permutations\nrun 50000000\nnew 20\nexact matrix\nexact permutations";
 
-/// What is no command.
+/// Lines that do not parse.
 const NO_COMMANDS: &str = "swep\nnew\nnew 1\nnew x\nnew 5 6\nrun\nrun 0\nswap 1\nswap 1 x\ngenerator\ngenerator dice\n\
     generator pcg32 seed=1 seed=2\ngenerator pcg32 sead=1\nshuffle\nshuffle bogo\nexact\nexact it\nexact failover\nchi2 all\n\
     clients\nclients 13\nclients 2 seeds=mine\nclients 2 dead=x\nservers dead=x";

@@ -1,4 +1,4 @@
-//! What people type who have not read the manual: it is read as they mean it, or answered with what they need.
+//! Input of people who have not read the manual: it is read as they mean it, or answered with what they need.
 
 use labs::ids::IdWorld;
 use labs::raft::Raft;
@@ -10,7 +10,7 @@ use lesson::World;
 mod common;
 use common::{played, plays};
 
-/// What is wrong with a line, in English.
+/// The parse error of a line, in English.
 #[track_caller]
 fn wrong<W: World>(line: &str) -> String {
     match line.parse::<W::Command>() {

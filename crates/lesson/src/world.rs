@@ -13,9 +13,9 @@ use crate::lang::{Lang, Sentence, Tell};
 /// A world is a value. It has no clock, no I/O and no chance of its own beyond its seed, so that a replay of the same
 /// commands gives the same events and an equal world, natively and in WebAssembly.
 pub trait World: Clone + PartialEq + Debug + 'static {
-    /// What one can ask of it. `Display` gives the canonical line, and parsing that line gives the command back.
+    /// A command: one line of its language. `Display` gives the canonical line, and parsing that line gives the command back.
     type Command: FromStr<Err = ParseError> + Display + Clone + PartialEq + Debug + 'static;
-    /// What happened. It tells what a cell prints for it, one or more lines without the last line break.
+    /// An event: one effect of a command. It tells what a cell prints for it, one or more lines without the last line break.
     type Event: Tell + Clone + PartialEq + Debug + 'static;
 
     /// The world's name in front matter and links: `shuffle`, `etcd`, `raft`.
@@ -24,8 +24,8 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// The name of its language, which marks its cells in a lesson: `etcdctl` for the world `etcd`.
     const LANGUAGE: &'static str = Self::NAME;
 
-    /// The most copies that a player keeps of a branch. A replay is at most two shares of the log long, of as many shares
-    /// as there are copies: more suit a world that is small and whose events are dear.
+    /// The most checkpoints that a player keeps of a branch. A jump replays at most `2 / COPIES_MAX` of the log: raise it
+    /// for a world that is cheap to copy and slow to replay.
     const COPIES_MAX: usize = 16;
 
     /// The world before its first command.
@@ -53,11 +53,11 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// What the world refuses, and why. It is as it was before.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Refusal>;
 
-    /// Does a part of a long command, for one who has something else to do in between. True while there is more to do.
+    /// Does a part of a long command, so that the caller can yield in between. True while there is more to do.
     ///
     /// `before` is the world before the first part, and `events` is what has happened since. All parts together are
-    /// [`World::apply`]; a refusal comes with the first of them. Between its parts a world is nobody's to look at, and who
-    /// does not want the rest goes back to `before`. Only commands that cost much are done like this, and most of those are one
+    /// [`World::apply`]; a refusal comes with the first of them. Between parts the world is in an intermediate state and
+    /// must not be read; to cancel, restore `before`. Only commands that cost much are done like this, and most of those are one
     /// part all the same.
     ///
     /// # Errors
@@ -103,7 +103,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         false
     }
 
-    /// What applying a command costs, in units of a cheap one. The player keeps a copy of the world after what is dear,
+    /// The cost of a command, in units of a cheap one. The player keeps a copy of the world after what is dear,
     /// so that going back never does it again.
     fn cost(_command: &Self::Command) -> u64 {
         1
@@ -122,7 +122,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
             .to_owned()
     }
 
-    /// What can stand behind a verb, for completion, in the order in which it is offered. Most languages are small enough
+    /// Completions behind a verb, in the order in which they are offered. Most languages are small enough
     /// to go without.
     fn offers() -> &'static [Offer] {
         &[]
@@ -150,7 +150,7 @@ pub struct Verb {
     pub name: &'static str,
     /// How it is used: `swap <a> <b>`.
     pub usage: &'static str,
-    /// What it does, one sentence in English and one in Chinese.
+    /// Its help text, one sentence in English and one in Chinese.
     pub about: [&'static str; 2],
 }
 
@@ -178,7 +178,7 @@ pub struct Offer {
     pub behind: &'static [&'static str],
     /// The word as typed: `--prefix`, `--rev=` where a value follows, `grant`.
     pub word: &'static str,
-    /// What it does, a few words in English and in Chinese.
+    /// Its help text, a few words in English and in Chinese.
     pub about: [&'static str; 2],
 }
 
@@ -187,12 +187,12 @@ pub struct Offer {
 pub struct ParseError {
     /// Byte range in the line; the caret stands under it. Empty at the end of the line when something is missing.
     pub span: Range<usize>,
-    /// What is wrong and what was expected, one sentence without a full stop.
+    /// The message: what is wrong and what was expected, one sentence without a full stop.
     pub message: Sentence,
 }
 
 impl ParseError {
-    /// What is wrong in that byte range of the line.
+    /// An error in that byte range of the line.
     #[must_use]
     pub fn new(span: Range<usize>, message: impl Into<Sentence>) -> Self {
         let message = message.into();
@@ -217,7 +217,7 @@ pub struct Refusal {
     pub message: Sentence,
     /// Why, in this state, with the numbers; empty when the message says it all.
     pub why: Sentence,
-    /// What would work instead of the line, offered as a fix to click: a line, or several, each a command.
+    /// A suggested line that would work, offered as a fix to click: a line, or several, each a command.
     pub fix: Option<String>,
 }
 
@@ -246,7 +246,7 @@ impl Refusal {
         Refusal { fix, ..self }
     }
 
-    /// What a cell prints for it: the message, and why on a line of its own.
+    /// Its output in a cell: the message, and why on a line of its own.
     #[must_use]
     pub fn printed(&self, lang: Lang) -> String {
         let (message, why) = (self.message.in_lang(lang), self.why.in_lang(lang));

@@ -1,4 +1,4 @@
-//! What runs in headless Chromium: tests compiled to WebAssembly, and scripts that drive a built site.
+//! Runners for headless Chromium: tests compiled to WebAssembly, and scripts that drive a built site.
 
 use crate::install;
 use crate::process::{cargo, hand_over, root};
@@ -6,7 +6,7 @@ use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
-/// What cargo calls for every test program of the WebAssembly target: `wasm-test-runner <file> [filter..]`.
+/// Cargo's runner for every test program of the WebAssembly target: `wasm-test-runner <file> [filter..]`.
 ///
 /// The runner is a package of its own, for whoever only wants to see the site needs none of it. It finds chromedriver by `PATH`,
 /// and the browser's flags in tests/webdriver.json (see .cargo/config.toml).

@@ -1,4 +1,4 @@
-//! What the project needs from outside cargo: looked for, installed where we may, else said exactly.
+//! System dependencies: looked for, installed where we may, else said exactly.
 
 use crate::process::{self, WASM, run, which};
 use anyhow::{Context, Result, bail};

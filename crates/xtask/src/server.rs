@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 /// A socket that listens on loopback.
 pub struct Server(TcpListener);
 
-/// What is served: a folder, below a path, and how often it has been rebuilt.
+/// The served site: a folder, below a path, and how often it has been rebuilt.
 pub struct Site {
     folder: PathBuf,
     /// Begins and ends with a slash.
@@ -134,7 +134,7 @@ impl Site {
         }
     }
 
-    /// What lies at a path of a request.
+    /// Resolves the path of a request.
     fn find(&self, path: &str) -> Found {
         let Some(below) = path.strip_prefix(&self.prefix) else {
             return if format!("{path}/") == self.prefix {

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-/// What a site is made of. xtask is not among it: restart it yourself.
+/// The sources of the site. xtask is not among it: restart it yourself.
 const SOURCES: &[&str] = &["crates", "web", "lessons", "index.html", "Cargo.toml"];
 
 const PAUSE: Duration = Duration::from_millis(150);
@@ -59,7 +59,7 @@ fn changed(before: &Times, now: &Times) -> Option<BTreeSet<PathBuf>> {
         .then(|| edited.map(|(file, _)| file.clone()).collect())
 }
 
-/// What editors leave beside a file while they write it: `.en.md.swp`, `en.md~`, `4913`.
+/// Temporary files of editors: `.en.md.swp`, `en.md~`, `4913`.
 fn is_passing(file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     name.starts_with('.') || name.ends_with('~') || !name.contains('.')

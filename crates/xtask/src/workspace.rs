@@ -37,7 +37,7 @@ pub fn packages() -> Result<Vec<Package>> {
         .collect())
 }
 
-/// What the feature `default` of a package stands for.
+/// The default features of a package.
 pub fn default_features(package: &str) -> Result<Vec<String>> {
     let metadata = metadata()?;
     let packages = list(&metadata["packages"]);

@@ -31,7 +31,7 @@ pub struct LessonBodyProps<W: World> {
     pub assets: Assets,
     /// The lesson's own run.
     pub script: Script<W>,
-    /// What never changes in it.
+    /// Its static content.
     pub stills: Stills,
 }
 
@@ -104,7 +104,7 @@ pub fn LessonBody<R: Room>(props: &LessonBodyProps<R::World>) -> Html {
     }
 }
 
-/// What the timeline is drawn from: it is not drawn again while one types or moves.
+/// The memo key of the timeline: it is not drawn again while one types or moves.
 struct Drawn<W: World> {
     name: String,
     /// With its index: an entry stands in one place only, behind the same others.

@@ -131,7 +131,7 @@ fn how_it_is(status: Status, cell: &CellState, lang: Lang) -> Html {
     }
 }
 
-/// What keeps a cell from being run, each with a way on: nothing stands in it, or something that cannot be read.
+/// The errors that keep a cell from running, each with a way on: nothing stands in it, or something that cannot be read.
 fn trouble<R: Room>(props: &CellViewProps<R::World>, says_nothing: bool) -> Html {
     let CellViewProps {
         index,
@@ -161,7 +161,7 @@ fn trouble<R: Room>(props: &CellViewProps<R::World>, says_nothing: bool) -> Html
     }
 }
 
-/// What the lesson says it prints: for print, and where there is no JavaScript.
+/// The output that the lesson has recorded: for print, and where there is no JavaScript.
 fn recorded(cell: &CellState) -> Html {
     match &cell.origin {
         Origin::Lesson { output, .. } if !output.is_empty() && cell.is_original() => {

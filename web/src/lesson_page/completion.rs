@@ -1,4 +1,4 @@
-//! What is offered while one types: the verbs of a language, then what can stand behind a verb. And what is offered to one who
+//! Completion: the verbs of a language, then what can stand behind a verb. And what is offered to one who
 //! wrote nothing, or a verb that is almost one.
 
 use std::ops::Range;
@@ -10,13 +10,13 @@ use lesson::{Offer, Verb};
 pub(super) struct Word {
     /// The word.
     pub(super) word: &'static str,
-    /// What it does, in English and in Chinese.
+    /// Its help text, a few words in English and in Chinese.
     pub(super) about: [&'static str; 2],
     /// Whether something must follow, or may: a space stands behind it then.
     pub(super) goes_on: bool,
 }
 
-/// What begins like the last word of a line up to the cursor. Nothing is offered before the first letter, and nothing that
+/// The completions of the last word of a line up to the cursor. Nothing is offered before the first letter, and nothing that
 /// stands there already.
 pub(super) fn offers(line: &str, verbs: &'static [Verb], further: &'static [Offer]) -> Vec<Word> {
     let line = &line[verb_at(line)..];

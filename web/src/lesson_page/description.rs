@@ -9,7 +9,7 @@ use crate::words::Lang;
 /// Properties of [`DescriptionView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DescriptionViewProps {
-    /// What the picture says.
+    /// The text alternative of a picture.
     pub description: Description,
     /// The language.
     pub lang: Lang,

@@ -24,7 +24,7 @@ use limit::use_limit;
 pub struct EditorProps {
     /// The text.
     pub text: String,
-    /// What it is the text of.
+    /// Its accessible name.
     pub label: String,
     /// Where the text went wrong.
     pub failure: Option<Failure>,
@@ -32,16 +32,16 @@ pub struct EditorProps {
     pub history: Rc<Vec<String>>,
     /// The verbs that a line can begin with; none for a program.
     pub verbs: &'static [Verb],
-    /// What can stand behind a verb.
+    /// The completions behind a verb.
     #[prop_or_default]
     pub further: &'static [Offer],
     /// The language.
     pub lang: Lang,
-    /// What it is the text of, for messages. Not a callback: those made anew differ, and the editor would be drawn anew.
+    /// The owner of the text, for messages. Not a callback: those made anew differ, and the editor would be drawn anew.
     pub of: Edited,
     /// Where messages go.
     pub send: Callback<Message>,
-    /// What stands there when it is empty.
+    /// The placeholder.
     #[prop_or_default]
     pub placeholder: Option<String>,
     /// Whether it takes the focus when it appears.
@@ -49,7 +49,7 @@ pub struct EditorProps {
     pub takes_focus: bool,
 }
 
-/// What has a text that is edited and run.
+/// The owner of a text that is edited and run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edited {
     /// The cell of that place.

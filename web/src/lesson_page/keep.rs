@@ -1,4 +1,4 @@
-//! What is kept in the browser, and what comes with the address. All in effects, after hydration.
+//! Autosave, and the loading of saved work and share links. All in effects, after hydration.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -54,7 +54,7 @@ pub fn use_kept_view<W: World>(state: &State<W>, send: Callback<Message>) {
     });
 }
 
-/// What can be lost: the work, and where one stands. Two that are equal need no saving.
+/// The state worth saving: the work, and where one stands. Two that are equal need no saving.
 #[derive(Clone, Copy, PartialEq)]
 struct Place {
     work: u64,
@@ -72,13 +72,13 @@ impl Place {
     }
 }
 
-/// Who saves, and what is still to be saved.
+/// The autosaver, with its pending write.
 struct Keeper<W: World> {
-    /// What is kept; `None` before what was kept is opened.
+    /// The state saved last; `None` before what was kept is opened.
     kept: Option<Place>,
     /// Whether the next change is the opening of what is kept.
     opening: bool,
-    /// What is to be kept next, and the timer that will see to it.
+    /// The pending write, and its timer.
     waiting: Option<(Shared<W>, Timeout)>,
     /// Whether a refusal to keep the work was said, and not yet taken back by a success.
     refused: bool,
@@ -88,7 +88,7 @@ struct Keeper<W: World> {
 const WAIT_MS: u32 = 400;
 
 /// Opens what was saved, then what the address holds; from then on saves what changes, a moment later and when the page is
-/// left. What is known only now is no state of the page, which would be drawn a second time for it.
+/// left. The autosaver lives in a ref, not in state, so that its changes do not render the page again.
 #[hook]
 pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
     let keeper = use_mut_ref(|| Keeper::<W> {

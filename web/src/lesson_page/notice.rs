@@ -1,4 +1,4 @@
-//! What the page has to say about the work as a whole: an updated lesson, a link that cannot be opened.
+//! Notices about the work as a whole: an updated lesson, a link that cannot be opened.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::parts::{Sign, button, download, icon};
 use crate::rooms::Room;
 use crate::words::Lang;
 
-/// What there is to say and to decide: above the article, where it covers nothing.
+/// The notices and their choices: above the article, where it covers nothing.
 pub fn view<R: Room>(context: &Context<R>) -> Html {
     let errand = context.state.errand.as_ref();
     let played = errand.and_then(|errand| is_played(&errand.task, context.lang()));
@@ -31,7 +31,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
     }
 }
 
-/// What answers otherwise than when the work was done or shared, each with a way to its place.
+/// The commands that answer otherwise than when the work was done or shared, each with a way to its place.
 fn changed<R: Room>(context: &Context<R>) -> Html {
     /// More than anybody reads are counted.
     const LISTED: usize = 8;
@@ -71,7 +71,7 @@ fn changed<R: Room>(context: &Context<R>) -> Html {
     }
 }
 
-/// What only the learner can decide: there is no way to put it aside.
+/// A choice that only the learner can make: there is no way to put it aside.
 fn ask<R: Room>(question: &Question, context: &Context<R>) -> Html {
     let lang = context.lang();
     let button =
@@ -199,7 +199,7 @@ fn say<R: Room>(about: &About, context: &Context<R>) -> Html {
     }
 }
 
-/// What is said while a run is played that is no cell's.
+/// The notice while a run is played that is no cell's.
 fn is_played(task: &Task, lang: Lang) -> Option<&'static str> {
     match task {
         Task::Cell(..) => None,
@@ -289,7 +289,7 @@ fn compare<R: Room>(work: &Rc<Notebook>, context: &Context<R>) -> Html {
     }
 }
 
-/// What a link should hold where it is damaged, as [`LinkError::Malformed`] names it.
+/// The expected parts of a damaged link, as [`LinkError::Malformed`] names it.
 const EXPECTED: [(&str, &str); 7] = [
     ("a world", "实验台的名字"),
     ("a seed, a whole number", "种子（整数）"),

@@ -1,4 +1,4 @@
-//! What the commands of a cell printed: the latest of them, drawn in stretches of which a step draws the last.
+//! The output of a cell's commands: the latest of them, drawn in stretches of which a step draws the last.
 
 use std::rc::Rc;
 
@@ -18,9 +18,9 @@ pub struct CellViewProps<W: World> {
     pub index: usize,
     /// The cell.
     pub cell: CellState,
-    /// What it is like now.
+    /// Its status.
     pub status: Status,
-    /// What it has done, the latest of it.
+    /// Its latest log entries.
     pub done: Done<W>,
     /// The language.
     pub lang: Lang,
@@ -82,7 +82,7 @@ impl<W: World> PartialEq for Done<W> {
     }
 }
 
-/// What the commands printed.
+/// The output of the commands.
 pub fn view<R: Room>(props: &CellViewProps<R::World>) -> Html {
     let CellViewProps {
         index,
@@ -170,13 +170,13 @@ struct StretchProps<W: World> {
     done: Done<W>,
     /// Whether all is shown that was printed.
     whole: bool,
-    /// What the lesson says that the cell prints, if it is as in the lesson.
+    /// The recorded output, if the cell is as in the lesson.
     recorded: AttrValue,
     lang: Lang,
     send: Callback<Message>,
 }
 
-/// What some commands in a row printed. A refusal is the engine's own line first, then why, then a fix.
+/// The output of some commands in a row. A refusal is the engine's own line first, then why, then a fix.
 #[component]
 fn Stretch<R: Room>(props: &StretchProps<R::World>) -> Html {
     let StretchProps {
@@ -208,7 +208,7 @@ fn is_help<W: World>(entry: &Entry<W>) -> bool {
     W::verb(&entry.command) == labs::help::VERB.name
 }
 
-/// What came of a command, in the words that the player has for it.
+/// The summary of a command, as the player words it.
 fn moment<R: Room>(entry: &Entry<R::World>, lang: Lang) -> Html {
     match R::moment(entry, lang) {
         said if said.is_empty() => html! {},
@@ -226,7 +226,7 @@ fn answer(refusal: &Refusal, lang: Lang) -> Html {
     }
 }
 
-/// What one command printed.
+/// The output of one command.
 pub fn line(printed: &Printed, lang: Lang, on_fix: Option<Callback<String>>) -> Html {
     let said = |text: &Sentence| text.in_lang(lang).to_string();
     match printed {

@@ -1,4 +1,4 @@
-//! What runs for a while: a slice of it at a time, and how the page says so.
+//! Long-running work: a slice of it at a time, and how the page says so.
 
 use gloo_timers::callback::Interval;
 use gloo_timers::future::TimeoutFuture;

@@ -20,7 +20,7 @@ impl<W: World> PartialEq for Script<W> {
 }
 
 impl<W: World> Script<W> {
-    /// What is done in it.
+    /// Its log.
     #[must_use]
     pub fn log(&self) -> &[Rc<Entry<W>>] {
         self.0.branch().log()

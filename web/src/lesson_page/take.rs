@@ -1,4 +1,4 @@
-//! What one takes away, and brings back: a link, the notebook, the picture, the table; a fresh start.
+//! Export and import: a link, the notebook, the picture, the table; a fresh start.
 
 use std::rc::Rc;
 
@@ -114,7 +114,7 @@ fn bad_file(name: &str, why: Sentence) -> Message {
     Message::Notice(Some(Notice::BadFile(vec![mistake])))
 }
 
-/// What a file's text asks for: one lesson's Markdown, or this lesson's part of a whole notebook.
+/// The message for an imported file: one lesson's Markdown, or this lesson's part of a whole notebook.
 fn read(text: &str, name: &str, lesson: &str) -> Message {
     let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
     if text.trim_start().starts_with('{') {

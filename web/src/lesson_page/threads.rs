@@ -1,4 +1,4 @@
-//! What the timeline shows of a run: threads, strokes, ruler and marks, all that does not move with the needle.
+//! The drawing of a run's timeline: threads, strokes, ruler and marks, all that does not move with the needle.
 //!
 //! A run may be thousands of commands long. What would lie on the same spot is drawn once, so that the number of elements
 //! has a bound whatever the run.

@@ -9,7 +9,7 @@ use crate::words::Lang;
 const LINE: usize = 100;
 
 impl Reason {
-    /// What the line that leads to a position did, and what there is to say beside it, if anything.
+    /// A link for the line that leads to a position: its effect, and a detail if there is one.
     pub fn of<W: World>(
         branch: &Branch<W>,
         position: usize,

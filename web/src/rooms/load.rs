@@ -197,7 +197,7 @@ fn label(world: &Load, side: usize, server: usize, queue: usize, lang: Lang) -> 
     )
 }
 
-/// What one can do without typing.
+/// Buttons that act.
 fn acts(scene: &Scene<Load>) -> Html {
     let (Some(on_act), world, lang) = (&scene.on_act, scene.world, scene.lang) else {
         return html! {};

@@ -109,7 +109,7 @@ pub trait Room: Clone + PartialEq + 'static {
     /// The run as threads. Called once per change of the log, not per move of the needle.
     fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline;
 
-    /// What just happened, in a few words for the line beside the buttons; empty at the start.
+    /// The summary of a command, in a few words for the line beside the buttons; empty at the start.
     fn moment(entry: &Entry<Self::World>, lang: Lang) -> String;
 
     /// The things one can point at now, in reading order.
@@ -118,7 +118,7 @@ pub trait Room: Clone + PartialEq + 'static {
     /// How the thing of that id came to be as it is at a position; `None` if there is no such thing.
     fn why(branch: &Branch<Self::World>, position: usize, point: &str, lang: Lang) -> Option<Why>;
 
-    /// What stands below a lesson to try further; most worlds have nothing.
+    /// The section below a lesson to try further; most worlds have nothing.
     fn workshop(_: &Workshop<Self::World>) -> Html {
         html! {}
     }
@@ -130,7 +130,7 @@ pub use Visitor as Errand;
 
 /// A visitor of rooms: generic code for a caller that has only the name of a world.
 pub trait Visitor {
-    /// What comes of it.
+    /// The result of the visit.
     type Out;
 
     /// Does it in a room.
@@ -195,11 +195,11 @@ const fn is_same(a: &str, b: &str) -> bool {
     at == a.len() && at == b.len()
 }
 
-/// What a room draws: a world at one moment, and what the learner points at.
+/// The input of a stage: a world at one moment, and what the learner points at.
 pub struct Scene<'a, W: World> {
     /// The world.
     pub world: &'a W,
-    /// What the last command did.
+    /// The events of the last command.
     pub last: &'a [W::Event],
     /// The language of labels.
     pub lang: Lang,
@@ -237,7 +237,7 @@ pub struct Why {
 pub struct Reason {
     /// The position right after it happened: one can go there.
     pub position: usize,
-    /// What happened, a few words.
+    /// The event, in a few words.
     pub what: String,
     /// The detail, with numbers; may be empty.
     pub how: String,

@@ -286,7 +286,7 @@ fn pane(scene: &Scene<Overload>, side: usize, top: u32, wide: usize) -> Html {
     }
 }
 
-/// What one can do without typing.
+/// Buttons that act.
 fn acts(scene: &Scene<Overload>) -> Html {
     let (Some(on_act), lang) = (&scene.on_act, scene.lang) else {
         return html! {};

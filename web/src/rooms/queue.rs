@@ -13,15 +13,15 @@ use super::{Scene, draw, thing};
 /// One who has the lock or waits for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// What one points at.
+    /// Its id as a point.
     pub id: String,
     /// Who.
     pub name: String,
-    /// What the order follows: the node's number, the create revision.
+    /// The sort key: the node's number, the create revision.
     pub number: String,
     /// Whether it has the lock.
     pub holds: bool,
-    /// What it watches.
+    /// The target of its watch.
     pub watches: Watches,
     /// Whether the last step woke it.
     pub is_woken: bool,
@@ -29,7 +29,7 @@ pub struct Place {
     pub label: String,
 }
 
-/// What somebody in a queue watches.
+/// The target of a waiter's watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Watches {
     /// Nothing.

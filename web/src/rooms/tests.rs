@@ -1,4 +1,4 @@
-//! What holds for every room, tried on runs of its world's samples.
+//! Properties of every room, tried on runs of its world's samples.
 
 use labs::samples::played;
 use labs::worlds::NAMES;

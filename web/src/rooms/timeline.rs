@@ -15,7 +15,7 @@ pub struct Timeline {
     pub rows: usize,
     /// The threads; later ones are drawn above earlier ones.
     pub threads: Vec<Thread>,
-    /// What passes between threads.
+    /// The messages between threads.
     pub strokes: Vec<Stroke>,
     /// The painted ruler above.
     pub bands: Vec<Band>,
@@ -60,7 +60,7 @@ impl Timeline {
     }
 }
 
-/// What the world's clock shows along the run.
+/// The world's time along the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Clock {
     /// By position, the start included.
@@ -78,7 +78,7 @@ impl Clock {
         }
     }
 
-    /// What it shows at the last position that was noted.
+    /// The time at the last position that was noted.
     pub fn now(&self) -> u64 {
         self.at.last().copied().unwrap_or(0)
     }
@@ -190,7 +190,7 @@ pub struct Band {
     pub from: f64,
     /// Where it ends.
     pub to: f64,
-    /// What it is: `trial 1`.
+    /// Its label: `trial 1`.
     pub label: String,
     /// Its colour.
     pub tone: Tone,

@@ -5,7 +5,7 @@ use mvcc::Version;
 
 use super::command::{Command, Flag, GLOBAL, HELP, Kind, commands, elsewhere, groups};
 
-/// What the first words of a command line name.
+/// The subcommand that the first words of a command line name.
 pub(super) enum Found {
     /// One that runs, and the words that are not its name.
     Command(&'static Command, Vec<String>),
@@ -62,8 +62,8 @@ fn without(words: &[String], at: usize) -> Vec<String> {
     [&words[..at], &words[at + 1..]].concat()
 }
 
-/// Where the words stand that are neither flags nor values of flags, for one who knows the global flags and those of a
-/// group. A flag that is unknown here is taken to have a value.
+/// Indices of the positional arguments, given the global flags and those of a group.
+/// A flag that is unknown here is taken to have a value.
 fn word_places(argv: &[String], group: Option<&'static Command>) -> Vec<usize> {
     let is_switch = |wanted: &dyn Fn(&Flag) -> bool| {
         let own = group.into_iter().flat_map(|group| group.flags(group.since));

@@ -14,7 +14,7 @@ use crate::line::{Line, read, without_prompt};
 /// A program, at most.
 const LENGTH: usize = 10_000;
 
-/// What one can ask.
+/// A command of this world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// A program, which takes the place of the one before.
@@ -30,7 +30,7 @@ pub enum Command {
     Run(Option<usize>),
     /// From the beginning.
     Start,
-    /// What all schedules lead to.
+    /// The outcomes of all schedules.
     Schedules,
     /// A schedule that leads to the result of this number, from 1.
     Play(usize),
@@ -41,9 +41,9 @@ pub enum Command {
         /// At how many moments each is interrupted.
         preempt: usize,
     },
-    /// What was printed.
+    /// The program's output.
     Output,
-    /// What one can type here.
+    /// Lists the commands.
     Help(Help),
 }
 

@@ -1,4 +1,4 @@
-//! What the Go world tells.
+//! The events of the Go world.
 
 use std::fmt;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use super::{Sampled, words};
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// A program of so many lines stands at its beginning.
     Ready(usize),
@@ -22,18 +22,18 @@ pub enum Event {
         /// Whether each is told; else what the program printed says enough.
         each: bool,
     },
-    /// What the program printed.
+    /// The program's output.
     Output(String),
     /// It broke off.
     Failed {
         /// The message, and what its goroutines did.
         lines: Vec<String>,
-        /// What the shell is told.
+        /// The exit code.
         exit: u8,
     },
-    /// What all schedules lead to.
+    /// The outcomes of all schedules.
     Found(Rc<Found>),
-    /// What runs by chance led to.
+    /// The outcomes of random runs.
     Sampled(Rc<Sampled>),
 }
 

@@ -7,9 +7,9 @@ use goroutines::{Act, Operation, Step, Value};
 /// A write over a value that its goroutine has never seen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overwritten {
-    /// What it had read.
+    /// The value that it had read.
     pub read: Value,
-    /// What stood there by now.
+    /// The variable's value by now.
     pub held: Value,
 }
 
@@ -20,7 +20,7 @@ pub fn overwrites(steps: &[Step]) -> Vec<Option<Overwritten>> {
     steps.iter().map(|step| known.follow(step)).collect()
 }
 
-/// What stands in variables, and what goroutines have read there.
+/// The values of variables, and the reads of each goroutine.
 #[derive(Default)]
 struct Known<'s> {
     held: BTreeMap<&'s str, Value>,

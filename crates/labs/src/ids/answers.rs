@@ -1,4 +1,4 @@
-//! What one can ask: the parts of an id, its text forms, what was made, how layouts compare.
+//! Queries: the parts of an id, its text forms, what was made, how layouts compare.
 
 use std::fmt;
 
@@ -30,7 +30,7 @@ pub struct Wanted {
     pub has: f64,
 }
 
-/// What a layout buys.
+/// A capacity of a layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
     /// Its lifespan.

@@ -22,7 +22,7 @@ use super::{Cause, Earlier, Event, IdWorld, Issued, MOST_IDS, Overtakes};
 pub struct Queue {
     /// How many get their id later. None if a call sleeps whose id is known.
     pub calls: u32,
-    /// What the clock must show before they go on.
+    /// The time that the clock must reach before they go on.
     pub until: i64,
 }
 

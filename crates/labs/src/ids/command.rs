@@ -11,7 +11,7 @@ use lesson::{ParseError, Sentence, Verb};
 use crate::help::{self, Help};
 use crate::line::{Line, Word, after_han, read};
 
-/// What one can ask of the id world.
+/// A command of this world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// How the bits are split.
@@ -23,9 +23,9 @@ pub enum Command {
         /// Unix milliseconds of time 0; Twitter's epoch unless said.
         epoch_ms: Option<i64>,
     },
-    /// What a generator does when its clock goes back.
+    /// The policy for a clock that goes back.
     Policy(Backwards),
-    /// Who gives out node numbers.
+    /// The source of node numbers.
     Source(Source),
     /// A process on a machine of its own.
     Start {
@@ -33,7 +33,7 @@ pub enum Command {
         name: String,
         /// The node number in its configuration; the number of the machine unless said.
         config: Option<i64>,
-        /// What its generator does when the clock goes back; as all do unless said.
+        /// Its generator's policy for a clock that goes back; as all do unless said.
         policy: Option<Backwards>,
     },
     /// A machine from another's image.
@@ -73,15 +73,15 @@ pub enum Command {
     Decode(i64),
     /// An id in every encoding.
     Text(i64),
-    /// What was made.
+    /// The totals of the ids made so far.
     Sum,
     /// The state of things.
     Show,
-    /// What one can type here.
+    /// Lists the commands.
     Help(Help),
 }
 
-/// What a layout should have, at the least.
+/// The minimum requirements of a layout.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Need {
     /// Years from the epoch.

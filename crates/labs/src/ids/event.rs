@@ -1,4 +1,4 @@
-//! What happens on the id world, and how it is told in both languages.
+//! The events of the id world, in both languages.
 
 use std::fmt;
 use std::rc::Rc;
@@ -33,7 +33,7 @@ pub struct Issued {
 /// The earlier making of an id that was made again.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Earlier {
-    /// Who made it.
+    /// The process that made it.
     pub by: String,
     /// Its place among all ids.
     pub place: usize,
@@ -102,7 +102,7 @@ pub enum Event {
         name: String,
         /// Its number.
         node: i64,
-        /// What its clock shows.
+        /// The time on its clock.
         shows: i64,
     },
     /// A process is gone.
@@ -111,7 +111,7 @@ pub enum Event {
     Clock {
         /// Whose.
         name: String,
-        /// What it shows now.
+        /// Its time now.
         shows: i64,
     },
     /// Time passed.
@@ -124,7 +124,7 @@ pub enum Event {
     Held {
         /// Whose call.
         name: String,
-        /// What its clock shows.
+        /// The time on its clock.
         clock: i64,
         /// Why.
         held: Held,
@@ -140,7 +140,7 @@ pub enum Event {
     Need(Vec<Wanted>),
     /// Layouts side by side.
     Compared(Vec<Compared>),
-    /// What was made so far.
+    /// The totals of the ids made so far.
     Sum {
         /// Ids.
         ids: usize,
@@ -153,7 +153,7 @@ pub enum Event {
     },
     /// An answer about an id: the id, and a line or more.
     About(i64, Sentence),
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
 }
 

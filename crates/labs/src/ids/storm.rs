@@ -16,7 +16,7 @@ const STEP_MS: u64 = 5;
 /// Happenings for each id that is asked for, at the most: then the storm ends, although ids are missing.
 const PATIENCE: u32 = 20;
 
-/// What a storm brought.
+/// The result of a storm.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Storm {
     /// Ids that were made.

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use lesson::Verb;
 use strsim::osa_distance;
 
-/// What people type, and the verbs that do it. Of each row a world's first is meant.
+/// Synonyms: words that people type, and the verbs that they mean. Of each row a world's first is meant.
 const MEANINGS: &[(&str, &str)] = &[
     (
         "kill crash stop halt shutdown down die fail poweroff terminate pause",
@@ -151,7 +151,7 @@ mod tests {
     };
     use lesson::World;
 
-    /// What a table suggests must be there to be taken.
+    /// A suggested verb must exist.
     #[test]
     fn every_verb_that_is_suggested_is_one_of_some_world() {
         let known = [

@@ -22,16 +22,16 @@ use raft::{Index, NodeId};
 
 use super::way::Way;
 
-/// What a client asks for.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
     /// The register becomes this.
     Write(String),
-    /// What is in the register?
+    /// A read of the register.
     Read(Way),
 }
 
-/// What became of an operation.
+/// The outcome of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum End {
     /// Its client waits.
@@ -40,7 +40,7 @@ pub enum End {
     Answered {
         /// When, on the clock of the history.
         at: u64,
-        /// What a read saw; empty for a write, and for a register that was never written.
+        /// The value that a read saw; empty for a write, and for a register that was never written.
         value: String,
     },
     /// Its client waits no longer, and does not know whether it happened.
@@ -58,7 +58,7 @@ pub struct Operation {
     pub asked: Asked,
     /// When, on the clock of the history: each request and answer has a moment of its own.
     pub invoked: u64,
-    /// What became of it.
+    /// Its outcome.
     pub end: End,
     /// For a read without an entry: what has to be applied first, once that is known.
     pub confirmed: Option<Index>,
@@ -88,7 +88,7 @@ pub struct History {
     clock: u64,
     /// So many operations, from the first one on, are explained, and nothing later bears on them.
     settled: usize,
-    /// What is in the register after them, whatever their order was.
+    /// The register's value after them, whatever their order was.
     settled_value: String,
     offending: Option<usize>,
     gave_up: bool,

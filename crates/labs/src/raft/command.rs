@@ -21,7 +21,7 @@ pub const TICKS_MAX: u64 = 1000;
 /// The highest number of an operation that a line can name; no history gets so long.
 const NAMED_MAX: usize = 1_000_000;
 
-/// What one can ask of the raft world.
+/// A command of this world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// A fresh cluster.
@@ -101,14 +101,14 @@ pub enum Command {
     Transfer {
         /// To whom.
         to: NodeId,
-        /// Who is asked to; the leader when it is not said.
+        /// The node that is asked; the leader when it is not said.
         at: Option<NodeId>,
     },
     /// A change of the membership is proposed; no operations: to leave the joint configuration.
     Change {
         /// Joint or not.
         transition: Transition,
-        /// What to change.
+        /// The membership changes.
         operations: Vec<Operation>,
         /// By which node; the leader when it is not said.
         at: Option<NodeId>,
@@ -117,7 +117,7 @@ pub enum Command {
     Snapshot(NodeId),
     /// A node is told whether its snapshot reached the other.
     Report {
-        /// Who is told.
+        /// The node that is told.
         node: NodeId,
         /// To whom the snapshot went.
         peer: NodeId,
@@ -134,15 +134,15 @@ pub enum Command {
     Settle,
     /// A line for each node.
     Show,
-    /// Who leads, what is committed, what clients were told.
+    /// The leader, the commit index, and the answers to clients.
     Status,
     /// A command of a trace of etcd-raft, on the nodes of that trace.
     Trace(Traced),
-    /// What one can type here.
+    /// Lists the commands.
     Help(Help),
 }
 
-/// What can be done with every node in one line.
+/// An action that one line can apply to every node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// It is cut off from the others.

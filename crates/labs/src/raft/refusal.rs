@@ -1,4 +1,4 @@
-//! What the world refuses: in the cluster's words, with why, and with what would work.
+//! The refusals of the world: in the cluster's words, with why, and with what would work.
 
 use lesson::{Refusal, Sentence};
 use raft::NodeId;
@@ -71,7 +71,7 @@ fn idle(storage: Storage) -> [&'static str; 2] {
     }
 }
 
-/// What the node said when it dropped a proposal: its own log.
+/// The node's log message when it dropped a proposal: its own log.
 fn said(happenings: &[Happening]) -> Sentence {
     let lines: Vec<String> = happenings.iter().map(Happening::to_string).collect();
     if lines.is_empty() {

@@ -141,7 +141,7 @@ impl SearchWorld {
     }
 }
 
-/// What each way finds, and all that it does.
+/// The result and the steps of each way to intersect.
 fn runs(ways: &[Seek], lists: &[Vec<u32>]) -> (Vec<Vec<u32>>, Vec<Run>) {
     let lists: Vec<&[u32]> = lists.iter().map(Vec::as_slice).collect();
     let each = ways.iter().map(|way| {

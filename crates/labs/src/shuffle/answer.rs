@@ -1,4 +1,4 @@
-//! What the world answers to a question: numbers as values, and how they are printed.
+//! The answers to queries: numbers as values, and how they are printed.
 
 use std::fmt;
 
@@ -34,7 +34,7 @@ pub enum Answer {
 }
 
 impl Answer {
-    /// What it is about.
+    /// The settings that it is about.
     #[must_use]
     pub fn settings(&self) -> Settings {
         match self {
@@ -80,10 +80,10 @@ pub struct Spread {
     pub distance: f64,
 }
 
-/// What a chi-squared test says.
+/// The result of a chi-squared test.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Verdict {
-    /// What was tested.
+    /// The hypothesis that was tested.
     pub what: Test,
     /// Of how many trials.
     pub trials: u64,

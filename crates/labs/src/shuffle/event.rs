@@ -1,4 +1,4 @@
-//! What happens on the shuffle world, printed as a careful tool prints it.
+//! The events of the shuffle world, printed as a careful tool prints them.
 
 use std::fmt;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ use super::reply::Reply;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// The row lies there as told, and no trial is running.
     Row(Vec<u8>),
@@ -43,7 +43,7 @@ pub enum Event {
         left: usize,
         /// The position it was held against.
         right: usize,
-        /// What the coin said.
+        /// The result of the coin toss.
         less: bool,
     },
     /// Elements moved.

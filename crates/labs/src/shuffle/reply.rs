@@ -31,7 +31,7 @@ pub struct Reply {
     answer: OnceCell<Answer>,
 }
 
-/// What takes so long that it waits, already found to be no wish to refuse.
+/// A deferred query: it takes long, and is known to be valid.
 #[derive(Debug)]
 enum Question {
     Answered,
@@ -74,7 +74,7 @@ impl Reply {
         more
     }
 
-    /// What was counted, with the exact chance of each element at each position; `None` if it is no reply to `run`.
+    /// The counts, with the exact chance of each element at each position; `None` if it is no reply to `run`.
     #[must_use]
     pub fn counted(&self) -> Option<(&Counts, &Square<f64>)> {
         match self.answer() {

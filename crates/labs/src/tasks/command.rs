@@ -10,7 +10,7 @@ use super::{MOST, NodeState};
 use crate::help::{self, Help};
 use crate::line::{Line, read};
 
-/// What one can ask of the task world.
+/// A command of this world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// Builds a cluster anew.
@@ -45,16 +45,16 @@ pub enum Command {
     Lose(u32),
     /// Where shards are.
     Shards,
-    /// What came of it.
+    /// The score so far.
     Score,
-    /// What moves when nodes are added.
+    /// The tasks that move when nodes are added.
     Moved {
         /// Nodes before.
         from: u64,
         /// And after.
         to: u64,
     },
-    /// What one can type here.
+    /// Lists the commands.
     Help(Help),
 }
 

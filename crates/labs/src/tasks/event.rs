@@ -1,4 +1,4 @@
-//! What the task world tells.
+//! The events of the task world.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ use super::Command;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// A cluster was built.
     Built(Settings),
@@ -34,7 +34,7 @@ pub enum Event {
     Node {
         /// Which.
         node: u32,
-        /// What became of it.
+        /// Its new state.
         state: NodeState,
     },
     /// The consumer takes so many ticks for a task.
@@ -60,7 +60,7 @@ pub enum Event {
     Shards(Vec<Placement>),
 }
 
-/// What became of a node.
+/// The state of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeState {
     /// It is dead, with all it had in memory.
@@ -170,7 +170,7 @@ impl Tell for Event {
     }
 }
 
-/// What happened in the cluster. The engine's own words are the English ones.
+/// An event of the cluster, in words. The engine's own words are the English ones.
 fn happened(event: &tasks::Event, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     if lang == Lang::En {
         return write!(f, "{event}");

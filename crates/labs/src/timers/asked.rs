@@ -1,4 +1,4 @@
-//! What one can ask the timer world, and what it answers. Nothing here changes it.
+//! The queries of the timer world, and their answers. Nothing here changes it.
 
 use std::fmt;
 
@@ -104,11 +104,11 @@ fn entries(world: &TimerWorld, timers: &[Filed], lang: Lang) -> String {
 pub struct Ranked {
     /// Which, in the order of [`super::STRUCTURES`].
     pub structure: usize,
-    /// What it did.
+    /// Its number of operations.
     pub operations: u64,
     /// Its slots; a heap has none.
     pub slots: usize,
-    /// What exceeds the budget.
+    /// The verdict against the budget.
     pub verdict: Verdict,
 }
 

@@ -1,4 +1,4 @@
-//! What the structures were like before the last command, so that a stage can show what it changed.
+//! A snapshot of the structures before the last command, so that a stage can show what it changed.
 
 use timers::wheel::Place;
 use timers::{Counts, Filed, Heap};
@@ -15,7 +15,7 @@ pub const PLACES_MAX: usize = 64;
 pub struct Before {
     /// The time.
     pub now: u64,
-    /// What each structure had done.
+    /// The operation counts of each structure.
     pub counts: [Counts; 4],
     /// The first entries of the binary heap.
     pub binary: Vec<Filed>,

@@ -9,7 +9,7 @@ use super::{IDS, MOST, joined};
 use crate::help::{self, Help};
 use crate::line::{Line, Word, read};
 
-/// What one can ask of the timer world.
+/// A command of this world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// An empty bench.
@@ -56,7 +56,7 @@ pub enum Command {
     Wheel,
     /// The slots of the hashed wheel.
     Hashed,
-    /// What was done.
+    /// The operation counts.
     Counts,
     /// The time and what is pending.
     Show,
@@ -74,7 +74,7 @@ pub enum Command {
         /// Of a timer that is added now.
         delay: u64,
     },
-    /// What one can type here.
+    /// Lists the commands.
     Help(Help),
 }
 

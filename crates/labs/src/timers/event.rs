@@ -1,4 +1,4 @@
-//! What the timer world tells.
+//! The events of the timer world.
 
 use std::fmt;
 
@@ -59,7 +59,7 @@ pub enum Event {
         /// How many were cancelled again.
         cancelled: u64,
     },
-    /// What came of all timers.
+    /// The totals of all timers.
     Totals {
         /// So many were added.
         added: u64,
@@ -68,13 +68,13 @@ pub enum Event {
         /// So many were cancelled in time.
         cancelled: u64,
     },
-    /// What each structure has done, in the order of [`STRUCTURES`].
+    /// The operation counts of each structure, in the order of [`STRUCTURES`].
     Counts([Counts; 4]),
     /// The structures held against a budget, the one that did least first.
     Budget([Ranked; 4]),
     /// How early or late wheels with a coarse tick fire a timer.
     Coarse(Early),
-    /// What lies in a structure, a line or more.
+    /// The contents of a structure, a line or more.
     Held(Sentence),
 }
 

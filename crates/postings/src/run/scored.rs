@@ -19,7 +19,7 @@ enum Scores<'a> {
     Same(f64),
     /// As many as documents.
     Each(Vec<f64>),
-    /// By how often the term of this list, which the documents are, stands in each.
+    /// Scored by term frequency; the documents are those of this list.
     Term(&'a Postings, &'a Field, Weight),
 }
 

@@ -63,7 +63,7 @@ fn world_of(file: &Path) -> Option<String> {
     style.is_file().then(|| world.to_string())
 }
 
-/// What a page begins its program by, up to the address.
+/// The script tag of a page's program, up to the address.
 const SCRIPT: &str = "<script type=\"module\" src=\"";
 
 /// Gives the lessons of a world a program of their own, with its stage as it is now.

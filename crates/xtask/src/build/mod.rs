@@ -175,7 +175,7 @@ fn add_files(assets: &mut Assets, site: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What finds the program that draws the pages, where somebody else builds it.
+/// The lookup of the pre-renderer, where somebody else builds it.
 static RENDERER: OnceLock<fn() -> Result<PathBuf>> = OnceLock::new();
 
 /// Lets all further builds take the program that draws the pages from there, when they need it.

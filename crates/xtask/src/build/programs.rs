@@ -35,7 +35,7 @@ const fn worker(name: &'static str) -> Program {
     }
 }
 
-/// What the site is built for.
+/// The build profile of the site.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
     /// To be published: the profile `web` of Cargo.toml.
@@ -62,7 +62,7 @@ const LOADER: &str = "./parts.js";
 /// The module that parts import functions from, each by the number of its slot in the program's table.
 const SLOTS: &str = "slots";
 
-/// What a program loads when it has begun.
+/// The parts that a program loads lazily.
 #[derive(Default)]
 pub struct Parts {
     /// The files by their names.
@@ -97,7 +97,7 @@ fn cut(wasm: &Path, folder: &Path) -> Result<(PathBuf, Parts)> {
 pub struct Bound {
     pub js: String,
     pub wasm: Vec<u8>,
-    /// What it loads when it has begun.
+    /// Its lazily loaded parts.
     pub parts: Parts,
 }
 
@@ -150,7 +150,7 @@ pub fn steps(profile: Profile) -> usize {
     }
 }
 
-/// What tells cargo of the packages of all programs, with their features.
+/// Cargo's arguments for the packages of all programs, with their features.
 pub fn packages(profile: Profile) -> Vec<String> {
     let mut args = vec!["--no-default-features".to_owned()];
     for package in packaged() {
@@ -195,7 +195,7 @@ fn compile(programs: &[Program], profile: Profile) -> Result<String> {
     process::output(&mut command)
 }
 
-/// What compiles all programs in one call of cargo: what they share is compiled once, with what each of them needs.
+/// The command that compiles all programs in one call of cargo: what they share is compiled once, with what each of them needs.
 pub fn quick_compilation() -> Command {
     let mut command = cargo();
     command

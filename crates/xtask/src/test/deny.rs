@@ -1,4 +1,4 @@
-//! What the project takes from others: known faults, terms, doubles and sources, by `cargo deny` and deny.toml.
+//! The audit of dependencies: known faults, terms, doubles and sources, by `cargo deny` and deny.toml.
 
 use super::Options;
 use super::outcome::Outcome;
@@ -9,7 +9,7 @@ use std::process::Command;
 
 const CHECKS: [&str; 3] = ["bans", "licenses", "sources"];
 
-/// What is said when the list of known faults, which lies on a server, can't be fetched.
+/// The message of `cargo deny` when the advisory database can't be fetched.
 const OUT_OF_REACH: &str = "failed to fetch advisory database";
 
 pub fn deny(_: Options) -> Result<Outcome> {

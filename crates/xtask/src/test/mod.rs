@@ -37,7 +37,7 @@ struct Suite {
     run: fn(Options) -> Result<Outcome>,
 }
 
-/// What a suite has to know of the command line.
+/// The options of the command line that suites need.
 #[derive(Clone, Copy)]
 struct Options {
     /// Whether the site is built before it is tested.
@@ -149,7 +149,7 @@ const SUITES: &[Suite] = &[
     },
 ];
 
-/// What may be missing even where nothing else may: cases that are another project's, a program that takes minutes to compile, and
+/// Suites that are optional even in strict mode: cases that are another project's, a program that takes minutes to compile, and
 /// a browser that not every system packages.
 const MAY_BE_MISSING: [&str; 3] = ["traces", "deny", "webkit"];
 

@@ -7,7 +7,7 @@ pub struct Outcome {
     pub failed: u64,
     /// Whether a part could not run. What the others passed doesn't make up for it.
     incomplete: bool,
-    /// What a reader of the table should know: figures, or why nothing ran.
+    /// A note for the table: figures, or why nothing ran.
     pub note: String,
     /// How long single tests took, where that is told: seconds and name.
     pub times: Vec<(f64, String)>,
@@ -41,7 +41,7 @@ impl Outcome {
         }
     }
 
-    /// What a program counted; one that failed without counting a failure (it did not compile) has failed once.
+    /// The counts of a program; one that failed without counting a failure (it did not compile) has failed once.
     pub fn counted(counts: Option<(u64, u64)>, success: bool) -> Outcome {
         let (passed, failed) = counts.unwrap_or((success.into(), 0));
         let failed = if success { failed } else { failed.max(1) };
@@ -127,7 +127,7 @@ pub fn of_node_test(text: &str) -> Option<(u64, u64)> {
     Some((count("pass")?, count("fail")? + count("cancelled")?))
 }
 
-/// What Node says of each test: `✔ its name (1234.5ms)`. What failed is said twice, and counted once.
+/// The duration of each test, as Node prints it: `✔ its name (1234.5ms)`. What failed is said twice, and counted once.
 pub fn times_of_node_test(text: &str) -> Vec<(f64, String)> {
     let lines = text
         .lines()

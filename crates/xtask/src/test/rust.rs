@@ -92,7 +92,7 @@ pub fn wasm(_: Options) -> Result<Outcome> {
     Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
 }
 
-/// What compiles and runs them.
+/// The command that compiles and runs them.
 pub fn wasm_tests() -> Result<Command> {
     let mut test = cargo();
     test.args(["test", "--target", WASM, "--test", "browser"]);

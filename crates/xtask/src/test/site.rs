@@ -33,7 +33,7 @@ pub fn sizes(_: Options) -> Result<Outcome> {
     sizes::check(&dist())
 }
 
-/// What people stored with earlier releases, opened on the built site.
+/// Backward compatibility: work stored with earlier releases, opened on the built site.
 pub fn compat(_: Options) -> Result<Outcome> {
     in_browser(
         &dist(),

@@ -1,4 +1,4 @@
-//! What a reader transfers, compressed as a host would (brotli 11), against the budgets.
+//! Transfer sizes, compressed as a host would (brotli 11), against the budgets.
 
 use super::outcome::Outcome;
 use crate::build::files;
@@ -24,7 +24,7 @@ const PROGRAMS: Budget = Budget {
     held: 4_500,
 };
 
-/// What may be transferred, in KiB: the bar we want, and what we hold until we are there. `held` sinks, unless something is worth
+/// A size budget, in KiB: the bar we want, and what we hold until we are there. `held` sinks, unless something is worth
 /// more than its bytes: a world that says itself in two languages weighs a little more.
 struct Budget {
     name: &'static str,

@@ -19,7 +19,7 @@ pub struct LookViewProps {
     pub settings: Settings,
     /// Which of the programs came with it.
     pub theirs: [bool; 2],
-    /// What has been told.
+    /// The results so far.
     pub look: Look,
     /// The same, as its charts need it.
     pub views: [View; 2],

@@ -199,7 +199,7 @@ pub fn LaboratoryPage(LaboratoryPageProps { page, assets }: &LaboratoryPageProps
     }
 }
 
-/// What a screen reader is told: beginnings and ends, and every quarter of a run that takes long.
+/// The announcement for screen readers: beginnings and ends, and every quarter of a run that takes long.
 fn said(lab: &Lab, doing: Doing, views: &Views, lang: Lang) -> String {
     let results = || {
         let [a, b] = [0, 1].map(|side| views.sides[side].matrix().description(lang).sentence());

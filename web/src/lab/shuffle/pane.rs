@@ -21,7 +21,7 @@ pub struct PaneViewProps {
     pub settings: Settings,
     /// Whether its program came with a link.
     pub theirs: bool,
-    /// What is known.
+    /// The data to show.
     pub view: View,
     /// The share at the top of the picture of who comes first.
     pub top: f64,

@@ -31,7 +31,7 @@ pub struct View {
 }
 
 impl View {
-    /// What is known of that side.
+    /// The view of one side.
     #[must_use]
     pub fn new(
         n: usize,
@@ -101,7 +101,7 @@ impl View {
         }
     }
 
-    /// Who comes first.
+    /// The chart of the first position.
     #[must_use]
     pub fn first(&self, top: Option<f64>) -> FirstPosition<'_> {
         FirstPosition {
@@ -227,7 +227,7 @@ pub struct Views {
 }
 
 impl Views {
-    /// What is known of both.
+    /// The view of both sides.
     #[must_use]
     pub fn new(
         lab: &Lab,
@@ -275,7 +275,7 @@ impl Views {
         }
     }
 
-    /// What the servers get; `None` while nothing is known of A.
+    /// The load of each server; `None` while nothing is known of A.
     #[must_use]
     pub fn servers(&self) -> Option<Servers<'_>> {
         Some(Servers {

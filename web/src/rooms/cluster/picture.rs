@@ -154,7 +154,7 @@ fn letters(world: &Cluster, member: &Member, column: Column, lang: Lang) -> Html
     }
 }
 
-/// What is on its way; of several between the same two the last of each kind.
+/// The messages in flight; of several between the same two the last of each kind.
 fn messages(world: &Cluster, members: &[&Member], lang: Lang) -> Html {
     let place = |id: u64| {
         let at = members.iter().position(|member| member.id() == id)?;

@@ -9,7 +9,7 @@ use sim::Link;
 use crate::rooms::draw;
 use crate::words::Lang;
 
-/// What a letter in a slip takes.
+/// The width of a letter in a slip.
 const LETTER: f64 = 7.4;
 
 /// As much of a text as a slip has room for.
@@ -165,7 +165,7 @@ pub(super) fn power(world: &Cluster, lang: Lang) -> (String, String) {
     (first, more)
 }
 
-/// What each member would say by itself about the key that is read.
+/// Each member's local value of the key that is read.
 fn seen(world: &Cluster, lang: Lang) -> String {
     let key = world.followed().and_then(|followed| followed.key.as_ref());
     let Some((key, _)) = key else {
@@ -194,7 +194,7 @@ fn seen(world: &Cluster, lang: Lang) -> String {
     }
 }
 
-/// What just happened, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     let said = last
         .iter()

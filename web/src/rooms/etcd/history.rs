@@ -63,7 +63,7 @@ pub(super) fn draw(view: &View, scene: &Scene<Etcd>) -> Html {
     }
 }
 
-/// What the boxes mean.
+/// The legend.
 fn legend(scene: &Scene<Etcd>) -> Html {
     let lang = scene.lang;
     let sign = |class: &'static str, cross: bool, words: &'static str| {

@@ -29,7 +29,7 @@ struct Placed<'a> {
     found: Found,
 }
 
-/// What the search for a key does at a node.
+/// The result of the search for a key at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Found {
     /// The range contains the key.

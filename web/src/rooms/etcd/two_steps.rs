@@ -154,7 +154,7 @@ fn boxes(line: usize, key: &KeyIndex) -> Vec<(f64, f64, &IndexEntry)> {
     boxes
 }
 
-/// What is pointed at. A button's letters have to be in its name, and a long key is cut, so all letters stand beside it.
+/// The line of the index that one points at. A button's letters have to be in its name, and a long key is cut, so all letters stand beside it.
 fn index_line(line: usize) -> Html {
     html! { <g class="index-line">{ reach(line, "reach") }</g> }
 }

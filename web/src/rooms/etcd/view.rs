@@ -12,7 +12,7 @@ pub const ROWS_MAX: usize = 12;
 /// How many of the latest rows are looked at, however large the store is.
 const LOOKED_AT: usize = 400;
 
-/// What is drawn of a store. Made in time that does not depend on how much the store holds.
+/// The visible part of a store. Made in time that does not depend on how much the store holds.
 pub struct View<'a> {
     /// The store.
     pub store: &'a Store,

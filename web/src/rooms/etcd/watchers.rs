@@ -226,7 +226,7 @@ fn progress(y: f64, it: &Watching, rail: &Rail) -> Html {
     }
 }
 
-/// What the lines mean.
+/// The legend.
 fn legend(scene: &Scene<Etcd>) -> Html {
     let lang = scene.lang;
     let sign = |drawing: Html, words: &'static str| {

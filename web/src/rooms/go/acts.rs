@@ -1,4 +1,4 @@
-//! What one can do to the program without typing: each button is a line of the world's language.
+//! Buttons that act on the program: each button is a line of the world's language.
 
 use goroutines::{Machine, Standing};
 use labs::go::GoWorld;

@@ -1,4 +1,4 @@
-//! What all schedules lead to, or what many runs led to: a bar for each result, and the way there.
+//! The outcomes of all schedules, or of many runs: a bar for each result, and the way there.
 
 use labs::go::{GoWorld, count, percent, result};
 use yew::prelude::*;

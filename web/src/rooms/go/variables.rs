@@ -1,4 +1,4 @@
-//! What the goroutines share: a box for each variable, and what the program has printed.
+//! The shared state of the goroutines: a box for each variable, and what the program has printed.
 
 use goroutines::Machine;
 use labs::go::GoWorld;
@@ -48,7 +48,7 @@ pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
     draw::figure("", caption, picture)
 }
 
-/// What the program has printed, and how it failed.
+/// The program's output, and its failure.
 pub(super) fn output(machine: &Machine<'_>, lang: Lang) -> Html {
     let failed = machine.outcome().filter(|outcome| outcome.exit != 0);
     let failure = failed.map_or_else(Vec::new, |outcome| labs::go::failure(machine, outcome));

@@ -50,7 +50,7 @@ pub(super) fn empty(lang: Lang) -> &'static str {
     )
 }
 
-/// What a variable holds.
+/// The value of a variable.
 pub(super) fn value(value: &Value, machine: &Machine<'_>, lang: Lang) -> String {
     let say = |en: &str, zh: &str| lang.say(en, zh).to_string();
     match value {
@@ -228,7 +228,7 @@ pub(super) fn more_results(more: usize, lang: Lang) -> String {
     )
 }
 
-/// What just happened, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     let failed = last.iter().find_map(|event| match event {
         Event::Failed { lines, .. } => lines.first(),

@@ -1,4 +1,4 @@
-//! What one can do to the processes without typing: each button is a line of the world's language.
+//! Buttons that act on the processes: each button is a line of the world's language.
 
 use ids::allocate::Source;
 use ids::generator::Backwards;

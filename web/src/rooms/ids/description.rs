@@ -111,7 +111,7 @@ fn running(world: &IdWorld, lang: Lang) -> String {
     }
 }
 
-/// What each field has and buys.
+/// The width and capacity of each field.
 fn fields(world: &IdWorld, lang: Lang) -> Table {
     let layout = world.layout();
     let row = |field: &str, buys: String| {

@@ -1,4 +1,4 @@
-//! What came of a command, in one line: what a cell says for it, and the line beside the buttons.
+//! The summary of a command, in one line: what a cell says for it, and the line beside the buttons.
 
 use ids::allocate::Source;
 use ids::generator::Backwards;
@@ -13,7 +13,7 @@ use crate::words::Lang;
 /// A line is cut here: about as much as stands beside a stage without a break.
 const LETTERS: usize = 100;
 
-/// What came of a command.
+/// The summary of a command.
 pub(super) fn moment(entry: &Entry<IdWorld>, lang: Lang) -> String {
     let events = match &entry.outcome {
         Ok(events) => events,
@@ -128,7 +128,7 @@ fn buys(layout: Layout, lang: Lang) -> String {
     )
 }
 
-/// What was chosen, and what that means.
+/// A setting, and its meaning.
 fn chosen(name: &str, means: &str, lang: Lang) -> String {
     lang.say(format!("{name}: {means}"), format!("{name}：{means}"))
 }

@@ -52,7 +52,7 @@ fn of_field(branch: &Branch<IdWorld>, position: usize, field: &str, lang: Lang) 
     }
 }
 
-/// What is known since the last new beginning.
+/// The history since the last reset.
 struct Told<'a> {
     position: usize,
     event: &'a Event,

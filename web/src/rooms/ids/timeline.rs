@@ -11,7 +11,7 @@ use crate::words::Lang;
 
 /// The most processes that get a thread.
 const THREADS: usize = 10;
-/// What the clock shows at the start.
+/// The time at the start.
 const START: u64 = 1000;
 /// The most strokes, so that a storm stays legible.
 const STROKES: usize = 40;
@@ -107,7 +107,7 @@ impl Life {
     }
 }
 
-/// What was chosen, short: `10 + 12`, `wait`, `lease ttl=100 check=yes`.
+/// A setting, short: `10 + 12`, `wait`, `lease ttl=100 check=yes`.
 fn chosen(command: &Command) -> String {
     match command {
         Command::Layout {

@@ -11,13 +11,13 @@ pub const COLUMNS: usize = 12;
 /// Processes one below the other.
 pub const ROWS: usize = 6;
 
-/// What is drawn of the ids.
+/// The visible part of the ids.
 pub struct View<'a> {
     /// The world.
     pub world: &'a IdWorld,
     /// The places of the ids, in the order in which they were made.
     pub columns: Vec<usize>,
-    /// Who made them, and who runs.
+    /// The processes that made them, and those that run.
     pub rows: Vec<&'a str>,
     /// So many processes are not drawn.
     pub more_rows: usize,

@@ -61,7 +61,7 @@ pub(super) fn draw(scene: &Scene<Load>) -> Html {
     )
 }
 
-/// Who gets the requests, and what the slowest hundredth takes.
+/// The balancer, and the 99th percentile.
 fn head(world: &Load, side: usize, left: f64, scene: &Scene<Load>) -> Html {
     let (times, lang) = (world.times(side), scene.lang);
     let way = times.way.about();

@@ -8,10 +8,10 @@ use yew::prelude::*;
 use crate::rooms::draw;
 use crate::words::Lang;
 
-/// What is drawn.
+/// The data of the chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rates<'a> {
-    /// What happened, one moment after the other.
+    /// The time series.
     pub moments: &'a [Moment],
     /// How many seconds each takes.
     pub slice: f64,
@@ -21,9 +21,9 @@ pub struct Rates<'a> {
     pub top: u32,
     /// The most that the servers can answer in a second.
     pub capacity: u64,
-    /// What was wrong: from which second to which, and a word for it.
+    /// The incidents: from which second to which, and a word for it.
     pub incidents: Vec<(f64, f64, String)>,
-    /// What the breaker was, and from which second on; empty without one.
+    /// The breaker's states, each with its first second; empty without one.
     pub breaker: Vec<(f64, State)>,
     /// The height of the drawing.
     pub high: f64,

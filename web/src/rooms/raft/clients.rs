@@ -1,4 +1,4 @@
-//! What clients asked for and were told, in the order in which they saw it, and the verdict on all of it.
+//! The history of client operations, in the order in which clients saw them, and the verdict on it.
 
 use labs::raft::{Asked, End, History, Operation, Raft, Verdict};
 use yew::prelude::*;

@@ -82,7 +82,7 @@ fn names<'a>(nodes: impl Iterator<Item = &'a NodeView<'a>>, lang: Lang) -> Strin
     listed(nodes.map(|node| format!("n{}", node.seen.id)), lang)
 }
 
-/// Who follows whom, by what each believes.
+/// The followers of each leader, by what each believes.
 fn followers(view: &View, lang: Lang) -> String {
     let mut parts = Vec::new();
     for leader in view.leaders() {

@@ -49,7 +49,7 @@ pub(super) fn listed(names: impl Iterator<Item = String>, lang: Lang) -> String 
     }
 }
 
-/// What an entry says, as it fits into a cell: `a=5` for `a#3=5`, whose number the label tells.
+/// The content of an entry, as it fits into a cell: `a=5` for `a#3=5`, whose number the label tells.
 pub(super) fn cell(text: &str, letters: usize) -> String {
     match text.split_once('#') {
         Some((client, request)) => {
@@ -60,7 +60,7 @@ pub(super) fn cell(text: &str, letters: usize) -> String {
     }
 }
 
-/// What a node is: `leader`, `candidate, 1 of 3 votes`.
+/// The role of a node: `leader`, `candidate, 1 of 3 votes`.
 pub(super) fn role(node: &NodeView, lang: Lang) -> String {
     let name = match (node.seen.role, node.standing) {
         (None, _) => lang.say("down", "宕机"),
@@ -153,7 +153,7 @@ pub(super) fn message(message: &Message, lang: Lang) -> String {
     }
 }
 
-/// What a message is about. The sign that is written in it comes first where there is one.
+/// The type of a message. The sign that is written in it comes first where there is one.
 pub(super) fn kind(message: &Message, lang: Lang) -> String {
     use MessageKind::*;
     let plain = |en: &str, zh: &str| lang.say(en, zh).to_string();
@@ -225,7 +225,7 @@ pub(super) fn kind(message: &Message, lang: Lang) -> String {
     }
 }
 
-/// What a client asked for, and what came of it.
+/// A client's request, and its outcome.
 pub(super) fn operation(number: usize, operation: &Operation, lang: Lang) -> String {
     let id = operation_id(number, operation);
     let node = operation.node;

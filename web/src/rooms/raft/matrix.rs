@@ -72,7 +72,7 @@ fn name(node: &NodeView, row: usize) -> Html {
     )
 }
 
-/// What is in the snapshot, and not in the log any more.
+/// The compacted entries: in the snapshot, and not in the log any more.
 fn saved(view: &View, node: &NodeView, row: usize, hatch: &str) -> Html {
     let columns = (node.seen.compacted + 1).saturating_sub(view.first);
     if columns == 0 {

@@ -85,7 +85,7 @@ fn links(places: &[At]) -> impl Iterator<Item = Html> + '_ {
     })
 }
 
-/// What is drawn of the last line: not all that passed in a long stretch of time, but all within a command of a trace.
+/// The visible events of the last line: not all that passed in a long stretch of time, but all within a command of a trace.
 fn shown(last: &[Event]) -> impl Iterator<Item = &Happening> {
     let is_traced = matches!(last.first(), Some(Event::Traced { .. }));
     let is_shown = move |event: &&Event| is_traced || Raft::is_told(event);
@@ -108,7 +108,7 @@ fn traces<'a>(last: &'a [Event], ring: &'a Ring) -> impl Iterator<Item = Html> +
         })
 }
 
-/// What the last line lost turns into a cross, half way.
+/// A message that the last line lost turns into a cross, half way.
 fn lost<'a>(last: &'a [Event], ring: &'a Ring) -> impl Iterator<Item = Html> + 'a {
     let mut drawn = Vec::new();
     shown(last)
@@ -243,7 +243,7 @@ fn pips(node: &NodeView, at: At) -> Html {
     votes.iter().enumerate().map(pip).collect()
 }
 
-/// What is written in a node and beside it.
+/// The labels in a node and beside it.
 fn letters(node: &NodeView, at: At, lang: Lang) -> Html {
     let aside = if node.campaigns() { 13.0 } else { 0.0 };
     let y = if is_above(at) {
@@ -309,7 +309,7 @@ fn queue(way: &Way, from: At, to: At, view: &View, scene: &Scene<Raft>) -> Html 
     }
 }
 
-/// What the signs mean.
+/// The legend.
 pub(super) fn legend(lang: Lang) -> Html {
     html! {
         <p class="legend narrow-hide">

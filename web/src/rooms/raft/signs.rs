@@ -46,7 +46,7 @@ pub(super) fn sign(message: &Message, at: At) -> Html {
     }
 }
 
-/// What is written in a sign.
+/// The label of a sign.
 pub(super) fn letters(message: &Message, at: At) -> Html {
     use MessageKind::*;
     let (text, class, down) = match message.kind {

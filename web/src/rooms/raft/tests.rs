@@ -172,7 +172,7 @@ fn a_trace_is_drawn_and_questioned_at_every_command() {
     );
 }
 
-/// What is printed here is worth reading when a line was changed: `cargo test -p web --lib one_line -- --nocapture`.
+/// This test's output is worth reading when a line was changed: `cargo test -p web --lib one_line -- --nocapture`.
 #[test]
 fn one_line_says_what_came_of_each_command_of_a_lesson() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");

@@ -41,7 +41,7 @@ pub(super) fn tone(term: Term) -> Tone {
     }
 }
 
-/// What a node was, from a moment on.
+/// The state of a node, from a moment on.
 #[derive(Clone, Copy, PartialEq)]
 struct State {
     line: Line,

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::geometry::{At, Ring};
 
-/// What stands between the nodes.
+/// The partitions between the nodes.
 pub(super) fn draw(world: &Raft, ring: &Ring) -> Html {
     let cuts: Vec<Link> = world.cuts().collect();
     let sides = Sides::of(ring.nodes, &cuts);

@@ -1,4 +1,4 @@
-//! What one can do without typing: each button is a line of the world's language. What the moment calls for comes first.
+//! Buttons that act: each button is a line of the world's language. What the moment calls for comes first.
 
 use labs::redis::RedisWorld;
 use yew::prelude::*;

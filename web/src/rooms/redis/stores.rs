@@ -1,4 +1,4 @@
-//! What the lock guards: two stores with the same writes, and the servers in a line of words.
+//! The stores that the lock guards: two stores with the same writes, and the servers in a line of words.
 
 use labs::redis::{RedisWorld, Write};
 use yew::prelude::*;

@@ -189,7 +189,7 @@ pub(super) fn servers(world: &RedisWorld, lang: Lang) -> Option<String> {
     }
 }
 
-/// What just happened, in a few words: what it means for a lock before what was printed.
+/// The summary of the last command, in a few words: what it means for a lock before what was printed.
 pub(super) fn moment(by: &str, last: &[Event], lang: Lang) -> String {
     let locks = last.iter().filter_map(|event| match event {
         Event::Lock(change) => Some(format!("{by} {}", told(change, lang))),

@@ -130,7 +130,7 @@ fn reach(pieces: &[Piece], place: u32, term: &str) -> Option<f64> {
     pieces.get(last).map(|piece| piece.to)
 }
 
-/// What stands at a position: a character, or a word.
+/// The text at a position: a character, or a word.
 struct Piece {
     letters: String,
     from: f64,

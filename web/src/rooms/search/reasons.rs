@@ -8,7 +8,7 @@ use super::{view, words};
 use crate::rooms::{Reason, Why, history_of};
 use crate::words::Lang;
 
-/// What may be spent on playing a log again, in the world's own measure.
+/// The budget of a replay, in the world's own measure.
 const COST_MAX: u64 = 4_000;
 
 /// The chain of a thing: `buffer`, `segment 2`, `term 天气`, `list long`, `node 3`.
@@ -33,7 +33,7 @@ pub(super) fn why(
     })
 }
 
-/// What is to be said of a thing in this world; `None` if it is not there.
+/// The state of a thing in this world, in words; `None` if it is not there.
 fn state(world: &SearchWorld, point: &str, lang: Lang) -> Option<String> {
     let index = world.index();
     match point.split_once(' ') {

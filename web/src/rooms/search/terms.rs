@@ -98,7 +98,7 @@ fn panel(scene: &Scene<SearchWorld>, kind: &str, title: String, rows: &[Row]) ->
     }
 }
 
-/// What the last line asked for by name.
+/// The terms that the last line named.
 fn asked(last: &[Event]) -> Vec<String> {
     let of = |event: &Event| match event {
         Event::Intersected { names, .. } => names.clone(),

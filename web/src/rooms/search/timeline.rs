@@ -57,7 +57,7 @@ struct Life {
     to: Option<f64>,
 }
 
-/// What is known of the indexes as the log is read.
+/// The state of the indexes as the log is read.
 struct Story {
     lives: Vec<Life>,
     current: String,

@@ -16,7 +16,7 @@ const ROW: f64 = 26.0;
 const INDENT: f64 = 22.0;
 /// Nodes that are drawn.
 const NODES: usize = 26;
-/// What a row of letters has room for.
+/// The width of a row of letters.
 const ROOM: f64 = 300.0;
 
 pub(super) fn draw(scene: &Scene<SearchWorld>, sql: &str, translation: &Translation) -> Html {
@@ -115,7 +115,7 @@ fn raised<'a>(nodes: &[Flat<'a>], merged: &[Option<usize>]) -> Vec<Flat<'a>> {
     raised
 }
 
-/// What stands at a pointer: a bool with the kind of its clauses, or a query on one line.
+/// The query DSL at a pointer: a bool with the kind of its clauses, or a query on one line.
 fn in_dsl(body: &Json, pointer: &str) -> String {
     let Some(json) = body.pointer(pointer) else {
         return pointer.to_string();

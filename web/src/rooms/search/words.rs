@@ -56,7 +56,7 @@ pub(super) fn index(name: &str, lang: Lang) -> String {
     lang.say(format!("Index {name}"), format!("索引 {name}"))
 }
 
-/// What a search finds now, and what waits.
+/// The documents that are searchable now, and those that wait.
 pub(super) fn state(world: &SearchWorld, lang: Lang) -> String {
     let index = world.index();
     let (searchable, segments, waiting) = (
@@ -309,7 +309,7 @@ pub(super) fn question(point: &str, lang: Lang) -> String {
     )
 }
 
-/// What a node became.
+/// The translation of a node.
 pub(super) fn became(letter: char, node: &Node, lang: Lang) -> String {
     let pointer = &node.dsl;
     lang.say(
@@ -337,7 +337,7 @@ pub(super) fn rule(node: &Node, lang: Lang) -> String {
     .to_string()
 }
 
-/// What a command did, on one line.
+/// The summary of a command, on one line.
 pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     if let [
         asked @ ..,
@@ -401,7 +401,7 @@ fn first_of(ids: impl ExactSizeIterator<Item = String>, lang: Lang) -> String {
     }
 }
 
-/// What an event prints, with its lines side by side.
+/// The output of an event, with its lines side by side.
 fn on_one_line(event: &impl Tell, lang: Lang) -> String {
     let told = event.told(lang);
     let lines: Vec<&str> = told.lines().map(str::trim).collect();
@@ -454,7 +454,7 @@ fn found_texts(is_phrase: bool, found: usize, whole: usize, rows: &[Row], lang: 
     format!("{number}{with_phrase}{}", first_of(ids, lang))
 }
 
-/// What each way to intersect took, so that lines below each other can be compared.
+/// The cost of each way to intersect, so that lines below each other can be compared.
 fn compared(
     names: &[String],
     hits: usize,

@@ -7,7 +7,7 @@ use lesson::{Entry, Tell};
 use super::words::{moved, shuffle_name};
 use crate::words::Lang;
 
-/// What came of a command; empty if it was refused.
+/// The summary of a command; empty if it was refused.
 pub(super) fn moment(entry: &Entry<ShuffleWorld>, lang: Lang) -> String {
     let events = entry.events();
     let Some(last) = events.last() else {
@@ -172,7 +172,7 @@ fn answered(answer: &Answer, lang: Lang) -> String {
     }
 }
 
-/// Who is asked first too often, or too seldom: the server that is furthest from its fair share.
+/// The element that is first too often, or too seldom: the server that is furthest from its fair share.
 fn counted(counts: &Counts, lang: Lang) -> String {
     let fair = 1.0 / counts.n() as f64;
     if balance::stats::test_first(counts).p_value >= balance::stats::BIASED_BELOW {

@@ -81,7 +81,7 @@ pub(super) fn threads_label(world: &ShuffleWorld, row: &str, lang: Lang) -> Stri
     )
 }
 
-/// What a move did, in a few words.
+/// A move, in a few words.
 pub(super) fn moved(how: Move, lang: Lang) -> String {
     match how {
         Move::Swap(a, b) if a == b => lang.say(

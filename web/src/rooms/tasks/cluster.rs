@@ -127,7 +127,7 @@ fn node(scene: &Scene<TaskWorld>, lane: &Lane, hatch: &str) -> Html {
     )
 }
 
-/// What is written on a lane: the node, its state, its copies.
+/// The label of a lane: the node, its state, its copies.
 fn names(scene: &Scene<TaskWorld>, lane: &Lane) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);
     let middle = lane.middle();
@@ -225,7 +225,7 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
     }
 }
 
-/// Who took over what, and where new copies came from.
+/// Arrows for failovers, and for the sources of new copies.
 fn arrows(scene: &Scene<TaskWorld>, lanes: &[Lane]) -> Html {
     let cluster = scene.world.cluster();
     let lane = |node: u32| lanes.get(node as usize);

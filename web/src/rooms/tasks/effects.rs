@@ -80,7 +80,7 @@ fn letters((x, y): (f64, f64), task: u64, fate: Fate) -> Html {
     }
 }
 
-/// What the cells mean.
+/// The legend.
 fn legend(scene: &Scene<TaskWorld>) -> Html {
     let lang = scene.lang;
     let sign = |fate: Fate, words: &'static str| {

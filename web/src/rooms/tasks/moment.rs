@@ -11,7 +11,7 @@ use crate::words::{Lang, plural};
 /// Tasks or shards that one line names.
 const FEW: usize = 4;
 
-/// What just happened, or what was answered, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     let cluster: Vec<&tasks::Event> = last
         .iter()
@@ -28,7 +28,7 @@ pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     }
 }
 
-/// What happened in the cluster while time passed, kind by kind.
+/// The cluster's events while time passed, kind by kind.
 fn passed(events: &[&tasks::Event], lang: Lang) -> Vec<String> {
     use tasks::Event::{
         Copied, Effect, Fenced, Loaded, Orphaned, Promoted, Sent, Suppressed, TimedOut,

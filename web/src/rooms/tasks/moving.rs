@@ -1,4 +1,4 @@
-//! What moves when nodes are added: the answer to `moved`, as two bars and the first tasks one by one.
+//! Rebalancing when nodes are added: the answer to `moved`, as two bars and the first tasks one by one.
 
 use labs::tasks::{Event, MOVED_OF, TaskWorld};
 use yew::prelude::*;

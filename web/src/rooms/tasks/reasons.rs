@@ -11,7 +11,7 @@ use crate::words::Lang;
 /// Links of a chain, at most: the last ones.
 pub(super) const LINKS_MAX: usize = 24;
 
-/// What is asked about.
+/// The subject of the question.
 #[derive(Clone, Copy)]
 enum Subject {
     Node(u32),

@@ -18,7 +18,7 @@ struct Dial<'a> {
     ring: Ring,
     /// The slot of now.
     hand: usize,
-    /// What lies in each slot.
+    /// The timers of each slot.
     slots: Vec<&'a [Filed]>,
     /// The place that a slot is.
     place: fn(usize, usize) -> Place,

@@ -1,4 +1,4 @@
-//! What a coarse tick does to a deadline: for each way of rounding, how early and how late a timer can fire.
+//! The rounding of a deadline by a coarse tick: for each way of rounding, how early and how late a timer can fire.
 //!
 //! ```text
 //!                      −10      due      +10

@@ -96,7 +96,7 @@ impl FromStr for Place {
 }
 
 impl Place {
-    /// What lies there, cancelled timers included; `None` if there is no such place.
+    /// The timers there, cancelled ones included; `None` if there is no such place.
     pub fn holds(self, world: &TimerWorld) -> Option<Vec<Filed>> {
         match self {
             Place::Binary(at) => one(world.binary().queue().array(), at),
@@ -165,7 +165,7 @@ pub fn drawn(world: &TimerWorld) -> Vec<Place> {
     places
 }
 
-/// What one can point at on a dial: its slots, or runs of them.
+/// The points of a dial: its slots, or runs of them.
 fn of_dial(count: usize, slot: impl Fn(usize) -> Place, run: impl Fn(Run) -> Place) -> Vec<Place> {
     match count <= SLOTS_MAX {
         true => slots(count, slot),

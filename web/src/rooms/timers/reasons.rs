@@ -8,7 +8,7 @@ use super::words;
 use crate::rooms::{Reason, Why, history_of};
 use crate::words::Lang;
 
-/// What may be spent on playing a log again, in the world's own measure.
+/// The budget of a replay, in the world's own measure.
 const COST_MAX: u64 = 40_000;
 /// The timers of a slot that are followed.
 const FOLLOWED: usize = 4;

@@ -33,7 +33,7 @@ pub(super) fn operations(count: u64, lang: Lang) -> String {
     }
 }
 
-/// What the operations were, those that there were none of left out.
+/// The operations by kind, without the kinds that did not occur.
 pub(super) fn kinds(counts: &Counts, lang: Lang) -> String {
     let kinds = [
         (counts.comparisons, ["comparison", "comparisons"], "次比较"),
@@ -206,7 +206,7 @@ fn held(world: &TimerWorld, timers: &[Filed], lang: Lang) -> String {
     told.join(lang.say("; ", "；"))
 }
 
-/// What just happened, or what was answered, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(last: &[Event], lang: Lang) -> String {
     let fires: Vec<(u64, u32)> = last
         .iter()
@@ -366,7 +366,7 @@ fn ranked(all: impl Iterator<Item = (usize, u64)>, lang: Lang) -> String {
     all.collect::<Vec<_>>().join(lang.say("; ", "；"))
 }
 
-/// Who keeps to a budget, and what exceeds it.
+/// The structures within a budget, and those that exceed it.
 fn budget(all: &[Ranked; 4], lang: Lang) -> String {
     let verdicts = [
         (Verdict::Within, lang.say("Within the budget", "预算之内")),

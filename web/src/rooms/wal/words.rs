@@ -41,7 +41,7 @@ fn short(text: &str) -> String {
     draw::truncated(text, DETAIL)
 }
 
-/// What a record is, and what it holds, each in a word.
+/// The type and the content of a record, each in a word.
 pub(super) fn chip(world: &WalWorld, number: usize, lang: Lang) -> (&'static str, String) {
     let Some((kind, data)) = data(world, number) else {
         return ("", String::new());
@@ -196,7 +196,7 @@ pub(super) fn rows(world: &WalWorld, lang: Lang) -> Vec<Vec<String>> {
     rows.collect()
 }
 
-/// What just happened, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(command: &Command, last: &[Event], lang: Lang) -> String {
     let told = match (last, &command.0) {
         ([Event::Printed(text)], Action::Get(key)) if text.is_empty() => {

@@ -1,4 +1,4 @@
-//! What a client or a waiter has done, and what it was told.
+//! The history of a client or a waiter: its actions and its notifications.
 
 use labs::zookeeper::{Event, ZooWorld};
 use lesson::{Branch, Tell};

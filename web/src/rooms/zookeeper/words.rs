@@ -143,7 +143,7 @@ pub(super) fn woke(name: &str, is_next: bool, lang: Lang) -> String {
     }
 }
 
-/// What just happened, in a few words.
+/// The summary of the last command, in a few words.
 pub(super) fn moment(by: &str, last: &[Event], lang: Lang) -> String {
     let told = match last.first() {
         Some(Event::Printed { text, .. }) if text.trim().is_empty() => {

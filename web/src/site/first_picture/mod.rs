@@ -32,7 +32,7 @@ pub const PICTURED: &str = "new-leader";
 
 /// How long a moment stays while time passes.
 const MOMENT_MS: u32 = 40;
-/// Who lets time pass without an act sees so many moments.
+/// The number of moments that pass without an act.
 const STRETCH: usize = 150;
 /// A run that is longer begins anew at the next act: its threads could not be told apart.
 const LONGEST: usize = 5_000;
@@ -193,7 +193,7 @@ impl FirstPicture {
         }
     }
 
-    /// What is past is shown to its end; then on until the last act is told.
+    /// The past is shown to its end; then on until the last act is told.
     fn is_over(&self) -> bool {
         self.at >= self.until && self.at == self.run.last() && self.run.is_told(self.at)
     }
@@ -230,7 +230,7 @@ impl FirstPicture {
         }
     }
 
-    /// What is going on, in a sentence or two.
+    /// The status, in a sentence or two.
     fn said(&self, lang: Lang) -> AttrValue {
         let fallen = self.run.fallen(self.at);
         let words = match (self.run.story(self.at), fallen) {

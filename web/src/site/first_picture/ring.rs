@@ -47,7 +47,7 @@ pub fn ring(
     }
 }
 
-/// What is on its way at a moment, or was just lost. Of two that go one behind the other and say the same, one is drawn.
+/// The messages in flight at a moment, or just lost. Of two that go one behind the other and say the same, one is drawn.
 fn in_sight(flights: &[Flight], at: usize) -> impl Iterator<Item = &Flight> {
     let from = flights.partition_point(|flight| flight.sent + TRAVEL + CROSS <= at);
     let to = flights.partition_point(|flight| flight.sent <= at);
@@ -138,7 +138,7 @@ fn node(lang: Lang, seen: &Seen, id: NodeId, press: Option<&Callback<NodeId>>) -
     }
 }
 
-/// What is written in a node and beside it. Not part of what can be pressed, whose name says more.
+/// The labels in a node and beside it. Not part of what can be pressed, whose name says more.
 fn letters(lang: Lang, seen: &Seen, id: NodeId) -> Html {
     let (x, y) = middle(id);
     // Words stand where no link runs: above the upper three, below the lower two.
@@ -155,7 +155,7 @@ fn letters(lang: Lang, seen: &Seen, id: NodeId) -> Html {
     }
 }
 
-/// What is left of the wait, clockwise from 12 o'clock.
+/// The rest of the election timeout, clockwise from 12 o'clock.
 fn patience(seen: &Seen) -> Html {
     let [left, longest] = seen.patience;
     // A slit stays open: a closed ring would be the second one of a leader.
@@ -185,7 +185,7 @@ fn role(lang: Lang, seen: &Seen) -> String {
     }
 }
 
-/// What a node is, and what pressing it does.
+/// The state of a node, and the effect of pressing it.
 fn pressed(lang: Lang, seen: &Seen, id: NodeId) -> String {
     match seen.role {
         None => lang.say(

@@ -1,4 +1,4 @@
-//! What takes long runs beside the page: cells, saved work, links.
+//! Long commands run in the background: cells, saved work, links.
 
 use super::*;
 

@@ -228,7 +228,7 @@ fn a_shared_run_opens_beside_what_there_is() {
     );
 }
 
-/// What is told of each command that answers otherwise: its place, its text, and the first words.
+/// The notice for each command that answers otherwise: its place, its text, and the first words.
 fn changed(state: &State<ShuffleWorld>) -> Vec<(usize, &str, &str)> {
     let changed = state.changed_here();
     let words = |how: &'static [&str], it: &super::super::Changed| {

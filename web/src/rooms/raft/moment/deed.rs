@@ -1,4 +1,4 @@
-//! What a line did by itself, then what followed from it.
+//! The direct effect of a line, then its consequences.
 
 use labs::raft::{Asked, Command, Event, Links, Pick};
 use raft::{EventKind, NodeId, Operation};

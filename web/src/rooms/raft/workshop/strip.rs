@@ -31,7 +31,7 @@ pub(super) struct StripProps {
     pub open: Callback<Run>,
 }
 
-/// What was asked for, and what is known of it.
+/// The experiment, and its results so far.
 #[derive(Clone, Default)]
 struct Known {
     start: String,
@@ -264,7 +264,7 @@ fn bars(outcomes: &Outcomes) -> [String; 5] {
     paths
 }
 
-/// What became of a seed.
+/// The outcome of a seed.
 fn words(seed: u64, election: &Election, lang: Lang) -> String {
     let Election {
         leader,

@@ -107,7 +107,7 @@ pub(in crate::rooms::search) fn row(row: &Row, state: Standing, lang: Lang) -> S
     )
 }
 
-/// What the next poll by time will ask for.
+/// The query of the next poll by time.
 pub(in crate::rooms::search) fn asks(overlap: u64, last: Option<u64>, lang: Lang) -> String {
     match last {
         Some(last) if last >= overlap => {

@@ -7,7 +7,7 @@ use super::{comparisons, count, grouped, skipped};
 use crate::rooms::search::view::sign;
 use crate::words::Lang;
 
-/// What is walked through.
+/// The lists that are walked through.
 pub(in crate::rooms::search) fn walk(names: &[String], lists: &[Vec<u32>], lang: Lang) -> String {
     let lengths = names.iter().zip(lists);
     let lengths: Vec<String> = lengths
