@@ -1,14 +1,16 @@
 //! The root components, one for each part of the program: what a reader of a lesson downloads holds no laboratory.
 
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
 use lesson::World;
 use yew::prelude::*;
 
 use crate::lab::load::LoadPage;
 use crate::lab::shuffle::LaboratoryPage;
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-use crate::lesson_page::Typed;
-use crate::lesson_page::{Script, Stills, lesson_page};
+use crate::lesson_page::{Script, Typed};
+use crate::lesson_page::{Shared, Stills, lesson_page};
 use crate::page::{Assets, Page, Place};
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
 use crate::rooms::Room;
 use crate::site::{
     AsideOffer, HomePage, NewVersion, glossary_page, head, laboratories_page, not_found_page,
@@ -41,30 +43,30 @@ pub fn SiteApp(AppProps { page, assets }: &AppProps) -> Html {
 }
 
 /// The same for a lesson, which has been played before its page is drawn.
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct LessonProps<W: World> {
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonProps {
     /// The page.
     pub page: Page,
     /// Where workers and the search data lie.
     pub assets: Assets,
-    /// The lesson's run; none if it is a lesson of another world.
-    pub script: Option<Script<W>>,
-    /// What never changes in the lesson.
+    /// The lesson's state and room; none if it is a lesson of another world.
+    pub shared: Option<Shared>,
+    /// The static content of the lesson.
     pub stills: Stills,
 }
 
 /// A lesson in the room of its world. It shows its steps in the head, so it brings its own.
 #[component]
-pub fn LessonApp<R: Room>(props: &LessonProps<R::World>) -> Html {
+pub fn LessonApp(props: &LessonProps) -> Html {
     let LessonProps {
         page,
         assets,
-        script,
+        shared,
         stills,
     } = props;
     html! {
         <>
-            { lesson_page::<R>(page, assets, script.as_ref(), stills) }
+            { lesson_page(page, assets, shared.as_ref(), stills) }
             <AsideOffer lang={page.lang} lesson={page.lesson().id.clone()} />
             <NewVersion page={page.clone()} assets={assets.clone()} />
         </>
@@ -98,15 +100,15 @@ fn framed(page: &Page, assets: &Assets, main: Html) -> Html {
 /// Starts a lesson in the room of its world.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson<R: Room>(props: AppProps) {
-    wasm_bindgen_futures::spawn_local(played::<R>(props, hydrate::<LessonApp<R>>));
+    wasm_bindgen_futures::spawn_local(played::<R>(props, hydrate::<LessonApp>));
 }
 
 /// The same for a page that was pre-rendered by an older program: all but what never changes is drawn anew.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson_anew<R: Room>(props: AppProps) {
-    let draw = |mut props: LessonProps<R::World>| {
+    let draw = |mut props: LessonProps| {
         props.stills = Stills::of_this_page();
-        enliven::<LessonApp<R>>(props, |page| {
+        enliven::<LessonApp>(props, |page| {
             page.render();
         });
     };
@@ -115,19 +117,19 @@ pub fn start_lesson_anew<R: Room>(props: AppProps) {
 
 /// Plays a lesson in slices, then draws it. Until then the page is what was pre-rendered.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-async fn played<R: Room>(
-    AppProps { page, assets }: AppProps,
-    draw: impl FnOnce(LessonProps<R::World>),
-) {
+async fn played<R: Room>(AppProps { page, assets }: AppProps, draw: impl FnOnce(LessonProps)) {
     let lesson = page.lesson();
     let script = match lesson.world == R::World::NAME {
         true => Some(Script::in_slices(lesson).await),
         false => None,
     };
+    let shared = script
+        .clone()
+        .map(|script| Shared::new::<R>(lesson.clone(), script));
     draw(LessonProps {
         page,
         assets,
-        script: script.clone(),
+        shared,
         stills: Stills::default(),
     });
     if let Some(script) = script {

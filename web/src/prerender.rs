@@ -14,7 +14,7 @@ use crate::app::{AppProps, LaboratoryApp, LessonApp, LessonProps, LoadLaboratory
 use crate::block;
 use crate::by_id::ById;
 use crate::lab::load::state::Known;
-use crate::lesson_page::{Script, Stills};
+use crate::lesson_page::{Script, Shared, Stills};
 use crate::page::{Assets, Page, Place};
 use crate::rooms::{Room, ShuffleRoom, Visitor, in_room_of};
 use crate::site::laboratories;
@@ -270,10 +270,11 @@ impl Visitor for RenderedLesson<'_> {
     fn run<R: Room>(self) -> String {
         let RenderedLesson(page, assets) = self;
         let lesson = page.lesson();
-        rendered::<LessonApp<R>>(LessonProps {
+        rendered::<LessonApp>(LessonProps {
             page: page.clone(),
             assets: assets.clone(),
-            script: (lesson.world == R::World::NAME).then(|| Script::of(lesson)),
+            shared: (lesson.world == R::World::NAME)
+                .then(|| Shared::new::<R>(lesson.clone(), Script::of(lesson))),
             stills: Stills::of::<R>(page),
         })
     }

@@ -1,23 +1,19 @@
 //! The left side of the page: prose, and the blocks in it.
 
-use std::rc::Rc;
-
 use lesson::Block;
 use yew::prelude::*;
 
 use super::cell::CellView;
 use super::context::Context;
-use super::output::Done;
-use super::state::{Message, Origin, Whose};
+use super::state::{Origin, Whose};
 use super::still::{Part, parts};
 use super::{attempt, finish, notice, predict, prompt, take};
 use crate::page::lesson_path;
-use crate::rooms::{Room, Workshop};
 
 /// The article.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
-    let state = context.state;
-    let lesson = &state.lesson;
+pub fn view(context: &Context) -> Html {
+    let sheet = context.sheet;
+    let lesson = &sheet.lesson;
     html! {
         <article class="prose">
             { notice::view(context) }
@@ -30,7 +26,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
                 Part::Live(at) => live(&lesson.blocks[at], context),
             }) }
             { finish::view(context) }
-            { workshop(context) }
+            { context.session.workshop(context.page, context.assets, &context.send) }
             { take::view(context) }
             { sources(context) }
             { prompt::view(context) }
@@ -39,7 +35,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// A block that answers.
-fn live<R: Room>(block: &Block, context: &Context<R>) -> Html {
+fn live(block: &Block, context: &Context) -> Html {
     match block {
         Block::Cell(cell) => cells(&cell.id, context),
         Block::Predict(block) => predict::view(block, context),
@@ -50,8 +46,8 @@ fn live<R: Room>(block: &Block, context: &Context<R>) -> Html {
 }
 
 /// A cell of the lesson, and those that the learner put after it.
-fn cells<R: Room>(id: &str, context: &Context<R>) -> Html {
-    let all = &context.state.cells;
+fn cells(id: &str, context: &Context) -> Html {
+    let all = &context.sheet.cells;
     let Some(first) = all.iter().position(|cell| cell.id == id) else {
         return html! {};
     };
@@ -64,33 +60,19 @@ fn cells<R: Room>(id: &str, context: &Context<R>) -> Html {
         .collect()
 }
 
-fn cell<R: Room>(index: usize, context: &Context<R>) -> Html {
-    let state = context.state;
-    let cell = &state.cells[index];
+fn cell(index: usize, context: &Context) -> Html {
+    let sheet = context.sheet;
+    let cell = &sheet.cells[index];
     html! {
-        <CellView<R> key={cell.id.clone()} {index} cell={cell.clone()} status={state.status(index)} done={Done::latest(state.done(index))}
-            lang={context.lang()} send={context.send.clone()} />
+        <CellView key={cell.id.clone()} {index} cell={cell.clone()} status={context.session.status(index)} done={context.session.done(index)}
+            language={context.session.language()} lang={context.lang()} send={context.send.clone()} />
     }
 }
 
-/// What the world of the lesson offers to try further.
-fn workshop<R: Room>(context: &Context<R>) -> Html {
-    let player = &context.state.player;
-    R::workshop(&Workshop {
-        branch: player.branch(),
-        position: player.position(),
-        page: context.page,
-        assets: context.assets,
-        open: context.send.reform(|run| Message::OpenRun(Rc::new(run))),
-        vary: context.send.reform(Message::Vary),
-        act: context.send.reform(Message::Act),
-    })
-}
-
 /// The lessons that took the place of this one.
-fn became<R: Room>(context: &Context<R>) -> Html {
+fn became(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
-    let became = context.state.lesson.became.iter();
+    let became = context.sheet.lesson.became.iter();
     let listed: Vec<_> = became.filter_map(|id| page.summary.listed(id)).collect();
     if listed.is_empty() {
         return html! {};
@@ -109,9 +91,9 @@ fn became<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// Whose work is on the page, where it is not the lesson's: a run that was shared, or cells with the learner's own text.
-fn changed<R: Room>(context: &Context<R>) -> Html {
-    let (cells, lang) = (&context.state.cells, context.lang());
-    if context.state.whose() == Whose::Shared {
+fn changed(context: &Context) -> Html {
+    let (cells, lang) = (&context.sheet.cells, context.lang());
+    if context.session.whose() == Whose::Shared {
         return html! { <p class="changed small quiet">{ lang.say("The stage shows a run that was shared with you, not the lesson’s.", "舞台上是别人分享给你的运行，不是课程的。") }</p> };
     }
     let changed: Vec<_> = cells.iter().filter(|cell| !cell.is_original()).collect();
@@ -129,10 +111,10 @@ fn changed<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// 'Lesson 11 in Sharing and finding work'.
-fn place<R: Room>(context: &Context<R>) -> Html {
+fn place(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
     let curriculum = &page.summary;
-    let id = &context.state.lesson.id;
+    let id = &context.sheet.lesson.id;
     let (Some(part), Some(listed)) = (curriculum.part_of(id), curriculum.listed(id)) else {
         return html! {};
     };
@@ -145,8 +127,8 @@ fn place<R: Room>(context: &Context<R>) -> Html {
     }
 }
 
-fn sources<R: Room>(context: &Context<R>) -> Html {
-    let (sources, lang) = (&context.state.lesson.sources, context.lang());
+fn sources(context: &Context) -> Html {
+    let (sources, lang) = (&context.sheet.lesson.sources, context.lang());
     if sources.is_empty() {
         return html! {};
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Challenge, From, Holds, Pattern, Program, Test, Verdict, Work, World};
+use lesson::{Challenge, From, Holds, Pattern, Program, Test, Verdict, Work};
 use yew::prelude::*;
 
 use super::context::Context;
@@ -13,13 +13,12 @@ use super::state::{Attempt, Message, Outcome, Printed};
 use super::{judges, prose};
 use crate::page::Page;
 use crate::parts::{Sign, Tone, button, chip};
-use crate::rooms::Room;
 use crate::words::{Lang, in_lines, plural};
 
 /// The block.
-pub fn view<R: Room>(challenge: &Challenge, context: &Context<R>) -> Html {
-    let (state, lang, page) = (context.state, context.lang(), context.page);
-    let attempt = &state.attempts[&challenge.id];
+pub fn view(challenge: &Challenge, context: &Context) -> Html {
+    let (sheet, lang, page) = (context.sheet, context.lang(), context.page);
+    let attempt = &sheet.attempts[&challenge.id];
     html! {
         <div class="callout challenge" id={challenge.id.clone()} role="group" aria-label={lang.say("Challenge", "挑战")}>
             <div class="tag"><span>{ lang.say("Challenge", "挑战") }</span>{ how_far(attempt, challenge.hints.len(), lang) }</div>
@@ -88,7 +87,7 @@ fn how_far(attempt: &Attempt, hints: usize, lang: Lang) -> Html {
 }
 
 /// What there is to begin with, what may be used and how much of it.
-fn task<R: Room>(challenge: &Challenge, context: &Context<R>) -> Html {
+fn task(challenge: &Challenge, context: &Context) -> Html {
     let (lang, page) = (context.lang(), context.page);
     // A program stands there itself, and may be changed as one likes.
     if let Work::Program { .. } = &challenge.work {
@@ -139,7 +138,7 @@ fn task<R: Room>(challenge: &Challenge, context: &Context<R>) -> Html {
     }
 }
 
-fn hints<R: Room>(challenge: &Challenge, attempt: &Attempt, context: &Context<R>) -> Html {
+fn hints(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html {
     let lang = context.lang();
     if challenge.hints.is_empty() {
         return html! {};
@@ -157,14 +156,9 @@ fn hints<R: Room>(challenge: &Challenge, attempt: &Attempt, context: &Context<R>
 }
 
 /// The learner's commands, or program, and what came of them.
-fn editor<R: Room>(
-    id: &str,
-    challenge: Option<&Challenge>,
-    attempt: &Attempt,
-    context: &Context<R>,
-) -> Html {
+fn editor(id: &str, challenge: Option<&Challenge>, attempt: &Attempt, context: &Context) -> Html {
     let lang = context.lang();
-    let is_program = judges::is_program(&context.state.lesson, id);
+    let is_program = judges::is_program(&context.sheet.lesson, id);
     let message = |message: fn(String) -> Message| {
         let id = id.to_string();
         context.send.reform(move |()| message(id.clone()))
@@ -179,7 +173,7 @@ fn editor<R: Room>(
     };
     let (verbs, placeholder) = match is_program {
         false => (
-            R::World::verbs(),
+            context.session.language().verbs,
             lang.say("your commands, one a line", "在此输入命令，每行一条"),
         ),
         true => (&[][..], lang.say("your program", "你的程序")),
@@ -205,7 +199,7 @@ fn editor<R: Room>(
             </header>
             <Editor text={attempt.text.clone()} label={name.to_string()} failure={attempt.failure.clone()}
                 history={Rc::new(Vec::new())} {verbs} {lang} of={Edited::Attempt(id.to_string())} send={context.send.clone()} placeholder={placeholder.to_string()} />
-            if let Some(failure) = &attempt.failure { { output::unreadable::<R>(&attempt.text, failure, lang, on_mend) } }
+            if let Some(failure) = &attempt.failure { { output::unreadable(&attempt.text, failure, context.session.language().verbs, lang, on_mend) } }
             if let Some(lines) = &attempt.judging {
                 <pre class="out">{ in_lines(lines, lang) }</pre>
             }
@@ -265,7 +259,7 @@ fn state_of(attempt: &Attempt, lang: Lang) -> (&'static str, Html) {
 }
 
 /// What a try came to: for a challenge a sentence that helps on, the details behind it.
-fn came<R: Room>(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context<R>) -> Html {
+fn came(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context) -> Html {
     let lang = context.lang();
     let lines = |refused: bool| {
         let lines = outcome.printed.iter();
@@ -307,12 +301,7 @@ fn came<R: Room>(challenge: Option<&Challenge>, outcome: &Outcome, context: &Con
 }
 
 /// What is missing, in one sentence: the first thing that does not hold.
-fn miss<R: Room>(
-    challenge: &Challenge,
-    verdict: &Verdict,
-    commands: usize,
-    context: &Context<R>,
-) -> Html {
+fn miss(challenge: &Challenge, verdict: &Verdict, commands: usize, context: &Context) -> Html {
     let lang = context.lang();
     let mut findings = challenge.conditions.iter().zip(&verdict.findings);
     let Some((condition, finding)) = findings.find(|(_, finding)| !finding.holds) else {
@@ -424,7 +413,7 @@ fn rule(test: &Test, lang: Lang) -> Html {
 }
 
 /// A model solution, for those who solved it or tried.
-fn solution<R: Room>(challenge: &Challenge, attempt: &Attempt, context: &Context<R>) -> Html {
+fn solution(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html {
     let lang = context.lang();
     if !attempt.solved && attempt.tries == 0 && attempt.hints < challenge.hints.len() {
         return html! {};
@@ -452,8 +441,8 @@ fn solution<R: Room>(challenge: &Challenge, attempt: &Attempt, context: &Context
 }
 
 /// A program that a judge runs.
-pub fn program<R: Room>(program: &Program, context: &Context<R>) -> Html {
-    let attempt = &context.state.attempts[&program.id];
+pub fn program(program: &Program, context: &Context) -> Html {
+    let attempt = &context.sheet.attempts[&program.id];
     html! {
         <div id={program.id.clone()}>
             { editor(&program.id, None, attempt, context) }

@@ -3,77 +3,81 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
-use lesson::{Block, Branch, Entry, World};
+use lesson::Block;
 use yew::prelude::*;
 
 use super::axis::Axis;
 use super::clock::now;
-use super::context::{Context, Shared};
+use super::context::Context;
 use super::judges::{self, Judges};
 use super::keep::{use_kept, use_kept_view};
 use super::running::use_running;
-use super::script::Script;
+use super::session::Shared;
 use super::sight::{use_following, use_look, use_question};
-use super::state::{Message, State};
+use super::state::Message;
 use super::still::Stills;
 use super::timeline::{Ribbon, TimelineBar};
 use super::{article, keys, stage, transport};
 use crate::page::{Assets, Page};
-use crate::rooms::{Room, Timeline};
+use crate::rooms::Timeline;
 use crate::site::head;
 
 /// Properties of [`LessonBody`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct LessonBodyProps<W: World> {
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonBodyProps {
     /// The page's data.
     pub page: Page,
     /// Where the workers lie.
     pub assets: Assets,
-    /// The lesson's own run.
-    pub script: Script<W>,
+    /// The state of the page.
+    pub shared: Shared,
     /// Its static content.
     pub stills: Stills,
 }
 
-/// A lesson of one room.
+/// A lesson.
 #[component]
-pub fn LessonBody<R: Room>(props: &LessonBodyProps<R::World>) -> Html {
+pub fn LessonBody(props: &LessonBodyProps) -> Html {
     let LessonBodyProps {
         page,
         assets,
-        script,
+        shared,
         stills,
     } = props;
-    let shared = use_mut_ref(|| State::new(page.lesson().clone(), script.clone()));
-    let send = use_sender(&shared, page, assets);
-    let state = shared.borrow();
-    use_playing(state.playing, state.speed, send.clone());
-    use_running(state.errand.clone(), send.clone());
-    use_kept(&shared, send.clone());
-    use_kept_view(&state, send.clone());
-    use_following(state.moves, &state.player);
-    use_question(state.asking.clone());
-    use_look(state.looks_at());
-
-    let lang = page.lang;
-    let branch = state.player.branch();
-    let timeline = use_memo(Drawn::of(branch), |_| R::timeline(branch, lang));
-    let steps = use_memo(state.step_ends(), Clone::clone);
-    let axis = use_memo(
-        (state.axis, branch.len(), timeline.clone()),
-        |(by, len, timeline)| Axis::of(*by, *len, timeline.clock.as_ref()),
-    );
-    let help = use_state(|| false);
-    let more = use_state(|| false);
-
-    let context = Context::<R> {
-        state: &state,
-        shared: shared.clone(),
+    let send = use_sender(shared, page, assets);
+    let session = shared.borrow();
+    let context = Context {
+        session: &*session,
+        sheet: session.sheet(),
+        run: session.outline(),
+        shared,
         send: send.clone(),
         page,
         assets,
         stills,
     };
+    let (sheet, run) = (context.sheet, &context.run);
+    use_playing(sheet.playing, sheet.speed, send.clone());
+    use_running(session.errand(), send.clone());
+    use_kept(shared, send.clone());
+    use_kept_view(sheet, send.clone());
+    use_following(sheet.moves, run.step.map(str::to_string));
+    use_question(sheet.asking.clone());
+    use_look(session.looks_at());
+
+    let lang = page.lang;
+    // The last entry stands for the whole log: the timeline is not drawn again while one types or moves.
+    let name = run.branches[run.current].name.to_string();
+    let log = (name, run.len, context.entry(run.len));
+    let timeline = use_memo(log, |_| session.timeline(lang));
+    let steps = use_memo(session.step_ends(), Clone::clone);
+    let axis = use_memo(
+        (sheet.axis, run.len, timeline.clone()),
+        |(by, len, timeline)| Axis::of(*by, *len, timeline.clock.as_ref()),
+    );
+    let help = use_state(|| false);
+    let more = use_state(|| false);
+
     let onkeydown = {
         let (send, help) = (send.clone(), help.clone());
         Callback::from(move |event: KeyboardEvent| match keys::message(&event) {
@@ -104,42 +108,14 @@ pub fn LessonBody<R: Room>(props: &LessonBodyProps<R::World>) -> Html {
     }
 }
 
-/// The memo key of the timeline: it is not drawn again while one types or moves.
-struct Drawn<W: World> {
-    name: String,
-    /// With its index: an entry stands in one place only, behind the same others.
-    last: Option<(usize, Rc<Entry<W>>)>,
-}
-
-impl<W: World> Drawn<W> {
-    fn of(branch: &Branch<W>) -> Self {
-        Drawn {
-            name: branch.name().to_string(),
-            last: branch.log().last().map(|last| (branch.len(), last.clone())),
-        }
-    }
-}
-
-/// Entries by pointer: what was done is shared, and not done twice.
-impl<W: World> PartialEq for Drawn<W> {
-    fn eq(&self, other: &Self) -> bool {
-        let same = match (&self.last, &other.last) {
-            (Some((i, a)), Some((j, b))) => i == j && Rc::ptr_eq(a, b),
-            (None, None) => true,
-            _ => false,
-        };
-        same && self.name == other.name
-    }
-}
-
 /// Where messages go: to the state, and where they ask for more, to a judge.
 #[hook]
-fn use_sender<W: World>(shared: &Shared<W>, page: &Page, assets: &Assets) -> Callback<Message> {
+fn use_sender(shared: &Shared, page: &Page, assets: &Assets) -> Callback<Message> {
     let judges = use_memo((), |()| Judges::default());
     let dispatch = {
         let (shared, drawing) = (shared.clone(), use_force_update());
         Callback::from(move |message| {
-            shared.borrow_mut().update(message);
+            shared.update(message);
             drawing.force_update();
         })
     };
@@ -147,7 +123,7 @@ fn use_sender<W: World>(shared: &Shared<W>, page: &Page, assets: &Assets) -> Cal
     use_callback((), move |message: Message, ()| {
         match &message {
             Message::Try(id) if judges::is_program(page.lesson(), id) => {
-                let text = shared.borrow().attempts[id].text.clone();
+                let text = shared.borrow().sheet().attempts[id].text.clone();
                 judges.call(id, &text, &page, &assets, dispatch.clone());
             }
             Message::Dismissed(id) => judges.dismiss(id),
@@ -185,49 +161,51 @@ fn use_playing(playing: bool, speed: u32, send: Callback<Message>) {
     });
 }
 
-fn timeline_bar<R: Room>(
-    context: &Context<R>,
+fn timeline_bar(
+    context: &Context,
     timeline: Rc<Timeline>,
     axis: Rc<Axis>,
     steps: Rc<Vec<usize>>,
 ) -> Html {
     let value_text = transport::value_text(context, &timeline);
-    let state = context.state;
-    let current = state.player.current();
-    let ribbons = state.player.branches().iter().enumerate();
+    let current = context.run.current;
+    let ribbons = context.run.branches.iter().enumerate();
     let ribbons = ribbons.filter_map(|(index, branch)| {
         let from = branch
-            .from()
+            .from
             .filter(|fork| fork.branch == current && index != current)?;
         Some(Ribbon {
             from: from.position,
-            to: branch.len().min(state.player.len()),
+            to: branch.len.min(context.run.len),
         })
     });
     html! {
-        <TimelineBar {timeline} {axis} {steps} position={state.player.position()} unseen={state.unseen()} {value_text} ribbons={ribbons.collect::<Vec<_>>()} difference={state.consequence().or(state.difference())}
-            changed={marks(state)} on_seek={context.send.reform(Message::Seek)} lang={context.lang()} />
+        <TimelineBar {timeline} {axis} {steps} position={context.run.position} unseen={context.session.unseen()} {value_text} ribbons={ribbons.collect::<Vec<_>>()} difference={context.session.consequence().or(context.session.difference())}
+            changed={marks(context)} on_seek={context.send.reform(Message::Seek)} lang={context.lang()} />
     }
 }
 
 /// Where the run on the stage answers otherwise than it did. More than these are one bar.
-fn marks<W: World>(state: &State<W>) -> Vec<usize> {
+fn marks(context: &Context) -> Vec<usize> {
     const MARKS: usize = 200;
-    let here = state.changed_here().map(|changed| changed.position);
+    let here = context
+        .sheet
+        .changed_in(context.run.current)
+        .map(|changed| changed.position);
     here.take(MARKS).collect()
 }
 
 /// 'Step 5 of 9, about 6 min', with a pip per step: how far one has ever come, wherever one looks now.
-fn steps_in_head<R: Room>(context: &Context<R>) -> Html {
-    let (here, _) = context.state.step();
+fn steps_in_head(context: &Context) -> Html {
+    let (here, _) = context.session.step();
     let steps = context
-        .state
+        .sheet
         .tasks()
         .filter(|(block, _)| matches!(block, Block::Cell(_)));
     let steps: Vec<bool> = steps.map(|(_, done)| done).collect();
-    let (done, all) = context.state.progress();
+    let (done, all) = context.sheet.progress();
     let (step, of) = (steps.iter().filter(|done| **done).count(), steps.len());
-    let minutes = context.state.lesson.minutes;
+    let minutes = context.sheet.lesson.minutes;
     let left = (minutes as usize * (all - done))
         .div_ceil(all.max(1))
         .max(1);

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use lesson::World;
 use yew::prelude::*;
 
 use super::completion::look;
@@ -11,24 +10,24 @@ use super::output::{self, CellViewProps};
 use super::running::Running;
 use super::state::{CellState, Message, Origin, Status};
 use crate::parts::{Sign, Tone, button, chip};
-use crate::rooms::Room;
 use crate::words::Lang;
 
 /// One cell.
 #[component]
-pub fn CellView<R: Room>(props: &CellViewProps<R::World>) -> Html {
+pub fn CellView(props: &CellViewProps) -> Html {
     let CellViewProps {
         index,
         cell,
         status,
         done,
+        language,
         lang,
         send,
     } = props;
     let (index, lang) = (*index, *lang);
     // Found once for a text, and not at every step: it may be thousands of lines.
     let says_nothing = use_memo(cell.text.clone(), |text| {
-        R::World::commands(text).is_empty()
+        (language.commands)(text).is_empty()
     });
     let runs = matches!(status, Status::Running | Status::Queued);
     let onclick = send.reform(move |_: MouseEvent| match runs {
@@ -61,9 +60,9 @@ pub fn CellView<R: Room>(props: &CellViewProps<R::World>) -> Html {
                 </button>
             </header>
             <Editor text={cell.text.clone()} label={name} failure={cell.failure.clone()} history={Rc::new(cell.history.clone())}
-                verbs={R::World::verbs()} further={R::World::offers()} {lang} of={Edited::Cell(index)} send={send.clone()} takes_focus={cell.fresh} />
-            { trouble::<R>(props, *says_nothing) }
-            { output::view::<R>(props) }
+                verbs={language.verbs} further={language.offers} {lang} of={Edited::Cell(index)} send={send.clone()} takes_focus={cell.fresh} />
+            { trouble(props, *says_nothing) }
+            { output::view(props) }
             if *status == Status::NotRun { { recorded(cell) } }
             if !done.is_empty() || !cell.is_original() || cell.replaced.is_some() { <footer>{ tools(props) }</footer> }
         </div>
@@ -132,7 +131,7 @@ fn how_it_is(status: Status, cell: &CellState, lang: Lang) -> Html {
 }
 
 /// The errors that keep a cell from running, each with a way on: nothing stands in it, or something that cannot be read.
-fn trouble<R: Room>(props: &CellViewProps<R::World>, says_nothing: bool) -> Html {
+fn trouble(props: &CellViewProps, says_nothing: bool) -> Html {
     let CellViewProps {
         index,
         cell,
@@ -149,9 +148,9 @@ fn trouble<R: Room>(props: &CellViewProps<R::World>, says_nothing: bool) -> Html
         })
     };
     if let Some(failure) = &cell.failure {
-        return output::unreadable::<R>(&cell.text, failure, lang, run);
+        return output::unreadable(&cell.text, failure, props.language.verbs, lang, run);
     }
-    match look(R::World::verbs()) {
+    match look(props.language.verbs) {
         Some(look) if says_nothing => html! {
             <p class="why needs-script">
                 { lang.say("Nothing to run yet. ", "还没有可运行的命令。") }{ output::offer(lang.say("Try", "试试"), look, run) }
@@ -171,7 +170,7 @@ fn recorded(cell: &CellState) -> Html {
     }
 }
 
-fn tools<W: World>(props: &CellViewProps<W>) -> Html {
+fn tools(props: &CellViewProps) -> Html {
     let CellViewProps {
         index,
         cell,

@@ -1,40 +1,43 @@
-//! What every part of the page is given.
-
-use std::cell::RefCell;
-use std::rc::Rc;
+//! The context that every part of the page is drawn from.
 
 use yew::prelude::*;
 
-use super::state::{Message, State};
+use super::logged::Logged;
+use super::session::{Outline, Session, Shared};
+use super::state::{Message, Sheet};
 use super::still::Stills;
 use crate::page::{Assets, Page};
-use crate::rooms::Room;
 use crate::words::Lang;
 
-/// The state of a page, for all that look at it. A message changes it in place: to copy a run of ten thousand commands takes
-/// longer than to draw it. Whoever sends one must not be looking.
-pub type Shared<W> = Rc<RefCell<State<W>>>;
-
 /// The page as its parts see it.
-pub struct Context<'a, R: Room> {
-    /// What there is.
-    pub state: &'a State<R::World>,
-    /// The same, for callbacks that look when they are called.
-    pub shared: Shared<R::World>,
+pub(super) struct Context<'a> {
+    /// The state, and the room that draws it.
+    pub session: &'a dyn Session,
+    /// Its cells, answers and notices.
+    pub sheet: &'a Sheet,
+    /// The shape of its run.
+    pub run: Outline<'a>,
+    /// The session, for callbacks that look when they are called.
+    pub shared: &'a Shared,
     /// Where messages go.
     pub send: Callback<Message>,
     /// The page's data.
     pub page: &'a Page,
     /// Where the workers lie.
     pub assets: &'a Assets,
-    /// What never changes in the lesson.
+    /// The static content of the lesson.
     pub stills: &'a Stills,
 }
 
-impl<R: Room> Context<'_, R> {
+impl Context<'_> {
     /// The language of the page.
     pub fn lang(&self) -> Lang {
         self.page.lang
+    }
+
+    /// The entry that leads to a position of the branch on the stage.
+    pub fn entry(&self, position: usize) -> Option<Logged> {
+        self.session.entry(self.run.current, position)
     }
 
     /// A callback that sends a message.

@@ -6,24 +6,22 @@ use yew::prelude::*;
 use super::context::Context;
 use super::state::{Drawer, Message};
 use crate::parts::{Sign, icon};
-use crate::rooms::{Reason, Room, Why};
+use crate::rooms::{Reason, Why};
 use crate::words::Lang;
 
 /// The drawer, if it is open.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let (heading, content) = match &state.drawer {
+pub fn view(context: &Context) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (heading, content) = match &sheet.drawer {
         None => return html! {},
         Some(Drawer::Trace) => (lang.say("Trace", "运行记录").to_string(), trace(context)),
-        Some(Drawer::Why(thing)) => {
-            match R::why(state.player.branch(), state.player.position(), thing, lang) {
-                Some(why) => (why.question.clone(), chain(context, &why)),
-                None => (
-                    thing.clone(),
-                    html! { <p>{ lang.say("It is not on the stage now.", "现在舞台上没有它。") }</p> },
-                ),
-            }
-        }
+        Some(Drawer::Why(thing)) => match context.session.why(thing, lang) {
+            Some(why) => (why.question.clone(), chain(context, &why)),
+            None => (
+                thing.clone(),
+                html! { <p>{ lang.say("It is not on the stage now.", "现在舞台上没有它。") }</p> },
+            ),
+        },
     };
     html! {
         <section class="drawer" aria-labelledby="drawer-name">
@@ -38,7 +36,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// The chain of events, each of which one can go to.
-fn chain<R: Room>(context: &Context<R>, why: &Why) -> Html {
+fn chain(context: &Context, why: &Why) -> Html {
     let lang = context.lang();
     let last = why.chain.len().saturating_sub(1);
     html! {
@@ -83,26 +81,26 @@ pub fn shortened(mut command: String) -> String {
 const LINES: usize = 200;
 
 /// Every command of the run and what came of it; the future is pale.
-fn trace<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let (branch, position) = (state.player.branch(), state.player.position());
-    let first = (position.saturating_sub(LINES / 2)).min(branch.len().saturating_sub(LINES));
-    let shown = first..branch.len().min(first + LINES);
+fn trace(context: &Context) -> Html {
+    let lang = context.lang();
+    let (len, position) = (context.run.len, context.run.position);
+    let first = (position.saturating_sub(LINES / 2)).min(len.saturating_sub(LINES));
+    let shown = first..len.min(first + LINES);
     html! {
         <>
-            if shown.len() < branch.len() {
+            if shown.len() < len {
                 <p class="quiet small">{ lang.say(
-                    format!("Commands {} to {} of {}", shown.start + 1, shown.end, branch.len()),
-                    format!("第 {} 到 {} 条命令，共 {} 条", shown.start + 1, shown.end, branch.len()),
+                    format!("Commands {} to {} of {}", shown.start + 1, shown.end, len),
+                    format!("第 {} 到 {} 条命令，共 {} 条", shown.start + 1, shown.end, len),
                 ) }</p>
             }
             <ol class="trace" start={(shown.start + 1).to_string()}>
                 { for shown.map(|i| {
-                    let entry = &branch.log()[i];
+                    let entry = context.entry(i + 1).expect("the branch is as long");
                     let class = classes!(
                         (i + 1 == position).then_some("now"),
                         (i >= position).then_some("future"),
-                        entry.outcome.is_err().then_some("refused"),
+                        entry.refusal().is_some().then_some("refused"),
                     );
                     let printed = entry.told(lang);
                     let mut lines = printed.lines();
@@ -111,7 +109,7 @@ fn trace<R: Room>(context: &Context<R>) -> Html {
                     html! {
                         <li {class}>
                             <button type="button" aria-current={(i + 1 == position).then_some("step")} onclick={context.on(Message::Seek(i + 1))}>
-                                <code>{ shortened(entry.command.to_string()) }</code>
+                                <code>{ shortened(entry.line()) }</code>
                                 <span>{ first }{ if more > 0 { lang.say(format!(" (+{more} lines)"), format!("（另 {more} 行）")) } else { String::new() } }</span>
                             </button>
                         </li>

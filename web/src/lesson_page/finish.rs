@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::context::Context;
 use crate::page::lesson_path;
 use crate::parts::{Sign, Tone, chip};
-use crate::rooms::Room;
 use crate::words::{Lang, plural};
 
 /// As many open things are listed at once; more wait behind a line.
@@ -15,9 +14,9 @@ const FEW: usize = 3;
 const NAME: usize = 60;
 
 /// What stands below the last block.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let open: Vec<&Block> = state
+pub fn view(context: &Context) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let open: Vec<&Block> = sheet
         .tasks()
         .filter(|(_, done)| !done)
         .map(|(block, _)| block)
@@ -38,7 +37,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
                 } }
                 if open.is_empty() { { chip(Tone::Ok, Some(Sign::Check), lang.say("all of it", "全部完成")) } }
             </h2>
-            if !state.lesson.learned.is_empty() { <p class="learned">{ &state.lesson.learned }</p> }
+            if !sheet.lesson.learned.is_empty() { <p class="learned">{ &sheet.lesson.learned }</p> }
             { next(context) }
             if !open.is_empty() {
                 <details class="needs-script" open={open.len() <= FEW}>
@@ -87,7 +86,7 @@ fn named(block: &Block, lang: Lang) -> Html {
 }
 
 /// The way on: to the next lesson that is written, from the last one home.
-fn next<R: Room>(context: &Context<R>) -> Html {
+fn next(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
     let next = next_of(context).and_then(|listed| Some((listed.id.as_ref()?, listed)));
     html! {
@@ -102,8 +101,8 @@ fn next<R: Room>(context: &Context<R>) -> Html {
     }
 }
 
-fn next_of<'a, R: Room>(context: &'a Context<'_, R>) -> Option<&'a Listed> {
-    let (lesson, summary) = (&context.state.lesson, &context.page.summary);
+fn next_of<'a>(context: &'a Context) -> Option<&'a Listed> {
+    let (lesson, summary) = (&context.sheet.lesson, &context.page.summary);
     // One that became others goes on with the first of them.
     if let Some(first) = lesson.became.first() {
         return summary.listed(first);

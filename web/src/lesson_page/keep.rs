@@ -4,15 +4,15 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lesson::{Fit, Lesson, Link, Notebook, World};
+use lesson::{Fit, Lesson, Link, Notebook};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{EventTarget, StorageEvent};
 use yew::prelude::*;
 
 use super::axis::By;
-use super::context::Shared;
-use super::state::{Message, Notice, State};
+use super::session::{Session, Shared};
+use super::state::{Message, Notice, Sheet};
 use crate::site::progress::{self, Progress};
 use crate::storage;
 
@@ -36,11 +36,11 @@ const BY_TIME: &str = "time";
 
 /// Keeps how a lesson is looked at: on this machine, and not in its notebook, which is work.
 #[hook]
-pub fn use_kept_view<W: World>(state: &State<W>, send: Callback<Message>) {
+pub fn use_kept_view(sheet: &Sheet, send: Callback<Message>) {
     // Known only after hydration: a state would draw the whole page a second time.
     let opened = use_mut_ref(|| false);
-    let lesson = state.lesson.id.clone();
-    use_effect_with(state.axis, move |&axis| match axis {
+    let lesson = sheet.lesson.id.clone();
+    use_effect_with(sheet.axis, move |&axis| match axis {
         By::Time => {
             // One that keeps nothing shows it the usual way at the next visit.
             storage::set(&view_key(&lesson), BY_TIME);
@@ -63,23 +63,24 @@ struct Place {
 }
 
 impl Place {
-    fn of<W: World>(state: &State<W>) -> Place {
+    fn of(session: &dyn Session) -> Place {
+        let run = session.outline();
         Place {
-            work: state.work,
-            branch: state.player.current(),
-            position: state.player.position(),
+            work: session.sheet().work,
+            branch: run.current,
+            position: run.position,
         }
     }
 }
 
 /// The autosaver, with its pending write.
-struct Keeper<W: World> {
+struct Keeper {
     /// The state saved last; `None` before what was kept is opened.
     kept: Option<Place>,
     /// Whether the next change is the opening of what is kept.
     opening: bool,
     /// The pending write, and its timer.
-    waiting: Option<(Shared<W>, Timeout)>,
+    waiting: Option<(Shared, Timeout)>,
     /// Whether a refusal to keep the work was said, and not yet taken back by a success.
     refused: bool,
 }
@@ -90,8 +91,9 @@ const WAIT_MS: u32 = 400;
 /// Opens what was saved, then what the address holds; from then on saves what changes, a moment later and when the page is
 /// left. The autosaver lives in a ref, not in state, so that its changes do not render the page again.
 #[hook]
-pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
-    let keeper = use_mut_ref(|| Keeper::<W> {
+pub fn use_kept(shared: &Shared, send: Callback<Message>) {
+    let world = shared.borrow().language().world;
+    let keeper = use_mut_ref(|| Keeper {
         kept: None,
         opening: false,
         waiting: None,
@@ -99,13 +101,13 @@ pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
     });
     {
         let (shared, send, keeper) = (shared.clone(), send.clone(), keeper.clone());
-        let place = Place::of(&shared.borrow());
+        let place = Place::of(&*shared.borrow());
         use_effect_with(place, move |&place| {
             let first = keeper.borrow().kept.is_none();
             if first {
                 keeper.borrow_mut().kept = Some(place);
-                let lesson = shared.borrow().lesson.clone();
-                let opening = open_kept::<W>(&lesson, &send);
+                let lesson = shared.borrow().sheet().lesson.clone();
+                let opening = open_kept(&lesson, world, &send);
                 keeper.borrow_mut().opening = opening;
                 return;
             }
@@ -114,7 +116,7 @@ pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
                 keeping.kept = Some(place);
             }
             // While other work waits for a decision, it stays what is kept.
-            if keeping.kept == Some(place) || !shared.borrow().is_kept() {
+            if keeping.kept == Some(place) || !shared.borrow().sheet().is_kept() {
                 keeping.waiting = None;
                 return;
             }
@@ -131,14 +133,14 @@ pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
             keeping.waiting = Some((shared.clone(), timer));
         });
     }
-    let lesson = shared.borrow().lesson.id.clone();
+    let lesson = shared.borrow().sheet().lesson.id.clone();
     use_effect_with((), move |()| {
         let window: EventTarget = gloo_utils::window().into();
         let document: EventTarget = gloo_utils::document().into();
         let address = {
             let send = send.clone();
             move |_| {
-                if let Some(message) = in_address::<W>() {
+                if let Some(message) = in_address(world) {
                     send.emit(message);
                 }
             }
@@ -175,7 +177,7 @@ pub fn use_kept<W: World>(shared: &Shared<W>, send: Callback<Message>) {
 }
 
 /// Opens what is kept of a lesson, and what the address holds. Whether the page then is as it is kept.
-fn open_kept<W: World>(lesson: &Lesson, send: &Callback<Message>) -> bool {
+fn open_kept(lesson: &Lesson, world: &str, send: &Callback<Message>) -> bool {
     let kept = storage::get::<Notebook>(&key(&lesson.id));
     let fits = kept
         .as_ref()
@@ -183,7 +185,7 @@ fn open_kept<W: World>(lesson: &Lesson, send: &Callback<Message>) -> bool {
     if let Some(notebook) = kept {
         send.emit(Message::Open(Rc::new(notebook)));
     }
-    let came = in_address::<W>();
+    let came = in_address(world);
     let progress = storage::get::<Progress>(&progress::key(&lesson.id));
     if progress.is_some_and(|progress| progress.done) {
         send.emit(Message::WasDone);
@@ -199,17 +201,17 @@ fn open_kept<W: World>(lesson: &Lesson, send: &Callback<Message>) -> bool {
 }
 
 /// Saves what waits for it.
-fn flush<W: World>(keeper: &RefCell<Keeper<W>>, send: &Callback<Message>) {
+fn flush(keeper: &RefCell<Keeper>, send: &Callback<Message>) {
     let mut keeping = keeper.borrow_mut();
     let Some((shared, _)) = keeping.waiting.take() else {
         return;
     };
-    let state = shared.borrow();
-    let kept = keep(&state);
+    let session = shared.borrow();
+    let kept = keep(&*session);
     let told = std::mem::replace(&mut keeping.refused, false);
-    keeping.kept = Some(Place::of(&state));
-    let notice = state.notice.clone();
-    drop(state);
+    keeping.kept = Some(Place::of(&*session));
+    let notice = session.sheet().notice.clone();
+    drop(session);
     match notice {
         // What is already said is not pushed aside: it is told at the next change.
         None if !kept && !told => {
@@ -226,16 +228,17 @@ fn flush<W: World>(keeper: &RefCell<Keeper<W>>, send: &Callback<Message>) {
 }
 
 /// Whether the browser has kept it. One that refuses loses nothing but the next visit: the page works all the same.
-fn keep<W: World>(state: &State<W>) -> bool {
-    let id = &state.lesson.id;
-    let kept = storage::set(&key(id), &state.notebook());
-    match &state.before {
+fn keep(session: &dyn Session) -> bool {
+    let sheet = session.sheet();
+    let id = &sheet.lesson.id;
+    let kept = storage::set(&key(id), &session.notebook());
+    match &sheet.before {
         // One who has no place for it has the offer until the page is left.
         Some(before) => drop(storage::set(&before_key(id), &**before)),
         None => storage::remove(&before_key(id)),
     }
-    let (done, all) = state.progress();
-    if state.work > 0 || done > 1 {
+    let (done, all) = sheet.progress();
+    if sheet.work > 0 || done > 1 {
         storage::set(
             &progress::key(id),
             &Progress {
@@ -280,13 +283,13 @@ impl Drop for Listener {
 }
 
 /// The message that the address holds, if its hash is a run and not a place in the page.
-fn in_address<W: World>() -> Option<Message> {
+fn in_address(world: &str) -> Option<Message> {
     let hash = gloo_utils::window().location().hash().ok()?;
     let name = hash.strip_prefix('#').filter(|name| !name.is_empty())?;
     if gloo_utils::document().get_element_by_id(name).is_some() {
         return None;
     }
-    Some(match Link::decode(&hash, &[W::NAME]) {
+    Some(match Link::decode(&hash, &[world]) {
         Ok(link) => Message::OpenLink(Rc::new(link)),
         Err(error) => Message::Notice(Some(Notice::BadLink(error))),
     })

@@ -11,7 +11,6 @@
 use yew::prelude::*;
 
 use crate::page::{Assets, Page};
-use crate::rooms::Room;
 use crate::site::head;
 
 pub mod state;
@@ -22,7 +21,12 @@ pub use script::Script;
 mod body;
 use body::LessonBody;
 
+mod session;
+pub use session::Shared;
+
 mod context;
+mod language;
+mod logged;
 
 mod still;
 pub use still::Stills;
@@ -68,14 +72,9 @@ mod transport;
 
 /// One lesson, in the room of its world; without its run, what is missing. A page loads the room of one world only, see
 /// `web/src/bin/page.rs`.
-pub fn lesson_page<R: Room>(
-    page: &Page,
-    assets: &Assets,
-    script: Option<&Script<R::World>>,
-    stills: &Stills,
-) -> Html {
-    if let Some(script) = script {
-        return html! { <LessonBody<R> page={page.clone()} assets={assets.clone()} script={script.clone()} stills={stills.clone()} /> };
+pub fn lesson_page(page: &Page, assets: &Assets, shared: Option<&Shared>, stills: &Stills) -> Html {
+    if let Some(shared) = shared {
+        return html! { <LessonBody page={page.clone()} assets={assets.clone()} shared={shared.clone()} stills={stills.clone()} /> };
     }
     let (lang, lesson) = (page.lang, page.lesson());
     broken(

@@ -11,19 +11,18 @@ use super::drawer::shortened;
 use super::running::Running;
 use super::state::{Message, Notice as About, Origin, Question, Task};
 use crate::parts::{Sign, button, download, icon};
-use crate::rooms::Room;
 use crate::words::Lang;
 
 /// The notices and their choices: above the article, where it covers nothing.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
-    let errand = context.state.errand.as_ref();
+pub fn view(context: &Context) -> Html {
+    let errand = context.session.errand();
     let played = errand.and_then(|errand| is_played(&errand.task, context.lang()));
     html! {
         <>
-            if let Some(question) = &context.state.question { { ask(question, context) } }
+            if let Some(question) = &context.sheet.question { { ask(question, context) } }
             if let Some(words) = played {
                 <Played lang={context.lang()} {words} stop={context.on(Message::Halt)} />
-            } else if let Some(about) = &context.state.notice {
+            } else if let Some(about) = &context.sheet.notice {
                 { say(about, context) }
             }
             { changed(context) }
@@ -32,12 +31,12 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// The commands that answer otherwise than when the work was done or shared, each with a way to its place.
-fn changed<R: Room>(context: &Context<R>) -> Html {
+fn changed(context: &Context) -> Html {
     /// More than anybody reads are counted.
     const LISTED: usize = 8;
-    let (state, lang) = (context.state, context.lang());
-    let (changed, homeless) = (&state.changed, &state.homeless);
-    if state.seen || changed.is_empty() && homeless.is_empty() {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (changed, homeless) = (&sheet.changed, &sheet.homeless);
+    if sheet.seen || changed.is_empty() && homeless.is_empty() {
         return html! {};
     }
     let commands = changed.iter().take(LISTED).map(|changed| {
@@ -72,7 +71,7 @@ fn changed<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// A choice that only the learner can make: there is no way to put it aside.
-fn ask<R: Room>(question: &Question, context: &Context<R>) -> Html {
+fn ask(question: &Question, context: &Context) -> Html {
     let lang = context.lang();
     let button =
         |words: &'static str, message: Message| button("btn small", words, context.on(message));
@@ -109,7 +108,7 @@ fn ask<R: Room>(question: &Question, context: &Context<R>) -> Html {
     }
 }
 
-fn say<R: Room>(about: &About, context: &Context<R>) -> Html {
+fn say(about: &About, context: &Context) -> Html {
     let lang = context.lang();
     let button =
         |words: &'static str, message: Message| button("btn small", words, context.on(message));
@@ -123,7 +122,7 @@ fn say<R: Room>(about: &About, context: &Context<R>) -> Html {
         About::StartedOver(work) => (
             lang.say("Everything is as the lesson has it.".into(), "一切恢复为课程原样。".into()),
             // Its run was another lesson's, if the lesson has changed since.
-            match work.version == context.state.lesson.version {
+            match work.version == context.sheet.lesson.version {
                 true => button(lang.say("Bring my work back", "找回我的进度"), Message::Open(work.clone())),
                 false => button(lang.say("Bring my work back", "找回我的进度"), Message::Keep(work.clone())),
             },
@@ -154,8 +153,8 @@ fn say<R: Room>(about: &About, context: &Context<R>) -> Html {
         ),
         About::OtherSeed(seed) => (
             lang.say(
-                format!("This link is a run of seed {seed}; this lesson has seed {}. It was not opened.", context.state.lesson.seed),
-                format!("这个链接的种子是 {seed}，而本课是 {}，所以没有打开。", context.state.lesson.seed),
+                format!("This link is a run of seed {seed}; this lesson has seed {}. It was not opened.", context.sheet.lesson.seed),
+                format!("这个链接的种子是 {seed}，而本课是 {}，所以没有打开。", context.sheet.lesson.seed),
             ),
             html! {},
         ),
@@ -239,8 +238,8 @@ fn Played(PlayedProps { lang, words, stop }: &PlayedProps) -> Html {
     }
 }
 
-fn save_button<R: Room>(context: &Context<R>) -> Html {
-    let (shared, id) = (context.shared.clone(), context.state.lesson.id.clone());
+fn save_button(context: &Context) -> Html {
+    let (shared, id) = (context.shared.clone(), context.sheet.lesson.id.clone());
     let save = Callback::from(move |_: MouseEvent| {
         let text = shared.borrow().markdown();
         if let Err(error) = download::save(&format!("{id}.notebook.md"), "text/markdown", &text) {
@@ -250,7 +249,7 @@ fn save_button<R: Room>(context: &Context<R>) -> Html {
     html! { <button type="button" class="btn small" onclick={save}>{ context.lang().say("Save it as a file", "存成文件") }</button> }
 }
 
-fn close<R: Room>(context: &Context<R>) -> Html {
+fn close(context: &Context) -> Html {
     html! {
         <button type="button" class="btn icon small text" aria-label={context.lang().say("Close", "关闭")}
             onclick={context.on(Message::Notice(None))}>{ icon(Sign::Cross) }</button>
@@ -258,11 +257,11 @@ fn close<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// The texts that differ, side by side.
-fn compare<R: Room>(work: &Rc<Notebook>, context: &Context<R>) -> Html {
+fn compare(work: &Rc<Notebook>, context: &Context) -> Html {
     let lang = context.lang();
     let theirs = |id: &str| {
         context
-            .state
+            .sheet
             .cells
             .iter()
             .find(|cell| cell.id == id)

@@ -1,19 +1,18 @@
 //! The output of a cell's commands: the latest of them, drawn in stretches of which a step draws the last.
 
-use std::rc::Rc;
-
-use lesson::{Entry, Refusal, Sentence, World};
+use lesson::{Refusal, Sentence, Verb};
 use yew::prelude::*;
 
 use super::caret::caret;
 use super::completion::meant;
+use super::language::Language;
+use super::logged::{Done, Logged, STRETCH};
 use super::state::{CellState, Failure, Message, Printed, Status, as_error, is_expected};
-use crate::rooms::Room;
 use crate::words::{Lang, plural};
 
 /// Properties of a cell, from which its output is drawn too.
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct CellViewProps<W: World> {
+#[derive(Clone, PartialEq, Properties)]
+pub struct CellViewProps {
     /// Its place among the cells.
     pub index: usize,
     /// The cell.
@@ -21,69 +20,17 @@ pub struct CellViewProps<W: World> {
     /// Its status.
     pub status: Status,
     /// Its latest log entries.
-    pub done: Done<W>,
-    /// The language.
+    pub done: Done,
+    /// The language of its commands.
+    pub language: Language,
+    /// The language of the page.
     pub lang: Lang,
     /// Where messages go.
     pub send: Callback<Message>,
 }
 
-/// The commands of a cell that were done, the latest of them: of so many it shows what they printed. A cell of thousands
-/// would be drawn anew at every step.
-#[derive(Debug)]
-pub struct Done<W: World> {
-    /// How many are left out before the first.
-    before: usize,
-    entries: Vec<Rc<Entry<W>>>,
-}
-
-/// The most commands of which a cell shows what they printed.
-const PRINTED_MAX: usize = 200;
-
-/// So many commands in a row are drawn together, and only if they are others than before. They begin at the same places
-/// wherever the run stands, so that a step draws the last of them.
-const STRETCH: usize = 50;
-
-impl<W: World> Done<W> {
-    /// Of all that a cell has done, the latest.
-    pub fn latest(all: &[Rc<Entry<W>>]) -> Done<W> {
-        let before = match all.len() {
-            few if few <= PRINTED_MAX => 0,
-            many => (many - PRINTED_MAX).next_multiple_of(STRETCH),
-        };
-        Done {
-            before,
-            entries: all[before..].to_vec(),
-        }
-    }
-
-    /// Whether nothing was done.
-    pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
-    }
-}
-
-impl<W: World> Clone for Done<W> {
-    fn clone(&self) -> Self {
-        Done {
-            before: self.before,
-            entries: self.entries.clone(),
-        }
-    }
-}
-
-/// By pointer: what was done is shared with the run.
-impl<W: World> PartialEq for Done<W> {
-    fn eq(&self, other: &Self) -> bool {
-        let same = |(a, b): (&Rc<Entry<W>>, &Rc<Entry<W>>)| Rc::ptr_eq(a, b);
-        self.before == other.before
-            && self.entries.len() == other.entries.len()
-            && self.entries.iter().zip(&other.entries).all(same)
-    }
-}
-
 /// The output of the commands.
-pub fn view<R: Room>(props: &CellViewProps<R::World>) -> Html {
+pub fn view(props: &CellViewProps) -> Html {
     let CellViewProps {
         index,
         cell,
@@ -91,6 +38,7 @@ pub fn view<R: Room>(props: &CellViewProps<R::World>) -> Html {
         lang,
         send,
         status,
+        ..
     } = props;
     if done.is_empty() || *status == Status::Edited || cell.failure.is_some() {
         return html! {};
@@ -106,7 +54,7 @@ pub fn view<R: Room>(props: &CellViewProps<R::World>) -> Html {
                 before,
                 entries: entries.to_vec(),
             };
-            html! { <Stretch<R> key={before} {index} {done} whole={cell.whole} recorded={recorded.clone()} lang={*lang} send={send.clone()} /> }
+            html! { <Stretch key={before} {index} {done} whole={cell.whole} recorded={recorded.clone()} lang={*lang} send={send.clone()} /> }
         });
     html! {
         <div class={classes!("printed", matches!(status, Status::InputsChanged | Status::Running).then_some("old"))}>
@@ -117,13 +65,13 @@ pub fn view<R: Room>(props: &CellViewProps<R::World>) -> Html {
                 ) }</p>
             }
             { for stretches }
-            { whole_button::<R>(props) }
+            { whole_button(props) }
         </div>
     }
 }
 
 /// The way from one line for each command to all that they printed, and back; none where that is the same.
-fn whole_button<R: Room>(props: &CellViewProps<R::World>) -> Html {
+fn whole_button(props: &CellViewProps) -> Html {
     /// So many commands are compared, text by text. More have surely printed more.
     const COMPARED: usize = 20;
     let CellViewProps {
@@ -134,15 +82,21 @@ fn whole_button<R: Room>(props: &CellViewProps<R::World>) -> Html {
         send,
         ..
     } = props;
-    let entries = done.entries.iter().filter(|entry| entry.outcome.is_ok());
+    let entries = done
+        .entries
+        .iter()
+        .filter(|entry| entry.refusal().is_none());
     let said: Vec<String> = entries
         .take(COMPARED)
         .map(|entry| entry.told(*lang))
         .collect();
-    let moments = done.entries.iter().filter(|entry| entry.outcome.is_ok());
+    let moments = done
+        .entries
+        .iter()
+        .filter(|entry| entry.refusal().is_none());
     let same = done.entries.len() <= COMPARED
         && moments.zip(&said).all(|(entry, said)| {
-            said.is_empty() || is_help(entry) || *said == R::moment(entry, *lang)
+            said.is_empty() || entry.is_help() || *said == entry.moment(*lang)
         });
     if same {
         return html! {};
@@ -164,10 +118,10 @@ fn whole_button<R: Room>(props: &CellViewProps<R::World>) -> Html {
     html! { <p class="more-output no-print"><button type="button" class="btn text small" aria-expanded={cell.whole.to_string()} {onclick}>{ words }</button></p> }
 }
 
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct StretchProps<W: World> {
+#[derive(Clone, PartialEq, Properties)]
+struct StretchProps {
     index: usize,
-    done: Done<W>,
+    done: Done,
     /// Whether all is shown that was printed.
     whole: bool,
     /// The recorded output, if the cell is as in the lesson.
@@ -178,7 +132,7 @@ struct StretchProps<W: World> {
 
 /// The output of some commands in a row. A refusal is the engine's own line first, then why, then a fix.
 #[component]
-fn Stretch<R: Room>(props: &StretchProps<R::World>) -> Html {
+fn Stretch(props: &StretchProps) -> Html {
     let StretchProps {
         index,
         done,
@@ -193,24 +147,19 @@ fn Stretch<R: Room>(props: &StretchProps<R::World>) -> Html {
         let command = before + i;
         let fix = send.reform(move |lines: String| Message::Fix(index, command, lines));
         // In one language only: a step draws many of them.
-        match &entry.outcome {
-            Ok(_) if !whole && !is_help(entry) => moment::<R>(entry, *lang),
-            Ok(_) => line(&Printed::Events(entry.told(*lang).into()), *lang, None),
-            Err(refusal) if is_expected(refusal, recorded) => answer(refusal, *lang),
-            Err(refusal) => line(&Printed::Refused(refusal.clone()), *lang, Some(fix)),
+        match entry.refusal() {
+            None if !whole && !entry.is_help() => moment(entry, *lang),
+            None => line(&Printed::Events(entry.told(*lang).into()), *lang, None),
+            Some(refusal) if is_expected(refusal, recorded) => answer(refusal, *lang),
+            Some(refusal) => line(&Printed::Refused(refusal.clone()), *lang, Some(fix)),
         }
     });
     html! { <div class="stretch">{ for lines }</div> }
 }
 
-/// Whether one asked what can be typed: the answer is there to be read, and nothing else came of it.
-fn is_help<W: World>(entry: &Entry<W>) -> bool {
-    W::verb(&entry.command) == labs::help::VERB.name
-}
-
 /// The summary of a command, as the player words it.
-fn moment<R: Room>(entry: &Entry<R::World>, lang: Lang) -> Html {
-    match R::moment(entry, lang) {
+fn moment(entry: &Logged, lang: Lang) -> Html {
+    match entry.moment(lang) {
         said if said.is_empty() => html! {},
         said => html! { <p class="out told">{ said }</p> },
     }
@@ -262,13 +211,14 @@ pub fn offer(words: &str, lines: &str, on_take: Callback<String>) -> Html {
 
 /// Why a text could not be read: the line, a caret under the place, what was expected, and the verb that was perhaps meant.
 /// `on_mend` is given the whole text with that verb in it.
-pub fn unreadable<R: Room>(
+pub fn unreadable(
     text: &str,
     failure: &Failure,
+    verbs: &[Verb],
     lang: Lang,
     on_mend: Callback<String>,
 ) -> Html {
-    let meant = meant(text, &failure.span, R::World::verbs());
+    let meant = meant(text, &failure.span, verbs);
     let mend = meant.map(|verb| {
         let (before, after) = (&text[..failure.span.start], &text[failure.span.end..]);
         let mended = format!("{before}{verb}{after}");

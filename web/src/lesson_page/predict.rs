@@ -8,22 +8,22 @@ use super::prose;
 use super::state::{Message, Prediction};
 use crate::page::Page;
 use crate::parts::{Sign, Tone, chip};
-use crate::rooms::{Point, Room};
+use crate::rooms::Point;
 use crate::words::Lang;
 
 /// As many things to point at are listed at once; more wait behind a line.
 const NAMES_SHOWN: usize = 8;
 
 /// The block.
-pub fn view<R: Room>(predict: &Predict, context: &Context<R>) -> Html {
-    let state = context.state;
+pub fn view(predict: &Predict, context: &Context) -> Html {
+    let sheet = context.sheet;
     let points = match predict.answer {
-        Answer::Point { .. } => R::points(state.player.world(), context.lang()),
+        Answer::Point { .. } => context.session.points(context.lang()),
         _ => Vec::new(),
     };
     html! {
-        <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={state.predictions.get(&predict.id).cloned()}
-            {points} waiting={state.pointing.as_deref() == Some(&predict.id)} asked={state.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
+        <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={sheet.predictions.get(&predict.id).cloned()}
+            {points} waiting={sheet.pointing.as_deref() == Some(&predict.id)} asked={sheet.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
     }
 }
 

@@ -1,14 +1,11 @@
 //! A terminal in a laboratory: one types a line whenever one likes, and it is done where the run stands.
 
-use std::str::FromStr;
-
-use lesson::World;
 use yew::prelude::*;
 
 use super::context::Context;
 use super::editor::is_composing;
+use super::language::Language;
 use super::state::Message;
-use crate::rooms::Room;
 use crate::words::Lang;
 
 /// Lines that are shown with what they printed.
@@ -25,26 +22,22 @@ struct Done {
 }
 
 /// The terminal of a laboratory; nothing in a lesson.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
-    if !context.state.lesson.laboratory {
+pub fn view(context: &Context) -> Html {
+    if !context.sheet.lesson.laboratory {
         return html! {};
     }
-    let (player, lang) = (&context.state.player, context.lang());
-    let position = player.position();
+    let lang = context.lang();
+    let position = context.run.position;
     let first = position.saturating_sub(SHOWN) + 1;
     let done = (first..=position).filter_map(|at| {
-        let entry = player.branch().entry(at)?;
-        let (printed, failed) = match &entry.outcome {
-            Ok(_) => (entry.told(lang), false),
-            Err(refusal) => (refusal.printed(lang), true),
-        };
+        let entry = context.entry(at)?;
         Some(Done {
-            line: entry.command.to_string(),
-            printed: shortened(&printed, lang),
-            failed,
+            line: entry.line(),
+            printed: shortened(&entry.told(lang), lang),
+            failed: entry.refusal().is_some(),
         })
     });
-    html! { <Prompt<R::World> done={done.collect::<Vec<_>>()} {lang} send={context.send.clone()} /> }
+    html! { <Prompt done={done.collect::<Vec<_>>()} language={context.session.language()} {lang} send={context.send.clone()} /> }
 }
 
 fn shortened(printed: &str, lang: Lang) -> String {
@@ -58,15 +51,23 @@ fn shortened(printed: &str, lang: Lang) -> String {
     format!("{}\n{more}", shown.join("\n"))
 }
 
-#[derive(Clone, Debug, PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 struct PromptProps {
     done: Vec<Done>,
+    language: Language,
     lang: Lang,
     send: Callback<Message>,
 }
 
 #[component]
-fn Prompt<W: World>(PromptProps { done, lang, send }: &PromptProps) -> Html {
+fn Prompt(props: &PromptProps) -> Html {
+    let PromptProps {
+        done,
+        language,
+        lang,
+        send,
+    } = props;
+    let language = *language;
     let (lang, node) = (*lang, use_node_ref());
     let wrong = use_state(|| None::<String>);
     // What was typed here, and how far back one has gone in it.
@@ -83,9 +84,9 @@ fn Prompt<W: World>(PromptProps { done, lang, send }: &PromptProps) -> Html {
             if line.is_empty() {
                 return;
             }
-            match W::Command::from_str(&line) {
+            match (language.check)(&line) {
                 Err(error) => wrong.set(Some(error.message.in_lang(lang).to_string())),
-                Ok(_) => {
+                Ok(()) => {
                     wrong.set(None);
                     field.set_value("");
                     *back.borrow_mut() = 0;
@@ -137,7 +138,7 @@ fn Prompt<W: World>(PromptProps { done, lang, send }: &PromptProps) -> Html {
                     placeholder="put greeting hello" aria-invalid={wrong.is_some().to_string()} {onkeydown} />
                 <button type="submit" class="btn small">{ lang.say("Run", "运行") }</button>
             </form>
-            <datalist id="prompt-verbs">{ for W::verbs().iter().map(|verb| html! { <option value={verb.name}>{ lang.of(&verb.about) }</option> }) }</datalist>
+            <datalist id="prompt-verbs">{ for language.verbs.iter().map(|verb| html! { <option value={verb.name}>{ lang.of(&verb.about) }</option> }) }</datalist>
             if let Some(wrong) = &*wrong { <p class="wrong" role="alert">{ wrong }</p> }
         </section>
     }

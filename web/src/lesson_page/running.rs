@@ -2,12 +2,11 @@
 
 use gloo_timers::callback::Interval;
 use gloo_timers::future::TimeoutFuture;
-use lesson::World;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::clock::{SLICE_MS, now};
-use super::state::{Errand, Message, Progress};
+use super::state::{Driver, Message, Progress};
 use crate::parts::{Sign, icon};
 use crate::words::Lang;
 
@@ -16,7 +15,7 @@ const PAINTED_MS: u32 = 40;
 
 /// Runs the cell that takes long, between whatever else happens on the page.
 #[hook]
-pub fn use_running<W: World>(errand: Option<Errand<W>>, send: Callback<Message>) {
+pub fn use_running(errand: Option<Driver>, send: Callback<Message>) {
     use_effect_with(errand, move |errand| {
         if let Some(errand) = errand.clone() {
             spawn_local(run(errand, send));
@@ -25,7 +24,7 @@ pub fn use_running<W: World>(errand: Option<Errand<W>>, send: Callback<Message>)
 }
 
 /// It ends by itself when somebody stops the errand.
-async fn run<W: World>(errand: Errand<W>, send: Callback<Message>) {
+async fn run(errand: Driver, send: Callback<Message>) {
     let start = now();
     TimeoutFuture::new(PAINTED_MS).await;
     let mut slice = now();

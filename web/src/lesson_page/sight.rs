@@ -1,18 +1,12 @@
 //! What comes into sight by itself: the cell where the run stands, the question that is asked, and what it is about.
 
-use lesson::{Player, World};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// After a move of the player, the cell where the run stands comes into sight, if it is not.
 #[hook]
-pub fn use_following<W: World>(moves: u64, player: &Player<W>) {
-    let branch = player.branch();
-    let step = branch
-        .steps_begun(player.position())
-        .checked_sub(1)
-        .map(|step| branch.steps()[step].name.clone());
+pub fn use_following(moves: u64, step: Option<String>) {
     // Within a step nothing has to be looked for: to ask where an element stands has the page laid out at once.
     let followed = use_mut_ref(|| None::<String>);
     use_effect_with(moves, move |&moves| {

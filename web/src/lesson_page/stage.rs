@@ -1,6 +1,5 @@
 //! The stage: a tab per branch, the picture of the world, the drawer beside it, and the description under it.
 
-use lesson::World;
 use yew::prelude::*;
 
 use super::context::Context;
@@ -9,13 +8,12 @@ use super::drawer;
 use super::rename::Rename;
 use super::state::{Message, Whose};
 use crate::parts::{Sign, button, icon};
-use crate::rooms::{Room, Scene};
 
 /// The right side of the page.
-pub fn view<R: Room>(context: &Context<R>, onkeydown: Callback<KeyboardEvent>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let neighbour = state.neighbour();
-    let description = R::description(state.player.world(), state.player.events(), lang);
+pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (here, beside) = context.session.draw(lang, &context.send);
+    let description = context.session.description(lang);
     html! {
         <aside class="stage" aria-label={lang.say("Stage", "舞台")} {onkeydown}>
             <div class="stage-head">
@@ -26,19 +24,19 @@ pub fn view<R: Room>(context: &Context<R>, onkeydown: Callback<KeyboardEvent>) -
                 { tabs(context) }
                 { rename(context) }
                 // Beside the tabs of several runs there is no room for it, and it was read by then.
-                if state.player.branches().len() == 1 { <p class="ask-why needs-script">{ lang.say("Click anything in the picture to ask why it is so.", "点图中的任何东西，就能问它为什么是这样。") }</p> }
+                if context.run.branches.len() == 1 { <p class="ask-why needs-script">{ lang.say("Click anything in the picture to ask why it is so.", "点图中的任何东西，就能问它为什么是这样。") }</p> }
                 <span class="grow"></span>
                 { beside_button(context) }
-                <button type="button" class="btn text small" aria-expanded={(state.drawer == Some(super::state::Drawer::Trace)).to_string()}
+                <button type="button" class="btn text small" aria-expanded={(sheet.drawer == Some(super::state::Drawer::Trace)).to_string()}
                     onclick={context.on(Message::Trace)}>{ lang.say("Trace", "运行记录") }</button>
             </div>
-            <div class={classes!("stage-body", state.drawer.is_none().then_some("wide"))}>
-                <div class={classes!("pics", neighbour.is_some().then_some("two"))} id="stage-panel" role="tabpanel">
-                    if let Some(id) = &state.pointing { { pointing_banner(context, id) } } else { { whose(context) } }
-                    { picture(context, state.player.world(), state.player.events(), "a", neighbour.is_some().then(|| name(context, state.player.current()))) }
-                    if let Some((branch, position, world)) = neighbour {
+            <div class={classes!("stage-body", sheet.drawer.is_none().then_some("wide"))}>
+                <div class={classes!("pics", sheet.beside.is_some().then_some("two"))} id="stage-panel" role="tabpanel">
+                    if let Some(id) = &sheet.pointing { { pointing_banner(context, id) } } else { { whose(context) } }
+                    { picture(here, sheet.beside.map(|_| name(context, context.run.current))) }
+                    if let Some((branch, beside)) = sheet.beside.zip(beside) {
                         <div class="ties" aria-hidden="true"></div>
-                        { picture(context, &world, state.player.branches()[branch].entry(position).map_or(&[], |entry| entry.events()), "b", Some(name(context, branch))) }
+                        { picture(beside, Some(name(context, branch))) }
                         { difference(context) }
                     }
                 </div>
@@ -49,40 +47,22 @@ pub fn view<R: Room>(context: &Context<R>, onkeydown: Callback<KeyboardEvent>) -
     }
 }
 
-fn picture<R: Room>(
-    context: &Context<R>,
-    world: &R::World,
-    last: &[<R::World as World>::Event],
-    id: &'static str,
-    name: Option<String>,
-) -> Html {
-    let scene = Scene {
-        world,
-        last,
-        lang: context.lang(),
-        pointed: context.state.inspected(),
-        on_point: context
-            .send
-            .reform(|thing: AttrValue| Message::Point(thing.to_string())),
-        // Whoever acts acts in the run that is chosen.
-        on_act: (id == "a").then(|| context.send.reform(Message::Act)),
-        id,
-    };
+fn picture(drawing: Html, name: Option<String>) -> Html {
     html! {
         <div class="pic">
             if let Some(name) = name { <h3>{ name }</h3> }
-            { R::draw(&scene) }
+            { drawing }
         </div>
     }
 }
 
 /// The name of a branch on its tab.
-fn name<R: Room>(context: &Context<R>, branch: usize) -> String {
+fn name(context: &Context, branch: usize) -> String {
     let lang = context.lang();
-    match context.state.player.branches()[branch].name() {
+    match context.run.branches[branch].name {
         "main" => lang.say("This run", "本次运行").to_string(),
         name => {
-            let mut challenges = context.state.attempts.iter();
+            let mut challenges = context.sheet.attempts.iter();
             let tried = challenges.find_map(|(id, _)| name.strip_prefix(id)?.strip_prefix(' '));
             match (name.strip_prefix("fork "), tried) {
                 (Some(number), _) => lang.say(format!("Fork {number}"), format!("分支 {number}")),
@@ -94,10 +74,10 @@ fn name<R: Room>(context: &Context<R>, branch: usize) -> String {
 }
 
 /// A tab per branch; beyond four, the older forks are in a list.
-fn tabs<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let branches = state.player.branches().len();
-    let current = state.player.current();
+fn tabs(context: &Context) -> Html {
+    let lang = context.lang();
+    let branches = context.run.branches.len();
+    let current = context.run.current;
     let shown: Vec<usize> = (0..branches)
         .filter(|&i| i == 0 || i == current || i + 2 >= branches)
         .collect();
@@ -142,9 +122,8 @@ fn tabs<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// Gives the run on the stage another name, once there is more than one to tell apart.
-fn rename<R: Room>(context: &Context<R>) -> Html {
-    let player = &context.state.player;
-    let (current, branches) = (player.current(), player.branches().len());
+fn rename(context: &Context) -> Html {
+    let (current, branches) = (context.run.current, context.run.branches.len());
     if branches < 2 {
         return html! {};
     }
@@ -154,7 +133,7 @@ fn rename<R: Room>(context: &Context<R>) -> Html {
         .flat_map(|branch| {
             [
                 name(context, branch),
-                player.branches()[branch].name().to_string(),
+                context.run.branches[branch].name.to_string(),
             ]
         })
         .collect();
@@ -164,19 +143,17 @@ fn rename<R: Room>(context: &Context<R>) -> Html {
     html! { <Rename key={current} name={name(context, current)} {taken} lang={context.lang()} {on_name} /> }
 }
 
-fn beside_button<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    if state.player.branches().len() < 2 {
+fn beside_button(context: &Context) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    if context.run.branches.len() < 2 {
         return html! {};
     }
-    let (label, message) = match state.beside {
+    let (label, message) = match sheet.beside {
         Some(_) => (lang.say("One run", "单独显示"), Message::Beside(None)),
         None => {
-            let current = state.player.current();
-            let other = state
-                .player
-                .branch()
-                .from()
+            let current = context.run.current;
+            let other = context.run.branches[current]
+                .from
                 .map_or(if current == 0 { 1 } else { 0 }, |fork| fork.branch);
             (
                 lang.say("Both in lock step", "并排同步"),
@@ -188,20 +165,17 @@ fn beside_button<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// Where two runs side by side begin to differ, in words and to go to.
-fn difference<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let Some(at) = state.difference() else {
+fn difference(context: &Context) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let Some(at) = context.session.difference() else {
         return html! { <p class="differs">{ lang.say("Both runs are the same.", "两次运行完全相同。") }</p> };
     };
-    let line = |branch: usize| match state.player.branches()[branch].entry(at + 1) {
-        Some(entry) => drawer::shortened(entry.command.to_string()),
+    let line = |branch: usize| match context.session.entry(branch, at + 1) {
+        Some(entry) => drawer::shortened(entry.line()),
         None => lang.say("(ends)", "（结束）").to_string(),
     };
-    let (a, b) = (
-        line(state.player.current()),
-        line(state.beside.unwrap_or(0)),
-    );
-    let go = Message::Seek((at + 1).min(state.player.len()));
+    let (a, b) = (line(context.run.current), line(sheet.beside.unwrap_or(0)));
+    let go = Message::Seek((at + 1).min(context.run.len));
     html! {
         <p class="differs">
             { button("btn text small", lang.say(format!("First difference: command {}", at + 1), format!("第一处不同：命令 {}", at + 1)), context.on(go)) }
@@ -212,16 +186,16 @@ fn difference<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// Where the same command comes out differently for the first time, with the lines in which it does.
-fn consequence<R: Room>(context: &Context<R>) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let (Some(at), Some(beside)) = (state.consequence(), state.beside) else {
+fn consequence(context: &Context) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (Some(at), Some(beside)) = (context.session.consequence(), sheet.beside) else {
         return html! {};
     };
     let printed = |branch: usize| {
-        let entry = state.player.branches()[branch].entry(at + 1);
+        let entry = context.session.entry(branch, at + 1);
         entry.map(|entry| entry.told(lang)).unwrap_or_default()
     };
-    let (a, b) = (printed(state.player.current()), printed(beside));
+    let (a, b) = (printed(context.run.current), printed(beside));
     let same = a.lines().zip(b.lines()).take_while(|(a, b)| a == b).count();
     let line = |text: &str| match text.lines().nth(same) {
         Some(line) => html! { <code>{ line }</code> },
@@ -237,9 +211,9 @@ fn consequence<R: Room>(context: &Context<R>) -> Html {
 }
 
 /// Whose run it is, where it is not the lesson's, and the way back.
-fn whose<R: Room>(context: &Context<R>) -> Html {
+fn whose(context: &Context) -> Html {
     let lang = context.lang();
-    let (words, challenge) = match context.state.whose() {
+    let (words, challenge) = match context.session.whose() {
         Whose::Lesson => return html! {},
         Whose::Start(id) => (
             lang.say("The challenge begins here.", "挑战从这里开始。")
@@ -273,7 +247,7 @@ fn whose<R: Room>(context: &Context<R>) -> Html {
     }
 }
 
-fn pointing_banner<R: Room>(context: &Context<R>, id: &str) -> Html {
+fn pointing_banner(context: &Context, id: &str) -> Html {
     let lang = context.lang();
     html! {
         <p class="pointing" role="status">

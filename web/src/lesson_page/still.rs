@@ -85,6 +85,7 @@ pub fn parts(blocks: &[Block]) -> Vec<Part> {
 mod drawn {
     use lesson::{Block, CalloutKind, Prose, World};
     use yew::LocalServerRenderer;
+    use yew::html::ChildrenProps;
     use yew::prelude::*;
 
     use super::{Part, Stills, parts};
@@ -97,39 +98,34 @@ mod drawn {
         /// Draws the still parts of a page's lesson.
         #[must_use]
         pub fn of<R: Room>(page: &Page) -> Stills {
+            Stills::with(page, picture::<R>)
+        }
+
+        fn with(page: &Page, picture: Picture) -> Stills {
             let stills = parts(&page.lesson().blocks).into_iter();
             let stills = stills.filter_map(|part| match part {
                 Part::Still(_, range) => Some(range),
                 Part::Live(_) => None,
             });
             let html = stills.map(|range| {
-                let page = page.clone();
-                let props = StillProps {
-                    from: range.start,
-                    to: range.end,
-                    page,
-                };
-                let renderer = LocalServerRenderer::<Still<R>>::with_props(props);
+                let children = range.map(|at| block(at, page, picture)).collect();
+                let renderer = LocalServerRenderer::<Still>::with_props(ChildrenProps { children });
                 AttrValue::from(pollster::block_on(renderer.hydratable(false).render()))
             });
             Stills(html.collect())
         }
     }
 
-    #[derive(Clone, Debug, PartialEq, Properties)]
-    struct StillProps {
-        from: usize,
-        to: usize,
-        page: Page,
-    }
+    /// Draws the picture of a figure from its commands.
+    type Picture = fn(&str, Lang) -> Html;
 
     /// Blocks in a row.
     #[component]
-    fn Still<R: Room>(StillProps { from, to, page }: &StillProps) -> Html {
-        (*from..*to).map(|at| block::<R>(at, page)).collect()
+    fn Still(props: &ChildrenProps) -> Html {
+        props.children.clone()
     }
 
-    fn block<R: Room>(at: usize, page: &Page) -> Html {
+    fn block(at: usize, page: &Page, picture: Picture) -> Html {
         let lang = page.lang;
         match &page.lesson().blocks[at] {
             // The first paragraph says what the lesson is about.
@@ -139,7 +135,7 @@ mod drawn {
             Block::Prose(block) => prose::view(block, page),
             Block::Figure(figure) => html! {
                 <figure id={figure.id.clone()}>
-                    { picture::<R>(&figure.draw, lang) }
+                    { picture(&figure.draw, lang) }
                     <figcaption>{ prose::blocks(&figure.caption, page) }</figcaption>
                 </figure>
             },

@@ -2,23 +2,23 @@
 
 use std::rc::Rc;
 
-use lesson::{Link, LinkError, Mistake, Notebook, Sentence, World};
+use lesson::{LinkError, Mistake, Notebook, Sentence};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::context::{Context, Shared};
-use super::state::{Message, Notice, State};
+use super::context::Context;
+use super::session::Shared;
+use super::state::{Message, Notice};
 use crate::parts::{button, download, picture};
-use crate::rooms::Room;
 use crate::site::foot::DeletedSoon;
 use crate::site::notebook::{Unreadable, WholeNotebook, text_of};
 use crate::words::Lang;
 
 /// The foot of the article.
-pub fn view<R: Room>(context: &Context<R>) -> Html {
+pub fn view(context: &Context) -> Html {
     let (lang, shared, send) = (context.lang(), context.shared.clone(), context.send.clone());
-    let id = context.state.lesson.id.clone();
+    let id = context.sheet.lesson.id.clone();
     let told = report_failure;
     let notebook = {
         let (shared, id) = (shared.clone(), id.clone());
@@ -33,8 +33,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
     let csv = {
         let (shared, id) = (shared.clone(), id.clone());
         Callback::from(move |_: MouseEvent| {
-            let state = shared.borrow();
-            let description = R::description(state.player.world(), state.player.events(), lang);
+            let description = shared.borrow().description(lang);
             told(download::save(
                 &format!("{id}.csv"),
                 "text/csv",
@@ -45,7 +44,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
     let svg = {
         let (shared, id) = (shared.clone(), id.clone());
         Callback::from(move |_: MouseEvent| {
-            told(stage_svg::<R>(&shared.borrow(), lang, |svg| {
+            told(stage_svg(&shared, lang, |svg| {
                 download::save(&format!("{id}.svg"), "image/svg+xml", svg)
             }))
         })
@@ -53,7 +52,7 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
     let png = {
         let (shared, id) = (shared.clone(), id.clone());
         Callback::from(move |_: MouseEvent| {
-            told(stage_svg::<R>(&shared.borrow(), lang, |svg| {
+            told(stage_svg(&shared, lang, |svg| {
                 picture::save_png(format!("{id}.png"), svg)
             }))
         })
@@ -83,19 +82,19 @@ pub fn view<R: Room>(context: &Context<R>) -> Html {
             <p>{ lang.say("Your work is kept in this browser by itself. It opens again from a file, here or elsewhere.", "你的进度自动存在这个浏览器里。存成文件后，在这里或别处都能再打开。") }</p>
             <DeletedSoon {lang} />
             <div class="do">
-                <CopyLink<R> handle={Handle(shared.clone())} {lang} send={send.clone()} small={false} />
+                <CopyLink shared={shared.clone()} {lang} send={send.clone()} small={false} />
                 { button("btn", lang.say("Notebook (Markdown)", "笔记本（Markdown）"), notebook) }
                 { button("btn", "SVG", svg) }
                 { button("btn", "PNG", png) }
                 { button("btn", "CSV", csv) }
-                <CopyTable<R> handle={Handle(shared.clone())} {lang} />
+                <CopyTable shared={shared.clone()} {lang} />
             </div>
             <p class="small quiet">{ lang.say("In the table, ' stands before what a spreadsheet would change: ids, formulas, dates.", "表格里，电子表格会改动的内容（长编号、公式、日期）前面加了 '。") }</p>
             <div class="do">
                 <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
                 { button("btn text", lang.say("Start over", "从头开始"), context.on(Message::StartOver)) }
             </div>
-            if context.state.before.is_some() {
+            if context.sheet.before.is_some() {
                 <p class="do" role="status">
                     <span>{ lang.say("Everything is as the lesson has it. What you had done is kept.", "一切恢复为课程原样。你之前做的还留着。") }</span>
                     { button("btn small", lang.say("Bring my work back", "找回我的进度"), context.on(Message::BringBack)) }
@@ -144,15 +143,15 @@ fn read(text: &str, name: &str, lesson: &str) -> Message {
     }
 }
 
-fn stage_svg<R: Room>(
-    state: &State<R::World>,
+fn stage_svg(
+    shared: &Shared,
     lang: Lang,
     save: impl FnOnce(&str) -> Result<(), JsValue>,
 ) -> Result<(), JsValue> {
     let Some(stage) = gloo_utils::document().get_element_by_id("stage-panel") else {
         return Ok(());
     };
-    let title = R::description(state.player.world(), state.player.events(), lang).sentence();
+    let title = shared.borrow().description(lang).sentence();
     match picture::svg_of(&stage, &title)? {
         Some(svg) => save(&svg),
         None => Ok(()),
@@ -165,39 +164,22 @@ fn report_failure(result: Result<(), JsValue>) {
     }
 }
 
-/// The state of the page, for callbacks that look at it when they are called. Two are the same when they lead to the same
-/// state.
-pub struct Handle<W: World>(pub Shared<W>);
-
-impl<W: World> Clone for Handle<W> {
-    fn clone(&self) -> Self {
-        Handle(self.0.clone())
-    }
-}
-
-impl<W: World> PartialEq for Handle<W> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 /// Properties of [`CopyTable`].
 #[derive(Clone, PartialEq, Properties)]
-struct CopyTableProps<R: Room> {
-    handle: Handle<R::World>,
+struct CopyTableProps {
+    shared: Shared,
     lang: Lang,
 }
 
 /// Copies the table behind the picture, for the cells of a spreadsheet.
 #[component]
-fn CopyTable<R: Room>(CopyTableProps { handle, lang }: &CopyTableProps<R>) -> Html {
+fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
     let lang = *lang;
     let copied = use_state(|| None::<bool>);
     let onclick = {
-        let (handle, copied) = (handle.clone(), copied.clone());
+        let (shared, copied) = (shared.clone(), copied.clone());
         Callback::from(move |_: MouseEvent| {
-            let state = handle.0.borrow();
-            let description = R::description(state.player.world(), state.player.events(), lang);
+            let description = shared.borrow().description(lang);
             let (text, copied) = (description.table.tabbed(), copied.clone());
             spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
         })
@@ -223,9 +205,9 @@ const SHORT_LINK: usize = 2_000;
 
 /// Properties of [`CopyLink`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct CopyLinkProps<R: Room> {
+pub struct CopyLinkProps {
     /// The page.
-    pub handle: Handle<R::World>,
+    pub shared: Shared,
     /// The language.
     pub lang: Lang,
     /// Where messages go.
@@ -236,16 +218,14 @@ pub struct CopyLinkProps<R: Room> {
 
 /// Copies a link to the run as it stands.
 #[component]
-pub fn CopyLink<R: Room>(props: &CopyLinkProps<R>) -> Html {
+pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let lang = props.lang;
     // What to say after the click: copied, or the address to copy by hand.
     let said = use_state(|| None::<Result<(), String>>);
     let onclick = {
-        let (handle, send, said) = (props.handle.clone(), props.send.clone(), said.clone());
+        let (shared, send, said) = (props.shared.clone(), props.send.clone(), said.clone());
         Callback::from(move |_: MouseEvent| {
-            let state = handle.0.borrow();
-            let encoded = Link::of(&state.player, state.lesson.seed).encode();
-            drop(state);
+            let encoded = shared.borrow().link().encode();
             match encoded {
                 Err(LinkError::TooLong(bytes)) => {
                     send.emit(Message::Notice(Some(Notice::TooLong(bytes))))

@@ -5,28 +5,28 @@ use yew::prelude::*;
 use super::axis::By;
 use super::context::Context;
 use super::state::{Message, SPEEDS};
-use super::take::{CopyLink, Handle};
+use super::take::CopyLink;
 use super::threads::duration;
 use crate::parts::{Sign, icon};
-use crate::rooms::{Room, Timeline};
+use crate::rooms::Timeline;
 
 /// The bar. `help` and `more` are whether the panels above it are open: the list of keys, and what has no place in a narrow bar.
-pub fn view<R: Room>(
-    context: &Context<R>,
+pub fn view(
+    context: &Context,
     timeline: &Timeline,
     help: &UseStateHandle<bool>,
     more: &UseStateHandle<bool>,
 ) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let at_start = state.player.position() == 0;
-    let at_end = state.player.position() == state.player.len();
+    let (sheet, lang) = (context.sheet, context.lang());
+    let at_start = context.run.position == 0;
+    let at_end = context.run.position == context.run.len;
     let button = |sign: Sign, label: &'static str, message: Message, off: bool| {
         html! {
             <button type="button" class="btn icon small text" aria-label={label} title={label} aria-disabled={off.to_string()}
                 onclick={context.on(message)}>{ icon(sign) }</button>
         }
     };
-    let play = match state.playing {
+    let play = match sheet.playing {
         true => (Sign::Pause, lang.say("Pause", "暂停")),
         false if at_end => (Sign::Again, lang.say("Replay", "重播")),
         false => (Sign::Play, lang.say("Play", "播放")),
@@ -46,12 +46,12 @@ pub fn view<R: Room>(
             { button(Sign::Last, lang.say("To the end of the step", "走到这一步结尾"), Message::NextStep, at_end) }
             <span class="now">{ now(context, timeline) }</span>
             <span class="grow"></span>
-            <button type="button" class="btn text small" aria-disabled={(!state.player.can_undo()).to_string()}
+            <button type="button" class="btn text small" aria-disabled={(!context.run.can_undo).to_string()}
                 onclick={context.on(Message::Undo)}>{ lang.say("Undo", "撤销") }</button>
             <span class="wide-only">{ choices(context, timeline) }</span>
             <button type="button" class="btn icon small text narrow-only" aria-label={lang.say("Axis and speed", "横轴与速度")}
                 aria-expanded={more.to_string()} onclick={turn(more)}>{ icon(Sign::More) }</button>
-            <span class="wide-only"><CopyLink<R> handle={Handle(context.shared.clone())} {lang} send={context.send.clone()} small={true} /></span>
+            <span class="wide-only"><CopyLink shared={context.shared.clone()} {lang} send={context.send.clone()} small={true} /></span>
             <button type="button" class="btn text small wide-only keys-button" aria-label={lang.say("Keys of the player", "播放器快捷键")}
                 aria-expanded={(**help).to_string()} onclick={turn(help)}><kbd>{ "?" }</kbd></button>
         </div>
@@ -59,15 +59,15 @@ pub fn view<R: Room>(
 }
 
 /// What the timeline goes by, where time passes at all, and how fast it plays.
-fn choices<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
-    let (state, lang) = (context.state, context.lang());
+fn choices(context: &Context, timeline: &Timeline) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
     html! {
         <>
             if timeline.clock.is_some() {
                 <span class="seg" role="radiogroup" aria-label={lang.say("What the timeline goes by", "时间线的刻度")}>
                     <span>{ lang.say("Axis", "横轴") }</span>
                     { for [(By::Events, lang.say("Events", "事件")), (By::Time, lang.say("Time", "时间"))].map(|(by, name)| html! {
-                        <button type="button" role="radio" aria-checked={(by == state.axis).to_string()}
+                        <button type="button" role="radio" aria-checked={(by == sheet.axis).to_string()}
                             onclick={context.on(Message::Axis(by))}>{ name }</button>
                     }) }
                 </span>
@@ -75,7 +75,7 @@ fn choices<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
             <span class="seg" role="radiogroup" aria-label={lang.say("Commands a second", "每秒命令数")}>
                 <span>{ lang.say("Speed", "速度") }</span>
                 { for SPEEDS.iter().map(|&speed| html! {
-                    <button type="button" role="radio" aria-checked={(speed == state.speed).to_string()}
+                    <button type="button" role="radio" aria-checked={(speed == sheet.speed).to_string()}
                         onclick={context.on(Message::Speed(speed))}>{ format!("{speed}×") }</button>
                 }) }
             </span>
@@ -84,16 +84,16 @@ fn choices<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
 }
 
 /// The same in a panel above a narrow bar.
-pub fn more<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
+pub fn more(context: &Context, timeline: &Timeline) -> Html {
     let label = context.lang().say("Axis and speed", "横轴与速度");
     html! { <div class="keys more narrow-only" role="group" aria-label={label}>{ choices(context, timeline) }</div> }
 }
 
 /// 'Command 42 of 310: positions 6 and 2 swap'; on a phone '42 of 310'.
-fn now<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
-    let (state, lang) = (context.state, context.lang());
-    let (position, len) = (state.player.position(), state.player.len());
-    if let Some(id) = &state.asking {
+fn now(context: &Context, timeline: &Timeline) -> Html {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (position, len) = (context.run.position, context.run.len);
+    if let Some(id) = &sheet.asking {
         return html! { <span role="status"><a href={format!("#{id}")}>{ lang.say("What do you expect?", "你觉得会怎样？") }</a>{ lang.say(" Once more to go on without an answer.", " 再按一次，不回答也继续。") }</span> };
     }
     let moment = what_happened(context);
@@ -112,10 +112,10 @@ fn now<R: Room>(context: &Context<R>, timeline: &Timeline) -> Html {
 }
 
 /// The same for those who do not see the needle.
-pub fn value_text<R: Room>(context: &Context<R>, timeline: &Timeline) -> String {
-    let (state, lang) = (context.state, context.lang());
-    let (position, len) = (state.player.position(), state.player.len());
-    let (step, steps) = state.step();
+pub fn value_text(context: &Context, timeline: &Timeline) -> String {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let (position, len) = (context.run.position, context.run.len);
+    let (step, steps) = context.session.step();
     let time = time(context, timeline);
     let place = lang.say(
         format!("command {position} of {len}{time}, step {step} of {steps}"),
@@ -125,7 +125,10 @@ pub fn value_text<R: Room>(context: &Context<R>, timeline: &Timeline) -> String 
         moment if moment.is_empty() => place,
         moment => format!("{place}{}{moment}", lang.say(": ", "：")),
     };
-    if let Some(changed) = state.changed_here().find(|it| it.position == position) {
+    if let Some(changed) = sheet
+        .changed_in(context.run.current)
+        .find(|it| it.position == position)
+    {
         let how = changed.how.in_lang(lang);
         text += &lang.say(
             format!("; `{}`: {how}", changed.command),
@@ -136,10 +139,10 @@ pub fn value_text<R: Room>(context: &Context<R>, timeline: &Timeline) -> String 
 }
 
 /// What the clock shows, while the timeline goes by it: `, 183 ms`.
-fn time<R: Room>(context: &Context<R>, timeline: &Timeline) -> String {
-    let (state, lang) = (context.state, context.lang());
-    let shown = timeline.clock.as_ref().filter(|_| state.axis == By::Time);
-    let shown = shown.and_then(|clock| Some((clock, *clock.at.get(state.player.position())?)));
+fn time(context: &Context, timeline: &Timeline) -> String {
+    let (sheet, lang) = (context.sheet, context.lang());
+    let shown = timeline.clock.as_ref().filter(|_| sheet.axis == By::Time);
+    let shown = shown.and_then(|clock| Some((clock, *clock.at.get(context.run.position)?)));
     shown.map_or_else(String::new, |(clock, now)| {
         let now = duration(clock, now, lang);
         lang.say(format!(", {now}"), format!("，{now}"))
@@ -147,12 +150,12 @@ fn time<R: Room>(context: &Context<R>, timeline: &Timeline) -> String {
 }
 
 /// What the last command did, or why it did nothing.
-fn what_happened<R: Room>(context: &Context<R>) -> String {
-    let Some(entry) = context.state.player.last() else {
+fn what_happened(context: &Context) -> String {
+    let Some(entry) = context.entry(context.run.position) else {
         return String::new();
     };
-    match &entry.outcome {
-        Err(refusal) => {
+    match entry.refusal() {
+        Some(refusal) => {
             let message = refusal.message.in_lang(context.lang());
             let message = message.lines().next().unwrap_or_default();
             let message = message.trim_start_matches("Error: ");
@@ -160,6 +163,6 @@ fn what_happened<R: Room>(context: &Context<R>) -> String {
                 .lang()
                 .say(format!("refused: {message}"), format!("被拒绝：{message}"))
         }
-        Ok(_) => R::moment(entry, context.lang()),
+        None => entry.moment(context.lang()),
     }
 }

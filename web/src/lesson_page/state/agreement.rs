@@ -71,27 +71,27 @@ pub(super) struct Agreement {
 impl<W: World> State<W> {
     /// Looks again at the texts and the run, after either changed. Reads only the texts that are others.
     pub(super) fn compare(&mut self) {
-        let readings = (0..self.cells.len()).map(|cell| self.reading(cell));
+        let readings = (0..self.sheet.cells.len()).map(|cell| self.reading(cell));
         self.agreed.readings = readings.collect();
         let as_played = |cell: usize| {
-            let range = self.range_of(&self.cells[cell].id);
+            let range = self.range_of(&self.sheet.cells[cell].id);
             let commands = &self.agreed.readings[cell].commands;
             matches!((range, commands), (Some(range), Ok(commands)) if self.played(&range, commands))
         };
-        self.agreed.as_played = (0..self.cells.len()).map(as_played).collect();
+        self.agreed.as_played = (0..self.sheet.cells.len()).map(as_played).collect();
         let cut_short = |cell: usize| {
-            let range = self.range_of(&self.cells[cell].id)?;
+            let range = self.range_of(&self.sheet.cells[cell].id)?;
             let commands = self.agreed.readings[cell].commands.as_ref().ok()?;
             let begun = commands.get(..range.len())?;
             (begun.len() < commands.len() && self.played(&range, begun)).then_some(commands.len())
         };
-        self.agreed.cut_short = (0..self.cells.len()).map(cut_short).collect();
-        self.agreed.cells = self.agreement(self.cells.len()).cells;
+        self.agreed.cut_short = (0..self.sheet.cells.len()).map(cut_short).collect();
+        self.agreed.cells = self.agreement(self.sheet.cells.len()).cells;
     }
 
     /// A cell's text, read: the reading that is at hand, if the text is still the same.
     fn reading(&self, cell: usize) -> Rc<Reading<W>> {
-        let text = &self.cells[cell].text;
+        let text = &self.sheet.cells[cell].text;
         let mut known = self.agreed.readings.iter().skip(cell).take(1);
         // A cell that was put in or taken away moves those behind it.
         let mut others = self.agreed.readings.iter();
@@ -126,11 +126,11 @@ impl<W: World> State<W> {
                 break;
             }
             let name = &branch.steps()[step].name;
-            if !self.cells.iter().any(|cell| cell.id == *name) && !name.starts_with(OWN) {
+            if !self.sheet.cells.iter().any(|cell| cell.id == *name) && !name.starts_with(OWN) {
                 continue;
             }
             let range = branch.step_range(step);
-            if *name != self.cells[agreement.cells].id
+            if *name != self.sheet.cells[agreement.cells].id
                 || !self.played(&range, wanted[agreement.cells].commands())
             {
                 only_own_since = false;
@@ -151,7 +151,7 @@ impl<W: World> State<W> {
     /// The commands of a cell as it stands; as it was in the lesson if it cannot be read.
     pub(super) fn wanted(&self, cell: usize) -> Wanted<W> {
         let reading = self.reading(cell);
-        match (&reading.commands, &self.cells[cell].origin) {
+        match (&reading.commands, &self.sheet.cells[cell].origin) {
             (Ok(_), _) => Wanted::Read(reading),
             (Err(_), Origin::Lesson { input, .. }) => {
                 Wanted::Lessons(commands::<W>(input).unwrap_or_default())

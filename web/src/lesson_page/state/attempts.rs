@@ -99,23 +99,25 @@ impl<W: World> State<W> {
     /// The block of a challenge.
     #[must_use]
     pub fn challenge(&self, id: &str) -> Option<&Challenge> {
-        match self.lesson.block(id) {
+        match self.sheet.lesson.block(id) {
             Some(Block::Challenge(challenge)) => Some(challenge),
             _ => None,
         }
     }
 
     pub(super) fn answer(&mut self, id: String, answer: String) {
-        let Some(Block::Predict(predict)) = self.lesson.block(&id) else {
+        let Some(Block::Predict(predict)) = self.sheet.lesson.block(&id) else {
             return;
         };
         let grade = predict.grade(&answer);
         if grade != Grade::NoNumber {
-            self.work += 1;
-            self.pointing = None;
-            if self.predictions.get(&id).is_none() {
+            self.sheet.work += 1;
+            self.sheet.pointing = None;
+            if self.sheet.predictions.get(&id).is_none() {
                 let right = grade == Grade::Right;
-                self.predictions.insert(id, Prediction { answer, right });
+                self.sheet
+                    .predictions
+                    .insert(id, Prediction { answer, right });
             }
         }
     }
@@ -124,8 +126,8 @@ impl<W: World> State<W> {
         let most = self
             .challenge(id)
             .map_or(0, |challenge| challenge.hints.len());
-        if let Some(attempt) = self.attempts.get_mut(id) {
-            self.work += 1;
+        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
+            self.sheet.work += 1;
             attempt.hints = (attempt.hints + 1).min(most);
         }
     }
@@ -133,12 +135,12 @@ impl<W: World> State<W> {
     /// Tries a challenge. The engine judges commands on copies of its world; on the stage they run on a branch of their
     /// own, from where the challenge starts. A program goes to its judge, who answers later.
     pub(super) fn try_challenge(&mut self, id: &str) {
-        let Some(attempt) = self.attempts.get_mut(id) else {
+        let Some(attempt) = self.sheet.attempts.get_mut(id) else {
             return;
         };
         attempt.failure = None;
         attempt.stopped = false;
-        let challenge = match self.lesson.block(id) {
+        let challenge = match self.sheet.lesson.block(id) {
             Some(Block::Challenge(challenge))
                 if matches!(challenge.work, Work::Commands { .. }) =>
             {
@@ -167,7 +169,7 @@ impl<W: World> State<W> {
         attempt.tries += 1;
         let tries = attempt.tries;
         let count = commands.len();
-        let lesson = self.lesson.clone();
+        let lesson = self.sheet.lesson.clone();
         let verdict = challenge
             .attempt::<W>(&lesson, &commands)
             .expect("the lesson's own test has read its cells and probes");
@@ -201,7 +203,7 @@ impl<W: World> State<W> {
 
     /// The judge has said this so far.
     pub(super) fn judging(&mut self, id: &str, lines: Vec<Sentence>) {
-        if let Some(attempt) = self.attempts.get_mut(id) {
+        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
             attempt.judging = Some(lines);
         }
     }
@@ -227,7 +229,7 @@ impl<W: World> State<W> {
 
     /// The program cannot be judged: where, by line and column from 1, and why.
     pub(super) fn wrong_program(&mut self, id: &str, line: usize, column: usize, message: String) {
-        if let Some(attempt) = self.attempts.get_mut(id) {
+        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
             let start = byte_at(&attempt.text, line, column);
             attempt.judging = None;
             attempt.failure = Some(Failure {
@@ -238,7 +240,7 @@ impl<W: World> State<W> {
     }
 
     fn judged(&mut self, id: &str, outcome: Outcome) {
-        if let Some(attempt) = self.attempts.get_mut(id) {
+        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
             attempt.judging = None;
             let solves = outcome
                 .verdict
@@ -259,6 +261,7 @@ impl<W: World> State<W> {
             From::Cell(id) => self.end_of(id),
             From::Here => {
                 let before = self
+                    .sheet
                     .lesson
                     .cells()
                     .take_while(|cell| cell.line < challenge.line);

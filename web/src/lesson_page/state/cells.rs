@@ -178,7 +178,7 @@ impl<W: World> State<W> {
     /// What a cell is like now.
     #[must_use]
     pub fn status(&self, cell: usize) -> Status {
-        let state = &self.cells[cell];
+        let state = &self.sheet.cells[cell];
         if self.is_running(cell) {
             return Status::Running;
         }
@@ -246,7 +246,7 @@ impl<W: World> State<W> {
     /// The commands of a cell that were done on the current branch, as far as the run has come.
     #[must_use]
     pub fn done(&self, cell: usize) -> &[Rc<Entry<W>>] {
-        let Some(range) = self.range_of(&self.cells[cell].id) else {
+        let Some(range) = self.range_of(&self.sheet.cells[cell].id) else {
             return &[];
         };
         let done = range.start..range.end.min(self.player.position()).max(range.start);
@@ -263,22 +263,22 @@ impl<W: World> State<W> {
     /// The way to the end of a cell, which is about to run. What was played already is not played again, the rest is, and
     /// forks if there was another future. None if the cell cannot be read.
     pub(super) fn way_to(&mut self, cell: usize) -> Option<Way<W>> {
-        let state = &mut self.cells[cell];
+        let state = &mut self.sheet.cells[cell];
         state.failure = None;
         state.took_ms = None;
         state.stopped = false;
         if let Err(failure) = self.commands_of(cell) {
-            self.cells[cell].failure = Some(failure);
+            self.sheet.cells[cell].failure = Some(failure);
             return None;
         }
-        let state = &mut self.cells[cell];
+        let state = &mut self.sheet.cells[cell];
         if state.history.last() != Some(&state.text) {
             state.history.push(state.text.clone());
         }
         let agreement = self.agreement(cell + 1);
         let steps = (agreement.cells..=cell).map(|next| {
             let commands = self.wanted(next).commands().to_vec();
-            (self.cells[next].id.clone(), commands)
+            (self.sheet.cells[next].id.clone(), commands)
         });
         let steps = steps.filter(|(_, commands)| !commands.is_empty());
         Some(Way {
@@ -290,13 +290,13 @@ impl<W: World> State<W> {
     /// Marks the cells whose end the run has come to.
     pub(super) fn note_reached(&mut self) {
         let position = self.player.position();
-        for cell in 0..self.cells.len() {
+        for cell in 0..self.sheet.cells.len() {
             let ended = self
-                .range_of(&self.cells[cell].id)
+                .range_of(&self.sheet.cells[cell].id)
                 .is_some_and(|range| range.end <= position);
-            self.cells[cell].reached |= ended;
+            self.sheet.cells[cell].reached |= ended;
         }
-        self.note_done();
+        self.sheet.note_done();
     }
 }
 

@@ -48,13 +48,6 @@ impl Changed {
 }
 
 impl<W: World> State<W> {
-    /// What answers otherwise on the branch on the stage.
-    pub fn changed_here(&self) -> impl Iterator<Item = &Changed> {
-        let current = self.player.current();
-        let here = self.changed.iter();
-        here.filter(move |changed| changed.branch == current)
-    }
-
     /// Compares a shared run, which is on the stage, with what its link says. Where its sharer stood is given back.
     pub(super) fn compare_link(&mut self, link: &Link) -> usize {
         let branch = self.player.current();
@@ -97,7 +90,7 @@ impl<W: World> State<W> {
                 stood = position;
             }
         }
-        self.changed = changed;
+        self.sheet.changed = changed;
         stood
     }
 
@@ -108,11 +101,11 @@ impl<W: World> State<W> {
             .iter()
             .filter(|cell| !cell.printed.is_empty())
         {
-            let Some(cell) = self.cells.iter().position(|cell| cell.id == saved.id) else {
+            let Some(cell) = self.sheet.cells.iter().position(|cell| cell.id == saved.id) else {
                 continue;
             };
             // It was read then: that it cannot be now is no typing mistake.
-            self.cells[cell].failure = self.commands_of(cell).err();
+            self.sheet.cells[cell].failure = self.commands_of(cell).err();
             let start = self.range_of(&saved.id).map_or(0, |range| range.start);
             let done = self.done(cell);
             let others = match done.len() {
@@ -127,7 +120,7 @@ impl<W: World> State<W> {
                 how: Sentence::new("it printed something else then", "当时的输出与现在不同"),
             });
             let changed: Vec<Changed> = changed.collect();
-            self.changed.extend(changed);
+            self.sheet.changed.extend(changed);
         }
     }
 }

@@ -52,13 +52,6 @@ pub(super) enum Waiting {
     Link(Rc<Link>),
 }
 
-/// The same errand, not one that is as far.
-impl<W: World> PartialEq for Errand<W> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.going, &other.going)
-    }
-}
-
 /// How far an errand is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
@@ -73,7 +66,48 @@ pub enum Progress {
 impl<W: World> Errand<W> {
     /// Does one command more, or a part of a long one.
     pub fn advance(&self) -> Progress {
-        let mut going = self.going.borrow_mut();
+        self.going.advance()
+    }
+
+    /// A handle on it for the page, which knows no world.
+    #[must_use]
+    pub fn driver(&self) -> Driver {
+        Driver {
+            task: self.task.clone(),
+            going: self.going.clone(),
+        }
+    }
+}
+
+/// A handle that advances the errand of any world.
+#[derive(Clone)]
+pub struct Driver {
+    /// The errand's task.
+    pub task: Task,
+    going: Rc<dyn Advance>,
+}
+
+impl Driver {
+    /// As [`Errand::advance`].
+    pub fn advance(&self) -> Progress {
+        self.going.advance()
+    }
+}
+
+/// The same errand, not one that is as far.
+impl PartialEq for Driver {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.going, &other.going)
+    }
+}
+
+trait Advance {
+    fn advance(&self) -> Progress;
+}
+
+impl<W: World> Advance for RefCell<Option<Going<W>>> {
+    fn advance(&self) -> Progress {
+        let mut going = self.borrow_mut();
         let Some(going) = &mut *going else {
             return Progress::Gone;
         };
@@ -193,7 +227,7 @@ impl<W: World> State<W> {
             return;
         };
         if cost::<W>(&steps) > LONG {
-            let CellState { id, text, .. } = &self.cells[cell];
+            let CellState { id, text, .. } = &self.sheet.cells[cell];
             let task = Task::Cell(id.clone(), text.clone());
             self.set_out(task, Going::steps(self.player.clone(), start, steps));
             return;
@@ -224,7 +258,7 @@ impl<W: World> State<W> {
 
     /// A cell is to run after the errand; once, and not if it is what runs.
     fn wait(&mut self, cell: usize) {
-        let CellState { id, text, .. } = &self.cells[cell];
+        let CellState { id, text, .. } = &self.sheet.cells[cell];
         let task = Task::Cell(id.clone(), text.clone());
         let waiting = Waiting::Cell(id.clone());
         let runs = self
@@ -239,13 +273,13 @@ impl<W: World> State<W> {
     /// The errand is done, after so many milliseconds: the page has its run, and those that waited have their turn.
     pub(super) fn ran(&mut self, ms: f64) {
         if let Some(cell) = self.bring_home(true) {
-            self.cells[cell].took_ms = Some(ms);
+            self.sheet.cells[cell].took_ms = Some(ms);
         }
         while self.errand.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
                 Waiting::Link(link) => self.open_link(&link),
                 Waiting::Cell(id) => {
-                    if let Some(cell) = self.cells.iter().position(|cell| cell.id == id) {
+                    if let Some(cell) = self.sheet.cells.iter().position(|cell| cell.id == id) {
                         self.run_cell(cell);
                     }
                 }
@@ -257,7 +291,7 @@ impl<W: World> State<W> {
     pub(super) fn stop(&mut self) {
         self.queue.clear();
         if let Some(cell) = self.bring_home(false) {
-            self.cells[cell].stopped = true;
+            self.sheet.cells[cell].stopped = true;
         }
     }
 
@@ -266,14 +300,14 @@ impl<W: World> State<W> {
         if self.is_running(cell) {
             self.stop();
         } else {
-            let waiting = Waiting::Cell(self.cells[cell].id.clone());
+            let waiting = Waiting::Cell(self.sheet.cells[cell].id.clone());
             self.queue.retain(|other| *other != waiting);
         }
     }
 
     /// Whether a cell is what the errand runs.
     pub(super) fn is_running(&self, cell: usize) -> bool {
-        self.cell_that_runs() == Some(&self.cells[cell].id)
+        self.cell_that_runs() == Some(&self.sheet.cells[cell].id)
     }
 
     /// The id of the cell that the errand runs, if it is a cell.
@@ -292,12 +326,12 @@ impl<W: World> State<W> {
         match errand.task {
             Task::Cell(id, _) => {
                 self.player = going.end();
-                self.work += 1;
+                self.sheet.work += 1;
                 self.note_reached();
-                return self.cells.iter().position(|cell| cell.id == id);
+                return self.sheet.cells.iter().position(|cell| cell.id == id);
             }
-            Task::Work(work) if !done => self.question = Some(Question::Unplayed(work)),
-            task if !done => self.notice = Some(Notice::Interrupted(task)),
+            Task::Work(work) if !done => self.sheet.question = Some(Question::Unplayed(work)),
+            task if !done => self.sheet.notice = Some(Notice::Interrupted(task)),
             Task::Work(notebook) => {
                 self.player = going.end();
                 self.stand_as_saved(&notebook);

@@ -203,17 +203,17 @@ impl Message {
 impl<W: World> State<W> {
     /// Does what a message asks for.
     pub fn update(&mut self, message: Message) {
-        self.playing &= !message.stops_playing();
+        self.sheet.playing &= !message.stops_playing();
         let is_move = message.is_move();
         // A cell is run from where one stands; one who opens another run may look around meanwhile.
         let looks = is_move || message == Message::PlayOrPause;
         if message.changes_the_run() && (!looks || self.cell_that_runs().is_some()) {
             self.stop();
         }
-        self.moves += u64::from(is_move);
+        self.sheet.moves += u64::from(is_move);
         let goes_on = matches!(message, Message::Next | Message::NextStep | Message::Tick);
         if message.stops_playing() || goes_on || message == Message::PlayOrPause {
-            self.asking = None;
+            self.sheet.asking = None;
         }
         if goes_on && self.stops_to_ask() {
             return;
@@ -229,32 +229,33 @@ impl<W: World> State<W> {
             Message::PlayOrPause => self.play_or_pause(),
             Message::Pause => {}
             Message::Tick => {
-                self.playing &= self.player.next() && self.player.position() < self.player.len()
+                self.sheet.playing &=
+                    self.player.next() && self.player.position() < self.player.len()
             }
             Message::Speed(speed) => {
                 if SPEEDS.contains(&speed) {
-                    self.speed = speed;
+                    self.sheet.speed = speed;
                 }
             }
-            Message::Axis(by) => self.axis = by,
+            Message::Axis(by) => self.sheet.axis = by,
             Message::TurnAxis => {
-                self.axis = match self.axis {
+                self.sheet.axis = match self.sheet.axis {
                     By::Events => By::Time,
                     By::Time => By::Events,
                 }
             }
             Message::Switch(branch) => self.switch(branch),
             Message::Beside(branch) => {
-                self.beside = branch.filter(|&branch| branch < self.player.branches().len())
+                self.sheet.beside = branch.filter(|&branch| branch < self.player.branches().len())
             }
             Message::Rename(branch, name) => {
-                self.work += u64::from(self.player.rename(branch, name.trim()));
+                self.sheet.work += u64::from(self.player.rename(branch, name.trim()));
             }
             Message::Undo => self.undo(),
             Message::Redo => drop(self.player.redo()),
             Message::Edit(cell, text) => self.edit(cell, text),
             Message::Run(cell) => {
-                self.work += 1;
+                self.sheet.work += 1;
                 self.run_cell(cell);
             }
             Message::Stop(cell) => self.stop_cell(cell),
@@ -264,63 +265,63 @@ impl<W: World> State<W> {
             Message::Fix(cell, command, lines) => self.fix(cell, command, &lines),
             Message::Took(cell, ms) => {
                 if !matches!(self.status(cell), Status::Running | Status::Queued) {
-                    self.cells[cell].took_ms = Some(ms);
+                    self.sheet.cells[cell].took_ms = Some(ms);
                 }
             }
-            Message::Whole(cell) => self.cells[cell].whole = !self.cells[cell].whole,
+            Message::Whole(cell) => self.sheet.cells[cell].whole = !self.sheet.cells[cell].whole,
             Message::Restore(cell) => self.restore(cell),
             Message::Unrestore(cell) => self.unrestore(cell),
             Message::Add(after) => self.add_cell(after),
             Message::Remove(cell) => self.remove_cell(cell),
             Message::Answer(id, answer) => self.answer(id, answer),
             Message::Forget(id) => {
-                self.work += 1;
-                self.predictions.remove(&id);
+                self.sheet.work += 1;
+                self.sheet.predictions.remove(&id);
             }
-            Message::Pointing(id) => self.pointing = id,
+            Message::Pointing(id) => self.sheet.pointing = id,
             Message::Hint(id) => self.hint(&id),
             Message::WorkOn(id) => {
-                self.working = None;
+                self.sheet.working = None;
                 self.work_on(&id);
             }
             Message::BackToLesson => self.back_to_lesson(),
-            Message::WasDone => self.was_done(),
-            Message::Before(notebook) => self.before = Some(notebook),
+            Message::WasDone => self.sheet.was_done(),
+            Message::Before(notebook) => self.sheet.before = Some(notebook),
             Message::BringBack => self.bring_back(),
             Message::EditAttempt(id, text) => {
                 self.work_on(&id);
-                self.work += 1;
-                if let Some(attempt) = self.attempts.get_mut(&id) {
+                self.sheet.work += 1;
+                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
                     attempt.failure = None;
                     attempt.text = text;
                 }
             }
             Message::Try(id) => {
-                self.work += 1;
+                self.sheet.work += 1;
                 self.try_challenge(&id);
             }
             Message::Judging(id, lines) => self.judging(&id, lines),
             Message::Judged(id, lines) => {
-                self.work += 1;
+                self.sheet.work += 1;
                 self.judged_program(&id, &lines);
             }
             Message::Wrong(id, line, column, message) => {
                 self.wrong_program(&id, line, column, message)
             }
             Message::Dismissed(id) => {
-                if let Some(attempt) = self.attempts.get_mut(&id) {
+                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
                     attempt.stopped = attempt.judging.take().is_some();
                 }
             }
             Message::RestoreAttempt(id) => {
-                self.work += 1;
-                if let Some(attempt) = self.attempts.get_mut(&id) {
+                self.sheet.work += 1;
+                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
                     attempt.failure = None;
                     attempt.text.clone_from(&attempt.start);
                 }
             }
             Message::Compare(id) => {
-                if let Some(attempt) = self.attempts.get_mut(&id) {
+                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
                     attempt.compared = !attempt.compared;
                 }
             }
@@ -328,28 +329,28 @@ impl<W: World> State<W> {
             Message::Keep(notebook) => self.keep(&notebook),
             Message::TakeNew(notebook) => self.take_new(&notebook),
             Message::Kept(notebook) => self.hear_of(&notebook),
-            Message::Ask(question) => self.question = Some(question),
+            Message::Ask(question) => self.sheet.question = Some(question),
             Message::Stay => self.stay(),
             Message::Replay(notebook) => {
-                self.question = None;
+                self.sheet.question = None;
                 self.take_run(&notebook);
             }
             Message::StartOver => self.start_over(),
             Message::OpenLink(link) => self.open_link(&link),
             Message::OpenRun(run) => self.open_run(&run),
             Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
-            Message::Seen => self.seen = true,
-            Message::Notice(notice) => self.notice = notice,
+            Message::Seen => self.sheet.seen = true,
+            Message::Notice(notice) => self.sheet.notice = notice,
             Message::Act(line) => self.act(&line),
             Message::Point(thing) => self.point(thing),
             Message::Trace => {
-                self.drawer = if self.drawer == Some(Drawer::Trace) {
+                self.sheet.drawer = if self.sheet.drawer == Some(Drawer::Trace) {
                     None
                 } else {
                     Some(Drawer::Trace)
                 };
             }
-            Message::Close => self.drawer = None,
+            Message::Close => self.sheet.drawer = None,
         }
         self.note_reached();
         if !is_move {
@@ -358,21 +359,21 @@ impl<W: World> State<W> {
     }
 
     fn play_or_pause(&mut self) {
-        if self.playing {
-            self.playing = false;
+        if self.sheet.playing {
+            self.sheet.playing = false;
             return;
         }
         if self.player.position() == self.player.len() {
             self.player.seek(0);
         }
-        self.playing = !self.player.is_empty();
+        self.sheet.playing = !self.player.is_empty();
     }
 
     /// An action of the learner's own: no cell's, so that it stays where cells are run again.
     fn act(&mut self, line: &str) {
         // A stage writes no line that cannot be read; what its world refuses is in the log.
         if let Ok(command) = line.parse() {
-            self.work += 1;
+            self.sheet.work += 1;
             self.player.act(command);
         }
     }
@@ -381,8 +382,8 @@ impl<W: World> State<W> {
         if branch < self.player.branches().len() {
             let was = self.player.current();
             self.player.switch(branch);
-            if self.beside == Some(branch) {
-                self.beside = Some(was);
+            if self.sheet.beside == Some(branch) {
+                self.sheet.beside = Some(was);
             }
         }
     }
@@ -391,13 +392,13 @@ impl<W: World> State<W> {
         self.player.undo();
         // An undone fork is gone.
         let branches = self.player.branches().len();
-        self.beside = self.beside.filter(|&branch| branch < branches);
-        self.work += 1;
+        self.sheet.beside = self.sheet.beside.filter(|&branch| branch < branches);
+        self.sheet.work += 1;
     }
 
     fn edit(&mut self, cell: usize, text: String) {
-        self.work += 1;
-        let state = &mut self.cells[cell];
+        self.sheet.work += 1;
+        let state = &mut self.sheet.cells[cell];
         state.failure = None;
         state.replaced = None;
         state.stopped = false;
@@ -405,7 +406,7 @@ impl<W: World> State<W> {
     }
 
     fn fix(&mut self, cell: usize, command: usize, lines: &str) {
-        let mut text = self.cells[cell].text.clone();
+        let mut text = self.sheet.cells[cell].text.clone();
         if let Some(range) = W::commands(&text).get(command).cloned() {
             text.replace_range(range, lines);
             self.edit(cell, text);
@@ -414,9 +415,9 @@ impl<W: World> State<W> {
     }
 
     fn restore(&mut self, cell: usize) {
-        if let Origin::Lesson { input, .. } = self.cells[cell].origin.clone() {
-            self.work += 1;
-            let state = &mut self.cells[cell];
+        if let Origin::Lesson { input, .. } = self.sheet.cells[cell].origin.clone() {
+            self.sheet.work += 1;
+            let state = &mut self.sheet.cells[cell];
             state.failure = None;
             state.stopped = false;
             state.replaced = Some(std::mem::replace(&mut state.text, input));
@@ -424,19 +425,19 @@ impl<W: World> State<W> {
     }
 
     fn unrestore(&mut self, cell: usize) {
-        if let Some(text) = self.cells[cell].replaced.take() {
-            self.work += 1;
-            self.cells[cell].stopped = false;
-            self.cells[cell].text = text;
+        if let Some(text) = self.sheet.cells[cell].replaced.take() {
+            self.sheet.work += 1;
+            self.sheet.cells[cell].stopped = false;
+            self.sheet.cells[cell].text = text;
         }
     }
 
     fn add_cell(&mut self, after: usize) {
-        self.work += 1;
+        self.sheet.work += 1;
         // A cell that was removed has left its step in the run: the new one must not take that for its own.
         let is_taken = |id: &str| {
             let branches = self.player.branches();
-            self.cells.iter().any(|cell| cell.id == id)
+            self.sheet.cells.iter().any(|cell| cell.id == id)
                 || branches
                     .iter()
                     .any(|branch| branch.step_named(id).is_some())
@@ -446,19 +447,19 @@ impl<W: World> State<W> {
             .find(|id| !is_taken(id))
             .expect("there are more numbers than cells");
         let origin = Origin::Learner {
-            after: self.cells[after].id.clone(),
+            after: self.sheet.cells[after].id.clone(),
         };
         let mut cell = CellState::new(id, String::new(), origin);
         cell.fresh = true;
-        self.cells.insert(after + 1, cell);
+        self.sheet.cells.insert(after + 1, cell);
     }
 
     fn remove_cell(&mut self, cell: usize) {
-        if let Origin::Learner { after } = self.cells[cell].origin.clone() {
+        if let Origin::Learner { after } = self.sheet.cells[cell].origin.clone() {
             self.stop_cell(cell);
-            self.work += 1;
-            let gone = self.cells.remove(cell);
-            for other in &mut self.cells {
+            self.sheet.work += 1;
+            let gone = self.sheet.cells.remove(cell);
+            for other in &mut self.sheet.cells {
                 if other.origin
                     == (Origin::Learner {
                         after: gone.id.clone(),
@@ -474,9 +475,9 @@ impl<W: World> State<W> {
 
     /// A prediction that waits takes the thing as its answer; otherwise the inspector explains it.
     fn point(&mut self, thing: String) {
-        match self.pointing.take() {
+        match self.sheet.pointing.take() {
             Some(id) => self.answer(id, thing),
-            None => self.drawer = Some(Drawer::Why(thing)),
+            None => self.sheet.drawer = Some(Drawer::Why(thing)),
         }
     }
 }

@@ -10,9 +10,9 @@ impl<W: World> State<W> {
         let Some(id) = self.question_ahead() else {
             return false;
         };
-        self.asked.push(id.clone());
-        self.asking = Some(id);
-        self.playing = false;
+        self.sheet.asked.push(id.clone());
+        self.sheet.asking = Some(id);
+        self.sheet.playing = false;
         true
     }
 
@@ -24,25 +24,29 @@ impl<W: World> State<W> {
             return None;
         }
         let mut is_open = false;
-        self.lesson.blocks.iter().find_map(|block| match block {
-            Block::Predict(predict) => {
-                is_open |= self.predictions.get(&predict.id).is_none();
-                None
-            }
-            Block::Cell(cell) => {
-                let asked = std::mem::take(&mut is_open);
-                let start = branch.step_range(branch.step_named(&cell.id)?).start;
-                (asked && start >= self.player.position()).then_some(start)
-            }
-            _ => None,
-        })
+        self.sheet
+            .lesson
+            .blocks
+            .iter()
+            .find_map(|block| match block {
+                Block::Predict(predict) => {
+                    is_open |= self.sheet.predictions.get(&predict.id).is_none();
+                    None
+                }
+                Block::Cell(cell) => {
+                    let asked = std::mem::take(&mut is_open);
+                    let start = branch.step_range(branch.step_named(&cell.id)?).start;
+                    (asked && start >= self.player.position()).then_some(start)
+                }
+                _ => None,
+            })
     }
 
     /// The open prediction between the place where the run stands and the cell that is next, unless it was asked already.
     fn question_ahead(&self) -> Option<String> {
         let (branch, position) = (self.player.branch(), self.player.position());
         let mut open = self.open_here().filter(|_| position < branch.len());
-        open.find(|predict| !self.asked.contains(&predict.id))
+        open.find(|predict| !self.sheet.asked.contains(&predict.id))
             .map(|predict| predict.id.clone())
     }
 
@@ -50,7 +54,7 @@ impl<W: World> State<W> {
     #[must_use]
     pub fn looks_at(&self) -> Option<(String, String)> {
         let mut open = self.open_here();
-        let predict = open.find(|predict| match &self.asking {
+        let predict = open.find(|predict| match &self.sheet.asking {
             Some(asking) => predict.id == *asking,
             None => true,
         })?;
@@ -65,7 +69,7 @@ impl<W: World> State<W> {
     /// The open predictions between the place where the run stands and the cell that is next, or the end.
     fn open_here(&self) -> impl Iterator<Item = &Predict> {
         let (branch, position) = (self.player.branch(), self.player.position());
-        let blocks = &self.lesson.blocks;
+        let blocks = &self.sheet.lesson.blocks;
         let cell = |block: &Block| matches!(block, Block::Cell(_));
         let next = branch.steps().iter().find(|step| step.start == position);
         let end = match next {
@@ -77,7 +81,9 @@ impl<W: World> State<W> {
         let end = end.unwrap_or(0);
         let start = blocks[..end].iter().rposition(cell).map_or(0, |at| at + 1);
         blocks[start..end].iter().filter_map(|block| match block {
-            Block::Predict(predict) if self.predictions.get(&predict.id).is_none() => Some(predict),
+            Block::Predict(predict) if self.sheet.predictions.get(&predict.id).is_none() => {
+                Some(predict)
+            }
             _ => None,
         })
     }

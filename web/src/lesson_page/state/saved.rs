@@ -60,16 +60,10 @@ pub enum Question {
 }
 
 impl<W: World> State<W> {
-    /// Whether what is done here is kept. A run that was not played again is kept as it was, with the texts as they are.
-    #[must_use]
-    pub fn is_kept(&self) -> bool {
-        matches!(self.question, None | Some(Question::Unplayed(_)))
-    }
-
     /// The notebook as a file.
     #[must_use]
     pub fn markdown(&self) -> String {
-        self.notebook().to_markdown(&self.lesson)
+        self.notebook().to_markdown(&self.sheet.lesson)
     }
 
     /// All that the learner did, for storage and files.
@@ -77,22 +71,24 @@ impl<W: World> State<W> {
     pub fn notebook(&self) -> Notebook {
         let (branches, branch, position) = self.saved_run();
         Notebook {
-            lesson: self.lesson.id.clone(),
-            version: self.lesson.version.clone(),
-            cells: (0..self.cells.len())
+            lesson: self.sheet.lesson.id.clone(),
+            version: self.sheet.lesson.version.clone(),
+            cells: (0..self.sheet.cells.len())
                 .filter_map(|cell| self.saved_cell(cell))
                 .chain(self.saved_programs())
                 .collect(),
             answers: self
+                .sheet
                 .predictions
                 .iter()
                 .map(|(id, prediction)| SavedAnswer {
                     id: id.to_string(),
                     answer: prediction.answer.clone(),
                 })
-                .chain(self.homeless.iter().cloned())
+                .chain(self.sheet.homeless.iter().cloned())
                 .collect(),
             attempts: self
+                .sheet
                 .attempts
                 .iter()
                 .filter(|(id, attempt)| attempt.is_touched() && self.challenge(id).is_some())
@@ -108,7 +104,7 @@ impl<W: World> State<W> {
             branches,
             branch,
             position,
-            reached: self.ever.clone(),
+            reached: self.sheet.ever.clone(),
         }
     }
 
@@ -121,7 +117,7 @@ impl<W: World> State<W> {
         let player = &self.player;
         let only_script = player.branches().len() == 1
             && player.len() == self.script.len()
-            && player.start() == W::new(self.lesson.seed);
+            && player.start() == W::new(self.sheet.lesson.seed);
         let branches = match only_script {
             true => Vec::new(),
             false => player.save(),
@@ -131,7 +127,7 @@ impl<W: World> State<W> {
 
     /// Opened work whose run is still to be played.
     fn unplayed(&self) -> Option<&Rc<Notebook>> {
-        match (&self.errand, &self.question) {
+        match (&self.errand, &self.sheet.question) {
             (Some(errand), _) => match &errand.task {
                 Task::Work(work) => Some(work),
                 _ => None,
@@ -143,10 +139,10 @@ impl<W: World> State<W> {
 
     /// Programs that are no challenges, if they differ from the lesson's.
     fn saved_programs(&self) -> impl Iterator<Item = SavedCell> + '_ {
-        let edited = self
-            .attempts
-            .iter()
-            .filter(|(id, attempt)| attempt.text != attempt.start && self.challenge(id).is_none());
+        let edited =
+            self.sheet.attempts.iter().filter(|(id, attempt)| {
+                attempt.text != attempt.start && self.challenge(id).is_none()
+            });
         edited.map(|(id, attempt)| SavedCell {
             id: id.to_string(),
             text: ended(&attempt.text),
@@ -156,12 +152,12 @@ impl<W: World> State<W> {
 
     /// A cell, if it differs from the lesson's.
     fn saved_cell(&self, cell: usize) -> Option<SavedCell> {
-        let state = &self.cells[cell];
+        let state = &self.sheet.cells[cell];
         let added_after = match &state.origin {
             Origin::Lesson { .. } if state.is_original() => return None,
             Origin::Lesson { .. } => None,
             Origin::Learner { .. } => {
-                let before = self.cells[..cell].iter().rev();
+                let before = self.sheet.cells[..cell].iter().rev();
                 let lessons = before.filter(|cell| matches!(cell.origin, Origin::Lesson { .. }));
                 Some(
                     lessons
@@ -191,18 +187,18 @@ impl<W: World> State<W> {
 
     /// Opens a notebook of this lesson, or says why not.
     pub(super) fn open(&mut self, notebook: &Rc<Notebook>) {
-        match notebook.fit(&self.lesson) {
-            Fit::Other => self.notice = Some(Notice::OtherLesson(notebook.lesson.clone())),
-            Fit::Updated => self.question = Some(Question::Updated(notebook.clone())),
+        match notebook.fit(&self.sheet.lesson) {
+            Fit::Other => self.sheet.notice = Some(Notice::OtherLesson(notebook.lesson.clone())),
+            Fit::Updated => self.sheet.question = Some(Question::Updated(notebook.clone())),
             Fit::Same => {
-                self.question = None;
-                let before = (self.work > 0).then(|| self.notebook());
-                self.work += 1;
+                self.sheet.question = None;
+                let before = (self.sheet.work > 0).then(|| self.notebook());
+                self.sheet.work += 1;
                 self.take_texts(notebook);
                 self.take_run(notebook);
                 let before = before.filter(|before| !before.is_same_work(notebook));
                 let before = before.map(Rc::new);
-                match &mut self.notice {
+                match &mut self.sheet.notice {
                     Some(Notice::BadRun(_, there)) => *there = before,
                     notice => *notice = notice.take().or(before.map(Notice::Replaced)),
                 }
@@ -212,42 +208,47 @@ impl<W: World> State<W> {
 
     /// Work on an older lesson gives way to the lesson as it is now. It stays at hand until something else is done.
     pub(super) fn take_new(&mut self, notebook: &Rc<Notebook>) {
-        self.question = None;
-        self.work += 1;
-        self.notice = Some(Notice::StartedOver(notebook.clone()));
+        self.sheet.question = None;
+        self.sheet.work += 1;
+        self.sheet.notice = Some(Notice::StartedOver(notebook.clone()));
     }
 
     /// Another tab has kept this. Who goes on here would overwrite it, so that is asked first.
     pub(super) fn hear_of(&mut self, notebook: &Rc<Notebook>) {
         if !self.notebook().is_same_work(notebook) {
-            self.question = Some(Question::Elsewhere(notebook.clone()));
-        } else if let Some(Question::Elsewhere(_)) = self.question {
-            self.question = None;
+            self.sheet.question = Some(Question::Elsewhere(notebook.clone()));
+        } else if let Some(Question::Elsewhere(_)) = self.sheet.question {
+            self.sheet.question = None;
         }
     }
 
     /// What is here stays, and is kept from now on.
     pub(super) fn stay(&mut self) {
-        self.work += u64::from(self.question.take().is_some());
+        self.sheet.work += u64::from(self.sheet.question.take().is_some());
     }
 
     /// Opens what still has a place in the lesson as it is now, and the run as it was.
     pub(super) fn keep(&mut self, notebook: &Rc<Notebook>) {
-        self.question = None;
+        self.sheet.question = None;
         self.take_texts(notebook);
         self.take_run(notebook);
-        self.work += 1;
+        self.sheet.work += 1;
     }
 
     fn take_texts(&mut self, notebook: &Notebook) {
-        let mut fresh = Self::new(self.lesson.clone(), self.script.clone());
+        let mut fresh = Self::new(self.sheet.lesson.clone(), self.script.clone());
         for saved in &notebook.cells {
             let text = saved.text.trim_end_matches('\n').to_string();
             match &saved.added_after {
                 None => {
-                    if let Some(cell) = fresh.cells.iter_mut().find(|cell| cell.id == saved.id) {
+                    if let Some(cell) = fresh
+                        .sheet
+                        .cells
+                        .iter_mut()
+                        .find(|cell| cell.id == saved.id)
+                    {
                         cell.text = text;
-                    } else if let Some(program) = fresh.attempts.get_mut(&saved.id) {
+                    } else if let Some(program) = fresh.sheet.attempts.get_mut(&saved.id) {
                         program.text = text;
                     } else {
                         fresh.take_in(&saved.id, text);
@@ -256,18 +257,20 @@ impl<W: World> State<W> {
                 Some(after) => {
                     // Behind the cell it stood behind, and those already added there; at the end if that one is gone.
                     let at = fresh
+                        .sheet
                         .cells
                         .iter()
                         .position(|cell| cell.id == *after)
-                        .unwrap_or(fresh.cells.len() - 1);
-                    let own = fresh.cells[at + 1..]
+                        .unwrap_or(fresh.sheet.cells.len() - 1);
+                    let own = fresh.sheet.cells[at + 1..]
                         .iter()
                         .take_while(|cell| matches!(cell.origin, Origin::Learner { .. }))
                         .count();
                     let origin = Origin::Learner {
-                        after: fresh.cells[at + own].id.clone(),
+                        after: fresh.sheet.cells[at + own].id.clone(),
                     };
                     fresh
+                        .sheet
                         .cells
                         .insert(at + own + 1, CellState::new(saved.id.clone(), text, origin));
                 }
@@ -276,44 +279,44 @@ impl<W: World> State<W> {
         for saved in &notebook.answers {
             match fresh.is_asked(saved) {
                 true => fresh.answer(saved.id.clone(), saved.answer.clone()),
-                false => fresh.homeless.push(saved.clone()),
+                false => fresh.sheet.homeless.push(saved.clone()),
             }
         }
         for saved in &notebook.attempts {
-            if let Some(attempt) = fresh.attempts.get_mut(&saved.id) {
+            if let Some(attempt) = fresh.sheet.attempts.get_mut(&saved.id) {
                 attempt.text = saved.text.trim_end_matches('\n').to_string();
                 attempt.hints = saved.hints;
                 attempt.tries = saved.tries;
                 attempt.solved = saved.solved;
                 // Of another version of the lesson, the conditions may be others.
-                let same = notebook.version == fresh.lesson.version;
+                let same = notebook.version == fresh.sheet.lesson.version;
                 attempt.outcome = saved.last.as_ref().filter(|_| same).map(outcome);
             } else if !saved.text.trim().is_empty() {
                 fresh.take_in(&saved.id, saved.text.trim_end_matches('\n').to_string());
             }
         }
-        fresh.ever.clone_from(&notebook.reached);
+        fresh.sheet.ever.clone_from(&notebook.reached);
         // What was done here before stays done.
-        let here = self.ever.iter();
+        let here = self.sheet.ever.iter();
         let more: Vec<_> = here.filter(|id| !notebook.reached.contains(id)).collect();
-        fresh.ever.extend(more.into_iter().cloned());
-        fresh.work = self.work;
-        fresh.question = self.question.take();
-        fresh.before = self.before.take();
+        fresh.sheet.ever.extend(more.into_iter().cloned());
+        fresh.sheet.work = self.sheet.work;
+        fresh.sheet.question = self.sheet.question.take();
+        fresh.sheet.before = self.sheet.before.take();
         *self = fresh;
     }
 
     /// A text whose block is no more stands in a cell of the learner's own, at the end.
     fn take_in(&mut self, id: &str, text: String) {
-        let after = self.cells.last().map(|cell| cell.id.clone());
+        let after = self.sheet.cells.last().map(|cell| cell.id.clone());
         let after = after.unwrap_or_default();
         let cell = CellState::new(id.to_string(), text, Origin::Learner { after });
-        self.cells.push(cell);
+        self.sheet.cells.push(cell);
     }
 
     /// Whether the lesson has the question of an answer, and among its choices the one that was made.
     fn is_asked(&self, saved: &SavedAnswer) -> bool {
-        match self.lesson.block(&saved.id) {
+        match self.sheet.lesson.block(&saved.id) {
             Some(Block::Predict(predict)) => match &predict.answer {
                 Answer::Choice { choices, .. } => choices
                     .iter()
@@ -326,21 +329,21 @@ impl<W: World> State<W> {
 
     /// Plays the run of a notebook whose texts were taken.
     pub(super) fn take_run(&mut self, notebook: &Rc<Notebook>) {
-        self.notice = None;
+        self.sheet.notice = None;
         if notebook.branches.is_empty() {
             self.stand_as_saved(notebook);
             return;
         }
-        match Rehearsal::of_kept(notebook.start(self.lesson.seed), &notebook.branches) {
+        match Rehearsal::of_kept(notebook.start(self.sheet.lesson.seed), &notebook.branches) {
             Ok(kept) => {
                 let stood = notebook.position;
-                self.missing = stood - kept.position(notebook.branch, stood);
+                self.sheet.missing = stood - kept.position(notebook.branch, stood);
                 let left_out = kept.left_out.into_iter();
-                self.changed = left_out.map(Changed::left_out).collect();
+                self.sheet.changed = left_out.map(Changed::left_out).collect();
                 let task = Task::Work(notebook.clone());
                 self.set_out(task, Going::Saved(Box::new(kept.rehearsal)));
             }
-            Err(error) => self.notice = Some(Notice::BadRun(error, None)),
+            Err(error) => self.sheet.notice = Some(Notice::BadRun(error, None)),
         }
     }
 
@@ -349,9 +352,9 @@ impl<W: World> State<W> {
         if notebook.branch < self.player.branches().len() {
             self.player.switch(notebook.branch);
         }
-        let position = notebook.position - self.missing;
+        let position = notebook.position - self.sheet.missing;
         self.player.seek(position.min(self.player.len()));
-        for cell in &mut self.cells {
+        for cell in &mut self.sheet.cells {
             let mut saved = notebook.cells.iter();
             cell.stopped = saved.any(|saved| saved.stopped && saved.id == cell.id);
         }
@@ -362,23 +365,27 @@ impl<W: World> State<W> {
     /// Puts everything back to how the lesson has it. The work stays at hand until something else is done.
     pub(super) fn start_over(&mut self) {
         let notebook = Rc::new(self.notebook());
-        let ever = std::mem::take(&mut self.ever);
+        let ever = std::mem::take(&mut self.sheet.ever);
         // What would be written over still waits; what was to be played is in the notebook.
-        let question = self.question.clone().filter(|_| !self.is_kept());
-        let work = self.work;
-        *self = Self::new(self.lesson.clone(), self.script.clone());
-        self.work = work + 1;
-        self.question = question;
-        self.ever = ever;
-        self.before = Some(notebook);
+        let question = self
+            .sheet
+            .question
+            .clone()
+            .filter(|_| !self.sheet.is_kept());
+        let work = self.sheet.work;
+        *self = Self::new(self.sheet.lesson.clone(), self.script.clone());
+        self.sheet.work = work + 1;
+        self.sheet.question = question;
+        self.sheet.ever = ever;
+        self.sheet.before = Some(notebook);
     }
 
     /// The work that was here before one started over.
     pub(super) fn bring_back(&mut self) {
-        let Some(notebook) = self.before.take() else {
+        let Some(notebook) = self.sheet.before.take() else {
             return;
         };
-        match notebook.fit(&self.lesson) {
+        match notebook.fit(&self.sheet.lesson) {
             Fit::Updated => self.keep(&notebook),
             _ => self.open(&notebook),
         }
@@ -394,9 +401,11 @@ impl<W: World> State<W> {
         let mut commands: Vec<W::Command> = link.read::<W>().into_iter().flatten().collect();
         match link.commands::<W>() {
             Err(error) if commands.is_empty() || link.world != W::NAME => {
-                self.notice = Some(Notice::BadLink(error))
+                self.sheet.notice = Some(Notice::BadLink(error))
             }
-            _ if link.seed != self.lesson.seed => self.notice = Some(Notice::OtherSeed(link.seed)),
+            _ if link.seed != self.sheet.lesson.seed => {
+                self.sheet.notice = Some(Notice::OtherSeed(link.seed))
+            }
             _ if link.start::<W>() != self.player.start() => self.open_apart(link, &commands),
             _ => {
                 // One who reloads the page has the run already, on a branch of its own.
@@ -442,7 +451,7 @@ impl<W: World> State<W> {
                 let task = Task::Link(link.clone());
                 self.set_out(task, Going::Saved(Box::new(kept.rehearsal)));
             }
-            Err(error) => self.notice = Some(Notice::BadRun(error, None)),
+            Err(error) => self.sheet.notice = Some(Notice::BadRun(error, None)),
         }
     }
 
@@ -452,17 +461,17 @@ impl<W: World> State<W> {
         if player.start() != self.player.start() {
             let commands: Vec<W::Command> = link.read::<W>().into_iter().flatten().collect();
             player.switch(holding(&player, &commands).unwrap_or(0));
-            if self.work > 0 {
-                self.before = Some(Rc::new(self.notebook()));
+            if self.sheet.work > 0 {
+                self.sheet.before = Some(Rc::new(self.notebook()));
             }
         }
         self.player = player;
-        self.work += 1;
+        self.sheet.work += 1;
         let position = self.compare_link(link);
-        self.seen = false;
+        self.sheet.seen = false;
         self.player.seek(position.min(self.player.len()));
         self.note_reached();
-        self.notice = Some(Notice::Opened);
+        self.sheet.notice = Some(Notice::Opened);
     }
 }
 
@@ -530,7 +539,7 @@ impl<W: World> State<W> {
         let steps = match steps {
             Ok(steps) => steps,
             Err(error) => {
-                self.notice = Some(Notice::BadLink(error));
+                self.sheet.notice = Some(Notice::BadLink(error));
                 return;
             }
         };
@@ -561,13 +570,13 @@ impl<W: World> State<W> {
         let was = self.player.current();
         let count = self.player.branches().len();
         self.player = player;
-        self.work += 1;
+        self.sheet.work += 1;
         if self.player.branches().len() > count {
             // A name that is taken stays with the branch that has it; ours keeps the one it was given.
             self.player.rename(count, &run.name);
         }
         self.player.seek(run.position.min(self.player.len()));
-        self.beside = Some(was).filter(|&was| run.beside && was != self.player.current());
+        self.sheet.beside = Some(was).filter(|&was| run.beside && was != self.player.current());
     }
 }
 

@@ -80,7 +80,7 @@ fn after(messages: impl IntoIterator<Item = Message>) -> State<ShuffleWorld> {
 }
 
 fn statuses(state: &State<ShuffleWorld>) -> Vec<Status> {
-    (0..state.cells.len())
+    (0..state.sheet.cells.len())
         .map(|cell| state.status(cell))
         .collect()
 }
@@ -217,7 +217,7 @@ fn a_text_that_cannot_be_read_is_told_with_its_place_and_changes_nothing() {
         Message::Run(1),
     ]);
     assert_eq!(state.status(1), Status::Failed);
-    let failure = state.cells[1].failure.clone().unwrap();
+    let failure = state.sheet.cells[1].failure.clone().unwrap();
     assert_eq!(
         (
             failure.span,
@@ -249,22 +249,22 @@ fn a_refused_command_shows_why_and_its_fix_replaces_the_line() {
     };
     let fix = refusal.fix.clone().unwrap();
     state.update(Message::Fix(1, 1, fix));
-    assert_eq!(state.cells[1].text, "draw\ntrial\nswap 0 1");
+    assert_eq!(state.sheet.cells[1].text, "draw\ntrial\nswap 0 1");
     assert_eq!(state.status(1), Status::Done);
 }
 
 #[test]
 fn restoring_the_original_can_be_taken_back() {
     let mut state = after([Message::Edit(0, "new 5".into()), Message::Restore(0)]);
-    assert!(state.cells[0].is_original());
+    assert!(state.sheet.cells[0].is_original());
     state.update(Message::Unrestore(0));
-    assert_eq!(state.cells[0].text, "new 5");
+    assert_eq!(state.sheet.cells[0].text, "new 5");
 }
 
 #[test]
 fn a_cell_of_the_learners_own_runs_where_it_stands() {
     let mut state = after([Message::Run(2), Message::Add(0)]);
-    assert_eq!(state.cells[1].id, "mine-1");
+    assert_eq!(state.sheet.cells[1].id, "mine-1");
     state.update(Message::Edit(1, "swap 0 3".into()));
     state.update(Message::Run(1));
     assert_eq!(state.player.world().order(), [3, 0, 2, 1]);
@@ -273,7 +273,7 @@ fn a_cell_of_the_learners_own_runs_where_it_stands() {
         [Status::Done, Status::InputsChanged, Status::InputsChanged]
     );
     state.update(Message::Remove(1));
-    assert_eq!(state.cells.len(), 3);
+    assert_eq!(state.sheet.cells.len(), 3);
     state.update(Message::Run(1));
     assert_eq!(
         state.player.world().order(),
@@ -302,9 +302,9 @@ fn what_the_stage_does_is_in_the_log_and_can_be_undone() {
     );
     state.update(Message::Undo);
     assert_eq!((state.player.current(), state.player.position()), (0, here));
-    let work = state.work;
+    let work = state.sheet.work;
     state.update(Message::Act("no line".to_string()));
-    assert_eq!((state.work, state.player.position()), (work, here));
+    assert_eq!((state.sheet.work, state.player.position()), (work, here));
 }
 
 #[test]
@@ -317,27 +317,40 @@ fn undo_takes_back_a_fork_and_whatever_looked_at_it() {
     ]);
     assert_eq!(state.difference(), Some(2));
     state.update(Message::Undo);
-    assert_eq!((state.player.branches().len(), state.beside), (1, None));
+    assert_eq!(
+        (state.player.branches().len(), state.sheet.beside),
+        (1, None)
+    );
 }
 
 #[test]
 fn a_prediction_is_judged_once_and_can_be_asked_again() {
-    let right =
-        |text: &str| after([Message::Answer("p".into(), text.into())]).predictions["p"].right;
+    let right = |text: &str| {
+        after([Message::Answer("p".into(), text.into())])
+            .sheet
+            .predictions["p"]
+            .right
+    };
     assert!(
         right("0.25") && right("0.26") && right("24 %") && right("1/4"),
         "the tolerance is inclusive"
     );
     assert!(!right("0.262"));
     let no_number = after([Message::Answer("p".into(), "a quarter".into())]);
-    assert!(no_number.predictions.is_empty(), "no number is no answer");
+    assert!(
+        no_number.sheet.predictions.is_empty(),
+        "no number is no answer"
+    );
     let mut state = after([
         Message::Answer("p".into(), "0.5".into()),
         Message::Answer("p".into(), "0.25".into()),
     ]);
-    assert!(!state.predictions["p"].right, "the first answer stands");
+    assert!(
+        !state.sheet.predictions["p"].right,
+        "the first answer stands"
+    );
     state.update(Message::Forget("p".into()));
-    assert!(state.predictions.is_empty());
+    assert!(state.sheet.predictions.is_empty());
 }
 
 #[test]
@@ -346,13 +359,13 @@ fn a_challenge_is_tried_on_a_branch_of_its_own_and_counts_hints() {
         Message::EditAttempt("g".into(), "swap 1 2".into()),
         Message::Try("g".into()),
     ]);
-    assert!(!state.attempts["g"].solved);
-    let outcome = state.attempts["g"].outcome.as_ref().unwrap();
+    assert!(!state.sheet.attempts["g"].solved);
+    let outcome = state.sheet.attempts["g"].outcome.as_ref().unwrap();
     assert!(!outcome.verdict.as_ref().unwrap().findings[0].holds);
     state.update(Message::Hint("g".into()));
     state.update(Message::EditAttempt("g".into(), "swap 0 3".into()));
     state.update(Message::Try("g".into()));
-    let attempt = &state.attempts["g"];
+    let attempt = &state.sheet.attempts["g"];
     assert_eq!(
         (
             attempt.solved,
@@ -372,7 +385,7 @@ fn a_challenge_is_tried_on_a_branch_of_its_own_and_counts_hints() {
         5,
         "the lesson's own run is untouched"
     );
-    assert_eq!(state.progress(), (2, 5));
+    assert_eq!(state.sheet.progress(), (2, 5));
 }
 
 #[test]
@@ -382,7 +395,7 @@ fn a_challenge_that_would_keep_the_page_waiting_is_not_tried() {
         Message::EditAttempt("g".into(), text.into()),
         Message::Try("g".into()),
     ]);
-    let attempt = &state.attempts["g"];
+    let attempt = &state.sheet.attempts["g"];
     let failure = attempt.failure.as_ref().expect("it is refused");
     assert_eq!(&text[failure.span.clone()], "run 1000000");
     assert!(
@@ -397,22 +410,22 @@ fn a_challenge_that_would_keep_the_page_waiting_is_not_tried() {
 #[test]
 fn playing_goes_on_by_ticks_and_stops_at_the_end_or_when_someone_acts() {
     let mut state = after([Message::PlayOrPause]);
-    assert!(state.playing);
+    assert!(state.sheet.playing);
     state.update(Message::Tick);
-    assert!(state.playing && state.player.position() == 3);
+    assert!(state.sheet.playing && state.player.position() == 3);
     state.update(Message::Tick);
     state.update(Message::Tick);
-    assert!(!state.playing && state.player.position() == 5);
+    assert!(!state.sheet.playing && state.player.position() == 5);
     state.update(Message::PlayOrPause);
     assert!(
-        state.playing && state.player.position() == 0,
+        state.sheet.playing && state.player.position() == 0,
         "at the end it begins anew"
     );
     state.update(Message::Judging("g".into(), Vec::new()));
     state.update(Message::Kept(Rc::new(page().notebook())));
-    assert!(state.playing, "others may speak meanwhile");
+    assert!(state.sheet.playing, "others may speak meanwhile");
     state.update(Message::Back);
-    assert!(!state.playing);
+    assert!(!state.sheet.playing);
 }
 
 #[test]
@@ -430,7 +443,7 @@ fn messages_in_any_order_never_lose_the_lessons_own_run() {
         let mut next = |below: usize| balance::generator::splitmix64(&mut random) as usize % below;
         let mut state = page();
         for _ in 0..30 {
-            let cell = next(state.cells.len());
+            let cell = next(state.sheet.cells.len());
             let message = match next(14) {
                 0 => Message::Run(cell),
                 1 => Message::Edit(cell, texts[next(texts.len())].into()),
@@ -481,16 +494,16 @@ fn a_program_waits_for_its_judge_and_a_mistake_is_told_with_its_place() {
     );
     let mut state = read(&lesson);
     state.update(Message::Try("m".into()));
-    assert_eq!(state.attempts["m"].judging, Some(Vec::new()));
+    assert_eq!(state.sheet.attempts["m"].judging, Some(Vec::new()));
     state.update(Message::Wrong(
         "m".into(),
         2,
         6,
         "two positions are expected".into(),
     ));
-    let failure = state.attempts["m"].failure.clone().unwrap();
+    let failure = state.sheet.attempts["m"].failure.clone().unwrap();
     assert_eq!(
-        &state.attempts["m"].text[failure.span.start..failure.span.start + 1],
+        &state.sheet.attempts["m"].text[failure.span.start..failure.span.start + 1],
         "a",
         "{failure:?}"
     );
@@ -499,9 +512,9 @@ fn a_program_waits_for_its_judge_and_a_mistake_is_told_with_its_place() {
         "m".into(),
         vec!["n = 3: ..".into(), "verdict: unfair".into()],
     ));
-    assert!(!state.attempts["m"].solved && state.attempts["m"].judging.is_none());
+    assert!(!state.sheet.attempts["m"].solved && state.sheet.attempts["m"].judging.is_none());
     state.update(Message::Judged("m".into(), vec!["verdict: fair".into()]));
-    assert!(state.attempts["m"].solved);
+    assert!(state.sheet.attempts["m"].solved);
     assert_eq!(
         state.player.branches().len(),
         1,
@@ -525,7 +538,10 @@ fn a_run_with_one_line_changed_opens_beside_it_where_it_stands() {
         (page.player.current(), page.player.branch().name()),
         (1, "new 5")
     );
-    assert_eq!((page.player.position(), page.beside), (position, Some(0)));
+    assert_eq!(
+        (page.player.position(), page.sheet.beside),
+        (position, Some(0))
+    );
     assert_eq!(page.difference(), Some(0));
     let logs = [0, 1].map(|branch| page.player.branches()[branch].log());
     let rest = |log: &[Rc<lesson::Entry<ShuffleWorld>>]| {
@@ -554,7 +570,7 @@ fn a_run_opens_on_a_branch_of_its_own_beside_the_old_one_and_only_once() {
         (1, "five")
     );
     assert_eq!((page.player.position(), page.player.len()), (2, 3));
-    assert_eq!(page.beside, Some(0));
+    assert_eq!(page.sheet.beside, Some(0));
     assert_eq!(page.difference(), Some(0), "the line that was changed");
     assert_eq!(
         page.printed(1).len(),
@@ -565,7 +581,7 @@ fn a_run_opens_on_a_branch_of_its_own_beside_the_old_one_and_only_once() {
     page.update(Message::Switch(0));
     page.update(Message::OpenRun(Rc::new(run.clone())));
     assert_eq!(page.player.branches().len(), 2, "it was there already");
-    assert_eq!((page.player.current(), page.beside), (1, Some(0)));
+    assert_eq!((page.player.current(), page.sheet.beside), (1, Some(0)));
 
     let broken = Run {
         steps: vec![(String::new(), lines(&["new 5", "jump"]))],
@@ -574,7 +590,7 @@ fn a_run_opens_on_a_branch_of_its_own_beside_the_old_one_and_only_once() {
     page.update(Message::OpenRun(Rc::new(broken)));
     assert_eq!(page.player.branches().len(), 2);
     assert!(matches!(
-        &page.notice,
+        &page.sheet.notice,
         Some(Notice::BadLink(lesson::LinkError::NoCommand {
             line: 2,
             ..

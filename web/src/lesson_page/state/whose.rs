@@ -29,10 +29,15 @@ impl<W: World> State<W> {
     #[must_use]
     pub fn whose(&self) -> Whose {
         let (branch, position) = (self.player.branch(), self.player.position());
-        if let Some(id) = self.working.as_ref().filter(|id| self.is_at_start_of(id)) {
+        if let Some(id) = self
+            .sheet
+            .working
+            .as_ref()
+            .filter(|id| self.is_at_start_of(id))
+        {
             return Whose::Start(id.clone());
         }
-        let tried = self.attempts.iter().find_map(|(id, _)| {
+        let tried = self.sheet.attempts.iter().find_map(|(id, _)| {
             let number = branch.name().strip_prefix(id)?.strip_prefix(' ')?;
             number.parse::<usize>().ok().map(|_| id.to_string())
         });
@@ -64,14 +69,14 @@ impl<W: World> State<W> {
             Whose::Start(id) | Whose::Try(id) => self.end_before(&id),
             Whose::Lesson | Whose::Shared | Whose::Own(_) => self.left_at(),
         };
-        self.working = None;
+        self.sheet.working = None;
         self.player.switch(0);
         self.player.seek(at.min(self.player.len()));
     }
 
     /// Where the lesson's run stands after the last cell above a block.
     fn end_before(&self, id: &str) -> usize {
-        let blocks = self.lesson.blocks.iter();
+        let blocks = self.sheet.lesson.blocks.iter();
         let above = blocks.take_while(|block| block.id() != Some(id));
         let cells = above.filter_map(|block| match block {
             Block::Cell(Cell { id, .. }) => Some(id.as_str()),
@@ -90,14 +95,14 @@ impl<W: World> State<W> {
 
     /// Brings what a challenge begins with to the stage, as soon as one works on it. What its last try came to stays there.
     pub(super) fn work_on(&mut self, id: &str) {
-        let is_new = self.working.as_deref() != Some(id);
+        let is_new = self.sheet.working.as_deref() != Some(id);
         let Some(challenge) = self.challenge(id).filter(|_| is_new).cloned() else {
             return;
         };
         if self.errand.is_some() || matches!(challenge.work, Work::Program { .. }) {
             return;
         }
-        self.working = Some(id.to_string());
+        self.sheet.working = Some(id.to_string());
         if self.whose() != Whose::Try(id.to_string()) {
             let start = self.start_of(&challenge);
             self.player.switch(0);

@@ -60,10 +60,10 @@ fn a_link_of_an_earlier_release_shows_what_it_showed() {
         let mut state = page();
         assert_eq!(version(&state), NEW);
         link(&mut state, hash);
-        assert_eq!(state.notice, Some(Notice::Opened));
+        assert_eq!(state.sheet.notice, Some(Notice::Opened));
         assert_eq!(state.player.branches().len(), branches, "{hash}");
         assert_eq!(state.player.position(), position, "{hash}");
-        assert!(state.changed.is_empty() && state.before.is_none());
+        assert!(state.sheet.changed.is_empty() && state.sheet.before.is_none());
         assert_eq!(version(&state), OLD);
         // Kept and opened again it is the same, and so it is in a file.
         let file = state.markdown();

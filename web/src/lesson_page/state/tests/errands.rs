@@ -56,7 +56,7 @@ fn a_long_cell_runs_beside_the_page_and_ends_as_one_that_ran_at_once() {
     assert_eq!(state.player.branches().len(), 1, "the page stays as it is");
     finish(&mut state);
     assert_eq!(state.status(1), Status::Done);
-    assert_eq!(state.cells[1].took_ms, Some(1_200.0));
+    assert_eq!(state.sheet.cells[1].took_ms, Some(1_200.0));
 
     let mut at_once = page().player;
     let commands = lesson::parse_script::<ShuffleWorld>(&swaps(5_000));
@@ -91,14 +91,14 @@ fn a_short_cell_runs_at_once_and_so_does_one_that_was_played() {
 fn a_cell_that_is_stopped_keeps_what_was_done_and_goes_on_from_there() {
     let mut state = with_errand();
     advance(&state, 1_000);
-    let work = state.work;
+    let work = state.sheet.work;
     state.update(Message::Stop(1));
     assert_eq!(
         (state.status(1), state.player.current()),
         (Status::Stopped, 1)
     );
     assert_eq!((state.player.len(), state.done(1).len()), (1_002, 1_000));
-    assert!(state.work > work, "it is kept");
+    assert!(state.sheet.work > work, "it is kept");
     state.update(Message::Run(1));
     assert_eq!(state.status(1), Status::Running);
     finish(&mut state);
@@ -242,7 +242,7 @@ fn a_cell_that_is_taken_away_while_it_runs_is_stopped() {
     advance(&state, 10);
     state.update(Message::Remove(2));
     assert!(state.errand.is_none());
-    assert_eq!(state.cells.len(), 3);
+    assert_eq!(state.sheet.cells.len(), 3);
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn a_long_run_that_was_saved_is_played_beside_the_page_and_what_is_saved_stays_w
         page().player.len(),
         "as the lesson has it"
     );
-    assert_eq!(state.cells[1].text, before.cells[1].text);
+    assert_eq!(state.sheet.cells[1].text, before.sheet.cells[1].text);
     // One looks around and writes meanwhile.
     state.update(Message::Next);
     state.update(Message::Edit(2, "swap 0 1".into()));
@@ -286,7 +286,10 @@ fn a_saved_run_that_is_stopped_is_not_lost() {
         let mut state = after([Message::Open(saved.clone())]);
         advance(&state, 1_000);
         state.update(message);
-        assert_eq!(state.question, Some(Question::Unplayed(saved.clone())));
+        assert_eq!(
+            state.sheet.question,
+            Some(Question::Unplayed(saved.clone()))
+        );
         let mut lengths = state.player.branches().iter().map(|b| b.len());
         assert!(lengths.all(|length| length < 10), "nothing of it is taken");
         assert_eq!(state.notebook().branches, saved.branches);
@@ -294,7 +297,10 @@ fn a_saved_run_that_is_stopped_is_not_lost() {
         state.update(Message::Replay(saved.clone()));
         finish(&mut state);
         assert_eq!(state.notebook().branches, saved.branches);
-        assert_eq!((state.question, &*state.cells[2].text), (None, "swap 0 1"));
+        assert_eq!(
+            (state.sheet.question, &*state.sheet.cells[2].text),
+            (None, "swap 0 1")
+        );
     }
     let mut stays = after([Message::Open(saved.clone()), Message::Halt]);
     stays.update(Message::Notice(Some(Notice::Opened)));
@@ -302,7 +308,7 @@ fn a_saved_run_that_is_stopped_is_not_lost() {
     stays.update(Message::Stay);
     assert!(stays.notebook().branches.is_empty());
     let over = after([Message::Open(saved.clone()), Message::StartOver]);
-    let kept = over.before.clone().expect("it can be taken back");
+    let kept = over.sheet.before.clone().expect("it can be taken back");
     assert_eq!(kept.branches, saved.branches);
     assert!(over.notebook().branches.is_empty());
 }
@@ -317,19 +323,19 @@ fn a_long_link_is_played_beside_the_page_and_waits_for_saved_work() {
     let mut state = after([Message::OpenLink(long.clone())]);
     state.update(Message::Halt);
     assert_eq!(
-        state.notice,
+        state.sheet.notice,
         Some(Notice::Interrupted(Task::Link(long.clone())))
     );
     assert_eq!(state.notebook(), page().notebook());
     state.update(Message::OpenLink(long));
     finish(&mut state);
     assert_eq!((state.player.len(), state.player.position()), (5_000, 1));
-    assert_eq!(state.notice, Some(Notice::Opened));
+    assert_eq!(state.sheet.notice, Some(Notice::Opened));
 
     let saved = Rc::new(long_work().notebook());
     let mut state = after([Message::Open(saved), Message::OpenLink(link("swap+0+1"))]);
     finish(&mut state);
-    assert_eq!(state.notice, Some(Notice::Opened));
+    assert_eq!(state.sheet.notice, Some(Notice::Opened));
     let lengths: Vec<usize> = state.player.branches().iter().map(|b| b.len()).collect();
     assert_eq!(
         lengths,
@@ -340,7 +346,7 @@ fn a_long_link_is_played_beside_the_page_and_waits_for_saved_work() {
     // Refused where it was not: that is told, and the rest is there.
     let mut state = after([Message::OpenLink(link("swap+0+1*5000;swap+9+9"))]);
     finish(&mut state);
-    assert_eq!(state.notice, Some(Notice::Opened));
-    let told: Vec<usize> = state.changed.iter().map(|it| it.position).collect();
+    assert_eq!(state.sheet.notice, Some(Notice::Opened));
+    let told: Vec<usize> = state.sheet.changed.iter().map(|it| it.position).collect();
     assert_eq!((state.player.len(), told), (5_001, vec![5_001]));
 }

@@ -21,7 +21,7 @@ fn worked() -> State<ShuffleWorld> {
 fn work_saved_and_opened_again_is_the_same_work() {
     let state = worked();
     let notebook = state.notebook();
-    let file = notebook.to_markdown(&state.lesson);
+    let file = notebook.to_markdown(&state.sheet.lesson);
     let read = lesson::Notebook::parse(&file, "small.notebook.md").unwrap();
     let mut written = notebook.clone();
     for attempt in &mut written.attempts {
@@ -32,40 +32,43 @@ fn work_saved_and_opened_again_is_the_same_work() {
     assert_eq!(opened.notebook(), written);
     assert_eq!(opened.player.world(), state.player.world());
     assert_eq!(statuses(&opened)[0], Status::Done);
-    assert_eq!(opened.progress(), state.progress());
+    assert_eq!(opened.sheet.progress(), state.sheet.progress());
 }
 
 /// As the browser keeps it: JSON, with what the last try came to.
 #[test]
 fn the_last_verdict_is_there_after_a_reload() {
     let state = worked();
-    let outcome = state.attempts["g"].outcome.clone();
+    let outcome = state.sheet.attempts["g"].outcome.clone();
     assert!(outcome.as_ref().unwrap().verdict.is_some());
     let kept = serde_json::to_string(&state.notebook()).unwrap();
     let notebook: Rc<lesson::Notebook> = Rc::new(serde_json::from_str(&kept).unwrap());
     let opened = after([Message::Open(notebook.clone())]);
-    assert_eq!(opened.attempts["g"].outcome, outcome);
+    assert_eq!(opened.sheet.attempts["g"].outcome, outcome);
     // Kept before there was this entry, or for other conditions: the work is there, without the verdict.
     let old = kept.replace("\"last\"", "\"later\"");
     let old = Rc::new(serde_json::from_str(&old).unwrap());
-    assert_eq!(after([Message::Open(old)]).attempts["g"].outcome, None);
+    assert_eq!(
+        after([Message::Open(old)]).sheet.attempts["g"].outcome,
+        None
+    );
     let mut other = (*notebook).clone();
     other.version = "older".into();
     let kept = after([Message::Keep(Rc::new(other))]);
-    assert_eq!(kept.attempts["g"].outcome, None);
-    assert_eq!(kept.attempts["g"].tries, 1);
+    assert_eq!(kept.sheet.attempts["g"].outcome, None);
+    assert_eq!(kept.sheet.attempts["g"].tries, 1);
 }
 
 #[test]
 fn a_run_is_renamed_and_that_is_work_but_a_name_is_given_once() {
     let mut state = worked();
-    let before = state.work;
+    let before = state.sheet.work;
     state.update(Message::Rename(1, " mended ".into()));
     assert_eq!(state.player.branches()[1].name(), "mended");
-    assert_eq!(state.work, before + 1);
+    assert_eq!(state.sheet.work, before + 1);
     state.update(Message::Rename(0, "mended".into()));
     assert_eq!(
-        (state.player.branches()[0].name(), state.work),
+        (state.player.branches()[0].name(), state.sheet.work),
         ("main", before + 1)
     );
 }
@@ -77,9 +80,9 @@ fn work_of_another_version_waits_for_a_decision() {
     let notebook = Rc::new(notebook);
     let mut state = after([Message::Open(notebook.clone())]);
     let asked = Some(Question::Updated(notebook.clone()));
-    assert_eq!(state.question, asked);
+    assert_eq!(state.sheet.question, asked);
     assert!(
-        state.cells[1].is_original(),
+        state.sheet.cells[1].is_original(),
         "nothing is taken before the decision"
     );
     let link = lesson::Link::decode("#v1.shuffle.7.swap+0+1.1", &["shuffle"]).unwrap();
@@ -91,16 +94,19 @@ fn work_of_another_version_waits_for_a_decision() {
         Message::StartOver,
     ] {
         state.update(other.clone());
-        assert_eq!(state.question, asked, "after {other:?}");
-        assert!(!state.is_kept(), "it would be written over by {other:?}");
+        assert_eq!(state.sheet.question, asked, "after {other:?}");
+        assert!(
+            !state.sheet.is_kept(),
+            "it would be written over by {other:?}"
+        );
     }
     state.update(Message::Keep(notebook));
-    assert!(state.is_kept());
+    assert!(state.sheet.is_kept());
     assert_eq!(
         (
-            state.cells.len(),
-            state.cells[2].text.as_str(),
-            state.notice.clone()
+            state.sheet.cells.len(),
+            state.sheet.cells[2].text.as_str(),
+            state.sheet.notice.clone()
         ),
         (4, "swap 0 3", None)
     );
@@ -117,11 +123,11 @@ fn the_new_lesson_is_kept_when_it_is_chosen() {
     notebook.version = "older".into();
     let notebook = Rc::new(notebook);
     let mut state = after([Message::Open(notebook.clone())]);
-    let work = state.work;
+    let work = state.sheet.work;
     state.update(Message::TakeNew(notebook.clone()));
-    assert!(state.work > work, "or the question would come again");
+    assert!(state.sheet.work > work, "or the question would come again");
     assert_eq!(state.notebook(), page().notebook());
-    assert_eq!(state.notice, Some(Notice::StartedOver(notebook)));
+    assert_eq!(state.sheet.notice, Some(Notice::StartedOver(notebook)));
 }
 
 #[test]
@@ -132,8 +138,8 @@ fn work_that_gives_way_to_a_file_can_be_brought_back() {
     other.position = 2;
     state.update(Message::Open(Rc::new(other.clone())));
     assert!(state.notebook().is_same_work(&other));
-    let Some(Notice::Replaced(kept)) = state.notice.clone() else {
-        panic!("{:?}", state.notice)
+    let Some(Notice::Replaced(kept)) = state.sheet.notice.clone() else {
+        panic!("{:?}", state.sheet.notice)
     };
     state.update(Message::Open(kept));
     assert!(state.notebook().is_same_work(&before.notebook()));
@@ -141,36 +147,39 @@ fn work_that_gives_way_to_a_file_can_be_brought_back() {
     let mut bad = other.clone();
     bad.branches = before.player.save().split_off(1);
     state.update(Message::Open(Rc::new(bad)));
-    let Some(Notice::BadRun(_, Some(kept))) = state.notice.clone() else {
-        panic!("{:?}", state.notice)
+    let Some(Notice::BadRun(_, Some(kept))) = state.sheet.notice.clone() else {
+        panic!("{:?}", state.sheet.notice)
     };
     state.update(Message::Open(kept));
     assert!(state.notebook().is_same_work(&before.notebook()));
     // Nothing was there, or the same: nothing is said.
-    assert_eq!(after([Message::Open(Rc::new(other))]).notice, None);
+    assert_eq!(after([Message::Open(Rc::new(other))]).sheet.notice, None);
     state.update(Message::Notice(None));
     state.update(Message::Open(Rc::new(before.notebook())));
-    assert_eq!(state.notice, None);
+    assert_eq!(state.sheet.notice, None);
 }
 
 #[test]
 fn work_in_another_tab_is_told_and_not_written_over() {
     let theirs = Rc::new(worked().notebook());
     let mut state = after([Message::Kept(theirs.clone())]);
-    assert_eq!(state.question, Some(Question::Elsewhere(theirs.clone())));
-    let work = state.work;
+    assert_eq!(
+        state.sheet.question,
+        Some(Question::Elsewhere(theirs.clone()))
+    );
+    let work = state.sheet.work;
     state.update(Message::Stay);
     assert!(
-        state.is_kept() && state.work > work,
+        state.sheet.is_kept() && state.sheet.work > work,
         "what is here was chosen, and is kept"
     );
     state.update(Message::Kept(theirs.clone()));
     state.update(Message::Open(theirs.clone()));
-    assert!(state.is_kept() && state.notebook().is_same_work(&theirs));
+    assert!(state.sheet.is_kept() && state.notebook().is_same_work(&theirs));
     let mut moved = (*theirs).clone();
     moved.position = 0;
     state.update(Message::Kept(Rc::new(moved)));
-    assert_eq!(state.question, None, "they only looked around");
+    assert_eq!(state.sheet.question, None, "they only looked around");
 }
 
 #[test]
@@ -178,18 +187,18 @@ fn starting_over_can_be_taken_back() {
     let mut state = worked();
     let before = state.notebook();
     state.update(Message::StartOver);
-    assert_eq!(state.cells.len(), 3);
-    assert_eq!(state.before.as_deref(), Some(&before));
+    assert_eq!(state.sheet.cells.len(), 3);
+    assert_eq!(state.sheet.before.as_deref(), Some(&before));
     state.update(Message::Next);
     state.update(Message::BringBack);
     assert!(state.notebook().is_same_work(&before));
-    assert_eq!(state.before, None);
+    assert_eq!(state.sheet.before, None);
 }
 
 #[test]
 fn a_shared_run_opens_beside_what_there_is() {
     let shared = worked();
-    let hash = lesson::Link::of(&shared.player, shared.lesson.seed)
+    let hash = lesson::Link::of(&shared.player, shared.sheet.lesson.seed)
         .encode()
         .unwrap();
     let link = Rc::new(lesson::Link::decode(&hash, &["shuffle"]).unwrap());
@@ -199,7 +208,7 @@ fn a_shared_run_opens_beside_what_there_is() {
         (4, shared.player.world())
     );
     assert_eq!(
-        (state.player.branches().len(), state.notice.clone()),
+        (state.player.branches().len(), state.sheet.notice.clone()),
         (2, Some(Notice::Opened))
     );
 
@@ -230,7 +239,7 @@ fn a_shared_run_opens_beside_what_there_is() {
 
 /// The notice for each command that answers otherwise: its place, its text, and the first words.
 fn changed(state: &State<ShuffleWorld>) -> Vec<(usize, &str, &str)> {
-    let changed = state.changed_here();
+    let changed = state.sheet.changed_in(state.player.current());
     let words = |how: &'static [&str], it: &super::super::Changed| {
         let found = how.iter().find(|how| it.how.en().contains(**how));
         *found.unwrap_or_else(|| panic!("{it:?}"))
@@ -256,7 +265,7 @@ fn a_link_opens_whole_and_what_answers_otherwise_now_is_told() {
     }
     link.position = 4;
     let state = after([Message::OpenLink(Rc::new(link.clone()))]);
-    assert_eq!(state.notice, Some(Notice::Opened));
+    assert_eq!(state.sheet.notice, Some(Notice::Opened));
     assert_eq!((state.player.position(), state.player.len()), (3, 4));
     assert_eq!(
         changed(&state),
@@ -266,20 +275,26 @@ fn a_link_opens_whole_and_what_answers_otherwise_now_is_told() {
             (3, "swap 0 1", "refused then")
         ]
     );
-    assert!(state.changed.iter().all(|it| it.how.en() != it.how.zh()));
+    assert!(
+        state
+            .sheet
+            .changed
+            .iter()
+            .all(|it| it.how.en() != it.how.zh())
+    );
     link.actions
         .retain(|action| action.command == "put k < file");
     link.position = 0;
     let state = after([Message::OpenLink(Rc::new(link.clone()))]);
     assert!(
-        matches!(state.notice, Some(Notice::BadLink(_))),
+        matches!(state.sheet.notice, Some(Notice::BadLink(_))),
         "nothing of it can be read"
     );
     assert_eq!(state.notebook(), page().notebook());
     link.actions.clear();
     link.seed = 8;
     assert_eq!(
-        after([Message::OpenLink(Rc::new(link))]).notice,
+        after([Message::OpenLink(Rc::new(link))]).sheet.notice,
         Some(Notice::OtherSeed(8))
     );
 }
@@ -300,12 +315,12 @@ fn work_opens_whole_with_commands_that_are_refused_from_now_on() {
         step.script = old(&step.script);
     }
     let cell = &mut work.cells[0];
-    assert_eq!(cell.id, state.cells[1].id);
+    assert_eq!(cell.id, state.sheet.cells[1].id);
     (cell.text, cell.printed) = (old(&cell.text), old(&cell.printed));
     let opened = after([Message::Open(Rc::new(work.clone()))]);
-    assert_eq!(opened.cells[1].text, old(text).trim_end());
+    assert_eq!(opened.sheet.cells[1].text, old(text).trim_end());
     assert!(
-        opened.cells[1].failure.is_some(),
+        opened.sheet.cells[1].failure.is_some(),
         "the cell says why it cannot run"
     );
     assert_eq!(
@@ -318,7 +333,7 @@ fn work_opens_whole_with_commands_that_are_refused_from_now_on() {
         (before.0 - 2, "put k < file", "left out")
     );
     // In a file, too; and one who has read it still has the marks.
-    let file = work.to_markdown(&state.lesson);
+    let file = work.to_markdown(&state.sheet.lesson);
     let read = lesson::Notebook::parse(&file, "a.md").unwrap();
     let again = after([Message::Open(Rc::new(read)), Message::Seen]);
     assert_eq!(changed(&again), changed(&opened));
@@ -328,7 +343,7 @@ fn work_opens_whole_with_commands_that_are_refused_from_now_on() {
 fn work_that_answers_as_it_did_has_no_mark() {
     let state = worked();
     let opened = after([Message::Open(Rc::new(state.notebook()))]);
-    assert_eq!(opened.changed, []);
+    assert_eq!(opened.sheet.changed, []);
     let mut other = after([
         Message::Edit(1, "swap 0 3\nswap 0 1".into()),
         Message::Run(1),
@@ -360,7 +375,12 @@ fn work_on_blocks_that_the_lesson_has_no_more_stays() {
     };
     work.answers.push(answer.clone());
     let state = after([Message::Keep(Rc::new(work))]);
-    let texts: Vec<&str> = state.cells.iter().map(|cell| cell.text.as_str()).collect();
+    let texts: Vec<&str> = state
+        .sheet
+        .cells
+        .iter()
+        .map(|cell| cell.text.as_str())
+        .collect();
     assert!(texts.ends_with(&["swap 2 3", "swap 3 1"]), "{texts:?}");
     assert!(state.notebook().answers.contains(&answer));
 }

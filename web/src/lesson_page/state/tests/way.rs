@@ -53,13 +53,13 @@ fn who_goes_on_is_stopped_once_at_each_open_question() {
         let mut state = read(ASKS);
         let at = state.player.position();
         for question in ["first", "second"] {
-            state.playing = true;
+            state.sheet.playing = true;
             state.update(goes_on.clone());
-            assert_eq!(state.asking.as_deref(), Some(question));
-            assert_eq!((state.player.position(), state.playing), (at, false));
+            assert_eq!(state.sheet.asking.as_deref(), Some(question));
+            assert_eq!((state.player.position(), state.sheet.playing), (at, false));
         }
         state.update(goes_on.clone());
-        assert_eq!(state.asking, None);
+        assert_eq!(state.sheet.asking, None);
         assert!(state.player.position() > at, "{goes_on:?} goes on");
         state.update(Message::Seek(at));
         state.update(goes_on);
@@ -74,7 +74,10 @@ fn an_answered_question_stops_nobody() {
     state.update(Message::Answer("second".into(), "0.5".into()));
     let at = state.player.position();
     state.update(Message::Next);
-    assert_eq!((state.player.position(), state.asking), (at + 1, None));
+    assert_eq!(
+        (state.player.position(), state.sheet.asking),
+        (at + 1, None)
+    );
 }
 
 #[test]
@@ -108,7 +111,7 @@ fn a_cell_that_was_left_in_the_middle_says_how_far_it_is() {
     state.update(Message::Next);
     state.update(Message::Act("swap 0 2".into()));
     assert_eq!(state.status(1), Status::Partly { done: 1, of: 2 });
-    assert_eq!(state.cells[1].text, "swap 1 2\nswap 2 3");
+    assert_eq!(state.sheet.cells[1].text, "swap 1 2\nswap 2 3");
 }
 
 #[test]
@@ -127,13 +130,13 @@ fn progress_never_falls() {
         Message::Undo,
     ] {
         state.update(message.clone());
-        let (done, all) = state.progress();
+        let (done, all) = state.sheet.progress();
         assert!(done >= least && all == 5, "{done} after {message:?}");
         least = done;
     }
     assert_eq!(least, 5);
     let opened = after([Message::Open(Rc::new(state.notebook()))]);
-    assert_eq!(opened.progress(), (5, 5), "nor after a reload");
+    assert_eq!(opened.sheet.progress(), (5, 5), "nor after a reload");
 }
 
 #[test]

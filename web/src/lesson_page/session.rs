@@ -1,0 +1,261 @@
+//! The boundary between the lesson page and a world.
+//!
+//! ```text
+//!   article · stage · player · autosave ──> dyn Session ──> State<W>, Room
+//!            compiled once                                  compiled for each world
+//! ```
+//!
+//! Markup is by far the largest code of the page. Were it generic over the room, each world would compile it again, and each
+//! first lesson of a world would download it again. So nothing on the left of this trait names a world's types.
+
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+use charts::Description;
+use lesson::{Fork, Lesson, Link, Notebook};
+use yew::prelude::*;
+
+use super::language::Language;
+use super::logged::{Done, Logged};
+use super::script::Script;
+use super::state::{Driver, Message, Sheet, State, Status, Whose};
+use crate::page::{Assets, Page};
+use crate::rooms::{Point, Room, Scene, Timeline, Why, Workshop};
+use crate::words::Lang;
+
+/// The state of a lesson page together with its room, whichever that is. A method without a comment is that of [`State`], or that
+/// of [`Room`] at the position where the run stands.
+pub(super) trait Session {
+    fn update(&mut self, message: Message);
+
+    /// The part of the state that is the same for every world.
+    fn sheet(&self) -> &Sheet;
+    /// The shape of the run, and the position in it.
+    fn outline(&self) -> Outline<'_>;
+    /// The language of the cells.
+    fn language(&self) -> Language;
+    /// The entry that leads to a position of a branch.
+    fn entry(&self, branch: usize, position: usize) -> Option<Logged>;
+    /// The work in the background, if there is some.
+    fn errand(&self) -> Option<Driver>;
+    /// A share link to the run as it stands.
+    fn link(&self) -> Link;
+
+    fn status(&self, cell: usize) -> Status;
+    fn done(&self, cell: usize) -> Done;
+    fn step(&self) -> (usize, usize);
+    fn step_ends(&self) -> Vec<usize>;
+    fn unseen(&self) -> Option<usize>;
+    fn looks_at(&self) -> Option<(String, String)>;
+    fn whose(&self) -> Whose;
+    fn difference(&self) -> Option<usize>;
+    fn consequence(&self) -> Option<usize>;
+    fn notebook(&self) -> Notebook;
+    fn markdown(&self) -> String;
+
+    /// The stage of this run, and that of the run beside it.
+    fn draw(&self, lang: Lang, send: &Callback<Message>) -> (Html, Option<Html>);
+    fn description(&self, lang: Lang) -> Description;
+    fn timeline(&self, lang: Lang) -> Timeline;
+    fn points(&self, lang: Lang) -> Vec<Point>;
+    fn why(&self, point: &str, lang: Lang) -> Option<Why>;
+    fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html;
+}
+
+/// A [`lesson::Player`] without its worlds and commands.
+pub(super) struct Outline<'a> {
+    /// The name of each branch, its length, and where it left another.
+    pub branches: Vec<BranchOutline<'a>>,
+    /// The branch on the stage.
+    pub current: usize,
+    pub position: usize,
+    /// The length of that branch.
+    pub len: usize,
+    /// The name of the step in which the run stands.
+    pub step: Option<&'a str>,
+    pub can_undo: bool,
+}
+
+pub(super) struct BranchOutline<'a> {
+    pub name: &'a str,
+    pub len: usize,
+    pub from: Option<Fork>,
+}
+
+/// The session of a page, shared by its components and callbacks. A message changes it in place: to copy a run of ten thousand
+/// commands takes longer than to draw it.
+#[derive(Clone)]
+pub struct Shared(Rc<RefCell<dyn Session>>);
+
+impl Shared {
+    /// A lesson as one finds it, in a room.
+    #[must_use]
+    pub fn new<R: Room>(lesson: Rc<Lesson>, script: Script<R::World>) -> Shared {
+        Shared(Rc::new(RefCell::new(InRoom::<R>(State::new(
+            lesson, script,
+        )))))
+    }
+
+    /// No message may be sent while this borrow lasts.
+    pub(super) fn borrow(&self) -> Ref<'_, dyn Session> {
+        self.0.borrow()
+    }
+
+    pub(super) fn update(&self, message: Message) {
+        self.0.borrow_mut().update(message);
+    }
+}
+
+/// By identity.
+impl PartialEq for Shared {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+struct InRoom<R: Room>(State<R::World>);
+
+impl<R: Room> Session for InRoom<R> {
+    fn update(&mut self, message: Message) {
+        self.0.update(message);
+    }
+
+    fn sheet(&self) -> &Sheet {
+        &self.0.sheet
+    }
+
+    fn outline(&self) -> Outline<'_> {
+        let player = &self.0.player;
+        let branches = player.branches().iter().map(|branch| BranchOutline {
+            name: branch.name(),
+            len: branch.len(),
+            from: branch.from(),
+        });
+        let (branch, position) = (player.branch(), player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        Outline {
+            branches: branches.collect(),
+            current: player.current(),
+            position,
+            len: player.len(),
+            step: begun.last().map(|step| step.name.as_str()),
+            can_undo: player.can_undo(),
+        }
+    }
+
+    fn language(&self) -> Language {
+        Language::of::<R::World>()
+    }
+
+    fn entry(&self, branch: usize, position: usize) -> Option<Logged> {
+        let log = self.0.player.branches()[branch].log();
+        log.get(position.checked_sub(1)?).map(Logged::of::<R>)
+    }
+
+    fn errand(&self) -> Option<Driver> {
+        Some(self.0.errand.as_ref()?.driver())
+    }
+
+    fn link(&self) -> Link {
+        Link::of(&self.0.player, self.0.sheet.lesson.seed)
+    }
+
+    fn status(&self, cell: usize) -> Status {
+        self.0.status(cell)
+    }
+
+    fn done(&self, cell: usize) -> Done {
+        Done::latest::<R>(self.0.done(cell))
+    }
+
+    fn step(&self) -> (usize, usize) {
+        self.0.step()
+    }
+
+    fn step_ends(&self) -> Vec<usize> {
+        self.0.step_ends()
+    }
+
+    fn unseen(&self) -> Option<usize> {
+        self.0.unseen()
+    }
+
+    fn looks_at(&self) -> Option<(String, String)> {
+        self.0.looks_at()
+    }
+
+    fn whose(&self) -> Whose {
+        self.0.whose()
+    }
+
+    fn difference(&self) -> Option<usize> {
+        self.0.difference()
+    }
+
+    fn consequence(&self) -> Option<usize> {
+        self.0.consequence()
+    }
+
+    fn notebook(&self) -> Notebook {
+        self.0.notebook()
+    }
+
+    fn markdown(&self) -> String {
+        self.0.markdown()
+    }
+
+    fn draw(&self, lang: Lang, send: &Callback<Message>) -> (Html, Option<Html>) {
+        let player = &self.0.player;
+        let scene = Scene {
+            world: player.world(),
+            last: player.events(),
+            lang,
+            pointed: self.0.sheet.inspected(),
+            on_point: send.reform(|thing: AttrValue| Message::Point(thing.to_string())),
+            on_act: Some(send.reform(Message::Act)),
+            id: "a",
+        };
+        let here = R::draw(&scene);
+        let beside = self.0.neighbour().map(|(branch, position, world)| {
+            let last = player.branches()[branch].entry(position);
+            R::draw(&Scene {
+                world: &world,
+                last: last.map_or(&[], |entry| entry.events()),
+                // One acts only in the run that is chosen.
+                on_act: None,
+                id: "b",
+                ..scene
+            })
+        });
+        (here, beside)
+    }
+
+    fn description(&self, lang: Lang) -> Description {
+        R::description(self.0.player.world(), self.0.player.events(), lang)
+    }
+
+    fn timeline(&self, lang: Lang) -> Timeline {
+        R::timeline(self.0.player.branch(), lang)
+    }
+
+    fn points(&self, lang: Lang) -> Vec<Point> {
+        R::points(self.0.player.world(), lang)
+    }
+
+    fn why(&self, point: &str, lang: Lang) -> Option<Why> {
+        let player = &self.0.player;
+        R::why(player.branch(), player.position(), point, lang)
+    }
+
+    fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html {
+        R::workshop(&Workshop {
+            branch: self.0.player.branch(),
+            position: self.0.player.position(),
+            page,
+            assets,
+            open: send.reform(|run| Message::OpenRun(Rc::new(run))),
+            vary: send.reform(Message::Vary),
+            act: send.reform(Message::Act),
+        })
+    }
+}
