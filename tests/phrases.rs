@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use labs::samples::played;
+use labs::samples::{played, seeds};
 use lesson::{Block, Book, Challenge, Lesson, Player, Tell, Work, World, parse_script};
 use web::rooms::{Room, Visitor, in_room_of};
 use web::words::Lang;
@@ -99,7 +99,7 @@ impl Visitor for Answers {
     fn run<R: Room>(self) -> Self::Out {
         let (names, real) = of(R::World::NAME);
         let mut left = BTreeSet::new();
-        for seed in 0..30 {
+        for seed in seeds(30) {
             let player = played::<R::World>(seed, 60);
             for entry in player.branch().log() {
                 let command = entry.command.to_string();

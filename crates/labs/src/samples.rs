@@ -1,6 +1,8 @@
 //! Lines to try each world with, for the tests that hold for all of them: whatever a world does, answers and refuses stands
 //! in its file once at least, in an order in which it makes sense.
 
+use std::ops::Range;
+
 use lesson::{Player, World, parse_script};
 use raft::Random;
 
@@ -33,6 +35,15 @@ pub fn commands<W: World>() -> Vec<W::Command> {
     let of_world = SAMPLES.iter().find(|(name, _)| *name == W::NAME);
     let (name, text) = of_world.unwrap_or_else(|| panic!("no samples of `{}`", W::NAME));
     parse_script::<W>(text).unwrap_or_else(|error| panic!("samples/{name}.txt: {error}"))
+}
+
+/// The seeds of a random test: a few, or as many as `SEEDS` says.
+///
+/// # Panics
+/// If `SEEDS` is no number.
+#[must_use]
+pub fn seeds(few: u64) -> Range<u64> {
+    0..std::env::var("SEEDS").map_or(few, |seeds| seeds.parse().expect("SEEDS is a number"))
 }
 
 /// A run by chance, the same for the same seed: mostly the next line of the samples, now and then another.

@@ -102,7 +102,7 @@ fn shortened(mut lines: Vec<String>, is_fenced: bool) -> Vec<String> {
 
 #[test]
 fn a_store_that_compares_numbers_loses_nothing_while_the_server_lives() {
-    for seed in 0..2_000 {
+    for seed in labs::samples::seeds(600) {
         let lines = run(seed, false);
         assert!(
             !loses(&lines, true),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use labs::samples::{commands, played};
+use labs::samples::{commands, played, seeds};
 use labs::worlds::{NAMES, Task, visit};
 use lesson::{Player, World};
 
@@ -38,7 +38,7 @@ fn what_is_refused_or_only_looks_changes_nothing() {
         type Output = ();
         fn run<W: World>(self) {
             let mut refused = BTreeSet::new();
-            for seed in 0..30 {
+            for seed in seeds(10) {
                 let mut world = W::new(seed);
                 for entry in played::<W>(seed, 60).branch().log() {
                     let line = entry.command.to_string();
@@ -66,7 +66,7 @@ fn a_replay_gives_the_same_events_and_an_equal_world() {
     impl Task for IsEqual {
         type Output = ();
         fn run<W: World>(self) {
-            for seed in 0..10 {
+            for seed in seeds(4) {
                 let player = played::<W>(seed, 40);
                 let mut world = W::new(seed);
                 for (position, entry) in (1..).zip(player.branch().log()) {

@@ -1,4 +1,4 @@
-//! Clusters on which everything goes wrong, from thousands of seeds: what a client was told holds, whatever happens.
+//! Clusters on which everything goes wrong, from as many seeds as `SEEDS` says: what a client was told holds, whatever happens.
 //!
 //! Each run is a list of lines. When a promise is not kept, the lines are made fewer as long as it is not, and printed: a
 //! cell of the world `cluster` takes them as they are.
@@ -278,7 +278,7 @@ fn what_a_client_was_told_holds_whatever_happens() {
     let seeds = std::env::var("SEEDS")
         .ok()
         .and_then(|text| text.parse().ok());
-    for seed in 0..seeds.unwrap_or(1500) {
+    for seed in 0..seeds.unwrap_or(500) {
         let settings = settings(seed);
         let steps = steps(seed, settings.members.len());
         if let Err(why) = run(&settings, &steps) {

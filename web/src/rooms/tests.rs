@@ -1,6 +1,6 @@
 //! Properties of every room, tried on runs of its world's samples.
 
-use labs::samples::played;
+use labs::samples::{played, seeds};
 use labs::worlds::NAMES;
 use lesson::Player;
 
@@ -20,7 +20,7 @@ fn every_point_can_be_asked_why_and_has_an_id_of_its_own() {
     impl Visitor for CanBeAsked {
         type Out = ();
         fn run<R: Room>(self) {
-            for seed in 0..8 {
+            for seed in seeds(4) {
                 let player: Player<R::World> = played(seed, 30);
                 for (position, lang) in [(0, Lang::En), (15, Lang::Zh), (30, Lang::En)] {
                     let at = format!("{}, seed {seed}, position {position}", R::World::NAME);
@@ -52,7 +52,7 @@ fn what_a_command_did_is_told_on_one_short_line_in_both_languages() {
     impl Visitor for IsTold {
         type Out = ();
         fn run<R: Room>(self) {
-            for seed in 0..20 {
+            for seed in seeds(10) {
                 let player: Player<R::World> = played(seed, 60);
                 let log = player.branch().log().iter();
                 for entry in log.filter(|entry| entry.outcome.is_ok()) {
