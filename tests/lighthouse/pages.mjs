@@ -1,5 +1,5 @@
-// Lighthouse, as a phone: accessibility, best practices and SEO are to be 100 on every kind of page. How fast it finds a page is
-// printed, for a machine's mood is no fault of the site. `node --test pages.mjs`.
+// Lighthouse, as a phone: accessibility, best practices and SEO are to be 100 on every kind of page. With TIMED set, as by
+// `cargo xtask bench --pages`, it also prints how fast it finds a page.
 
 import { after, test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -43,11 +43,13 @@ function failed({ audits, categories }, category) {
 
 for (const path of PAGES) {
   test(`${path || 'home'}: nothing to mend`, { timeout: 180_000 }, async (t) => {
-    const options = { port, logLevel: 'error', output: 'json', onlyCategories: ['performance', ...HELD] };
+    const options = { port, logLevel: 'error', output: 'json', onlyCategories: process.env.TIMED ? ['performance', ...HELD] : HELD };
     const { lhr } = await lighthouse(new URL(path, server.url).href, options);
     assert.equal(lhr.runtimeError, undefined, lhr.runtimeError?.message);
-    const times = TIMES.map((id) => `${lhr.audits[id].title.toLowerCase()} ${lhr.audits[id].displayValue}`);
-    t.diagnostic(`${path || 'home'}: performance ${score(lhr, 'performance')} (bar 95): ${times.join(', ')}`);
+    if (process.env.TIMED) {
+      const times = TIMES.map((id) => `${lhr.audits[id].title.toLowerCase()} ${lhr.audits[id].displayValue}`);
+      t.diagnostic(`${path || 'home'}: performance ${score(lhr, 'performance')} (bar 95): ${times.join(', ')}`);
+    }
     for (const category of HELD) {
       assert.equal(score(lhr, category), 100, `${category}\n  ${failed(lhr, category).join('\n  ')}`);
     }

@@ -66,7 +66,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     hand_over(&mut native)
 }
 
-/// The built site in Chromium, by tests/e2e/speed.mjs.
+/// The built site in Chromium, by tests/e2e/speed.mjs and by Lighthouse.
 fn measure_pages() -> Result<ExitCode> {
     ensure!(
         dist().join("index.html").is_file(),
@@ -76,7 +76,9 @@ fn measure_pages() -> Result<ExitCode> {
     install::node()?;
     install::headless_shell();
     install::npm_ci()?;
-    hand_over(&mut node(&root().join("tests/e2e/speed.mjs"), &[]))
+    install::npm_lighthouse()?;
+    must_run(&mut node(&root().join("tests/e2e/speed.mjs"), &[]))?;
+    hand_over(node(&root().join("tests/lighthouse/pages.mjs"), &[]).env("TIMED", "1"))
 }
 
 /// Only the peers of the named areas are compiled.

@@ -1,7 +1,7 @@
 //! Runners for headless Chromium: tests compiled to WebAssembly, and scripts that drive a built site.
 
-use crate::install;
-use crate::process::{cargo, hand_over, root};
+use crate::process::{hand_over, root};
+use crate::{install, tools};
 use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -12,14 +12,7 @@ use std::process::{Command, ExitCode};
 /// and the browser's flags in tests/webdriver.json (see .cargo/config.toml).
 pub fn run_wasm_test(args: Vec<String>) -> Result<ExitCode> {
     install::browser()?;
-    let mut runner = cargo();
-    // Where cargo has started us, since paths may be relative.
-    runner.current_dir(std::env::current_dir()?);
-    hand_over(
-        runner
-            .args(["run", "--quiet", "-p", "wasm-test", "--"])
-            .args(args),
-    )
+    hand_over(Command::new(tools::program("wasm-test")?).args(args))
 }
 
 /// Node's own runner of tests: of a file, or of those in it that are named.

@@ -29,6 +29,7 @@ mod play;
 mod browser;
 mod install;
 mod process;
+mod tools;
 mod workspace;
 
 use anyhow::Result;

@@ -92,12 +92,15 @@ pub fn tee(command: &mut Command) -> Result<(String, bool)> {
     Ok((text, child.wait()?.success()))
 }
 
-/// The program among cargo's messages, one JSON object a line; not the tests that stand in its source.
-pub fn executable(messages: &str, name: &str) -> Option<PathBuf> {
-    let messages = messages
-        .lines()
-        .filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
-    let mut found = messages.filter(|message| {
+/// Cargo's messages, one JSON object a line.
+pub fn messages(text: &str) -> impl Iterator<Item = serde_json::Value> {
+    text.lines()
+        .filter_map(|line| serde_json::from_str(line).ok())
+}
+
+/// The program among cargo's messages; not the tests that stand in its source.
+pub fn executable(text: &str, name: &str) -> Option<PathBuf> {
+    let mut found = messages(text).filter(|message| {
         message["target"]["name"] == name
             && message["target"]["kind"][0] == "bin"
             && message["profile"]["test"] == false

@@ -3,7 +3,7 @@
 
 use super::assets::{Asset, Assets};
 use super::programs::{PROGRAMS, build_stage};
-use super::{Profile, files, folder, renderer, style, workshop};
+use super::{Profile, files, folder, kept_renderer, renderer, style, workshop};
 use crate::process::{output, root};
 use anyhow::{Context, Result};
 use std::collections::BTreeSet;
@@ -16,21 +16,18 @@ pub fn mend(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         folder(Profile::Dev),
         workshop(Profile::Dev).join("assets.json"),
     );
-    if !site.join("index.html").is_file() || !list.is_file() {
+    if !site.join("index.html").is_file() || !kept_renderer(Profile::Dev).is_file() {
         return Ok(false);
     }
     let lessons: Option<BTreeSet<&str>> = changed.iter().map(|file| lesson_of(file)).collect();
     if let Some(lessons) = lessons.filter(|lessons| !lessons.is_empty()) {
-        // They would be drawn as the stages were before their edits.
-        if has_stage(&site)? {
-            return Ok(false);
-        }
-        let mut draw = renderer()?;
+        let mut draw = renderer(Profile::Dev);
         draw.arg("--assets").arg(&list).arg("--out").arg(&site);
         for lesson in lessons {
             draw.args(["--only", lesson]);
         }
         output(&mut draw)?;
+        load_stages(&site)?;
         return Ok(true);
     }
     let worlds: Option<BTreeSet<String>> = changed.iter().map(|file| world_of(file)).collect();
@@ -38,6 +35,7 @@ pub fn mend(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         for world in worlds {
             restage(&site, &world)?;
         }
+        load_stages(&site)?;
         return Ok(true);
     }
     let is_style = |file: &PathBuf| file.starts_with(root().join("web/css"));
@@ -66,37 +64,56 @@ fn world_of(file: &Path) -> Option<String> {
 /// The script tag of a page's program, up to the address.
 const SCRIPT: &str = "<script type=\"module\" src=\"";
 
-/// Gives the lessons of a world a program of their own, with its stage as it is now.
+/// The folder that has a file for each world with a program of its own: the path and the integrity of its script. A build empties it.
+fn stages() -> Result<PathBuf> {
+    let folder = workshop(Profile::Dev).join("stages");
+    fs::create_dir_all(&folder)?;
+    Ok(folder)
+}
+
+/// Compiles a program for the lessons of a world, with its stage as it is now.
 fn restage(site: &Path, world: &str) -> Result<()> {
     let mut stage = build_stage(world)?;
     let mut assets = Assets::new(site)?;
     let wasm = assets.add("stage_wasm", "stage", "wasm", &stage.wasm)?;
     stage.start_with(&PROGRAMS[0], &wasm)?;
-    let script = assets.add("stage", "stage", "js", stage.js.as_bytes())?;
-    let style = format!("assets/{world}_style-");
-    for file in pages(site)? {
-        let html = fs::read_to_string(&file)?;
-        // Others show something of a stage too, and are no lessons.
-        if !html.contains(&style) || !html.contains("<article class=\"prose\">") {
-            continue;
-        }
-        let (before, rest) = html.split_once(SCRIPT).context("a page has a program")?;
-        let (address, rest) = rest.split_once('>').context("a tag ends")?;
-        let to_root = address.split("assets/").next().unwrap_or_default();
-        let Asset { path, integrity } = &script;
-        let html = format!("{before}{SCRIPT}{to_root}{path}\" integrity=\"{integrity}\">{rest}");
-        fs::write(file, html)?;
+    let Asset { path, integrity } = assets.add("stage", "stage", "js", stage.js.as_bytes())?;
+    Ok(fs::write(
+        stages()?.join(world),
+        format!("{path} {integrity}"),
+    )?)
+}
+
+/// Lets lessons load the program of their world, where it has one.
+fn load_stages(site: &Path) -> Result<()> {
+    for stage in files(&stages()?)? {
+        let world = stage.file_name().unwrap_or_default().to_string_lossy();
+        load_stage(site, &world, &fs::read_to_string(&stage)?)?;
     }
     Ok(())
 }
 
-/// Whether some lessons have such a program.
-fn has_stage(site: &Path) -> Result<bool> {
-    let is_one = |file: &PathBuf| {
-        file.file_stem()
-            .is_some_and(|name| name.to_string_lossy().starts_with("stage-"))
-    };
-    Ok(files(&site.join("assets"))?.iter().any(is_one))
+fn load_stage(site: &Path, world: &str, script: &str) -> Result<()> {
+    let (path, integrity) = script
+        .split_once(' ')
+        .context("a script has an integrity")?;
+    let style = format!("assets/{world}_style-");
+    for file in pages(site)? {
+        let html = fs::read_to_string(&file)?;
+        let (before, rest) = html.split_once(SCRIPT).context("a page has a program")?;
+        let (address, rest) = rest.split_once('>').context("a tag ends")?;
+        if !before.contains(&style) || address.contains(path) {
+            continue;
+        }
+        // Others show something of a stage too, and are no lessons.
+        if !rest.contains("<article class=\"prose\">") {
+            continue;
+        }
+        let to_root = address.split("assets/").next().unwrap_or_default();
+        let html = format!("{before}{SCRIPT}{to_root}{path}\" integrity=\"{integrity}\">{rest}");
+        fs::write(file, html)?;
+    }
+    Ok(())
 }
 
 fn pages(site: &Path) -> Result<impl Iterator<Item = PathBuf>> {

@@ -23,7 +23,7 @@ pub mod programs;
 mod style;
 
 use crate::install;
-use crate::process::{cargo, dist, output, root};
+use crate::process::{cargo, dist, executable, output, root};
 use anyhow::{Context, Result};
 use assets::Assets;
 pub use assets::short_hash;
@@ -92,7 +92,9 @@ pub fn build_to_read() -> Result<()> {
     build_with(Profile::Dev, |assets| {
         let coming = fs::read(root().join("web/coming.js"))?;
         assets.add("page", "page", "js", &coming)?;
-        println!("first the pages, to be read while the programs are compiled");
+        println!(
+            "first the pages, to be read while the programs are compiled; each takes some minutes, this once"
+        );
         Ok(())
     })
 }
@@ -110,7 +112,7 @@ fn build_with(profile: Profile, programs: impl FnOnce(&mut Assets) -> Result<()>
     add_files(&mut assets, &next)?;
     let list = workshop.join("assets.json");
     fs::write(&list, assets.to_json())?;
-    render_pages(&list, &next)?;
+    render_pages(profile, &list, &next)?;
     lost::write(&next)?;
     offline::write(profile, &next)?;
     replace(&folder(profile), &next, &workshop.join("before"))
@@ -184,37 +186,45 @@ pub fn share_renderer(find: fn() -> Result<PathBuf>) {
 }
 
 /// The same program that every test of a page uses, run once for all pages.
-fn render_pages(assets: &Path, site: &Path) -> Result<()> {
-    let mut prerender = renderer()?;
+fn render_pages(profile: Profile, assets: &Path, site: &Path) -> Result<()> {
+    let (program, kept) = (renderer_program(profile)?, kept_renderer(profile));
+    fs::hard_link(&program, &kept).or_else(|_| fs::copy(&program, &kept).map(drop))?;
+    let mut prerender = renderer(profile);
     prerender.arg("--assets").arg(assets).arg("--out").arg(site);
     let pages = output(&mut prerender)?;
     println!("pages: {}", pages.lines().count());
     Ok(())
 }
 
-/// The program that draws the pages, with what they are drawn from.
-fn renderer() -> Result<Command> {
-    let mut renderer = match RENDERER.get() {
-        Some(find) => Command::new(find()?),
-        None => {
-            let mut run = cargo();
-            run.args(["run", "-p", "web", "--bin", "prerender"]);
-            run.args(["--features", "ssr"]).args(quietly()).arg("--");
-            run
-        }
-    };
-    renderer.current_dir(root());
-    renderer.args(["--shell", "index.html", "--lessons", "lessons"]);
-    Ok(renderer)
+/// A copy of the pre-renderer that has drawn the site. After the edit of a lesson it draws that again, whatever cargo would compile first.
+fn kept_renderer(profile: Profile) -> PathBuf {
+    workshop(profile)
+        .join("prerender")
+        .with_extension(std::env::consts::EXE_EXTENSION)
 }
 
-/// Compiles that program, if nobody has given it. Whether that fails is told when it is to draw.
-fn compile_renderer() {
-    if RENDERER.get().is_none() {
-        let mut build = cargo();
-        build.args(["build", "--quiet", "-p", "web", "--bin", "prerender"]);
-        let _ = output(build.args(["--features", "ssr"]));
+/// That copy, with the sources of the pages.
+fn renderer(profile: Profile) -> Command {
+    let mut renderer = Command::new(kept_renderer(profile));
+    renderer.current_dir(root());
+    renderer.args(["--shell", "index.html", "--lessons", "lessons"]);
+    renderer
+}
+
+/// The path of the pre-renderer, which is built if it is not up to date.
+fn renderer_program(profile: Profile) -> Result<PathBuf> {
+    if let Some(find) = RENDERER.get() {
+        return find();
     }
+    let mut build = cargo();
+    build
+        .args(["build", "-p", "web", "--bin", "prerender"])
+        .args(quietly());
+    if profile.is_quick() {
+        build.args(["--config", ".cargo/prerender.toml"]);
+    }
+    build.args(["--message-format", "json-render-diagnostics"]);
+    executable(&output(&mut build)?, "prerender").context("cargo built no pre-renderer")
 }
 
 /// Says which step of a build begins.

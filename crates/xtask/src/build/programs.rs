@@ -1,6 +1,7 @@
 //! The WebAssembly programs of the site: compiled by cargo, bound to JavaScript by wasm-bindgen.
 
 use crate::process::{self, WASM, cargo};
+use crate::tools;
 use anyhow::{Context, Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -74,8 +75,7 @@ pub struct Parts {
 /// Cuts a program that was linked with its relocations: what begins it, still to be bound to JavaScript, and its parts.
 fn cut(wasm: &Path, folder: &Path) -> Result<(PathBuf, Parts)> {
     std::fs::create_dir_all(folder)?;
-    let mut cut = cargo();
-    cut.args(["run", "--quiet", "-p", "cut", "--"]);
+    let mut cut = Command::new(tools::program("cut")?);
     cut.args([wasm, folder]).args([LOADER, SLOTS]);
     let needs: BTreeMap<String, Vec<String>> = serde_json::from_str(&process::output(&mut cut)?)?;
     let names: BTreeSet<&String> = needs.values().flatten().collect();
@@ -138,7 +138,7 @@ pub fn build(profile: Profile) -> Result<Vec<(&'static Program, Bound)>> {
 }
 
 /// The programs of each package.
-pub fn packaged() -> impl Iterator<Item = &'static [Program]> {
+fn packaged() -> impl Iterator<Item = &'static [Program]> {
     PROGRAMS.chunk_by(|a, b| a.package == b.package)
 }
 
@@ -196,7 +196,7 @@ fn compile(programs: &[Program], profile: Profile) -> Result<String> {
 }
 
 /// The command that compiles all programs in one call of cargo: what they share is compiled once, with what each of them needs.
-pub fn quick_compilation() -> Command {
+fn quick_compilation() -> Command {
     let mut command = cargo();
     command
         .args(["build", "--target", WASM])
@@ -211,25 +211,14 @@ pub fn quick_compilation() -> Command {
 
 fn build_quickly() -> Result<Vec<(&'static Program, Bound)>> {
     super::tell(1, steps(Profile::Dev) + 1, "compiling the programs");
-    let messages = process::output(&mut quick_compilation())?;
-    let binder = binder()?;
-    let programs = PROGRAMS.iter().map(|program| {
-        let wasm = artifact(&messages, program.name)
-            .with_context(|| format!("cargo named no .wasm file for {}", program.name))?;
-        Ok((
-            program,
-            bind_with(
-                &binder,
-                &wasm,
-                &program.workshop(Profile::Dev),
-                Profile::Dev,
-            )?,
-        ))
-    });
     thread::scope(|scope| {
-        // Cargo is not needed meanwhile, nor is the second processor.
-        scope.spawn(super::compile_renderer);
-        programs.collect()
+        // The last crates leave a processor idle. A failure of these two is told when they are to run.
+        scope.spawn(|| tools::program("bind").map(drop));
+        let messages = process::output(&mut quick_compilation())?;
+        scope.spawn(|| super::renderer_program(Profile::Dev).map(drop));
+        let bind =
+            |program: &'static Program| Ok((program, program.bind(&messages, Profile::Dev)?));
+        PROGRAMS.iter().map(bind).collect()
     })
 }
 
@@ -353,20 +342,7 @@ pub fn shortened(script: &str) -> String {
 
 /// Binds a compiled program to JavaScript, as a module for the web: in a folder of its own, since several may be bound at once.
 pub fn bind(wasm: &Path, folder: &Path, profile: Profile) -> Result<Bound> {
-    bind_with(&binder()?, wasm, folder, profile)
-}
-
-/// The program that binds.
-fn binder() -> Result<PathBuf> {
-    let mut build = cargo();
-    build.args(["build", "--quiet", "-p", "bind"]);
-    build.args(["--message-format", "json-render-diagnostics"]);
-    let messages = process::output(&mut build)?;
-    process::executable(&messages, "bind").context("cargo built no program `bind`")
-}
-
-fn bind_with(binder: &Path, wasm: &Path, folder: &Path, profile: Profile) -> Result<Bound> {
-    let mut bind = Command::new(binder);
+    let mut bind = Command::new(tools::program("bind")?);
     bind.args([wasm, folder]).arg(LOADER);
     bind.args(profile.is_quick().then_some("--names"));
     process::run(&mut bind)?;
@@ -379,22 +355,19 @@ fn bind_with(binder: &Path, wasm: &Path, folder: &Path, profile: Profile) -> Res
 
 /// The .wasm file among cargo's messages, one JSON object a line.
 pub fn artifact(messages: &str, name: &str) -> Option<PathBuf> {
-    messages
-        .lines()
-        .filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok())
-        .find_map(|message| {
-            if message["reason"] != "compiler-artifact" || message["target"]["name"] != name {
-                return None;
-            }
-            let files = message["filenames"]
-                .as_array()?
-                .iter()
-                .filter_map(|file| file.as_str());
-            files
-                .into_iter()
-                .find(|file| file.ends_with(".wasm"))
-                .map(PathBuf::from)
-        })
+    process::messages(messages).find_map(|message| {
+        if message["reason"] != "compiler-artifact" || message["target"]["name"] != name {
+            return None;
+        }
+        let files = message["filenames"]
+            .as_array()?
+            .iter()
+            .filter_map(|file| file.as_str());
+        files
+            .into_iter()
+            .find(|file| file.ends_with(".wasm"))
+            .map(PathBuf::from)
+    })
 }
 
 /// Where sources lie on this machine: cargo's registry and git folders, and the project.

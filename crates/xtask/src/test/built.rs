@@ -5,29 +5,35 @@
 
 use super::Options;
 use crate::process::{cargo, executable, output};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, anyhow};
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
-/// Where the program of a package lies. Builds what is not built yet.
+/// The path of a package's program. Builds what is not built yet.
 pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
-    match options.native {
-        true => beside_tests(name),
-        false => built_by(
-            &["build", "-p", package, "--bin", name, "--all-features"],
-            name,
-        ),
+    if options.native {
+        return beside_tests(name);
     }
+    let alone = ["build", "-p", package, "--bin", name, "--all-features"];
+    find(&build(&alone)?, name)
 }
 
 /// The same where the tests of all crates are built anyway.
 pub fn beside_tests(name: &str) -> Result<PathBuf> {
-    built_by(&["test", "--no-run"], name)
+    find(with_tests()?, name)
 }
 
-fn built_by(args: &[&str], name: &str) -> Result<PathBuf> {
-    let mut build = cargo();
-    build.args(args);
-    build.args(["--quiet", "--message-format", "json-render-diagnostics"]);
-    executable(&output(&mut build)?, name)
-        .with_context(|| format!("cargo built no program `{name}`"))
+/// Cargo's messages on the tests of all crates. It is asked once: a second call would wait for whatever else it is compiling.
+pub fn with_tests() -> Result<&'static str> {
+    static BUILT: LazyLock<Result<String>> = LazyLock::new(|| build(&["test", "--no-run"]));
+    BUILT.as_deref().map_err(|error| anyhow!("{error:#}"))
+}
+
+fn build(args: &[&str]) -> Result<String> {
+    let format = ["--quiet", "--message-format", "json-render-diagnostics"];
+    output(cargo().args(args).args(format))
+}
+
+fn find(messages: &str, name: &str) -> Result<PathBuf> {
+    executable(messages, name).with_context(|| format!("cargo built no program `{name}`"))
 }

@@ -6,6 +6,7 @@
 
 mod built;
 mod deny;
+mod native;
 mod outcome;
 mod rust;
 mod site;
@@ -13,6 +14,7 @@ mod sizes;
 mod words;
 
 use crate::process::{is_ci, side_by_side};
+use crate::{install, tools};
 use anyhow::{Result, ensure};
 use outcome::Outcome;
 use std::process::ExitCode;
@@ -70,7 +72,7 @@ const SUITES: &[Suite] = &[
     Suite {
         name: "native",
         about: "tests of all crates, with pictures and tidiness",
-        run: rust::native,
+        run: native::native,
     },
     Suite {
         name: "wasm",
@@ -195,6 +197,10 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     }
     let is_chosen = |name| names.is_empty() || names.iter().any(|it| it == name);
     options.native = is_chosen("native");
+    if ["clippy", "wasm", "xtask"].into_iter().any(is_chosen) {
+        install::rust(&["clippy"])?;
+        tools::build_together();
+    }
     let start = Instant::now();
     let mut results = Vec::new();
     let chosen: Vec<_> = SUITES.iter().filter(|it| is_chosen(it.name)).collect();

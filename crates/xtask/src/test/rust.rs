@@ -1,11 +1,11 @@
-//! Suites that are cargo's own: format, lints, tests natively and in a browser, documentation.
+//! Suites that are cargo's own: format, lints, tests of the build and in a browser, documentation.
 
 use super::Options;
 use super::outcome::{self, Outcome};
-use crate::build::programs;
-use crate::install;
-use crate::process::{WASM, cargo, tee};
+use crate::build::{Profile, programs};
+use crate::process::{WASM, cargo, messages, output, tee};
 use crate::workspace::packages;
+use crate::{install, tools};
 use anyhow::Result;
 use std::process::Command;
 
@@ -14,65 +14,46 @@ pub fn format(_: Options) -> Result<Outcome> {
     check(cargo().args(["fmt", "--all", "--check"]))
 }
 
-/// The default members, then each of the others alone: xtask's large dependencies would otherwise be compiled twice, with
-/// the features that the site asks for and without.
+/// The default members, then each of the others alone: together they would have other features, and share nothing with `docs`.
 pub fn clippy(_: Options) -> Result<Outcome> {
     install::rust(&["clippy"])?;
-    let mut outcome =
-        check(cargo().args(["clippy", "--quiet", "--all-targets", "--", "-D", "warnings"]))?;
+    let mut outcome = lint(["--all-targets"])?;
     for package in packages()?.iter().filter(|package| !package.is_default) {
-        let name = package.name.as_str();
-        outcome = outcome.and(check(cargo().args([
-            "clippy",
-            "--quiet",
-            "--all-targets",
-            "-p",
-            name,
-            "--",
-            "-D",
-            "warnings",
-        ]))?);
+        if !tools::ALL.contains(&package.name.as_str()) {
+            outcome = outcome.and(lint(["--all-targets", "-p", &package.name])?);
+        }
     }
-    Ok(outcome)
+    Ok(outcome.and(lint_tools()?))
 }
 
-/// The programs of the site with all that they are made of, each as the site compiles it: with the feature of its package.
+/// Clippy has compiled them, and cargo repeats what it said then.
+fn lint_tools() -> Result<Outcome> {
+    let built =
+        output(tools::together("build").args(["--all-targets", "--message-format", "json"]))?;
+    let warnings =
+        messages(&built).filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_string()));
+    let warnings: String = warnings.collect();
+    print!("{warnings}");
+    Ok(Outcome::of(warnings.is_empty()))
+}
+
+/// The programs of the site with all that they are made of, with the features that the site compiles them with.
 pub fn clippy_wasm(_: Options) -> Result<Outcome> {
     install::rust(&["clippy"])?;
-    let mut outcome = Outcome::default();
-    for programs in programs::packaged() {
-        let programs::Program {
-            package, feature, ..
-        } = programs[0];
-        let mut clippy = cargo();
-        clippy.args(["clippy", "--quiet", "--target", WASM, "-p", package]);
-        clippy.args(["--lib", "--no-default-features", "--features", feature]);
-        for program in programs {
-            clippy.args(["--bin", program.name]);
-        }
-        outcome = outcome.and(check(clippy.args(["--", "-D", "warnings"]))?);
-    }
-    Ok(outcome)
+    let packages = programs::packages(Profile::Dev);
+    let targets = ["--target", WASM, "--lib", "--bins"];
+    lint(packages.iter().map(String::as_str).chain(targets))
 }
 
-pub fn native(_: Options) -> Result<Outcome> {
-    let (text, success) = tee(cargo().args(["test", "--no-fail-fast"]))?;
-    Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
+fn lint<'a>(args: impl IntoIterator<Item = &'a str>) -> Result<Outcome> {
+    let mut clippy = cargo();
+    clippy.args(["clippy", "--quiet"]).args(args);
+    check(clippy.args(["--", "-D", "warnings"]))
 }
 
 pub fn xtask(_: Options) -> Result<Outcome> {
-    let (text, success) = tee(cargo().args([
-        "test",
-        "-p",
-        "xtask",
-        "-p",
-        "bind",
-        "-p",
-        "cut",
-        "-p",
-        "compression",
-    ]))?;
-    Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
+    let own = counted(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "compression"]))?;
+    Ok(own.and(counted(&mut tools::together("test"))?))
 }
 
 pub fn docs(_: Options) -> Result<Outcome> {
@@ -88,12 +69,6 @@ pub fn wasm(_: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
-    let (text, success) = tee(&mut wasm_tests()?)?;
-    Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
-}
-
-/// The command that compiles and runs them.
-pub fn wasm_tests() -> Result<Command> {
     let mut test = cargo();
     test.args(["test", "--target", WASM, "--test", "browser"]);
     test.arg("--no-fail-fast");
@@ -102,8 +77,16 @@ pub fn wasm_tests() -> Result<Command> {
         test.args(["-p", &package.name]);
     }
     // The site's programs have no such tests. Named with their features, they let `quick` take the worlds as they are compiled here.
-    test.args(programs::packages(crate::build::Profile::Dev));
-    Ok(test)
+    test.args(programs::packages(Profile::Dev));
+    // Not through `cargo xtask`, which would wait for the suite that compiles beside this one.
+    let runner = serde_json::to_string(&[tools::program("wasm-test")?])?;
+    counted(test.arg(format!("--config=target.{WASM}.runner={runner}")))
+}
+
+/// Runs `cargo test`.
+fn counted(test: &mut Command) -> Result<Outcome> {
+    let (text, success) = tee(test)?;
+    Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
 }
 
 /// One check: good if the program ends well.

@@ -88,6 +88,12 @@ pub fn quick(options: Options) -> Result<Outcome> {
         // As after an edit of this stage: its lessons then have a program of their own.
         let stage = root().join("web/src/rooms/etcd.rs");
         ensure!(build::edit::mend(&[stage].into())?, "a stage is not mended");
+        // They keep it when they are edited themselves.
+        let lesson = root().join("lessons/revisions/en.md");
+        ensure!(
+            build::edit::mend(&[lesson].into())?,
+            "a lesson is not mended"
+        );
     }
     Ok(outcome.and(on_site(ON_QUICK)?))
 }
