@@ -8,6 +8,7 @@ use std::process::Command;
 
 mod pages;
 mod styles;
+mod worlds;
 
 use lesson::prose::plain_all;
 use lesson::{Book, LABORATORIES, Listed};

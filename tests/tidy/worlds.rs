@@ -1,0 +1,52 @@
+//! 'Adding a world' in ARCHITECTURE.md names the files that a world needs, and no list of worlds is missing there.
+
+use labs::worlds::NAMES;
+
+use super::{files, read, read_if_there, root, shown};
+
+/// The paths that the section names, from the root of the repository.
+fn named() -> Vec<String> {
+    let map = read("ARCHITECTURE.md");
+    let section = map
+        .split("\n## ")
+        .find(|it| it.starts_with("Adding a world"));
+    let code = section.expect("the map has the section").split('`');
+    let paths = code.skip(1).step_by(2).filter(|code| code.contains('/'));
+    paths.map(str::to_string).collect()
+}
+
+#[test]
+fn every_world_has_the_files_that_the_map_asks_for() {
+    let named = named();
+    assert!(named.iter().any(|path| path.contains("<world>")));
+    for path in named.iter().filter(|path| !path.contains("<engine>")) {
+        for world in NAMES {
+            let path = path.replace("<world>", world);
+            assert!(root().join(&path).exists(), "there is no {path}");
+        }
+    }
+}
+
+/// A file that names every world will have to name the next one too.
+#[test]
+fn the_map_names_every_file_that_lists_the_worlds() {
+    let sources = [
+        ("crates", ".rs"),
+        ("web", ".rs"),
+        ("web", ".css"),
+        ("tests", ".rs"),
+        ("tests", ".test.mjs"),
+    ];
+    let sources = sources
+        .into_iter()
+        .flat_map(|(folder, ending)| files(folder, ending));
+    let lists = sources.filter(|file| {
+        let text = read_if_there(file);
+        NAMES.iter().rev().all(|world| text.contains(world))
+    });
+    let mut lists: Vec<String> = lists.map(|file| shown(&file)).collect();
+    assert!(lists.iter().any(|file| file == "crates/labs/src/worlds.rs"));
+    let named = named();
+    lists.retain(|file| !named.contains(file));
+    assert!(lists.is_empty(), "'Adding a world' leaves out {lists:?}");
+}
