@@ -1,4 +1,4 @@
-//! What a real etcd had on its disk, around a crash and after the lesson's example: the server has the same bytes there.
+//! The disk contents of a real etcd, around a crash and after the lesson's example: the server has the same bytes there.
 //!
 //! The recordings are `conformance/etcd/durability/*.json`. Of them the backend is compared, and how far it is behind the
 //! log; the log's own file is not modelled.

@@ -1,4 +1,4 @@
-//! What lessons record and say. That each step, prediction and challenge holds is what `cargo xtask lessons check` finds out.
+//! The recordings and prose of lessons. That each step, prediction and challenge holds is what `cargo xtask lessons check` finds out.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -431,7 +431,7 @@ fn by_redis(command: &str, line: &str) -> bool {
         || BEGINNINGS.iter().any(|begin| line.starts_with(begin))
 }
 
-/// What zkCli.sh prints, and watch events behind the name of who gets them.
+/// The output of zkCli.sh, and watch events behind the name of who gets them.
 fn by_zookeeper(command: &str, line: &str) -> bool {
     const OURS: [&str; 9] = [
         "sleep", "freeze", "thaw", "queue", "release", "leave", "die", "wakeups", "help",

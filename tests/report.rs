@@ -1,4 +1,4 @@
-//! What a conformance suite answers with: how many cases passed, each mismatch, and what could not be run.
+//! The report of a conformance suite: how many cases passed, each mismatch, and what could not be run.
 
 use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;

@@ -271,7 +271,7 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// What counts of a step: status, response, messages, without what depends on the cluster or the clock.
+/// A step, normalised: status, response, messages, without what depends on the cluster or the clock.
 pub fn normalized(op: &str, step: &Value) -> Value {
     let mut out = Map::new();
     if let Some(status) = step.get("status") {

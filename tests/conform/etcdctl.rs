@@ -245,7 +245,7 @@ fn same_cluster(text: &str) -> String {
     fields.replace_all(&text, "\"$1\"").into_owned()
 }
 
-/// What is left when numbers, ids and widths do not count, nor how often a line comes again.
+/// The shape of an output: without numbers, ids, widths and repeated lines.
 fn shape(text: &str) -> String {
     let number = Regex::new("[0-9a-f]{8,}|[0-9]+(\\.[0-9]+)?").expect("a pattern");
     let width = Regex::new("  +|--+").expect("a pattern");

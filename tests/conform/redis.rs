@@ -45,7 +45,7 @@ const START: i64 = 1_700_000_000;
 struct Session {
     network: Network,
     clients: BTreeMap<String, Cli>,
-    /// What was captured, by its name.
+    /// The captured values, by name.
     names: BTreeMap<String, String>,
 }
 
@@ -153,7 +153,7 @@ impl Session {
         }
     }
 
-    /// What is wanted, with any number where the recorded one says nothing.
+    /// The expected output, with any number where the recorded one says nothing.
     fn pattern(&self, wanted: &str) -> Regex {
         let mut pattern = String::from("^");
         let mut at = 0;

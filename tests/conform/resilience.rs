@@ -12,10 +12,10 @@ use serde_json::Value;
 use std::path::Path;
 use tests::report::Report;
 
-/// What is not this engine's: exact values that a simulation of queues is held against, and traces of calls.
+/// Files that hold no cases for this engine: exact values that a simulation of queues is held against, and traces of calls.
 const NO_CASES: &[&str] = &["queues.jsonl", "tracing"];
 
-/// What a case came to: fields of its line, and what we have for them. Or why it could not be run.
+/// The outcome of a case: fields of its line, and what we have for them. Or why it could not be run.
 type Played = Result<Vec<(&'static str, Value)>, String>;
 
 /// Plays a line.

@@ -31,7 +31,7 @@ struct Damaged {
     outcome: Map<String, Value>,
 }
 
-/// What is done to a file.
+/// Damage to a file.
 #[derive(Deserialize)]
 struct Damage {
     op: String,
@@ -118,7 +118,7 @@ fn hurt(disk: &mut Disk, damage: &Damage) {
     }
 }
 
-/// What is compared of a recorded outcome.
+/// The compared part of a recorded outcome.
 fn expected(outcome: &Map<String, Value>) -> String {
     let mut seen = Map::new();
     for (name, value) in outcome {
@@ -250,7 +250,7 @@ fn backend(member: &Member) -> Value {
     })
 }
 
-/// What became of the files.
+/// The changes to the files.
 fn changed(before: &BTreeMap<String, File>, after: &BTreeMap<String, File>) -> Value {
     let mut changes = Map::new();
     for name in before.keys().filter(|name| !after.contains_key(*name)) {

@@ -71,7 +71,7 @@ fn without_comments(css: &str) -> String {
     std::iter::once(first).chain(rest).collect()
 }
 
-/// What stands before each brace that opens, up to the one before.
+/// The selectors: the text before each opening brace, up to the one before.
 fn selectors(css: &str) -> impl Iterator<Item = &str> {
     css.split('{')
         .filter_map(|text| text.rsplit('}').next())

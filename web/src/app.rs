@@ -16,7 +16,7 @@ use crate::site::{
     AsideOffer, HomePage, NewVersion, glossary_page, head, laboratories_page, not_found_page,
 };
 
-/// What the pre-renderer and the program give to the root component of a page.
+/// Properties of a page's root component, from the pre-renderer or the program.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct AppProps {
     /// The page.

@@ -84,7 +84,7 @@ impl de::Error for Wrong {
     }
 }
 
-/// What is not read yet. A value is followed by the comma before the next, which is taken with it.
+/// The unread input. A value is followed by the comma before the next, which is taken with it.
 struct Reader<'t> {
     rest: &'t str,
 }

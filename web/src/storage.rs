@@ -1,4 +1,4 @@
-//! What the browser keeps for the site, under names and as JSON. Nothing else asks for its storage.
+//! The site's browser storage, under names and as JSON. Nothing else asks for its storage.
 //!
 //! One that keeps nothing is a browser like others: who forbids sites to keep data has no storage, and already the question for
 //! it throws. Then nothing is found, nothing is kept, and all else works. Only in effects and in answer to a click: the
@@ -18,7 +18,7 @@ pub fn keeps() -> bool {
     storage().is_some()
 }
 
-/// What is kept under a name, if it can be read as what is wanted.
+/// The value stored under a name, if it can be read as what is wanted.
 #[must_use]
 pub fn get<T: DeserializeOwned>(name: &str) -> Option<T> {
     read(&storage()?, name)

@@ -28,10 +28,10 @@ pub struct Hand {
 /// So long a worker may take to arrive, in ms: on a slow line half a minute is not rare.
 const PATIENCE: u32 = 60_000;
 
-/// What the page knows of a worker.
+/// The page's state of a worker.
 #[derive(Default)]
 struct Known {
-    /// What was asked before it listened; `None` from then on.
+    /// The requests queued before it listened; `None` from then on.
     waiting: RefCell<Option<Vec<Ask>>>,
     /// The last run that it was asked for.
     run: Cell<u32>,
@@ -151,14 +151,14 @@ pub struct Judge {
     _hand: Hand,
 }
 
-/// What the judge says.
+/// The judge's verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
     /// The lines so far, after so many runs of the program.
     Going(Vec<Sentence>, u64),
     /// All lines; the last of them is the verdict.
     Verdict(Vec<Sentence>),
-    /// What is wrong with the program, and where.
+    /// The error in the program, with its position.
     Wrong(Mistake),
     /// Why the program was not read: the judge did not come, or broke off.
     Unheard(String),

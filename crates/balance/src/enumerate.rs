@@ -64,16 +64,16 @@ pub struct Answer {
 pub enum Stopped<E> {
     /// The program failed, with these draws.
     Program {
-        /// What it said.
+        /// The error.
         error: E,
-        /// What it had drawn.
+        /// The draws up to then.
         draws: Vec<Answer>,
     },
     /// It gave something that is not a rearrangement of `0, 1, .., n-1`.
     NotAnOrder {
-        /// What it gave.
+        /// The resulting list.
         list: Vec<u8>,
-        /// What it had drawn.
+        /// The draws up to then.
         draws: Vec<Answer>,
     },
     /// There are more leaves than the limit.
@@ -287,7 +287,7 @@ pub struct Distribution {
     pub leaves: u64,
 }
 
-/// What a search has shown.
+/// The verdict of an exhaustive search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Every order has the same chance. This is a proof, not a test.

@@ -1,4 +1,4 @@
-//! What a shuffle gives in the long run, without rolling a die.
+//! The exact distribution of a shuffle, without rolling a die.
 //!
 //! A shuffle is a short chain of random steps, and each step moves chances about in a way that can be written down:
 //!

@@ -1,4 +1,4 @@
-//! What this crate refuses, and why.
+//! The errors of this crate.
 
 use crate::{MAX_N, MAX_N_ORDERS, MIN_N, shuffle::MAX_SWAPS};
 use std::fmt;

@@ -49,7 +49,7 @@ pub const CHUNK: u64 = 65_536;
 /// Generators in a chunk.
 pub const LANES: usize = 8;
 
-/// What is tried. Equal settings give equal counts, everywhere.
+/// The settings of the experiment. Equal settings give equal counts, everywhere.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The shuffle.
@@ -186,7 +186,7 @@ impl Run {
         })
     }
 
-    /// What is tried.
+    /// The settings of the experiment.
     pub fn settings(&self) -> Settings {
         self.settings
     }
@@ -216,7 +216,7 @@ impl Run {
         self.next - start
     }
 
-    /// What has been counted. O(n^2), and n! for n up to 7.
+    /// The counts so far. O(n^2), and n! for n up to 7.
     pub fn counts(&self) -> Counts {
         let mut counts = self.counts.clone();
         self.tally.clone().empty_into(&mut counts);

@@ -66,7 +66,7 @@ pub enum Act {
     },
 }
 
-/// What the next number will be used for.
+/// The use of the next random number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Next {
     /// The first of the two positions of a swap; `left` swaps remain.

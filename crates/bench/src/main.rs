@@ -21,7 +21,7 @@ fn main() -> std::process::ExitCode {
 mod native {
     use bench::Row;
 
-    /// What is to be printed.
+    /// Runs the benchmarks and gives the report.
     pub fn run(mut args: impl Iterator<Item = String>) -> Result<String, String> {
         let (mut names, mut json, mut wasm) = (Vec::new(), false, Vec::new());
         while let Some(arg) = args.next() {

@@ -1,4 +1,4 @@
-//! What a benchmark prints: one row for each workload.
+//! The report of a benchmark: one row for each workload.
 
 use crate::stopwatch::typical_seconds;
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub struct Report {
 pub struct Row {
     /// The area it belongs to.
     pub area: String,
-    /// What was done.
+    /// The workload's name.
     pub workload: String,
     /// Our time, in nanoseconds per unit of the workload.
     pub ours: f64,

@@ -24,7 +24,7 @@ const SEEKS: usize = 200;
 
 const ROUNDS: usize = 3;
 
-/// What a seek is held against, in nanoseconds.
+/// The time budget of a seek, in nanoseconds.
 const FRAME: f64 = 16e6;
 
 /// The workloads of the area.

@@ -93,7 +93,7 @@ fn beside<'a>(ours: Contestant<'a>, n: usize, trials: u64) -> Vec<Contestant<'a>
     ]
 }
 
-/// What a page would do without us.
+/// The baseline in plain JavaScript.
 #[cfg(target_arch = "wasm32")]
 fn javascript<'a>(n: usize, trials: u64) -> Contestant<'a> {
     let body = "

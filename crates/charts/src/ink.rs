@@ -11,7 +11,7 @@
 //!
 //! The values mirror the tokens of the site's style sheet; a test compares the two.
 
-/// What a mark is drawn with. The names are those of the style sheet's custom properties.
+/// The colour of a mark. The names are those of the style sheet's custom properties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ink {
     /// `--stage`: the drawing sheet itself; for what must look cut out.

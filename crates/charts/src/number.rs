@@ -63,7 +63,7 @@ pub fn grouped(value: u64) -> String {
     out
 }
 
-/// Who reads the numbers of a table. The unit stands in the column's head, for both.
+/// The audience of a table's numbers. The unit stands in the column's head, for both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reader {
     /// Somebody: `1,000`, `1.92 ×`, `16.9 %`, and no more rows than one wants to hear.

@@ -105,7 +105,7 @@ fn without_groups(text: &str) -> Option<String> {
         .then(|| text.replace(',', ""))
 }
 
-/// What a spreadsheet works out. A sign alone is a dash.
+/// Whether a spreadsheet takes this for a formula. A sign alone is a dash.
 fn is_formula(text: &str) -> bool {
     // Spreadsheets in Chinese and Japanese take the wide signs as well.
     let signs = ['=', '+', '-', '@', '\t', '\r', '＝', '＋', '－', '＠'];

@@ -10,7 +10,7 @@ use mvcc::{
 };
 use wal::{Alarm, AlarmRequest, Info};
 
-/// What a client asks.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Ask {
     /// A read.
@@ -20,11 +20,11 @@ pub enum Ask {
         /// Whether the member may answer from its own store at once, though that may be old.
         serializable: bool,
     },
-    /// What goes through the log; a transaction that only reads is a read all the same.
+    /// A write, which goes through the log; a transaction that only reads is a read all the same.
     Write(Request),
     /// A lease gets its full time again.
     KeepAlive(i64),
-    /// What is left of a lease, and which keys hang on it.
+    /// A lease's time to live, and which keys hang on it.
     TimeToLive {
         /// The lease.
         id: i64,
@@ -39,7 +39,7 @@ pub enum Ask {
     Status,
     /// The hash of the history up to a revision; 0 for all of it.
     HashKv(i64),
-    /// Who belongs to the cluster.
+    /// The members of the cluster.
     MemberList,
     /// A new member.
     MemberAdd {
@@ -104,13 +104,13 @@ pub struct Header {
 /// An answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reply {
-    /// Who answers, and when.
+    /// The response header: the member and its revision.
     pub header: Header,
     /// What.
     pub body: Body,
 }
 
-/// What a member answers.
+/// The body of a response.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Body {
     /// To a read.
@@ -119,7 +119,7 @@ pub enum Body {
     Store(Response),
     /// The lease's time to live; `None` if there is no such lease.
     KeptAlive(i64, Option<i64>),
-    /// What is left of a lease.
+    /// A lease's time to live.
     TimeToLive(LeaseTimeToLiveResponse),
     /// Leases by the time at which they run out.
     Leases(Vec<i64>),
@@ -146,7 +146,7 @@ pub struct Status {
     pub db_size: u64,
     /// Bytes of it that are used.
     pub db_size_in_use: u64,
-    /// Who leads, as far as it knows; 0 for nobody.
+    /// The leader, as far as it knows; 0 for nobody.
     pub leader: u64,
     /// Whether it has no vote.
     pub is_learner: bool,
@@ -171,7 +171,7 @@ pub enum Refusal {
     MessageTooLarge {
         /// Its bytes.
         len: usize,
-        /// What may be.
+        /// The limit.
         max: usize,
     },
     /// Nobody leads.

@@ -1,4 +1,4 @@
-//! What lies in a member's database: its buckets, as the file has them that a snapshot copies.
+//! The contents of a member's database: its buckets, as the file has them that a snapshot copies.
 //!
 //! It is the database of a cluster of one with nothing but its own member in it, and without users.
 

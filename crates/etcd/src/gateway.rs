@@ -35,7 +35,7 @@ pub struct Reply {
     pub body: Json,
 }
 
-/// What a request of the log asks for, from its JSON form.
+/// Decodes a request of the log from JSON.
 ///
 /// # Errors
 /// A field can't be read, or there is no such request: `put`, `delete_range`, `txn`, `compaction`, `lease_grant`,
@@ -60,7 +60,7 @@ pub fn logged(name: &str, body: &Value) -> Result<Request, Fault> {
 pub struct Fault {
     /// gRPC status code.
     pub code: u32,
-    /// What is wrong.
+    /// The error message.
     pub text: String,
 }
 
@@ -94,7 +94,7 @@ impl Fault {
         Fault { code: 2, ..self }
     }
 
-    /// What no server reads at all.
+    /// Refuses a body that is too large for any server.
     fn too_large(len: usize) -> Result<(), Fault> {
         if len <= MAX_MESSAGE_BYTES {
             return Ok(());
@@ -104,13 +104,13 @@ impl Fault {
         Err(Fault { code: 8, text })
     }
 
-    /// What the gateway of 3.4 makes of it.
+    /// The reply of the gateway of 3.4.
     #[must_use]
     pub fn reply(&self) -> Reply {
         self.reply_in(Version::V3_4)
     }
 
-    /// What the gateway of a version makes of it.
+    /// The reply of the gateway of a version.
     #[must_use]
     pub fn reply_in(&self, version: Version) -> Reply {
         let status = match self.code {
@@ -288,7 +288,7 @@ impl Gateway {
         Ok(stream)
     }
 
-    /// What has come in a stream since it was read last, one body for each answer.
+    /// The responses of a stream since it was last read, one body for each answer.
     pub fn watch_read(&mut self, stream: u64) -> Vec<Json> {
         let term = self.server.term();
         let answers = self.server.store_mut().watch_drain(stream);

@@ -1,11 +1,11 @@
-//! What a step does, in a way that others can put into words.
+//! The effect of a step, in a way that others can put into words.
 
 use std::fmt;
 use std::rc::Rc;
 
 use crate::code::Value;
 
-/// What a step did. Variables are told by their names.
+/// The effect of a step. Variables are told by their names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Act {
     /// It read a variable.
@@ -42,7 +42,7 @@ pub enum Act {
     TakesDefault,
     /// No case of its `select` is ready.
     WaitsForCase,
-    /// What it waited for has come.
+    /// Its wait is over.
     WakesUp,
     /// The program broke off, with this message.
     Fails(String),

@@ -1,4 +1,4 @@
-//! What the machine does: short instructions on a stack, a list for each function.
+//! The bytecode: short instructions on a stack, a list for each function.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ pub enum Value {
     RwMutex(RwMutex),
     /// How many are still to be done, and how many wait for that.
     WaitGroup(i64, usize),
-    /// What runs once.
+    /// A `sync.Once`.
     Once(Once),
 }
 
@@ -166,6 +166,6 @@ pub struct Code {
     pub name: String,
     /// The variables in its frame, parameters first.
     pub slots: usize,
-    /// What it does, each with its line.
+    /// The instructions, each with its line.
     pub steps: Vec<(Instruction, u32)>,
 }

@@ -183,7 +183,7 @@ fn type_of(function: &Function) -> Type {
     Type::Function(parameters.collect(), function.result.clone().map(Box::new))
 }
 
-/// What a variable holds that was given nothing.
+/// The zero value of a type.
 fn zero(kind: &Type) -> Value {
     match kind {
         Type::Constant | Type::Int | Type::Int32 | Type::Int64 | Type::Duration => Value::Int(0),

@@ -63,7 +63,7 @@ impl Place {
     }
 }
 
-/// What is wrong with a program, and where: in the words of Go's compiler where it has the same.
+/// A compile error with its position: in the words of Go's compiler where it has the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// Where.

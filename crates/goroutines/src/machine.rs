@@ -55,7 +55,7 @@ struct Frame {
     then: Then,
 }
 
-/// What becomes of a function's result.
+/// The use of a function's result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 enum Then {
     #[default]
@@ -66,7 +66,7 @@ enum Then {
     Once(usize),
 }
 
-/// What a goroutine waits for, if others have to wake it.
+/// The reason why a goroutine is blocked, if others have to wake it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 enum Wait {
     #[default]
@@ -86,7 +86,7 @@ enum Wait {
     Asleep(i64),
 }
 
-/// Who does the next step, and which case of a `select` if several are ready.
+/// A scheduling choice: the next goroutine, and which case of a `select` if several are ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Choice {
     /// The goroutine; 0 is `main`'s.
@@ -102,14 +102,14 @@ pub struct Step {
     pub goroutine: usize,
     /// The line in the program.
     pub line: u32,
-    /// What it did: `reads n: 1`.
+    /// Its effect: `reads n: 1`.
     pub did: Act,
 }
 
 /// How a program ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Outcome {
-    /// What it printed.
+    /// Its output.
     pub stdout: String,
     /// Why it failed, and what its goroutines were waiting for, sorted.
     pub stderr: Vec<String>,
@@ -150,7 +150,7 @@ impl<'p> Machine<'p> {
         self.ended.as_ref()
     }
 
-    /// What can happen next; nothing after the end.
+    /// The possible next steps; nothing after the end.
     #[must_use]
     pub fn choices(&self) -> Vec<Choice> {
         let mut choices = Vec::new();
@@ -354,7 +354,7 @@ impl<'p> Machine<'p> {
         Some(format!("goroutine N [{}]:", self.waits(goroutine)))
     }
 
-    /// What a goroutine that is not over waits for, in the words of Go's traces.
+    /// The wait reason of a live goroutine, in the words of Go's traces.
     fn waits(&self, goroutine: usize) -> &'static str {
         match self.state.goroutines[goroutine].wait {
             Wait::Receive => "chan receive",
@@ -422,7 +422,7 @@ impl Machine<'_> {
         }
     }
 
-    /// What lies below so many others on the stack.
+    /// The value at this depth of the stack.
     fn look(&self, goroutine: usize, below: usize) -> &Value {
         let frames = &self.state.goroutines[goroutine].frames;
         let stack = &frames.last().expect("it is not over").stack;

@@ -50,7 +50,7 @@ fn read(text: &str, is_cell: bool) -> Result<File, Mistake> {
     Ok(file)
 }
 
-/// What a function mentions, until it is read whole.
+/// The names that a function mentions, until it is read whole.
 #[derive(Default)]
 struct Names {
     mentioned: BTreeSet<String>,

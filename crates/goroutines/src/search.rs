@@ -9,7 +9,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use crate::Program;
 use crate::machine::{Choice, Machine, Moment, Outcome};
 
-/// What a program can end with.
+/// The possible outcomes of a program.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
     /// Each end, the one with the most orders first.
@@ -127,7 +127,7 @@ impl Search {
         }
     }
 
-    /// What was found.
+    /// The outcomes found.
     #[must_use]
     pub fn found(mut self) -> Found {
         let is_endless = count(&self.nodes, &mut self.ends);

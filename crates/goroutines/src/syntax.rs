@@ -25,7 +25,7 @@ pub struct Statement {
     pub act: Act,
 }
 
-/// What a statement does.
+/// The kind of a statement.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {
     Expression(Expression),
@@ -69,7 +69,7 @@ pub struct Case {
     pub body: Vec<Statement>,
 }
 
-/// What a case waits for.
+/// The communication of a `select` case.
 #[derive(Clone, Debug, PartialEq)]
 pub enum When {
     Send(Expression, Expression),

@@ -46,7 +46,7 @@ impl Type {
                 )
     }
 
-    /// What a variable gets that is given a value of this type, and no type of its own.
+    /// The default type: that of a variable which is given such a value, and no type of its own.
     pub fn settled(self) -> Type {
         if self == Type::Constant {
             Type::Int

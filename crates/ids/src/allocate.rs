@@ -1,4 +1,4 @@
-//! Who gives a process its node number, and when two get the same.
+//! Allocation of node numbers to processes, and when two get the same.
 //!
 //! Two live processes with one number make duplicates; a number that is never used again only wastes bits. So what counts
 //! is what happens on a restart, a cloned image and a crash:
@@ -35,7 +35,7 @@ pub enum Source {
     },
 }
 
-/// What a process finds on the machine it starts on.
+/// The environment in which a process starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machine {
     /// Its address, which a clone does not share.
@@ -46,7 +46,7 @@ pub struct Machine {
     pub disk: Option<i64>,
 }
 
-/// What the machines ask: a table, and the leases.
+/// The registry of node numbers: a table, and the leases.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Registry {
     source: Source,

@@ -10,7 +10,7 @@
 
 use crate::{Layout, Parts, Refusal};
 
-/// What a generator does when the clock shows less than the time of its last id.
+/// The policy for a clock that shows less than the time of the last id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Backwards {
     /// It does not look: takes over the earlier time and step 0, and makes ids again that exist already. This is
@@ -59,7 +59,7 @@ pub enum Held {
     Until(i64),
     /// The id is made, but the call returns it only when the clock shows its time.
     Sleeps {
-        /// What the call will return.
+        /// The id that the call will return.
         id: i64,
         /// The time at which it will.
         until: i64,
@@ -159,7 +159,7 @@ impl Generator {
         self.layout
     }
 
-    /// What it does when the clock goes back.
+    /// Its policy for a clock that goes back.
     #[must_use]
     pub fn backwards(&self) -> Backwards {
         self.backwards

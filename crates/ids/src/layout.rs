@@ -7,7 +7,7 @@ use crate::Refusal;
 pub struct Parts {
     /// Milliseconds since the epoch; negative before it.
     pub time: i64,
-    /// Who made the id.
+    /// The node number.
     pub node: i64,
     /// Which of the ids of this node and millisecond.
     pub step: i64,
@@ -151,7 +151,7 @@ impl Layout {
         self.step_bits
     }
 
-    /// What the split buys.
+    /// The capacity of a layout.
     #[must_use]
     pub fn budget(self) -> Budget {
         Budget {
@@ -166,7 +166,7 @@ impl Layout {
 /// A year of 365.25 days, in milliseconds.
 pub const MS_PER_YEAR: f64 = 365.25 * 86_400_000.0;
 
-/// What a layout buys. Each bit moved from one field to another doubles the one and halves the other.
+/// The capacity of a layout. Each bit moved from one field to another doubles the one and halves the other.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Budget {
     /// How many nodes can make ids at the same time.

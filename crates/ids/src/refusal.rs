@@ -1,4 +1,4 @@
-//! What this crate refuses, in the words of the library that refuses it.
+//! The errors of this crate, in the words of the original libraries.
 
 use std::fmt;
 

@@ -22,7 +22,7 @@ pub const START_2_NS: i64 = 1_735_689_600_000_000_000;
 /// Version 1's unit of time.
 pub const UNIT_NS: i64 = 10_000_000;
 
-/// What one asks for. A 0 means the default.
+/// The settings of a generator. A 0 means the default.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Unix time of elapsed 0; cut down to a whole unit.
@@ -33,9 +33,9 @@ pub struct Settings {
     pub machine_bits: i64,
     /// The unit of time, 1 ms or more; 0 means 10 ms. Version 2 only.
     pub unit_ns: i64,
-    /// What the function that finds the machine id said.
+    /// The result of the function that finds the machine id.
     pub machine: Result<i64, Refusal>,
-    /// What the check of the machine id said.
+    /// Whether the machine id passed its check.
     pub accepted: bool,
 }
 
@@ -67,7 +67,7 @@ pub struct Sonyflake {
     sequence: i64,
 }
 
-/// What a call returned, and how long it slept before.
+/// The result of a call, and how long it slept before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Call {
     /// The id; or [`Refusal::OverTimeLimit`], and then so for ever.
@@ -83,7 +83,7 @@ pub struct Parts {
     pub time: u64,
     /// Which of the ids of this unit.
     pub sequence: u64,
-    /// Who made the id.
+    /// The machine id.
     pub machine: u64,
 }
 

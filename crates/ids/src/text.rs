@@ -183,12 +183,12 @@ fn wrapping(text: &[u8], alphabet: &[u8]) -> Option<i64> {
 pub enum ParseError {
     /// Not digits of the base.
     Syntax {
-        /// What was read.
+        /// The input.
         text: Vec<u8>,
     },
     /// Beyond 64 bits.
     Range {
-        /// What was read.
+        /// The input.
         text: Vec<u8>,
         /// The nearest number that fits, which the library returns together with the error.
         nearest: i64,
@@ -204,7 +204,7 @@ pub enum ParseError {
     },
     /// Not a text in double quotes.
     NotAString {
-        /// What was read.
+        /// The input.
         text: Vec<u8>,
     },
     /// Not a JSON document.

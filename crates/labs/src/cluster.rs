@@ -47,7 +47,7 @@ pub struct Cluster {
     /// Commands that go on by themselves.
     running: BTreeMap<u32, Running>,
     next: u32,
-    /// What each member said last in its own log.
+    /// The last lines of each member's own log.
     logs: BTreeMap<u64, VecDeque<String>>,
 }
 
@@ -66,7 +66,7 @@ const LOG: usize = 60;
 /// The longest that `next` looks ahead, in microseconds.
 const AHEAD_US: u64 = 60_000_000;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl Cluster {
     /// The members, the network and the clock.
     #[must_use]
@@ -74,7 +74,7 @@ impl Cluster {
         &self.cluster
     }
 
-    /// What a member said last in its own log.
+    /// The last lines of a member's own log.
     pub fn log(&self, id: u64) -> impl DoubleEndedIterator<Item = &str> {
         self.logs.get(&id).into_iter().flatten().map(String::as_str)
     }
@@ -87,7 +87,7 @@ impl Cluster {
         members
     }
 
-    /// What a member is in the cluster; `None` while it is down.
+    /// A member's role; `None` while it is down.
     #[must_use]
     pub fn role(member: &Member) -> Option<Role> {
         let server = member.server()?;
@@ -276,7 +276,7 @@ impl Cluster {
         }
     }
 
-    /// What a command that goes on has printed since one looked last, and whether it has ended.
+    /// Collects the new output of a running command, and whether it has ended.
     fn hear(&mut self, number: u32, events: &mut Vec<Event>) {
         let Some(running) = self.running.get_mut(&number) else {
             return;
@@ -331,7 +331,7 @@ impl Cluster {
         })
     }
 
-    /// What is refused is refused before anything was changed.
+    /// Performs an action; a refusal comes before any change.
     fn perform(&mut self, action: &Action, events: &mut Vec<Event>) -> Result<(), Refusal> {
         match action {
             Action::Type { line, waits } => return self.run(line, *waits, events),
@@ -546,7 +546,7 @@ fn flags(words: &[String]) -> Flags {
     flags.expect("they were read when the line was")
 }
 
-/// What a command printed, without its last line break.
+/// A command's output, without its last line break.
 fn shown(output: &::etcd::etcdctl::Output) -> String {
     let both = [&output.stdout[..], &output.stderr[..]].concat();
     let text = String::from_utf8_lossy(&both);

@@ -100,7 +100,7 @@ const CATCH_UP_MS: u64 = mvcc::watch::SYNC_INTERVAL_MS;
 /// Keys times rounds that one `fill` may put: a page waits for the whole line.
 pub const FILL_MAX: u64 = 10_000;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl Etcd {
     /// The store: index, backend, watchers, leases.
     #[must_use]
@@ -121,7 +121,7 @@ impl Etcd {
             .map(|(name, terminal)| (name.as_deref(), terminal))
     }
 
-    /// What runs in a terminal.
+    /// The process that runs in a terminal.
     #[must_use]
     pub fn process(&self, terminal: &Terminal) -> Option<&Process> {
         terminal.running.map(|number| self.console.command(number))
@@ -337,14 +337,14 @@ impl Etcd {
         }
     }
 
-    /// What has been written in every terminal since it was looked at last.
+    /// Collects the new output of all terminals.
     fn collect(&mut self, events: &mut Vec<Event>) {
         for terminal in self.terminals.keys().cloned().collect::<Vec<_>>() {
             self.take(&terminal, events);
         }
     }
 
-    /// What has been written in one terminal. A command that has ended leaves it free.
+    /// Collects the new output of one terminal. A command that has ended leaves it free.
     fn take(&mut self, terminal: &Option<String>, events: &mut Vec<Event>) {
         let Ok(number) = self.running(terminal) else {
             return;

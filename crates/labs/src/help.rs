@@ -19,7 +19,7 @@ pub const VERB: Verb = Verb::new(
 pub struct Help {
     /// All of the world.
     pub verbs: &'static [Verb],
-    /// What can stand behind them.
+    /// Their completions.
     pub offers: &'static [Offer],
     /// The verb that it is about, if it is about one.
     pub about: Option<&'static Verb>,

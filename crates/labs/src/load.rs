@@ -59,7 +59,7 @@ pub struct Load {
     /// The same of servers that refuse connections while they restart.
     restarts: Vec<(usize, u64, u64)>,
     now_ms: u64,
-    /// What the services have of it: they are played again when something goes wrong.
+    /// The time that the services have simulated: they are played again when something goes wrong.
     played_ms: u64,
     sides: [Simulation; 2],
 }
@@ -82,7 +82,7 @@ const REQUESTS_MAX: u64 = 10_000_000;
 /// Requests at one go.
 const AT_ONCE: u64 = 20_000;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl Load {
     /// How many servers each service has.
     #[must_use]
@@ -102,7 +102,7 @@ impl Load {
         self.percent
     }
 
-    /// Who gets a request, at A and at B.
+    /// The balancing policy, at A and at B.
     #[must_use]
     pub fn ways(&self) -> [Way; 2] {
         self.ways
@@ -161,7 +161,7 @@ impl Load {
         is_known.then(|| [50.0, 99.0, 99.9].map(us))
     }
 
-    /// What all servers do together, in servers of size 1.
+    /// The total capacity, in servers of size 1.
     fn size(&self) -> u64 {
         match self.sizes.is_empty() {
             true => self.servers as u64,
@@ -229,7 +229,7 @@ impl Load {
         }
     }
 
-    /// Who will get the next requests, from 0.
+    /// The servers of the next requests, from 0.
     fn next(&self, side: usize, requests: u64) -> Vec<usize> {
         let mut service = self.sides[side].clone();
         let until = service.tally().requests + requests;
@@ -335,7 +335,7 @@ impl World for Load {
 }
 
 impl Load {
-    /// What a command does at once; the rest is a matter of time.
+    /// The immediate effect of a command; the rest is a matter of time.
     fn begin_command(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
         match *command {
             Command::Run(ms) => {

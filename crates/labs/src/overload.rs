@@ -49,14 +49,14 @@ pub struct Overload {
     percent: u64,
     settings: [Settings; 2],
     incidents: Vec<Incident>,
-    /// What was changed, and when.
+    /// The changes, with their times.
     history: Vec<(u64, Change)>,
     now_ms: u64,
-    /// What the services have of it: they are played again when something goes wrong.
+    /// The time that the services have simulated: they are played again when something goes wrong.
     played_ms: u64,
     done: usize,
     sides: [Simulation; 2],
-    /// What had come of all requests when time passed last.
+    /// The tallies as of the last time that the clock moved.
     counted: Rc<[Tally; 2]>,
     last: [Figures; 2],
 }
@@ -99,7 +99,7 @@ const SECOND_MS: u64 = 1_000;
 /// A run is long from here on.
 const LONG_MS: u64 = 5_000;
 
-/// What a room looks at.
+/// Accessors for the stage.
 impl Overload {
     /// Milliseconds since the start.
     #[must_use]
@@ -113,7 +113,7 @@ impl Overload {
         self.percent
     }
 
-    /// What clients do at a side, and what protects it.
+    /// A side's retry policy and protections, in words.
     #[must_use]
     pub fn about(&self, side: usize) -> Sentence {
         about(&self.settings[side])
@@ -141,7 +141,7 @@ impl Overload {
         }
     }
 
-    /// What happened at a side, one moment after the other.
+    /// The time series of a side.
     #[must_use]
     pub fn moments(&self, side: usize) -> Vec<Moment> {
         let mut fine = self.sides[side].tally().moments().to_vec();
@@ -159,13 +159,13 @@ impl Overload {
         fine.chunks(together).map(sum).collect()
     }
 
-    /// What went wrong.
+    /// The incidents.
     #[must_use]
     pub fn incidents(&self) -> &[Incident] {
         &self.incidents
     }
 
-    /// What the breaker of a side was, and from which millisecond on; empty without one.
+    /// The states of a side's breaker, and from which millisecond on; empty without one.
     #[must_use]
     pub fn breaker(&self, side: usize) -> Vec<(u64, State)> {
         let states = self.sides[side].breaker().iter();
@@ -359,7 +359,7 @@ impl World for Overload {
 }
 
 impl Overload {
-    /// What a command does at once; the rest is a matter of time.
+    /// The immediate effect of a command; the rest is a matter of time.
     fn begin_command(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
         events.push(match *command {
             Command::Run(ms) => {

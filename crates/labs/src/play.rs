@@ -89,7 +89,7 @@ fn answer<W: World>(world: &mut W, line: &str, out: &mut impl Write) -> io::Resu
     writeln!(out, "{}", entry.told(Lang::En))
 }
 
-/// What is wrong with a line, under the place where it is wrong.
+/// A parse error, under its place in the line.
 fn pointed(line: &str, error: &ParseError) -> String {
     let (before, wrong) = (&line[..error.span.start], &line[error.span.clone()]);
     if line.contains('\n') {

@@ -47,7 +47,7 @@ use balance::stats::{self, BIASED_BELOW, Point, Test};
 use lesson::Job;
 use serde::{Deserialize, Serialize};
 
-/// What has been counted so far, and what it says.
+/// The partial result: counts and their verdict.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Partial {
     /// The length of the list.
@@ -119,7 +119,7 @@ impl Finding {
     }
 }
 
-/// What chi-squared stays below with a chance of 99.9 % if the shuffle is fair. By halving, 60 times.
+/// The critical value: chi-squared stays below it with a chance of 99.9 % if the shuffle is fair. By halving, 60 times.
 ///
 /// # Panics
 /// If there is no degree of freedom.

@@ -1,4 +1,4 @@
-//! What holds for every world, tried on runs of its samples.
+//! Properties of every world, tried on runs of its samples.
 
 use std::collections::BTreeSet;
 

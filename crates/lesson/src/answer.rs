@@ -2,7 +2,7 @@
 
 use crate::{Answer, Predict};
 
-/// What became of an answer.
+/// The grade of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grade {
     /// It is right.

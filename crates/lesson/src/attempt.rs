@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::script::{ScriptError, parse_script};
 use crate::{Challenge, Condition, Entry, From, Holds, Lesson, Probe, Test, Verbs, World};
 
-/// What came of an attempt.
+/// The verdict on an attempt.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     /// Whether the goal is reached.
@@ -18,14 +18,14 @@ pub struct Verdict {
     pub too_many: usize,
 }
 
-/// What came of one condition.
+/// The result of one condition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     /// Whether it holds on as many seeds as it should.
     pub holds: bool,
     /// On how many seeds its test passed.
     pub passed: u64,
-    /// What the probe printed on the lesson's own seed, or the line there that decided: printed, or for `allow:` and
+    /// The probe's output on the lesson's own seed, or the line there that decided: printed, or for `allow:` and
     /// `forbid:` the first command that may not be used. Empty if there was none.
     pub got: String,
 }
@@ -201,7 +201,7 @@ pub(crate) fn print_one<W: World>(world: &mut W, command: &W::Command) -> String
     .printed()
 }
 
-/// What several commands print, one after the other.
+/// The outputs of several commands, one after the other.
 pub(crate) fn joined(printed: &[String]) -> String {
     let said: Vec<&str> = printed
         .iter()

@@ -25,7 +25,7 @@ pub struct ProgramError {
     pub line: usize,
     /// The column in that line, in characters from 1.
     pub column: usize,
-    /// What is wrong, one sentence without a full stop.
+    /// The error message, one sentence without a full stop.
     pub message: String,
 }
 
@@ -437,7 +437,7 @@ impl<W: World> Checker<'_, W> {
     }
 }
 
-/// What doesn't hold, one line each.
+/// The unmet conditions, one line each.
 fn describe(challenge: &Challenge, verdict: &Verdict) -> String {
     let mut lines = Vec::new();
     let findings = challenge.conditions.iter().zip(&verdict.findings);

@@ -5,13 +5,13 @@
 /// The result does not depend on how the work was sliced: a job that was advanced a million times by one equals the
 /// job that was advanced once by a million.
 pub trait Job {
-    /// What is known so far; a value of its own, so that it can be sent to the page while the job goes on.
+    /// The result so far; a value of its own, so that it can be sent to the page while the job goes on.
     type Partial;
 
     /// Does at most `budget` units of work (a unit is the job's own: a trial, a seed). A budget of zero does nothing.
     fn advance(&mut self, budget: u64) -> Progress;
 
-    /// What is known so far.
+    /// The result so far.
     fn partial(&self) -> Self::Partial;
 }
 

@@ -126,7 +126,7 @@ impl Sentence {
         }
     }
 
-    /// What something says.
+    /// The text of a value in both languages.
     #[must_use]
     pub fn of(it: &(impl Tell + ?Sized)) -> Self {
         Self::new(it.told(Lang::En), it.told(Lang::Zh))
@@ -169,7 +169,7 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// What is the same in both languages: the words of a real system, a name.
+/// A text that is the same in both languages: the words of a real system, a name.
 impl From<String> for Sentence {
     fn from(text: String) -> Self {
         Sentence {

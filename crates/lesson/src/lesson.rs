@@ -14,7 +14,7 @@ pub struct Lesson {
     pub id: String,
     /// The name of its world.
     pub world: String,
-    /// What its world begins with.
+    /// The seed of its world.
     pub seed: u64,
     /// How long it takes, roughly.
     pub minutes: u32,
@@ -32,9 +32,9 @@ pub struct Lesson {
     pub title: String,
     /// One sentence for lists, search and previews.
     pub summary: String,
-    /// What one can do after it, a sentence or two: said at its end. May be empty.
+    /// The learning outcome, a sentence or two: said at its end. May be empty.
     pub learned: String,
-    /// What it says and does, in order.
+    /// Its blocks, in order.
     pub blocks: Vec<Block>,
     /// A fingerprint of what a learner's work depends on: world, seed, cells, programs, questions. Prose doesn't count.
     pub version: String,
@@ -159,7 +159,7 @@ pub struct Cell {
     pub language: String,
     /// The commands, as written.
     pub input: String,
-    /// What they print, without the last line break; `None` until it is recorded.
+    /// Their recorded output, without the last line break; `None` until it is recorded.
     pub output: Option<String>,
     /// Whether the whole output is what the lesson is about: it is open from the start, not one line for each command.
     pub whole: bool,
@@ -172,11 +172,11 @@ pub struct Predict {
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// What is asked.
+    /// The question.
     pub question: Vec<Prose>,
     /// How one answers, and what is right.
     pub answer: Answer,
-    /// What shows that the answer is right.
+    /// The probes that prove the answer.
     pub probes: Vec<Probe>,
     /// The cell after which the probes are made; `None` for here.
     pub at: Option<String>,
@@ -202,7 +202,7 @@ pub enum Answer {
         value: f64,
         /// How far off still counts, inclusive.
         tolerance: f64,
-        /// What stands behind it: `ms`, `%`; may be empty.
+        /// Its unit: `ms`, `%`; may be empty.
         unit: String,
     },
     /// Something on the stage, pointed at or named.
@@ -217,9 +217,9 @@ pub enum Answer {
 pub struct Choice {
     /// Its id in this question.
     pub id: String,
-    /// What it says.
+    /// Its text.
     pub text: Vec<Prose>,
-    /// What is said to those who chose it, before the common `why`.
+    /// The feedback on this choice, before the common `why`.
     pub feedback: Vec<Prose>,
 }
 
@@ -230,7 +230,7 @@ pub struct Probe {
     pub line: usize,
     /// The command.
     pub command: String,
-    /// What it prints; `None` if it prepares the next one, or if only the number in it matters.
+    /// Its expected output; `None` if it prepares the next one, or if only the number in it matters.
     pub prints: Option<Pattern>,
 }
 
@@ -241,15 +241,15 @@ pub struct Challenge {
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// What is to be done.
+    /// The goal.
     pub goal: Vec<Prose>,
-    /// What stands there at the start, in words; empty where a program does, or nothing is said.
+    /// The starting state, in words; empty where a program does, or nothing is said.
     pub given: Vec<Prose>,
     /// Where it starts.
     pub from: From,
     /// The most commands that may be used.
     pub limit: Option<usize>,
-    /// What must hold afterwards: all of it.
+    /// The conditions, all of which must hold afterwards.
     pub conditions: Vec<Condition>,
     /// On how many seeds the commands are tried: the lesson's and those that follow it. 1 unless the file says more.
     pub seeds: u64,
@@ -257,7 +257,7 @@ pub struct Challenge {
     pub hints: Vec<Vec<Prose>>,
     /// How it is worked on, and a solution.
     pub work: Work,
-    /// What is said when it is solved.
+    /// The explanation shown once it is solved.
     pub why: Vec<Prose>,
 }
 
@@ -277,7 +277,7 @@ pub enum From {
 pub enum Work {
     /// By commands in the world's language.
     Commands {
-        /// What stands there at first, to be changed; it doesn't reach the goal. Mostly nothing.
+        /// The initial text, to be changed; it doesn't reach the goal. Mostly nothing.
         #[serde(default)]
         draft: String,
         /// Commands that reach the goal.
@@ -287,7 +287,7 @@ pub enum Work {
     },
     /// By a program for the judge.
     Program {
-        /// What stands there at first; it doesn't reach the goal.
+        /// The initial text; it doesn't reach the goal.
         start: String,
         /// A program that does.
         solution: String,
@@ -297,15 +297,15 @@ pub enum Work {
 /// One thing that must hold after the learner's commands.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Condition {
-    /// What is tried.
+    /// The check.
     pub test: Test,
     /// On how many of the seeds it must hold.
     pub holds: Holds,
-    /// What is said when it does not: a sentence that helps on. May be empty.
+    /// The hint when it fails: a sentence that helps on. May be empty.
     pub miss: Vec<Prose>,
 }
 
-/// What is tried after the learner's commands.
+/// A check that runs after the learner's commands.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Test {
     /// A probe of the world at the end prints this.
@@ -362,9 +362,9 @@ pub struct Figure {
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// What is drawn, in the words of the world's room: `matrix two-random n=7`.
+    /// The picture, in the words of the world's room: `matrix two-random n=7`.
     pub draw: String,
-    /// What it shows.
+    /// The caption.
     pub caption: Vec<Prose>,
 }
 
@@ -375,20 +375,20 @@ pub struct Callout {
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// What kind of remark.
+    /// The kind of remark.
     pub kind: CalloutKind,
-    /// What it says.
+    /// Its text.
     pub text: Vec<Prose>,
 }
 
-/// What a callout is for.
+/// The kind of a callout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CalloutKind {
     /// A remark beside the way.
     Note,
-    /// What always holds.
+    /// An invariant.
     Invariant,
-    /// What is often said, and wrong; with what is right.
+    /// A common mistake; with what is right.
     Mistake,
 }
 

@@ -1,4 +1,4 @@
-//! What every lesson is made of: a [`World`] that a learner acts on, the [`Player`] that moves through what was done, and
+//! The building blocks of every lesson: a [`World`] that a learner acts on, the [`Player`] that moves through what was done, and
 //! the [`Job`] for what takes long.
 //!
 //! Text is the only untyped form. One line of text is a notebook cell, a step of a lesson, a test, a saved run and a

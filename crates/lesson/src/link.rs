@@ -34,9 +34,9 @@ const VERSION: u32 = 1;
 pub struct Link {
     /// The name of its world.
     pub world: String,
-    /// What its world begins with.
+    /// The seed of its world.
     pub seed: u64,
-    /// What was done.
+    /// The actions.
     pub actions: Vec<Action>,
     /// How many of the actions were done where the sharer stood.
     pub position: usize,
@@ -62,7 +62,7 @@ pub enum LinkError {
     Malformed {
         /// The byte, counted from the `#` as 0, where it stops making sense.
         at: usize,
-        /// What was expected there.
+        /// The expected token.
         expected: &'static str,
     },
     /// It was made by a newer version of this site.
@@ -75,7 +75,7 @@ pub enum LinkError {
         line: usize,
         /// Its text.
         command: String,
-        /// What is wrong in it.
+        /// The parse error.
         error: ParseError,
     },
     /// The engine refuses a command that it accepted when the link was made.
@@ -97,7 +97,7 @@ pub enum LinkError {
 }
 
 impl Link {
-    /// What is to be shared of a player: its current branch and where it stands.
+    /// The link for a player: its current branch and where it stands.
     #[must_use]
     pub fn of<W: World>(player: &Player<W>, seed: u64) -> Self {
         let action = |entry: &Rc<Entry<W>>| Action {

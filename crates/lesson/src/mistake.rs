@@ -1,4 +1,4 @@
-//! What is wrong with a lesson's file, and where.
+//! Errors in a lesson's file, with their position.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ pub struct Mistake {
     pub file: String,
     /// The line in it, from 1.
     pub line: usize,
-    /// What is wrong and what was expected; it may have several lines (a difference of outputs). In Chinese too where a learner
+    /// The message: what is wrong and what was expected; it may have several lines (a difference of outputs). In Chinese too where a learner
     /// may read it: an author writes in both languages.
     pub message: Sentence,
 }

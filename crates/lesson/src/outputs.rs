@@ -1,4 +1,4 @@
-//! What the cells of a lesson print, in the language of its page.
+//! The outputs of a lesson's cells, in the language of its page.
 
 use crate::attempt::joined;
 use crate::script::parse_script;

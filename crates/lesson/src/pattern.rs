@@ -1,4 +1,4 @@
-//! What a line must look like: the text itself, where `...` stands for anything.
+//! Patterns for a line of output: the text itself, where `...` stands for anything.
 
 use std::fmt;
 

@@ -140,7 +140,7 @@ impl<W: World> Player<W> {
         self.branch().entry(self.now.position)
     }
 
-    /// What just happened: the events of the entry that led here, none at the start or after a refusal.
+    /// The latest events: the events of the entry that led here, none at the start or after a refusal.
     #[must_use]
     pub fn events(&self) -> &[W::Event] {
         self.last().map_or(&[], Entry::events)

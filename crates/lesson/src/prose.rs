@@ -19,7 +19,7 @@ pub enum Prose {
         level: u8,
         /// `section-1`, `section-2`...: the same in both languages. Empty inside a block.
         id: String,
-        /// What it says.
+        /// Its text.
         text: Vec<Inline>,
     },
     /// A paragraph.
@@ -79,7 +79,7 @@ pub enum Inline {
     Link {
         /// Where it goes.
         to: Target,
-        /// What it says.
+        /// Its text.
         text: Vec<Inline>,
     },
     /// A line break that was asked for.

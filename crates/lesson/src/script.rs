@@ -13,7 +13,7 @@ pub struct ScriptError {
     pub line: usize,
     /// The command's bytes in the text.
     pub at: Range<usize>,
-    /// What is wrong in it; its span counts from the command's first byte.
+    /// The parse error; its span counts from the command's first byte.
     pub error: ParseError,
 }
 

@@ -5,7 +5,7 @@
 
 use crate::Sentence;
 
-/// What a file says, without a byte order mark. Lines end in `\n` or `\r\n`.
+/// The text of a file, without a byte order mark. Lines end in `\n` or `\r\n`.
 ///
 /// # Errors
 /// It is neither UTF-8 nor UTF-16: the line, from 1, where that shows.
@@ -28,7 +28,7 @@ pub fn read(bytes: &[u8]) -> Result<String, usize> {
     })
 }
 
-/// What is said of a file that [`read`] refuses.
+/// The error for a file that [`read`] refuses.
 #[must_use]
 pub fn refusal(line: usize) -> Sentence {
     Sentence::new(

@@ -323,7 +323,7 @@ fn no_damage_to_a_good_link_panics() {
     }
 }
 
-/// What a link was answered, by kind.
+/// The outcome of opening a link, by kind.
 fn answer(text: &str) -> String {
     let opened = decode(text).and_then(|link| match link.actions.len() {
         // Long ones take long, and are no other case.

@@ -483,7 +483,7 @@ fn session(seed: u64, actions: usize, longest_run: usize) {
     comes_back(&player, seed);
 }
 
-/// What is written down makes the same player again, whatever was done.
+/// Saving and restoring gives the same player, whatever was done.
 fn comes_back(player: &Player<Counter>, seed: u64) {
     let saved = player.save();
     let again = Player::restore(Counter::new(seed), &saved)

@@ -1,4 +1,4 @@
-//! What retries in several layers do to the lowest one: three in each of three layers make 64 calls of one.
+//! Retry amplification across layers: three in each of three layers make 64 calls of one.
 //!
 //! With n tries in each of l layers there are up to N = n^l calls at the bottom. If each fails with probability p, they
 //! go on until one succeeds, so there are 1 + p + .. + p^(N-1) on average, however the layers share them out.

@@ -1,8 +1,8 @@
-//! What a balancer is told of a request, and what it answers.
+//! A balancer's input and output for a request.
 
 use std::net::IpAddr;
 
-/// What a request is hashed by.
+/// The hash key of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key<'a> {
     /// A text, such as a path or a header. An empty one is the same as none.
@@ -29,7 +29,7 @@ pub enum Outcome {
     Status(u16),
 }
 
-/// What a balancer makes of an outcome.
+/// A balancer's reaction to an outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reaction {
     /// The client gets this status. The request is over.

@@ -1,4 +1,4 @@
-//! What queueing theory says of a service: exact values, where there is a formula.
+//! Queueing theory for a service: exact values, where there is a formula.
 //!
 //! Times are in the unit of the service time, and rates per that unit. Sources: Kleinrock, *Queueing Systems*, volume 1; for
 //! constant work Franx, *A simple solution for the M/D/c waiting time distribution* (2001); for choices Mitzenmacher, *The
@@ -11,7 +11,7 @@ use libm::{exp, log, pow};
 pub struct ManyWorkers {
     /// Requests per unit of time.
     pub arrival_rate: f64,
-    /// What one worker does per unit of time.
+    /// The service rate of one worker.
     pub service_rate: f64,
     /// Workers.
     pub workers: u32,

@@ -1,4 +1,4 @@
-//! What keeps a service on its feet: who gets the next request, who is refused, and how long to wait before trying again.
+//! Load balancing, rate limiting and backoff: who gets the next request, who is refused, and how long to wait before trying again.
 //!
 //! ```text
 //!   nginx       an upstream: seven methods, failures, backups, retries on the next server

@@ -1,4 +1,4 @@
-//! What a service does under load, and what its clients make of it: the effects that people name, each in a small world.
+//! The behaviour of a service under load, and what its clients make of it: the effects that people name, each in a small world.
 
 use load::backoff::Jitter;
 use load::breaker::{State, gobreaker};

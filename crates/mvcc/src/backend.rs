@@ -153,7 +153,7 @@ impl Backend {
         backend
     }
 
-    /// What is on the disk when the power fails now.
+    /// The state on disk if the power fails now.
     #[must_use]
     pub fn after_crash(&self) -> Backend {
         let mut backend = self.clone();
@@ -366,7 +366,7 @@ impl Backend {
         self.commit();
     }
 
-    /// What is left after a crash: the open batch is gone.
+    /// Crashes: the open batch is gone.
     pub(crate) fn crash(&mut self) {
         self.meta = self.committed_meta;
         self.leases = self.committed_leases.clone();

@@ -1,4 +1,4 @@
-//! What a request must look like before anything else is done with it.
+//! Validation of requests, before anything else is done with them.
 //!
 //! These checks read the request alone, not the store; the member that got the request makes them before it proposes.
 
@@ -74,7 +74,7 @@ fn shape(request: &TxnRequest, room: usize) -> Result<(), Error> {
     Ok(())
 }
 
-/// What one branch writes.
+/// The writes of one branch.
 #[derive(Default)]
 struct Writes<'a> {
     puts: BTreeSet<&'a [u8]>,

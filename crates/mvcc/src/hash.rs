@@ -62,7 +62,7 @@ impl Store {
 /// CRC-32C, eight bytes at a time.
 pub struct Crc32c(u32);
 
-/// What a byte does to the sum, with no byte behind it, one, and so on up to seven.
+/// The lookup tables: the effect of a byte on the sum, with no byte behind it, one, and so on up to seven.
 static TABLES: [[u32; 256]; 8] = tables();
 
 const fn tables() -> [[u32; 256]; 8] {

@@ -162,7 +162,7 @@ pub struct Generation<'a> {
     pub entries: &'a [Entry],
 }
 
-/// What compaction does to one key.
+/// The effect of compaction on one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cut {
     /// So many of the oldest entries go.
@@ -290,7 +290,7 @@ impl KeyIndex {
             .map(|(_, entry)| entry)
     }
 
-    /// What compaction at main revision `at` drops and keeps, without doing it.
+    /// Plans a compaction at main revision `at`, without doing it.
     ///
     /// What was current at `at` stays, unless it is a tombstone. Releases from 3.4.34, 3.5.16 and 3.6 on keep a
     /// tombstone whose main revision is exactly `at`, so that a watch from there still shows the deletion.

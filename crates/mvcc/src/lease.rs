@@ -27,7 +27,7 @@ pub const LEASE_CHECK_MS: u64 = 500;
 /// Leases revoked in one round.
 pub const REVOKES_PER_ROUND: usize = 500;
 
-/// What a new leader adds to every lease: its predecessor may have heard from the client up to an election timeout ago.
+/// The extension that a new leader gives every lease: its predecessor may have heard from the client up to an election timeout ago.
 const ELECTION_TIMEOUT_MS: u64 = 1000;
 
 /// All leases and the keys that hang on them.
@@ -221,7 +221,7 @@ impl Store {
         }
     }
 
-    /// What is left of a lease. An unknown one is no error: its time to live is -1. O(log leases + keys if asked for).
+    /// A lease's time to live. An unknown one is no error: its time to live is -1. O(log leases + keys if asked for).
     #[must_use]
     pub fn lease_time_to_live(&self, id: i64, keys: bool) -> LeaseTimeToLiveResponse {
         let revision = self.revision();

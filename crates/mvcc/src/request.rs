@@ -1,4 +1,4 @@
-//! What one asks of the store and what it answers, as plain data.
+//! The store's requests and responses, as plain data.
 //!
 //! Conventions, the same everywhere: keys and values are bytes; a range is `[key, range_end)`, where an empty
 //! `range_end` means the key alone and one zero byte means no upper bound; `revision` in an answer is the store's
@@ -64,7 +64,7 @@ pub enum SortTarget {
     Value,
 }
 
-/// What a range request finds.
+/// The response to a range request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RangeResponse {
     /// Current revision, not the one asked for.
@@ -130,9 +130,9 @@ pub struct DeleteRangeResponse {
 pub struct TxnRequest {
     /// All must hold; none is true.
     pub compare: Vec<Compare>,
-    /// What runs if they hold.
+    /// The operations if they hold.
     pub success: Vec<Op>,
-    /// What runs if not.
+    /// The operations if not.
     pub failure: Vec<Op>,
 }
 
@@ -160,7 +160,7 @@ pub struct Compare {
     pub range_end: Bytes,
     /// How what the store holds must stand to `with`.
     pub result: CompareResult,
-    /// What is compared, and with what.
+    /// The target and its operand.
     pub with: CompareWith,
 }
 
@@ -178,7 +178,7 @@ pub enum CompareResult {
     NotEqual,
 }
 
-/// What a compare looks at, and the number or bytes it is held against.
+/// The target of a compare, and the number or bytes it is held against.
 ///
 /// Of a key that does not exist the numbers are 0, and a compare of its value is false whatever is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -248,7 +248,7 @@ pub struct LeaseGrantResponse {
     pub ttl: i64,
 }
 
-/// What is left of a lease.
+/// A lease's time to live.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaseTimeToLiveResponse {
     /// Current revision.

@@ -30,7 +30,7 @@ pub const HOUSEKEEPING_ENTRIES: u64 = 5;
 pub struct Entry {
     /// Its place in the log, from 1.
     pub index: u64,
-    /// What was asked.
+    /// The request.
     pub request: Request,
 }
 
@@ -137,7 +137,7 @@ impl Server {
         self.store.entry = self.last_index;
     }
 
-    /// What a request moves even if it is refused, to be put back by [`Server::rewind`].
+    /// The state that even a refused request moves, to be put back by [`Server::rewind`].
     #[must_use]
     pub fn mark(&self) -> Mark {
         Mark {

@@ -16,7 +16,7 @@ pub const MAX_MESSAGE_BYTES: usize = MAX_ENTRY_BYTES + 524_288;
 /// The header of an entry: two bytes of tag, a length, and the request's id with its tag.
 const ENTRY_HEADER: usize = 14;
 
-/// What a request of so many bytes takes as an entry.
+/// The size of the entry for a request of so many bytes.
 pub(crate) fn entry(request: usize) -> usize {
     ENTRY_HEADER + message(request)
 }

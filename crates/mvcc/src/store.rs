@@ -61,7 +61,7 @@ impl Version {
 /// Where releases of etcd differ. The default is 3.4.23.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Switches {
-    /// What the log begins with, and how the server's fronts answer.
+    /// The etcd version, which decides how the log begins, and how the server's fronts answer.
     pub version: Version,
     /// Compaction keeps a tombstone whose main revision is exactly the compaction's (from 3.4.34, 3.5.16).
     pub keep_tombstone_at_compact: bool,

@@ -46,7 +46,7 @@ pub const WATCHERS_PER_SYNC: usize = 512;
 /// Distinct revisions in one answer.
 pub const REVISIONS_PER_ANSWER: usize = 1000;
 
-/// What to watch, and how.
+/// A request to watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WatchRequest {
     /// First key of the range; empty means the key of one zero byte.
@@ -81,7 +81,7 @@ pub struct Watcher {
     pub min_revision: i64,
     /// The first revision it asked for: its `start_revision`, or the one after its creation.
     pub began: i64,
-    /// What it watches; its key is not empty.
+    /// Its request; its key is not empty.
     pub request: WatchRequest,
 }
 

@@ -38,7 +38,7 @@ fn store() -> Store {
     store
 }
 
-/// What a refused request must leave as it was.
+/// The state that a refused request must leave unchanged.
 fn fingerprint(store: &Store) -> (i64, u32, usize) {
     (
         store.revision(),

@@ -10,7 +10,7 @@ use crate::value::{Number, Value};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// What an aggregation gave.
+/// The result of an aggregation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
     /// Numbers by name; a lone one has the name `value`. `None` where there was nothing to compute with.
@@ -22,11 +22,11 @@ pub enum Outcome {
 /// Documents that have something in common.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bucket {
-    /// What they have in common.
+    /// The bucket's key.
     pub key: String,
     /// How many there are.
     pub count: usize,
-    /// What was computed within it.
+    /// Its sub-aggregations.
     pub within: Vec<(String, Outcome)>,
 }
 

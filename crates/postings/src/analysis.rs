@@ -41,7 +41,7 @@ pub enum Analyzer {
 /// A term, and where it stands in its text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Token {
-    /// What is looked up in the index.
+    /// The term that is looked up in the index.
     pub term: String,
     /// Its place in the order of the text, in the units of its [`Analyzer`]; ascending, no two alike.
     pub position: u32,

@@ -68,7 +68,7 @@ pub struct Feed {
     row_of: BTreeMap<String, u64>,
 }
 
-/// What a poll did.
+/// The result of a poll.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Poll {
     /// Rows, or changes of the log, that were read.

@@ -39,7 +39,7 @@ pub fn spans(index: &Index, query: &Query, field: &str, value: &Value) -> Vec<Ra
     spans
 }
 
-/// What a query has found in one view of a text, term by term.
+/// The matches of a query in one view of a text, term by term.
 fn marked(index: &Index, query: &Query, field: &str, text: &str) -> Vec<Range<usize>> {
     let Some(Kind::Text(analyzer)) = index.mapping().kind(field) else {
         return Vec::new();

@@ -25,7 +25,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Index {
     mapping: Mapping,
-    /// What was put (`Some`) and deleted (`None`) since the last refresh, in order.
+    /// The puts (`Some`) and deletes (`None`) since the last refresh, in order.
     buffer: Vec<(String, Option<Rc<Document>>)>,
     /// Where the last word on an id stands in the buffer.
     last: BTreeMap<String, usize>,
@@ -52,7 +52,7 @@ impl Part {
     }
 }
 
-/// What a merge did.
+/// The result of a merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Merge {
     /// The segments that are gone.
@@ -94,7 +94,7 @@ impl Index {
         &self.segments
     }
 
-    /// What waits for a refresh, in order: ids with their document, or without one if deleted.
+    /// The writes that wait for a refresh, in order: ids with their document, or without one if deleted.
     #[must_use]
     pub fn buffer(&self) -> &[(String, Option<Rc<Document>>)] {
         &self.buffer

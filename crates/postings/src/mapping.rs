@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// A document: its fields by name. A field in an object has a path for a name: `user.id`.
 pub type Document = BTreeMap<String, Value>;
 
-/// What kind of field a name stands for; decided once, for all documents.
+/// The type of a field; decided once, for all documents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Text that is cut into terms.
@@ -45,9 +45,9 @@ pub struct Mapping {
 pub struct Unfit {
     /// The field.
     pub field: String,
-    /// What it holds.
+    /// Its type.
     pub kind: Kind,
-    /// What came.
+    /// The value that came.
     pub value: Value,
 }
 
@@ -90,7 +90,7 @@ pub(crate) fn with_views(name: &str) -> impl Iterator<Item = String> {
 }
 
 impl Mapping {
-    /// What kind of field a name stands for, or a view of one; none if no document had it.
+    /// The type of a field, or a view of one; none if no document had it.
     #[must_use]
     pub fn kind(&self, name: &str) -> Option<Kind> {
         let of_view = || {

@@ -1,4 +1,4 @@
-//! What is wrong in a text, and where; and the sentences that say so.
+//! Errors in a text with their position; and the sentences that say so.
 
 use std::ops::Range;
 
@@ -51,14 +51,14 @@ impl From<[String; 2]> for Message {
     }
 }
 
-/// What is the same in both: names, and what another program says.
+/// A text that is the same in both languages: names, and what another program says.
 impl From<&str> for Message {
     fn from(text: &str) -> Message {
         [text, text].into()
     }
 }
 
-/// What is the same in both: names, and what another program says.
+/// A text that is the same in both languages: names, and what another program says.
 impl From<String> for Message {
     fn from(text: String) -> Message {
         text.as_str().into()
@@ -70,7 +70,7 @@ impl From<String> for Message {
 pub struct Mistake {
     /// The bytes of the text that are wrong; empty where something is missing.
     pub span: Range<usize>,
-    /// What is wrong and what was expected, one sentence without a full stop.
+    /// The message: what is wrong and what was expected, one sentence without a full stop.
     pub message: Message,
 }
 

@@ -214,7 +214,7 @@ pub struct Search {
     pub size: Option<u64>,
     /// By what hits are ordered; by falling score if by nothing.
     pub sort: Vec<Sort>,
-    /// What is computed over all hits, by name.
+    /// The aggregations over all hits, by name.
     pub aggregations: Vec<(String, Aggregation)>,
 }
 
@@ -286,7 +286,7 @@ pub struct Aggregation {
     pub within: Vec<(String, Aggregation)>,
 }
 
-/// What is computed.
+/// The kind of an aggregation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum AggregationKind {
     /// A number (or some) over the values of a field.
@@ -327,7 +327,7 @@ pub enum AggregationKind {
         format: Option<String>,
         /// The interval, as written: `1h`.
         interval: String,
-        /// What kind of interval it is.
+        /// The unit of the interval.
         unit: Interval,
     },
 }

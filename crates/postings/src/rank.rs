@@ -20,7 +20,7 @@ pub const K1: f64 = 1.2;
 /// How much the length of the text matters, from 0 to 1.
 pub const B: f64 = 0.75;
 
-/// What the whole index knows about a term (or a phrase, whose parts are added).
+/// The index-wide statistics of a term (or a phrase, whose parts are added).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Weight {
     /// How rare it is; for a phrase, the sum over its terms.
@@ -47,7 +47,7 @@ pub fn tf(frequency: f64, length: f64, mean_length: f64) -> f64 {
 pub struct Explanation {
     /// The number.
     pub value: f64,
-    /// What it is.
+    /// Its description.
     pub what: Message,
     /// Its parts.
     pub parts: Vec<Explanation>,

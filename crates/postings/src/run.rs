@@ -93,14 +93,14 @@ impl From<Unfit> for RunError {
     }
 }
 
-/// What a search found.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
     /// How many documents match.
     pub total: usize,
     /// Those that were asked for, in order.
     pub hits: Vec<Hit>,
-    /// What was computed over all that match, by name.
+    /// The aggregations over all matches, by name.
     pub aggregations: Vec<(String, crate::aggregate::Outcome)>,
 }
 

@@ -13,7 +13,7 @@ pub(crate) fn narrow(c: char) -> char {
     }
 }
 
-/// What is to be written in place of a sign that only looks like it: ``expected `:`, found `：`: write `:` ``.
+/// The correction for a look-alike sign: ``expected `:`, found `：`: write `:` ``.
 pub(crate) fn instead(c: char, quote: char) -> Option<Message> {
     let plain = match c {
         '‘' | '’' | '‚' | '′' | '“' | '”' | '„' | '″' | '「' | '」' => {

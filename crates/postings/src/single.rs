@@ -55,7 +55,7 @@ struct Widening<'a> {
 }
 
 impl Widening<'_> {
-    /// What a query becomes; none if it stays.
+    /// The rewritten query; none if it stays.
     fn query(&mut self, query: &Query) -> Option<Query> {
         match query {
             Query::Term { field, value } => self.is_one(field, value).then(|| Query::Term {

@@ -122,18 +122,18 @@ const RESERVED: [&str; 77] = [
     "WHERE",
 ];
 
-/// What became of a statement.
+/// The translation of a statement.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Translation {
     /// The table, as the library names it: `orders`, `orders as o`; `dual` if there is none.
     pub table: String,
-    /// What a column may be named through: the alias of the table, else its own name.
+    /// The qualifier of the table's columns: the alias of the table, else its own name.
     pub qualifier: String,
     /// The request.
     pub search: Search,
     /// The WHERE clause as a tree; none if there is no such clause.
     pub tree: Option<Node>,
-    /// What the request does not say as the SQL does.
+    /// Notes on where the request differs from the SQL.
     pub notes: Vec<Note>,
 }
 
@@ -604,7 +604,7 @@ impl Translator<'_> {
     }
 }
 
-/// What a column of the table may be named through: its alias, else its own name.
+/// The qualifier of the table's columns: its alias, else its own name.
 fn qualifier(select: &Select) -> String {
     let relation = select.from.first().map(|table| &table.relation);
     match relation {

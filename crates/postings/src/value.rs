@@ -1,4 +1,4 @@
-//! What a field of a document holds: a text, a number, a truth.
+//! The value of a document's field: a text, a number, a truth.
 
 use std::cmp::Ordering;
 use std::fmt;

@@ -18,7 +18,7 @@ pub enum ReadOption {
 /// The settings of a node. Start from [`Config::new`] and change fields.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// Who the node is.
+    /// The node's id.
     pub id: NodeId,
     /// A follower that heard nothing for one to two times this long campaigns. Ticks. See `election_spread_ticks`.
     pub election_timeout_ticks: u64,
@@ -27,7 +27,7 @@ pub struct Config {
     pub election_spread_ticks: Option<u64>,
     /// A leader sends heartbeats this often. Ticks; less than the election timeout.
     pub heartbeat_timeout_ticks: u64,
-    /// What the state machine contains at the start; entries up to here are not handed out again.
+    /// The applied index at the start; entries up to here are not handed out again.
     pub applied: Index,
     /// Bytes of entries in one append; one entry always fits.
     pub message_bytes_max: u64,
@@ -87,9 +87,9 @@ pub enum ConfigError {
         /// The end of the log.
         last: Index,
     },
-    /// What is said to be applied is not between the snapshot and the commit index.
+    /// The applied index is not between the snapshot and the commit index.
     AppliedOutOfRange {
-        /// What is said to be applied.
+        /// The given applied index.
         applied: Index,
         /// The commit index.
         commit: Index,

@@ -1,4 +1,4 @@
-//! What the log holds: entries with a payload of bytes, or a change of the membership.
+//! Log entries, with a payload of bytes or a change of the membership.
 
 use std::fmt;
 use std::sync::Arc;
@@ -15,11 +15,11 @@ pub struct Entry {
     pub term: Term,
     /// Its place in the log, from 1; 0 while it is only a proposal.
     pub index: Index,
-    /// What it says.
+    /// Its payload.
     pub payload: Payload,
 }
 
-/// What an entry says.
+/// The payload of an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload {
     /// Bytes for the state machine; empty for the entry that opens a term.
@@ -35,7 +35,7 @@ pub struct Change {
     pub form: Form,
     /// How it passes through a joint configuration.
     pub transition: Transition,
-    /// What to do, from left to right; nothing asks to leave a joint configuration.
+    /// The operations, from left to right; nothing asks to leave a joint configuration.
     pub operations: Vec<Operation>,
     /// Bytes for whoever applies it.
     pub context: Bytes,
@@ -76,7 +76,7 @@ pub enum Operation {
     Update(NodeId),
 }
 
-/// What a change does to the configuration.
+/// The effect of a change on the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
     /// One operation, at once.
@@ -101,7 +101,7 @@ impl Entry {
         }
     }
 
-    /// What the entry counts towards limits on messages and on applying, in bytes: the payload and a fixed share for
+    /// The entry's size for the limits on messages and on applying, in bytes: the payload and a fixed share for
     /// term, index and kind.
     #[must_use]
     pub fn size(&self) -> u64 {
@@ -152,7 +152,7 @@ impl Change {
         Change::default()
     }
 
-    /// What it does.
+    /// The effect of a change on the configuration.
     #[must_use]
     pub fn step(&self) -> Step {
         match (self.form, self.transition, self.operations.len()) {

@@ -1,4 +1,4 @@
-//! What happens inside a node, as typed values: what a trace prints, a lesson narrates and a stage draws.
+//! The events inside a node, as typed values: what a trace prints, a lesson narrates and a stage draws.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub struct Event {
 pub enum Level {
     /// The details of the protocol.
     Debug,
-    /// What one follows to understand a run.
+    /// Enough to follow a run.
     Info,
     /// Something one did not want.
     Warn,
@@ -39,7 +39,7 @@ pub enum Level {
 pub struct Ballot {
     /// `Vote` or `PreVote`.
     pub kind: MessageKind,
-    /// Who asks.
+    /// The candidate.
     pub candidate: NodeId,
     /// The candidate's last entry.
     pub candidate_last: EntryId,
@@ -82,7 +82,7 @@ pub enum ChangeRefusal {
     NotJoint,
 }
 
-/// What happened.
+/// The kind of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum EventKind {
     // Life and elections.
@@ -146,7 +146,7 @@ pub enum EventKind {
     RejectedVote(Ballot),
     /// It does not answer: it hears from a leader.
     IgnoredVote {
-        /// What was asked.
+        /// The request for the vote.
         ballot: Ballot,
         /// Until it would answer. Ticks.
         remaining_ticks: u64,
@@ -320,7 +320,7 @@ pub enum EventKind {
     PeerUnreachable {
         /// The peer.
         peer: NodeId,
-        /// What the leader knows of it.
+        /// The peer's progress.
         progress: Box<Progress>,
     },
     /// A leader hears from someone who is no member.
@@ -345,21 +345,21 @@ pub enum EventKind {
         commit: Index,
         /// The snapshot.
         snapshot: EntryId,
-        /// What the leader knew of the peer before.
+        /// The peer's previous progress.
         progress: Box<Progress>,
     },
     /// No appends until the snapshot arrived.
     ReplicationPaused {
         /// To whom.
         to: NodeId,
-        /// What the leader knows of the peer.
+        /// The peer's progress.
         progress: Box<Progress>,
     },
     /// The peer has what it needs.
     SnapshotRecovered {
         /// Who.
         from: NodeId,
-        /// What the leader knows of the peer.
+        /// The peer's progress.
         progress: Box<Progress>,
     },
     /// The network says how sending a snapshot ended.
@@ -368,7 +368,7 @@ pub enum EventKind {
         from: NodeId,
         /// Whether it arrived.
         succeeded: bool,
-        /// What the leader knows of the peer.
+        /// The peer's progress.
         progress: Box<Progress>,
     },
     /// A received snapshot replaces the log.
@@ -417,7 +417,7 @@ pub enum EventKind {
     },
     /// The membership changed, or was loaded.
     SwitchedConfiguration {
-        /// What it is now.
+        /// The new configuration.
         configuration: Configuration,
     },
     /// The leader proposes to leave the joint configuration.

@@ -1,4 +1,4 @@
-//! What nodes, and the storage threads of a node, say to each other.
+//! Messages between nodes, and between the storage threads of a node.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use crate::entry::{Bytes, Entry};
 use crate::snapshot::Snapshot;
 use crate::{Index, NOBODY, NodeId, Term};
 
-/// What a message is about. Names are etcd's.
+/// The type of a message. Names are etcd's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum MessageKind {
     /// Local: campaign.
@@ -62,7 +62,7 @@ pub enum MessageKind {
 /// One message. Fields a kind does not use are zero or empty.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// What it is about.
+    /// Its type.
     pub kind: MessageKind,
     /// The sender.
     pub from: NodeId,
@@ -83,7 +83,7 @@ pub struct Message {
     pub is_rejection: bool,
     /// With a rejected append: where the logs may still agree.
     pub hint: Index,
-    /// What an answer has to bring back.
+    /// The context that a response has to bring back.
     pub context: Context,
     /// To append, to propose, to write, to apply.
     pub entries: Vec<Entry>,
@@ -93,7 +93,7 @@ pub struct Message {
     pub responses: Vec<Message>,
 }
 
-/// What travels with a message for its answer.
+/// The context that a response has to bring back.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Context {
     /// Nothing.

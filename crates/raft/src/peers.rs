@@ -15,13 +15,13 @@ impl Peers {
         self.0.binary_search_by_key(&id, |&(id, _)| id)
     }
 
-    /// What is known of a member.
+    /// The progress of a member.
     #[must_use]
     pub fn get(&self, id: NodeId) -> Option<&Progress> {
         self.find(id).ok().map(|at| &self.0[at].1)
     }
 
-    /// What is known of a member, to change it.
+    /// The progress of a member, to change it.
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
         self.find(id).ok().map(|at| &mut self.0[at].1)
     }

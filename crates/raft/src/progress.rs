@@ -1,4 +1,4 @@
-//! What a leader knows of one peer's log, and what it may send next.
+//! Progress: a leader's view of one peer's log, and what it may send next.
 //!
 //! ```text
 //!              rejected, unreachable

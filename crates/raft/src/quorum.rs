@@ -1,4 +1,4 @@
-//! Who is a quorum: majorities, and pairs of majorities while the membership changes.
+//! Quorums: majorities, and pairs of majorities while the membership changes.
 //!
 //! Raft asks two questions of a set of voters. *What has a majority acknowledged?* gives the commit index and confirms
 //! reads; *has a majority agreed?* decides elections. Both are answered here from plain numbers, without a cluster.
@@ -31,7 +31,7 @@ pub struct Joint {
     pub outgoing: Majority,
 }
 
-/// What a tally of votes says so far.
+/// The result of the votes so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VoteResult {
     /// The missing votes can still decide it either way.
@@ -68,7 +68,7 @@ impl Majority {
         indexes[indexes.len() - self.quorum()]
     }
 
-    /// What the votes known so far decide; `vote` is `None` for a voter that has not answered.
+    /// The result of the votes so far; `vote` is `None` for a voter that has not answered.
     #[must_use]
     pub fn vote_result(&self, vote: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
         if self.is_empty() {

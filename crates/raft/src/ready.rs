@@ -1,4 +1,4 @@
-//! What a node asks of its caller: to persist, to apply, to send.
+//! `Ready`, the work that a node asks of its caller: to persist, to apply, to send.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use crate::node::Role;
 use crate::snapshot::Snapshot;
 use crate::{Index, NodeId, Term};
 
-/// What must survive a crash beside the log.
+/// The hard state, which must survive a crash beside the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct HardState {
     /// The highest term seen.
@@ -27,12 +27,12 @@ impl HardState {
     }
 }
 
-/// What is good to know and need not survive.
+/// The soft state, which need not survive a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SoftState {
-    /// Who leads, as far as the node knows.
+    /// The leader, as far as the node knows.
     pub leader: NodeId,
-    /// What the node is.
+    /// Its role.
     pub role: Role,
 }
 
@@ -45,7 +45,7 @@ pub struct ReadState {
     pub context: Bytes,
 }
 
-/// What to do now, in this order: persist (hard state, then snapshot, then entries), send, apply, advance.
+/// A batch of work, in this order: persist (hard state, then snapshot, then entries), send, apply, advance.
 ///
 /// Messages may be sent only after everything to persist is durable. (With asynchronous storage the writes are
 /// messages themselves, and carry the messages that wait for them.)

@@ -1,4 +1,4 @@
-//! What is on disk: hard state, the log after a base, and the snapshot to start from. In memory here.
+//! Stable storage: hard state, the log after a base, and the snapshot to start from. In memory here.
 
 use std::fmt;
 use std::sync::Arc;
@@ -78,7 +78,7 @@ impl Storage {
         storage
     }
 
-    /// What was persisted beside the log.
+    /// The persisted hard state.
     #[must_use]
     pub fn hard_state(&self) -> HardState {
         self.hard_state

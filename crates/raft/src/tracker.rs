@@ -7,7 +7,7 @@ use crate::quorum::{Joint, VoteResult};
 use crate::window::Window;
 use crate::{Index, NodeId};
 
-/// Who takes part, and how.
+/// The members and their roles.
 ///
 /// | part            | replicated to | votes | meaning                                                    |
 /// |-----------------|---------------|-------|------------------------------------------------------------|
@@ -38,7 +38,7 @@ impl Configuration {
 /// The configuration, and what is known of each of its members.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tracker {
-    /// Who takes part.
+    /// The membership.
     pub configuration: Configuration,
     /// A progress for exactly the ids of the configuration, this node included.
     pub progress: Peers,
@@ -57,7 +57,7 @@ pub struct Tally {
     pub granted: usize,
     /// Voters that said no.
     pub rejected: usize,
-    /// What this decides.
+    /// The result of the vote.
     pub result: VoteResult,
 }
 
@@ -93,7 +93,7 @@ impl Tracker {
         self.votes.entry(id).or_insert(granted);
     }
 
-    /// What the votes noted so far decide. The counts leave out learners and strangers.
+    /// The result of the votes so far. The counts leave out learners and strangers.
     #[must_use]
     pub fn tally(&self) -> Tally {
         let counted = |wanted: bool| {

@@ -67,7 +67,7 @@ impl Unstable {
         &self.entries[(low - self.offset) as usize..(high - self.offset) as usize]
     }
 
-    /// What was not handed out yet.
+    /// The entries not handed out yet.
     pub(crate) fn next_entries(&self) -> &[Entry] {
         &self.entries[(self.in_progress - self.offset) as usize..]
     }

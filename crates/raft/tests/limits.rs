@@ -8,7 +8,7 @@ use raft::{Config, Entry, EventKind, Message, MessageKind, Payload, StepError};
 
 use MessageKind::{App, HeartbeatResp};
 
-/// What an entry with so many bytes of payload counts.
+/// The size of an entry with so many bytes of payload.
 fn size(bytes: usize) -> u64 {
     Entry::proposal(Payload::normal(&vec![0; bytes])).size()
 }

@@ -1,4 +1,4 @@
-//! What is printed, word for word: the forms that traces are compared in, those too that few traces show.
+//! The text forms, word for word: the forms that traces are compared in, those too that few traces show.
 
 use std::sync::Arc;
 

@@ -24,12 +24,12 @@ pub struct Cli {
     is_in_transaction: bool,
 }
 
-/// What came of a line.
+/// The output of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Printed {
-    /// What stands on the terminal.
+    /// Standard output.
     pub stdout: String,
-    /// What a shell gets beside it.
+    /// Standard error.
     pub stderr: String,
     /// Once the program has ended.
     pub exit: Option<i32>,
@@ -66,7 +66,7 @@ impl Cli {
         self.is_in_transaction
     }
 
-    /// What stands before the next line.
+    /// The prompt.
     #[must_use]
     pub fn prompt(&self) -> String {
         if self.is_lost {
@@ -178,7 +178,7 @@ impl Cli {
         Ok(connection)
     }
 
-    /// What the prompt has to know.
+    /// Tracks the state that the prompt shows.
     fn follow(&mut self, words: &[Bytes], reply: &Reply) {
         let is = |name: &str| words[0].eq_ignore_ascii_case(name.as_bytes());
         match words.len() {
@@ -204,7 +204,7 @@ impl Cli {
         }
     }
 
-    /// What has come for one who listens.
+    /// The messages that have come for a subscriber.
     pub fn messages(&mut self, network: &mut Network) -> String {
         let Some(connection) = self.connection else {
             return String::new();

@@ -24,7 +24,7 @@ mod strings;
 
 mod transactions;
 
-/// What a command gives: an answer, or an error with its code.
+/// The result of a command: an answer, or an error with its code.
 type Done = Result<Reply, String>;
 
 /// A command that is being done.
@@ -334,7 +334,7 @@ pub fn find(name: &[u8]) -> Option<&'static Spec> {
         .find(|spec| name.eq_ignore_ascii_case(spec.name.as_bytes()))
 }
 
-/// What commands need of the keyspace.
+/// Keyspace access for commands.
 impl Call<'_> {
     /// The name of the command, in small letters.
     fn name(&self) -> String {

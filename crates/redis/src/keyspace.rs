@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use crate::Bytes;
 
-/// What a key holds.
+/// The value of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     /// A string.
@@ -30,7 +30,7 @@ impl Value {
 /// A key's value and its time limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// What it holds.
+    /// Its value.
     pub value: Value,
     /// The last millisecond at which it is there, if it has a limit.
     pub until: Option<i64>,

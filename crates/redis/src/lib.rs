@@ -20,7 +20,7 @@
 //! assert_eq!(cli.line(&mut network, "SET lock token-2 NX PX 30000").stdout, "(nil)\n");
 //! ```
 
-/// What keys and values are made of.
+/// The bytes of a key or value.
 pub type Bytes = Vec<u8>;
 
 mod reply;

@@ -28,7 +28,7 @@ mod syntax;
 
 mod value;
 
-/// What a script calls with `redis.call`.
+/// The server behind `redis.call`.
 pub trait Host {
     fn call(&mut self, words: &[Bytes]) -> Reply;
 }

@@ -38,7 +38,7 @@ pub struct Connection {
 /// An answer, and how long it took.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// What the server says.
+    /// The server's reply.
     pub reply: Reply,
     /// Milliseconds, which have passed; `None` if it would never come.
     pub took: Option<i64>,
@@ -231,7 +231,7 @@ impl Network {
         self.running(port).replicas.clear();
     }
 
-    /// What was sent to a client that listens, since it last looked.
+    /// The messages for a subscribed client, since it last looked.
     pub fn messages(&mut self, port: u16, connection: Connection) -> Vec<Reply> {
         let host = self.hosts.get_mut(&port);
         let host = host.filter(|host| host.starts == connection.start);

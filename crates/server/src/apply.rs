@@ -1,4 +1,4 @@
-//! What is decided is carried out, and whoever waits for it is told.
+//! Applies committed entries, and answers the requests that wait for them.
 
 use std::sync::Arc;
 

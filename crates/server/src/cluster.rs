@@ -39,9 +39,9 @@ pub struct Settings {
     pub flags: Flags,
     /// Where all chance comes from.
     pub seed: u64,
-    /// What a message takes at least, in microseconds; at most half as much again.
+    /// The minimum latency of a message, in microseconds; at most half as much again.
     pub network_us: u64,
-    /// What a write to a disk takes at least, likewise.
+    /// The minimum latency of a disk write, likewise.
     pub disk_us: u64,
     /// Whether what happens is kept for [`Cluster::take_seen`].
     pub is_traced: bool,
@@ -106,7 +106,7 @@ pub struct Cluster {
     random: Rng,
     observer: Observer,
     calls: Call,
-    /// Who was asked, for calls without an answer.
+    /// The member that was asked, for calls without an answer.
     pub(crate) open: BTreeMap<Call, u64>,
     answers: BTreeMap<Call, Result<Reply, Lost>>,
     pub(crate) terminal: Terminal,
@@ -198,7 +198,7 @@ impl Cluster {
         self.member(name).map(|member| member.id)
     }
 
-    /// What is on its way.
+    /// The network, with the messages in flight.
     #[must_use]
     pub fn network(&self) -> &Network<Envelope> {
         &self.network
@@ -213,13 +213,13 @@ impl Cluster {
         leaders.max_by_key(|member| term(member))
     }
 
-    /// What Raft promises and did not keep, if so and if it is looked after.
+    /// The violated invariant of Raft, if there is one and invariants are checked.
     #[must_use]
     pub fn violation(&self) -> Option<&Violation> {
         self.observer.violation()
     }
 
-    /// What was seen since this was last asked.
+    /// Takes the events since the last call.
     pub fn take_seen(&mut self) -> Vec<Seen> {
         std::mem::take(&mut self.seen)
     }
@@ -372,7 +372,7 @@ impl Cluster {
         call
     }
 
-    /// What a member's page `/health` says. It asks the old store through the log, which makes an entry.
+    /// The result of a member's `/health`. It asks the old store through the log, which makes an entry.
     pub fn health(&mut self, id: u64) -> bool {
         self.calls += 1;
         let call = self.calls;

@@ -1,11 +1,11 @@
-//! What can't be if a member has kept its log. A real one panics, and here the member ends with the same words.
+//! Contradictions that only a lost log explains. A real one panics, and here the member ends with the same words.
 
 use raft::{Message, MessageKind};
 
 use crate::server::Server;
 
 impl Server {
-    /// What a message says that contradicts the member's own log, in the words of etcd's Raft.
+    /// The contradiction between a message and the member's own log, in the words of etcd's Raft.
     pub(crate) fn contradicted_by(&self, message: &Message) -> Option<String> {
         if message.term < self.node.term() {
             return None;

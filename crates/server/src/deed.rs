@@ -1,4 +1,4 @@
-//! What can be done to a cluster, one line each: the language in which a run is written down.
+//! Operations on a cluster, one line each: the language in which a run is written down.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ pub enum Deed {
     Type {
         /// The member.
         at: String,
-        /// What is typed.
+        /// The command line.
         words: Vec<String>,
         /// Whether time goes on until it has ended.
         waits: bool,

@@ -1,4 +1,4 @@
-//! What a request meets first: what is refused at once, in etcd's order, and where the others go.
+//! Admission of requests: what is refused at once, in etcd's order, and where the others go.
 //!
 //! ```text
 //! learner? ──> room in the backend? ──> form ──> size of the entry ──> Raft
@@ -18,7 +18,7 @@ use crate::server::{Held, Purpose, Server};
 /// Entries that may be decided and not applied.
 const BEHIND_MAX: u64 = 5000;
 
-/// What a request takes in the backend, as the quota reckons.
+/// The size of a request in the backend, as the quota reckons.
 fn cost(request: &Request) -> Option<u64> {
     let put = |put: &PutRequest| (256 + put.key.len() + put.value.len()) as u64;
     match request {

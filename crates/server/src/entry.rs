@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft::{Change, ConfState, Form, Operation, Payload, Storage, Transition};
 use wal::{Boot, Cluster, ConfChange, ConfChangeKind};
 
-/// What a change of the members carries for who applies it: the request's id, and the member as JSON.
+/// The context of a membership change: the request's id, and the member as JSON.
 fn context(change: &ConfChange) -> raft::Bytes {
     let json = change.context.as_deref().unwrap_or_default();
     [&change.id.to_le_bytes()[..], json].concat().into()
@@ -79,7 +79,7 @@ fn read(entry: &wal::Entry) -> raft::Entry {
     }
 }
 
-/// Who votes, and who listens.
+/// The voters and learners.
 pub(crate) fn conf_state(cluster: &Cluster) -> ConfState {
     let with_vote = |has_vote: bool| {
         let members = cluster.members.iter();
@@ -93,7 +93,7 @@ pub(crate) fn conf_state(cluster: &Cluster) -> ConfState {
     }
 }
 
-/// What Raft starts from, as the log has it.
+/// Raft's initial storage, as the log has it.
 pub(crate) fn storage(boot: &Boot) -> Storage {
     let mut storage = Storage::new();
     if boot.from.index > 0 {

@@ -1,4 +1,4 @@
-//! What an operator does, and what goes wrong.
+//! Operator actions and injected faults.
 
 use sim::Link;
 

@@ -1,4 +1,4 @@
-//! What a member is started with: etcd's own flags, as far as they change what is seen here.
+//! A member's configuration: etcd's own flags, as far as they change what is seen here.
 
 use mvcc::Version;
 
@@ -51,7 +51,7 @@ impl Default for Flags {
 const PASSED_OVER: [&str; 3] = ["log-level", "logger", "enable-pprof"];
 
 impl Flags {
-    /// What a release does unless it is told: from 3.5 on members ask whether they would win before they stand.
+    /// The defaults of a release: from 3.5 on members ask whether they would win before they stand.
     #[must_use]
     pub fn of(version: Version) -> Flags {
         Flags {

@@ -1,4 +1,4 @@
-//! What one can see of a cluster: each step of a request's way, in order of time.
+//! The events of a cluster: each step of a request's way, in order of time.
 
 use raft::{Context, Message, MessageKind};
 
@@ -17,7 +17,7 @@ pub struct Seen {
     pub what: Happening,
 }
 
-/// What was seen.
+/// An event.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Happening {
     /// A client's request came in.
@@ -68,7 +68,7 @@ pub struct Brief {
     pub from: u64,
     /// To whom.
     pub to: u64,
-    /// What it is about.
+    /// Its type.
     pub kind: MessageKind,
     /// How many entries it carries, and the last of them.
     pub entries: usize,

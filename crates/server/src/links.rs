@@ -1,4 +1,4 @@
-//! Who hears whom: messages on their way, and members that come and go.
+//! Connectivity: messages on their way, and members that come and go.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::member::Member;
 use crate::network::{Channel, Envelope};
 use crate::server::Server;
 
-/// What it takes until a stream stands.
+/// The time to establish a stream.
 const DIAL_US: u64 = 100_000;
 
 impl Cluster {
@@ -92,7 +92,7 @@ impl Cluster {
         }
     }
 
-    /// Who hears whom has changed.
+    /// Reacts to a change of connectivity.
     pub(crate) fn relink(&mut self) {
         let ids: Vec<u64> = self.members.keys().copied().collect();
         for &from in &ids {

@@ -33,7 +33,7 @@ pub struct Member {
     pub(crate) starts: u64,
     /// When it was started last.
     pub(crate) started_us: u64,
-    /// What a write takes, if its disk is not as the others'.
+    /// The latency of a disk write, if its disk is not as the others'.
     pub(crate) disk_us: Option<u64>,
     pub(crate) is_stopping: bool,
     pub(crate) conf_state: ConfState,
@@ -45,7 +45,7 @@ pub(crate) enum Life {
     Down(Box<Down>),
 }
 
-/// What is left of a server that has ended.
+/// The remains of a stopped server.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Down {
     pub(crate) disk: Disk,
@@ -114,7 +114,7 @@ impl Member {
         }
     }
 
-    /// What a write to its disk takes, in microseconds, if that was set.
+    /// The latency of a disk write, in microseconds, if that was set.
     #[must_use]
     pub fn disk_us(&self) -> Option<u64> {
         self.disk_us

@@ -55,7 +55,7 @@ impl Channel {
 pub struct Envelope {
     /// Its number, among all that were ever sent.
     pub number: u64,
-    /// What it says.
+    /// The message.
     pub message: Message,
     /// The backend that goes with a snapshot.
     pub db: Option<Arc<Database>>,

@@ -1,4 +1,4 @@
-//! What a server wants done, since it does nothing by itself.
+//! A server's outputs, since it does nothing by itself.
 
 use std::sync::Arc;
 
@@ -23,12 +23,12 @@ pub enum Lost {
     ConnectionLost,
 }
 
-/// What a server wants to be woken for.
+/// A server's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Timer {
     /// Raft's clock.
     Tick,
-    /// What is decided is applied.
+    /// Committed entries are applied.
     Apply,
     /// The store's clock: batches, leases, removals.
     Pulse,
@@ -44,7 +44,7 @@ pub(crate) enum Timer {
     End,
 }
 
-/// What a server wants done.
+/// A server's outputs.
 #[derive(Debug, Default)]
 pub(crate) struct Out {
     pub(crate) messages: Vec<(Message, Option<Arc<Database>>)>,

@@ -10,7 +10,7 @@ use raft::ReadState;
 use crate::out::{Call, Out, Timer};
 use crate::server::Server;
 
-/// What a client wants to read.
+/// A client's read.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Read {
     Range(RangeRequest),
@@ -79,7 +79,7 @@ impl Server {
         }
     }
 
-    /// Whoever had been asked leads no more: those who wait for it must ask again.
+    /// The leader that was asked leads no more: those who wait for it must ask again.
     pub(crate) fn leader_changed(&mut self, out: &mut Out) {
         let round = self.reads.round.as_ref();
         if round.is_some_and(|round| round.index.is_none()) {

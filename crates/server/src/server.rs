@@ -20,12 +20,12 @@ use crate::reads::Reads;
 use crate::size::Size;
 use crate::work::Writing;
 
-/// Who waits for an entry.
+/// A request that waits for an entry.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Waiter {
     pub(crate) purpose: Purpose,
     pub(crate) since_us: u64,
-    /// What is to be proposed once there is a leader.
+    /// The proposal that is held until there is a leader.
     pub(crate) held: Option<Held>,
 }
 
@@ -35,7 +35,7 @@ pub(crate) enum Held {
     Change(raft::Change),
 }
 
-/// What comes of an entry.
+/// The purpose of an entry.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Purpose {
     /// A client gets what it answers.
@@ -48,7 +48,7 @@ pub(crate) enum Purpose {
     Nobody,
 }
 
-/// What a server has counted since its start.
+/// A server's counters since its start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
     /// Puts that were applied.
@@ -104,7 +104,7 @@ pub struct Server {
     pub(crate) now_us: u64,
 }
 
-/// Who a server is.
+/// The identity of a server.
 pub(crate) struct Identity<'a> {
     pub(crate) name: &'a str,
     pub(crate) client_url: &'a str,
@@ -520,7 +520,7 @@ impl Server {
         self.node.role() == Role::Leader
     }
 
-    /// Who leads, as far as it knows.
+    /// The leader, as far as it knows.
     #[must_use]
     pub fn leader(&self) -> Option<u64> {
         Some(self.node.leader()).filter(|&id| id != NOBODY)
@@ -546,7 +546,7 @@ impl Server {
         &self.flags
     }
 
-    /// What it has counted.
+    /// A server's counters since its start.
     #[must_use]
     pub fn counters(&self) -> Counters {
         self.counters
@@ -556,7 +556,7 @@ impl Server {
 /// How often the store's clock is looked at, if nothing else happens. A removal goes on every 10 ms.
 const PULSE_US: u64 = 10_000;
 
-/// What the member's log said when it read its disk.
+/// Logs the lines that the member wrote when it read its disk.
 pub(crate) fn lines(lines: &[Line], out: &mut Out) {
     for line in lines {
         let error = line.error.as_ref().map(|error| format!(": {error}"));

@@ -5,7 +5,7 @@
 
 use mvcc::{Backend, Request};
 
-/// What a page holds.
+/// The size of a page.
 const PAGE: u64 = 4096;
 /// The pages that are always there.
 const EMPTY: u64 = 4 * PAGE;
@@ -66,7 +66,7 @@ impl Size {
     }
 }
 
-/// What a row takes beside key and value.
+/// The overhead of a row beside key and value.
 const ROW: u64 = 33;
 
 fn records(backend: &Backend) -> u64 {

@@ -17,7 +17,7 @@ use crate::watches::Watched;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Command(pub(crate) u64);
 
-/// What a client waits for.
+/// A client's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ClientTimer {
     /// The end of its patience with a question.
@@ -84,7 +84,7 @@ impl Cluster {
         command
     }
 
-    /// What a command has written, and its exit code, once it has ended.
+    /// A command's output, and its exit code, once it has ended.
     #[must_use]
     pub fn output(&self, command: Command) -> Option<&(Output, i32)> {
         self.terminal.ended.get(&command.0)

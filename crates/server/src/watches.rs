@@ -26,7 +26,7 @@ const LOOKS: u32 = 3;
 const INTERRUPTED: i32 = 130;
 
 impl Cluster {
-    /// What a watch has written so far; `None` if this is none, or if it has ended.
+    /// A watch's output so far; `None` if this is none, or if it has ended.
     #[must_use]
     pub fn watched(&self, command: Command) -> Option<&Output> {
         let watched = self.terminal.watches.get(&command.0)?;

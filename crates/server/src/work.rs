@@ -107,7 +107,7 @@ impl Server {
         self.take_events(out);
     }
 
-    /// What is decided is applied a moment later, beside the next round. Changes of the members are not waited with: who
+    /// Committed entries are applied a moment later, beside the next round. Changes of the members are not waited with: who
     /// takes part must be known before anything more is said.
     fn decide(&mut self, committed: Vec<raft::Entry>, out: &mut Out) {
         if committed.is_empty() {
@@ -250,5 +250,5 @@ impl Server {
 /// Entries that stay in memory behind a snapshot, for followers that are slow.
 const CATCH_UP: u64 = 5000;
 
-/// What it takes until a decided entry is applied, in microseconds.
+/// The delay until a committed entry is applied, in microseconds.
 const APPLY_US: u64 = 100;

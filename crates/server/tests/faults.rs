@@ -12,7 +12,7 @@ use fastrand::Rng;
 use mvcc::{PutRequest, RangeRequest, Request};
 use server::{Call, Cluster, Deed, Flags, Member, Server, Settings};
 
-/// What a run does: deeds of an operator, and requests of clients that go on at the same time.
+/// A step of a run: deeds of an operator, and requests of clients that go on at the same time.
 #[derive(Clone, Debug)]
 enum Step {
     Deed(Deed),
@@ -60,7 +60,7 @@ fn steps(seed: u64, members: usize) -> Vec<Step> {
     (0..length).map(|_| step()).collect()
 }
 
-/// What clients were told.
+/// The answers that clients got.
 #[derive(Default)]
 struct Told {
     /// Puts without an answer, with their key.

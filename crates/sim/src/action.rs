@@ -1,4 +1,4 @@
-//! What can be done to a cluster, one line each.
+//! Operations on a cluster, one line each.
 //!
 //! ```text
 //! tick 1                    its clock advances            cut 1->2       a link loses all that is sent

@@ -125,7 +125,7 @@ impl Cluster {
         Ok(see)
     }
 
-    /// What Raft promises and did not keep, if so.
+    /// The violated invariant of Raft, if any.
     #[must_use]
     pub fn violation(&self) -> Option<&Violation> {
         self.observer.violation()
@@ -143,13 +143,13 @@ impl Cluster {
         self.members.get(&id)?.node()
     }
 
-    /// What is in flight.
+    /// The network, with the messages in flight.
     #[must_use]
     pub fn network(&self) -> &Network {
         &self.network
     }
 
-    /// What is known of all nodes together.
+    /// The observer of all nodes.
     #[must_use]
     pub fn observer(&self) -> &Observer {
         &self.observer

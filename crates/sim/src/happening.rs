@@ -1,4 +1,4 @@
-//! What an action led to, as an observer outside of all nodes sees it.
+//! The effects of an action, as an observer outside of all nodes sees them.
 
 use std::fmt;
 

@@ -11,7 +11,7 @@ use raft::{
 use crate::happening::Happening;
 use crate::observer::Observed;
 
-/// What entries are applied to: a register, and a digest of all that was ever applied.
+/// The state machine: a register, and a digest of all that was ever applied.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Machine {
     /// The last entry applied.
@@ -81,7 +81,7 @@ impl Member {
         }
     }
 
-    /// Who it is.
+    /// The node's id.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.id

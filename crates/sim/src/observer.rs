@@ -46,7 +46,7 @@ pub enum Invariant {
     StateMachineSafety,
     /// All commit the same, and never less.
     Commit,
-    /// What is committed is durable on a quorum.
+    /// Committed entries are durable on a quorum.
     DurableQuorum,
     /// All have the same members at an index, and successive quorums meet.
     Configuration,
@@ -77,11 +77,11 @@ impl fmt::Display for Violation {
 
 /// A computer as an observer sees it: from outside, with all that it holds.
 pub trait Observed {
-    /// Who it is.
+    /// The node's id.
     fn id(&self) -> NodeId;
     /// Its node, if it is up.
     fn node(&self) -> Option<&Node>;
-    /// What is on its disk, whether it is up or down.
+    /// Its storage, whether it is up or down.
     fn storage(&self) -> &Storage;
     /// The last entry that its state machine has applied.
     fn applied(&self) -> Index;
@@ -89,7 +89,7 @@ pub trait Observed {
     fn conf_state(&self) -> &ConfState;
 }
 
-/// What was seen so far.
+/// The history observed so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Observer {
     leaders: BTreeMap<Term, NodeId>,
@@ -110,7 +110,7 @@ pub struct Observer {
     applied_to: BTreeMap<NodeId, Index>,
     /// The membership after each entry that changed it.
     memberships: BTreeMap<Index, ConfState>,
-    /// What was committed anywhere when a read was asked.
+    /// The highest commit index anywhere when each read was asked.
     reads: BTreeMap<u64, Index>,
     confirmed_reads: u64,
     violation: Option<Violation>,
@@ -161,7 +161,7 @@ impl Observer {
             .map_or(0, |(&index, _)| index)
     }
 
-    /// Who was elected in which term.
+    /// The leader of each term.
     #[must_use]
     pub fn leaders(&self) -> &BTreeMap<Term, NodeId> {
         &self.leaders
@@ -385,7 +385,7 @@ impl Observer {
         Ok(())
     }
 
-    /// What a leader newly commits stands on the disks of a quorum, by the leader's membership.
+    /// Checks that newly committed entries are on the disks of a quorum, by the leader's membership.
     fn check_durable(
         &self,
         members: &BTreeMap<NodeId, impl Observed>,
@@ -580,7 +580,7 @@ fn disjoint_quorums(before: &ConfState, after: &ConfState) -> Option<(Vec<NodeId
     None
 }
 
-/// Who votes, in both halves while they are joint.
+/// The voters, in both halves while they are joint.
 fn halves(state: &ConfState) -> raft::quorum::Joint {
     raft::quorum::Joint {
         incoming: state.voters.iter().copied().collect(),

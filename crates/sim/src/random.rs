@@ -199,7 +199,7 @@ impl Schedule {
 pub struct Run {
     /// How it started.
     pub settings: Settings,
-    /// What was done, without what was refused.
+    /// The actions, without refused ones.
     pub script: Vec<Action>,
     /// How it ended.
     pub cluster: Cluster,

@@ -9,7 +9,7 @@ use sim::{Cluster, Settled, Violation, shorten};
 const STEPS: usize = 1_500;
 const SETTLE_TICKS: u64 = 1_000;
 
-/// What a seed broke, with a script that shows it.
+/// The violation that a seed found, with a script that shows it.
 fn report(seed: u64, run: &Run, violation: &Violation) -> String {
     let fails = |cluster: &Cluster| {
         cluster

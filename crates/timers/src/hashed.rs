@@ -51,7 +51,7 @@ impl HashedWheel {
         self.hand
     }
 
-    /// What lies in each slot, stale entries included.
+    /// The entries of each slot, stale entries included.
     #[must_use]
     pub fn slots(&self) -> &[Vec<Filed>] {
         &self.slots

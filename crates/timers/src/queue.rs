@@ -1,4 +1,4 @@
-//! What a structure for timers must do, and what it counts.
+//! The interface of timer queues, and their counters.
 
 /// A timer as a structure keeps it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +30,7 @@ pub trait Queue {
     /// The earliest deadline.
     fn next_deadline(&self, stamps: &[u32]) -> Option<u64>;
 
-    /// What it has done so far.
+    /// Its operation counts so far.
     fn counts(&self) -> Counts;
 }
 
@@ -41,7 +41,7 @@ pub fn is_live(timer: &Filed, stamps: &[u32]) -> bool {
     stamps[timer.id as usize] == timer.stamp
 }
 
-/// What a structure has done since it was made.
+/// The operation counts of a structure since it was made.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Two deadlines were compared.

@@ -67,7 +67,7 @@ pub struct Settings {
     pub timeout: u64,
     /// Tasks are loaded from a database by hours of so many ticks; 0 if they go to the nodes at once.
     pub hour: u64,
-    /// Whoever writes a task for the running hour also tells the shard's nodes.
+    /// Whether the writer of a task for the running hour also tells the shard's nodes.
     pub tell: bool,
 }
 
@@ -104,7 +104,7 @@ pub struct Cluster {
     settings: Settings,
     now: u64,
     nodes: Vec<Machine>,
-    /// What the coordinator knows.
+    /// The coordinator's placement of shards.
     shards: Vec<Placement>,
     calls: Vec<Call>,
     consumer: Consumer,
@@ -125,7 +125,7 @@ struct Machine {
     copies: BTreeMap<Shard, Copy>,
 }
 
-/// What a node knows of a shard's tasks. Two copies merge to the union of both, less what either knows to be done.
+/// A node's replica of a shard's tasks. Two copies merge to the union of both, less what either knows to be done.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Copy {
     pending: BTreeSet<Task>,
@@ -156,7 +156,7 @@ pub struct Placement {
 pub struct Call {
     /// Which.
     pub task: Task,
-    /// Who sent it.
+    /// The sender.
     pub node: Node,
     /// The epoch in which that node believes to be the primary.
     pub epoch: u64,

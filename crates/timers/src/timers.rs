@@ -219,7 +219,7 @@ impl<Q: Queue> Timers<Q> {
         self.is_pending(id).then(|| self.deadlines[id as usize])
     }
 
-    /// What the structure has done.
+    /// Its operation counts so far.
     #[must_use]
     pub fn counts(&self) -> Counts {
         self.queue.counts()

@@ -126,7 +126,7 @@ impl Wheel {
         self.levels.iter().map(|level| level.slots.len()).collect()
     }
 
-    /// What lies in a slot, stale entries included.
+    /// The entries of a slot, stale entries included.
     ///
     /// # Panics
     /// If there is no such slot.

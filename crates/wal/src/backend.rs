@@ -14,7 +14,7 @@ use crate::request::Alarm;
 pub type Bucket = Vec<(Vec<u8>, Vec<u8>)>;
 
 impl Database {
-    /// What the buckets `key`, `lease`, `meta` and `alarm` of a backend file hold.
+    /// Reads the buckets `key`, `lease`, `meta` and `alarm` of a backend file.
     ///
     /// # Errors
     /// A record can't be read.

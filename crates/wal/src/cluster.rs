@@ -1,4 +1,4 @@
-//! Who belongs to the cluster, as the backend file keeps it, and which changes fit that.
+//! The cluster's membership, as the backend file keeps it, and which changes fit that.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -24,7 +24,7 @@ pub struct Info {
     pub attributes: Attributes,
 }
 
-/// What a member tells of itself when it starts.
+/// The attributes that a member publishes when it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Attributes {
@@ -36,7 +36,7 @@ pub struct Attributes {
     pub client_urls: Vec<String>,
 }
 
-/// What stands in a change of the members: the member, and whether a learner gets its vote.
+/// The context of a membership change: the member, and whether a learner gets its vote.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Context {
@@ -178,7 +178,7 @@ impl Cluster {
         }
     }
 
-    /// What a member tells of itself: what it told before, or what the usual flags make.
+    /// The attributes that a member publishes: what it told before, or what the usual flags make.
     pub(crate) fn attributes(&self, id: u64, name: &str) -> String {
         let known = self.members.get(&id).map(|info| info.attributes.clone());
         let known = known.filter(|attributes| !attributes.client_urls.is_empty());

@@ -15,7 +15,7 @@ use crate::record::{HardState, Mark, Metadata};
 use crate::snapshot::Snapshot;
 use crate::start::founding;
 
-/// What a file name says of its checksum: a backend file is a multiple of this.
+/// The sector size: a backend file is a multiple of this.
 const SECTOR: usize = 512;
 const SHA: usize = 32;
 
@@ -27,7 +27,7 @@ pub struct Copied {
     sha: Option<Vec<u8>>,
 }
 
-/// What is in a copy.
+/// The status of a copy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CopyStatus {
     /// One number for all of it.
@@ -119,7 +119,7 @@ impl Copied {
         }
     }
 
-    /// What is in it.
+    /// The status of a copy.
     ///
     /// # Errors
     /// It is no backend file.

@@ -20,14 +20,14 @@ pub struct Disk {
     pub sent: BTreeMap<u64, Database>,
 }
 
-/// What the backend file holds.
+/// The contents of the backend file.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Database {
     /// Keys, leases and the consistent index.
     pub backend: Backend,
     /// Alarms, by the member that raised them.
     pub alarms: BTreeSet<(u64, Alarm)>,
-    /// Who belongs to the cluster.
+    /// The members of the cluster.
     pub cluster: Cluster,
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// What is wrong with a log.
+/// An error in a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
     /// A record ends before its length says so. The only one that can be repaired.

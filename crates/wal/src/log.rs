@@ -20,7 +20,7 @@ pub struct Log {
     sequence: u64,
     /// Where the next frame goes on the disk.
     at: usize,
-    /// What has not reached the disk.
+    /// The bytes that have not reached the disk.
     buffer: Vec<u8>,
     crc: u32,
     metadata: Metadata,
@@ -28,7 +28,7 @@ pub struct Log {
     last_index: u64,
 }
 
-/// What was read from a log.
+/// The contents read from a log.
 pub(crate) struct Found {
     pub(crate) metadata: Metadata,
     pub(crate) state: HardState,
@@ -140,7 +140,7 @@ impl Log {
         log
     }
 
-    /// What each segment begins with: the checksum so far, and whose log it is.
+    /// Writes the header of a segment: the checksum so far, and whose log it is.
     fn head(&mut self) {
         self.append_record(Kind::Crc, None);
         self.append(Kind::Metadata, self.metadata.data());

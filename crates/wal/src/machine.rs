@@ -1,4 +1,4 @@
-//! What the entries of the log are applied to: the store, the alarms, and who belongs to the cluster.
+//! The state machine: the store, the alarms, and who belongs to the cluster.
 //!
 //! Every member applies the same entries in the same order, and so comes to the same: also where it refuses one.
 
@@ -24,7 +24,7 @@ pub struct Machine {
     applied: u64,
 }
 
-/// What an entry says.
+/// A decoded entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Decided {
     /// A new leader's first entry.
@@ -60,7 +60,7 @@ impl Decided {
     }
 }
 
-/// What came of an entry.
+/// The outcome of an entry.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
     /// Nobody waits for it: a new leader's first entry, or one that the backend had already.
@@ -69,14 +69,14 @@ pub enum Outcome {
     Asked {
         /// The request's id.
         id: u64,
-        /// What it answers.
+        /// The response.
         answer: Result<Answer, Refusal>,
     },
     /// The members changed, or a change did not fit them.
     Changed(Result<(), Unfit>),
 }
 
-/// What a request answers when it is applied.
+/// The response to an applied request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     /// The store's answer.
@@ -115,7 +115,7 @@ impl fmt::Display for Refusal {
 }
 
 impl Machine {
-    /// What a backend file holds, and the members of a snapshot, from the entry on that this covers.
+    /// Opens the contents of a backend file, and the members of a snapshot, from the entry on that this covers.
     #[must_use]
     pub fn open(db: Database, cluster: Cluster, from: u64, now_ms: u64) -> Machine {
         Machine {
@@ -151,7 +151,7 @@ impl Machine {
         alarms.any(|(_, alarm)| *alarm == Alarm::NoSpace)
     }
 
-    /// Who belongs to the cluster.
+    /// The members of the cluster.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
@@ -247,7 +247,7 @@ impl Machine {
     }
 }
 
-/// What a full backend refuses.
+/// Whether a full backend refuses this.
 fn needs_space(request: &Request) -> bool {
     match request {
         Request::Put(_) | Request::LeaseGrant(_) => true,

@@ -200,7 +200,7 @@ impl Member {
         Ok(())
     }
 
-    /// What the request answers; `None` if nobody gets an answer.
+    /// Applies a request and gives its response; `None` if nobody gets an answer.
     fn apply_one(&mut self, entry: &Entry) -> Result<Option<Result<Answer, Refusal>>, Refused> {
         match self.machine.apply(entry) {
             Ok(Outcome::Asked { answer, .. }) => {

@@ -3,7 +3,7 @@
 
 use crate::error::Error;
 
-/// What is left of a message that is being read.
+/// The unread rest of a message.
 #[derive(Clone, Copy)]
 pub(crate) struct Message<'b> {
     name: &'static str,

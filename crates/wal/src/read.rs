@@ -8,7 +8,7 @@ use crate::record::{Kind, Record, checksum};
 
 /// A record may have so many bytes, with its padding.
 const LENGTH_MAX: u64 = 10 * 1024 * 1024;
-/// What a disk writes at once.
+/// The sector size: a disk writes so much at once.
 const SECTOR: usize = 512;
 /// A length.
 const HEAD: usize = 8;

@@ -12,7 +12,7 @@ use mvcc::Crc32c;
 use crate::error::Error;
 use crate::proto::{Message, Writer, numbers};
 
-/// What a record holds.
+/// The type of a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Whose log it is.
@@ -48,12 +48,12 @@ pub struct Record {
     pub number: i64,
     /// The checksum of its data and of all before.
     pub crc: u32,
-    /// What it holds; a checksum record has nothing.
+    /// Its payload; a checksum record has nothing.
     pub data: Option<Vec<u8>>,
 }
 
 impl Record {
-    /// What it holds.
+    /// The type of a record.
     ///
     /// # Errors
     /// There is no such kind.
@@ -148,7 +148,7 @@ impl Metadata {
     }
 }
 
-/// What Raft must not forget besides its entries.
+/// The hard state, which must survive a crash beside the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HardState {
     /// The term.
@@ -215,7 +215,7 @@ pub struct Entry {
     pub term: u64,
     /// Its place.
     pub index: u64,
-    /// What it asks for; a new leader's first entry asks for nothing.
+    /// Its payload; a new leader's first entry asks for nothing.
     pub data: Option<Vec<u8>>,
 }
 
@@ -254,7 +254,7 @@ impl Entry {
     }
 }
 
-/// What becomes of a member.
+/// The type of a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfChangeKind {
     /// It votes.
@@ -272,7 +272,7 @@ pub enum ConfChangeKind {
 pub struct ConfChange {
     /// The request's id.
     pub id: u64,
-    /// What becomes of the member.
+    /// The type of a membership change.
     pub kind: ConfChangeKind,
     /// Which one.
     pub node_id: u64,

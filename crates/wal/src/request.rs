@@ -1,4 +1,4 @@
-//! What an entry asks for: etcd's `InternalRaftRequest`, and the bare requests of its old store, which nothing marks.
+//! The request in an entry: etcd's `InternalRaftRequest`, and the bare requests of its old store, which nothing marks.
 
 use mvcc::{
     Bytes, CompactionRequest, Compare, CompareResult, CompareWith, DeleteRangeRequest,
@@ -9,7 +9,7 @@ use mvcc::{
 use crate::error::Error;
 use crate::proto::{Message, Tag, Writer, numbers};
 
-/// What is wrong with a member.
+/// The type of an alarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Alarm {
     /// Its backend is as large as it may be: nothing is written any more.
@@ -18,7 +18,7 @@ pub enum Alarm {
     Corrupt,
 }
 
-/// What becomes of an alarm.
+/// A request about an alarm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AlarmRequest {
     /// 0: tell, 1: raise, 2: take back.
@@ -38,11 +38,11 @@ pub struct V2Request {
     pub method: String,
     /// `/0/version`.
     pub path: String,
-    /// What is put there.
+    /// The value.
     pub value: String,
 }
 
-/// What is asked.
+/// A request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Requested {
     /// Something of the store.
@@ -55,7 +55,7 @@ pub enum Requested {
     Other,
 }
 
-/// What is asked, and the id by which its client gets an answer.
+/// A request, and the id by which its client gets an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proposal {
     /// The id.

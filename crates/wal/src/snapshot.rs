@@ -9,7 +9,7 @@ use crate::record::{Mark, checksum};
 use crate::start::Notes;
 use crate::v2;
 
-/// What a `.snap` file holds.
+/// The contents of a `.snap` file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
     /// The members' list and the version of the cluster, as etcd's old store writes them: JSON.
@@ -23,7 +23,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Who belongs to the cluster after an entry.
+    /// The snapshot of the membership after an entry.
     #[must_use]
     pub fn of(cluster: &Cluster, mark: Mark) -> Snapshot {
         let with_vote = |has_vote: bool| {

@@ -57,7 +57,7 @@ pub struct Line {
     pub message: String,
     /// Its `error` field.
     pub error: Option<String>,
-    /// What it is about: a file, an index.
+    /// Its subject: a file, an index.
     pub about: String,
 }
 
@@ -99,7 +99,7 @@ impl Notes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Refused;
 
-/// What Raft was given.
+/// Raft's initial state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Raft {
     /// The term.
@@ -114,10 +114,10 @@ pub struct Raft {
     pub last_term: u64,
 }
 
-/// What came of a start.
+/// The outcome of a start.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// What Raft was given; `None` if it did not get so far.
+    /// Raft's initial state; `None` if it did not get so far.
     pub raft: Option<Raft>,
     /// The member.
     ///
@@ -146,7 +146,7 @@ pub struct Boot {
 }
 
 impl Boot {
-    /// What Raft is given.
+    /// Raft's initial state.
     #[must_use]
     pub fn raft(&self) -> Raft {
         let last = self.entries.last();

@@ -1,4 +1,4 @@
-//! What must hold whatever happens to a disk.
+//! Invariants under any fault of a disk.
 
 use wal::{Disk, Entry, Kind, Member, Options, Records, Role, Start, start};
 

@@ -1,4 +1,4 @@
-//! What the program `worker` does: experiments with our own engines.
+//! The work of the program `worker`: experiments with our own engines.
 
 use balance::generator::Kind;
 use balance::run::Settings;

@@ -31,7 +31,7 @@ use labs::script::Mistake;
 use labs::trials::{Outcomes, Partial, Recovery, Services, Storms, Stormy, Tails, Verdicts};
 use serde::{Deserialize, Serialize};
 
-/// What the page asks of a worker.
+/// A request of the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Ask {
     /// To do an experiment, instead of what it does now.
@@ -64,7 +64,7 @@ impl Ask {
 pub enum Service {
     /// How long answers take; with other loads too, if asked for, and with other seeds.
     Tail(Services, bool),
-    /// What clients make of a fault.
+    /// A retry storm after a fault.
     Storm(Stormy),
 }
 
@@ -89,7 +89,7 @@ pub struct Experiment {
     pub strip: Option<Strip>,
 }
 
-/// What shuffles.
+/// The shuffle under test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum What {
     /// One of our own, by its name in [`balance::shuffle::NAMES`].
@@ -109,12 +109,12 @@ pub struct Strip {
     pub trials: u64,
 }
 
-/// What a worker tells of a run.
+/// A worker's message about a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Tell {
     /// The number of the run.
     pub run: u32,
-    /// What is new.
+    /// The update.
     pub news: News,
 }
 
@@ -125,7 +125,7 @@ pub enum News {
     Ruling(Vec<[String; 2]>, u64),
     /// The order after the first trial of a program, and its swaps if they account for it.
     FirstTrial(Vec<u8>, Option<Vec<(usize, usize)>>),
-    /// What has been counted, of how many trials in all.
+    /// The counts so far, of how many trials in all.
     Partial(Box<Partial>, u64),
     /// When seeds of a cluster had their first leader.
     Elections(Outcomes),
@@ -143,7 +143,7 @@ pub enum News {
     Recoveries(Vec<[Recovery; 2]>),
     /// A mistake in the program. The run is over.
     Wrong(Mistake),
-    /// What the engine refuses. The run is over.
+    /// The engine's refusal. The run is over.
     Refused(String),
     /// Nothing is left to do, or it was stopped.
     Over,

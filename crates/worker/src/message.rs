@@ -1,4 +1,4 @@
-//! What page and worker send each other: bytes, which browsers hand over as they are.
+//! Messages between page and worker: bytes, which browsers hand over as they are.
 
 use js_sys::Uint8Array;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! What the program `script_worker` does: it judges and runs what learners have written.
+//! The work of the program `script_worker`: it judges and runs what learners have written.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -19,7 +19,7 @@ pub struct Slicer {
     channel: MessagePort,
     /// The run, and what is left to do.
     run: Option<(u32, Work)>,
-    /// What makes work of what is asked.
+    /// Turns a request into work.
     of: fn(&Ask) -> Result<Work, News>,
     now: Function,
     performance: JsValue,

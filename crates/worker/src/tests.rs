@@ -1,4 +1,4 @@
-//! What the tests of both programs run, and how.
+//! Shared fixtures for the tests of both programs.
 
 use std::cell::Cell;
 

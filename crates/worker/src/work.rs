@@ -1,4 +1,4 @@
-//! What a worker has to do, task after task, in slices. No browser is needed for this, so it is tested without one.
+//! A worker's queue, task after task, in slices. No browser is needed for this, so it is tested without one.
 
 use std::collections::VecDeque;
 
@@ -8,10 +8,10 @@ use lesson::{Job, Progress};
 
 use crate::News;
 
-/// What is left to do of a run.
+/// The remaining tasks of a run.
 pub struct Work {
     tasks: VecDeque<Box<dyn Task>>,
-    /// What a worker tells before it begins.
+    /// The messages sent before the work begins.
     opening: Vec<News>,
     /// Units of work that fill a slice, as far as we know.
     budget: u64,
@@ -24,7 +24,7 @@ pub(crate) trait Task {
     /// Does at most so many units of work.
     fn advance(&mut self, budget: u64) -> Progress;
 
-    /// What is known.
+    /// The result so far.
     fn news(&self) -> News;
 
     /// Whether nothing can follow it.
@@ -79,7 +79,7 @@ impl Work {
         news
     }
 
-    /// What is known when it is stopped here.
+    /// The final messages if it is stopped here.
     #[must_use]
     pub fn stop(&self) -> Vec<News> {
         let known = self.tasks.front().map(|task| task.news());

@@ -19,22 +19,22 @@ pub struct Cli {
     is_frozen: bool,
     history: Vec<String>,
     prints_watches: bool,
-    /// What `addWatch` adds without being told.
+    /// The default mode of `addWatch`.
     mode: Persistent,
     /// The exit code of the last command.
     exit: i32,
 }
 
-/// What came of a line.
+/// The output of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Printed {
-    /// What a shell reads from the command.
+    /// Standard output.
     pub stdout: String,
-    /// What stands on the terminal beside it: errors, and `Created /x`.
+    /// Standard error: errors, and `Created /x`.
     pub stderr: String,
     /// Both, in their order.
     pub terminal: String,
-    /// What the client is told meanwhile: `WatchedEvent state:.. type:.. path:..`.
+    /// The watch events that came meanwhile: `WatchedEvent state:.. type:.. path:..`.
     pub events: Vec<String>,
     /// Once the program has ended.
     pub exit: Option<i32>,
@@ -122,7 +122,7 @@ impl Cli {
         self.is_frozen
     }
 
-    /// What stands before the next line.
+    /// The prompt.
     #[must_use]
     pub fn prompt(&self) -> String {
         format!(
@@ -154,7 +154,7 @@ impl Cli {
         vec![state("Disconnected"), state("Expired")]
     }
 
-    /// What it has been told since it was last asked.
+    /// Takes the pending watch events.
     pub fn events(&mut self, server: &mut Server) -> Vec<String> {
         let events = self
             .session

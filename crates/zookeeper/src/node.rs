@@ -19,7 +19,7 @@ pub enum Kind {
 /// A node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// What it holds; none is not the same as an empty text.
+    /// Its data; none is not the same as an empty text.
     pub data: Option<String>,
     /// How long it lives.
     pub kind: Kind,
@@ -48,7 +48,7 @@ impl Node {
         self.made * 2 - self.children.len() as i32
     }
 
-    /// What `stat` prints, a line for each field.
+    /// The output of `stat`, a line for each field.
     #[must_use]
     pub fn stat(&self) -> String {
         let owner = match self.kind {

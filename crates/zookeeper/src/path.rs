@@ -1,6 +1,6 @@
-//! What a path must look like. The client looks, and sends nothing if it does not.
+//! Validation of paths. The client looks, and sends nothing if it does not.
 
-/// What is wrong with a path, in the client's words.
+/// Validates a path, with the client's messages.
 pub fn check(path: &str) -> Result<(), String> {
     if path.is_empty() {
         return Err("Path length must be > 0".to_string());

@@ -25,7 +25,7 @@ pub struct Waiter {
     pub czxid: i64,
     /// Whether it believes to hold the lock.
     pub holds: bool,
-    /// What it watches: the name of a node, or `children`.
+    /// The target of its watch: the name of a node, or `children`.
     pub watch: Option<String>,
 }
 
@@ -34,13 +34,13 @@ pub struct Waiter {
 pub struct Looked {
     /// Who.
     pub who: String,
-    /// What it watches now.
+    /// The target of its watch.
     pub watch: Option<String>,
     /// Whether it has the lock.
     pub holds: bool,
 }
 
-/// What a step brought about.
+/// The effects of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
     /// Watches that fired, by waiter.
@@ -74,7 +74,7 @@ impl Recipe {
         }
     }
 
-    /// Who has the lock by the order of the nodes.
+    /// The holder of the lock, by the order of the nodes.
     #[must_use]
     pub fn holder(&self, server: &Server) -> Option<&str> {
         let first = server.node(&self.root)?.children.first()?;

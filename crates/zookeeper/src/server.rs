@@ -30,7 +30,7 @@ impl Default for Options {
     }
 }
 
-/// What a new node is to be.
+/// The create mode of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mode {
     /// Whether it goes with the session.
@@ -93,7 +93,7 @@ pub struct Session {
     pub timeout: i64,
     /// Since when nothing was heard of it; a client that lives is heard all the time.
     pub silent_since: Option<i64>,
-    /// What it is to be told, and has not heard yet.
+    /// Its undelivered watch events.
     inbox: Vec<Event>,
 }
 
@@ -238,7 +238,7 @@ impl Server {
         }
     }
 
-    /// What a session is to be told, since it was last asked for. Nothing reaches one that is cut off.
+    /// Takes the pending watch events. Nothing reaches one that is cut off.
     pub fn events(&mut self, session: u64) -> Vec<Event> {
         match self.sessions.get_mut(&session) {
             Some(session) if session.silent_since.is_none() => std::mem::take(&mut session.inbox),
@@ -262,7 +262,7 @@ impl Server {
         self.now = end;
     }
 
-    /// What ends next by itself, and when.
+    /// The next expiry and its time.
     fn next_due(&self) -> Option<(i64, Due)> {
         let up_to = |at: i64, step: i64| (at + step - 1).div_euclid(step) * step;
         let sessions = self.sessions.iter().filter_map(|(number, session)| {
@@ -528,7 +528,7 @@ impl Server {
     }
 }
 
-/// What ends by itself.
+/// An expiry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Due {
     Session(u64),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::path::{is_within, parent};
 
-/// What kind of change a watch tells.
+/// The type of a watch event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Change {
     /// The node was made.
@@ -17,7 +17,7 @@ pub enum Change {
     NodeChildrenChanged,
 }
 
-/// What a client is told: what, and where. Not what stands there now.
+/// A watch event: what, and where. Not what stands there now.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Event {
     /// What.
@@ -111,7 +111,7 @@ impl Watches {
         self.persistent.retain(|(_, owner), _| *owner != session);
     }
 
-    /// Who is told of a change of a node, and what. Watches that fire once are gone afterwards.
+    /// Fires the watches on a node, and gives the events by session. Watches that fire once are gone afterwards.
     pub fn fire(&mut self, change: Change, path: &str) -> BTreeSet<(u64, Event)> {
         let mut told = BTreeSet::new();
         let mut tell = |session: u64, change: Change, path: &str| {

@@ -72,7 +72,7 @@ struct Pair {
 struct Open {
     real: Watch,
     stream: u64,
-    /// What ours has brought: read at once, since previous records are looked up when an answer is read.
+    /// The responses of our engine: read at once, since previous records are looked up when an answer is read.
     came: Vec<Value>,
 }
 
@@ -278,7 +278,7 @@ fn compare_messages(request: String, real: Vec<Value>, ours: Vec<Value>) -> Resu
     compare(request, &shown(real), &shown(ours))
 }
 
-/// What releases of this version do.
+/// The behaviour of this version's releases.
 pub fn switches([major, minor, patch]: [u32; 3]) -> Switches {
     let from = |patch_34: u32, patch_35: u32| match (major, minor) {
         (3, 4) => patch >= patch_34,

@@ -36,12 +36,12 @@ const LEASES: [i64; 5] = [1000, 1001, 7_587_848_390_000_000_483, -7, 424_242];
 /// A request and what it is called in the traces.
 pub struct Random {
     pub dice: Dice,
-    /// What the store is at, to ask for revisions near it.
+    /// The store's revision, to ask for revisions near it.
     pub revision: i64,
     pub compact_revision: i64,
 }
 
-/// What a step does.
+/// A random operation.
 pub enum Step {
     /// A path of the gateway, its name in the traces, and the body.
     Post(&'static str, &'static str, Value),

@@ -143,7 +143,7 @@ impl Drop for Etcd {
 pub struct Watch {
     connection: BufReader<TcpStream>,
     head_read: bool,
-    /// What has been read of a line that has not ended.
+    /// The incomplete last line.
     rest: String,
 }
 

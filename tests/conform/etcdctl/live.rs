@@ -78,7 +78,7 @@ struct Pair {
     dice: Dice,
 }
 
-/// What a command did.
+/// The outcome of a command.
 struct Done {
     stdout: String,
     stderr: String,

@@ -16,7 +16,7 @@ struct ParseRow {
     error_kind: Option<String>,
 }
 
-/// What the variable held that the two JSON functions write into.
+/// The initial value of the variable that the two JSON functions write into.
 const UNTOUCHED: i64 = -77;
 
 pub(super) fn parse(dir: &Path, report: &mut Report) {

@@ -178,10 +178,10 @@ fn observe(options: &str) -> Result<Option<Observe>, String> {
     Ok(is_on.then_some(observe))
 }
 
-/// What the two have in common, and how each records a request.
+/// The common interface of the two, and how each records a request.
 trait Balancer {
     type Request;
-    /// What the client gets if there is no server.
+    /// The status if there is no server.
     const NOBODY: u16;
     fn begin(&self, method: &str) -> Self::Request;
     fn choose(
@@ -195,7 +195,7 @@ trait Balancer {
     fn record(request: &Self::Request, seen: &Seen) -> Value;
 }
 
-/// What could be seen of a request.
+/// The observations of a request.
 struct Seen {
     /// The server that was chosen last, if there was one.
     last: Option<usize>,

@@ -1,4 +1,4 @@
-//! What may differ between two answers to one request: everything else must be equal.
+//! Normalises what may differ between two answers to one request: everything else must be equal.
 //!
 //! The rules are those of the data's README, which also has them as a program.
 
@@ -48,7 +48,7 @@ fn form(text: &str) -> String {
     text.into_owned()
 }
 
-/// What etcdctl printed.
+/// The output of etcdctl.
 fn printed(argv: &[&str], text: &str) -> Value {
     if text.starts_with('[') || text.starts_with("{\"") {
         let lines = text.lines().map(serde_json::from_str::<Value>);

@@ -1,4 +1,4 @@
-//! What a step that sums up several requests must keep, however its numbers fall.
+//! Invariants of a step that sums up several requests, however its numbers fall.
 
 use serde_json::Value;
 

@@ -21,7 +21,7 @@ pub struct Session {
     restored: Option<String>,
     /// Requests that were answered OK in bursts.
     pub(super) answered_ok: u64,
-    /// What the members have said.
+    /// The members' events.
     pub(super) seen: Vec<Seen>,
     /// The term when a member was stopped last.
     stopped_in: u64,

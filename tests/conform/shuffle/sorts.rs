@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::path::Path;
 use tests::report::Report;
 
-/// What the sorts of real languages gave: as likely as not under our exact chances. A p-value below one in a million is
+/// Observations of the sorts of real languages: as likely as not under our exact chances. A p-value below one in a million is
 /// called a mismatch.
 pub(super) fn sort_observations(dir: &Path, report: &mut Report) {
     let name = "sort_comparator_observations.json";

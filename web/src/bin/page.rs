@@ -27,7 +27,7 @@ mod parts {
     use wasm_split_helpers::wasm_split;
     use web::app::{AppProps, LaboratoryApp, LoadLaboratoryApp, SiteApp, hydrate, start_lesson};
 
-    /// What begins a part comes when its files are there.
+    /// Calls the entry point of a part once its files are loaded.
     #[cfg(feature = "parts")]
     macro_rules! begin {
         ($part:expr) => {

@@ -18,7 +18,7 @@ pub trait InAddress: Clone + PartialEq + 'static {
     /// Reads a hash, with or without its `#`: the settings, and what is wrong with it.
     fn of_hash(hash: &str) -> (Self, Vec<Wrong>);
 
-    /// What a value of this key has to be.
+    /// The expected form of this key's value.
     fn expected(key: &str, lang: Lang) -> String;
 }
 
@@ -32,7 +32,7 @@ pub struct Wrong {
 }
 
 impl Wrong {
-    /// What is wrong, and what was expected.
+    /// The error message, with what was expected.
     #[must_use]
     pub fn words<S: InAddress>(&self, lang: Lang) -> String {
         let Wrong { key, value } = self;
@@ -47,15 +47,15 @@ impl Wrong {
 /// An address that was read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Read<S> {
-    /// What it sets.
+    /// The settings.
     pub settings: S,
-    /// What could not be read of it.
+    /// Its unreadable parts.
     pub wrong: Vec<Wrong>,
     /// Whether it is a link of somebody else.
     pub is_theirs: bool,
 }
 
-/// What the browser keeps beside an address that this page wrote, also when it is loaded again.
+/// The history state of an address that this page wrote, also when it is loaded again.
 const WRITTEN: &str = "written here";
 
 /// The address is written: a link to a place on the page, or other settings, stood there.

@@ -1,4 +1,4 @@
-//! What the laboratory asks of the browser: how wide it is, and to be told of events.
+//! Browser access for the laboratories: how wide it is, and to be told of events.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -14,7 +14,7 @@ pub struct SliderProps {
     pub lang: Lang,
     /// A name for the elements' ids.
     pub id: &'static str,
-    /// What is set.
+    /// The label.
     pub label: AttrValue,
     /// The value.
     pub value: u64,
@@ -137,7 +137,7 @@ fn written(text: &str) -> Option<u64> {
     number(&groups.concat(), 0, u64::MAX)?.checked_mul(times)
 }
 
-/// What a Chinese keyboard writes in full width, in half.
+/// Turns a full-width character of a Chinese keyboard into half width.
 fn narrow(letter: char) -> char {
     match letter {
         '０'..='９' => char::from(b'0' + (letter as u32 - '０' as u32) as u8),

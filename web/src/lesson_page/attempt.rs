@@ -86,7 +86,7 @@ fn how_far(attempt: &Attempt, hints: usize, lang: Lang) -> Html {
     }
 }
 
-/// What there is to begin with, what may be used and how much of it.
+/// The task: its start, its means and their limit.
 fn task(challenge: &Challenge, context: &Context) -> Html {
     let (lang, page) = (context.lang(), context.page);
     // A program stands there itself, and may be changed as one likes.
@@ -258,7 +258,7 @@ fn state_of(attempt: &Attempt, lang: Lang) -> (&'static str, Html) {
     }
 }
 
-/// What a try came to: for a challenge a sentence that helps on, the details behind it.
+/// The outcome of a try: for a challenge a sentence that helps on, the details behind it.
 fn came(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context) -> Html {
     let lang = context.lang();
     let lines = |refused: bool| {
@@ -300,7 +300,7 @@ fn came(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context) -> 
     }
 }
 
-/// What is missing, in one sentence: the first thing that does not hold.
+/// The hint, in one sentence: the first thing that does not hold.
 fn miss(challenge: &Challenge, verdict: &Verdict, commands: usize, context: &Context) -> Html {
     let lang = context.lang();
     let mut findings = challenge.conditions.iter().zip(&verdict.findings);
@@ -374,7 +374,7 @@ fn findings_of(challenge: &Challenge, verdict: &Verdict, lang: Lang) -> Html {
     }
 }
 
-/// What should have been, and what was.
+/// The expected and the actual value.
 fn unmet_test(test: &Test, got: &str, lang: Lang) -> Html {
     let code = |text: &str| html! { <code>{ text.to_string() }</code> };
     let wanted = |pattern: &Pattern| code(&pattern.0);

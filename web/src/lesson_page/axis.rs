@@ -15,7 +15,7 @@ const NO_TIME: f64 = 0.3;
 /// The widest step; what would be wider is folded to it.
 const FOLDED: f64 = 3.0;
 
-/// What the timeline goes by.
+/// The axis of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum By {
     /// Every command is as wide as any other.

@@ -13,7 +13,7 @@ const FEW: usize = 3;
 /// So many characters of a question name it in the list.
 const NAME: usize = 60;
 
-/// What stands below the last block.
+/// The closing section below the last block.
 pub fn view(context: &Context) -> Html {
     let (sheet, lang) = (context.sheet, context.lang());
     let open: Vec<&Block> = sheet

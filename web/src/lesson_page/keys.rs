@@ -7,7 +7,7 @@ use super::state::Message;
 use crate::parts::button;
 use crate::words::Lang;
 
-/// What a key asks for.
+/// A keyboard shortcut.
 pub enum Key {
     /// A message.
     Send(Message),
@@ -15,7 +15,7 @@ pub enum Key {
     Help,
 }
 
-/// What a key event asks for.
+/// The shortcut of a key event.
 #[must_use]
 pub fn message(event: &KeyboardEvent) -> Option<Key> {
     let target = event.target_dyn_into::<web_sys::Element>();

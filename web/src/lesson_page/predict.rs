@@ -259,7 +259,7 @@ fn radios(
     }
 }
 
-/// What is said to those who chose this.
+/// The feedback on this choice.
 fn feedback(predict: &Predict, prediction: &Prediction, page: &Page) -> Html {
     match &predict.answer {
         Answer::Choice { choices, .. } => choices

@@ -1,4 +1,4 @@
-//! What comes into sight by itself: the cell where the run stands, the question that is asked, and what it is about.
+//! Automatic scrolling into view: the cell where the run stands, the question that is asked, and what it is about.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;

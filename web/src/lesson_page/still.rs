@@ -1,4 +1,4 @@
-//! What never changes in a lesson: prose, figures, remarks. The pre-renderer draws it; the page's program adopts it as it lies
+//! The static content of a lesson: prose, figures, remarks. The pre-renderer draws it; the page's program adopts it as it lies
 //! there, and holds no node of it.
 //!
 //! ```text

@@ -58,7 +58,7 @@ pub fn view(
     }
 }
 
-/// What the timeline goes by, where time passes at all, and how fast it plays.
+/// The choice of the timeline's axis, where time passes at all, and how fast it plays.
 fn choices(context: &Context, timeline: &Timeline) -> Html {
     let (sheet, lang) = (context.sheet, context.lang());
     html! {
@@ -138,7 +138,7 @@ pub fn value_text(context: &Context, timeline: &Timeline) -> String {
     text
 }
 
-/// What the clock shows, while the timeline goes by it: `, 183 ms`.
+/// The clock's reading, while the timeline goes by it: `, 183 ms`.
 fn time(context: &Context, timeline: &Timeline) -> String {
     let (sheet, lang) = (context.sheet, context.lang());
     let shown = timeline.clock.as_ref().filter(|_| sheet.axis == By::Time);
@@ -149,7 +149,7 @@ fn time(context: &Context, timeline: &Timeline) -> String {
     })
 }
 
-/// What the last command did, or why it did nothing.
+/// The effect of the last command, or why it did nothing.
 fn what_happened(context: &Context) -> String {
     let Some(entry) = context.entry(context.run.position) else {
         return String::new();

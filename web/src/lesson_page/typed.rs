@@ -1,4 +1,4 @@
-//! What was typed, and which file was chosen, before the program came.
+//! Input before hydration: typed text, and a chosen file.
 //!
 //! A page is there to be read, and to be typed into, before its program is. Hydration then puts back what the page said at first.
 //! So the learner's text is kept aside, and typed once more when somebody listens; a file is chosen once more.
@@ -6,7 +6,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventInit, EventTarget, HtmlInputElement, HtmlTextAreaElement};
 
-/// What somebody did to the page before it listened.
+/// The input that came before hydration.
 pub struct Typed {
     /// The fields that say something else than the page did, with their texts.
     texts: Vec<(HtmlTextAreaElement, String)>,
@@ -15,7 +15,7 @@ pub struct Typed {
 }
 
 impl Typed {
-    /// What stands in the page now.
+    /// Reads it from the page.
     pub fn find() -> Typed {
         let fields = gloo_utils::document().get_elements_by_tag_name("textarea");
         let fields = (0..fields.length()).filter_map(|at| fields.item(at)?.dyn_into().ok());

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{Sign, icon};
 
-/// What kind of state a chip tells.
+/// The tone of a chip.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     /// Neither good nor bad.

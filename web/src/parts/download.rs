@@ -1,4 +1,4 @@
-//! What leaves the page: a file, the clipboard. Called only in answer to a click, never while rendering.
+//! Exports: a file, the clipboard. Called only in answer to a click, never while rendering.
 
 use gloo_timers::callback::Timeout;
 use js_sys::Array;

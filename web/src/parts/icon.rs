@@ -29,7 +29,7 @@ pub enum Sign {
     Cross,
     /// Write another name.
     Pen,
-    /// What has no place here.
+    /// An overflow menu.
     More,
 }
 

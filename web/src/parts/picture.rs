@@ -13,7 +13,7 @@ use super::{download, tell};
 
 mod letters;
 
-/// What of a style matters to a drawing.
+/// The CSS properties that matter to a drawing.
 const PROPERTIES: [&str; 22] = [
     "fill",
     "fill-opacity",

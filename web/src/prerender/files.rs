@@ -1,4 +1,4 @@
-//! What `xtask build` made, as it stands in assets.json: hashed names, and what their `integrity` must be.
+//! The asset manifest of `xtask build`, as it stands in assets.json: hashed names, and what their `integrity` must be.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +32,7 @@ impl Files {
         self.paths.get(name).map_or("", String::as_str)
     }
 
-    /// What the program of a page loads for a part of it.
+    /// The files of a part of the pages' program.
     #[must_use]
     pub fn of_part(&self, part: &str) -> &[String] {
         self.parts.get(part).map_or(&[], Vec::as_slice)
@@ -47,7 +47,7 @@ impl Files {
         }
     }
 
-    /// What a running page loads, with the search data that the pre-renderer writes itself.
+    /// The assets that a running page loads, with the search data that the pre-renderer writes itself.
     #[must_use]
     pub fn of_page(&self, search: String) -> Assets {
         Assets {

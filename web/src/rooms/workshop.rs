@@ -1,11 +1,11 @@
-//! What a world offers below its lessons: experiments that lead to runs, and files that can be opened as runs.
+//! A world's workshop below its lessons: experiments that lead to runs, and files that can be opened as runs.
 
 use lesson::{Branch, World};
 use yew::prelude::*;
 
 use crate::page::{Assets, Page};
 
-/// What a workshop is given.
+/// The inputs of a workshop.
 pub struct Workshop<'a, W: World> {
     /// The run on the stage.
     pub branch: &'a Branch<W>,
@@ -26,18 +26,18 @@ pub struct Workshop<'a, W: World> {
 /// The run on the stage with one line of it changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
-    /// What its branch is called, if that name is free.
+    /// The name of its branch, if that name is free.
     pub name: String,
     /// Which line, from 0.
     pub at: usize,
-    /// What stands there instead.
+    /// The replacement line.
     pub line: String,
 }
 
 /// A run to open: lines, by steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// What its branch is called, if that name is free.
+    /// The name of its branch, if that name is free.
     pub name: String,
     /// Each step's name, which is a cell's id or none, and its lines.
     pub steps: Vec<(String, Vec<String>)>,

@@ -33,7 +33,7 @@ pub fn catch(version: impl Fn() -> String + Send + Sync + 'static) {
 
 const ID: &str = "failure";
 
-/// What a developer wants to know, and nothing of the learner's own.
+/// A bug report: facts for a developer, and nothing of the learner's own.
 fn report(info: &PanicHookInfo<'_>, version: &str) -> String {
     let window = gloo_utils::window();
     let page = window.location().pathname().unwrap_or_default();

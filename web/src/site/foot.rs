@@ -1,4 +1,4 @@
-//! What stands under the pages around the lessons.
+//! The footer of the pages around the lessons.
 
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
@@ -68,7 +68,7 @@ pub fn DeletedSoon(DeletedSoonProps { lang }: &DeletedSoonProps) -> Html {
     }
 }
 
-/// What becomes of a learner's work here.
+/// The note on how a learner's work is stored.
 #[component]
 fn Keeping(KeepingProps { lang, notebook }: &KeepingProps) -> Html {
     let lang = *lang;

@@ -59,7 +59,7 @@ fn term(page: &Page, term: &Term) -> Html {
     }
 }
 
-/// What else people call it. A reader of Chinese knows the English words too; the other way round they would be noise.
+/// Its synonyms. A reader of Chinese knows the English words too; the other way round they would be noise.
 pub fn also(term: &Term, lang: Lang) -> Option<String> {
     let is_read = |name: &&String| lang == Lang::Zh || name.is_ascii();
     let names = term.also.iter().filter(is_read).map(String::as_str);

@@ -5,20 +5,20 @@ use yew::prelude::*;
 use super::foot::foot;
 use crate::page::{LOAD_PATH, Page, Place};
 
-/// What the shuffle laboratory is called, in English and in Chinese.
+/// The title of the shuffle laboratory, in English and in Chinese.
 pub const SHUFFLE: [&str; 2] = ["The shuffle laboratory", "洗牌实验室"];
 
-/// What it can do.
+/// Its summary.
 pub const SHUFFLE_ABOUT: [&str; 2] = [
     "Shuffle up to a billion times, two shuffles side by side on one seed, ours or your own: bias matrix, first position, \
      chi-squared, servers.",
     "洗牌多达十亿次，两种洗法用同一个种子并排比较，可以用现成的，也可以自己写：偏差矩阵、首位分布、卡方检验、服务器负载。",
 ];
 
-/// What the etcd playground is called, in English and in Chinese.
+/// The title of the etcd playground, in English and in Chinese.
 pub const ETCD: [&str; 2] = ["The etcd playground", "etcd 演练场"];
 
-/// What it can do.
+/// Its summary.
 pub const ETCD_ABOUT: [&str; 2] = [
     "A whole etcd cluster with etcdctl, in your browser: follow one write to the disks, kill the leader, cut the power, and see \
      what is left.",
@@ -28,10 +28,10 @@ pub const ETCD_ABOUT: [&str; 2] = [
 /// Where it is.
 pub const ETCD_PATH: &str = "lab/etcd/";
 
-/// What the load laboratory is called, in English and in Chinese.
+/// The title of the load laboratory, in English and in Chinese.
 pub const LOAD: [&str; 2] = ["The load laboratory", "负载实验室"];
 
-/// What it can do.
+/// Its summary.
 pub const LOAD_ABOUT: [&str; 2] = [
     "Two services with the same million requests, side by side: who gets a request, how long the slowest wait, and why a short \
      fault can last for ever.",

@@ -9,7 +9,7 @@ use web_sys::{RequestCache, RequestInit, Response};
 
 use crate::words::Lang;
 
-/// What keeps a file away.
+/// The reason why a file is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
     /// The host has a newer version of the site.
@@ -35,7 +35,7 @@ impl Missing {
         }
     }
 
-    /// What to say of it, and what to do.
+    /// The message, and what to do.
     #[must_use]
     pub fn words(self, lang: Lang) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! What stands around the lessons: the head, the first page, the glossary, search, and what a site owes its readers
+//! The site around the lessons: the head, the first page, the glossary, search, and what a site owes its readers
 //! (offline, two languages, two themes, an honest word when something breaks).
 
 mod head;

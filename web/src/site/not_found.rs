@@ -1,4 +1,4 @@
-//! What a plain host shows for an unknown address.
+//! The 404 page.
 
 use yew::prelude::*;
 
@@ -6,7 +6,7 @@ use super::foot::foot;
 use super::laboratories::{ETCD, LOAD, SHUFFLE};
 use crate::page::{LOAD_PATH, Page, lesson_path};
 
-/// What a plain host shows for an unknown address.
+/// The 404 page.
 pub fn not_found_page(page: &Page) -> Html {
     let lang = page.lang;
     html! {

@@ -36,7 +36,7 @@ pub struct WholeNotebook {
     lessons: BTreeMap<String, Kept>,
 }
 
-/// What is kept of a lesson.
+/// The saved work of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Kept {
     work: Notebook,
@@ -44,7 +44,7 @@ struct Kept {
     progress: Progress,
 }
 
-/// What a file says that somebody chose. Browsers read every file as UTF-8 and put signs for what they cannot read.
+/// The text of a chosen file. Browsers read every file as UTF-8 and put signs for what they cannot read.
 ///
 /// # Errors
 /// Why it cannot be read.
@@ -75,7 +75,7 @@ pub enum Unreadable {
 }
 
 impl WholeNotebook {
-    /// What the browser keeps of these lessons. Only in answer to a click: the pre-renderer has no storage.
+    /// The saved work of these lessons. Only in answer to a click: the pre-renderer has no storage.
     fn kept<'a>(lessons: impl Iterator<Item = &'a str>) -> WholeNotebook {
         let lessons = lessons.filter_map(|id| {
             let work = storage::get(&aside::work(id))?;
@@ -157,7 +157,7 @@ impl WholeNotebook {
     }
 }
 
-/// What became of the lessons of a file, by id.
+/// The outcome of opening each lesson of a file, by id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Opened {
     opened: Vec<String>,
@@ -169,7 +169,7 @@ struct Opened {
     refused: Vec<String>,
 }
 
-/// What there is to say after a click.
+/// The status message after a click.
 #[derive(Clone, Debug, PartialEq)]
 enum Said {
     Nothing,

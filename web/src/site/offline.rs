@@ -23,7 +23,7 @@ pub struct NewVersionProps {
     pub assets: Assets,
 }
 
-/// What is known of a newer version.
+/// The state of an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum News {
     None,

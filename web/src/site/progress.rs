@@ -38,7 +38,7 @@ impl Progress {
     }
 }
 
-/// What is kept of all lessons. Only in effects: the pre-renderer has no storage. What cannot be read counts as not begun.
+/// The saved progress of all lessons. Only in effects: the pre-renderer has no storage. What cannot be read counts as not begun.
 pub fn read(curriculum: &Summary) -> ById<Progress> {
     let kept = |id: &str| Some((id.to_string(), storage::get(&key(id))?));
     inherited(curriculum, curriculum.ids().filter_map(kept).collect())

@@ -3,7 +3,7 @@
 use crate::Shuffle;
 use std::ops::AddAssign;
 
-/// What a shuffle does: it starts somewhere on the chain and takes all steps from there on.
+/// A shuffle as a Markov chain: it starts somewhere on the chain and takes all steps from there on.
 #[derive(Clone, Debug)]
 pub(super) struct Chain {
     pub steps: Vec<Step>,
@@ -164,7 +164,7 @@ fn v8(n: usize) -> Chain {
     }
 }
 
-/// What is moved about by a step: chances, or whole numbers of equally likely outcomes.
+/// The mass that a step moves: chances, or whole numbers of equally likely outcomes.
 pub(super) trait Amount: Copy + AddAssign {
     const NONE: Self;
     const ALL: Self;

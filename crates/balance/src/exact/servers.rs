@@ -1,4 +1,4 @@
-//! What the servers feel: a client takes the first of the shuffled list, and the second when the first is dead.
+//! The load on the servers: a client takes the first of the shuffled list, and the second when the first is dead.
 
 use crate::Square;
 

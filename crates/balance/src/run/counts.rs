@@ -1,4 +1,4 @@
-//! What a run counts.
+//! The counts of a run.
 
 use super::Settings;
 use crate::{MAX_N_ORDERS, Refusal, Square, order};

@@ -1,4 +1,4 @@
-//! What a fair run looks like when its counts are sorted: never level, because chance favours some order.
+//! The sorted counts of a fair run: never level, because chance favours some order.
 
 /// The counts that `orders` equally likely orders show when sorted downwards, if each is expected `expected` times.
 pub(super) fn fair_counts(expected: f64, orders: usize) -> Vec<f64> {

@@ -36,7 +36,7 @@ pub struct Call {
     answers: Vec<Result<Reply, String>>,
 }
 
-/// What a command does next.
+/// The next step of a command.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     /// It asks a member, and waits.
@@ -52,7 +52,7 @@ pub enum Step {
     Watches {
         /// The member's address as the line names it.
         endpoint: String,
-        /// What has begun.
+        /// The watch that has begun.
         watching: Box<Watching>,
     },
     /// It has ended, with an exit code.
@@ -98,7 +98,7 @@ impl Call {
         &self.argv
     }
 
-    /// What it does next. Files are written by the step that ends it.
+    /// Takes the next step. Files are written by the step that ends it.
     pub fn step(&self, folder: &mut Folder) -> Step {
         let mut out = Output::default();
         let mut asker = Asker {
@@ -377,7 +377,7 @@ impl Asker<'_> {
     }
 }
 
-/// What the client refuses to send.
+/// The client's limit on the size of a request.
 const MAX_SENT_BYTES: usize = 2 * 1024 * 1024;
 
 fn too_large(ask: &Ask) -> Result<(), Failure> {
@@ -395,7 +395,7 @@ fn too_large(ask: &Ask) -> Result<(), Failure> {
     Err(failure(ERROR, why))
 }
 
-/// What the client library makes of a refusal: where the server gave no code of its own, it tells the code.
+/// The client library's text for an error: where the server gave no code of its own, it tells the code.
 #[must_use]
 pub fn library_text(refusal: &Refusal) -> String {
     match refusal.code() {

@@ -16,7 +16,7 @@ const CLIENT_URL: &str = "http://localhost:2379";
 /// How long the health check took. No clock runs here.
 pub(crate) const TOOK: &str = "1.5ms";
 
-/// What `endpoint status -w table` tells of a member.
+/// The columns of `endpoint status -w table`.
 pub(crate) const STATUS: [&str; 10] = [
     "ENDPOINT",
     "ID",

@@ -7,7 +7,7 @@ use mvcc::Version;
 pub(crate) struct Command {
     /// All words of it: `lease grant`.
     pub name: &'static str,
-    /// What follows `etcdctl` in its usage, without `[flags]`.
+    /// The usage line after `etcdctl`, without `[flags]`.
     pub usage: &'static str,
     /// One line.
     pub about: &'static str,
@@ -41,7 +41,7 @@ pub(crate) struct Flag {
     pub since: Version,
 }
 
-/// What a flag holds.
+/// The type of a flag's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     Bool,

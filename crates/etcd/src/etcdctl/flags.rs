@@ -10,7 +10,7 @@ use super::go;
 /// A command line that was read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Line {
-    /// What is not a flag.
+    /// The positional arguments.
     pub args: Vec<String>,
     /// How many of the arguments stood before `--`, if that was there.
     pub before_dash: Option<usize>,

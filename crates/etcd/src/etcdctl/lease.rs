@@ -152,7 +152,7 @@ pub(crate) struct Beat {
     due_ms: u64,
 }
 
-/// What the server said to a beat.
+/// The response to a keep-alive.
 pub(crate) enum Heard {
     Nothing,
     Kept(i64),

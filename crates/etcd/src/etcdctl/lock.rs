@@ -343,7 +343,7 @@ pub(crate) fn elect(
     }
 }
 
-/// What an `elect` is.
+/// The mode of an `elect`.
 pub(crate) enum Elect {
     Campaign(Queued),
     Observe(Observer),

@@ -1,4 +1,4 @@
-//! What the etcdctl of a version makes of a command line, before it runs it.
+//! A command line as the etcdctl of a version parses it, before it runs it.
 
 use mvcc::Version;
 
@@ -22,7 +22,7 @@ impl Manual {
         }
     }
 
-    /// What a line gives a flag, as etcdctl reads it: `true` for a switch that is on.
+    /// The value of a flag in a line, as etcdctl reads it: `true` for a switch that is on.
     #[must_use]
     pub fn value(self, argv: &[String], flag: &str) -> Option<String> {
         let line = self.read(argv)?;

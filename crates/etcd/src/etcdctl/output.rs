@@ -1,4 +1,4 @@
-//! What a command writes, and how it ends.
+//! A command's output and exit code.
 
 /// Bytes on the two outputs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use super::{lease, run, watch};
 pub struct Process {
     /// Its command line.
     pub argv: Vec<String>,
-    /// What it has written so far.
+    /// The output so far.
     pub output: Output,
     /// How it ended; `None` while it runs.
     pub end: Option<End>,
@@ -30,7 +30,7 @@ pub enum End {
     Died,
 }
 
-/// What a command reads.
+/// A command's standard input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stdin {
     pub(super) text: String,
@@ -55,7 +55,7 @@ impl Stdin {
     }
 }
 
-/// What a command that goes on is doing.
+/// The state of a running command.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum State {
     Ended,

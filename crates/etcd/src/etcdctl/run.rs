@@ -12,7 +12,7 @@ use super::process::{State, Stdin};
 use super::snapshot::{self, Files};
 use super::{auth, cluster, go, help, kv, lease, txn, watch};
 
-/// What `snapshot status` says from 3.5 on before it answers.
+/// The deprecation warning of `snapshot status`, from 3.5 on.
 pub(crate) const DEPRECATED: &str = "Deprecated: Use `etcdutl snapshot status` instead.\n";
 
 /// Finds the command, reads its line, and runs it as far as it goes.
@@ -29,7 +29,7 @@ pub(super) fn begin(
     }
 }
 
-/// What a command line comes to.
+/// A parsed command line.
 pub(super) enum Read {
     /// A command that runs.
     Command(&'static str, Line),
@@ -112,7 +112,7 @@ pub(super) fn elsewhere(name: &str) -> Failure {
     )
 }
 
-/// What goes to the server must have some time for that.
+/// Fails if the timeout leaves no time to reach the server.
 fn in_time(line: &Line) -> Result<(), Failure> {
     if line.has_no_time() {
         return Err(failure(ERROR, "context deadline exceeded"));

@@ -71,7 +71,7 @@ pub(crate) fn status(files: &Files, line: &Line, out: &mut Output) -> Result<(),
 }
 
 impl Snapshot {
-    /// What `snapshot status` prints.
+    /// Prints the result of `snapshot status`.
     pub(crate) fn tell(self, format: Format, out: &mut Output) {
         let Snapshot {
             hash,

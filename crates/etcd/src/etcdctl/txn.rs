@@ -109,7 +109,7 @@ fn compare(line: &str) -> Result<Compare, Failure> {
     })
 }
 
-/// What a compare line holds, as far as it was read.
+/// The parts of a compare line, as far as it was read.
 #[derive(Default)]
 struct Parts {
     key: String,

@@ -1,4 +1,4 @@
-//! What a command line says and nobody looks at: the real etcdctl passes over it without a word.
+//! Ignored arguments and flags: the real etcdctl passes over it without a word.
 
 use super::find::{Found, find};
 use super::flags::Line;
@@ -23,7 +23,7 @@ const ABOUT_CONNECTIONS: [&str; 15] = [
     "user",
 ];
 
-/// What of a command line makes no difference.
+/// The ignored parts of a command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unused {
     /// Words too many, in order.
@@ -33,7 +33,7 @@ pub struct Unused {
 }
 
 impl Manual {
-    /// What etcdctl reads in a command line and then passes over.
+    /// Finds the parts of a command line that etcdctl ignores.
     #[must_use]
     pub fn unused(self, argv: &[String]) -> Unused {
         let (command, words) = match find(self.0, argv) {

@@ -28,11 +28,11 @@ pub(crate) struct Watch {
 struct Watcher {
     /// Its id in the stream, -1 if the server refuses it.
     id: i64,
-    /// What runs for its events.
+    /// The command to run for each event.
     command: Vec<String>,
     /// Whether its first answer was read. Until then it hears of no progress.
     created: bool,
-    /// What it asks for if the stream breaks off: what comes next, so that nothing is missed.
+    /// The request to resume with if the stream breaks off: what comes next, so that nothing is missed.
     request: WatchRequest,
 }
 

@@ -13,7 +13,7 @@ use crate::json::Json;
 const ACTIONS: [&str; 3] = ["GET", "ACTIVATE", "DEACTIVATE"];
 const ALARMS: [&str; 3] = ["NONE", "NOSPACE", "CORRUPT"];
 
-/// What a body asks for. Larger ones than `max_bytes` are refused by the gateway itself.
+/// Decodes a request body. Larger ones than `max_bytes` are refused by the gateway itself.
 ///
 /// # Errors
 /// A field can't be read, the message is too large, or there is no such path.

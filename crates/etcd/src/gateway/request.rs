@@ -337,7 +337,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// What etcd makes of numbers that stand for nothing: an unknown target is equal to anything, an unknown result holds of
+/// etcd's handling of unknown enum values: an unknown target is equal to anything, an unknown result holds of
 /// every record, and a value still needs one. Versions say the same: that of a record is above 0, that of none is 0.
 fn known(result: Option<CompareResult>, with: Option<CompareWith>) -> (CompareResult, CompareWith) {
     let (always, never) = (CompareResult::Greater, CompareResult::Less);

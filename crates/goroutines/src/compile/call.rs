@@ -8,10 +8,10 @@ use crate::code::{Atomic, Code, Instruction, Sync, Value as Held};
 use crate::syntax::{Expression, Value};
 use crate::types::Type;
 
-/// What can be imported.
+/// The packages that can be imported.
 pub(super) const PACKAGES: [&str; 5] = ["fmt", "runtime", "sync", "sync/atomic", "time"];
 
-/// What is done with what lies on the stack, and the type of the result.
+/// The operation on the stack, and the type of the result.
 struct Done {
     operands: usize,
     steps: Vec<Instruction>,

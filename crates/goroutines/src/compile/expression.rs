@@ -17,7 +17,7 @@ impl Compiler {
         }
     }
 
-    /// What a channel carries, with the channel on the stack.
+    /// The element type of a channel, with the channel on the stack.
     pub(super) fn channel(&mut self, expression: &Expression) -> Read<Type> {
         match self.value(expression)? {
             Type::Channel(of) => Ok(*of),

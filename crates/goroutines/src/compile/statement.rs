@@ -451,7 +451,7 @@ impl Compiler {
         Ok(())
     }
 
-    /// What a case of a select received, and whether it was sent, go where they are wanted.
+    /// Assigns the value and the `ok` that a case of a select received.
     fn receive(
         &mut self,
         targets: &[Expression],

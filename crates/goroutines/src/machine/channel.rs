@@ -48,9 +48,9 @@ pub struct Seen<'a> {
     pub buffer: Vec<&'a Value>,
     /// Whether it was closed.
     pub is_closed: bool,
-    /// Who waits to receive, the first to be served first.
+    /// The blocked receivers, the first to be served first.
     pub receivers: Vec<usize>,
-    /// Who waits to send.
+    /// The blocked senders.
     pub senders: Vec<usize>,
 }
 
@@ -144,7 +144,7 @@ impl Machine<'_> {
         Ok(Act::Receives(value))
     }
 
-    /// What there is to receive.
+    /// Takes the next value, if there is one.
     fn fetch(&mut self, channel: usize) -> Option<(Value, bool)> {
         let it = &mut self.state.channels[channel];
         let first = it.buffer.pop_front();

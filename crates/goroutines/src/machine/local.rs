@@ -1,4 +1,4 @@
-//! What a goroutine does by itself, up to its next step that others can notice.
+//! Local execution of a goroutine, up to its next step that others can notice.
 
 use std::fmt;
 use std::rc::Rc;

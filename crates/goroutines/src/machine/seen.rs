@@ -1,4 +1,4 @@
-//! What one sees of a program between two steps.
+//! The visible state of a program between two steps.
 
 use std::rc::Rc;
 
@@ -89,7 +89,7 @@ impl<'p> Machine<'p> {
         .collect()
     }
 
-    /// What each goroutine that had not returned was waiting for when the program ended, by its number from 1.
+    /// The wait reason of each goroutine that had not returned when the program ended, by its number from 1.
     #[must_use]
     pub fn stuck(&self) -> Vec<(usize, &'static str)> {
         let all = 0..self.state.goroutines.len();
@@ -97,7 +97,7 @@ impl<'p> Machine<'p> {
         stuck.map(|at| (at + 1, self.waits(at))).collect()
     }
 
-    /// What the next step of a goroutine would do, if it can do one.
+    /// A preview of a goroutine's next step, if it can do one.
     #[must_use]
     pub fn next_step(&self, goroutine: usize) -> Option<Step> {
         let mut choices = Vec::new();
@@ -122,7 +122,7 @@ impl<'p> Machine<'p> {
             .collect()
     }
 
-    /// What it has printed so far.
+    /// The output so far.
     #[must_use]
     pub fn printed(&self) -> &str {
         match &self.ended {

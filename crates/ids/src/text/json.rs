@@ -3,7 +3,7 @@
 use super::go::push_quoted;
 use std::fmt;
 
-/// What Go's JSON package says about a text that is not a document.
+/// The syntax errors of Go's JSON package.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JsonError {
     /// It ends too early.

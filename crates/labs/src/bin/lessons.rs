@@ -88,7 +88,7 @@ fn check(ids: &[&str]) -> io::Result<bool> {
     Ok(mistakes.is_empty())
 }
 
-/// What is wrong with the book, and with the wanted lessons, each of which is played if it can be read.
+/// The mistakes in the book and in the wanted lessons, each of which is played if it can be read.
 fn find_mistakes(files: &BTreeMap<String, String>, wanted: impl Fn(&str) -> bool) -> Vec<Mistake> {
     let mut mistakes = Book::read(files).err().unwrap_or_default();
     mistakes.retain(|mistake| id_of(&mistake.file).is_none_or(&wanted));
@@ -268,7 +268,7 @@ fn read_files(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     Ok(files)
 }
 
-/// What a file says, if it is in Unicode.
+/// The text of a file, if it is in Unicode.
 fn text(bytes: &[u8], file: &str) -> io::Result<String> {
     lesson::text::read(bytes).map_err(|line| {
         let refusal = lesson::text::refusal(line);

@@ -1,4 +1,4 @@
-//! What one can type around a cluster: lines of `etcdctl`, as a shell reads them, and what an operator does.
+//! The commands of this world: lines of `etcdctl`, as a shell reads them, and what an operator does.
 
 use std::fmt;
 use std::str::FromStr;
@@ -15,7 +15,7 @@ use crate::line::{Line, read, time};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Command(pub Action);
 
-/// What is done.
+/// The action of a line.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// A client types at a member: what, and whether that is waited for.
@@ -39,15 +39,15 @@ pub enum Action {
     Wait(u64),
     /// The followed request goes on, to its next stage or to this one.
     Next(Option<Stage>),
-    /// What a member says in its own log.
+    /// Prints a member's own log.
     Log(String),
     /// How all members are.
     Status,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 
-/// What is done to one member.
+/// An operation on one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// It ends without warning.
@@ -188,7 +188,7 @@ fn member(line: &mut Line) -> Result<String, ParseError> {
     }
 }
 
-/// What stands behind `start 3` is read as etcd reads its flags.
+/// Parses the words after `start 3` as etcd's flags.
 fn flags(line: &mut Line) -> Result<Vec<String>, ParseError> {
     let (mut words, mut span) = (Vec::new(), None::<std::ops::Range<usize>>);
     while let Some(word) = line.take() {
@@ -234,7 +234,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// What can be typed: `etcdctl` first, then the operator's verbs.
+/// The verbs: `etcdctl` first, then the operator's verbs.
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
         "put",

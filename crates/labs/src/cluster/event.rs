@@ -1,4 +1,4 @@
-//! What happens around a cluster, as a cell prints it.
+//! The events of this world, as a cell prints them.
 
 use std::fmt;
 
@@ -10,11 +10,11 @@ use super::follow::Stage;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
-    /// What `etcdctl` prints, and whether it went well.
+    /// The output of `etcdctl`, and whether it went well.
     Printed(String, bool),
-    /// What a later release would have printed.
+    /// A remark on the output of a later release.
     Remark(Sentence),
     /// A command goes on by itself, under this number.
     Goes(u32),
@@ -63,7 +63,7 @@ pub enum Event {
 pub struct Standing {
     /// Its name.
     pub name: String,
-    /// What it is in the cluster; `None` while it is down.
+    /// Its role; `None` while it is down.
     pub role: Option<Role>,
     /// Its term.
     pub term: u64,
@@ -77,7 +77,7 @@ pub struct Standing {
     pub stored: i64,
 }
 
-/// What a member is.
+/// A member's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// It leads.

@@ -14,7 +14,7 @@ use super::Cluster;
 pub struct Followed {
     /// At which member it was asked.
     pub at: String,
-    /// What stands for it on the stage: the value of a put, or the verb.
+    /// Its label on the stage: the value of a put, or the verb.
     pub label: String,
     pub(super) command: Command,
     /// Whether it only reads.
@@ -208,7 +208,7 @@ impl Cluster {
         }
     }
 
-    /// What a member's own store has for the key that is read.
+    /// The value of the key that is read, in a member's own store.
     #[must_use]
     pub fn sees(&self, member: &Member) -> Option<String> {
         let (key, _) = self.followed.as_ref()?.key.as_ref()?;
@@ -268,7 +268,7 @@ impl Cluster {
         })
     }
 
-    /// What `next` looks at: it stops when any of this is another.
+    /// The state that `next` watches: it stops when any of this is another.
     pub(super) fn sight(&self) -> (Option<Stage>, Vec<Has>, usize) {
         let members = self.cluster.members().values();
         let links = self.cluster.network().links();

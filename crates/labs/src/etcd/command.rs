@@ -19,11 +19,11 @@ use crate::help::Help;
 pub struct Command {
     /// The terminal's name; `None` for the first.
     pub terminal: Option<String>,
-    /// What it does.
+    /// The action.
     pub action: Action,
 }
 
-/// What a line does.
+/// The action of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Runs `etcdctl` with these words.
@@ -54,7 +54,7 @@ pub enum Action {
     Crash,
     /// Many puts.
     Fill {
-        /// What every key begins with.
+        /// The prefix of all keys.
         prefix: String,
         /// How many keys.
         keys: u64,
@@ -64,7 +64,7 @@ pub enum Action {
 }
 
 impl Command {
-    /// What it asks, if it is `help` alone or about a verb of this world. All other help is etcdctl's.
+    /// The request for help, if it is `help` alone or about a verb of this world. All other help is etcdctl's.
     pub(super) fn help(&self) -> Option<Help> {
         let Action::Run { argv, .. } = &self.action else {
             return None;
@@ -82,7 +82,7 @@ impl Command {
         })
     }
 
-    /// What it does, by the name that [`super::verbs`] has for it, also where etcdctl takes another: `compact`, `w foo`.
+    /// Its verb, by the name that [`super::verbs`] has for it, also where etcdctl takes another: `compact`, `w foo`.
     pub(super) fn verb(&self) -> String {
         let line = match &self.action {
             Action::Run { argv, .. } => match Manual(version::NOW).name(argv) {

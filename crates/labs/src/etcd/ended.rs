@@ -39,7 +39,7 @@ pub(super) fn may_end(world: &Etcd, command: &Command) -> Vec<(i64, Lease)> {
     may_end.map(|(id, lease)| (id, lease.clone())).collect()
 }
 
-/// What of these leases is there no longer, after a command.
+/// Those of these leases that a command has ended.
 pub(super) fn ended(before: Vec<(i64, Lease)>, store: &Store, command: &Command) -> Vec<Ended> {
     let revoked = match &command.action {
         Action::Run { argv, .. } => argv.starts_with(&["lease".to_string(), "revoke".to_string()]),

@@ -1,4 +1,4 @@
-//! What a line brings about, as terminals and the notebook print it.
+//! The events of this world, as terminals and the notebook print them.
 
 use std::fmt;
 
@@ -9,7 +9,7 @@ use super::Watched;
 /// Something that was printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// What a command wrote in its terminal.
+    /// A command's output in its terminal.
     Wrote {
         /// The terminal; `None` for the first.
         terminal: Option<String>,
@@ -34,9 +34,9 @@ pub enum Event {
     },
     /// A look at the watchers inside the server.
     Watchers(Watched),
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
-    /// What etcdctl doesn't say.
+    /// A remark of ours beside etcdctl's output.
     Remark(Sentence),
 }
 
@@ -51,7 +51,7 @@ impl Event {
     }
 }
 
-/// What etcdctl wrote is the same in both languages; lines of another terminal have its name in front.
+/// The output of etcdctl is the same in both languages; lines of another terminal have its name in front.
 impl Tell for Event {
     fn tell(&self, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

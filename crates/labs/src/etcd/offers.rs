@@ -1,4 +1,4 @@
-//! What is offered behind a verb while one types: the flags that matter here, and the second words of some.
+//! Completions after a verb: the flags that matter here, and the second words of some.
 //!
 //! etcdctl has more flags, which are read as it reads them; those about connections and users are of no use here.
 

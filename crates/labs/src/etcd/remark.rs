@@ -1,4 +1,4 @@
-//! What stands beside the words of etcdctl: it passes over much without a word, and newer releases do some things otherwise.
+//! Remarks beside the output of etcdctl: it passes over much without a word, and newer releases do some things otherwise.
 
 use etcd::etcdctl::{Manual, Unused};
 use lesson::Sentence;

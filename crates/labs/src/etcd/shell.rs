@@ -36,7 +36,7 @@ pub(super) struct Words {
     pub(super) words: Vec<(String, Range<usize>)>,
     pub(super) mark: Option<String>,
     pub(super) mark_at: Range<usize>,
-    /// What stands behind `>`; the first part empty if that is another word, which is yet to come.
+    /// The target of the redirection `>`; the first part empty if that is another word, which is yet to come.
     pub(super) out: Option<(String, Range<usize>)>,
 }
 

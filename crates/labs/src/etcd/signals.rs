@@ -1,4 +1,4 @@
-//! What runs in a terminal, and the keys that interrupt it, stop it and let it go on.
+//! Job control: the process of a terminal, and the keys that interrupt it, stop it and let it go on.
 
 use lesson::{Lang, Refusal, Sentence};
 

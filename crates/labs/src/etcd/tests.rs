@@ -257,7 +257,7 @@ fn bad_lines_say_where_they_are_wrong() {
     }
 }
 
-/// What people paste from a shell or a manual.
+/// Lines pasted from a shell or a manual.
 #[test]
 fn a_line_is_read_as_a_shell_reads_it() {
     for (typed, same) in [

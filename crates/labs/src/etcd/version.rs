@@ -9,7 +9,7 @@ use mvcc::{Server, Switches, Version};
 use super::shell::line_end;
 use super::{Command, Etcd, Event};
 
-/// What a new run is played with.
+/// The version for new runs.
 pub(super) const NOW: Version = Version::V3_5;
 
 /// All there are.
@@ -39,7 +39,7 @@ pub(super) fn signed(mut line: String, version: Version) -> String {
     line
 }
 
-/// What a stored run was played with, by its first line.
+/// The version of a stored run, by its first line.
 pub(super) fn of_stored(first: &str) -> Version {
     let line = &first[..line_end(first)];
     let named = ALL

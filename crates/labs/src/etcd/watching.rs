@@ -92,7 +92,7 @@ pub struct WatchedBy {
     pub terminal: Option<String>,
     /// Its group.
     pub place: Place,
-    /// What it watches, as an interval.
+    /// The watched range, as an interval.
     pub range: String,
     /// The first revision that it has not been told.
     pub next: i64,
@@ -159,7 +159,7 @@ impl fmt::Display for Watched {
     }
 }
 
-/// What a watcher watches, as an interval: `[fruit/, fruit0)`, or the key alone.
+/// A watcher's range, as an interval: `[fruit/, fruit0)`, or the key alone.
 #[must_use]
 pub fn range(watcher: &Watcher) -> String {
     let key = watcher.request.key.escape_ascii();

@@ -8,7 +8,7 @@ use super::command::{Action, Command};
 use super::verbs::VERBS;
 use crate::line::{meant, meant_by, one_of, plain};
 
-/// What etcdctl printed as a refusal: with its reason and a line that works in the same terminal, unless its words say it all.
+/// An error of etcdctl as a refusal: with its reason and a line that works in the same terminal, unless its words say it all.
 pub(super) fn refusal(
     store: &Store,
     command: &Command,
@@ -161,7 +161,7 @@ fn by_etcdctl(manual: Manual, argv: &[String], stdin: Option<&str>, printed: &st
     why.into()
 }
 
-/// What would have been right where etcdctl only says that something is wrong.
+/// A hint at the right argument, where etcdctl only says that something is wrong.
 fn argument(printed: &str) -> Sentence {
     const RIGHT: [(&str, [&str; 2]); 9] = [
         (

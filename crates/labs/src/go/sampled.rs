@@ -7,7 +7,7 @@ use goroutines::{Outcome, Program, sample};
 /// Runs that are one part of a command: one takes some milliseconds with a thousand goroutines.
 const AT_ONCE: usize = 1;
 
-/// What runs led to.
+/// The outcomes of sampled runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sampled {
     /// How many there are to be.
@@ -44,7 +44,7 @@ impl Sampled {
         self.done < self.count
     }
 
-    /// What they led to, the most frequent first.
+    /// The outcomes, the most frequent first.
     #[must_use]
     pub fn outcomes(&self) -> Vec<(&Outcome, usize)> {
         let mut outcomes: Vec<_> = self

@@ -8,7 +8,7 @@ pub(super) fn step(step: &Step, lang: Lang) -> String {
     format!("g{} {}", step.goroutine + 1, act(&step.did, lang))
 }
 
-/// What a step did, after the name of the one who did it.
+/// The effect of a step in words, after the name of the one who did it.
 #[must_use]
 pub fn act(act: &Act, lang: Lang) -> String {
     if lang == Lang::En {

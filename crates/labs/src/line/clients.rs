@@ -1,4 +1,4 @@
-//! What worlds with several clients and a clock have in common: who types, names and times.
+//! Shared parsing for worlds with several clients and a clock: who types, names and times.
 
 use std::ops::Range;
 
@@ -9,7 +9,7 @@ use super::{Line, meant, one_of};
 /// The client that types a line without a name in front.
 pub const CLIENT: &str = "a";
 
-/// Who types a line, and where what is typed begins: `@b get x` is b's.
+/// The client that types a line, and where what is typed begins: `@b get x` is b's.
 ///
 /// # Errors
 /// The name is none.

@@ -99,7 +99,7 @@ pub fn plain(c: char) -> char {
     }
 }
 
-/// What is wrong with a line that holds two commands is that, whatever its reader says.
+/// The error for two commands in one line, which replaces that of the parser.
 fn one_command(text: &str, error: ParseError) -> ParseError {
     let read = &text[..error.span.end];
     let between = read.find([';', '；']).or_else(|| read.find("&&"));

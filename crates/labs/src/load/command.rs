@@ -1,4 +1,4 @@
-//! What one can type: two services, and what comes to them.
+//! The commands of this world: two services, and what comes to them.
 
 use std::fmt;
 use std::str::FromStr;
@@ -15,7 +15,7 @@ use crate::overload::{Slo, slo};
 pub enum Command {
     /// So many milliseconds pass.
     Run(u64),
-    /// Who gets a request at a side.
+    /// The balancing policy.
     Choose(usize, Way),
     /// How busy the servers are, in percent.
     Load(u64),
@@ -31,13 +31,13 @@ pub enum Command {
     Restart(u64),
     /// How many clients would change their server if this one went.
     Without(usize),
-    /// Who gets the next requests.
+    /// Shows the servers of the next requests.
     Next(u64),
     /// Whether an objective is kept.
     Slo(Slo),
     /// How long the queues are.
     Status,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 

@@ -1,4 +1,4 @@
-//! What happens to two services, as a cell prints it.
+//! The events of this world, as a cell prints them.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ use crate::overload::told_slo;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// Time has passed: how long answers took since the start, at A and B.
     Passed(u64, Box<[Times; 2]>),
@@ -30,9 +30,9 @@ pub enum Event {
     Restart(usize, u64),
     /// How many of a thousand clients would change their server without this one, at A and B.
     Moved(usize, [Option<usize>; 2]),
-    /// Who gets the next requests, from 0, at A and B.
+    /// The servers of the next requests, from 0, at A and B.
     Next(Box<[Vec<usize>; 2]>),
-    /// What A and B miss of an objective.
+    /// The violations of an objective at A and B.
     Slo([Option<Sentence>; 2]),
     /// How many requests each server has, at A and B.
     Queues(Box<[Vec<usize>; 2]>),
@@ -41,7 +41,7 @@ pub enum Event {
 /// How long answers took.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Times {
-    /// Who got the requests.
+    /// The balancing policy.
     pub way: Way,
     /// How many came.
     pub requests: u64,

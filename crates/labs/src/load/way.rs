@@ -1,4 +1,4 @@
-//! Who gets a request: the simulation's own ways, which look at queues, and those of nginx and others, which do not.
+//! Balancing policies: the simulation's own ways, which look at queues, and those of nginx and others, which do not.
 
 use ::load::service::{Balancer, Call, Choice, Nginx, Settings, Simulation, Sticky};
 use ::load::{Key, Outcome, nginx};
@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::shuffled::Shuffled;
 
-/// Who gets a request.
+/// The balancing policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Way {
     /// Any server.
@@ -55,7 +55,7 @@ impl Way {
         ("shuffled", Way::Shuffled),
     ];
 
-    /// What it says.
+    /// Its description.
     #[must_use]
     pub fn about(self) -> Sentence {
         Sentence::from(match self {

@@ -1,4 +1,4 @@
-//! What one can type: how clients insist, what protects the servers, and what goes wrong.
+//! The commands of this world: how clients insist, what protects the servers, and what goes wrong.
 
 use std::fmt;
 use std::str::FromStr;
@@ -36,7 +36,7 @@ pub enum Command {
     Slo(Slo),
     /// How long the queues are.
     Status,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 
@@ -158,7 +158,7 @@ fn parse(text: &str) -> Result<Command, ParseError> {
     Ok(command)
 }
 
-/// What is set, after the side if there is one.
+/// Parses a policy, after the side if there is one.
 fn policy(line: &mut Line, has_side: bool) -> Result<Policy, ParseError> {
     let verbs = if has_side { POLICIES } else { VERBS };
     let policy = match line.verb(verbs)? {
@@ -295,7 +295,7 @@ fn start(line: &mut Line) -> Result<Start, ParseError> {
     Ok(start)
 }
 
-/// What stands behind `slo`.
+/// Parses the arguments of `slo`.
 pub(crate) fn slo(line: &mut Line) -> Result<Slo, ParseError> {
     let options = line.options(&["answered", "p99", "calls"])?;
     let what = ["requests of a hundred", "每一百个请求中的个数"];

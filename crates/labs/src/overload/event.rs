@@ -1,4 +1,4 @@
-//! What happens to two services, as a cell prints it.
+//! The events of this world, as a cell prints them.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ use crate::load::ms;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// So many milliseconds have passed: how it went at A and B.
     Passed(u64, Box<[Figures; 2]>),
@@ -32,7 +32,7 @@ pub enum Event {
     Fault(Trouble, (usize, usize), u64),
     /// All begins anew.
     Started(Start),
-    /// What A and B miss of an objective.
+    /// The violations of an objective at A and B.
     Slo([Option<Sentence>; 2]),
     /// How many requests each server has, at A and B.
     Queues(Box<[Vec<usize>; 2]>),
@@ -41,7 +41,7 @@ pub enum Event {
 /// How it went while time passed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figures {
-    /// What became of usual requests, and of special ones.
+    /// The outcomes of usual requests, and of special ones.
     pub kinds: [Kind; 2],
     /// Whether there are special ones: `Some(true)` if they are important, `Some(false)` if they are slow.
     pub special: Option<bool>,
@@ -53,7 +53,7 @@ pub struct Figures {
     pub limited: u64,
     /// Requests that a breaker kept back.
     pub spared: u64,
-    /// What the breaker is.
+    /// The breaker's state.
     pub breaker: Option<State>,
 }
 
@@ -83,7 +83,7 @@ impl Figures {
         })
     }
 
-    /// What is missed of an objective.
+    /// The violations of an objective.
     pub(crate) fn misses(&self, slo: &Slo) -> Option<Sentence> {
         let answered = self.answered().unwrap_or(1000);
         if slo.answered.is_some_and(|wanted| answered < wanted * 10) {
@@ -168,7 +168,7 @@ impl Figures {
     }
 }
 
-/// What A and B miss of an objective.
+/// The violations of an objective at A and B.
 pub(crate) fn told_slo(misses: &[Option<Sentence>; 2], lang: Lang) -> String {
     let lines = misses.iter().zip(SIDES).map(|(missed, side)| match missed {
         None => lang.say(format!("{side} keeps it"), format!("{side} 达标")),

@@ -1,4 +1,4 @@
-//! What clients do when no answer comes, and what protects the servers.
+//! Retry policies of clients, and protections of servers.
 
 use lesson::{Lang, Sentence};
 
@@ -48,7 +48,7 @@ pub struct Retry {
 const AT_ONCE: f64 = MS as f64;
 /// No wait grows beyond this.
 const LONGEST: f64 = 10_000.0 * MS as f64;
-/// What is left of the work when an answer is brief.
+/// The share of the work that a brief answer takes.
 pub(super) const BRIEF: f64 = 0.2;
 
 impl Policy {
@@ -98,7 +98,7 @@ pub(super) fn told(ms: u64, lang: Lang) -> String {
     }
 }
 
-/// What clients do at a side, and what protects it.
+/// A side's retry policy and protections, in words.
 #[must_use]
 pub fn about(settings: &Settings) -> Sentence {
     let [en, zh] = Lang::ALL.map(|lang| {

@@ -54,7 +54,7 @@ const EJECT: Verb = Verb::new(
     "一台服务器连续失败这么多次，就这么久不用它",
 );
 
-/// What can stand behind a side.
+/// The verbs that can follow a side.
 pub(super) const POLICIES: &[Verb] =
     &[RETRY, LIMIT, BREAKER, DEADLINE, RESERVE, BRIEF, POOL, EJECT];
 

@@ -17,21 +17,21 @@ pub struct Case {
     pub id: &'static str,
     /// The lesson it belongs to.
     pub lesson: &'static str,
-    /// What it is called, in English and in Chinese.
+    /// Its title, in English and in Chinese.
     pub title: [&'static str; 2],
     /// Where it was, and when: `etcd issue 8243, 2017`.
     pub source: [&'static str; 2],
-    /// What happened in the field, and what the script does.
+    /// The incident in the field, and what the script does.
     pub story: [&'static str; 2],
     /// The lines; `*` stands for the one that differs.
     lines: &'static [&'static str],
     /// That line: with the bug, and mended.
     differs: [&'static str; 2],
-    /// What shows it.
+    /// Its symptom.
     pub shows: Shows,
 }
 
-/// What tells the run with the bug from the mended one.
+/// The symptom that tells the run with the bug from the mended one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shows {
     /// The observer sees this promise broken.

@@ -1,4 +1,4 @@
-//! What happened in the raft world. What nodes say are etcd-raft's own words; the rest are short lines.
+//! The events of the raft world. What nodes say are etcd-raft's own words; the rest are short lines.
 
 use std::fmt;
 
@@ -23,7 +23,7 @@ pub enum Event {
     Passed(Happening),
     /// A command of a trace was run.
     Traced {
-        /// What it prints.
+        /// Its output.
         text: String,
         /// So many nodes there are now.
         nodes: NodeId,
@@ -61,7 +61,7 @@ pub enum Event {
         operation: usize,
         /// By whom.
         node: NodeId,
-        /// What a read saw; `None` for a write.
+        /// The value that a read saw; `None` for a write.
         value: Option<String>,
     },
     /// A client waits no longer.
@@ -75,7 +75,7 @@ pub enum Event {
     },
     /// With the answer to this operation the history is not linearizable any more.
     NotLinearizable {
-        /// Who was answered.
+        /// The client.
         client: String,
         /// The number of the operation.
         operation: usize,
@@ -97,12 +97,12 @@ pub enum Event {
     },
     /// Where things stand, a line for each question: see `goals`.
     Status(Vec<Sentence>),
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
 }
 
 impl Event {
-    /// What happened in the cluster, whether it is printed or not.
+    /// The cluster's event, whether it is printed or not.
     #[must_use]
     pub fn happening(&self) -> Option<&Happening> {
         match self {
@@ -258,7 +258,7 @@ impl Tell for Event {
     }
 }
 
-/// What happened in the cluster. What a node says of itself, or of a message that it refuses, is etcd-raft's own log.
+/// Words an event of the cluster. What a node says of itself, or of a message that it refuses, is etcd-raft's own log.
 fn tell_happening(happening: &Happening, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     if lang == Lang::En {
         return write!(f, "{happening}");

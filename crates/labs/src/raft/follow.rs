@@ -1,4 +1,4 @@
-//! What follows from an action: work that does itself, messages that get their number, clients that get their answer.
+//! The consequences of an action: work that does itself, messages that get their number, clients that get their answer.
 
 use std::rc::Rc;
 

@@ -65,7 +65,7 @@ impl Raft {
         Event::Status(lines)
     }
 
-    /// Who decides, by the latest membership that any node has applied.
+    /// The voters, by the latest membership that any node has applied.
     fn members(&self, nodes: &[Seen]) -> [Sentence; 2] {
         let latest = nodes.iter().rev().max_by_key(|node| node.applied);
         let Some(latest) = latest.map(|node| self.membership(node.id)) else {
@@ -90,7 +90,7 @@ impl Raft {
         ]
     }
 
-    /// What was written by entries that are committed. Whoever's log ends latest could be elected, so it has them all; of several,
+    /// The values written by committed entries. Whoever's log ends latest could be elected, so it has them all; of several,
     /// the one that has forgotten the least tells most.
     fn values(&self, nodes: &[Seen]) -> Sentence {
         let end = |node: &&Seen| {
@@ -203,7 +203,7 @@ fn votes(nodes: &[Seen]) -> Sentence {
     line([&name[0], &name[1]], list(told))
 }
 
-/// What came of an operation. Whether its client still waits or has given up, it knows as little.
+/// The outcome of an operation. Whether its client still waits or has given up, it knows as little.
 fn came_of(operation: &Operation) -> Sentence {
     match (&operation.asked, &operation.end) {
         (Asked::Write(value), End::Answered { .. }) => {

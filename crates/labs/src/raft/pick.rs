@@ -1,4 +1,4 @@
-//! What a line is about: nodes, links, and which of the messages in flight.
+//! The operands of a line: nodes, links, and which of the messages in flight.
 
 use std::collections::VecDeque;
 

@@ -1,4 +1,4 @@
-//! What Raft promises, by the observer's names: what each is called, what it says, and how it is told that one was broken.
+//! Raft's invariants, by the observer's names: what each is called, what it says, and how it is told that one was broken.
 
 use lesson::Lang;
 use sim::{Invariant, Violation};

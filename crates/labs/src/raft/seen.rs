@@ -12,13 +12,13 @@ use sim::Member;
 pub struct Seen {
     /// Who.
     pub id: NodeId,
-    /// What it is; `None` while it is down.
+    /// Its role; `None` while it is down.
     pub role: Option<Role>,
     /// Its term; of a node that is down, the one on its disk.
     pub term: Term,
     /// Whom it voted for in that term; 0 is nobody.
     pub vote: NodeId,
-    /// Who leads, as far as it knows; 0 is nobody.
+    /// The leader, as far as it knows; 0 is nobody.
     pub leader: NodeId,
     /// Ticks since it heard of a leader, and how many of them make it campaign; `None` while it is down. A leader does not
     /// wait; it counts the ticks since it last looked for its quorum.
@@ -33,7 +33,7 @@ pub struct Seen {
     pub applied: Index,
     /// On its disk up to here.
     pub durable: Index,
-    /// What is in its register; empty if it was never written.
+    /// The value of its register; empty if it was never written.
     pub register: String,
 }
 
@@ -44,7 +44,7 @@ pub struct Cell {
     pub index: Index,
     /// The term of the leader that appended it.
     pub term: Term,
-    /// What it says, as in the log; empty for the entry that opens a term. A change of the membership is its operations,
+    /// Its payload, as in the log; empty for the entry that opens a term. A change of the membership is its operations,
     /// `v4 l5`; the one that leaves a joint configuration has none, and says `leave`.
     pub text: String,
     /// Whether it changes the membership.

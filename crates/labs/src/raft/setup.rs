@@ -25,14 +25,14 @@ pub enum Storage {
     Threads,
 }
 
-/// What is chosen when a cluster starts.
+/// The settings that a cluster starts with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setup {
     /// How many nodes there are.
     pub nodes: NodeId,
     /// The first so many of them vote from the start; the others wait to be added.
     pub voters: NodeId,
-    /// Who is elected before anything else happens, so that a story can begin with a leader.
+    /// The node that is elected before anything else happens, so that a story can begin with a leader.
     pub leader: Option<NodeId>,
     /// Ticks to an election, at least.
     pub election: u64,

@@ -37,7 +37,7 @@ const INPUT: &str = " : ";
 /// A line break of the input.
 const BREAK: &str = "\\n";
 
-/// What etcd-raft's interaction tests can say.
+/// The commands of etcd-raft's interaction tests.
 const COMMANDS: [&str; 22] = [
     "_breakpoint",
     "add-nodes",
@@ -74,7 +74,7 @@ pub struct Traced {
 pub struct TraceError {
     /// The line, from 1.
     pub line: usize,
-    /// What is wrong there.
+    /// The error message.
     pub message: Sentence,
 }
 
@@ -216,7 +216,7 @@ fn too_many(nodes: NodeId) -> Sentence {
     )
 }
 
-/// What the library says of a text that it cannot read.
+/// The library's parse error.
 fn unreadable(message: &str) -> Sentence {
     Sentence::new(message, format!("无法解析：{message}"))
 }

@@ -1,4 +1,4 @@
-//! What one can type: lines of redis-cli, and a few verbs for what lies around it.
+//! The commands of this world: lines of redis-cli, and a few verbs for what lies around it.
 
 use std::fmt;
 use std::str::FromStr;
@@ -18,7 +18,7 @@ pub struct Command {
     pub action: Action,
 }
 
-/// What is done.
+/// The action of a line.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// A line of `redis-cli`.
@@ -42,7 +42,7 @@ pub enum Action {
     Cut(Option<String>),
     /// It is whole again, and as fast as before.
     Heal(Option<String>),
-    /// What a client sends needs so many milliseconds on its way.
+    /// A client's network delay, in milliseconds.
     Slow(String, i64),
     /// The server that clients talk to dies.
     Kill,
@@ -50,7 +50,7 @@ pub enum Action {
     Promote,
     /// Shows a script.
     Cat(String),
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 
@@ -98,7 +98,7 @@ impl FromStr for Command {
     }
 }
 
-/// What stands from a place on.
+/// Parses the action from a position on.
 fn action(text: &str, from: usize) -> Result<Action, ParseError> {
     let rest = text[from..].trim();
     let first = rest.split_whitespace().next().unwrap_or_default();

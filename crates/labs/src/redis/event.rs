@@ -1,4 +1,4 @@
-//! What happens around Redis.
+//! The events of this world.
 
 use std::fmt;
 
@@ -11,33 +11,33 @@ use crate::line::seconds;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// A script.
     File(String),
-    /// What `redis-cli` printed.
+    /// The output of `redis-cli`.
     Printed {
         /// Whose.
         by: String,
         /// What.
         stdout: String,
     },
-    /// What came for a client that listens.
+    /// A message for a subscribed client.
     Heard {
         /// Whose.
         by: String,
         /// What.
         stdout: String,
     },
-    /// What that did to a lock.
+    /// The effect of a command on a lock.
     Lock(Change),
-    /// What stands beside the answer.
+    /// A remark beside the answer.
     Remark(Sentence),
     /// Time passed.
     Slept {
         /// How much, in milliseconds.
         ms: i64,
-        /// What the time is now, since the start.
+        /// The current time, since the start.
         now: i64,
     },
     /// A lock is over, and whose it was.
@@ -52,7 +52,7 @@ pub enum Event {
     Follows {
         /// Its port.
         port: u16,
-        /// What it answered.
+        /// The reply.
         printed: String,
     },
     /// The wire between the servers is whole, or not.
@@ -61,7 +61,7 @@ pub enum Event {
     CutOff(String),
     /// It gets no answer.
     Unanswered(String),
-    /// What a client sends needs so many milliseconds.
+    /// A client's network delay, in milliseconds.
     Slowed(String, i64),
     /// Its network is as before.
     Healed(String),
@@ -147,7 +147,7 @@ impl Tell for Event {
     }
 }
 
-/// What a command did to a lock, in the words of a player.
+/// The effect of a command on a lock, in the words of a player.
 #[must_use]
 pub fn told(change: &Change, lang: Lang) -> String {
     match change {

@@ -1,4 +1,4 @@
-//! Who got which lock, who has it, and who only believes so.
+//! Lock ownership: who got which lock, who has it, and who only believes so.
 //!
 //! A lock is a key that one client made with the condition that nobody else has it: by SET with NX, by SETNX, or by a script that gave it a
 //! time limit. What is true is read from the server; what a client believes follows from the answers that it saw.
@@ -17,9 +17,9 @@ pub struct Locks {
 pub struct Grant {
     /// The key.
     pub key: String,
-    /// Who took it.
+    /// The client that took it.
     pub by: String,
-    /// What the key holds.
+    /// The token in the key.
     pub token: Vec<u8>,
     /// The number that came with it, if one did.
     pub number: Option<u64>,
@@ -41,7 +41,7 @@ impl Grant {
     }
 }
 
-/// What a command did to a lock.
+/// The effect of a command on a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A client got it.
@@ -110,7 +110,7 @@ impl Locks {
         over
     }
 
-    /// What a line of a client changed. `stdout` is what it saw.
+    /// Tracks the effect of a client's line. `stdout` is what it saw.
     pub(super) fn follow(
         &mut self,
         before: &Network,
@@ -175,7 +175,7 @@ impl Locks {
         changes
     }
 
-    /// What a client learns from an answer that says no, or from one that gives it more time.
+    /// Updates a client's belief from an answer that says no, or from one that gives it more time.
     fn refused(
         &mut self,
         by: &str,

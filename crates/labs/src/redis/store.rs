@@ -1,4 +1,4 @@
-//! What the lock guards: two stores that get the same writes. One takes them all, the other compares numbers.
+//! The guarded resource: two stores that get the same writes. One takes them all, the other compares numbers.
 
 use super::Locks;
 
@@ -57,13 +57,13 @@ impl Store {
         self.writes.iter().any(|write| write.number.is_some())
     }
 
-    /// What the store that takes every write holds.
+    /// The value in the store that takes every write.
     #[must_use]
     pub fn plain(&self) -> Option<&Write> {
         self.writes.last()
     }
 
-    /// What the store that compares numbers holds.
+    /// The value in the store that checks fencing tokens.
     #[must_use]
     pub fn fenced(&self) -> Option<&Write> {
         self.writes.iter().rev().find(|write| write.is_taken)

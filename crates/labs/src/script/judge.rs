@@ -49,12 +49,12 @@ enum Finding {
     NoBias,
 }
 
-/// What the judge has found so far.
+/// The judge's findings so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ruling {
     /// The lines of the verdict, the last of them the verdict itself once all is tried.
     pub lines: Vec<Sentence>,
-    /// What is wrong with the program; then there is no verdict.
+    /// The error in the program; then there is no verdict.
     pub mistake: Option<Mistake>,
 }
 

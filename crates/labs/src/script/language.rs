@@ -1,4 +1,4 @@
-//! What a program can call, and where its draws come from.
+//! The built-in functions of a program, and where its draws come from.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -64,7 +64,7 @@ impl Supply {
     }
 }
 
-/// What our own functions refuse. It travels through the engine as an error's value.
+/// An error of a built-in function. It travels through the engine as an error's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fault {
     /// `rand(0)` or below.

@@ -1,4 +1,4 @@
-//! What is wrong with a program, where, and in plain words.
+//! Errors in a program, with their position and in plain words.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ pub struct Mistake {
     pub line: usize,
     /// The column in that line, in characters from 1.
     pub column: usize,
-    /// What is wrong, in English.
+    /// The error message, in English.
     pub en: String,
     /// The same in Chinese.
     pub zh: String,

@@ -20,7 +20,7 @@ pub struct Program {
     end: (usize, usize),
 }
 
-/// What one run did.
+/// The outcome of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The list at the end: a rearrangement of `0, 1, .., n-1`.
@@ -73,7 +73,7 @@ impl Program {
         self.steps.get()
     }
 
-    /// What is said of a program that takes too long to judge.
+    /// The error for a program that takes too long to judge.
     pub(super) fn too_slow(&self, runs: u64) -> Mistake {
         Mistake::too_slow(self.end, runs)
     }

@@ -1,4 +1,4 @@
-//! What the script engine says, in plain words of two languages.
+//! The script engine's errors, in plain words of two languages.
 
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
 

@@ -19,10 +19,10 @@ mod making;
 mod request;
 mod write;
 
-/// What one can ask of the search world. Bodies and SQL are kept as they were written; that they can be read is known.
+/// A command of the search world. Bodies and SQL are kept as they were written; that they can be read is known.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// What one can type.
+    /// Asks for help.
     Help(Help),
     /// Puts a document.
     Put {
@@ -85,7 +85,7 @@ pub enum Command {
     Load(String),
     /// Puts each line as a document.
     Text {
-        /// What their ids begin with.
+        /// The prefix of their ids.
         name: String,
         /// The lines.
         lines: String,
@@ -365,7 +365,7 @@ fn placed(mistake: Mistake, at: usize) -> ParseError {
     ParseError::new(span, sentence(mistake.message))
 }
 
-/// What follows a word at the beginning of a text, without blanks around it.
+/// The rest of a text after its first word, without blanks around it.
 fn rest_after<'a>(text: &'a str, word: &str) -> &'a str {
     let text = text.trim();
     text.strip_prefix(word).unwrap_or(text).trim()

@@ -1,4 +1,4 @@
-//! What happened in the search world, and how a cell prints it.
+//! The events of the search world, as a cell prints them.
 
 use super::{Find, Passage, Walk};
 use lesson::{Lang, Sentence, Tell, plural};
@@ -21,7 +21,7 @@ pub use feeding::{FeedEvent, Told};
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
     /// An empty index was made.
     Made {
@@ -78,14 +78,14 @@ pub enum Event {
     Translated {
         /// The SQL.
         sql: String,
-        /// What it became.
+        /// The translation.
         translation: Translation,
     },
     /// A search was run.
     Found {
         /// The request.
         search: Search,
-        /// What it found.
+        /// The result.
         found: Found,
         /// For each of the first hits, where in it.
         passages: Vec<Passage>,
@@ -139,7 +139,7 @@ pub enum Event {
         names: Vec<String>,
         /// The lists.
         lists: Vec<Vec<u32>>,
-        /// What stands in all.
+        /// The intersection.
         hits: Vec<u32>,
         /// One for each way.
         runs: Vec<Run>,
@@ -379,7 +379,7 @@ fn first_of(all: impl ExactSizeIterator<Item: ToString>, most: usize) -> String 
     shown.join(" ")
 }
 
-/// What one way did, on a line of its own.
+/// The result of one algorithm, on a line of its own.
 fn shown_run(
     run: &Run,
     within: Option<u32>,

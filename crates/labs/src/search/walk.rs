@@ -11,13 +11,13 @@ use std::rc::Rc;
 /// A walk, and how far it has come.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Walk {
-    /// What is intersected, and all that each way does.
+    /// The input lists, and all that each way does.
     pub course: Rc<Course>,
     /// So many comparisons are done, in every way that has so many.
     pub at: u64,
 }
 
-/// What does not change while one walks.
+/// The constant part of a walk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Course {
     /// The names of the lists; the first leads.
@@ -53,7 +53,7 @@ pub struct Standing {
     pub comparisons: u64,
     /// Entries passed over without a look.
     pub skipped: u64,
-    /// What was found so far.
+    /// The hits so far.
     pub hits: Vec<u32>,
     /// Whether nothing is left to do.
     pub is_over: bool,

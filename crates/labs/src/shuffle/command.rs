@@ -15,7 +15,7 @@ pub const N_MAX: usize = balance::MAX_N;
 /// The most trials one `run` may ask for: more belongs into the laboratory, where a worker does it.
 pub const TRIALS_MAX: u64 = 100_000_000;
 
-/// What one can ask of the shuffle world.
+/// A command of the shuffle world.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// A fresh row of so many elements.
@@ -44,7 +44,7 @@ pub enum Command {
     Swap(usize, usize),
     /// Many trials, counted.
     Run(u64),
-    /// What the mathematics says, without a single draw.
+    /// The exact answer, without a single draw.
     Exact(Exact),
     /// The test of the counted trials.
     ChiSquared(Test),
@@ -68,11 +68,11 @@ pub enum Command {
     Reset,
     /// The row, the choices and what was counted.
     Show,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 
-/// What `exact` can tell.
+/// The questions that `exact` answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exact {
     /// How likely element 0 is at position 0.
@@ -83,16 +83,16 @@ pub enum Exact {
     Matrix,
     /// How the orders differ in likelihood.
     Permutations,
-    /// Who takes over when this server is dead.
+    /// The fail-over when this server is dead.
     FailOver(usize),
 }
 
-/// What `chi2` tests.
+/// The subject of a `chi2` test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Test {
     /// Every element at every position.
     Matrix,
-    /// Who comes first.
+    /// The first position.
     First,
 }
 

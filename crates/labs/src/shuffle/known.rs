@@ -15,7 +15,7 @@ use super::reply::Reply;
 /// As many answers are remembered; of seven elements one takes 40 KB.
 const MOST: usize = 16;
 
-/// What was asked and answered, the oldest first.
+/// A cache of questions and answers, the oldest first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Known(Rc<RefCell<Vec<Asked>>>);
 
@@ -26,7 +26,7 @@ struct Asked {
     reply: Rc<Reply>,
 }
 
-/// What a world remembers is no part of its state.
+/// The cache is no part of a world's state.
 impl PartialEq for Known {
     fn eq(&self, _: &Known) -> bool {
         true

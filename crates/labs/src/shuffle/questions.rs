@@ -104,7 +104,7 @@ fn draws_per_trial(settings: Settings) -> u64 {
     }
 }
 
-/// What the mathematics says.
+/// The exact answer.
 pub(super) fn exact(settings: Settings, question: Exact) -> Result<Answer, Refusal> {
     let Settings { shuffle, n, .. } = settings;
     match question {

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Partial;
 
-/// What the judge of the program has found by trying every outcome, for lists of 3 and of 4.
+/// The result of the judge's exhaustive search, for lists of 3 and of 4.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Proof {
     /// There were too many outcomes, or it has not spoken.
@@ -21,7 +21,7 @@ pub enum Proof {
 }
 
 impl Proof {
-    /// What the last line of a verdict says.
+    /// Reads it from the last line of a verdict.
     #[must_use]
     pub fn of(verdict: Option<&str>) -> Proof {
         match verdict {

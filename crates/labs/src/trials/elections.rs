@@ -21,7 +21,7 @@ pub struct Elections {
     known: Outcomes,
 }
 
-/// What is known so far.
+/// The result so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcomes {
     /// The first seed; the others follow it.
@@ -33,7 +33,7 @@ pub struct Outcomes {
 /// How one seed came to its first leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Election {
-    /// Who leads; 0 if nobody did within [`PATIENCE`] ticks.
+    /// The leader; 0 if nobody did within [`PATIENCE`] ticks.
     pub leader: NodeId,
     /// After so many ticks.
     pub ticks: u64,
@@ -68,7 +68,7 @@ impl Elections {
     }
 }
 
-/// What an election costs, where one trial of a short shuffle is 1: a slice does few of them, so that a stop is heard.
+/// The cost of an election, where one trial of a short shuffle is 1: a slice does few of them, so that a stop is heard.
 const UNITS: u64 = 1_000;
 
 impl Job for Elections {

@@ -25,7 +25,7 @@ pub struct Programs {
     counts: Counts,
     points: Vec<Point>,
     mistake: Option<Mistake>,
-    /// What the judge has found, if the experiment is to stop when the verdict is clear.
+    /// The judge's proof, if the experiment is to stop when the verdict is clear.
     proof: Option<Rc<Cell<Proof>>>,
 }
 
@@ -91,7 +91,7 @@ impl Programs {
         self.trials
     }
 
-    /// What went wrong in the last run; the experiment is over then.
+    /// The error of the last run; the experiment is over then.
     #[must_use]
     pub fn mistake(&self) -> Option<&Mistake> {
         self.mistake.as_ref()

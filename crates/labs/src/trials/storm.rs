@@ -9,7 +9,7 @@ use ::load::{MS, SECOND};
 use lesson::{Job, Progress, Sentence};
 use serde::{Deserialize, Serialize};
 
-/// What clients do when no answer comes, or what keeps them from it.
+/// The clients' retry policy, or what restrains it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Insistence {
     /// They give up.
@@ -37,7 +37,7 @@ impl Insistence {
         ("breaker", Insistence::Breaker),
     ];
 
-    /// What it is called.
+    /// Its title.
     #[must_use]
     pub fn about(self) -> Sentence {
         Sentence::from(match self {
@@ -66,10 +66,10 @@ impl Insistence {
     }
 }
 
-/// What is simulated.
+/// The settings of the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stormy {
-    /// What clients do, at A and at B.
+    /// The retry policies, at A and at B.
     pub clients: [Insistence; 2],
     /// How busy the servers are, in percent.
     pub percent: u64,
@@ -121,7 +121,7 @@ impl Stormy {
     }
 }
 
-/// What is known of both.
+/// The results of both sides.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Storms {
     /// A and B.

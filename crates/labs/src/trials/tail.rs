@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::load::Way;
 
-/// What is simulated.
+/// The settings of the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Services {
-    /// Who gets a request, at A and at B.
+    /// The balancing policy, at A and at B.
     pub ways: [Way; 2],
     /// How many servers each has.
     pub servers: usize,
@@ -108,7 +108,7 @@ pub fn rarity(point: usize) -> f64 {
     libm::pow(10.0, 3.0 * point as f64 / (RARITIES - 1) as f64)
 }
 
-/// What is known of both.
+/// The results of both sides.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Tails {
     /// So many requests have come.

@@ -1,4 +1,4 @@
-//! What one can type around a member and its disk.
+//! The commands for a member and its disk.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,12 +12,12 @@ use crate::line::{Line, Word, in_quotes, read};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Command(pub Action);
 
-/// What is done.
+/// The action of a line.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// A key gets a value.
     Put(String, String),
-    /// What a key holds.
+    /// Reads a key.
     Get(String),
     /// The member starts; so many entries make a snapshot.
     Start(Option<u64>),
@@ -29,9 +29,9 @@ pub enum Action {
     Flip(usize),
     /// A record's length becomes zero.
     Zero(usize),
-    /// What was promised, and what is there.
+    /// Compares what was promised with what is there.
     Status,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 

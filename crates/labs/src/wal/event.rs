@@ -1,4 +1,4 @@
-//! What happens to a member and its disk.
+//! The events of this world.
 
 use std::fmt;
 
@@ -10,13 +10,13 @@ use super::Harm;
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
-    /// What `etcdctl` prints.
+    /// The output of `etcdctl`.
     Printed(String),
     /// A client waits for an answer that never comes.
     Unanswered,
-    /// What the member wrote to its own log.
+    /// Lines of the member's own log.
     Log(Vec<Line>),
     /// So many entries were read from the log, to be applied again.
     Again(u64),

@@ -1,4 +1,4 @@
-//! What one can type: lines of zkCli.sh, and a few verbs for what lies around it.
+//! The commands of this world: lines of zkCli.sh, and a few verbs for what lies around it.
 
 use std::fmt;
 use std::str::FromStr;
@@ -18,7 +18,7 @@ pub struct Command {
     pub action: Action,
 }
 
-/// What is done.
+/// The action of a line.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// A line of `zkCli.sh`.
@@ -39,7 +39,7 @@ pub enum Action {
     Die(String),
     /// How many woke up.
     WakeUps,
-    /// What one can type here.
+    /// Asks for help.
     Help(Help),
 }
 
@@ -57,7 +57,7 @@ impl FromStr for Command {
     }
 }
 
-/// What stands from a place on.
+/// Parses the action from a position on.
 fn action(text: &str, from: usize) -> Result<Action, ParseError> {
     let rest = text[from..].trim();
     let first = rest.split_whitespace().next().unwrap_or_default();

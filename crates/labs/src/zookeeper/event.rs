@@ -1,4 +1,4 @@
-//! What happens around ZooKeeper.
+//! The events of this world.
 
 use std::fmt;
 
@@ -7,9 +7,9 @@ use lesson::{Lang, Sentence, Tell, plural};
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// What one can type.
+    /// The help text.
     Help(Sentence),
-    /// What `zkCli.sh` printed.
+    /// The output of `zkCli.sh`.
     Printed {
         /// Whose.
         by: String,
@@ -18,7 +18,7 @@ pub enum Event {
     },
     /// Watch events, by the client that gets them.
     Told(String, Vec<String>),
-    /// What stands beside the answer.
+    /// A remark beside the answer.
     Remark(Sentence),
     /// Time passed, in milliseconds.
     Slept(i64),
@@ -38,7 +38,7 @@ pub enum Event {
         dies: bool,
         /// Whom that woke, with watches on the children and on the predecessor.
         woken: [Vec<String>; 2],
-        /// Who has the lock now.
+        /// The new holder of the lock.
         next: Option<String>,
     },
     /// How many woke up so far, with both kinds of watches.

@@ -27,7 +27,7 @@ fn caught(id: &str) -> Shows {
     }
 }
 
-/// What a run prints, and the promise that it broke.
+/// The output of a run, and the promise that it broke.
 fn run(case: &Case, mended: bool) -> (String, Option<Invariant>) {
     let mut world = Raft::new(1);
     let lines = case.script(mended).into_iter();

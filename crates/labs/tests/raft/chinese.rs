@@ -25,7 +25,7 @@ const LESSONS: [(&str, &str); 6] = [
     ),
 ];
 
-/// What clients write, words of the language, and what a snapshot prints.
+/// Values that clients write, words of the language, and what a snapshot prints.
 const NAMES: [&str; 13] = [
     "old", "new", "mine", "theirs", "left", "local", "log", "index", "lease", "etcd", "raft",
     "auto", "false",

@@ -1,4 +1,4 @@
-//! What clients are told: writes, four ways to read, requests that are asked again.
+//! Answers to clients: writes, four ways to read, requests that are asked again.
 
 use labs::raft::{End, OPERATIONS_MAX, Raft, Verdict};
 use lesson::World;

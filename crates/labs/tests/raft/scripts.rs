@@ -1,4 +1,4 @@
-//! What nodes, refusals and mistakes print, as scripts.
+//! The output of nodes, refusals and mistakes, as scripts.
 
 use crate::plays;
 

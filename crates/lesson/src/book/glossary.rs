@@ -34,7 +34,7 @@ pub struct Glossary {
 /// A word of the field.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Term {
-    /// What links to it name.
+    /// Its anchor.
     pub id: String,
     /// The group it stands in, in English and in Chinese.
     pub group: [String; 2],
@@ -42,7 +42,7 @@ pub struct Term {
     pub line: usize,
     /// The word, in English and in Chinese.
     pub name: [String; 2],
-    /// What it means: one paragraph in English and one in Chinese.
+    /// Its definition: one paragraph in English and one in Chinese.
     pub meaning: [Vec<Prose>; 2],
     /// Its other names, in either language.
     pub also: Vec<String>,

@@ -40,7 +40,7 @@ pub struct Retired {
 pub struct Part {
     /// Its name.
     pub title: [String; 2],
-    /// What it is about, a line; may be empty.
+    /// Its summary, a line; may be empty.
     pub about: [String; 2],
     /// Its lessons.
     pub lessons: Vec<Listed>,
@@ -138,7 +138,7 @@ impl Summary {
         written.chain(self.retired.iter().map(|retired| retired.id.as_str()))
     }
 
-    /// What a lesson that can be opened is called, in English and in Chinese.
+    /// The title of a lesson that can be opened, in English and in Chinese.
     #[must_use]
     pub fn title_of(&self, id: &str) -> Option<&[String; 2]> {
         let retired = || self.retired.iter().find(|retired| retired.id == id);

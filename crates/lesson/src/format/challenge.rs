@@ -222,7 +222,7 @@ fn holds(field: &Field, mistakes: &mut Mistakes) -> Holds {
     })
 }
 
-/// What a challenge says, in either language.
+/// The prose of a challenge, in either language.
 pub(super) struct ChallengeProse {
     pub(super) goal: Vec<Prose>,
     pub(super) given: Vec<Prose>,

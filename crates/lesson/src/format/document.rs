@@ -17,7 +17,7 @@ pub(super) const KINDS: [&str; 7] = [
     "mistake",
 ];
 
-/// What is said of a block that is neither one of these nor a cell in the world's language.
+/// The error for a block that is neither one of these nor a cell in the world's language.
 pub(crate) fn unknown_block(kind: &str, language: &str) -> String {
     let kinds = KINDS.join(", ");
     format!("unknown block `{kind}`; expected {kinds} or the language `{language}`")
@@ -36,7 +36,7 @@ pub(super) struct Document {
 pub(super) struct Front {
     pub(super) key: String,
     pub(super) value: String,
-    /// What stands below it, as `  - item`, each with its line.
+    /// The list below it, as `  - item`, each with its line.
     pub(super) items: Vec<(String, usize)>,
     pub(super) line: usize,
 }
@@ -294,7 +294,7 @@ impl Document {
         })
     }
 
-    /// What is left in the front matter is nothing we know.
+    /// Reports unknown keys in the front matter.
     pub(super) fn no_other_front(&self, expected: &str, mistakes: &mut Mistakes) {
         for front in &self.front {
             mistakes.add(
@@ -319,7 +319,7 @@ pub(super) fn unquoted(value: &str) -> &str {
     inside.next().unwrap_or(value)
 }
 
-/// What is said of a key that stands in a place a second time.
+/// The error for a duplicate key.
 pub(super) fn twice(key: &str) -> Sentence {
     Sentence::new(
         format!("`{key}` stands here twice"),

@@ -151,7 +151,7 @@ fn block(item: &Item, mistakes: &mut Mistakes) -> Block {
     }
 }
 
-/// What a program or cell says, and what follows the line `---`.
+/// The source of a program or cell, and what follows the line `---`.
 fn recorded(body: &str) -> (String, Option<String>) {
     let mut at = 0;
     for line in body.split_inclusive('\n') {

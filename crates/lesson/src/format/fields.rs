@@ -123,7 +123,7 @@ impl Fields {
         taken
     }
 
-    /// What is left is unknown here, or stands in the wrong file.
+    /// Reports the remaining fields: unknown ones, or those of the other file.
     pub(super) fn no_others(
         &self,
         kind: &str,

@@ -35,7 +35,7 @@ use crate::{Refusal, Sentence, Verdict, World};
 /// The last line of a file.
 const END: &str = "<!-- end of the notebook -->";
 
-/// What a learner did with a lesson.
+/// A learner's work on a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notebook {
     /// The lesson's id.
@@ -48,7 +48,7 @@ pub struct Notebook {
     pub answers: Vec<SavedAnswer>,
     /// Work on challenges.
     pub attempts: Vec<SavedAttempt>,
-    /// What was done, if it is more than the lesson's script; see [`crate::Player::restore`].
+    /// The branches of the run, if it is more than the lesson's script; see [`crate::Player::restore`].
     pub branches: Vec<SavedBranch>,
     /// The branch on which the learner stood, an index.
     pub branch: usize,
@@ -66,7 +66,7 @@ pub struct SavedCell {
     pub id: String,
     /// The learner's text, ending in a line break unless it is empty.
     pub text: String,
-    /// What it printed last; for the reader of the file only.
+    /// Its last output; for the reader of the file only.
     pub printed: String,
     /// For a cell that the learner added: the block of the lesson it stands behind, or empty at the start.
     pub added_after: Option<String>,
@@ -97,17 +97,17 @@ pub struct SavedAttempt {
     pub tries: usize,
     /// Whether it was ever solved.
     pub solved: bool,
-    /// What the last try came to. A browser keeps it; a file leaves it out, for the text in it can be tried again.
+    /// The outcome of the last try. A browser keeps it; a file leaves it out, for the text in it can be tried again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last: Option<SavedTry>,
 }
 
-/// What a try of a challenge came to.
+/// The outcome of a try.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedTry {
     /// How many commands were used.
     pub commands: usize,
-    /// What each of them printed, or why it was refused.
+    /// The output of each, or why it was refused.
     pub printed: Vec<Result<Sentence, Refusal>>,
     /// The judgement, in the order of the challenge's conditions.
     pub verdict: Option<Verdict>,

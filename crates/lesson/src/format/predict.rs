@@ -135,7 +135,7 @@ fn feedback_tells_the_answer(
     }
 }
 
-/// What a question says, in either language.
+/// The prose of a question, in either language.
 pub(super) struct PredictProse {
     pub(super) question: Vec<Prose>,
     pub(super) choices: Vec<Choice>,

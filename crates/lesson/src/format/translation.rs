@@ -268,7 +268,7 @@ impl Pairing<'_> {
         block
     }
 
-    /// What is said of conditions that do not hold, in their order.
+    /// The hints for conditions that do not hold, in their order.
     fn misses(&mut self, fence: &Fence, challenge: &mut Challenge, fields: &mut Fields) {
         let ours = fields.unnamed("miss", self.mistakes);
         let said = |condition: &&mut Condition| !condition.miss.is_empty();

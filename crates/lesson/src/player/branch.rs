@@ -11,26 +11,26 @@ use crate::{Lang, Refusal, Tell, World};
 /// A command that was done, and what came of it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry<W: World> {
-    /// What was asked; its `Display` is the line.
+    /// The command; its `Display` is the line.
     pub command: W::Command,
-    /// What happened, or why nothing did.
+    /// The events, or the refusal.
     pub outcome: Result<Vec<W::Event>, Refusal>,
 }
 
 impl<W: World> Entry<W> {
-    /// What happened; nothing if the command was refused.
+    /// The events; nothing if the command was refused.
     #[must_use]
     pub fn events(&self) -> &[W::Event] {
         self.outcome.as_deref().unwrap_or(&[])
     }
 
-    /// What a cell prints for this command, as it is recorded: its events, one after the other, or the refusal and why.
+    /// The output of this command in a cell, as it is recorded: its events, one after the other, or the refusal and why.
     #[must_use]
     pub fn printed(&self) -> String {
         self.told(Lang::En)
     }
 
-    /// What a cell prints for it on a page in that language.
+    /// Its output on a page in that language.
     #[must_use]
     pub fn told(&self, lang: Lang) -> String {
         match &self.outcome {
@@ -49,7 +49,7 @@ impl<W: World> Entry<W> {
         self.outcome.is_ok() && !W::only_looks(&self.command)
     }
 
-    /// What a replay of it costs, roughly: that of the command, and one for each event.
+    /// The cost of replaying it, roughly: that of the command, and one for each event.
     fn cost(&self) -> u64 {
         W::cost(&self.command) + self.events().len() as u64
     }
@@ -105,7 +105,7 @@ impl<W: World> Branch<W> {
         self.from
     }
 
-    /// What was done, in order: entry `i` leads from position `i` to `i + 1`.
+    /// The log, in order: entry `i` leads from position `i` to `i + 1`.
     #[must_use]
     pub fn log(&self) -> &[Rc<Entry<W>>] {
         &self.log
@@ -315,7 +315,7 @@ impl<W: World> Branch<W> {
             .count()
     }
 
-    /// What lies beyond a position, with the steps from that index on.
+    /// The tail beyond a position, with the steps from that index on.
     pub(super) fn part_from(&self, start: usize, first_step: usize) -> Part<W> {
         Part {
             start,

@@ -28,7 +28,7 @@ pub struct Course<W: World> {
     shortened: bool,
     /// It gets a branch of its own also at the end of one.
     pub(super) apart: bool,
-    /// What is new, and not done yet.
+    /// The new commands that are still to be done.
     new: IntoIter<W::Command>,
     long: Option<LongCommand<W>>,
     begun: Begun,

@@ -1,4 +1,4 @@
-//! What can be undone: each action with the place before, the place after, and what it changed.
+//! The undo history: each action with the place before, the place after, and what it changed.
 
 use super::branch::{Branch, Part};
 use crate::World;
@@ -20,7 +20,7 @@ pub(super) struct Edit<W: World> {
     pub(super) change: Change<W>,
 }
 
-/// What an action changed, with what is needed to take it back and to do it again.
+/// The change that an action made, with what is needed to take it back and to do it again.
 #[derive(Clone, Debug)]
 pub(super) enum Change<W: World> {
     /// Nothing: the command was the next one anyway.

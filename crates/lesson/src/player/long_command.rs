@@ -8,7 +8,7 @@
 use super::Player;
 use crate::{Refusal, World};
 
-/// What costs less than this is not worth a copy of the world: it is done at once.
+/// A command below this cost is not worth a copy of the world: it is done at once.
 const LONG: u64 = 1_000;
 
 /// A command under way: what it has made of the world so far.
@@ -21,7 +21,7 @@ pub(super) struct LongCommand<W: World> {
     is_done: bool,
 }
 
-/// Who waits for what a long command prints.
+/// The recipient of a long command's output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Audience {
     /// It is shown as soon as it is done.
@@ -30,7 +30,7 @@ pub(super) enum Audience {
     Later,
 }
 
-/// What comes of a command.
+/// The outcome of a command.
 type Outcome<W> = Result<Vec<<W as World>::Event>, Refusal>;
 
 impl<W: World> LongCommand<W> {

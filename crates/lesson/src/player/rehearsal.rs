@@ -17,13 +17,13 @@ use crate::World;
 pub struct Rehearsal<W: World> {
     player: Player<W>,
     scenes: IntoIter<Scene<W>>,
-    /// What is left of the scene that is being played.
+    /// The remaining commands of the current scene.
     commands: IntoIter<W::Command>,
     long: Option<LongCommand<W>>,
     audience: Audience,
 }
 
-/// What is played in one go of the reader's: a branch that begins, or commands.
+/// The unit of a replay: a branch that begins, or commands.
 #[derive(Clone, Debug)]
 pub(super) enum Scene<W: World> {
     /// A branch of that name leaves another one.
@@ -56,7 +56,7 @@ impl<W: World> Rehearsal<W> {
         }
     }
 
-    /// What the commands cost that are still to be played, in the unit of [`World::cost`].
+    /// The cost of the remaining commands, in the unit of [`World::cost`].
     #[must_use]
     pub fn cost(&self) -> u64 {
         let scenes = self.scenes.as_slice().iter();

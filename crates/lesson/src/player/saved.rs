@@ -17,7 +17,7 @@ pub struct SavedBranch {
     pub name: String,
     /// Where it left another branch, which stands before it; `None` for the first.
     pub from: Option<Fork>,
-    /// What was done on it.
+    /// Its steps.
     pub steps: Vec<SavedStep>,
 }
 
@@ -48,7 +48,7 @@ pub enum RestoreError {
         branch: usize,
         /// The name of the step.
         step: String,
-        /// What is wrong in its script.
+        /// The error in its script.
         error: ScriptError,
     },
 }
@@ -62,16 +62,16 @@ pub struct LeftOut {
     pub position: usize,
     /// Its text.
     pub command: String,
-    /// What is wrong in it.
+    /// The parse error.
     pub error: ParseError,
 }
 
 /// A saved run that is made again without the commands that can't be read.
 #[derive(Clone, Debug)]
 pub struct Kept<W: World> {
-    /// What is to be played.
+    /// The replay.
     pub rehearsal: Rehearsal<W>,
-    /// What is missing in it.
+    /// The parts that were left out.
     pub left_out: Vec<LeftOut>,
     /// For each branch the places, as they were, of what is missing.
     gone: Vec<Vec<usize>>,

@@ -46,7 +46,7 @@ impl Default for Settings {
     }
 }
 
-/// What has happened in this generation.
+/// The counts of this generation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Calls that have begun.

@@ -6,7 +6,7 @@
 use super::State;
 use crate::SECOND;
 
-/// What the rates are taken from.
+/// The sliding window of the rates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Window {
     /// The last so many results.
@@ -18,7 +18,7 @@ pub enum Window {
 /// The settings.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Settings {
-    /// What the rates are taken from.
+    /// The sliding window of the rates.
     pub window: Window,
     /// No rate is known before there are so many results. A window that counts needs no more than it holds.
     pub min_calls: usize,
@@ -70,7 +70,7 @@ impl Sum {
     }
 }
 
-/// What can be seen of the window.
+/// The metrics of the window.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Metrics {
     /// Results in the window.
@@ -224,7 +224,7 @@ impl Breaker {
         self.state
     }
 
-    /// What is in the window at this time.
+    /// The metrics of the window at this time.
     pub fn metrics(&mut self, now: u64) -> Metrics {
         self.results.advance(now);
         let sum = self.results.sum;

@@ -12,7 +12,7 @@ pub struct Ewma {
     average: Option<f64>,
 }
 
-/// What a server costs that has open requests and has never answered. More than any load that is measured.
+/// The cost of a server that has open requests and has never answered. More than any load that is measured.
 pub const PENALTY: f64 = 1e14;
 
 impl Ewma {
@@ -57,7 +57,7 @@ impl Ewma {
     }
 }
 
-/// What a request more would cost at a server: Finagle takes the cheaper one of two. A server of which nothing is known is
+/// The cost of one more request at a server: Finagle takes the cheaper one of two. A server of which nothing is known is
 /// free, so it is tried first; if it has requests and no answer yet, it costs [`PENALTY`] and more.
 #[must_use]
 pub fn load(average: Option<f64>, open: u32) -> f64 {

@@ -21,12 +21,12 @@ pub enum Function {
     Crc32,
 }
 
-/// What stands behind `hash-type`.
+/// The arguments of `hash-type`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HashType {
     /// A ring, instead of a table and a remainder.
     pub consistent: bool,
-    /// What hashes texts. Addresses are folded.
+    /// The hash function for texts. Addresses are folded.
     pub function: Function,
     /// Whether the bits are mixed again.
     pub avalanche: bool,

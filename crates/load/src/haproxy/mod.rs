@@ -67,7 +67,7 @@ impl Default for Server {
     }
 }
 
-/// What a backend is set to.
+/// The settings of a backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// `balance`
@@ -127,7 +127,7 @@ impl Member {
     }
 }
 
-/// What the method needs to know: of the main servers, and of the backups.
+/// The lookup structure of the method: of the main servers, and of the backups.
 #[derive(Clone, Debug)]
 enum Lookup {
     RoundRobin([RoundRobin; 2]),
@@ -147,7 +147,7 @@ pub struct Backend {
     open: u32,
 }
 
-/// What is kept of a request between its attempts.
+/// The state of a request between its attempts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Request {
     /// The server that has it, or will have it again.

@@ -2,7 +2,7 @@
 
 use crate::Outcome;
 
-/// What is looked at.
+/// The observed layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
     /// `layer4`: whether connections succeed.
@@ -27,11 +27,11 @@ pub enum OnError {
 /// The settings of servers that are observed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Observe {
-    /// What is looked at.
+    /// The observed layer.
     pub layer: Layer,
     /// `error-limit`: so many errors in a row are too many.
     pub error_limit: u32,
-    /// What they do then.
+    /// The action on errors.
     pub on_error: OnError,
     /// `fall`: so many failed checks take a server out that has passed one. Before that, the first one does.
     pub fall: u32,

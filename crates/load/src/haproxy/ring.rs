@@ -41,7 +41,7 @@ impl Ring {
         self.last = last;
     }
 
-    /// Who is nearest to a hash, or follows it and is none to be left out.
+    /// The server that is nearest to a hash, or follows it and is none to be left out.
     pub(super) fn nearest(
         &self,
         hash: u32,

@@ -41,7 +41,7 @@ pub(super) struct RoundRobin {
     round_weight: u32,
     weight: u32,
     arrivals: u64,
-    /// Who was passed over in a search. Kept for its memory.
+    /// The servers skipped in a search. Kept for its memory.
     passed: Vec<usize>,
 }
 

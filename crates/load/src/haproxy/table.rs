@@ -4,7 +4,7 @@ use super::{Member, SCALE};
 
 #[derive(Clone, Debug)]
 pub(super) struct Table {
-    /// What all weights can be divided by, also those of servers that are down.
+    /// The common divisor of all weights, also those of servers that are down.
     divisor: u32,
     all_backups: bool,
     servers: Vec<u32>,

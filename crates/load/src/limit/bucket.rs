@@ -40,14 +40,14 @@ impl Reservation {
 pub enum WaitError {
     /// More tokens than ever fit.
     Burst {
-        /// What was asked for.
+        /// The tokens requested.
         tokens: i64,
-        /// What fits.
+        /// The bucket's size.
         burst: i64,
     },
     /// They would come too late.
     Deadline {
-        /// What was asked for.
+        /// The tokens requested.
         tokens: i64,
     },
 }
@@ -131,7 +131,7 @@ impl TokenBucket {
         }
     }
 
-    /// What is in the bucket; below 0 is owed.
+    /// The tokens in the bucket; below 0 is owed.
     #[must_use]
     pub fn tokens(&self, now: u64) -> f64 {
         self.tokens_at(now as i64)

@@ -16,7 +16,7 @@ pub struct Zone {
     pub delay: Option<u64>,
 }
 
-/// What becomes of a request.
+/// The verdict on a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// It goes on after so many milliseconds. The excess is that of the zone it waits for.
@@ -28,7 +28,7 @@ pub enum Verdict {
     },
     /// 503.
     Rejected {
-        /// What the excess would have been.
+        /// The excess that it would have caused.
         excess: u64,
     },
 }

@@ -85,7 +85,7 @@ struct Peer {
     weight: i64,
     /// The weight that failures have lowered, and choices raise again.
     effective: i64,
-    /// What smooth round robin has credited it.
+    /// Its current weight in smooth round robin.
     current: i64,
     open: u32,
     max_conns: u32,
@@ -124,7 +124,7 @@ pub struct Upstream {
     points: Points,
 }
 
-/// What is kept of a request between its attempts.
+/// The state of a request between its attempts.
 #[derive(Clone, Debug)]
 pub struct Request {
     tried: Tried,

@@ -17,7 +17,7 @@ pub struct Call {
     pub number: u64,
     /// Now.
     pub now: u64,
-    /// Who calls.
+    /// The client.
     pub client: u64,
 }
 

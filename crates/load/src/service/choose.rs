@@ -1,4 +1,4 @@
-//! Who gets a call: the simulation's own ways, which look at the queues.
+//! Balancing policies: the simulation's own ways, which look at the queues.
 
 use fastrand::Rng;
 

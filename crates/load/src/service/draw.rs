@@ -1,4 +1,4 @@
-//! What chance decides: gaps between arrivals, and how much work a request is.
+//! Random distributions: gaps between arrivals, and how much work a request is.
 //!
 //! Functions come from `libm`: those of the platform differ in the last digit, and then two runs of one seed would too.
 
@@ -17,9 +17,9 @@ pub enum Draw {
     Uniform(f64, f64),
     /// Most are fast, a share is slow.
     TwoPoint {
-        /// What most take.
+        /// The time that most take.
         fast: f64,
-        /// What the others take.
+        /// The time that the others take.
         slow: f64,
         /// How many are slow.
         share: f64,

@@ -1,4 +1,4 @@
-//! What stands between clients and servers: the breaker that clients share, a limit, and what a full service gives up first.
+//! The guards between clients and servers: the breaker that clients share, a limit, and what a full service gives up first.
 
 use crate::breaker::gobreaker::{Breaker, Call};
 use crate::breaker::{State, gobreaker};
@@ -79,7 +79,7 @@ impl Limiter {
     }
 }
 
-/// What becomes of a call at the guards.
+/// The guards' verdict on a call.
 pub(super) enum Passage {
     /// It goes on after so long.
     After(u64, Option<Call>),
@@ -95,7 +95,7 @@ pub(super) struct Guards {
     limiter: Option<Limiter>,
     breaker: Option<Breaker>,
     outliers: Option<Outliers>,
-    /// What the breaker was, from when on.
+    /// The breaker's states, from when on.
     pub(super) states: Vec<(u64, State)>,
 }
 

@@ -18,9 +18,9 @@ pub(super) struct Request {
     /// Which of all the tries it is that the layers may make together.
     pub(super) place: u64,
     pub(super) wait: Doubling,
-    /// What the breaker wants to hear of.
+    /// The call to report to the breaker.
     pub(super) promised: Option<gobreaker::Call>,
-    /// What the balancer wants to hear of, and the server that it chose.
+    /// The call to report to the balancer, and the server that it chose.
     pub(super) open: Option<(Call, usize)>,
 }
 

@@ -1,4 +1,4 @@
-//! Who tries again, and when: the client, and each layer of programs between it and the servers.
+//! Retries: the client, and each layer of programs between it and the servers.
 
 use super::request::Request;
 use super::run::Simulation;

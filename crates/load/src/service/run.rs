@@ -17,7 +17,7 @@ use crate::Outcome;
 use crate::breaker::State;
 use crate::budget::RetryBudget;
 
-/// What became of a request. It is known as soon as the request joins a queue, so these do not come in order of `at`.
+/// The outcome of a request. It is known as soon as the request joins a queue, so these do not come in order of `at`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
     /// Which one, from 0.
@@ -26,7 +26,7 @@ pub struct Ended {
     pub came: u64,
     /// When its client had an answer, or gave up.
     pub at: u64,
-    /// Who answered; `None` if nobody did in time.
+    /// The server that answered; `None` if nobody did in time.
     pub server: Option<usize>,
     /// How often it was tried again.
     pub retries: u32,
@@ -196,13 +196,13 @@ impl Simulation {
         self.now
     }
 
-    /// What has come of all requests so far.
+    /// The tally of all requests so far.
     #[must_use]
     pub fn tally(&self) -> &Tally {
         &self.tally
     }
 
-    /// What the breaker was, each time from when on; empty without one.
+    /// The breaker's states, each time from when on; empty without one.
     #[must_use]
     pub fn breaker(&self) -> &[(u64, State)] {
         &self.guards.states

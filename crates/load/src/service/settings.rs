@@ -1,4 +1,4 @@
-//! What a service is like, and who comes to it.
+//! The settings of a service and its clients.
 
 use super::{Draw, Guard};
 use crate::backoff::Jitter;
@@ -20,7 +20,7 @@ pub struct Settings {
     pub speeds: Vec<f64>,
     /// How many requests a server takes in, those in service among them; one more is refused.
     pub room: usize,
-    /// Who gets a request.
+    /// The balancing policy.
     pub choice: Choice,
     /// So many clients, whose calls are told apart by balancers that look at them; 0 for a new one each time.
     pub clients: u64,
@@ -37,7 +37,7 @@ pub struct Settings {
     pub guard: Guard,
     /// Servers pass over requests whose client has given up: the deadline travels with the request.
     pub deadlines: bool,
-    /// What goes wrong.
+    /// The injected faults.
     pub faults: Vec<Fault>,
 }
 
@@ -50,7 +50,7 @@ pub enum Arrivals {
     Closed(usize, Draw),
 }
 
-/// Who gets a request.
+/// The balancing policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Choice {
     /// Anybody.
@@ -110,7 +110,7 @@ pub struct Fault {
     pub trouble: Trouble,
 }
 
-/// What goes wrong.
+/// The kind of a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Trouble {
     /// It refuses connections; what it has it goes on with.
@@ -150,7 +150,7 @@ impl Settings {
         }
     }
 
-    /// What can't be simulated, if so.
+    /// Refuses settings that can't be simulated.
     ///
     /// # Errors
     /// The name of the setting and its bounds.

@@ -1,4 +1,4 @@
-//! What has come of the requests.
+//! The tally of the requests.
 
 use hdrhistogram::Histogram;
 
@@ -36,7 +36,7 @@ pub struct Tally {
     moments: Vec<Moment>,
 }
 
-/// What became of requests of one kind.
+/// The outcomes of requests of one kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Kind {
     /// Answered in time.
@@ -45,7 +45,7 @@ pub struct Kind {
     pub failed: u64,
 }
 
-/// What happened in a slice of time.
+/// The counts of a slice of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moment {
     /// Requests that came.
@@ -89,7 +89,7 @@ impl Tally {
         self.times.value_at_percentile(percent) * 1000
     }
 
-    /// What has come since an earlier tally of the same service. Its moments are all of them.
+    /// The difference from an earlier tally of the same service. Its moments are all of them.
     #[must_use]
     pub fn since(&self, before: &Tally) -> Tally {
         let kind = |at: usize| Kind {
@@ -116,7 +116,7 @@ impl Tally {
         }
     }
 
-    /// What happened in each slice of time; empty if nobody asked for it.
+    /// The counts of each slice of time; empty if nobody asked for it.
     #[must_use]
     pub fn moments(&self) -> &[Moment] {
         &self.moments

@@ -1,4 +1,4 @@
-//! What must hold whatever happens, on random input: against naive models, or as a promise that is counted. A failure names its seed.
+//! Properties, on random input: against naive models, or as a promise that is counted. A failure names its seed.
 
 mod balancers;
 mod breakers;

@@ -159,7 +159,7 @@ impl Model {
         }
     }
 
-    /// What a watch from `from` brings.
+    /// The events of a watch from `from`.
     pub(super) fn events(&self, request: &WatchRequest, from: i64) -> Vec<(Revision, KeyValue)> {
         let span = Span::new(&request.key, &request.range_end);
         let wanted = |kv: &KeyValue| {

@@ -58,7 +58,7 @@ pub struct Node {
     pub end: End,
     /// Furthest end of this range and those below.
     pub max_end: End,
-    /// Who watches exactly this range.
+    /// The watchers of exactly this range.
     pub watchers: BTreeSet<u64>,
     height: i32,
     left: Tree,

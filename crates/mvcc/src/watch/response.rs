@@ -1,4 +1,4 @@
-//! What a watch stream answers.
+//! The responses of a watch stream.
 
 use std::fmt;
 
@@ -23,7 +23,7 @@ pub struct WatchResponse {
     pub cancel_reason: Option<CancelReason>,
     /// More of the same answer follows.
     pub fragment: bool,
-    /// What happened, in the order of revisions.
+    /// The events, in the order of revisions.
     pub events: Vec<Event>,
 }
 

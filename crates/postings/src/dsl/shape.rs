@@ -1,4 +1,4 @@
-//! What all readers are made of: the one member of an object, a number, options that are known, and mistakes with their place.
+//! Shared parsers: the one member of an object, a number, options that are known, and mistakes with their place.
 
 use crate::json::{Json, Kind, Member};
 use crate::mistake::{Message, Mistake, after_han};

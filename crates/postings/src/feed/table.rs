@@ -19,7 +19,7 @@ pub struct Row {
     pub number: u64,
     /// The primary key. No two rows have the same; a row may have none.
     pub key: Option<String>,
-    /// What is to be searched.
+    /// The document to index.
     pub document: Rc<Document>,
     /// The update time, as its column says; none if the column is empty.
     pub updated: Option<u64>,
@@ -32,7 +32,7 @@ pub struct Change {
     pub row: u64,
     /// Its key.
     pub key: Option<String>,
-    /// What the row says from now on; none if it is deleted.
+    /// The row's new value; none if it is deleted.
     pub after: Option<Rc<Document>>,
 }
 
@@ -47,7 +47,7 @@ pub enum Place {
     NoKey,
 }
 
-/// What the writer does with the update time.
+/// How a writer sets the update time of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stamp {
     /// Sets it.

@@ -55,7 +55,7 @@ pub fn pair_at(short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32>) {
     );
 }
 
-/// What the machine has.
+/// The processor's instruction set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Machine {
     /// Nothing but plain instructions.

@@ -21,7 +21,7 @@ impl Model {
         self.documents.retain(|(other, _)| other != id);
     }
 
-    /// What a query finds; none if it is refused, because it asks a field of numbers for a text.
+    /// The hits of a query; none if it is refused, because it asks a field of numbers for a text.
     pub(super) fn find(&self, query: &Query) -> Option<Vec<String>> {
         if !fits_fields(query) {
             return None;

@@ -1,4 +1,4 @@
-//! What a server refuses before it looks at any document.
+//! Validation of a query, before any document is read.
 
 use super::RunError;
 use crate::mapping::Mapping;

@@ -227,7 +227,7 @@ impl<'a> Searcher<'a> {
         found
     }
 
-    /// What the index knows about some terms of a field.
+    /// The index-wide statistics of some terms of a field.
     pub(super) fn weight(&self, field: &str, terms: &[&str]) -> Weight {
         let fields = || {
             self.index

@@ -1,4 +1,4 @@
-//! What a part of a query answers with, and how answers are combined.
+//! The scored matches of a subquery, and how answers are combined.
 
 use crate::intersect;
 use crate::rank::Weight;

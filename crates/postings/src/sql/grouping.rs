@@ -18,7 +18,7 @@ const FIRST_LEVEL: u64 = 200;
 /// How times are written when nothing is said.
 const TIME_FORMAT: &str = "yyyy-MM-dd HH:mm:ss";
 
-/// What stands for all rows in an aggregate.
+/// The wildcard for all rows in an aggregate.
 const ROWS: &str = "*";
 
 /// How long the buckets of a date_histogram are when nothing is said.

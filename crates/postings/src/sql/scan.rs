@@ -139,7 +139,7 @@ fn query(parser: &mut Parser) -> Result<Query, ParserError> {
     }
 }
 
-/// What a query begins with.
+/// The first keywords of a query.
 const QUERIES: [Keyword; 4] = [
     Keyword::SELECT,
     Keyword::WITH,
@@ -155,7 +155,7 @@ fn is_no_query(parser: &Parser) -> bool {
     }
 }
 
-/// What MySQL's other statements begin with.
+/// The first keywords of MySQL's other statements.
 const OTHERS: [Keyword; 34] = [
     Keyword::ALTER,
     Keyword::ANALYZE,
@@ -193,7 +193,7 @@ const OTHERS: [Keyword; 34] = [
     Keyword::USE,
 ];
 
-/// What the library says, which speaks English only.
+/// The error of the parser library, which speaks English only.
 fn by_parser(text: &str) -> [String; 2] {
     [text.to_string(), format!("SQL 语法有误：{text}")]
 }

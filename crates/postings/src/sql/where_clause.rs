@@ -527,7 +527,7 @@ fn is_connective(operator: &BinaryOperator) -> bool {
     matches!(operator, BinaryOperator::And | BinaryOperator::Or)
 }
 
-/// What NOT IN and NOT LIKE make: a `must_not` without a list, as the library writes it.
+/// The negation for NOT IN and NOT LIKE: a `must_not` without a list, as the library writes it.
 fn negate(negated: bool, query: Query) -> Query {
     if !negated {
         return query;

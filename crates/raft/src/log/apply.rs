@@ -5,7 +5,7 @@ use crate::Index;
 use crate::entry::Entry;
 
 impl Log {
-    /// What may be applied next: up to the commit index, and with `allow_unstable` even before it is durable here.
+    /// The entries to apply next: up to the commit index, and with `allow_unstable` even before it is durable here.
     pub(crate) fn next_committed(&self, allow_unstable: bool) -> Option<std::ops::Range<Index>> {
         if self.is_applying_paused || self.unstable.snapshot.is_some() {
             return None;

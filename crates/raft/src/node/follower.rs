@@ -1,4 +1,4 @@
-//! What a follower does with appends, heartbeats and snapshots.
+//! A follower's handling of appends, heartbeats and snapshots.
 
 use std::sync::Arc;
 

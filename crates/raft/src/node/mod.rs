@@ -42,7 +42,7 @@ use crate::{Index, NOBODY, NodeId, Term};
 use reads::Reads;
 use take_ready::Accepted;
 
-/// What a node is at the moment.
+/// The role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Role {
     /// Waits for a leader's messages, and campaigns when they stop.
@@ -79,7 +79,7 @@ pub struct Node {
     log: Log,
 
     role: Role,
-    /// Who leads in `term`, as far as is known.
+    /// The leader of `term`, as far as is known.
     leader: NodeId,
     tracker: Tracker,
     /// Ticks since a leader was heard of, or since the last quorum check.
@@ -105,14 +105,14 @@ pub struct Node {
     /// The state last handed out.
     emitted_soft: SoftState,
     emitted_hard: HardState,
-    /// What `advance` will acknowledge.
+    /// The work that `advance` acknowledges.
     accepted: Accepted,
 }
 
-/// What can be asked of a node.
+/// The status of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status<'a> {
-    /// Who it is.
+    /// The node's id.
     pub id: NodeId,
     /// Term, vote and commit.
     pub hard_state: HardState,
@@ -124,7 +124,7 @@ pub struct Status<'a> {
     pub configuration: &'a Configuration,
     /// To whom it hands over.
     pub transfer_target: NodeId,
-    /// What it knows of each member, ascending; empty unless it leads.
+    /// The progress of each member, ascending; empty unless it leads.
     pub progress: Vec<(NodeId, &'a Progress)>,
 }
 
@@ -296,7 +296,7 @@ impl Node {
         }
     }
 
-    /// What there is to know.
+    /// The status of a node.
     #[must_use]
     pub fn status(&self) -> Status<'_> {
         let is_leader = self.role == Role::Leader;
@@ -311,7 +311,7 @@ impl Node {
         }
     }
 
-    /// Who it is.
+    /// The node's id.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.config.id
@@ -323,13 +323,13 @@ impl Node {
         self.term
     }
 
-    /// What it is.
+    /// Its role.
     #[must_use]
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// Who leads in its term as far as it knows, or [`NOBODY`].
+    /// The leader of its term as far as it knows, or [`NOBODY`].
     #[must_use]
     pub fn leader(&self) -> NodeId {
         self.leader

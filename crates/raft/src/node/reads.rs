@@ -50,7 +50,7 @@ pub(super) struct Reads {
     acknowledged: BTreeMap<NodeId, u64>,
     /// Arrived before the first commit of the term.
     held: Vec<ReadRequest>,
-    /// Who confirmed which context, with that rule off.
+    /// The acknowledgements by context, with that rule off.
     by_context: BTreeMap<Bytes, BTreeSet<NodeId>>,
 }
 
@@ -59,7 +59,7 @@ impl Reads {
         *self = Reads::default();
     }
 
-    /// What heartbeats carry while reads wait.
+    /// The context that heartbeats carry while reads wait.
     pub(super) fn newest_context(&self, rules: &Rules) -> Context {
         match self.queue.back() {
             None => Context::None,

@@ -1,4 +1,4 @@
-//! What a leader sends to its peers and learns from their answers (paper, section 5.3).
+//! Log replication (paper, section 5.3).
 
 use super::{Node, Role};
 use crate::event::EventKind;
@@ -273,7 +273,7 @@ impl Node {
         self.confirm_reads(from, &message.context);
     }
 
-    /// What was in flight is probably lost: look again where the logs part.
+    /// Messages in flight are probably lost: look again where the logs part.
     pub(super) fn handle_unreachable(&mut self, peer: NodeId) {
         if !self.knows(peer) {
             return;

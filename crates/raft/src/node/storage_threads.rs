@@ -79,7 +79,7 @@ impl Node {
         })
     }
 
-    /// What the completion of the writes handed out so far will acknowledge: everything unstable, handed out now or
+    /// The acknowledgement for the writes handed out so far: everything unstable, handed out now or
     /// earlier, as writes complete in order.
     pub(super) fn append_answer(&self, has_snapshot: bool) -> Option<AppendAnswer> {
         let has_entries = !self.log.unstable.entries.is_empty();
@@ -145,7 +145,7 @@ impl Node {
     }
 }
 
-/// What the completion of a write says.
+/// The acknowledgement of a completed write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct AppendAnswer {
     /// The term in which the write was handed out.

@@ -7,7 +7,7 @@ use crate::entry::Entry;
 use crate::message::Message;
 use crate::ready::{HardState, Ready};
 
-/// What `advance` acknowledges, in this order.
+/// The work that `advance` acknowledges, in this order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Accepted {
     /// A Ready was taken and not yet acknowledged.

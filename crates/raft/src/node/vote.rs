@@ -8,7 +8,7 @@ use crate::message::{Context, Message, MessageKind};
 use crate::quorum::{Joint, Majority, VoteResult};
 use crate::tracker::Tally;
 
-/// What a campaign is for.
+/// The kind of a campaign.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Campaign {
     /// To learn whether an election would be won.

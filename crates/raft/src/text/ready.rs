@@ -1,4 +1,4 @@
-//! What a node asks for, what it is, and why it refuses.
+//! The text forms of a node's `Ready`, status and errors.
 
 use std::fmt;
 

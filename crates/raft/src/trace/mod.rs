@@ -28,13 +28,13 @@ pub struct Mismatch {
     pub line: usize,
     /// The command.
     pub command: String,
-    /// What the script expects.
+    /// The expected output.
     pub expected: String,
-    /// What came.
+    /// The actual output.
     pub actual: String,
 }
 
-/// What running a script gave.
+/// The outcome of a script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
     /// Commands run.

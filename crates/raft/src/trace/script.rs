@@ -28,14 +28,14 @@ pub struct Case {
     pub arguments: Vec<Argument>,
     /// The lines before the separator, trimmed as one block.
     pub input: String,
-    /// What it should print: whole lines.
+    /// The expected output: whole lines.
     pub expected: String,
 }
 
 /// One argument: `key`, `key=value` or `key=(a, b)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Argument {
-    /// What stands before `=`; all of it for a positional argument.
+    /// The key before `=`; all of it for a positional argument.
     pub key: String,
     /// The values; none for a positional argument.
     pub values: Vec<String>,
@@ -93,7 +93,7 @@ impl Argument {
 pub struct ScriptError {
     /// Line, from 1.
     pub line: usize,
-    /// What is wrong there.
+    /// The error message.
     pub message: String,
 }
 

@@ -13,7 +13,7 @@ use raft::{
 #[derive(Clone)]
 pub struct Solo {
     pub node: Node,
-    /// What its state machine applied.
+    /// The entries that its state machine applied.
     pub applied: Vec<Entry>,
     /// The reads that were confirmed.
     pub reads: Vec<ReadState>,

@@ -6,7 +6,7 @@ use super::{Cli, Printed, Style};
 use crate::network::Network;
 use crate::{Bytes, Reply};
 
-/// What stands before the command.
+/// The options before the command.
 struct Options {
     port: u16,
     database: i64,

@@ -122,7 +122,7 @@ pub fn copy(call: &mut Call) -> Done {
     Ok(Reply::Integer(1))
 }
 
-/// What is over and was not removed yet counts, as on a replica.
+/// Expired keys that are not removed yet count, as on a replica.
 pub fn dbsize(call: &mut Call) -> Done {
     Ok(Reply::count(call.server.databases[call.database].len()))
 }

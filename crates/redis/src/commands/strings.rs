@@ -12,7 +12,7 @@ pub fn get(call: &mut Call) -> Done {
     Ok(Reply::maybe(call.text(&call.words[1])?.cloned()))
 }
 
-/// What stands behind the value of SET, or behind the key of GETEX.
+/// The options of SET and GETEX.
 #[derive(Default)]
 struct Options {
     /// Only if absent, only if present.

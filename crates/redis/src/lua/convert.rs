@@ -25,7 +25,7 @@ pub fn number(text: &[u8]) -> Option<f64> {
         .map(|number| sign * number)
 }
 
-/// What a command answered, for the script.
+/// Converts a reply to a Lua value.
 pub fn from_reply(reply: Reply) -> Value {
     match reply {
         Reply::Integer(number) => Value::Number(number as f64),
@@ -43,7 +43,7 @@ pub fn from_reply(reply: Reply) -> Value {
 /// Lists may lie in lists so deep.
 const DEPTH_MAX: usize = 100;
 
-/// What a script returned, for the client.
+/// Converts a Lua value to a reply.
 pub fn to_reply(value: &Value, depth: usize) -> Reply {
     match value {
         Value::Text(text) => Reply::text(text),

@@ -31,7 +31,7 @@ const SIGNS: [&str; 26] = [
     ")", "{", "}", "[", "]", ";", ":", ",", ".",
 ];
 
-/// What is wrong, as Lua says it: `user_script:1: unexpected symbol near '<eof>'`.
+/// A syntax error, as Lua says it: `user_script:1: unexpected symbol near '<eof>'`.
 pub fn wrong(line: u32, message: &str, near: &str) -> String {
     format!("user_script:{line}: {message} near '{near}'")
 }

@@ -1,4 +1,4 @@
-//! What the functions do that a script finds there.
+//! The built-in functions of scripts.
 
 use super::convert::{from_reply, word};
 use super::format::format;
@@ -7,7 +7,7 @@ use super::run::{Done, Error, Machine, error};
 use super::value::{Table, Value};
 use crate::{Bytes, Reply};
 
-/// What a function was given.
+/// The arguments of a call.
 pub struct Arguments<'a> {
     native: Native,
     pub values: &'a [Value],

@@ -1,4 +1,4 @@
-//! What a script finds there: the functions by their names, and the tables that hold them.
+//! The globals of a script: the functions by their names, and the tables that hold them.
 
 use super::value::{Table, Value};
 
@@ -65,7 +65,7 @@ natives! {
     Replicate = "redis.replicate_commands",
 }
 
-/// What a real server has beyond these.
+/// The further names of a real server.
 const ELSEWHERE: &[&str] = &[
     "bit",
     "cjson",

@@ -78,7 +78,7 @@ impl Parser {
         }
     }
 
-    /// What closes something that was opened on another line says so.
+    /// Expects a closing token; the error names the opening line if that is another.
     fn close(&mut self, sign: &str, opened: &str, line: u32) -> Read<()> {
         if self.takes(sign) {
             return Ok(());

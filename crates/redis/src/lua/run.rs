@@ -18,7 +18,7 @@ const STEPS_MAX: usize = 5_000_000;
 /// Calls may lie in each other so deep.
 const CALLS_MAX: usize = 150;
 
-/// What ended a script.
+/// The error that ended a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raised {
     pub message: String,
@@ -34,7 +34,7 @@ pub struct Error {
 
 pub type Done<T> = Result<T, Error>;
 
-/// What follows a statement.
+/// The control flow after a statement.
 enum Flow {
     Next,
     Break,

@@ -1,4 +1,4 @@
-//! What variables hold.
+//! Lua's values.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

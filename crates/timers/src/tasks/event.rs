@@ -1,4 +1,4 @@
-//! What happens in a cluster, and what it refuses.
+//! The events and refusals of a cluster.
 
 use super::{Node, Shard, Task};
 use std::fmt;

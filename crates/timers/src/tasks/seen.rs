@@ -1,4 +1,4 @@
-//! What can be seen of a cluster: for a picture, a score, a test.
+//! The visible state of a cluster: for a picture, a score, a test.
 
 use super::{Call, Cluster, Node, Placement, Score, Settings, Shard, Task};
 

@@ -1,4 +1,4 @@
-//! What each command does and prints.
+//! The commands and their output.
 
 use super::words::{Parsed, parse};
 use super::{Cli, Printed, USAGE, removed, state};

@@ -13,7 +13,7 @@ use crate::words::Lang;
 pub struct LoadsProps {
     /// The language.
     pub lang: Lang,
-    /// What was simulated.
+    /// The settings of the simulation.
     pub services: Services,
     /// The load that is set.
     pub percent: u64,

@@ -16,13 +16,13 @@ pub struct LuckProps {
     pub lang: Lang,
     /// The seed that is set.
     pub seed: u64,
-    /// What is known.
+    /// The result so far.
     pub found: Found,
     /// Another seed.
     pub change: Callback<u64>,
 }
 
-/// What the seeds came to.
+/// The results of the seeds.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Found {
     /// The slowest hundredth of A and of B, each with so many requests, and the exact one of A if there is a formula.

@@ -218,7 +218,7 @@ fn storm_board(lab: &Lab, lang: Lang) -> Html {
     }
 }
 
-/// What a screen reader is told when something was set.
+/// The announcement to a screen reader after a setting changed.
 fn said(lab: &Lab, lang: Lang) -> String {
     if lab.run < 2 || lab.plays.is_some() {
         return String::new();

@@ -21,7 +21,7 @@ pub struct PanelProps {
     pub page: Page,
     /// The settings.
     pub settings: Settings,
-    /// What is known of them.
+    /// Their results.
     pub known: Known,
     /// Other settings.
     pub change: Callback<Settings>,

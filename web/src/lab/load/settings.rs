@@ -1,4 +1,4 @@
-//! What is simulated, as it stands in the address.
+//! The settings of the simulation, as they stand in the address.
 //!
 //! ```text
 //! #a=any&b=two&load=95&servers=8&work=10&requests=1000000&seed=51&one=25
@@ -79,7 +79,7 @@ fn named<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T> {
 }
 
 impl Settings {
-    /// What a key has to be, and where it is set.
+    /// Validates and sets the value of a key.
     fn read(&mut self, key: &str, text: &str) -> bool {
         let within = |(low, high): Bounds| number(text, low, high);
         let (tail, storm) = (&mut self.tail, &mut self.storm);

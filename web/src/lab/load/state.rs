@@ -11,7 +11,7 @@ use super::settings::Settings;
 use crate::lab::address::{Read, Wrong};
 use crate::worker::{News, Service, Tell};
 
-/// What is known of both experiments.
+/// The results of both experiments.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Known {
     /// How long answers take.
@@ -27,7 +27,7 @@ pub struct Known {
 }
 
 impl Known {
-    /// What a page shows when it arrives: all but the other seeds, which take longer.
+    /// The results that a page arrives with: all but the other seeds, which take longer.
     #[must_use]
     pub fn at_first() -> Known {
         let settings = Settings::default();
@@ -50,9 +50,9 @@ impl Known {
 /// Everything the page shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lab {
-    /// What is simulated.
+    /// The settings of the simulation.
     pub settings: Settings,
-    /// What is known.
+    /// The result so far.
     pub known: Known,
     /// The settings that it is known of: others take a moment.
     pub shown: Settings,
@@ -62,13 +62,13 @@ pub struct Lab {
     pub plays: Option<usize>,
     /// The settings that all loads were tried for.
     pub loads_of: Settings,
-    /// What could not be read of the address.
+    /// The unreadable parts of the address.
     pub wrong: Vec<Wrong>,
     /// Why the worker can't be heard.
     pub lost: Option<String>,
 }
 
-/// What happens.
+/// An action on the state.
 #[derive(Clone, Debug)]
 pub enum Act {
     /// An address was read.
@@ -112,7 +112,7 @@ impl Lab {
         }
     }
 
-    /// What the worker is to do: the other loads only where they would differ from those that are known.
+    /// The worker's job: the other loads only where they would differ from those that are known.
     #[must_use]
     pub fn work(&self) -> Service {
         let settings = &self.settings;

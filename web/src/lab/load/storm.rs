@@ -21,9 +21,9 @@ pub struct StormPaneProps {
     pub lang: Lang,
     /// 0 is A.
     pub side: usize,
-    /// What is simulated.
+    /// The settings of the simulation.
     pub stormy: Stormy,
-    /// What is known.
+    /// The result so far.
     pub storms: Rc<Storms>,
     /// So many seconds are shown.
     pub seconds: usize,
@@ -93,7 +93,7 @@ pub fn StormPane(props: &StormPaneProps) -> Html {
     }
 }
 
-/// What one sees, in a sentence.
+/// The picture's description, in a sentence.
 fn told(storms: &Storms, side: usize, seconds: usize, lang: Lang) -> String {
     let surge = &storms.sides[side];
     let text = match seconds as u64 {

@@ -26,9 +26,9 @@ pub struct TailPaneProps {
     pub lang: Lang,
     /// 0 is A.
     pub side: usize,
-    /// What is simulated.
+    /// The settings of the simulation.
     pub services: Services,
-    /// What is known.
+    /// The result so far.
     pub tails: std::rc::Rc<Tails>,
     /// The frame that is shown.
     pub frame: usize,
@@ -87,14 +87,14 @@ pub fn TailPane(props: &TailPaneProps) -> Html {
     }
 }
 
-/// What stands first in a heading.
+/// Capitalises the start of a heading.
 pub(super) fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(letters).collect()
 }
 
-/// What there is to see in the queues.
+/// The description of the queues.
 fn queues(queues: &[u32], lang: Lang) -> String {
     let longest = queues.iter().max().copied().unwrap_or(0);
     let at = |length: u32| queues.iter().position(|&queue| queue == length);

@@ -20,7 +20,7 @@ pub struct BoardProps {
     pub settings: Settings,
     /// Which of the programs came with a link.
     pub theirs: [bool; 2],
-    /// What is known.
+    /// The results of both sides.
     pub views: Views,
     /// How far A and B are.
     pub phases: [Phase; 2],
@@ -73,7 +73,7 @@ struct MoreProps {
     change: Callback<Settings>,
 }
 
-/// What concerns both. It is drawn in a task of its own, after the panes, so that no task is long.
+/// The section about both sides. It is drawn in a task of its own, after the panes, so that no task is long.
 #[component]
 fn More(props: &MoreProps) -> Html {
     let shown = use_state_eq(|| props.clone());
@@ -131,7 +131,7 @@ struct ServersViewProps {
     change: Callback<Settings>,
 }
 
-/// What the servers of a client get that goes by the shuffled list.
+/// The load on the servers of a client that goes by the shuffled list.
 #[component]
 fn ServersView(
     ServersViewProps {

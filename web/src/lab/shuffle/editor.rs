@@ -23,7 +23,7 @@ pub struct EditorProps {
     pub side: usize,
     /// Whether the program came with a link.
     pub theirs: bool,
-    /// What is known of its run.
+    /// The state of its run.
     pub pane: Pane,
     /// Another program.
     pub change: Callback<What>,

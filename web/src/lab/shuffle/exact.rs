@@ -1,4 +1,4 @@
-//! What is known about a shuffle of ours without a trial.
+//! Exact results for our own shuffles, without a trial.
 
 use balance::exact::{first_two, order_chances, position_counts, position_matrix};
 use balance::run::{self, trial_draws};

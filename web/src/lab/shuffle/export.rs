@@ -15,13 +15,13 @@ use crate::words::Lang;
 pub struct ExportProps {
     /// The language.
     pub lang: Lang,
-    /// What is known of both sides.
+    /// The results of both sides.
     pub views: Views,
     /// Whether the settings have changed since the address was written: it is, before it is copied.
     pub hash: String,
 }
 
-/// What can be taken along.
+/// The export formats.
 const CHOICES: [(&str, [&str; 2]); 10] = [
     ("matrix-a", ["Matrix A", "矩阵 A"]),
     ("matrix-b", ["Matrix B", "矩阵 B"]),

@@ -8,7 +8,7 @@ use super::settings::Settings;
 use crate::words::Lang;
 use crate::worker::What;
 
-/// What is chosen, by name. A program that came with a link is `theirs`.
+/// The name of the chosen shuffle. A program that came with a link is `theirs`.
 #[must_use]
 pub fn name(what: &What, theirs: bool, lang: Lang) -> &'static str {
     match what {
@@ -31,7 +31,7 @@ const NAMES_SAID: [[&str; 2]; 7] = [
     ["V8’s sort by coin", "抛硬币的 V8 排序"],
 ];
 
-/// What it does.
+/// Its description.
 #[must_use]
 pub fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lang) -> String {
     let k = settings.k;

@@ -28,7 +28,7 @@ pub struct PanelProps {
     pub panes: [Pane; 2],
     /// Which of the programs came with a link.
     pub theirs: [bool; 2],
-    /// What is known of both.
+    /// The results of both sides.
     pub views: Views,
     /// Other settings.
     pub change: Callback<Settings>,
@@ -149,7 +149,7 @@ pub fn title(settings: &Settings, views: &Views, lang: Lang) -> Html {
     }
 }
 
-/// What there is to see, in the numbers of these settings.
+/// The lead paragraph, in the numbers of these settings.
 fn lead(settings: &Settings, views: &Views, lang: Lang) -> String {
     let first = |side: usize| views.sides[side].against_exact();
     let fair = 1.0 / settings.n as f64;

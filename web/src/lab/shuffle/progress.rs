@@ -17,7 +17,7 @@ pub struct ProgressProps {
     pub done: u64,
     /// The trials that each has done; nothing of one that has failed.
     pub counted: [Option<u64>; 2],
-    /// What is wrong with the program of each.
+    /// The error in each side's program.
     pub mistakes: [Option<Mistake>; 2],
     /// The trials that each is to do.
     pub trials: u64,
@@ -29,7 +29,7 @@ pub struct ProgressProps {
     pub look: bool,
     /// Trials a second, and milliseconds to the end.
     pub pace: Option<(f64, f64)>,
-    /// What it is doing.
+    /// Its status.
     pub doing: Doing,
     /// Whether earlier results can be had back.
     pub earlier: bool,
@@ -41,7 +41,7 @@ pub struct ProgressProps {
     pub back: Callback<()>,
 }
 
-/// What the laboratory is doing.
+/// The status of the laboratory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doing {
     /// Nothing has run.
@@ -61,7 +61,7 @@ pub enum Doing {
 }
 
 impl Doing {
-    /// What the whole is doing, from what the panes do.
+    /// The overall status, from those of the panes.
     #[must_use]
     pub fn of(lab: &Lab) -> Doing {
         let phases = lab.panes.each_ref().map(|pane| pane.phase);

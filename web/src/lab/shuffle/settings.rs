@@ -1,4 +1,4 @@
-//! What is tried: the settings of the laboratory, and how they stand in the address.
+//! The settings of the laboratory, and how they stand in the address.
 //!
 //! ```text
 //! #a=two_random_n_swaps&b=fisher_yates&n=7&k=7&trials=100000000&generator=pcg32&seed=42&dead=2&retries=1
@@ -19,7 +19,7 @@ use crate::worker::What;
 /// The settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// What shuffles on the left, and on the right.
+    /// The shuffles on the left and on the right.
     pub programs: [What; 2],
     /// The length of the list.
     pub n: usize,

@@ -15,7 +15,7 @@ pub use pane::{FirstTrial, Pane, Phase};
 /// Everything the page shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lab {
-    /// What is tried.
+    /// The settings of the experiment.
     pub settings: Settings,
     /// A and B.
     pub panes: [Pane; 2],
@@ -23,7 +23,7 @@ pub struct Lab {
     pub run: u32,
     /// Earlier results with their settings, the last one last.
     pub earlier: Vec<Rc<(Settings, [Pane; 2])>>,
-    /// What could not be read of the address.
+    /// The unreadable parts of the address.
     pub wrong: Vec<Wrong>,
     /// A first look at what a link shows, beside the run that its settings are for.
     pub look: Option<Look>,
@@ -51,7 +51,7 @@ impl Look {
 /// So many earlier results are kept: those of a hundred elements take 200 KB each.
 const EARLIER: usize = 16;
 
-/// What happens.
+/// An action on the state.
 #[derive(Clone, Debug)]
 pub enum Act {
     /// The settings of an address, what is wrong with it, and whether it is a link of somebody else.
@@ -123,7 +123,7 @@ impl Lab {
         self.theirs.contains(&self.settings.programs[side])
     }
 
-    /// What is known of the programs themselves: by their run, or by the first look at the link.
+    /// The verdicts on the programs themselves: by their run, or by the first look at the link.
     #[must_use]
     pub fn judged(&self) -> [Pane; 2] {
         let mut panes = self.panes.clone();
@@ -192,7 +192,7 @@ impl Lab {
         slowest
     }
 
-    /// What is on the board, if anything was counted, to be kept: its run is over.
+    /// The results on the board, if anything was counted, to be kept: its run is over.
     fn results(&self) -> Option<Rc<(Settings, [Pane; 2])>> {
         let counted = self.panes.iter().any(|pane| pane.partial.is_some());
         counted.then(|| {

@@ -18,7 +18,7 @@ pub(super) struct Reading<W: World> {
     commands: Result<Vec<W::Command>, Failure>,
 }
 
-/// What the texts and the run have in common, as of the last change of either.
+/// The common prefix of the texts and the run, as of the last change of either.
 #[derive(Clone, Debug)]
 pub(super) struct Agreed<W: World> {
     /// A reading for each cell.
@@ -170,11 +170,11 @@ impl<W: World> State<W> {
     }
 }
 
-/// What a cell is to do.
+/// The commands that a cell is to run.
 pub(super) enum Wanted<W: World> {
-    /// What stands in it, which can be read.
+    /// Its parsed text.
     Read(Rc<Reading<W>>),
-    /// What the lesson has there.
+    /// The lesson's own commands.
     Lessons(Vec<W::Command>),
 }
 

@@ -10,7 +10,7 @@ use super::cells::{self, Failure, Printed};
 /// [`World::cost`]. The dearest solution of a lesson takes a third of it.
 const TRY_MAX: u64 = 400_000;
 
-/// What is said of a command that takes longer, in English and in Chinese.
+/// The message for a command that takes longer, in English and in Chinese.
 const TRY_TOO_LONG: [&str; 2] = [
     "this takes too long for a challenge, which is tried in one go",
     "耗时太长：挑战要一口气试完",
@@ -19,7 +19,7 @@ const TRY_TOO_LONG: [&str; 2] = [
 /// A prediction that was answered. The first answer stands, until one asks to be asked again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prediction {
-    /// What was said: the id of a choice, a number as it was typed, the name of a thing on the stage.
+    /// The answer: the id of a choice, a number as it was typed, the name of a thing on the stage.
     pub answer: String,
     /// Whether it was right.
     pub right: bool,
@@ -30,7 +30,7 @@ pub struct Prediction {
 pub struct Attempt {
     /// The commands, or the program, as they stand.
     pub text: String,
-    /// What stood there at first.
+    /// The initial text.
     pub start: String,
     /// How many hints were shown.
     pub hints: usize,
@@ -42,7 +42,7 @@ pub struct Attempt {
     pub judging: Option<Vec<Sentence>>,
     /// Whether its judge was sent away before the verdict.
     pub stopped: bool,
-    /// What the last try came to.
+    /// The outcome of the last try.
     pub outcome: Option<Outcome>,
     /// Whether the solution is shown.
     pub compared: bool,
@@ -50,14 +50,14 @@ pub struct Attempt {
     pub solved: bool,
 }
 
-/// What a try came to.
+/// The outcome of a try.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
     /// The engine's judgement; a program that is no challenge has none.
     pub verdict: Option<Verdict>,
     /// How many commands were used.
     pub commands: usize,
-    /// What they printed.
+    /// Their output.
     pub printed: Vec<Printed>,
 }
 

@@ -20,7 +20,7 @@ pub struct CellState {
     pub failure: Option<Failure>,
     /// Texts that were run, oldest first: for the arrow keys.
     pub history: Vec<String>,
-    /// What `restore` replaced, so that it can be undone.
+    /// The text that `restore` replaced, so that it can be undone.
     pub replaced: Option<String>,
     /// How long the last run took, in milliseconds, if somebody measured it.
     pub took_ms: Option<f64>,
@@ -44,7 +44,7 @@ pub enum Origin {
     Lesson {
         /// The text as the lesson has it.
         input: String,
-        /// What the lesson says it prints.
+        /// The output that the lesson records.
         output: String,
     },
     /// The learner, who put it after that cell.
@@ -59,11 +59,11 @@ pub enum Origin {
 pub struct Failure {
     /// Byte range in the cell's text.
     pub span: Range<usize>,
-    /// What was wrong and what was expected.
+    /// The message: what is wrong and what was expected.
     pub message: Sentence,
 }
 
-/// What a cell is like now.
+/// The status of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// The run has not come to it.
@@ -91,7 +91,7 @@ pub enum Status {
     Done,
 }
 
-/// What one command of a cell printed.
+/// The output of one command of a cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Printed {
     /// Its events.
@@ -149,7 +149,7 @@ impl CellState {
         }
     }
 
-    /// What the lesson says it prints, as long as the text is the lesson's: a refusal that stands there is an answer, and nobody's
+    /// The output that the lesson records, as long as the text is the lesson's: a refusal that stands there is an answer, and nobody's
     /// mistake.
     #[must_use]
     pub fn recorded(&self) -> &str {
@@ -166,16 +166,16 @@ impl CellState {
     }
 }
 
-/// What brings the run to the end of a cell.
+/// The plan that brings the run to the end of a cell.
 pub(super) struct Way<W: World> {
     /// The position from which it differs from what was played.
     pub start: usize,
-    /// What is to be done from there: cells' ids, and their commands.
+    /// The steps from there: cells' ids, and their commands.
     pub steps: Vec<(String, Vec<W::Command>)>,
 }
 
 impl<W: World> State<W> {
-    /// What a cell is like now.
+    /// The status of a cell.
     #[must_use]
     pub fn status(&self, cell: usize) -> Status {
         let state = &self.sheet.cells[cell];
@@ -237,7 +237,7 @@ impl<W: World> State<W> {
         }
     }
 
-    /// What the commands of a cell printed on the current branch, as far as the run has come.
+    /// The output of a cell's commands on the current branch, as far as the run has come.
     #[must_use]
     pub fn printed(&self, cell: usize) -> Vec<Printed> {
         self.done(cell).iter().map(|entry| print(entry)).collect()
@@ -307,7 +307,7 @@ pub fn is_expected(refusal: &Refusal, recorded: &str) -> bool {
     recorded.contains(refusal.message.en()) || recorded.contains(refusal.message.zh())
 }
 
-/// What an entry printed.
+/// The output of an entry.
 pub fn print<W: World>(entry: &Entry<W>) -> Printed {
     match &entry.outcome {
         Ok(_) => Printed::Events(Sentence::new(entry.told(Lang::En), entry.told(Lang::Zh))),

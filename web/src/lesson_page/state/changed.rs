@@ -18,7 +18,7 @@ pub struct Changed {
     pub position: usize,
     /// Its text.
     pub command: String,
-    /// What is different now.
+    /// The difference.
     pub how: Sentence,
 }
 

@@ -1,4 +1,4 @@
-//! What takes long: a run is made beside the page, a little at a time, while the page stays as it is and answers.
+//! Background runs: a run is made beside the page, a little at a time, while the page stays as it is and answers.
 //!
 //! ```text
 //!   Run, Open, OpenLink, ..  ──> short: done at once
@@ -25,12 +25,12 @@ const LONG: u64 = 4_000;
 /// Something that takes long and is being done. Copies share how far it is.
 #[derive(Clone, Debug)]
 pub struct Errand<W: World> {
-    /// What for.
+    /// Its purpose.
     pub task: Task,
     going: Rc<RefCell<Option<Going<W>>>>,
 }
 
-/// What a run is made for.
+/// The purpose of a background run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Task {
     /// A cell, by its id, and what stood in it when it began.
@@ -43,7 +43,7 @@ pub enum Task {
     Run(Rc<Run>),
 }
 
-/// What waits for an errand to end.
+/// An action queued behind an errand.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Waiting {
     /// A cell, by its id.

@@ -1,4 +1,4 @@
-//! What can happen on the page, and what it does to the state.
+//! The page's messages, and their effect on the state.
 
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ pub enum Message {
     Tick,
     /// How many commands a second.
     Speed(u32),
-    /// What the timeline goes by.
+    /// The axis of the timeline.
     Axis(By),
     /// The other of the two.
     TurnAxis,
@@ -128,7 +128,7 @@ pub enum Message {
     OpenRun(Rc<Run>),
     /// Open the run on the stage with one line changed, beside it.
     Vary(Variation),
-    /// What answers otherwise than it did was read.
+    /// The notice of changed answers was read.
     Seen,
     /// Say something about the work as a whole, or no longer.
     Notice(Option<Notice>),

@@ -222,7 +222,7 @@ impl<W: World> State<W> {
         }
     }
 
-    /// What is here stays, and is kept from now on.
+    /// Keeps the work of this tab, and saves it from now on.
     pub(super) fn stay(&mut self) {
         self.sheet.work += u64::from(self.sheet.question.take().is_some());
     }

@@ -11,11 +11,11 @@ use super::State;
 pub enum Whose {
     /// The lesson's.
     Lesson,
-    /// What a challenge begins with, while one works on it.
+    /// The starting state of a challenge, while one works on it.
     Start(String),
     /// A try of a challenge.
     Try(String),
-    /// What somebody shared.
+    /// A shared run.
     Shared,
     /// The learner's own: something was done that the lesson does not do, after so many of its commands.
     Own(usize),

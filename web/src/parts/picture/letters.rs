@@ -1,4 +1,4 @@
-//! What stands on a stage outside its drawings: words, and the boxes around them, as elements of an SVG file.
+//! The HTML of a stage outside its drawings: words, and the boxes around them, as elements of an SVG file.
 //!
 //! A browser breaks lines where it likes. So every word is asked where it stands, and is written just there.
 

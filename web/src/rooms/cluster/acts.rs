@@ -1,4 +1,4 @@
-//! What one can do without typing, and who would still have the followed value if the power failed now.
+//! The stage's buttons, and who would still have the followed value if the power failed now.
 
 use labs::cluster::{Cluster, Role};
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! What came of a line, in one line: beside the player's buttons, and below a cell.
+//! The summary of a command, in one line: beside the player's buttons, and below a cell.
 //!
 //! What etcdctl printed is often the thing itself, and stands there in its own words: `OK`, a key and its value. Only what is
 //! long is shortened: `"ModRevision" : 3` and nine lines around it become `ModRevision 3`.
@@ -35,7 +35,7 @@ fn refused(refusal: &Refusal, lang: Lang) -> String {
     }
 }
 
-/// What the command did, then what it made others print.
+/// The command's effect, then what it made others print.
 fn happened(command: &Command, events: &[Event], lang: Lang) -> String {
     let terminal = command.terminal.as_deref();
     let mut own = None;
@@ -83,7 +83,7 @@ fn happened(command: &Command, events: &[Event], lang: Lang) -> String {
     line
 }
 
-/// What came of a command that printed nothing.
+/// The summary of a command that printed nothing.
 fn silent(command: &Command, lang: Lang) -> String {
     let word = |en: &str, zh: &str| lang.say(en, zh).to_string();
     let argv = match &command.action {
@@ -125,7 +125,7 @@ fn silent(command: &Command, lang: Lang) -> String {
     }
 }
 
-/// What a watch is for: `a`, `a..c` for a range, `a*` for a prefix.
+/// The target of a watch: `a`, `a..c` for a range, `a*` for a prefix.
 fn watched(argv: &[String]) -> String {
     let mut words = Vec::new();
     let mut rest = argv.iter().skip(1);
@@ -149,7 +149,7 @@ fn flag<'a>(argv: &'a [String], name: &str) -> Option<&'a str> {
     }
 }
 
-/// What the command itself printed.
+/// The command's own output.
 fn printed(command: &Command, text: &str, lang: Lang) -> String {
     if text.starts_with("\"ClusterID\" : ") {
         let count = text.rsplit_once("\"Count\" : ").map(|(_, count)| count);
@@ -202,7 +202,7 @@ fn printed(command: &Command, text: &str, lang: Lang) -> String {
     }
 }
 
-/// What a watch printed: a change is `PUT` or `DELETE`, the key, the value. Of many the first is named.
+/// The output of a watch: a change is `PUT` or `DELETE`, the key, the value. Of many the first is named.
 fn changes(text: &str, lang: Lang) -> String {
     let mut changes: Vec<String> = Vec::new();
     for line in text.lines().filter(|line| !line.is_empty()) {
@@ -255,7 +255,7 @@ fn fields(text: &str) -> String {
     line
 }
 
-/// Who is behind, and how far; the others are only counted.
+/// The watchers that are behind, and how far; the others are only counted.
 fn watchers(watched: &Watched, lang: Lang) -> String {
     let all = watched.watchers.len();
     let is_behind = |it: &&WatchedBy| it.place != Place::Synced || it.unread > 0;

@@ -10,7 +10,7 @@ use super::{watcher_id, words};
 use crate::rooms::{Why, history_of};
 use crate::words::Lang;
 
-/// What may be spent on playing a log again, in the world's own measure. A lesson stays far below it; who fills a store with
+/// The budget for replaying a log, in the world's own measure. A lesson stays far below it; who fills a store with
 /// a million rows gets threads and chains that end there, instead of a page that stands still after every line.
 pub(super) const COST_MAX: u64 = 60_000;
 

@@ -1,4 +1,4 @@
-//! What one can do to the cluster without typing: each button is a line of the world's language. What the moment calls for
+//! The stage's buttons: each button is a line of the world's language. What the moment calls for
 //! comes first: a message that waits, a leader to kill, a node to start again.
 
 use labs::raft::Raft;

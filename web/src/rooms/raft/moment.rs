@@ -1,4 +1,4 @@
-//! What a command came to, in one line: beside the player's buttons, and in its cell.
+//! The summary of a command, in one line: beside the player's buttons, and in its cell.
 //!
 //! ```text
 //!   deliver 2->1     n1 votes for n2                          how the node that got the message took it
@@ -78,7 +78,7 @@ fn names(nodes: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
     }
 }
 
-/// What Raft, or the register, promised and did not keep.
+/// The violated invariants of Raft or of the register.
 fn broken(events: &[Event], lang: Lang) -> Vec<String> {
     let broken = events.iter().filter_map(|event| match event {
         Event::Violated(violation) => {
@@ -157,7 +157,7 @@ fn or_nothing(clauses: Vec<String>, ticks: u64, lang: Lang) -> Vec<String> {
     }]
 }
 
-/// What clients were told, and who of them lost its node.
+/// The answers to clients, and who of them lost its node.
 fn answers(events: &[Event], lang: Lang) -> Vec<String> {
     let answers = events.iter().filter_map(|event| match event {
         Event::Answered {

@@ -1,4 +1,4 @@
-//! What each leader believes of the others: etcd-raft's progress, one row a member.
+//! Each leader's view of the others: etcd-raft's progress, one row a member.
 
 use raft::progress::{Progress, ProgressState};
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! What is drawn of a cluster: its nodes, what is on its way, and a window of its logs.
+//! The view of a cluster: its nodes, what is on its way, and a window of its logs.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ pub(super) struct NodeView<'a> {
     pub standing: Standing,
 }
 
-/// What a node is in the membership, as far as it knows.
+/// A node's standing in the membership, as far as it knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
     /// It votes.
@@ -40,7 +40,7 @@ pub(super) enum Standing {
     Stranger,
 }
 
-/// What is in flight over one direction of a link, oldest first.
+/// The messages in flight over one direction of a link, oldest first.
 pub(super) struct Way<'a> {
     pub from: NodeId,
     pub to: NodeId,
@@ -93,7 +93,7 @@ impl<'a> View<'a> {
         node.seen.log.iter().filter(move |cell| cell.index >= first)
     }
 
-    /// What is in flight, by link.
+    /// The messages in flight, by link.
     pub(super) fn ways(&self) -> Vec<Way<'a>> {
         let mut ways: BTreeMap<(NodeId, NodeId), Vec<&Message>> = BTreeMap::new();
         for (_, message) in self.world.in_flight() {
@@ -167,7 +167,7 @@ impl<'a> NodeView<'a> {
     }
 }
 
-/// What voters said to a candidate.
+/// The votes that a candidate got.
 #[derive(Default)]
 pub(super) struct Ballots {
     pub votes: Vec<Option<bool>>,

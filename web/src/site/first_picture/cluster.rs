@@ -47,7 +47,7 @@ pub struct Flight {
     pub from: NodeId,
     /// The addressee.
     pub to: NodeId,
-    /// What it is about.
+    /// Its type.
     pub kind: Kind,
     /// When it was sent.
     pub sent: usize,
@@ -55,7 +55,7 @@ pub struct Flight {
     pub lost: bool,
 }
 
-/// What a message is about, as far as one has to know here.
+/// The type of a message, as far as one has to know here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// 'I lead': a heartbeat, or an entry for the log.
@@ -73,7 +73,7 @@ pub enum Kind {
 /// A node as it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// What it is; none if it is down.
+    /// Its role; none if it is down.
     pub role: Option<Role>,
     /// Its term: on disk, so it outlives the node.
     pub term: u64,

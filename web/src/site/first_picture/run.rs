@@ -1,4 +1,4 @@
-//! What has happened so far: every moment as it was seen, and what the reader did.
+//! The history so far: every moment as it was seen, and what the reader did.
 //!
 //! To act in the past is to begin again: what was done up to there is done once more, and the rest is forgotten. The same
 //! acts at the same moments make the same run, so nothing of the past looks different afterwards.
@@ -11,11 +11,11 @@ use super::cluster::{Cluster, Flight, MAJORITY, NODES, Seen, place};
 pub struct Run {
     cluster: Cluster,
     moments: Vec<[Seen; NODES]>,
-    /// Who was killed or started, and at which moment.
+    /// The nodes that were killed or started, and at which moment.
     acts: Vec<(usize, NodeId)>,
 }
 
-/// What is going on, for the sentence under the picture.
+/// The situation, for the sentence under the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Story {
     /// Someone leads, and a majority is up.
@@ -101,12 +101,12 @@ impl Run {
         self.cluster.flights()
     }
 
-    /// What the reader did, and when.
+    /// The reader's actions, with their moments.
     pub fn acts(&self) -> &[(usize, NodeId)] {
         &self.acts
     }
 
-    /// What is going on at a moment.
+    /// The situation at a moment.
     pub fn story(&self, at: usize) -> Story {
         let nodes = self.nodes(at);
         let of = |role: Role| {

@@ -67,7 +67,7 @@ fn lesson(book: &Book, both: &[Lesson; 2]) -> Vec<Entry> {
         .collect()
 }
 
-/// What stands below one heading; the first has none.
+/// The section below one heading; the first has none.
 struct Section {
     heading: Option<(String, String)>,
     words: String,
@@ -208,7 +208,7 @@ mod tests {
         );
     }
 
-    /// What people type, and what has to be among the first that they see: the term, and a lesson if one is written.
+    /// Queries, and what has to be among the first that they see: the term, and a lesson if one is written.
     #[test]
     fn lessons_and_terms_are_found_by_the_words_that_people_use() {
         let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");

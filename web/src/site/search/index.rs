@@ -1,4 +1,4 @@
-//! What search looks through, and how.
+//! The search index and its matching.
 //!
 //! The index holds every lesson and term once, with its text in both languages, so that a question in either finds it.
 //! A word of Latin letters must begin a word of the text; a run of Chinese characters may stand anywhere, for Chinese has
@@ -25,7 +25,7 @@ pub struct Index {
 /// Something that can be found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// What it is.
+    /// Its kind.
     pub kind: Kind,
     /// Its address below the language's root: `lessons/shuffle/`, `glossary/#seed`.
     pub path: String,
@@ -37,7 +37,7 @@ pub struct Entry {
     pub also: Vec<String>,
 }
 
-/// What an entry is.
+/// The kind of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
     /// A lesson.

@@ -122,7 +122,7 @@ struct SearchBoxProps {
     page: Page,
     loaded: Loaded,
     close: Callback<()>,
-    /// What stands at the foot.
+    /// The footer.
     children: Html,
 }
 
@@ -236,7 +236,7 @@ fn option(page: &Page, found: &Found<'_>) -> Html {
     }
 }
 
-/// What is said above the list, aloud too.
+/// The status line above the list, aloud too.
 fn said(lang: Lang, loaded: &Loaded, question: &str, found: usize) -> String {
     match loaded {
         Loaded::Failed(why) => why.words(lang).to_string(),

@@ -88,7 +88,7 @@ impl Asker<'_> {
         }
     }
 
-    /// What is wrong with a member that answers: from 3.5 on, an alarm of any member.
+    /// The health problem of a member that answers: from 3.5 on, an alarm of any member.
     fn alarmed(&mut self, endpoint: &str) -> Result<Option<String>, Stop> {
         let reply = self.try_ask(endpoint, Ask::Alarm(AlarmRequest::default()))?;
         let Ok(reply) = reply else {

@@ -17,7 +17,7 @@ impl Watching {
         Watching { watch, output }
     }
 
-    /// What it has written so far.
+    /// The output so far.
     #[must_use]
     pub fn output(&self) -> &Output {
         &self.output

@@ -10,7 +10,7 @@ use crate::search::text::is_blank;
 use lesson::ParseError;
 use std::ops::Range;
 
-/// What stands above and below a cell in a lesson's text.
+/// The code fence around a cell in a lesson's text.
 const FENCE: &str = "```";
 
 /// Cuts a text into commands.

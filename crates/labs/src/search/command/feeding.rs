@@ -6,7 +6,7 @@ use lesson::ParseError;
 use postings::feed::Place;
 use std::fmt;
 
-/// What one can do to the table.
+/// A command for the table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableCommand {
     /// Shows its rows.
@@ -15,7 +15,7 @@ pub enum TableCommand {
     Put {
         /// Which row.
         place: Place,
-        /// What becomes of its update time.
+        /// The effect on its update time.
         when: When,
         /// Its text.
         text: String,
@@ -24,7 +24,7 @@ pub enum TableCommand {
     Delete(Place),
 }
 
-/// What a writer does to the update time of a row.
+/// How a writer sets the update time of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     /// Sets it to this second.
@@ -136,7 +136,7 @@ fn place(line: &mut Line) -> Result<Place, ParseError> {
     }
 }
 
-/// What follows `feed`.
+/// Parses the arguments of `feed`.
 pub(super) fn feed(line: &mut Line) -> Result<Command, ParseError> {
     if line.is_at_end() {
         return Ok(Command::Feed(FeedCommand::Compare));

@@ -15,7 +15,7 @@ pub(super) const WAYS: [(&str, &[Seek]); 5] = [
     ("all", &Seek::ALL),
 ];
 
-/// What follows `intersect`.
+/// Parses the arguments of `intersect`.
 pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
     let ways = line
         .choice(["a way to intersect", "求交集的方式"], &WAYS)?
@@ -36,7 +36,7 @@ pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
     })
 }
 
-/// What follows `walk`.
+/// Parses the arguments of `walk`.
 pub(super) fn walk(line: &mut Line) -> Result<Command, ParseError> {
     let ways = line
         .choice(["a way to intersect", "求交集的方式"], &WAYS)?
@@ -48,7 +48,7 @@ pub(super) fn walk(line: &mut Line) -> Result<Command, ParseError> {
     Ok(Command::Walk { ways, names })
 }
 
-/// What follows `step`: a number of comparisons, one if it is not said, or `end`.
+/// Parses the argument of `step`: a number of comparisons, one if it is not said, or `end`.
 pub(super) fn step(line: &mut Line) -> Result<Command, ParseError> {
     let next = line.clone().take();
     Ok(Command::Step(match next.as_ref().map(|word| word.text) {
@@ -63,7 +63,7 @@ pub(super) fn step(line: &mut Line) -> Result<Command, ParseError> {
     }))
 }
 
-/// What follows `list`.
+/// Parses the arguments of `list`.
 pub(super) fn list(line: &mut Line) -> Result<Command, ParseError> {
     let name = name(line, ["a name for the list", "列表名"])?;
     let mut list: Vec<u32> = Vec::new();

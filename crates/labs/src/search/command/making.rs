@@ -6,7 +6,7 @@ use crate::search::text::TEXT_MAX;
 use lesson::{ParseError, Sentence};
 use postings::{Analyzer, Kind};
 
-/// What follows `index`.
+/// Parses the arguments of `index`.
 pub(super) fn index(line: &mut Line) -> Result<Command, ParseError> {
     let name = name(line, ["a name for the index", "索引名"])?;
     let mut fields: Vec<(String, Kind)> = Vec::new();

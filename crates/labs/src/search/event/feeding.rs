@@ -1,4 +1,4 @@
-//! What happened to the table and its feed.
+//! The events of the table and its feed.
 
 use super::{cut, documents};
 use crate::search::TEXT;
@@ -27,7 +27,7 @@ pub enum FeedEvent {
     Polled {
         /// How far it had come before.
         before: Way,
-        /// What it did.
+        /// The result of a poll.
         poll: Poll,
     },
     /// Table and index were compared.

@@ -4,7 +4,7 @@ use super::super::pair::{Way, plan};
 use super::{CHUNK_WORDS, Form, Set, Stretch, chunk_of};
 use std::ops::Range;
 
-/// What a stretch holds, or some of it.
+/// The contents of a stretch, or some of it.
 pub(super) enum Part<'a> {
     Entries(&'a [u32]),
     Bits(&'a [u64]),
@@ -17,7 +17,7 @@ const FEW: usize = 128;
 pub(super) struct Cursor<'a> {
     pub(super) set: &'a Set,
     pub(super) stretch: usize,
-    /// What is below this entry was passed.
+    /// The current entry; all below it are passed.
     entry: usize,
 }
 

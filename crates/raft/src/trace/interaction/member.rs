@@ -41,7 +41,7 @@ impl Member {
         self.history.last().expect("there is a first state")
     }
 
-    /// What the node would send to a follower that lacks entries is its state machine as it is.
+    /// Offers the state machine as it is, as the snapshot for a follower that lacks entries.
     fn offer_newest(&mut self) {
         let newest = self.newest().clone();
         self.node.storage_mut().offer(newest);

@@ -70,7 +70,7 @@ impl Environment {
         &self.network
     }
 
-    /// What happened during the last command, in order, whatever the verbosity.
+    /// The events of the last command, in order, whatever the verbosity.
     #[must_use]
     pub fn passages(&self) -> &[Passage] {
         &self.output.passages

@@ -56,7 +56,7 @@ impl Verbosity {
 pub(super) struct Output {
     pub(super) verbosity: Verbosity,
     text: String,
-    /// What happened, whatever is printed of it.
+    /// All events, printed or not.
     pub(super) passages: Vec<Passage>,
 }
 

@@ -1,4 +1,4 @@
-//! What an expression gives.
+//! Evaluation of expressions.
 
 use super::{Done, Frame, Machine, error};
 use crate::lua::names;

@@ -14,7 +14,7 @@ use crate::worker::News;
 pub struct Pane {
     /// How far it is.
     pub phase: Phase,
-    /// What has been counted.
+    /// The counts so far.
     pub partial: Option<Rc<Partial>>,
     /// When counting began, and when something was last told of it, in milliseconds.
     pub counting: Option<(f64, f64)>,
@@ -22,9 +22,9 @@ pub struct Pane {
     pub ruling: Vec<Sentence>,
     /// The order and the swaps of a program's first trial.
     pub first_trial: Option<Rc<FirstTrial>>,
-    /// What is wrong with the program.
+    /// The error in the program.
     pub mistake: Option<Mistake>,
-    /// What the engine refused.
+    /// The engine's refusal.
     pub refused: Option<String>,
     /// Its worker was lost.
     pub lost: bool,
@@ -70,7 +70,7 @@ impl Phase {
 }
 
 impl Pane {
-    /// What the judge has proved of its program.
+    /// The judge's proof about its program.
     #[must_use]
     pub fn proof(&self) -> Proof {
         Proof::of(self.ruling.last().map(Sentence::en))
@@ -135,7 +135,7 @@ impl Pane {
         }
     }
 
-    /// What is known stays; what was under way is over.
+    /// Stops the run and keeps its results.
     pub(super) fn stop(&mut self) {
         self.phase = match self.phase {
             Phase::Begun if self.partial.is_none() => Phase::Idle,

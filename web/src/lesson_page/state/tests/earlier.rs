@@ -34,7 +34,7 @@ fn page() -> State<Etcd> {
     State::new(Rc::new(lesson), script)
 }
 
-/// What the first cell prints: the version.
+/// The output of the first cell: the version.
 fn version(state: &State<Etcd>) -> String {
     let printed = state.printed(0);
     let text = printed.first().expect("the cell has run").text();

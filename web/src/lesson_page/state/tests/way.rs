@@ -1,4 +1,4 @@
-//! What guides a learner: questions that are asked in time, whose run one sees, and how far one has come.
+//! Guidance of a learner: questions that are asked in time, whose run one sees, and how far one has come.
 
 use super::*;
 

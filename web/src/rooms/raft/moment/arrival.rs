@@ -56,7 +56,7 @@ fn arrived(message: &Message, lang: Lang) -> String {
     }
 }
 
-/// What a node made of a message: its vote, its count, its refusal.
+/// A node's reaction to a message: its vote, its count, its refusal.
 fn taken(event: &raft::Event, lang: Lang) -> Option<String> {
     let node = event.node;
     let is_question =

@@ -1,4 +1,4 @@
-//! Who stood for election and who leads, as far as a stretch of events tells.
+//! Candidates and leaders, as far as a stretch of events tells.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,17 +12,17 @@ use crate::words::{Lang, plural};
 /// The elections of some events.
 #[derive(Default)]
 pub(super) struct Elections {
-    /// Who leads at the end: which term, and whether it was elected meanwhile.
+    /// The leaders at the end: which term, and whether it was elected meanwhile.
     pub leaders: BTreeMap<NodeId, (Term, bool)>,
-    /// Who led, and was told of a higher term.
+    /// Leaders that learned of a higher term.
     deposed: BTreeSet<NodeId>,
-    /// Who led, and heard of no quorum.
+    /// Leaders that lost their quorum.
     alone: BTreeSet<NodeId>,
     stood: Vec<(NodeId, Term)>,
     won: BTreeSet<Term>,
     /// The last count of each who did not win.
     votes: BTreeMap<NodeId, usize>,
-    /// Who asked how often whether it would win, and never stood. The term is its own.
+    /// Pre-candidates that never stood, and how often each asked. The term is its own.
     asked: BTreeMap<NodeId, (usize, Term)>,
 }
 

@@ -1,4 +1,4 @@
-//! What `show` says in one line: who leads and who does not follow; without a leader how the votes fell.
+//! The one-line summary of `show`: who leads and who does not follow; without a leader how the votes fell.
 
 use std::collections::BTreeMap;
 

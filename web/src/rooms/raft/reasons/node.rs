@@ -75,7 +75,7 @@ fn is_turn(happening: &Happening, id: NodeId) -> bool {
     }
 }
 
-/// What an event has to do with a node's role.
+/// The bearing of an event on a node's role.
 fn link(happening: &Happening, id: NodeId, lang: Lang) -> Option<(String, String)> {
     let none = String::new;
     let event = match happening {

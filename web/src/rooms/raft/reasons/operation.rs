@@ -1,4 +1,4 @@
-//! What became of a client's operation: asked, logged, applied, answered; or what its answer waits for.
+//! The history of a client's operation: asked, logged, applied, answered; or what its answer waits for.
 
 use labs::raft::{Asked, End, Event, Operation, Verdict};
 use raft::Payload;
@@ -168,7 +168,7 @@ fn contradiction(told: &Told, number: usize) -> String {
     }
 }
 
-/// What the answer waits for.
+/// The reason why the answer is pending.
 fn waits(told: &Told, number: usize, operation: &Operation) -> Reason {
     let lang = told.lang;
     let view = View::whole(told.world);

@@ -81,7 +81,7 @@ fn draw_one(case: &Case, open: &Callback<Run>, lang: Lang) -> Html {
     }
 }
 
-/// What tells the bug.
+/// The symptom of the bug.
 fn shows(shows: Shows, lang: Lang) -> Html {
     match shows {
         Shows::Broken(invariant) => {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::rooms::Variation;
 use crate::words::Lang;
 
-/// What one setting of the cluster that stands at the position could be instead; each is named as the line says it:
+/// The variations of the cluster at the position, by one setting each; each is named as the line says it:
 /// `prevote=on`.
 pub(super) fn of(branch: &Branch<Raft>, position: usize) -> Vec<Variation> {
     let Some((at, setup)) = start(branch, position) else {
