@@ -346,8 +346,12 @@ test('the seeds are tried, one is taken by key and run, another by click', () =>
     assert.match(await strip.getAttribute('aria-valuetext'), /A: biased/, 'the verdicts stay');
     await page.keyboard.press('Enter');
     await over(page);
-    const box = await strip.locator('svg').boundingBox();
-    await page.mouse.click(box.x + 2, box.y + 6);
+    // The picture is drawn anew while the button is down, as it is when a verdict comes.
+    await strip.hover({ position: { x: 2, y: 6 } });
+    await page.mouse.down();
+    await page.keyboard.press('ArrowRight');
+    assert.equal(await strip.getAttribute('aria-valuenow'), '12');
+    await page.mouse.up();
     await page.waitForFunction(() => document.querySelector('.strip').ariaValueNow === '0');
     await over(page);
   }));

@@ -76,7 +76,7 @@ pub fn Strip(
         let start = start.clone();
         Callback::from(move |event: MouseEvent| {
             let target: Element = event.target_unchecked_into();
-            let Ok(Some(svg)) = target.closest("svg") else {
+            let Ok(Some(svg)) = target.query_selector("svg") else {
                 return;
             };
             let rect = svg.get_bounding_client_rect();
