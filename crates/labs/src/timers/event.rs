@@ -68,7 +68,7 @@ pub enum Event {
         /// So many were cancelled in time.
         cancelled: u64,
     },
-    /// The operation counts of each structure, in the order of [`STRUCTURES`].
+    /// The operation counts of each structure, in the order of [`STRUCTURES`](super::STRUCTURES).
     Counts([Counts; 4]),
     /// The structures held against a budget, the one that did least first.
     Budget([Ranked; 4]),
