@@ -43,6 +43,12 @@ pub struct File {
 
 const PIECE: usize = 1 << 14;
 
+/// Whether all bytes are zero, by one comparison of memory: each equals the next.
+fn is_zero(bytes: &[u8]) -> bool {
+    let first = bytes.split_first();
+    first.is_none_or(|(&first, rest)| first == 0 && bytes.starts_with(rest))
+}
+
 impl PartialEq for File {
     fn eq(&self, other: &File) -> bool {
         self.len == other.len && self.pieces == other.pieces
@@ -54,7 +60,10 @@ impl Eq for File {}
 impl From<Vec<u8>> for File {
     fn from(bytes: Vec<u8>) -> File {
         let mut file = File::zeroes(bytes.len());
-        file.write(0, &bytes);
+        let last = bytes.chunks(PIECE).rposition(|piece| !is_zero(piece));
+        let pieces = bytes.chunks(PIECE).take(last.map_or(0, |last| last + 1));
+        file.pieces = pieces.map(|piece| Arc::new(piece.to_vec())).collect();
+        file.trim();
         file
     }
 }
@@ -88,10 +97,8 @@ impl File {
             [] => &[],
             [piece] => piece,
             pieces => self.whole.get_or_init(|| {
-                pieces
-                    .iter()
-                    .flat_map(|piece| piece.iter().copied())
-                    .collect()
+                let pieces: Vec<&[u8]> = pieces.iter().map(|piece| &piece[..]).collect();
+                pieces.concat()
             }),
         }
     }

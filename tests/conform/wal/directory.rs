@@ -70,7 +70,7 @@ fn joined(parts: &[Part]) -> Vec<u8> {
             Part::Bytes(text) => bytes.extend(hex(text)),
             Part::Run(count, text) => {
                 let byte = hex(text).first().copied().unwrap_or_default();
-                bytes.resize(bytes.len() + count, byte);
+                bytes.append(&mut vec![byte; *count]);
             }
         }
     }
