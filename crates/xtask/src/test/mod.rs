@@ -85,6 +85,11 @@ const SUITES: &[Suite] = &[
         run: site::quick,
     },
     Suite {
+        name: "live",
+        about: "engines against the real program",
+        run: words::live,
+    },
+    Suite {
         name: "xtask",
         about: "tests of the build itself",
         run: rust::xtask,
@@ -98,11 +103,6 @@ const SUITES: &[Suite] = &[
         name: "conform",
         about: "engines against recorded facts",
         run: words::conform,
-    },
-    Suite {
-        name: "live",
-        about: "engines against the real program",
-        run: words::live,
     },
     Suite {
         name: "docs",
@@ -120,16 +120,6 @@ const SUITES: &[Suite] = &[
         run: words::foreign,
     },
     Suite {
-        name: "sizes",
-        about: "what a reader transfers, against the budgets",
-        run: site::sizes,
-    },
-    Suite {
-        name: "compat",
-        about: "links, kept work and notebooks of earlier releases open whole",
-        run: site::compat,
-    },
-    Suite {
         name: "e2e",
         about: "the built site in Chromium, with axe",
         run: site::e2e,
@@ -145,9 +135,19 @@ const SUITES: &[Suite] = &[
         run: site::firefox,
     },
     Suite {
+        name: "compat",
+        about: "links, kept work and notebooks of earlier releases open whole",
+        run: site::compat,
+    },
+    Suite {
         name: "webkit",
         about: "a few lessons and a download in Safari's engine",
         run: site::webkit,
+    },
+    Suite {
+        name: "sizes",
+        about: "what a reader transfers, against the budgets",
+        run: site::sizes,
     },
 ];
 
@@ -157,11 +157,7 @@ const MAY_BE_MISSING: [&str; 3] = ["traces", "deny", "webkit"];
 
 /// Suites that run side by side, from the first to the last: one alone would leave a processor idle now and then. All that does not
 /// need the release build runs beside it, and short ones come last, so that none is left to run alone.
-const SIDE_BY_SIDE: [(&str, &str); 3] = [
-    ("site", "traces"),
-    ("sizes", "compat"),
-    ("lighthouse", "webkit"),
-];
+const SIDE_BY_SIDE: [(&str, &str); 2] = [("site", "traces"), ("lighthouse", "sizes")];
 
 /// How many of the slowest tests are named below the table.
 const SLOWEST: usize = 10;
