@@ -7,6 +7,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
 
+/// The lock around apt-get: suites run side by side, and it refuses to.
+static APT: Mutex<()> = Mutex::new(());
+
 /// The compiler's parts: the WebAssembly target, and what `test` formats and lints with.
 ///
 /// rust-toolchain.toml names them, but rustup may be told not to install by itself.
@@ -112,6 +115,7 @@ pub fn etcd() -> Result<Option<PathBuf>> {
         if which("apt-get").is_none() {
             bail!("please install etcd 3.4 and its etcdctl (on Debian: etcd-server, etcd-client)");
         }
+        let _alone = APT.lock().expect("nobody panics who installs");
         println!("unpacking etcd-server, etcd-client");
         if let Some(prefix) = privilege() {
             // The lists of a fresh image are empty; an update that fails may still leave usable ones.
@@ -201,9 +205,7 @@ pub fn apt(packages: &[&str]) -> Result<()> {
     let Some(prefix) = privilege() else {
         bail!("please run: sudo {by_hand}");
     };
-    // Suites run side by side, and apt-get refuses to.
-    static ALONE: Mutex<()> = Mutex::new(());
-    let _alone = ALONE.lock().expect("nobody panics who installs");
+    let _alone = APT.lock().expect("nobody panics who installs");
     println!("installing {}", packages.join(", "));
     // The lists of a fresh image are empty; an update that fails may still leave usable ones.
     let _ = run(&mut privileged(prefix, &["update", "-q"]));
