@@ -24,6 +24,8 @@ pub struct Machine<'p> {
     program: &'p Program,
     state: State,
     ended: Option<Outcome>,
+    /// The goroutines from 1 up to this one have returned: the search for one that can go on skips them.
+    returned: usize,
 }
 
 /// All that decides what can happen.
@@ -135,6 +137,7 @@ impl<'p> Machine<'p> {
                 ..State::default()
             },
             ended: None,
+            returned: 0,
         };
         let start = Value::Function(program.functions.len() - 1, Rc::new([]));
         machine.state.goroutines.push(Goroutine::default());
@@ -165,14 +168,20 @@ impl<'p> Machine<'p> {
     /// The choices of the first goroutine that can go on, from this one on and around.
     pub(crate) fn choices_from(&self, first: usize) -> Vec<Choice> {
         let mut choices = Vec::new();
-        let count = self.state.goroutines.len();
-        for goroutine in (first..count).chain(0..first.min(count)) {
+        for goroutine in self.around(first) {
             self.choices_of(goroutine, &mut choices);
             if !choices.is_empty() {
                 break;
             }
         }
         choices
+    }
+
+    /// The goroutines from this one on and around, without those that are known to have returned.
+    fn around(&self, first: usize) -> impl Iterator<Item = usize> + use<> {
+        let (count, rest) = (self.state.goroutines.len(), self.returned + 1);
+        let between = |from: usize, to: usize| (from..to.min(1)).chain(from.max(rest)..to);
+        between(first, count).chain(between(0, first.min(count)))
     }
 
     fn choices_of(&self, goroutine: usize, choices: &mut Vec<Choice>) {
@@ -237,6 +246,8 @@ impl<'p> Machine<'p> {
         };
         if self.ended.is_none() {
             self.go_on(goroutine);
+            let rest = self.state.goroutines[self.returned + 1..].iter();
+            self.returned += rest.take_while(|it| it.frames.is_empty()).count();
             self.settle(goroutine);
         }
         Some(Step {
@@ -315,7 +326,7 @@ impl<'p> Machine<'p> {
     /// If nobody can go on, time passes until somebody wakes; if nobody sleeps, all wait for ever. Who did the last step, or comes
     /// after, can mostly go on: of a thousand that are over none is looked at then.
     fn settle(&mut self, last: usize) {
-        let mut all = (last..self.state.goroutines.len()).chain(0..last);
+        let mut all = self.around(last);
         if self.ended.is_some() || all.any(|it| self.can_go_on(it)) {
             return;
         }

@@ -51,6 +51,7 @@ impl<'p> Machine<'p> {
     #[must_use]
     pub fn at(program: &'p Program, moment: Moment) -> Machine<'p> {
         Machine {
+            returned: 0,
             program,
             state: moment.state,
             ended: moment.ended,
