@@ -80,6 +80,11 @@ pub fn base64(bytes: &[u8]) -> String {
 /// Reads base64 as Go does: line breaks are skipped, and the number is the byte at which the text went wrong. (The library
 /// that writes it is stricter, and counts otherwise; the number is part of what the gateway answers.)
 pub fn from_base64(text: &str) -> Result<Vec<u8>, usize> {
+    STANDARD.decode(text).or_else(|_| from_loose_base64(text))
+}
+
+/// The slow path, for what the library refuses.
+fn from_loose_base64(text: &str) -> Result<Vec<u8>, usize> {
     let text: Vec<(usize, u8)> = text
         .bytes()
         .enumerate()
