@@ -14,18 +14,35 @@ after(async () => {
   await site?.stop();
 });
 
-// Opens a page; fails if it threw.
-async function open(path, body, init) {
+// One window goes from page to page, as a learner's does. Each new one costs seconds, and its service worker fetches the whole site.
+let shared;
+async function open(path, body) {
+  shared ??= await browser.newPage();
+  await load(shared, path, body);
+}
+
+// A first visit: in a window that has cached nothing.
+async function openFresh(path, body, init) {
   const page = await browser.newPage();
-  const thrown = [];
-  page.on('pageerror', (error) => thrown.push(error.message));
   try {
     if (init) await page.addInitScript(init);
+    await load(page, path, body);
+  } finally {
+    await page.close();
+  }
+}
+
+// Opens a page; fails if it threw.
+async function load(page, path, body) {
+  const thrown = [];
+  const note = (error) => thrown.push(error.message);
+  page.on('pageerror', note);
+  try {
     await page.goto(site.url + path);
     await body(page);
     assert.deepEqual(thrown, [], path);
   } finally {
-    await page.close();
+    page.off('pageerror', note);
   }
 }
 
@@ -72,19 +89,19 @@ test('a service under more load answers more slowly', () =>
   }));
 
 test('a browser that forbids sites to keep data has a living page', () =>
-  open('lessons/elections/', moves, () => {
+  openFresh('lessons/elections/', moves, () => {
     Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('The operation is insecure.', 'SecurityError'); } });
   }));
 
 test('programs without a type run; one that is not there is told', async () => {
   site.habit = (path) => path.endsWith('.wasm') && { type: null };
-  await open('lessons/timers/', moves);
+  await openFresh('lessons/timers/', moves);
   site.habit = (path) => /timers-.*\.wasm$/.test(path) && { status: 404 };
-  await open('lessons/timers/', (page) => page.locator('.notice', { hasText: 'The interactive part did not load' }).waitFor());
+  await openFresh('lessons/timers/', (page) => page.locator('.notice', { hasText: 'The interactive part did not load' }).waitFor());
   site.habit = () => undefined;
 });
 
 test('where the policy of the site is not understood, the page says that the browser is too old', () =>
-  open('lessons/elections/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
+  openFresh('lessons/elections/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
     WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); };
   }));
