@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 mod pages;
+mod profiles;
 mod styles;
 mod worlds;
 
