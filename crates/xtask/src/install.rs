@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The lock around apt-get: suites run side by side, and it refuses to.
 static APT: Mutex<()> = Mutex::new(());
@@ -118,8 +119,7 @@ pub fn etcd() -> Result<Option<PathBuf>> {
         let _alone = APT.lock().expect("nobody panics who installs");
         println!("unpacking etcd-server, etcd-client");
         if let Some(prefix) = privilege() {
-            // The lists of a fresh image are empty; an update that fails may still leave usable ones.
-            let _ = run(&mut privileged(prefix, &["update", "-q"]));
+            update_lists(prefix);
         }
         fs::create_dir_all(&folder)?;
         let mut download = Command::new("apt-get");
@@ -207,8 +207,7 @@ pub fn apt(packages: &[&str]) -> Result<()> {
     };
     let _alone = APT.lock().expect("nobody panics who installs");
     println!("installing {}", packages.join(", "));
-    // The lists of a fresh image are empty; an update that fails may still leave usable ones.
-    let _ = run(&mut privileged(prefix, &["update", "-q"]));
+    update_lists(prefix);
     let install = [
         &["install", "-y", "-q", "--no-install-recommends"],
         packages,
@@ -218,6 +217,15 @@ pub fn apt(packages: &[&str]) -> Result<()> {
         bail!("{error}; please run: sudo {by_hand}");
     }
     Ok(())
+}
+
+/// `apt-get update`, until it has succeeded once: the lists of a fresh image are empty. One that fails may still leave usable ones.
+fn update_lists(prefix: &[&str]) {
+    static UPDATED: AtomicBool = AtomicBool::new(false);
+    if !UPDATED.load(Ordering::Relaxed) {
+        let updated = run(&mut privileged(prefix, &["update", "-q"]));
+        UPDATED.store(updated.is_ok(), Ordering::Relaxed);
+    }
 }
 
 /// How apt-get may be called: directly as root, through sudo if it asks for no password, else not at all.

@@ -6,6 +6,7 @@ use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 /// The target that the site is compiled for.
@@ -31,6 +32,27 @@ pub fn cargo() -> Command {
     if is_ci() {
         // What makes the next build quicker makes the first a quarter slower, and there is no next one.
         cargo.env("CARGO_INCREMENTAL", "0");
+    }
+    cargo
+}
+
+static LINTS: AtomicBool = AtomicBool::new(false);
+
+/// From now on clippy compiles our own crates in [`dev_cargo`]. That takes a tenth longer, and saves a second pass over all code.
+pub fn lint_while_compiling() {
+    LINTS.store(true, Ordering::Relaxed);
+}
+
+/// Whether [`lint_while_compiling`] has been called.
+pub fn lints_while_compiling() -> bool {
+    LINTS.load(Ordering::Relaxed)
+}
+
+/// Cargo for the dev builds that test suites share. What is published is never compiled by it.
+pub fn dev_cargo() -> Command {
+    let mut cargo = cargo();
+    if lints_while_compiling() {
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     }
     cargo
 }

@@ -7,28 +7,18 @@ use crate::process::{self, executable, output, root};
 use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 pub const ALL: [&str; 3] = ["bind", "cut", "wasm-test"];
 
-static TOGETHER: AtomicBool = AtomicBool::new(false);
-
-/// From now on one build serves to run, test and lint them all. Each other choice of packages has other features, and would compile
-/// the libraries again.
-pub fn build_together() {
-    TOGETHER.store(true, Ordering::Relaxed);
-}
-
-/// A command of cargo for all of them, with clippy as the compiler of our own code.
+/// A command of cargo for all of them: one build serves to run, test and lint them. Each other choice of packages has other features,
+/// and would compile the libraries again.
 pub fn together(verb: &str) -> Command {
-    let mut command = cargo(verb, &ALL);
-    command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
-    command
+    cargo(verb, &ALL)
 }
 
 /// The path of a tool, which is built if it is not up to date.
 pub fn program(name: &str) -> Result<PathBuf> {
-    let mut build = match TOGETHER.load(Ordering::Relaxed) {
+    let mut build = match process::lints_while_compiling() {
         true => together("build"),
         false => cargo("build", &[name]),
     };
@@ -38,7 +28,7 @@ pub fn program(name: &str) -> Result<PathBuf> {
 }
 
 fn cargo(verb: &str, packages: &[&str]) -> Command {
-    let mut command = process::cargo();
+    let mut command = process::dev_cargo();
     command.args([verb, "--quiet", "--target-dir"]);
     command.arg(root().join("target/wasm-tools"));
     command.args(packages.iter().flat_map(|name| ["-p", name]));

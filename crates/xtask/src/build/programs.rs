@@ -1,6 +1,6 @@
 //! The WebAssembly programs of the site: compiled by cargo, bound to JavaScript by wasm-bindgen.
 
-use crate::process::{self, WASM, cargo};
+use crate::process::{self, WASM, cargo, dev_cargo};
 use crate::tools;
 use anyhow::{Context, Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
@@ -197,7 +197,7 @@ fn compile(programs: &[Program], profile: Profile) -> Result<String> {
 
 /// The command that compiles all programs in one call of cargo: what they share is compiled once, with what each of them needs.
 fn quick_compilation() -> Command {
-    let mut command = cargo();
+    let mut command = dev_cargo();
     command
         .args(["build", "--target", WASM])
         .args(packages(Profile::Dev));
@@ -225,7 +225,7 @@ fn build_quickly() -> Result<Vec<(&'static Program, Bound)>> {
 /// The program of the lessons of one world, with the edits of its stage. What it shares with the others is compiled already, since the
 /// features are the same.
 pub fn build_stage(world: &str) -> Result<Bound> {
-    let mut command = cargo();
+    let mut command = dev_cargo();
     command.args(["rustc", "--package", "web", "--bin", "stage"]);
     command.args(["--target", WASM, "--no-default-features"]);
     command.args(["--features", "csr,worker/script"]);

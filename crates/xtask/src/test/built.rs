@@ -4,7 +4,7 @@
 //! compile half of the workspace once more: that is done only where those tests are not wanted.
 
 use super::Options;
-use crate::process::{cargo, executable, output};
+use crate::process::{dev_cargo, executable, output};
 use anyhow::{Context, Result, anyhow};
 use std::path::PathBuf;
 use std::sync::LazyLock;
@@ -31,7 +31,7 @@ pub fn with_tests() -> Result<&'static str> {
 
 fn build(args: &[&str]) -> Result<String> {
     let format = ["--quiet", "--message-format", "json-render-diagnostics"];
-    output(cargo().args(args).args(format))
+    output(dev_cargo().args(args).args(format))
 }
 
 fn find(messages: &str, name: &str) -> Result<PathBuf> {

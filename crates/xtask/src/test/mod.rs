@@ -1,8 +1,8 @@
 //! `cargo xtask test`: everything that checks the project.
 //!
-//! The release build begins at once, since it takes longest; beside it cheap suites come first, so that a slip is told early. A
-//! failure does not keep the later ones from running. At the end stands one table, and below it one line that a machine can read. A suite that cannot run here is 'not run' and says
-//! why; it is never counted as passed.
+//! The release build begins at once, since it takes longest; beside it come the lints, so that a slip is told early. A failure does
+//! not keep the later suites from running. At the end stands one table, and below it one line that a machine can read. A suite that
+//! cannot run here is 'not run' and says why; it is never counted as passed.
 
 mod built;
 mod deny;
@@ -13,11 +13,12 @@ mod site;
 mod sizes;
 mod words;
 
-use crate::process::{is_ci, side_by_side};
-use crate::{install, tools};
+use crate::install;
+use crate::process::{is_ci, lint_while_compiling, side_by_side};
 use anyhow::{Result, ensure};
 use outcome::Outcome;
 use std::process::ExitCode;
+use std::thread;
 use std::time::{Duration, Instant};
 
 pub const HELP: &str = "\
@@ -46,6 +47,8 @@ struct Options {
     build: bool,
     /// Whether the tests of all crates are built anyway, and with them our programs.
     native: bool,
+    /// Whether the programs of the quick site are built anyway.
+    quick: bool,
 }
 
 const SUITES: &[Suite] = &[
@@ -155,6 +158,9 @@ const SUITES: &[Suite] = &[
 /// a browser that not every system packages.
 const MAY_BE_MISSING: [&str; 3] = ["traces", "deny", "webkit"];
 
+/// Suites that lint, or whose builds are linted. Each compiles the same way alone, and so finds what a whole run has built.
+const SHARE_BUILDS: [&str; 6] = ["clippy", "clippy-wasm", "native", "wasm", "quick", "xtask"];
+
 /// Suites that run side by side, from the first to the last: one alone would leave a processor idle now and then. All that does not
 /// need the release build runs beside it, and short ones come last, so that none is left to run alone.
 const SIDE_BY_SIDE: [(&str, &str); 2] = [("site", "traces"), ("lighthouse", "sizes")];
@@ -167,6 +173,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut options = Options {
         build: true,
         native: false,
+        quick: false,
     };
     let mut names = Vec::new();
     let mut parser = lexopt::Parser::from_args(args);
@@ -193,16 +200,20 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     }
     let is_chosen = |name| names.is_empty() || names.iter().any(|it| it == name);
     options.native = is_chosen("native");
-    if ["clippy", "wasm", "xtask"].into_iter().any(is_chosen) {
+    options.quick = options.build && is_chosen("quick");
+    if SHARE_BUILDS.into_iter().any(is_chosen) {
         install::rust(&["clippy"])?;
-        tools::build_together();
+        lint_while_compiling();
     }
     let start = Instant::now();
     let mut results = Vec::new();
     let chosen: Vec<_> = SUITES.iter().filter(|it| is_chosen(it.name)).collect();
     for neighbours in chosen.chunk_by(|a, b| team(a).is_some() && team(a) == team(b)) {
-        results.extend(side_by_side(neighbours.to_vec(), |suite| {
-            Ok(timed(suite, options))
+        results.extend(thread::scope(|scope| {
+            if names.is_empty() && neighbours[0].name == "site" {
+                scope.spawn(site::install_ahead);
+            }
+            side_by_side(neighbours.to_vec(), |suite| Ok(timed(suite, options)))
         })?);
     }
     results.sort_by_key(|(suite, ..)| place(suite.name));

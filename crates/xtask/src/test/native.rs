@@ -2,7 +2,7 @@
 
 use super::outcome::{self, Outcome};
 use super::{Options, built};
-use crate::process::{cargo, messages, root, side_by_side, tee};
+use crate::process::{dev_cargo, messages, root, side_by_side, tee};
 use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,7 +11,7 @@ use std::time::Instant;
 pub fn native(_: Options) -> Result<Outcome> {
     let mut programs = test_programs(built::with_tests()?);
     ensure!(!programs.is_empty(), "cargo named no test programs");
-    let mut examples = cargo();
+    let mut examples = dev_cargo();
     examples.args(["test", "--quiet", "--doc", "--no-fail-fast"]);
     programs.push(("examples in the documentation".to_string(), examples));
     let parts = side_by_side(programs, |(name, mut program)| {

@@ -1,48 +1,56 @@
 //! Suites that are cargo's own: format, lints, tests of the build and in a browser, documentation.
 
-use super::Options;
 use super::outcome::{self, Outcome};
+use super::{Options, built};
 use crate::build::{Profile, programs};
-use crate::process::{WASM, cargo, messages, output, tee};
+use crate::process::{WASM, cargo, dev_cargo, messages, tee};
 use crate::workspace::packages;
 use crate::{install, tools};
 use anyhow::Result;
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 pub fn format(_: Options) -> Result<Outcome> {
     install::rust(&["rustfmt"])?;
     check(cargo().args(["fmt", "--all", "--check"]))
 }
 
-/// The default members, then each of the others alone: together they would have other features, and share nothing with `docs`.
-pub fn clippy(_: Options) -> Result<Outcome> {
-    install::rust(&["clippy"])?;
-    let mut outcome = lint(["--all-targets"])?;
+/// The default members, then each of the others alone: together they would have other features, and share nothing with other suites.
+pub fn clippy(options: Options) -> Result<Outcome> {
+    let mut outcome = if options.native {
+        built::with_tests()?;
+        lint_build(dev_cargo().args(["build", "--quiet", "--all-targets"]))?
+    } else {
+        lint(["--all-targets"])?
+    };
     for package in packages()?.iter().filter(|package| !package.is_default) {
         if !tools::ALL.contains(&package.name.as_str()) {
             outcome = outcome.and(lint(["--all-targets", "-p", &package.name])?);
         }
     }
-    Ok(outcome.and(lint_tools()?))
+    Ok(outcome.and(lint_build(tools::together("build").arg("--all-targets"))?))
 }
 
-/// Clippy has compiled them, and cargo repeats what it said then.
-fn lint_tools() -> Result<Outcome> {
-    let built =
-        output(tools::together("build").args(["--all-targets", "--message-format", "json"]))?;
+/// A build by clippy, which must give no warning. Of what is compiled already, cargo repeats the warnings.
+fn lint_build(build: &mut Command) -> Result<Outcome> {
+    build.args(["--message-format", "json"]);
+    let ended = build.stderr(Stdio::inherit()).output()?;
+    let built = String::from_utf8_lossy(&ended.stdout);
     let warnings =
         messages(&built).filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_string()));
     let warnings: String = warnings.collect();
     print!("{warnings}");
-    Ok(Outcome::of(warnings.is_empty()))
+    Ok(Outcome::of(ended.status.success() && warnings.is_empty()))
 }
 
 /// The programs of the site with all that they are made of, with the features that the site compiles them with.
-pub fn clippy_wasm(_: Options) -> Result<Outcome> {
-    install::rust(&["clippy"])?;
+pub fn clippy_wasm(options: Options) -> Result<Outcome> {
     let packages = programs::packages(Profile::Dev);
     let targets = ["--target", WASM, "--lib", "--bins"];
-    lint(packages.iter().map(String::as_str).chain(targets))
+    let args = packages.iter().map(String::as_str).chain(targets);
+    match options.quick {
+        true => lint_build(dev_cargo().args(["build", "--quiet"]).args(args)),
+        false => lint(args),
+    }
 }
 
 fn lint<'a>(args: impl IntoIterator<Item = &'a str>) -> Result<Outcome> {
@@ -69,7 +77,7 @@ pub fn wasm(_: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
-    let mut test = cargo();
+    let mut test = dev_cargo();
     test.args(["test", "--target", WASM, "--test", "browser"]);
     test.arg("--no-fail-fast");
     let packages = packages()?;
