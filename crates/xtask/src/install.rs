@@ -1,6 +1,6 @@
 //! System dependencies: looked for, installed where we may, else said exactly.
 
-use crate::process::{self, WASM, run, which};
+use crate::process::{self, WASM, run};
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,11 +11,34 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// The lock around apt-get: suites run side by side, and it refuses to.
 static APT: Mutex<()> = Mutex::new(());
 
+/// Where a program is. It waits for an installation that is under way: a half-installed program would not start.
+fn which(name: &str) -> Option<PathBuf> {
+    let _alone = APT.lock().expect("nobody panics who installs");
+    process::which(name)
+}
+
+/// Installs what later suites need while the compiler runs, so that no processor waits for a download. A failure is told by the
+/// suite, which tries again.
+pub fn ahead() {
+    for install in [
+        browser,
+        node,
+        npm_ci,
+        redis,
+        firefox,
+        webkit,
+        npm_lighthouse,
+    ] {
+        let _ = install();
+    }
+    headless_shell();
+}
+
 /// The compiler's parts: the WebAssembly target, and what `test` formats and lints with.
 ///
 /// rust-toolchain.toml names them, but rustup may be told not to install by itself.
 pub fn rust(components: &[&str]) -> Result<()> {
-    if which("rustup").is_none() {
+    if process::which("rustup").is_none() {
         // Without rustup (a distribution's compiler) we can only try, and let cargo say what is missing.
         return Ok(());
     }

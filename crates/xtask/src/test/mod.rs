@@ -211,7 +211,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     for neighbours in chosen.chunk_by(|a, b| team(a).is_some() && team(a) == team(b)) {
         results.extend(thread::scope(|scope| {
             if names.is_empty() && neighbours[0].name == "site" {
-                scope.spawn(site::install_ahead);
+                scope.spawn(install::ahead);
             }
             side_by_side(neighbours.to_vec(), |suite| Ok(timed(suite, options)))
         })?);

@@ -98,14 +98,6 @@ pub fn quick(options: Options) -> Result<Outcome> {
     Ok(outcome.and(on_site(ON_QUICK)?))
 }
 
-/// Installs what the last suites need while the compiler runs, so that no processor waits for a download. A failure is told by the
-/// suite, which tries again.
-pub fn install_ahead() {
-    for install in [install::firefox, install::webkit, install::npm_lighthouse] {
-        let _ = install();
-    }
-}
-
 /// A few of them in the second browser, which not every machine has.
 pub fn firefox(_: Options) -> Result<Outcome> {
     if let Err(error) = install::firefox() {
