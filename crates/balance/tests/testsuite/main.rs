@@ -1,0 +1,3 @@
+//! The integration tests of `balance`, in one binary so that they are linked once.
+
+mod browser;

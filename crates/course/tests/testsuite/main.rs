@@ -1,0 +1,4 @@
+//! The integration tests of `course`, in one binary so that they are linked once.
+
+mod grade;
+mod site;

@@ -1,0 +1,8 @@
+//! The integration tests of `goroutines`, in one binary so that they are linked once.
+
+mod fuzz;
+mod language;
+mod limits;
+mod programs;
+mod tutorials;
+mod verify;

@@ -1,0 +1,10 @@
+//! The integration tests of `lesson`, in one binary so that they are linked once.
+
+mod book;
+mod check;
+mod counter;
+mod format;
+mod link;
+mod metrics;
+mod notebook;
+mod player;

@@ -1,0 +1,5 @@
+//! The integration tests of `load`, in one binary so that they are linked once.
+
+mod properties;
+mod queues;
+mod service;

@@ -1,0 +1,3 @@
+//! The integration tests of `redis`, in one binary so that they are linked once.
+
+mod engine;

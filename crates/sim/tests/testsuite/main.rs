@@ -1,0 +1,5 @@
+//! The integration tests of `sim`, in one binary so that they are linked once.
+
+mod browser;
+mod rules;
+mod simulation;

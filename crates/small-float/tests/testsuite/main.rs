@@ -1,0 +1,3 @@
+//! The integration tests of `small-float`, in one binary so that they are linked once.
+
+mod against_std;

@@ -1,0 +1,7 @@
+//! The integration tests of `sql`, in one binary so that they are linked once.
+
+mod csv;
+mod engine;
+mod functions;
+mod language;
+mod random;

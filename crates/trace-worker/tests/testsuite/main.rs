@@ -1,0 +1,4 @@
+//! The integration tests of `trace-worker`, in one binary so that they are linked once.
+
+mod exports;
+mod viewer;
