@@ -3,8 +3,8 @@
 //! A [`Database`] is one SQL server and a few storage nodes. Tables and indexes are sorted by key and cut into
 //! [`Region`]s, each on one node. A query goes through these steps:
 //!
-//! 1. [`parse`] and [`bind`] turn its text into a [`logical`] plan.
-//! 2. The optimiser moves filters and limits towards the tables, picks indexes and join sides by [`cost`], and divides
+//! 1. [`parse`] and `bind` turn its text into a `logical` plan.
+//! 2. The optimiser moves filters and limits towards the tables, picks indexes and join sides by `cost`, and divides
 //!    the plan: what a storage node can compute on one region runs there, and the rest runs in the SQL server.
 //! 3. The executor sends one task to each region that the key ranges touch ([`region_tasks`]), and combines the
 //!    partial results, a batch of columns at a time.
@@ -12,28 +12,41 @@
 //!
 //! The [`Report`] has the answer, the plan at each stage, and the counts, above all the rows sent over the network.
 
+#[doc(hidden)]
 pub mod batch;
+#[doc(hidden)]
 pub mod bind;
+#[doc(hidden)]
 pub mod cast;
 mod coerce;
+#[doc(hidden)]
 pub mod column;
+#[doc(hidden)]
 pub mod cost;
 pub mod csv;
 mod database;
+#[doc(hidden)]
 pub mod date;
+#[doc(hidden)]
 pub mod decimal;
 mod declared;
 mod definition;
 pub mod difference;
+#[doc(hidden)]
 pub mod error;
+#[doc(hidden)]
 pub mod eval;
 mod execute;
 mod explain;
+#[doc(hidden)]
 pub mod expr;
 mod fold;
+#[doc(hidden)]
 pub mod functions;
 mod generate;
+#[doc(hidden)]
 pub mod like;
+#[doc(hidden)]
 pub mod logical;
 mod optimize;
 mod order;
@@ -42,17 +55,23 @@ mod physical;
 mod query;
 mod report;
 mod request;
+#[doc(hidden)]
 pub mod schema;
 mod settings;
 mod simulate;
+#[doc(hidden)]
 pub mod statement;
 mod storage;
+#[doc(hidden)]
 pub mod syntax;
 mod tasks;
+#[doc(hidden)]
 pub mod value;
 
+#[doc(inline)]
 pub use column::Column;
 pub use database::{Change, Database, Node, Region, Running, TableInfo};
+#[doc(inline)]
 pub use error::Error;
 pub use generate::Generator;
 pub use report::{
@@ -62,4 +81,5 @@ pub use report::{
 pub use settings::Limits;
 pub use storage::cluster::{Health, node_name};
 pub use tasks::{RANGES_PER_TASK, RegionTask, region_tasks};
+#[doc(inline)]
 pub use value::{Type, Value};
