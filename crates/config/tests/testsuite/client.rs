@@ -296,9 +296,7 @@ fn reconnects_back_off_with_jitter() {
 
 #[test]
 fn after_any_faults_every_instance_runs_what_the_store_holds_and_no_request_was_torn() {
-    let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
-    let first: u64 = number("FIRST_SEED", 0);
-    for seed in first..first + number("SEEDS", 40) {
+    for seed in test_kit::seeds(40) {
         let (mut rig, mut rng) = (
             Rig::new(seed, Options::default()),
             fastrand::Rng::with_seed(seed),

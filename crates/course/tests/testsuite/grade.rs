@@ -164,10 +164,12 @@ fn the_grader_agrees_with_the_page_on_commands_programs_and_exercises() {
     }
 }
 
+/// Each seed takes the next lesson, so a run with as many seeds as lessons covers them all.
 #[test]
-#[ignore = "slow: it judges every sample answer of every lesson twice"]
 fn the_grader_agrees_with_the_page_on_every_sample_answer() {
-    for [lesson, _] in BOOK.lessons.iter().chain(&BOOK.retired) {
+    let lessons: Vec<_> = BOOK.lessons.iter().chain(&BOOK.retired).collect();
+    for seed in test_kit::seeds(2).take(lessons.len()) {
+        let [lesson, _] = lessons[(seed % lessons.len() as u64) as usize];
         let rejects = usize::MAX;
         worlds::visit(&lesson.world, Compare { lesson, rejects }).unwrap();
     }

@@ -42,9 +42,7 @@ impl Run {
 }
 
 fn for_seeds(test: impl Fn(u64, &mut Rng, Settings)) {
-    let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
-    let first: u64 = number("FIRST_SEED", 0);
-    for seed in first..first + number("SEEDS", 20) {
+    for seed in test_kit::seeds(20) {
         let mut rng = Rng::with_seed(seed);
         let settings = Settings {
             instances: rng.u64(2..=6),

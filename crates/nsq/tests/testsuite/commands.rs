@@ -145,9 +145,7 @@ fn the_messages_in_flight_match_a_plain_list() {
 
 #[test]
 fn any_mixture_of_commands_keeps_the_books_balanced() {
-    let read =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("a number"));
-    for seed in (read("FIRST_SEED", 0)..).take(read("SEEDS", 100) as usize) {
+    for seed in test_kit::seeds(100) {
         let mut random = fastrand::Rng::with_seed(seed);
         let mut nsqd = Nsqd::new(Options {
             mem_queue_size: seed % 3,

@@ -109,9 +109,7 @@ fn skipping_idle_time_equals_waiting_in_small_steps() {
 }
 
 fn seeds() -> std::ops::Range<u64> {
-    let read =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("a number"));
-    read("FIRST_SEED", 0)..read("FIRST_SEED", 0) + read("SEEDS", 200)
+    test_kit::seeds(200)
 }
 
 fn options(mem_queue_size: u64, sync_every: u64) -> Options {

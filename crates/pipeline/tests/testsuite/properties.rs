@@ -18,10 +18,7 @@ const UNSAFE: [(Channel, Save); 3] = [
 ];
 
 fn seeds() -> impl Iterator<Item = (u64, Rng)> {
-    let var =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("a number"));
-    let first: u64 = var("FIRST_SEED", 0);
-    (first..first + var("SEEDS", 300)).map(|seed| (seed, Rng::with_seed(seed)))
+    test_kit::seeds(300).map(|seed| (seed, Rng::with_seed(seed)))
 }
 
 fn settings((channel, save): (Channel, Save)) -> Settings {

@@ -296,10 +296,8 @@ fn a_copied_db_file_restores_only_without_the_hash_check() {
 /// An operator who mixes up directories, names and flags. `SEEDS` sets the number of runs.
 #[test]
 fn no_sequence_of_operations_panics() {
-    let seeds = std::env::var("SEEDS").ok().and_then(|it| it.parse().ok());
     let start = saved();
-    let first: u64 = std::env::var("FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
-    for seed in first..first + seeds.unwrap_or(250) {
+    for seed in test_kit::seeds(250) {
         let run = std::panic::catch_unwind(|| operate(start.clone(), seed));
         assert!(run.is_ok(), "seed {seed}");
     }

@@ -278,11 +278,7 @@ fn lines(settings: &Settings, steps: &[Step]) -> String {
 
 #[test]
 fn client_responses_stay_valid_under_any_faults() {
-    let seeds = std::env::var("SEEDS")
-        .ok()
-        .and_then(|text| text.parse().ok());
-    let first: u64 = std::env::var("FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
-    for seed in first..first + seeds.unwrap_or(500) {
+    for seed in test_kit::seeds(500) {
         let settings = settings(seed);
         let steps = steps(seed, settings.members.len());
         if let Err(why) = run(&settings, &steps) {

@@ -4,9 +4,7 @@ use fastrand::Rng;
 use services::*;
 
 fn seeds() -> std::ops::Range<u64> {
-    let read = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
-    let first = read("FIRST_SEED", 0);
-    first..first + read("SEEDS", 60)
+    test_kit::seeds(60)
 }
 
 fn load(requests: u32) -> Load {

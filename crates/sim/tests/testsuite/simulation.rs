@@ -83,10 +83,9 @@ fn number(name: &str, default: u64) -> u64 {
 
 #[test]
 fn no_seed_violates_an_invariant() {
-    let (from, count) = (
-        number("SIM_FROM", number("FIRST_SEED", 0)),
-        number("SIM_SEEDS", number("SEEDS", 2_000)),
-    );
+    let seeds = test_kit::seeds(2_000);
+    let from = number("SIM_FROM", seeds.start);
+    let count = number("SIM_SEEDS", seeds.end - seeds.start);
     let seen = simulate(from..from + count);
     println!("{count} seeds from {from}: {seen:?}");
     for (what, number, least) in [

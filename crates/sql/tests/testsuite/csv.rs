@@ -446,9 +446,7 @@ fn random_text_is_read_or_refused() {
         ":",
         "99999999999999999999",
     ];
-    let number = |name, default| std::env::var(name).map_or(default, |text| text.parse().unwrap());
-    let first: u64 = number("FIRST_SEED", 0);
-    for seed in first..first + number("SEEDS", 500) {
+    for seed in test_kit::seeds(500) {
         let mut rng = fastrand::Rng::with_seed(seed);
         let text: String = (0..rng.u32(0..40))
             .map(|_| PIECES[rng.usize(..PIECES.len())])

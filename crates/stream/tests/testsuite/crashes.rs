@@ -178,10 +178,7 @@ fn a_worker_crash_loses_or_repeats_an_order_depending_on_when_it_acks() {
 }
 
 fn seeds() -> Range<u64> {
-    let read =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("a number"));
-    let first = read("FIRST_SEED", 0);
-    first..first + read("SEEDS", 30)
+    test_kit::seeds(30)
 }
 
 fn worker(simulation: &Simulation) -> &Worker {

@@ -3,10 +3,7 @@
 use traces::{Analysis, Kind, Span, Trace, Warning, layout};
 
 fn seeds() -> std::ops::Range<u64> {
-    let number =
-        |name, default| std::env::var(name).map_or(default, |text| text.parse().expect("a number"));
-    let first = number("FIRST_SEED", 0);
-    first..first + number("SEEDS", 1000)
+    test_kit::seeds(1000)
 }
 
 /// Spans with repeated IDs, missing and cyclic parents, several hosts, and times that need not nest.

@@ -71,11 +71,11 @@ fn replay<'p>(mut machine: Machine<'p>, schedule: &[Choice]) -> Machine<'p> {
 
 /// Tries a program for each seed on a stack as small as a page's, and returns the percentage that compiled.
 fn fuzz(source: fn(&mut Generator) -> String) -> u64 {
-    let seeds = std::env::var("SEEDS").map_or(100, |it| it.parse().expect("a number"));
-    let first: u64 = std::env::var("FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
+    let seeds = test_kit::seeds(100);
+    let count = seeds.end - seeds.start;
     let all = move || {
         let mut compiled = 0;
-        for seed in first..first + seeds {
+        for seed in seeds {
             let text = source(&mut Generator::new(seed));
             let tried = catch_unwind(AssertUnwindSafe(|| {
                 Program::read_cell(&text).map(|it| exercise(&it))
@@ -85,7 +85,7 @@ fn fuzz(source: fn(&mut Generator) -> String) -> u64 {
                 Err(mistake) => assert!(!mistake.message.is_empty(), "seed {seed}"),
             }
         }
-        compiled * 100 / seeds
+        compiled * 100 / count
     };
     let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(all);
     thread.expect("a thread").join().expect("no panic")

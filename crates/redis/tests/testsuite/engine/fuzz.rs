@@ -40,10 +40,7 @@ impl Random {
 }
 
 fn seeds() -> std::ops::Range<u64> {
-    let first: u64 = std::env::var("FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
-    first
-        ..first
-            + std::env::var("SEEDS").map_or(20, |seeds| seeds.parse().expect("SEEDS is a number"))
+    test_kit::seeds(20)
 }
 
 fn dump(lines: &[String]) {

@@ -171,8 +171,6 @@ fn session(seed: u64, mut cluster: Cluster) {
 
 #[test]
 fn no_session_panics_hangs_or_leaks() {
-    let seeds = std::env::var("SEEDS").map_or(60, |it| it.parse().expect("SEEDS is a number"));
     let cluster = cluster();
-    let first: u64 = std::env::var("FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
-    (first..first + seeds).for_each(|seed| session(seed, cluster.clone()));
+    test_kit::seeds(60).for_each(|seed| session(seed, cluster.clone()));
 }

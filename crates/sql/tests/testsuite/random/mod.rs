@@ -26,6 +26,7 @@ use model::Answers;
 use schema::Schema;
 use sql::Database;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use test_kit::seeds;
 
 const QUERIES_PER_SEED: usize = 25;
 const REWRITABLE_PER_SEED: usize = 12;
@@ -74,12 +75,6 @@ fn the_statements_reach_every_kind_of_plan() {
             );
         }
     }
-}
-
-fn seeds(default: u64) -> std::ops::Range<u64> {
-    let number = |name, default| std::env::var(name).map_or(default, |text| text.parse().unwrap());
-    let first = number("FIRST_SEED", 0);
-    first..first + number("SEEDS", default)
 }
 
 /// What one seed generates.
