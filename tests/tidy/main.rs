@@ -10,6 +10,7 @@ mod imports;
 mod pages;
 mod profiles;
 mod styles;
+mod targets;
 mod worlds;
 
 use lesson::prose::plain_all;
@@ -93,11 +94,10 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are not engines.
-const NON_ENGINES: [&str; 17] = [
+const NON_ENGINES: [&str; 16] = [
     "course",
     "lockstep",
     "preview",
-    "etcd",
     "trace-worker",
     "lesson",
     "labs",
@@ -123,6 +123,9 @@ const ENGINES_MAY_NEED: &[(&str, &str)] = &[
     ("config", "serde_json"),
     ("discovery", "fastrand"),
     ("discovery", "mvcc"),
+    ("etcd", "base64"),
+    ("etcd", "mvcc"),
+    ("etcd", "serde_json"),
     ("pipeline", "fastrand"),
     ("services", "fastrand"),
     ("balance", "statrs"),
@@ -173,14 +176,10 @@ fn dependencies_point_one_way() {
             "lockstep" => BTreeSet::from(["course", "labs", "lesson", "preview"]),
             "charts" => BTreeSet::from(["lesson"]),
             // The benchmarks; nothing depends on them.
-            "bench" => engines
-                .iter()
-                .copied()
-                .chain(["etcd", "lesson", "labs"])
-                .collect(),
+            "bench" => engines.iter().copied().chain(["lesson", "labs"]).collect(),
             // The front ends of an engine: its APIs and command line.
-            "etcd" => BTreeSet::from(["mvcc", "wal"]),
-            "labs" => engines.iter().copied().chain(["etcd", "lesson"]).collect(),
+            "etcd" => BTreeSet::from(["mvcc"]),
+            "labs" => engines.iter().copied().chain(["lesson"]).collect(),
             "worker" => BTreeSet::from(["balance", "lesson", "labs"]),
             "trace-worker" => BTreeSet::from(["lesson", "trace-formats", "traces"]),
             "trace-formats" => BTreeSet::from(["traces"]),

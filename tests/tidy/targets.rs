@@ -1,0 +1,157 @@
+//! Every test is built and run, and a package links one integration binary.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::Value;
+
+use super::{read, read_if_there, root, shown};
+
+struct Target {
+    package: String,
+    kind: String,
+    name: String,
+    is_tested: bool,
+    has_doc_tests: bool,
+    /// The crate root and its modules.
+    sources: Vec<PathBuf>,
+}
+
+fn targets() -> Vec<Target> {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["metadata", "--no-deps", "--offline", "--format-version=1"]);
+    let output = cargo.current_dir(root()).output().expect("cargo runs");
+    let metadata: Value = serde_json::from_slice(&output.stdout).expect("cargo prints JSON");
+    let text = |value: &Value| value.as_str().expect("a string").to_string();
+    let mut targets = Vec::new();
+    for package in metadata["packages"].as_array().expect("a list") {
+        for target in package["targets"].as_array().expect("a list") {
+            let file = PathBuf::from(text(&target["src_path"]));
+            targets.push(Target {
+                package: text(&package["name"]),
+                kind: text(&target["kind"][0]),
+                name: text(&target["name"]),
+                is_tested: target["test"] == true,
+                has_doc_tests: target["doctest"] == true,
+                sources: sources(&file, file.parent().expect("a folder")),
+            });
+        }
+    }
+    assert!(targets.len() >= 70, "only {} targets", targets.len());
+    targets
+}
+
+/// A file and the modules that it declares, whose files are in `folder`.
+fn sources(file: &Path, folder: &Path) -> Vec<PathBuf> {
+    let mut found = vec![file.to_path_buf()];
+    for line in read(file).lines() {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        if let ["mod", name] | [_, "mod", name] = words[..]
+            && let Some(name) = name.strip_suffix(';')
+        {
+            let folder = folder.join(name);
+            let files = [folder.with_extension("rs"), folder.join("mod.rs")];
+            let files = files.iter().filter(|file| file.is_file());
+            found.extend(files.flat_map(|file| sources(file, &folder)));
+        }
+    }
+    found
+}
+
+fn has_test(source: &str) -> bool {
+    let is_test =
+        |line: &str| line == "#[test]" || line.starts_with("#[") && line.ends_with(", test)]");
+    source.lines().map(str::trim).any(is_test)
+}
+
+/// Whether a doc comment has a fenced block that rustdoc takes for Rust.
+fn has_example(source: &str) -> bool {
+    const RUST: [&str; 5] = ["", "rust", "no_run", "should_panic", "compile_fail"];
+    let docs = source
+        .lines()
+        .map(str::trim)
+        .filter_map(|line| line.strip_prefix("///").or(line.strip_prefix("//!")));
+    let mut open_fence = None;
+    for line in docs.map(str::trim).filter(|line| line.starts_with("```")) {
+        let info = line.trim_start_matches('`');
+        let fence = line.len() - info.len();
+        match open_fence {
+            None if info.split(',').any(|word| RUST.contains(&word)) => return true,
+            None => open_fence = Some(fence),
+            Some(open) if fence >= open && info.is_empty() => open_fence = None,
+            Some(_) => {}
+        }
+    }
+    false
+}
+
+#[test]
+fn tests_and_examples_are_told_from_other_text() {
+    assert!(has_test("    #[test]\n") && !has_test("// #[test]\n"));
+    assert!(has_example("//! ```text\n//! ```\n/// ```\n/// ```\n"));
+    assert!(!has_example("//! ````md\n//! ```\n//! ```\n//! ````\n"));
+}
+
+#[test]
+fn no_test_or_example_is_in_a_target_that_cargo_skips() {
+    let targets = targets();
+    let tested = targets.iter().filter(|target| target.is_tested);
+    let tested: Vec<&PathBuf> = tested.flat_map(|target| &target.sources).collect();
+    let mut skipped = Vec::new();
+    for target in &targets {
+        for file in &target.sources {
+            let source = read(file);
+            if has_test(&source) && !tested.contains(&file) {
+                skipped.push(format!("{}: remove `test = false`", shown(file)));
+            }
+            if target.kind.ends_with("lib") && !target.has_doc_tests && has_example(&source) {
+                skipped.push(format!("{}: remove `doctest = false`", shown(file)));
+            }
+        }
+    }
+    assert!(skipped.is_empty(), "{skipped:#?}");
+}
+
+#[test]
+fn a_package_has_at_most_one_integration_binary() {
+    let mut binaries = targets();
+    binaries.retain(|target| target.kind == "test" && target.is_tested);
+    let extra: Vec<String> = binaries
+        .windows(2)
+        .filter(|pair| pair[0].package == pair[1].package)
+        .map(|pair| format!("{}: {}", pair[1].package, pair[1].name))
+        .collect();
+    assert!(
+        extra.is_empty(),
+        "make these modules of tests/testsuite/main.rs: {extra:#?}"
+    );
+}
+
+/// An ignored test names its suite, which must pass cargo the package, the test's module and `--ignored`.
+#[test]
+fn a_suite_runs_every_ignored_test() {
+    for target in targets() {
+        for file in &target.sources {
+            let module = file.file_stem().unwrap_or_default().to_string_lossy();
+            let arguments = [&format!("-p {} ", target.package), &*module, "--ignored"];
+            let source = read(file);
+            for line in source
+                .lines()
+                .map(str::trim)
+                .filter(|line| line.starts_with("#[ignore"))
+            {
+                let suite = line
+                    .split_once("cargo xtask test ")
+                    .map_or("", |(_, suite)| suite.trim_end_matches(['"', ']']));
+                let runner =
+                    read_if_there(&root().join(format!("crates/xtask/src/test/{suite}.rs")));
+                let runs = |line: &str| arguments.iter().all(|argument| line.contains(argument));
+                assert!(
+                    runner.lines().any(runs),
+                    "{}: no suite runs `{line}`",
+                    shown(file)
+                );
+            }
+        }
+    }
+}
