@@ -22,18 +22,6 @@ fn decode(text: &str) -> Result<Link, LinkError> {
     Link::decode(text, &WORLDS)
 }
 
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, n: usize) -> usize {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) as usize % n
-    }
-}
-
 #[test]
 fn a_short_link_can_be_read() {
     let mut player = Player::<Counter>::new(7);
@@ -61,18 +49,18 @@ fn an_empty_run_is_a_link_too() {
 fn any_text_comes_back_as_it_was() {
     let characters: Vec<char> = "aZ09 .;+!~%#\n\t\"'<>&洗牌🂡-_=/:,*\\".chars().collect();
     for seed in 0..500 {
-        let mut dice = Dice(seed);
+        let mut rng = fastrand::Rng::with_seed(seed);
         let mut actions = Vec::new();
-        for _ in 0..dice.below(40) {
-            let command = (0..1 + dice.below(12))
-                .map(|_| characters[dice.below(characters.len())])
+        for _ in 0..rng.usize(..40) {
+            let command = (0..1 + rng.usize(..12))
+                .map(|_| characters[rng.usize(..characters.len())])
                 .collect();
             actions.push(Action {
                 command,
-                refused: dice.below(4) == 0,
+                refused: rng.usize(..4) == 0,
             });
         }
-        let position = dice.below(actions.len() + 1);
+        let position = rng.usize(..actions.len() + 1);
         let link = Link {
             world: "shuffle".to_owned(),
             seed: u64::MAX - seed,
@@ -107,9 +95,9 @@ fn what_was_done_several_times_over_is_written_once() {
 
 #[test]
 fn a_run_that_is_too_long_says_how_long() {
-    let mut dice = Dice(1);
+    let mut rng = fastrand::Rng::with_seed(1);
     let noise: Vec<String> = (0..3_000)
-        .map(|_| format!("add {}", dice.below(1_000_000_000)))
+        .map(|_| format!("add {}", rng.usize(..1_000_000_000)))
         .collect();
     let noise: Vec<&str> = noise.iter().map(String::as_str).collect();
     match link(&noise, 0).encode() {
@@ -304,11 +292,11 @@ fn survives(text: &str) {
 
 #[test]
 fn no_text_panics() {
-    let mut dice = Dice(2024);
+    let mut rng = fastrand::Rng::with_seed(2024);
     let letters: Vec<char> = "v1.counter7add+3;!*%.#0洗 \u{0}".chars().collect();
     for _ in 0..6_000 {
-        let text: String = (0..dice.below(40))
-            .map(|_| letters[dice.below(letters.len())])
+        let text: String = (0..rng.usize(..40))
+            .map(|_| letters[rng.usize(..letters.len())])
             .collect();
         survives(&text);
         survives(&format!("#v1.counter.1.{text}"));
@@ -326,18 +314,18 @@ fn no_damage_to_a_good_link_panics() {
             .unwrap(),
         link(&long, 100).encode().unwrap(),
     ];
-    let mut dice = Dice(7);
+    let mut rng = fastrand::Rng::with_seed(7);
     for _ in 0..6_000 {
-        let mut bytes = good[dice.below(2)].clone().into_bytes();
-        for _ in 0..1 + dice.below(3) {
+        let mut bytes = good[rng.usize(..2)].clone().into_bytes();
+        for _ in 0..1 + rng.usize(..3) {
             let Some(last) = bytes.len().checked_sub(1) else {
                 break;
             };
-            let at = dice.below(last + 1);
-            match dice.below(4) {
-                0 => bytes[at] = dice.below(128) as u8,
+            let at = rng.usize(..last + 1);
+            match rng.usize(..4) {
+                0 => bytes[at] = rng.usize(..128) as u8,
                 1 => drop(bytes.remove(at)),
-                2 => bytes.insert(at, bytes[dice.below(last + 1)]),
+                2 => bytes.insert(at, bytes[rng.usize(..last + 1)]),
                 _ => bytes.truncate(at.max(1)),
             }
         }
@@ -366,15 +354,17 @@ fn answer(text: &str) -> String {
 /// Arbitrary bytes, raw and percent-encoded: as the whole link, as each part, and between valid actions.
 #[test]
 fn no_bytes_panic() {
-    let mut dice = Dice(31);
+    let mut rng = fastrand::Rng::with_seed(31);
     for _ in 0..6_000 {
-        let bytes: Vec<u8> = (0..dice.below(60)).map(|_| dice.below(256) as u8).collect();
+        let bytes: Vec<u8> = (0..rng.usize(..60))
+            .map(|_| rng.usize(..256) as u8)
+            .collect();
         let raw = String::from_utf8_lossy(&bytes).into_owned();
         let coded: String = bytes.iter().map(|byte| format!("%{byte:02x}")).collect();
         for junk in [&raw, &coded] {
             survives(junk);
             let mut parts = ["#v1", "counter", "7", "add+3", "1"].map(str::to_owned);
-            parts[dice.below(5)].clone_from(junk);
+            parts[rng.usize(..5)].clone_from(junk);
             survives(&parts.join("."));
             survives(&format!("#v1.counter.7.add+3;{junk};halve.1"));
         }
@@ -463,16 +453,16 @@ fn no_structure_panics_and_every_answer_comes_up() {
             "1.",
         ],
     ];
-    let mut dice = Dice(5);
+    let mut rng = fastrand::Rng::with_seed(5);
     let mut answers = std::collections::BTreeMap::new();
     for _ in 0..20_000 {
-        let mut parts = pools.map(|pool| pool[dice.below(pool.len())].to_owned());
-        for _ in 0..dice.below(4) {
-            let more = pools[3][dice.below(pools[3].len())];
+        let mut parts = pools.map(|pool| pool[rng.usize(..pool.len())].to_owned());
+        for _ in 0..rng.usize(..4) {
+            let more = pools[3][rng.usize(..pools[3].len())];
             parts[3] = format!("{};{more}", parts[3]);
         }
-        if dice.below(200) == 0 {
-            parts[3] = "tell+%E6%B4%97;".repeat(LINK_MAX / 15 + dice.below(2)) + "halve";
+        if rng.usize(..200) == 0 {
+            parts[3] = "tell+%E6%B4%97;".repeat(LINK_MAX / 15 + rng.usize(..2)) + "halve";
         }
         let text = parts.join(".");
         survives(&text);

@@ -151,13 +151,8 @@ fn any_text_comes_back_as_it_was() {
         "- [ ]",
     ];
     for seed in 0..400u64 {
-        let mut dice = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
-        let mut below = |n: usize| {
-            dice = dice
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            (dice >> 33) as usize % n
-        };
+        let mut rng = fastrand::Rng::with_seed(seed);
+        let mut below = |n: usize| rng.usize(..n);
         let mut text = || {
             let lines: Vec<&str> = (0..1 + below(6))
                 .map(|_| pieces[below(pieces.len())])
@@ -406,13 +401,8 @@ fn no_damage_panics() {
     let lesson = english();
     let markdown = work(&lesson).to_markdown(&lesson);
     let lines: Vec<&str> = markdown.lines().collect();
-    let mut dice: u64 = 3;
-    let mut below = |n: usize| {
-        dice = dice
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (dice >> 33) as usize % n
-    };
+    let mut rng = fastrand::Rng::with_seed(3);
+    let mut below = |n: usize| rng.usize(..n);
     for _ in 0..1_000 {
         let mut text = lines.clone();
         for _ in 0..1 + below(5) {

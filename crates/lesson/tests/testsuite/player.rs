@@ -349,30 +349,19 @@ impl Model {
     }
 }
 
-struct Rng(u64);
-
-impl Rng {
-    fn below(&mut self, n: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 % n as u64) as usize
-    }
-
-    fn command(&mut self) -> Command {
-        match self.below(6) {
-            0 => Command::Halve,
-            1 => Command::Roll(1 + self.below(6) as u64),
-            2 => Command::Show,
-            3 => Command::Climb(1 + self.below(4) as i64),
-            _ => add(self.below(3) as i64),
-        }
+fn random_command(rng: &mut fastrand::Rng) -> Command {
+    match rng.u8(..6) {
+        0 => Command::Halve,
+        1 => Command::Roll(rng.u64(1..=6)),
+        2 => Command::Show,
+        3 => Command::Climb(rng.i64(1..=4)),
+        _ => add(rng.i64(0..3)),
     }
 }
 
 /// One random session of `actions` actions, checked against the model after every one.
 fn session(seed: u64, actions: usize, longest_run: usize) {
-    let mut dice = Rng(seed.wrapping_mul(2).wrapping_add(1));
+    let mut rng = fastrand::Rng::with_seed(seed);
     let mut player = Player::<Counter>::new(seed);
     let mut model = Model {
         branches: vec![ModelBranch {
@@ -389,14 +378,14 @@ fn session(seed: u64, actions: usize, longest_run: usize) {
         let before = model.clone();
         let len = model.log().len();
         let mut edited = false;
-        let kind = dice.below(12);
+        let kind = rng.usize(..12);
         match kind {
             // A stopped step equals a step of its completed commands; a partly applied long command does not count.
             0 => {
-                let commands: Vec<Command> = (0..dice.below(longest_run + 1))
-                    .map(|_| dice.command())
+                let commands: Vec<Command> = (0..rng.usize(..longest_run + 1))
+                    .map(|_| random_command(&mut rng))
                     .collect();
-                let advances = dice.below(2 * commands.len() + 1);
+                let advances = rng.usize(..2 * commands.len() + 1);
                 let mut course = player.begin("cell", commands.clone());
                 let _ = (0..advances).all(|_| player.advance(&mut course));
                 let done = player.position() - before.position;
@@ -405,8 +394,8 @@ fn session(seed: u64, actions: usize, longest_run: usize) {
                 edited = model.position != before.position;
             }
             1..=3 => {
-                let commands: Vec<Command> = (0..dice.below(longest_run + 1))
-                    .map(|_| dice.command())
+                let commands: Vec<Command> = (0..rng.usize(..longest_run + 1))
+                    .map(|_| random_command(&mut rng))
                     .collect();
                 model.act("cell", &commands, false);
                 assert_eq!(
@@ -416,13 +405,13 @@ fn session(seed: u64, actions: usize, longest_run: usize) {
                 edited = model.position != before.position;
             }
             4 => {
-                let command = dice.command();
+                let command = random_command(&mut rng);
                 model.act("", std::slice::from_ref(&command), false);
                 player.act(command);
                 edited = true;
             }
             5 | 6 => {
-                model.position = dice.below(len + 1);
+                model.position = rng.usize(..len + 1);
                 match kind {
                     5 => player.seek(model.position),
                     _ => while player.approach(model.position) {},
@@ -437,7 +426,7 @@ fn session(seed: u64, actions: usize, longest_run: usize) {
                 player.back();
             }
             9 => {
-                model.current = dice.below(model.branches.len());
+                model.current = rng.usize(..model.branches.len());
                 model.position = model.position.min(model.log().len());
                 player.switch(model.current);
             }
@@ -552,15 +541,15 @@ fn long_random_sessions_equal_a_fresh_replay() {
 
 #[test]
 fn a_seek_anywhere_in_a_long_log_equals_a_fresh_replay() {
-    let mut dice = Rng(7);
+    let mut rng = fastrand::Rng::with_seed(7);
     let mut player = Player::<Counter>::new(7);
     let mut worlds = vec![player.world().clone()];
     for _ in 0..20_000 {
-        player.act(dice.command());
+        player.act(random_command(&mut rng));
         worlds.push(player.world().clone());
     }
     for _ in 0..500 {
-        let position = dice.below(worlds.len());
+        let position = rng.usize(..worlds.len());
         player.seek(position);
         assert_eq!(player.world(), &worlds[position], "at {position}");
         assert_eq!(

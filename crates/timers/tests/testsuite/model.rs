@@ -2,31 +2,19 @@
 
 use timers::{HashedWheel, Heap, Queue, SortedList, Timers, Wheel};
 
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ z >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ z >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ z >> 31) % bound
-    }
-}
-
 /// A trace of all observable behaviour: results of operations, fires in (time, ID) order, and next deadlines.
 fn trace<Q: Queue>(queue: Q, far: u64, seed: u64, check: impl Fn(&Q)) -> Vec<String> {
-    let mut random = Random(seed);
+    let mut rng = fastrand::Rng::with_seed(seed);
     let mut timers = Timers::new(queue);
     let mut story = Vec::new();
     for _ in 0..400 {
-        let id = random.below(40) as u32;
-        let delay = random.below(far) as i64 - 3;
-        match random.below(8) {
+        let id = rng.u64(..40) as u32;
+        let delay = rng.u64(..far) as i64 - 3;
+        match rng.u64(..8) {
             0..3 => story.push(format!("add {:?}", timers.add(id, delay, None))),
             3 => {
                 // A period of 0 is rejected; the others are long enough for a few hundred fires per jump.
-                let period = Some((far / 100 + 1) * random.below(30));
+                let period = Some((far / 100 + 1) * rng.u64(..30));
                 story.push(format!(
                     "add {period:?} {:?}",
                     timers.add(id, delay, period)
@@ -35,7 +23,7 @@ fn trace<Q: Queue>(queue: Q, far: u64, seed: u64, check: impl Fn(&Q)) -> Vec<Str
             4 => story.push(format!("cancel {}", timers.cancel(id))),
             5 => story.push(format!("reset {:?}", timers.reset(id, delay))),
             _ => {
-                let to = timers.now() + random.below(far / 4 + 2);
+                let to = timers.now() + rng.u64(..far / 4 + 2);
                 let mut fired = Vec::new();
                 timers.advance(to, |at, id| fired.push((at, id)));
                 assert!(
@@ -89,9 +77,9 @@ fn all_structures_match_a_sorted_list() {
 #[test]
 fn a_wheel_moves_each_timer_at_most_once_a_level() {
     let mut timers = Timers::new(Wheel::default());
-    let mut random = Random(1);
+    let mut rng = fastrand::Rng::with_seed(1);
     for id in 0..10_000 {
-        timers.add(id, random.below(1 << 30) as i64, None).unwrap();
+        timers.add(id, rng.u64(..1 << 30) as i64, None).unwrap();
     }
     timers.advance(1 << 31, |_, _| {});
     let counts = timers.counts();

@@ -171,13 +171,8 @@ fn modulo_moves_nearly_all_and_slots_move_a_share() {
 #[test]
 fn no_sequence_of_faults_loses_a_task_while_a_copy_lives_nor_panics() {
     for seed in 0..300_u64 {
-        let mut state = seed;
-        let mut below = |bound: u64| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            (state >> 33) % bound
-        };
+        let mut rng = fastrand::Rng::with_seed(seed);
+        let mut below = |bound: u64| rng.u64(..bound);
         let mut cluster = Cluster::new(Settings {
             idempotent: true,
             ..queue()

@@ -555,13 +555,8 @@ fn all_mistakes_are_reported_in_the_order_of_their_lines() {
 
 #[test]
 fn random_damage_to_a_file_never_panics() {
-    let mut dice: u64 = 99;
-    let mut below = |n: usize| {
-        dice = dice
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (dice >> 33) as usize % n
-    };
+    let mut rng = fastrand::Rng::with_seed(99);
+    let mut below = |n: usize| rng.usize(..n);
     for source in [EN, ZH] {
         let lines: Vec<&str> = source.lines().collect();
         for _ in 0..400 {
