@@ -49,26 +49,14 @@ type Snapshots = Vec<OrdMap<Vec<u8>, (i64, Vec<u8>)>>;
 /// A put: key and value.
 type Put = (Vec<u8>, Vec<u8>);
 
-/// A xorshift generator (Marsaglia, 2003), deterministic across runs.
-struct Xorshift(u64);
-
-impl Xorshift {
-    fn below(&mut self, n: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        ((self.0 >> 16) % n as u64) as usize
-    }
-}
-
 /// Puts every key once per round, in a different order each round. Values are 32 bytes long.
 fn puts(keys: usize) -> Vec<Put> {
-    let mut chance = Xorshift(0x2545_f491_4f6c_dd1d);
+    let mut rng = fastrand::Rng::with_seed(1);
     let mut order: Vec<usize> = (0..keys).collect();
     let mut requests = Vec::with_capacity(keys * ROUNDS);
     for round in 0..ROUNDS {
         for i in (1..keys).rev() {
-            order.swap(i, chance.below(i + 1));
+            order.swap(i, rng.u32(..=i as u32) as usize);
         }
         for &i in &order {
             requests.push((
@@ -186,13 +174,13 @@ impl FilledStores {
 
 /// Lookups of random keys at random revisions.
 fn lookups(requests: &[Put]) -> Vec<(Vec<u8>, i64)> {
-    let mut chance = Xorshift(0x9e37_79b9_7f4a_7c15);
-    let last = requests.len();
+    let mut rng = fastrand::Rng::with_seed(2);
+    let last = requests.len() as u32;
     (0..LOOKUPS)
         .map(|_| {
             (
-                requests[chance.below(last)].0.clone(),
-                2 + chance.below(last) as i64,
+                requests[rng.u32(..last) as usize].0.clone(),
+                2 + i64::from(rng.u32(..last)),
             )
         })
         .collect()

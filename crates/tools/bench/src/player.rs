@@ -78,13 +78,8 @@ fn positions(len: usize) -> Vec<usize> {
 }
 
 fn random(count: usize) -> Vec<Move> {
-    let mut state: u64 = 1;
-    let mut below = || {
-        state = state
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        ((state >> 33) % 1_000) as usize
-    };
+    let mut rng = fastrand::Rng::with_seed(1);
+    let mut below = || rng.u32(..1_000) as usize;
     (0..count)
         .map(|_| Move {
             from: below(),

@@ -45,8 +45,8 @@ pub fn run(report: &mut Report) {
         }))
     });
     measure(report, "etcd, 1000 keys", || {
-        let mut chance = Lcg(1);
-        etcd((0..EVENTS).map(|i| format!("put registry/{:06} {i}", chance.below(1_000))))
+        let mut rng = fastrand::Rng::with_seed(1);
+        etcd((0..EVENTS).map(|i| format!("put registry/{:06} {i}", rng.u32(..1_000))))
     });
     measure(report, "etcd, 100000 keys", || {
         etcd((0..EVENTS).map(|i| format!("put registry/{i:06} {i}")))
@@ -59,8 +59,10 @@ fn measure<W: World>(report: &mut Report, name: &str, make: impl FnOnce() -> Pla
     let held = memory::growth(|| made = Some(make()));
     let mut player = made.expect("it was just made");
     let len = player.len();
-    let mut chance = Lcg(1);
-    let places: Vec<usize> = (0..SEEKS).map(|_| chance.below(len + 1)).collect();
+    let mut rng = fastrand::Rng::with_seed(1);
+    let places: Vec<usize> = (0..SEEKS)
+        .map(|_| rng.u32(..=len as u32) as usize)
+        .collect();
     let mut times = vec![f64::MAX; SEEKS];
     for _ in 0..ROUNDS {
         player.seek(len);
@@ -123,17 +125,4 @@ fn played<W: World>(lines: impl Iterator<Item = String>) -> Player<W> {
     let parsed = |line: String| line.parse().expect("a line of etcdctl");
     player.run("", lines.map(parsed).collect::<Vec<_>>());
     player
-}
-
-/// A linear congruential generator (Knuth's 64-bit constants), deterministic across runs.
-struct Lcg(u64);
-
-impl Lcg {
-    fn below(&mut self, n: usize) -> usize {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        ((self.0 >> 33) % n as u64) as usize
-    }
 }

@@ -75,15 +75,8 @@ pub fn run(report: &mut Report) {
 }
 
 fn delays(count: usize) -> Vec<u32> {
-    let mut state: u64 = 1;
-    (0..count)
-        .map(|_| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            1 + ((state >> 33) % (TICKS - 1)) as u32
-        })
-        .collect()
+    let mut rng = fastrand::Rng::with_seed(1);
+    (0..count).map(|_| rng.u32(1..TICKS as u32)).collect()
 }
 
 fn ours<'a, Q: Queue + 'a>(make: fn() -> Q, delays: &'a [u32], step: usize) -> Contestant<'a> {

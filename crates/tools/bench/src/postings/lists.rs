@@ -42,12 +42,12 @@ impl ListPair {
     /// Generates the shorter and the longer list, deterministically.
     pub fn lists(&self) -> (Vec<u32>, Vec<u32>) {
         let documents = (self.long * self.every) as u64;
-        let mut chance = Xorshift(0x9e37_79b9_7f4a_7c15 ^ documents ^ (self.ratio as u64) << 40);
+        let mut rng = fastrand::Rng::with_seed(documents ^ (self.ratio as u64) << 40);
         let mut list = |length| {
             let mut list = Vec::with_capacity(length);
             match self.spread {
-                Distribution::Uniform => uniform(&mut chance, length, 0, documents, &mut list),
-                Distribution::Clustered => clustered(&mut chance, length, 0, documents, &mut list),
+                Distribution::Uniform => uniform(&mut rng, length, 0, documents, &mut list),
+                Distribution::Clustered => clustered(&mut rng, length, 0, documents, &mut list),
             }
             list
         };
@@ -56,42 +56,30 @@ impl ListPair {
 }
 
 /// Selection sampling (Knuth's algorithm S): every set of `length` documents is equally likely.
-fn uniform(chance: &mut Xorshift, length: usize, from: u64, to: u64, list: &mut Vec<u32>) {
+fn uniform(rng: &mut fastrand::Rng, length: usize, from: u64, to: u64, list: &mut Vec<u32>) {
     let mut wanted = length as u64;
     for document in from..to {
-        if wanted > 0 && chance.below(to - document) < wanted {
+        if wanted > 0 && rng.u64(..to - document) < wanted {
             list.push(document as u32);
             wanted -= 1;
         }
     }
 }
 
-fn clustered(chance: &mut Xorshift, length: usize, from: u64, to: u64, list: &mut Vec<u32>) {
+fn clustered(rng: &mut fastrand::Rng, length: usize, from: u64, to: u64, list: &mut Vec<u32>) {
     let half = length / 2;
     if half < 5 || (to - from) as usize == length {
-        return uniform(chance, length, from, to, list);
+        return uniform(rng, length, from, to, list);
     }
     let free = to - from - length as u64;
-    let cut = from + half as u64 + chance.below(free + 1);
-    let kind = chance.below(4);
+    let cut = from + half as u64 + rng.u64(..=free);
+    let kind = rng.u32(..4);
     match kind {
-        0 => uniform(chance, half, from, cut, list),
-        _ => clustered(chance, half, from, cut, list),
+        0 => uniform(rng, half, from, cut, list),
+        _ => clustered(rng, half, from, cut, list),
     }
     match kind {
-        1 => uniform(chance, length - half, cut, to, list),
-        _ => clustered(chance, length - half, cut, to, list),
-    }
-}
-
-/// A xorshift generator (Marsaglia, 2003), deterministic across runs.
-pub struct Xorshift(pub u64);
-
-impl Xorshift {
-    pub fn below(&mut self, n: u64) -> u64 {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 >> 11) % n
+        1 => uniform(rng, length - half, cut, to, list),
+        _ => clustered(rng, length - half, cut, to, list),
     }
 }

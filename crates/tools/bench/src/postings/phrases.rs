@@ -1,7 +1,6 @@
 //! Two- and three-word phrase queries on texts that follow Zipf's law: the frequency of the k-th word is proportional
 //! to 1 / k.
 
-use super::lists::Xorshift;
 use super::repeat;
 use crate::{Contestant, Report};
 use postings::{Analyzer, Document, FieldType, Mapping, Segment, Value, phrase};
@@ -83,7 +82,7 @@ pub fn run(report: &mut Report) {
 
 /// Generates the texts. A word is represented by its frequency rank, 0 being the most frequent.
 fn texts() -> Vec<Vec<u32>> {
-    let mut chance = Xorshift(0x2545_f491_4f6c_dd1d);
+    let mut rng = fastrand::Rng::with_seed(1);
     // Cumulative weights of the words, scaled to integers.
     let mut sum = 0;
     let sums: Vec<u64> = (1..=WORDS as u64)
@@ -92,14 +91,14 @@ fn texts() -> Vec<Vec<u32>> {
             sum
         })
         .collect();
-    let word = |chance: &mut Xorshift| {
-        let at = chance.below(sum);
+    let word = |rng: &mut fastrand::Rng| {
+        let at = rng.u64(..sum);
         sums.partition_point(|&sum| sum <= at) as u32
     };
     (0..TEXTS)
         .map(|_| {
-            let length = LENGTH / 2 + chance.below(LENGTH);
-            (0..length).map(|_| word(&mut chance)).collect()
+            let length = LENGTH / 2 + rng.u64(..LENGTH);
+            (0..length).map(|_| word(&mut rng)).collect()
         })
         .collect()
 }
