@@ -9,6 +9,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 use redis::{Cli, Network};
@@ -33,6 +34,7 @@ mod limiter;
 pub use limiter::{Burst, Limiter, Policy, Request};
 
 mod locks;
+use locks::LockTracker;
 pub use locks::{Grant, LockChange, Locks};
 
 mod metrics;
@@ -78,7 +80,7 @@ pub struct RedisWorld {
     /// The port that clients connect to.
     port: u16,
     clients: BTreeMap<String, Client>,
-    locks: Locks,
+    locks: LockTracker,
     store: Store,
     files: Files,
     limiter: Option<Limiter>,
@@ -140,10 +142,22 @@ impl RedisWorld {
         &self.clients
     }
 
-    /// Who holds each lock, and who believes that they do.
+    /// Every acquisition of a lock, oldest first: who holds each lock, and who believes that they do.
+    #[must_use]
+    pub fn grants(&self) -> &[Rc<Grant>] {
+        &self.locks.grants
+    }
+
+    /// Whether a client holds a lock, according to the server.
+    #[must_use]
+    pub fn holds_lock(&self, client: &str) -> bool {
+        self.locks.holds(client)
+    }
+
+    /// [`RedisWorld::grants`] as plain data. The first call after a command copies them.
     #[must_use]
     pub fn locks(&self) -> &Locks {
-        &self.locks
+        self.locks.snapshot()
     }
 
     /// The store that the lock protects.
@@ -181,7 +195,7 @@ impl World for RedisWorld {
             network: Network::new(START),
             port: 6379,
             clients: BTreeMap::new(),
-            locks: Locks::default(),
+            locks: LockTracker::default(),
             store: Store::default(),
             files: Files::new(),
             limiter: None,

@@ -1,5 +1,7 @@
 //! The commands, and their shared helpers.
 
+use std::rc::Rc;
+
 use crate::keyspace::{ELEMENT_OVERHEAD, Entry, KEY_OVERHEAD, Value};
 use crate::limits::{self, COMMAND_STEPS, STRING_BYTES_MAX};
 use crate::number::integer;
@@ -155,7 +157,7 @@ impl Call<'_> {
         self.server.data.added += size;
         self.server.steps -= size as i64 / 8;
         self.server
-            .insert(self.database, key, Entry { value, until });
+            .insert(self.database, key, Rc::new(Entry { value, until }));
         self.server.changed(self.database, key);
     }
 
@@ -182,9 +184,9 @@ impl Call<'_> {
     /// Changes the expiry time of a key that exists.
     fn set_expiry(&mut self, key: &[u8], until: Option<i64>) {
         self.server.changed(self.database, key);
-        if let Some(entry) = self.server.take(self.database, key) {
-            self.server
-                .insert(self.database, key, Entry { until, ..entry });
+        if let Some(mut entry) = self.server.take(self.database, key) {
+            Rc::make_mut(&mut entry).until = until;
+            self.server.insert(self.database, key, entry);
         }
     }
 
@@ -225,10 +227,10 @@ impl Call<'_> {
             self.server.insert(
                 self.database,
                 key,
-                Entry {
+                Rc::new(Entry {
                     value: new,
                     until: None,
-                },
+                }),
             );
         }
         let entry = self.server.data.databases[self.database].get_mut(key);

@@ -1,6 +1,8 @@
 //! Keys with their values and expiry times.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use std::sync::OnceLock;
 
 use crate::{Bytes, SortedSet};
 
@@ -90,5 +92,114 @@ impl Entry {
     }
 }
 
-/// One database.
-pub type Database = BTreeMap<Bytes, Entry>;
+/// One database. Clones share its keys and entries, and a write copies only the entry that it changes, so a checkpoint
+/// allocates nothing per key.
+#[derive(Clone, Debug, Default)]
+pub struct Database {
+    entries: BTreeMap<Rc<[u8]>, Rc<Entry>>,
+    /// The result of [`Database::snapshot`], until the next write.
+    snapshot: OnceLock<Rc<BTreeMap<Bytes, Entry>>>,
+}
+
+impl Database {
+    pub fn get(&self, key: &[u8]) -> Option<&Entry> {
+        self.entries.get(key).map(Rc::as_ref)
+    }
+
+    pub fn get_mut(&mut self, key: &[u8]) -> Option<&mut Entry> {
+        self.snapshot.take();
+        self.entries.get_mut(key).map(Rc::make_mut)
+    }
+
+    pub fn insert(&mut self, key: Rc<[u8]>, entry: Rc<Entry>) {
+        self.snapshot.take();
+        self.entries.insert(key, entry);
+    }
+
+    pub fn remove(&mut self, key: &[u8]) -> Option<(Rc<[u8]>, Rc<Entry>)> {
+        self.snapshot.take();
+        self.entries.remove_entry(key)
+    }
+
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = (&[u8], &Entry)> {
+        self.entries.iter().map(|(key, entry)| (&**key, &**entry))
+    }
+
+    /// A copy of all entries as a plain map.
+    pub fn snapshot(&self) -> &BTreeMap<Bytes, Entry> {
+        self.snapshot.get_or_init(|| {
+            let mut copy = BTreeMap::new();
+            copy.extend(
+                self.iter()
+                    .map(|(key, entry)| (key.to_vec(), entry.clone())),
+            );
+            Rc::new(copy)
+        })
+    }
+}
+
+impl PartialEq for Database {
+    fn eq(&self, other: &Database) -> bool {
+        self.entries == other.entries
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Cli, Network, Server};
+
+    const WRITES: [&str; 7] = [
+        "SET lock token PX 100",
+        "RPUSH list a",
+        "RPUSH list b",
+        "PEXPIRE list 500",
+        "RENAME list queue",
+        "DEL lock",
+        "FLUSHALL",
+    ];
+
+    fn server(network: &Network) -> &Server {
+        network.server(6379).expect("it is up")
+    }
+
+    #[test]
+    fn a_write_leaves_earlier_clones_unchanged() {
+        let (mut network, mut cli) = (Network::new(0), Cli::new(6379));
+        let contents = |network: &Network| {
+            let entries: Vec<_> = server(network).entries(0).collect();
+            format!("{entries:?}")
+        };
+        for line in WRITES {
+            let (clone, before) = (network.clone(), contents(&network));
+            cli.line(&mut network, line);
+            assert_ne!(contents(&network), before, "{line}");
+            assert_eq!(contents(&clone), before, "{line}");
+        }
+    }
+
+    #[test]
+    fn the_plain_map_follows_every_write_and_does_not_affect_equality() {
+        let (mut network, mut cli) = (Network::new(0), Cli::new(6379));
+        for line in WRITES {
+            cli.line(&mut network, line);
+            let unread = network.clone();
+            let map = server(&network).database(0).iter();
+            let map = map.map(|(key, entry)| (&key[..], entry));
+            assert!(map.eq(server(&network).entries(0)), "{line}");
+            assert_eq!(network, unread, "{line}");
+        }
+    }
+
+    #[test]
+    fn a_clone_shares_the_entries_that_have_not_changed() {
+        let (mut network, mut cli) = (Network::new(0), Cli::new(6379));
+        cli.line(&mut network, "MSET a 1 b 2");
+        let clone = network.clone();
+        cli.line(&mut network, "APPEND b 3");
+        let is_shared = |key| {
+            let [own, cloned] = [&network, &clone].map(|it| server(it).get(0, key).unwrap());
+            std::ptr::eq(own, cloned)
+        };
+        assert!(is_shared(b"a") && !is_shared(b"b"));
+    }
+}

@@ -95,16 +95,27 @@ impl Server {
         }
     }
 
-    /// The keys of a database, including expired ones that have not been removed yet.
+    /// The keys of a database in byte order, including expired ones that have not been removed yet.
+    pub fn entries(&self, database: usize) -> impl ExactSizeIterator<Item = (&[u8], &Entry)> {
+        self.data.databases[database].iter()
+    }
+
+    /// One of [`Server::entries`].
+    #[must_use]
+    pub fn get(&self, database: usize, key: &[u8]) -> Option<&Entry> {
+        self.data.databases[database].get(key)
+    }
+
+    /// [`Server::entries`] as a map. The first call after a write copies the database.
     #[must_use]
     pub fn database(&self, number: usize) -> &BTreeMap<Bytes, Entry> {
-        &self.data.databases[number]
+        self.data.databases[number].snapshot()
     }
 
     /// The number of keys in all databases.
     #[must_use]
     pub fn key_count(&self) -> usize {
-        self.data.databases.iter().map(BTreeMap::len).sum()
+        (0..DATABASES).map(|it| self.entries(it).len()).sum()
     }
 
     /// Its replication role.

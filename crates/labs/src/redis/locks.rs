@@ -6,6 +6,8 @@
 //! received.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::OnceLock;
 
 use redis::{Bytes, Entry, KeyChange, Network, Role, Value};
 use small_sort::SmallSort;
@@ -20,12 +22,38 @@ type Changes = BTreeMap<Bytes, KeyChange>;
 pub struct Locks {
     /// Every acquisition, oldest first.
     pub grants: Vec<Grant>,
+    /// The positions of the grants that have not ended.
+    active: Vec<usize>,
+}
+
+impl Locks {
+    /// Whether a client holds a lock, according to the server.
+    #[must_use]
+    pub fn holds(&self, by: &str) -> bool {
+        self.active.iter().any(|at| self.grants[*at].by == by)
+    }
+}
+
+/// The world's record of its locks. Clones share the grants and keys, so a checkpoint allocates nothing per lock.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LockTracker {
+    /// Every acquisition, oldest first.
+    pub grants: Vec<Rc<Grant>>,
     /// The grants that have not ended, by key.
-    active: BTreeMap<String, usize>,
-    /// The latest grant for each key and client.
-    latest: BTreeMap<(String, String), usize>,
+    active: BTreeMap<Rc<str>, usize>,
+    /// The latest grant, by client and key.
+    latest: BTreeMap<String, BTreeMap<Rc<str>, usize>>,
     /// The port of the server that they were last compared with.
     port: u16,
+    /// The result of [`LockTracker::snapshot`], until the next update.
+    snapshot: OnceLock<Rc<Locks>>,
+}
+
+impl PartialEq for LockTracker {
+    fn eq(&self, other: &LockTracker) -> bool {
+        // The maps are indexes of the grants.
+        (&self.grants, self.port) == (&other.grants, other.port)
+    }
 }
 
 /// One acquisition of a lock. Times are milliseconds since the start.
@@ -85,7 +113,7 @@ pub enum LockChange {
 /// A key of database 0, unless it has expired.
 pub(super) fn entry<'n>(network: &'n Network, port: u16, key: &str) -> Option<&'n Entry> {
     let server = network.server(port)?;
-    let entry = server.database(0).get(key.as_bytes())?;
+    let entry = server.get(0, key.as_bytes())?;
     (!entry.is_over(network.now())).then_some(entry)
 }
 
@@ -111,10 +139,19 @@ fn is_scripted_lock(entry: &Entry, change: KeyChange) -> bool {
         }
 }
 
-impl Locks {
+impl LockTracker {
+    /// A copy of all grants as plain data.
+    pub(super) fn snapshot(&self) -> &Locks {
+        self.snapshot.get_or_init(|| {
+            Rc::new(Locks {
+                grants: self.grants.iter().map(|it| Grant::clone(it)).collect(),
+                active: self.active().collect(),
+            })
+        })
+    }
+
     /// Whether a client holds a lock, according to the server.
-    #[must_use]
-    pub fn holds(&self, by: &str) -> bool {
+    pub(super) fn holds(&self, by: &str) -> bool {
         self.active.values().any(|at| self.grants[*at].by == by)
     }
 
@@ -138,6 +175,7 @@ impl Locks {
 
     /// Compares locks with the server, and returns those that ended. On an unchanged primary, only changed keys are compared.
     fn update(&mut self, network: &Network, port: u16, changes: &Changes) -> Vec<usize> {
+        self.snapshot.take();
         let now = network.now() - super::START;
         let is_primary = network
             .server(port)
@@ -158,13 +196,13 @@ impl Locks {
             let Some(held) = entry(network, port, &grant.key).filter(|it| token(it) == grant.token)
             else {
                 // It expired in the meantime, or was removed just now.
-                grant.ended = Some(until.map_or(now, |until| until.min(now)));
-                self.active.remove(&grant.key);
+                Rc::make_mut(grant).ended = Some(until.map_or(now, |until| until.min(now)));
+                self.active.remove(grant.key.as_str());
                 return true;
             };
             let new = held.until.map(|until| until - super::START);
             if new != until {
-                grant.limits.push((now, new));
+                Rc::make_mut(grant).limits.push((now, new));
             }
             false
         });
@@ -172,7 +210,7 @@ impl Locks {
     }
 
     fn latest(&self, key: &str, by: &str) -> Option<usize> {
-        self.latest.get(&(key.to_string(), by.to_string())).copied()
+        self.latest.get(by)?.get(key).copied()
     }
 
     /// Tracks the effect of a client's command. `stdout` is the reply that it received.
@@ -199,7 +237,7 @@ impl Locks {
                 continue;
             }
             if owner == by {
-                grant.known = Some(now);
+                Rc::make_mut(grant).known = Some(now);
                 changes.push(LockChange::Released(key));
                 continue;
             }
@@ -207,7 +245,7 @@ impl Locks {
                 .latest(&key, by)
                 .filter(|own| self.grants[*own].is_only_believed())
             {
-                self.grants[own].misreleased = Some(now);
+                Rc::make_mut(&mut self.grants[own]).misreleased = Some(now);
             }
             changes.push(LockChange::Stolen(key, owner));
         }
@@ -226,13 +264,17 @@ impl Locks {
             };
             // A client that acquires a lock again knows that its earlier one has ended.
             let at = self.grants.len();
-            if let Some(earlier) = self.latest.insert((key.clone(), by.to_string()), at) {
-                self.grants[earlier].known.get_or_insert(now);
+            let shared_key = Rc::<str>::from(key.as_str());
+            let latest = self.latest.entry(by.to_string()).or_default();
+            if let Some(earlier) = latest.insert(Rc::clone(&shared_key), at) {
+                Rc::make_mut(&mut self.grants[earlier])
+                    .known
+                    .get_or_insert(now);
             }
-            self.active.insert(key.clone(), at);
+            self.active.insert(shared_key, at);
             let number = stdout.trim().strip_prefix("(integer) ");
             let number = number.and_then(|number| number.parse().ok());
-            self.grants.push(Grant {
+            self.grants.push(Rc::new(Grant {
                 key: key.clone(),
                 by: by.to_string(),
                 token: token(held).to_vec(),
@@ -242,7 +284,7 @@ impl Locks {
                 ended: None,
                 known: None,
                 misreleased: None,
-            });
+            }));
             changes.push(LockChange::Taken(key));
             if changes.len() >= PER_LINE_MAX {
                 break;
@@ -268,7 +310,7 @@ impl Locks {
         let own = words.clone().filter_map(|word| self.latest(word, by)).max();
         if let Some(grant) = own.map(|at| &mut self.grants[at]) {
             if is_no && grant.ended.is_some() && grant.known.is_none() {
-                grant.known = Some(now);
+                Rc::make_mut(grant).known = Some(now);
                 return Some(LockChange::Learned(grant.key.clone()));
             }
             if grant.from < now && grant.limits.last().is_some_and(|limit| limit.0 == now) {

@@ -36,6 +36,7 @@
 //! | `requests.failed` | the requests whose check ended in an error, since the last `limit` |
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use lesson::{Entry, JudgedRun, Measurement, Value};
 use small_sort::SmallCollect;
@@ -218,7 +219,7 @@ fn changes(run: &Run<'_>, is_counted: impl Fn(&str, &str, &LockChange) -> bool) 
     Value::count(counts.sum())
 }
 
-fn longest_ttl(grants: &[Grant], client: &str) -> Option<i64> {
+fn longest_ttl(grants: &[Rc<Grant>], client: &str) -> Option<i64> {
     let limits = grants
         .iter()
         .filter(|it| it.by == client)
@@ -236,7 +237,7 @@ fn issued(grant: &Grant, write: &Write) -> bool {
 }
 
 /// Whether another client held the lock that the write's token came with.
-fn is_overtaken(grants: &[Grant], write: &Write) -> bool {
+fn is_overtaken(grants: &[Rc<Grant>], write: &Write) -> bool {
     let mut own = grants.iter().filter(|it| issued(it, write));
     own.any(|own| {
         grants.iter().any(|other| {

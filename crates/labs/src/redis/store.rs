@@ -1,7 +1,7 @@
 //! The protected resource: two stores that receive the same writes. One accepts them all; the other checks fencing
 //! tokens.
 
-use super::Locks;
+use super::LockTracker;
 
 /// The writes to the unfenced and the fenced store.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -36,7 +36,7 @@ impl Store {
         by: &str,
         value: &str,
         number: Option<u64>,
-        locks: &Locks,
+        locks: &LockTracker,
     ) -> &Write {
         let taken = self.writes.iter().filter(|write| write.is_taken);
         let seen = taken.filter_map(|write| write.number).max();

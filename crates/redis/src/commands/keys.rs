@@ -35,7 +35,7 @@ impl Call<'_> {
         let found = entries.filter(|(key, entry)| {
             glob::matches(pattern, key, &mut server.steps) && !entry.is_over(server.now)
         });
-        let keys = found.map(|(key, _)| key.clone()).collect();
+        let keys = found.map(|(key, _)| key.to_vec()).collect();
         self.spend(0).map(|()| keys)
     }
 }
@@ -156,7 +156,7 @@ pub fn copy(call: &mut Call) -> CommandResult {
 
 /// The count includes expired keys that have not been removed yet, as on a replica.
 pub fn dbsize(call: &mut Call) -> CommandResult {
-    Ok(Reply::count(call.server.database(call.database).len()))
+    Ok(Reply::count(call.server.entries(call.database).len()))
 }
 
 /// FLUSHDB and FLUSHALL.
@@ -168,7 +168,8 @@ pub fn flush(call: &mut Call) -> CommandResult {
     let all = 0..DATABASES;
     let one = call.database..call.database + 1;
     for database in if call.name() == "flushall" { all } else { one } {
-        while let Some(key) = call.server.database(database).keys().next().cloned() {
+        let keys = call.server.entries(database).map(|(key, _)| key.to_vec());
+        for key in keys.collect::<Vec<_>>() {
             call.server.take(database, &key);
             call.server.changed(database, &key);
         }

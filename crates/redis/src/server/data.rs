@@ -1,6 +1,7 @@
 //! A server's keys: every change goes through here, so that expiry, `WATCH` and the memory limit never scan the keyspace.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use super::{DATABASES, Role, Server};
 use crate::Bytes;
@@ -12,7 +13,7 @@ use crate::limits::DATA_BYTES_MAX;
 pub struct Data {
     pub databases: Vec<Database>,
     /// The keys that have a TTL, as expiry time, database and key.
-    expiries: BTreeSet<(i64, usize, Bytes)>,
+    expiries: BTreeSet<(i64, usize, Rc<[u8]>)>,
     /// The size at the last count, and an upper bound on what has been added since.
     counted: usize,
     pub added: usize,
@@ -23,7 +24,7 @@ pub struct Data {
 impl Data {
     pub fn new() -> Data {
         Data {
-            databases: vec![Database::new(); DATABASES],
+            databases: vec![Database::default(); DATABASES],
             expiries: BTreeSet::new(),
             counted: 0,
             added: 0,
@@ -48,27 +49,28 @@ pub type Changes = BTreeMap<Bytes, KeyChange>;
 impl Server {
     /// A key, unless it has expired.
     pub(crate) fn entry(&self, database: usize, key: &[u8]) -> Option<&Entry> {
-        let entry = self.data.databases[database].get(key)?;
+        let entry = self.get(database, key)?;
         (!entry.is_over(self.now)).then_some(entry)
     }
 
     /// Creates or replaces a key. The caller counts its size, and reports the change.
-    pub(crate) fn insert(&mut self, database: usize, key: &[u8], entry: Entry) {
+    pub(crate) fn insert(&mut self, database: usize, key: &[u8], entry: Rc<Entry>) {
         if database == 0 && self.entry(database, key).is_none() {
             self.changes
                 .entry(key.to_vec())
                 .or_insert(KeyChange::Created);
         }
         self.take(database, key);
+        let key = Rc::<[u8]>::from(key);
         self.data
             .expiries
-            .extend(entry.until.map(|until| (until, database, key.to_vec())));
-        self.data.databases[database].insert(key.to_vec(), entry);
+            .extend(entry.until.map(|until| (until, database, Rc::clone(&key))));
+        self.data.databases[database].insert(key, entry);
     }
 
     /// Removes a key, expired or not. The caller reports the change.
-    pub(crate) fn take(&mut self, database: usize, key: &[u8]) -> Option<Entry> {
-        let (key, entry) = self.data.databases[database].remove_entry(key)?;
+    pub(crate) fn take(&mut self, database: usize, key: &[u8]) -> Option<Rc<Entry>> {
+        let (key, entry) = self.data.databases[database].remove(key)?;
         if let Some(until) = entry.until {
             self.data.expiries.remove(&(until, database, key));
         }
@@ -118,7 +120,7 @@ impl Server {
         let may_be_full =
             data.counted + data.added > DATA_BYTES_MAX && data.added > DATA_BYTES_MAX / 16;
         if may_be_full || data.counted > DATA_BYTES_MAX && data.is_stale {
-            let entries = data.databases.iter().flatten();
+            let entries = data.databases.iter().flat_map(Database::iter);
             data.counted = entries
                 .map(|(key, entry)| KEY_OVERHEAD + key.len() + entry.value.size())
                 .sum();
