@@ -46,7 +46,7 @@ fn buttons(world: &RedisWorld, lang: Lang) -> Vec<(String, String)> {
             .clients()
             .get(name)
             .is_some_and(labs::redis::Client::is_paused);
-        let holds = world.locks().holds(name);
+        let holds = world.holds_lock(name);
         match (is_paused, holds) {
             (true, _) => add(
                 format!("resume {name}"),
@@ -69,12 +69,7 @@ fn buttons(world: &RedisWorld, lang: Lang) -> Vec<(String, String)> {
             }
             _ => {}
         }
-        let number = world
-            .locks()
-            .grants
-            .iter()
-            .rev()
-            .find(|grant| grant.by == name);
+        let number = world.grants().iter().rev().find(|grant| grant.by == name);
         if let (false, Some(number)) = (is_paused, number.and_then(|grant| grant.number)) {
             let line = format!("@{name} write from-{name} {number}").replacen("@a ", "", 1);
             add(line, format!("{name} writes"), format!("{name} 写入"));

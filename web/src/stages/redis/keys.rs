@@ -58,9 +58,10 @@ fn row(key: &[u8], entry: &Entry, now: i64) -> Vec<String> {
 /// The table, for the stage and for its description.
 pub(super) fn table(world: &RedisWorld, lang: Lang) -> charts::Table {
     let network = world.network();
-    let database = network.server(world.port()).map(|it| it.database(0));
+    let database = network.server(world.port()).map(|it| it.entries(0));
+    let count = database.as_ref().map(ExactSizeIterator::len);
     let entries = database.into_iter().flatten().take(KEYS);
-    let caption = match database.map(|it| it.len()) {
+    let caption = match count {
         None => lang.say("Redis is down", "Redis 已宕机").to_string(),
         Some(0) => lang
             .say("Database 0 has no keys", "0 号数据库里没有键")

@@ -89,14 +89,14 @@ fn legend(scene: &Scene<RedisWorld>, hatch: &str) -> Html {
         false => html! {},
     };
     let square = |class: &'static str| draw::rect(class, (1, 1), (12, 12));
-    let (grants, clients) = (&world.locks().grants, || world.clients().values());
+    let (grants, clients) = (world.grants(), || world.clients().values());
     let is_believed =
         |grant: &Grant| grant.ended.is_some() && grant.ended != grant.believed_until();
     let paused = html! { <rect class="paused" fill={format!("url(#{hatch})")} x="1" y="3" width="12" height="8" /> };
     html! {
         <p class="legend">
             { key(!grants.is_empty(), square("tf t1"), lang.say("holds the lock", "持有锁")) }
-            { key(grants.iter().any(is_believed), square("ts believes t1"), lang.say("only believes so", "误以为持有")) }
+            { key(grants.iter().any(|it| is_believed(it)), square("ts believes t1"), lang.say("only believes so", "误以为持有")) }
             { key(clients().any(|it| !it.pauses.is_empty()), paused, lang.say("paused", "停顿")) }
             { key(clients().any(|it| !it.cuts.is_empty()), square("cut-off"), lang.say("partitioned", "网络分区")) }
             { key(!world.store().writes.is_empty(), square("msg"), lang.say("write", "写入")) }

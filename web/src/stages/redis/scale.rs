@@ -19,7 +19,7 @@ impl Scale {
     /// The span from the earliest of the recent lock grants to the current time.
     pub fn of(world: &RedisWorld) -> Scale {
         let now = world.now();
-        let grants = &world.locks().grants;
+        let grants = world.grants();
         // Consider only the last four grants.
         let first = grants.iter().rev().take(4).map(|grant| grant.from).min();
         let from = first.unwrap_or(0).min(now);

@@ -44,7 +44,7 @@ fn keys(world: &RedisWorld, port: u16) -> Vec<String> {
     let entries = network
         .server(port)
         .into_iter()
-        .flat_map(|it| it.database(0));
+        .flat_map(|it| it.entries(0));
     let live = entries.filter(|(_, entry)| !entry.is_over(network.now()));
     let texts = live.map(|(key, entry)| {
         format!(

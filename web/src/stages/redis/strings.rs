@@ -58,7 +58,7 @@ pub(super) fn believes(width: f64, lang: Lang) -> String {
 
 /// The clients that hold a lock according to the server, and those that only believe they do.
 fn owners(world: &RedisWorld) -> (Vec<&str>, Vec<&str>) {
-    let grants = world.locks().grants.iter();
+    let grants = world.grants().iter();
     let (mut real, mut believed) = (Vec::new(), Vec::new());
     for grant in grants {
         if grant.ended.is_none() {

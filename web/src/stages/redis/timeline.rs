@@ -90,12 +90,7 @@ pub(super) fn timeline(branch: &Branch<RedisWorld>, lang: Lang) -> Timeline {
                 Event::Resumed(name) => {
                     // The client resumes with the belief that it had before the pause.
                     let world = branch.world_at(i + 1);
-                    let own = world
-                        .locks()
-                        .grants
-                        .iter()
-                        .rev()
-                        .find(|grant| grant.by == *name);
+                    let own = world.grants().iter().rev().find(|grant| grant.by == *name);
                     let line = match own {
                         Some(grant) if grant.ended.is_none() => LineStyle::Double,
                         Some(grant) if grant.is_only_believed() => LineStyle::Dashed,

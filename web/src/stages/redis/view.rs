@@ -17,9 +17,10 @@ pub(super) fn shown_stores(world: &RedisWorld) -> &'static [&'static str] {
 /// The latest lock grants, each with its index.
 pub(super) fn grants(world: &RedisWorld) -> impl DoubleEndedIterator<Item = (usize, &Grant)> {
     const MOST: usize = 40;
-    let grants = &world.locks().grants;
+    let grants = world.grants();
     grants
         .iter()
+        .map(|grant| &**grant)
         .enumerate()
         .skip(grants.len().saturating_sub(MOST))
 }
@@ -27,7 +28,7 @@ pub(super) fn grants(world: &RedisWorld) -> impl DoubleEndedIterator<Item = (usi
 /// Whether the lanes are shown: after a lock, a write or a fault, and while there is nothing else to show.
 pub(super) fn has_lanes(world: &RedisWorld) -> bool {
     let mut clients = world.clients().values();
-    !world.locks().grants.is_empty()
+    !world.grants().is_empty()
         || !world.store().writes.is_empty()
         || clients.any(|it| !it.pauses.is_empty() || !it.cuts.is_empty())
         || !has_keys(world)
@@ -36,8 +37,8 @@ pub(super) fn has_lanes(world: &RedisWorld) -> bool {
 /// Whether the table of keys is shown. A lock and its fencing counter are in the lanes already.
 pub(super) fn has_keys(world: &RedisWorld) -> bool {
     let server = world.network().server(world.port());
-    let mut entries = server.into_iter().flat_map(|it| it.database(0)).enumerate();
-    let has_no_locks = world.locks().grants.is_empty();
+    let mut entries = server.into_iter().flat_map(|it| it.entries(0)).enumerate();
+    let has_no_locks = world.grants().is_empty();
     world.limiter().is_some()
         || entries
             .any(|(at, (_, entry))| has_no_locks || at >= 2 || entry.value.elements().is_some())
