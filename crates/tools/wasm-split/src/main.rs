@@ -93,6 +93,7 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
     let mut elements = ElementSection::new();
     let mut code = CodeSection::new();
     let mut data = DataSection::new();
+    let mut places = Vec::new();
     for (module, piece) in modules.iter().enumerate() {
         ensure!(
             piece.types == modules[0].types,
@@ -114,17 +115,15 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
         for element in piece.elements.clone().into_iter().flatten() {
             place.parse_element(&mut elements, element?)?;
         }
-        for function in piece
-            .functions
-            .iter()
-            .filter(|function| function.slot.is_none())
-        {
-            functions.function(function.type_index);
-            place.parse_function_body(&mut code, function.body.clone())?;
-        }
         if let Some(section) = piece.data.clone() {
             place.parse_data_section(&mut data, section)?;
         }
+        places.push(place);
+    }
+    for &(module, index) in &numbers.order {
+        let function = &modules[module].functions[index];
+        functions.function(function.type_index);
+        places[module].parse_function_body(&mut code, function.body.clone())?;
     }
     let types = RawSection {
         id: SectionId::Type as u8,
@@ -242,6 +241,9 @@ struct FunctionIndices {
     outside: BTreeMap<u32, u32>,
     /// The new function indices, per module.
     functions: Vec<Vec<u32>>,
+    /// The functions that are kept, as (module, index), sorted by type and code. Instances of one generic function
+    /// then lie side by side, which compresses better.
+    order: Vec<(usize, usize)>,
 }
 
 impl FunctionIndices {
@@ -257,15 +259,20 @@ impl FunctionIndices {
             .filter_map(|function| Some((function.slot?, function.type_index)))
             .filter(|(slot, _)| !inside.contains_key(slot))
             .collect();
-        let mut next = outside.len() as u32;
-        let mut number = |function: &Function| {
-            next += u32::from(function.slot.is_none());
-            next - 1
-        };
-        let own: Vec<Vec<u32>> = pieces
-            .iter()
-            .map(|piece| piece.functions.iter().map(&mut number).collect())
-            .collect();
+        let mut order = Vec::new();
+        let mut own: Vec<Vec<u32>> = Vec::new();
+        for (module, piece) in pieces.iter().enumerate() {
+            let kept = (0..piece.functions.len()).filter(|&at| piece.functions[at].slot.is_none());
+            order.extend(kept.map(|at| (module, at)));
+            own.push(vec![0; piece.functions.len()]);
+        }
+        order.sort_by_key(|&(module, at)| {
+            let function = &pieces[module].functions[at];
+            (function.type_index, function.body.as_bytes())
+        });
+        for (&(module, at), index) in order.iter().zip(outside.len() as u32..) {
+            own[module][at] = index;
+        }
         let outer: BTreeMap<u32, u32> = outside.keys().copied().zip(0..).collect();
         let called = |slot: u32| match inside.get(&slot) {
             Some(&(module, function)) => own[module][function as usize],
@@ -279,6 +286,7 @@ impl FunctionIndices {
         FunctionIndices {
             functions: functions.collect(),
             outside,
+            order,
         }
     }
 }
@@ -436,5 +444,11 @@ mod tests {
             .collect();
         assert_eq!(names, ["9", "table", "memory"]);
         assert_eq!(piece.fills, [(5, 1), (6, 2)]);
+    }
+
+    #[test]
+    fn functions_are_sorted_by_their_code_and_keep_their_slots() {
+        let whole = merge_modules(&[module(&[calls(1), calls(0)], 5, 2)], "slots").unwrap();
+        assert_eq!(InputModule::read(&whole).unwrap().fills, [(5, 1), (6, 0)]);
     }
 }
