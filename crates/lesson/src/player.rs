@@ -54,8 +54,9 @@ pub struct Player<W: World> {
     current: usize,
     /// The world after `now.position` commands of the current branch.
     now: Checkpoint<W>,
-    /// An extra checkpoint shortly before the target of the last long replay, which makes repeated steps back cheap.
-    nearby: Option<(usize, Rc<Checkpoint<W>>)>,
+    /// For each distance in [`checkpoints::NEARBY`], a branch and a checkpoint that far before the target of a recent
+    /// replay. They make repeated steps back cheap.
+    nearby: [Option<(usize, Rc<Checkpoint<W>>)>; checkpoints::NEARBY.len()],
     edits: UndoHistory<W>,
 }
 
@@ -73,7 +74,7 @@ impl<W: World> Player<W> {
             branches: vec![Branch::main(world.clone())],
             current: 0,
             now: Checkpoint::start(world),
-            nearby: None,
+            nearby: Default::default(),
             edits: UndoHistory::default(),
         }
     }
@@ -162,12 +163,13 @@ impl<W: World> Player<W> {
         );
         self.jump_towards(position);
         let replayed = position - self.now.position;
-        let leave_a_copy_at = position.saturating_sub(checkpoints::NEARBY);
         let branch = &mut self.branches[self.current];
         while self.now.position < position {
             branch.replay_one(&mut self.now);
-            if self.now.position == leave_a_copy_at && replayed > 2 * checkpoints::NEARBY {
-                self.nearby = Some((self.current, Rc::new(self.now.clone())));
+            for (nearby, distance) in self.nearby.iter_mut().zip(checkpoints::NEARBY) {
+                if self.now.position + distance == position && replayed > 2 * distance {
+                    *nearby = Some((self.current, Rc::new(self.now.clone())));
+                }
             }
         }
     }
@@ -272,14 +274,12 @@ impl<W: World> Player<W> {
     fn checkpoint_before(&self, branch: usize, position: usize) -> Option<&Checkpoint<W>> {
         let nearby = self
             .nearby
-            .as_ref()
+            .iter()
+            .flatten()
             .filter(|(b, m)| *b == branch && m.position <= position)
             .map(|(_, m)| &**m);
         let frame = self.branches[branch].checkpoint_before(position);
-        nearby
-            .into_iter()
-            .chain([frame])
-            .max_by_key(|moment| moment.position)
+        nearby.chain([frame]).max_by_key(|moment| moment.position)
     }
 
     /// Clones the nearest world at or before a position: a checkpoint or the current world.
@@ -427,7 +427,7 @@ impl<W: World> Player<W> {
             Change::Forked(_) => drop(self.branches.pop()),
             Change::Renamed { branch, old, .. } => drop(self.branches[branch].rename(&old)),
         }
-        self.nearby = None;
+        self.nearby = Default::default();
         true
     }
 
@@ -436,7 +436,7 @@ impl<W: World> Player<W> {
     pub fn retract(&mut self) -> bool {
         let is_retracted = self.edits.has_extended_to(self.location()) && self.undo();
         if is_retracted {
-            self.nearby = Some((self.current, Rc::new(self.now.clone())));
+            self.nearby[0] = Some((self.current, Rc::new(self.now.clone())));
         }
         is_retracted
     }

@@ -14,8 +14,9 @@ use crate::World;
 
 /// The initial spacing, in commands and events.
 const SPACING: u64 = 256;
-/// A long replay leaves a checkpoint this many commands before its target, since steps back tend to follow.
-pub(super) const NEARBY: usize = 32;
+/// A replay leaves checkpoints this many commands before its target, since steps back tend to follow. Most steps back
+/// start from the closer one, which is renewed from the other.
+pub(super) const NEARBY: [usize; 2] = [32, 4];
 
 /// A world and its position on a branch.
 #[derive(Clone, Debug)]

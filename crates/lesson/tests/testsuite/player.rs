@@ -566,3 +566,44 @@ fn a_seek_anywhere_in_a_long_log_equals_a_fresh_replay() {
         );
     }
 }
+
+thread_local! {
+    static APPLIED: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
+}
+
+/// A counter that records in `APPLIED` how many commands were applied.
+#[derive(Clone, Debug, PartialEq)]
+struct Metered(Counter);
+
+impl World for Metered {
+    type Command = Command;
+    type Event = counter::Event;
+    const NAME: &'static str = "metered";
+
+    fn new(seed: u64) -> Self {
+        Self(Counter::new(seed))
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Self::Event>, lesson::Refusal> {
+        APPLIED.set(APPLIED.get() + 1);
+        self.0.apply(command)
+    }
+
+    fn verbs() -> &'static [lesson::Verb] {
+        Counter::verbs()
+    }
+}
+
+#[test]
+fn most_steps_back_in_a_long_run_replay_at_most_three_commands() {
+    let mut player = Player::<Metered>::new(1);
+    player.run("long", (0..5_000).flat_map(|_| [add(1), add(-1)]).collect());
+    let mut cheap = 0;
+    for _ in 0..100 {
+        APPLIED.set(0);
+        player.back();
+        cheap += usize::from(APPLIED.get() <= 3);
+        assert_eq!(player.world().0.value, player.position() as i64 % 2);
+    }
+    assert!(cheap > 60, "{cheap} of 100 steps");
+}
