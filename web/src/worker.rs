@@ -191,35 +191,40 @@ impl Judge {
         text: &str,
         tell: impl Fn(JudgeUpdate) + 'static,
     ) -> Judge {
-        let worker = WorkerHandle::spawn(
-            page,
-            assets,
-            true,
-            move |Response { news, .. }| match news {
-                Update::Ruling(lines, runs) => {
-                    let lines: Vec<Sentence> = lines
-                        .into_iter()
-                        .map(|[en, zh]| Sentence::new(en, zh))
-                        .collect();
-                    match has_verdict(&lines) {
-                        true => tell(JudgeUpdate::Verdict(lines)),
-                        false => tell(JudgeUpdate::Going(lines, runs)),
-                    }
-                }
-                Update::Wrong(error) => tell(JudgeUpdate::Wrong(error)),
-                Update::Refused(why) => tell(JudgeUpdate::Unheard(why)),
-                _ => {}
-            },
-        );
+        let output = JudgeOutput::default();
+        let worker = WorkerHandle::spawn(page, assets, true, move |response| {
+            if let Some(update) = output.update(response.news) {
+                tell(update);
+            }
+        });
         worker.ask(Request::Judge(0, text.to_owned()));
         Judge { _worker: worker }
     }
 }
 
-fn has_verdict(lines: &[Sentence]) -> bool {
-    lines
-        .last()
-        .is_some_and(|line| line.en().starts_with("verdict: "))
+/// The judge's latest output. It is the verdict if the run ends without an error.
+#[derive(Default)]
+struct JudgeOutput(Cell<Option<Vec<Sentence>>>);
+
+impl JudgeOutput {
+    fn update(&self, update: Update) -> Option<JudgeUpdate> {
+        let latest = self.0.take();
+        match update {
+            Update::Ruling(lines, runs) => {
+                let lines = lines.into_iter().map(|[en, zh]| Sentence::new(en, zh));
+                let lines: Vec<Sentence> = lines.collect();
+                self.0.set(Some(lines.clone()));
+                Some(JudgeUpdate::Going(lines, runs))
+            }
+            Update::Over => latest.map(JudgeUpdate::Verdict),
+            Update::Wrong(error) => Some(JudgeUpdate::Wrong(error)),
+            Update::Refused(why) => Some(JudgeUpdate::Unheard(why)),
+            _ => {
+                self.0.set(latest);
+                None
+            }
+        }
+    }
 }
 
 // Former names, kept for compatibility.
@@ -228,3 +233,31 @@ pub use self::{
     JudgeUpdate as Judged, Request as Ask, Response as Tell, SeedSweepSettings as Strip,
     ServiceExperiment as Service, ShuffleUnderTest as What, Update as News, WorkerHandle as Hand,
 };
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ruling(line: &str) -> Update {
+        Update::Ruling(vec![[line.to_owned(), line.to_owned()]], 1)
+    }
+
+    #[test]
+    fn the_last_output_is_the_verdict_whatever_its_wording() {
+        let output = JudgeOutput::default();
+        for line in ["verdict: pending", "fair"] {
+            let update = output.update(ruling(line));
+            assert!(matches!(update, Some(JudgeUpdate::Going(..))));
+        }
+        let verdict = JudgeUpdate::Verdict(vec![Sentence::new("fair", "fair")]);
+        assert_eq!(output.update(Update::Over), Some(verdict));
+    }
+
+    #[test]
+    fn a_run_that_fails_has_no_verdict() {
+        let output = JudgeOutput::default();
+        output.update(ruling("n = 2"));
+        output.update(Update::Refused("the worker crashed".to_owned()));
+        assert_eq!(output.update(Update::Over), None);
+    }
+}
