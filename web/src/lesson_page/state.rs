@@ -46,6 +46,8 @@ pub use migrate::EARLIER;
 mod saved;
 pub use saved::{Conflict, Notice};
 
+mod texts;
+
 mod runs;
 
 mod clock;

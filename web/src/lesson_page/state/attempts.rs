@@ -4,9 +4,9 @@ use lesson::{
     Block, Challenge, ChallengeKind, Entry, Grade, Program, Sentence, StartingPoint, Verdict, World,
 };
 
-use super::State;
 use super::cells::{self, CommandOutput, ParseFailure};
 use super::common_prefix;
+use super::{NotebookState, State};
 
 /// The message for an attempt that exceeds [`lesson::MAX_ATTEMPT_COST`], in English and Chinese.
 const ATTEMPT_TOO_LONG: [&str; 2] = [
@@ -99,29 +99,25 @@ impl Attempt {
     }
 }
 
-impl<W: World> State<W> {
-    /// The block of a challenge.
-    #[must_use]
-    pub fn challenge(&self, id: &str) -> Option<&Challenge> {
-        match self.sheet.lesson.block(id) {
+impl NotebookState {
+    pub(super) fn challenge(&self, id: &str) -> Option<&Challenge> {
+        match self.lesson.block(id) {
             Some(Block::Challenge(challenge)) => Some(challenge),
             _ => None,
         }
     }
 
     pub(super) fn answer(&mut self, id: String, answer: String) {
-        let Some(Block::Predict(predict)) = self.sheet.lesson.block(&id) else {
+        let Some(Block::Predict(predict)) = self.lesson.block(&id) else {
             return;
         };
         let grade = predict.grade(&answer);
         if grade != Grade::NoNumber {
-            self.sheet.work += 1;
-            (self.sheet.pointing, self.sheet.picked) = (None, None);
-            if self.sheet.predictions.get(&id).is_none() {
+            self.work += 1;
+            (self.pointing, self.picked) = (None, None);
+            if self.predictions.get(&id).is_none() {
                 let right = grade == Grade::Right;
-                self.sheet
-                    .predictions
-                    .insert(id, Prediction { answer, right });
+                self.predictions.insert(id, Prediction { answer, right });
             }
         }
     }
@@ -130,10 +126,73 @@ impl<W: World> State<W> {
         let most = self
             .challenge(id)
             .map_or(0, |challenge| challenge.hints.len());
-        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
-            self.sheet.work += 1;
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            self.work += 1;
             attempt.hints = (attempt.hints + 1).min(most);
         }
+    }
+
+    /// Records the judge's output so far.
+    pub(super) fn judging(&mut self, id: &str, lines: Vec<Sentence>) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            attempt.judging = Some(lines);
+        }
+    }
+
+    /// Records the judge's final output and the verdict.
+    pub(super) fn judged_program(&mut self, id: &str, lines: &[Sentence]) {
+        let english: Vec<String> = lines.iter().map(Sentence::to_string).collect();
+        let verdict = self
+            .challenge(id)
+            .map(|challenge| challenge.judged(&english));
+        let chinese: Vec<&str> = lines.iter().map(Sentence::zh).collect();
+        let printed = Sentence::new(english.join("\n"), chinese.join("\n"));
+        let printed = vec![CommandOutput::Events(printed)];
+        self.record_outcome(
+            id,
+            Outcome {
+                verdict,
+                commands: 0,
+                printed,
+            },
+        );
+    }
+
+    /// Records an error in a program, at a 1-based line and column.
+    pub(super) fn program_error(&mut self, id: &str, line: usize, column: usize, message: String) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            let start = byte_at(&attempt.text, line, column);
+            attempt.judging = None;
+            attempt.failure = Some(ParseFailure {
+                span: start..start,
+                message: message.into(),
+            });
+        }
+    }
+
+    fn record_outcome(&mut self, id: &str, outcome: Outcome) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            attempt.judging = None;
+            let solves = outcome
+                .verdict
+                .as_ref()
+                .is_some_and(|verdict| verdict.solved);
+            // Show the sample solution when the challenge is first solved.
+            attempt.compared |= solves && !attempt.solved;
+            attempt.solved |= solves;
+            if solves {
+                attempt.accepted.clone_from(&attempt.submitted);
+            }
+            attempt.outcome = Some(outcome);
+        }
+    }
+}
+
+impl<W: World> State<W> {
+    /// The block of a challenge.
+    #[must_use]
+    pub fn challenge(&self, id: &str) -> Option<&Challenge> {
+        self.sheet.challenge(id)
     }
 
     /// Runs an attempt. Commands are judged on copies of the world. On the stage they run on their own branch from the
@@ -208,7 +267,7 @@ impl<W: World> State<W> {
         if let Some(commands) = evidence.broken_after {
             self.player.seek(start + commands);
         }
-        self.record_outcome(
+        self.sheet.record_outcome(
             id,
             Outcome {
                 verdict: Some(verdict),
@@ -231,7 +290,7 @@ impl<W: World> State<W> {
             printed: printed.collect(),
         };
         self.sheet.working = Some(id.to_owned());
-        self.record_outcome(id, outcome);
+        self.sheet.record_outcome(id, outcome);
     }
 
     /// Plays the lesson's steps before position `end` on a new branch with another seed.
@@ -243,61 +302,6 @@ impl<W: World> State<W> {
             let commands = entries.map(|it| it.command.clone()).collect();
             let name = script.steps()[step].name.clone();
             self.player.run(&name, commands);
-        }
-    }
-
-    /// Records the judge's output so far.
-    pub(super) fn judging(&mut self, id: &str, lines: Vec<Sentence>) {
-        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
-            attempt.judging = Some(lines);
-        }
-    }
-
-    /// Records the judge's final output and the verdict.
-    pub(super) fn judged_program(&mut self, id: &str, lines: &[Sentence]) {
-        let english: Vec<String> = lines.iter().map(Sentence::to_string).collect();
-        let verdict = self
-            .challenge(id)
-            .map(|challenge| challenge.judged(&english));
-        let chinese: Vec<&str> = lines.iter().map(Sentence::zh).collect();
-        let printed = Sentence::new(english.join("\n"), chinese.join("\n"));
-        let printed = vec![CommandOutput::Events(printed)];
-        self.record_outcome(
-            id,
-            Outcome {
-                verdict,
-                commands: 0,
-                printed,
-            },
-        );
-    }
-
-    /// Records an error in a program, at a 1-based line and column.
-    pub(super) fn program_error(&mut self, id: &str, line: usize, column: usize, message: String) {
-        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
-            let start = byte_at(&attempt.text, line, column);
-            attempt.judging = None;
-            attempt.failure = Some(ParseFailure {
-                span: start..start,
-                message: message.into(),
-            });
-        }
-    }
-
-    fn record_outcome(&mut self, id: &str, outcome: Outcome) {
-        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
-            attempt.judging = None;
-            let solves = outcome
-                .verdict
-                .as_ref()
-                .is_some_and(|verdict| verdict.solved);
-            // Show the sample solution when the challenge is first solved.
-            attempt.compared |= solves && !attempt.solved;
-            attempt.solved |= solves;
-            if solves {
-                attempt.accepted.clone_from(&attempt.submitted);
-            }
-            attempt.outcome = Some(outcome);
         }
     }
 

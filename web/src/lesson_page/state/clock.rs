@@ -2,7 +2,7 @@
 
 use lesson::World;
 
-use super::State;
+use super::{NotebookState, State};
 
 /// The name of the steps that the clock adds. A terminal shows what happens in them, but not their command.
 pub const IDLE: &str = "idle-time";
@@ -36,14 +36,24 @@ impl Clock {
     }
 }
 
-impl<W: World> State<W> {
+impl NotebookState {
     /// Stops the clock until the next command.
     pub(super) fn hold_clock(&mut self) {
-        if self.sheet.clock.is_running() {
-            self.sheet.clock = Clock::Held;
+        if self.clock.is_running() {
+            self.clock = Clock::Held;
         }
     }
 
+    pub(super) fn toggle_clock(&mut self) {
+        self.clock = match self.clock {
+            Clock::Absent => Clock::Absent,
+            Clock::Running(_) => Clock::Paused,
+            Clock::Held | Clock::Paused => Clock::Running(0),
+        };
+    }
+}
+
+impl<W: World> State<W> {
     /// Starts the clock after a learner's command, unless it is paused or the command is for manual stepping.
     pub(super) fn release_clock(&mut self, command: &W::Command) {
         if let Clock::Held | Clock::Running(_) = self.sheet.clock {
@@ -52,14 +62,6 @@ impl<W: World> State<W> {
                 false => Clock::Running(0),
             };
         }
-    }
-
-    pub(super) fn toggle_clock(&mut self) {
-        self.sheet.clock = match self.sheet.clock {
-            Clock::Absent => Clock::Absent,
-            Clock::Running(_) => Clock::Paused,
-            Clock::Held | Clock::Paused => Clock::Running(0),
-        };
     }
 
     /// Lets time pass, in slow motion where the world has a phase that would be over between two ticks.

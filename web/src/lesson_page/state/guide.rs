@@ -137,7 +137,7 @@ impl<W: World> State<W> {
     /// Runs commands as a step named after a cell. The clock waits for the learner's next command.
     fn run_for_guide(&mut self, cell: &str, commands: Vec<W::Command>) {
         self.stop();
-        self.hold_clock();
+        self.sheet.hold_clock();
         self.player.run(cell, commands);
         self.sheet.work += 1;
         self.sheet.guide.chosen = self.sheet.guide.section_of(&self.sheet.lesson, cell);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lesson::{Link, Notebook, Sentence, World};
 
 use super::cells::{CellState, LEARNER_CELL_PREFIX, Origin, Status};
-use super::{Clock, Conflict, Drawer, GuideMessage, Input, Notice, SPEEDS, State};
+use super::{Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, State};
 use crate::lesson_page::axis::AxisMode;
 use crate::stages::{RunScript, Variation};
 
@@ -219,6 +219,118 @@ impl Message {
     }
 }
 
+impl NotebookState {
+    /// Applies a message that neither reads nor changes the run.
+    fn update(&mut self, message: Message) {
+        match message {
+            Message::Pause => {}
+            Message::Speed(speed) => {
+                if SPEEDS.contains(&speed) {
+                    self.speed = speed;
+                }
+            }
+            Message::Axis(by) => self.axis = by,
+            Message::TurnAxis => {
+                self.axis = match self.axis {
+                    AxisMode::Events => AxisMode::Time,
+                    AxisMode::Time => AxisMode::Events,
+                }
+            }
+            Message::Edit(cell, text) => self.edit(cell, text),
+            Message::Whole(cell) => self.cells[cell].whole = !self.cells[cell].whole,
+            Message::Restore(cell) => self.restore(cell),
+            Message::Unrestore(cell) => self.unrestore(cell),
+            Message::Forget(id) => {
+                self.work += 1;
+                self.predictions.remove(&id);
+            }
+            Message::Pointing(id) => (self.pointing, self.picked) = (id, None),
+            Message::Hint(id) => self.hint(&id),
+            Message::WasDone => self.was_done(),
+            Message::Before(notebook) => self.before = Some(notebook),
+            Message::Judging(id, lines) => self.judging(&id, lines),
+            Message::Judged(id, lines) => {
+                self.work += 1;
+                self.judged_program(&id, &lines);
+            }
+            Message::Wrong(id, line, column, message) => {
+                self.program_error(&id, line, column, message)
+            }
+            Message::Dismissed(id) => {
+                if let Some(attempt) = self.attempts.get_mut(&id) {
+                    attempt.stopped = attempt.judging.take().is_some();
+                }
+            }
+            Message::RestoreAttempt(id) => {
+                self.work += 1;
+                if let Some(attempt) = self.attempts.get_mut(&id) {
+                    attempt.failure = None;
+                    attempt.text.clone_from(&attempt.start);
+                }
+            }
+            Message::Compare(id) => {
+                if let Some(attempt) = self.attempts.get_mut(&id) {
+                    attempt.compared = !attempt.compared;
+                }
+            }
+            Message::TakeNew(notebook) => self.use_new_version(&notebook),
+            Message::Ask(question) => self.question = Some(question),
+            Message::Stay => self.keep_current_work(),
+            Message::Seen => self.seen = true,
+            Message::Notice(notice) => self.notice = notice,
+            Message::Return(input) => self.returned = Some(input),
+            Message::ToggleClock => self.toggle_clock(),
+            Message::Point(thing) => self.point(thing),
+            Message::Trace => {
+                self.drawer = if self.drawer == Some(Drawer::Trace) {
+                    None
+                } else {
+                    Some(Drawer::Trace)
+                };
+            }
+            Message::Close => self.drawer = None,
+            // The clock's pause button is in the terminal, which an embedded page does not show.
+            Message::Embed => (self.is_embedded, self.clock) = (true, Clock::Absent),
+            _ => unreachable!("`State::update` handles the messages about the run"),
+        }
+    }
+
+    fn edit(&mut self, cell: usize, text: String) {
+        self.work += 1;
+        let state = &mut self.cells[cell];
+        state.failure = None;
+        state.replaced = None;
+        state.stopped = false;
+        state.text = text;
+    }
+
+    fn restore(&mut self, cell: usize) {
+        if let Origin::Lesson { input, .. } = self.cells[cell].origin.clone() {
+            self.work += 1;
+            let state = &mut self.cells[cell];
+            state.failure = None;
+            state.stopped = false;
+            state.replaced = Some(std::mem::replace(&mut state.text, input));
+        }
+    }
+
+    fn unrestore(&mut self, cell: usize) {
+        if let Some(text) = self.cells[cell].replaced.take() {
+            self.work += 1;
+            self.cells[cell].stopped = false;
+            self.cells[cell].text = text;
+        }
+    }
+
+    /// While a prediction is waiting for a pick, the item becomes its draft answer. Otherwise the drawer explains it.
+    fn point(&mut self, thing: String) {
+        match self.pointing {
+            Some(_) => self.picked = Some(thing),
+            None => self.drawer = Some(Drawer::Why(thing)),
+        }
+    }
+}
+
 impl<W: World> State<W> {
     /// Applies a message.
     pub fn update(&mut self, message: Message) {
@@ -231,7 +343,7 @@ impl<W: World> State<W> {
         }
         let is_own = matches!(message, Message::Act(_) | Message::Halt);
         if message.changes_the_run() && !is_own || matches!(message, Message::Run(_)) {
-            self.hold_clock();
+            self.sheet.hold_clock();
         }
         self.sheet.moves += u64::from(is_move);
         let goes_on = matches!(message, Message::Next | Message::NextStep | Message::Tick);
@@ -250,22 +362,9 @@ impl<W: World> State<W> {
             Message::First => self.player.seek(0),
             Message::Last => self.player.seek(self.player.len()),
             Message::PlayOrPause => self.play_or_pause(),
-            Message::Pause => {}
             Message::Tick => {
                 self.sheet.playing &=
                     self.player.next() && self.player.position() < self.player.len()
-            }
-            Message::Speed(speed) => {
-                if SPEEDS.contains(&speed) {
-                    self.sheet.speed = speed;
-                }
-            }
-            Message::Axis(by) => self.sheet.axis = by,
-            Message::TurnAxis => {
-                self.sheet.axis = match self.sheet.axis {
-                    AxisMode::Events => AxisMode::Time,
-                    AxisMode::Time => AxisMode::Events,
-                }
             }
             Message::Switch(branch) => self.switch(branch),
             Message::Beside(branch) => {
@@ -276,7 +375,6 @@ impl<W: World> State<W> {
             }
             Message::Undo => self.undo(),
             Message::Redo => drop(self.player.redo()),
-            Message::Edit(cell, text) => self.edit(cell, text),
             Message::Run(cell) => {
                 self.sheet.work += 1;
                 self.run_cell(cell);
@@ -291,29 +389,18 @@ impl<W: World> State<W> {
                     self.sheet.cells[cell].took_ms = Some(ms);
                 }
             }
-            Message::Whole(cell) => self.sheet.cells[cell].whole = !self.sheet.cells[cell].whole,
-            Message::Restore(cell) => self.restore(cell),
-            Message::Unrestore(cell) => self.unrestore(cell),
             Message::Add(after) => self.add_cell(after),
             Message::Remove(cell) => self.remove_cell(cell),
             Message::Answer(id, answer) => {
                 let place = (self.player.current(), self.player.position());
                 self.sheet.marked = Some((id.clone(), place));
-                self.answer(id, answer);
+                self.sheet.answer(id, answer);
             }
-            Message::Forget(id) => {
-                self.sheet.work += 1;
-                self.sheet.predictions.remove(&id);
-            }
-            Message::Pointing(id) => (self.sheet.pointing, self.sheet.picked) = (id, None),
-            Message::Hint(id) => self.hint(&id),
             Message::WorkOn(id) => {
                 self.sheet.working = None;
                 self.work_on(&id);
             }
             Message::BackToLesson => self.back_to_lesson(),
-            Message::WasDone => self.sheet.was_done(),
-            Message::Before(notebook) => self.sheet.before = Some(notebook),
             Message::BringBack => self.restore_previous_work(),
             Message::EditAttempt(id, text) => {
                 self.work_on(&id);
@@ -327,37 +414,9 @@ impl<W: World> State<W> {
                 self.sheet.work += 1;
                 self.try_challenge(&id);
             }
-            Message::Judging(id, lines) => self.judging(&id, lines),
-            Message::Judged(id, lines) => {
-                self.sheet.work += 1;
-                self.judged_program(&id, &lines);
-            }
-            Message::Wrong(id, line, column, message) => {
-                self.program_error(&id, line, column, message)
-            }
-            Message::Dismissed(id) => {
-                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
-                    attempt.stopped = attempt.judging.take().is_some();
-                }
-            }
-            Message::RestoreAttempt(id) => {
-                self.sheet.work += 1;
-                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
-                    attempt.failure = None;
-                    attempt.text.clone_from(&attempt.start);
-                }
-            }
-            Message::Compare(id) => {
-                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
-                    attempt.compared = !attempt.compared;
-                }
-            }
             Message::Open(notebook) => self.open(&notebook),
             Message::Keep(notebook) => self.open_migrated(&notebook),
-            Message::TakeNew(notebook) => self.use_new_version(&notebook),
             Message::Kept(notebook) => self.on_saved_elsewhere(&notebook),
-            Message::Ask(question) => self.sheet.question = Some(question),
-            Message::Stay => self.keep_current_work(),
             Message::Replay(notebook) => {
                 self.sheet.question = None;
                 self.replay_saved_run(&notebook);
@@ -366,27 +425,42 @@ impl<W: World> State<W> {
             Message::OpenLink(link) => self.open_link(&link),
             Message::OpenRun(run) => self.open_run(&run),
             Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
-            Message::Seen => self.sheet.seen = true,
-            Message::Notice(notice) => self.sheet.notice = notice,
             Message::Act(line) => self.act(&line),
             Message::Enter(input) => self.enter(&input),
-            Message::Return(input) => self.sheet.returned = Some(input),
             Message::Reparse => self.agreed = Default::default(),
             Message::Elapse(ms) => self.elapse(ms),
             Message::Guide(message) => self.guide(message),
-            Message::ToggleClock => self.toggle_clock(),
             Message::Recover(notebook) => self.recover(&notebook),
-            Message::Point(thing) => self.point(thing),
-            Message::Trace => {
-                self.sheet.drawer = if self.sheet.drawer == Some(Drawer::Trace) {
-                    None
-                } else {
-                    Some(Drawer::Trace)
-                };
-            }
-            Message::Close => self.sheet.drawer = None,
-            // The clock's pause button is in the terminal, which an embedded page does not show.
-            Message::Embed => (self.sheet.is_embedded, self.sheet.clock) = (true, Clock::Absent),
+            Message::Pause
+            | Message::Speed(_)
+            | Message::Axis(_)
+            | Message::TurnAxis
+            | Message::Edit(..)
+            | Message::Whole(_)
+            | Message::Restore(_)
+            | Message::Unrestore(_)
+            | Message::Forget(_)
+            | Message::Pointing(_)
+            | Message::Hint(_)
+            | Message::WasDone
+            | Message::Before(_)
+            | Message::Judging(..)
+            | Message::Judged(..)
+            | Message::Wrong(..)
+            | Message::Dismissed(_)
+            | Message::RestoreAttempt(_)
+            | Message::Compare(_)
+            | Message::TakeNew(_)
+            | Message::Ask(_)
+            | Message::Stay
+            | Message::Seen
+            | Message::Notice(_)
+            | Message::Return(_)
+            | Message::ToggleClock
+            | Message::Point(_)
+            | Message::Trace
+            | Message::Close
+            | Message::Embed => self.sheet.update(message),
         }
         self.note_reached();
         if !is_move {
@@ -425,39 +499,12 @@ impl<W: World> State<W> {
         self.sheet.work += 1;
     }
 
-    fn edit(&mut self, cell: usize, text: String) {
-        self.sheet.work += 1;
-        let state = &mut self.sheet.cells[cell];
-        state.failure = None;
-        state.replaced = None;
-        state.stopped = false;
-        state.text = text;
-    }
-
     fn fix(&mut self, cell: usize, command: usize, lines: &str) {
         let mut text = self.sheet.cells[cell].text.clone();
         if let Some(range) = W::commands(&text).get(command).cloned() {
             text.replace_range(range, lines);
-            self.edit(cell, text);
+            self.sheet.edit(cell, text);
             self.run_cell(cell);
-        }
-    }
-
-    fn restore(&mut self, cell: usize) {
-        if let Origin::Lesson { input, .. } = self.sheet.cells[cell].origin.clone() {
-            self.sheet.work += 1;
-            let state = &mut self.sheet.cells[cell];
-            state.failure = None;
-            state.stopped = false;
-            state.replaced = Some(std::mem::replace(&mut state.text, input));
-        }
-    }
-
-    fn unrestore(&mut self, cell: usize) {
-        if let Some(text) = self.sheet.cells[cell].replaced.take() {
-            self.sheet.work += 1;
-            self.sheet.cells[cell].stopped = false;
-            self.sheet.cells[cell].text = text;
         }
     }
 
@@ -499,14 +546,6 @@ impl<W: World> State<W> {
                     };
                 }
             }
-        }
-    }
-
-    /// While a prediction is waiting for a pick, the item becomes its draft answer. Otherwise the drawer explains it.
-    fn point(&mut self, thing: String) {
-        match self.sheet.pointing {
-            Some(_) => self.sheet.picked = Some(thing),
-            None => self.sheet.drawer = Some(Drawer::Why(thing)),
         }
     }
 }

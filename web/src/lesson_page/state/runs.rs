@@ -8,8 +8,18 @@ use lesson::{
 
 use super::background_run::{PendingWork, QueuedAction};
 use super::run_origin::SHARED;
-use super::{Notice, State, Task};
+use super::{NotebookState, Notice, State, Task};
 use crate::stages::{RunScript, Variation};
+
+impl NotebookState {
+    /// Whether a seed is the lesson's, or one on which a challenge is judged.
+    fn uses_seed(&self, seed: u64) -> bool {
+        let lesson = &self.lesson;
+        let offset = seed.wrapping_sub(lesson.seed);
+        let covers = |it: &Block| matches!(it, Block::Challenge(it) if offset < it.seeds);
+        offset == 0 || lesson.blocks.iter().any(covers)
+    }
+}
 
 impl<W: World> State<W> {
     /// Opens a shared run next to the existing branches, forking where it differs. Queued if a background run is in
@@ -30,7 +40,7 @@ impl<W: World> State<W> {
                 self.reseed(link.seed);
                 self.open_link(link);
             }
-            _ if !self.uses_seed(link.seed) => {
+            _ if !self.sheet.uses_seed(link.seed) => {
                 self.sheet.notice = Some(Notice::OtherSeed(link.seed))
             }
             _ if seed.is_none() && link.start::<W>() != self.player.start() => {
@@ -52,14 +62,6 @@ impl<W: World> State<W> {
                 self.start_run(task, PendingWork::steps(player, known, steps));
             }
         }
-    }
-
-    /// Whether a seed is the lesson's, or one on which a challenge is judged.
-    fn uses_seed(&self, seed: u64) -> bool {
-        let lesson = &self.sheet.lesson;
-        let offset = seed.wrapping_sub(lesson.seed);
-        let covers = |it: &Block| matches!(it, Block::Challenge(it) if offset < it.seeds);
-        offset == 0 || lesson.blocks.iter().any(covers)
     }
 
     /// Opens a shared run whose initial world is that of an earlier release. The lesson is replayed in that world too,
