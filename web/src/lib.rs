@@ -17,6 +17,7 @@ pub mod lab;
 pub mod lesson_page;
 pub mod site;
 pub mod stages;
+mod workshops;
 
 pub mod components;
 

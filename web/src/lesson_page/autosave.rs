@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use lesson::{Compatibility, Lesson, Link, Notebook};
+use stage_kit::Listener;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::{EventTarget, StorageEvent};
 use yew::prelude::*;
 
@@ -346,41 +346,6 @@ fn forget_link() {
     {
         // If the link stays in the URL, a reload only moves the position.
         let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&path));
-    }
-}
-
-/// An event listener that is removed on drop.
-pub(crate) struct Listener {
-    target: EventTarget,
-    name: &'static str,
-    heard: Closure<dyn Fn(Event)>,
-}
-
-impl Listener {
-    pub(crate) fn new(
-        target: EventTarget,
-        name: &'static str,
-        hear: impl Fn(Event) + 'static,
-    ) -> Listener {
-        let heard = Closure::<dyn Fn(Event)>::new(hear);
-        target
-            .add_event_listener_with_callback(name, heard.as_ref().unchecked_ref())
-            .expect("a page takes listeners");
-        Listener {
-            target,
-            name,
-            heard,
-        }
-    }
-}
-
-impl Drop for Listener {
-    fn drop(&mut self) {
-        // If removal fails, the listener was not registered.
-        let heard = self.heard.as_ref().unchecked_ref();
-        let _ = self
-            .target
-            .remove_event_listener_with_callback(self.name, heard);
     }
 }
 

@@ -80,7 +80,6 @@ mod stage;
 mod keys;
 
 mod autosave;
-pub(crate) use autosave::Listener;
 pub mod axis;
 mod files;
 mod save_alert;

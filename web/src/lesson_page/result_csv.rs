@@ -21,7 +21,7 @@ pub(super) fn save(name: String, result: Option<QueryResult>) {
         });
     };
     spawn_local(async move {
-        let statement = shortened(result.statement.clone());
+        let statement = shortened(result.statement().to_owned());
         let saved = text(result).await.and_then(|(csv, rows)| {
             let saved = download::save(&name, "text/csv", &csv);
             saved.map(|()| rows).map_err(|it| format!("{it:?}"))
@@ -46,7 +46,7 @@ pub(super) fn save(name: String, result: Option<QueryResult>) {
 async fn text(mut result: QueryResult) -> Result<(String, u64), String> {
     let mut slice = now();
     let (columns, rows) = loop {
-        match (result.step)()? {
+        match result.step()? {
             Some(rows) => break rows,
             None => yield_if_due(&mut slice).await,
         }

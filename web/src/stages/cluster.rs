@@ -5,11 +5,9 @@ use std::rc::Rc;
 
 use charts::Description;
 use labs::cluster::{ClusterWorld, Event};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, history_of};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline, history_of};
-use crate::strings::Lang;
 
 mod actions;
 mod board;

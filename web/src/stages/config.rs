@@ -9,11 +9,9 @@
 use charts::{Description, Table};
 use config::{Change, Fleet, INSTANCES, Instance, Link};
 use labs::config::{Command, ConfigWorld, Event, words};
-use lesson::{Branch, Entry, Localized, Sentence};
+use lesson::{Branch, Entry, Lang, Localized, Sentence};
+use stage_kit::{Explanation, Reason, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
-
-use super::{Explanation, Reason, Scene, Selectable, Stage, Timeline, draw};
-use crate::strings::Lang;
 
 mod lanes;
 mod timeline;

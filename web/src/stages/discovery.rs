@@ -12,11 +12,9 @@
 use charts::{Description, Table};
 use discovery::{Node, Service};
 use labs::discovery::{DiscoveryWorld, Event, words};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod actions;
 mod members;
@@ -122,5 +120,5 @@ impl Stage for DiscoveryStage {
 
 /// One entry of a legend.
 fn legend_entry(symbol: Html, meaning: &'static str) -> Html {
-    html! { <span>{ super::draw::symbol((16, 14), symbol) }{ meaning }</span> }
+    html! { <span>{ stage_kit::draw::symbol((16, 14), symbol) }{ meaning }</span> }
 }

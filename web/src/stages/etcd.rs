@@ -12,12 +12,10 @@
 
 use charts::Description;
 use labs::etcd::{EtcdWorld, Event, WatcherView};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
 use mvcc::Revision;
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod subject;
 mod view;
@@ -172,7 +170,7 @@ mod tests {
                         assert_eq!(ends, player.position() as f64, "seed {seed}, {id}");
                         assert_eq!(
                             place,
-                            Some(last.line == super::super::LineStyle::Double),
+                            Some(last.line == stage_kit::LineStyle::Double),
                             "seed {seed}, {id}"
                         );
                     }
@@ -180,7 +178,7 @@ mod tests {
                 }
                 let key = store.index().get(thread.name.as_bytes());
                 assert_eq!(
-                    last.line == super::super::LineStyle::Single,
+                    last.line == stage_kit::LineStyle::Single,
                     key.is_some_and(mvcc::KeyIndex::is_alive),
                     "seed {seed}, key {}",
                     thread.name

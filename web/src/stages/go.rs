@@ -14,11 +14,9 @@
 use charts::Description;
 use goroutines::{Machine, Value};
 use labs::go::{Event, GoWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod actions;
 mod findings;

@@ -13,11 +13,9 @@
 
 use charts::Description;
 use labs::ids::{Event, IdWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod ribbon;
 use ribbon::Ribbon;
@@ -123,8 +121,8 @@ fn issued_id(place: usize) -> String {
 #[cfg(test)]
 mod tests {
     use lesson::{Player, World};
+    use stage_kit::LineStyle;
 
-    use super::super::LineStyle;
     use super::*;
 
     fn played(seed: u64) -> Player<IdWorld> {

@@ -3,14 +3,14 @@
 use charts::{Description, Table};
 use labs::load::{Command, Event, LISTED_MAX, LoadWorld, Policy};
 use labs::simulation::ms;
-use lesson::{Branch, Entry, Localized};
+use lesson::{Branch, Entry, Lang, Localized};
+use stage_kit::{
+    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone,
+    history_of,
+};
 use yew::prelude::*;
 
-use super::{
-    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone,
-    history_of, nginx,
-};
-use crate::strings::Lang;
+use super::nginx;
 
 mod ring;
 mod routing;

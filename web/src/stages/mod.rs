@@ -1,181 +1,68 @@
-//! One stage per world: its picture, description, timeline and inspector.
+//! The list of stages, one per world. The stages are in `subjects/*/stage`, and what they share is in [`stage_kit`].
 //!
-//! A [`Stage`] is a set of pure functions from a world and its latest events to what a page shows. It holds no state
-//! and makes no requests: the lesson page calls it again after every message. To add a world, write its stage in a new
-//! file and list it in [`for_stages!`](crate::for_stages).
-//!
-//! ```text
-//!   &World, &[Event] ──> draw         the picture on the stage
-//!                   ├──> description  its text alternative: print, search, screen readers, golden tests
-//!                   └──> points       its selectable elements: predictions, the inspector
-//!   &Branch         ├──> timeline     the whole run, a thread for each actor
-//!                   ├──> why          the chain of events that led to an element's state
-//!                   └──> workshop     experiments and files that lead to other runs
-//! ```
+//! To add one, re-export it here and list it in [`for_stages!`](crate::for_stages).
 
-use charts::Description;
-use lesson::{Branch, Entry, World};
-use yew::prelude::*;
-
-use crate::strings::Lang;
-
-mod timeline;
-pub use timeline::{
-    Band, Clock, LineStyle, Piece, Stroke, Thread, TickKind, TickMark, Timeline, Tone,
+use lesson::World;
+pub use stage_kit::{
+    Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
+    Stroke, Thread, TickKind, TickMark, Timeline, Tone, WatchTarget, draw, history_of, queue,
+    selectable, selectable_with,
 };
+
+mod cluster;
+pub use self::cluster::ClusterStage;
+mod config;
+pub use self::config::ConfigStage;
+mod discovery;
+pub use self::discovery::DiscoveryStage;
+mod etcd;
+pub use self::etcd::EtcdStage;
+mod go;
+pub use self::go::GoStage;
+mod ids;
+pub use self::ids::IdStage;
+mod load;
+pub use self::load::LoadStage;
+mod nsq;
+pub use self::nsq::NsqStage;
+mod operator;
+pub use self::operator::OperatorStage;
+pub mod overload;
+pub use self::overload::OverloadStage;
+mod pipeline;
+pub use self::pipeline::PipelineStage;
+mod raft;
+pub use self::raft::RaftStage;
+mod redis;
+pub use self::redis::RedisStage;
+mod search;
+pub use self::search::SearchStage;
+mod shuffle;
+pub use self::shuffle::ShuffleStage;
+mod sql;
+pub use self::sql::SqlStage;
+mod stream;
+pub use self::stream::StreamStage;
+mod tasks;
+pub use self::tasks::TaskStage;
+mod timers;
+pub use self::timers::TimerStage;
+mod tracing;
+pub use self::tracing::TracingStage;
+mod wal;
+pub use self::wal::WalStage;
+mod zookeeper;
+pub use self::zookeeper::ZooKeeperStage;
+mod nginx;
+
+mod page_stage;
+pub use page_stage::Stage;
 
 mod workshop;
 pub use workshop::{RunScript, Variation, WorkshopInput};
 
-pub mod draw;
-
-mod selection;
-use selection::selectable_over;
-pub use selection::{selectable, selectable_with};
-
-pub(crate) mod result;
-pub use result::QueryResult;
-
-mod history;
-pub use history::history_of;
-
-mod shuffle;
-pub use shuffle::ShuffleStage;
-
-mod etcd;
-pub use etcd::EtcdStage;
-
-mod raft;
-pub use raft::RaftStage;
-
-mod timers;
-pub use timers::TimerStage;
-
-mod ids;
-pub use ids::IdStage;
-
-mod tasks;
-pub use tasks::TaskStage;
-
-mod search;
-pub use search::SearchStage;
-
-mod go;
-pub use go::GoStage;
-
-mod redis;
-pub use redis::RedisStage;
-
-mod queue;
-pub use queue::{QueueEntry, WatchTarget, queue};
-
-mod wal;
-pub use wal::WalStage;
-
-mod zookeeper;
-pub use zookeeper::ZooKeeperStage;
-
-mod cluster;
-pub use cluster::ClusterStage;
-
-mod nginx;
-
-mod load;
-pub use load::LoadStage;
-
-pub mod overload;
-pub use overload::OverloadStage;
-
-mod config;
-pub use config::ConfigStage;
-
-mod discovery;
-pub use discovery::DiscoveryStage;
-
-mod operator;
-pub use operator::OperatorStage;
-
-mod tracing;
-pub use tracing::TracingStage;
-
-mod nsq;
-pub use nsq::NsqStage;
-
-mod stream;
-pub use stream::StreamStage;
-
-mod pipeline;
-pub use pipeline::PipelineStage;
-
-mod sql;
-pub use self::sql::SqlStage;
-
 #[cfg(test)]
 mod tests;
-
-/// The stage of a world.
-pub trait Stage: Clone + PartialEq + 'static {
-    /// The world that the stage shows.
-    type World: World;
-
-    /// The prompt of the world's terminal. A stage that changes it also sets the scrollback's in its style sheet.
-    const PROMPT: &'static str = "$";
-
-    /// Whether the world's commands return rows that [`Stage::result`] can export.
-    const HAS_RESULTS: bool = false;
-
-    /// The latest result up to `position`, if there is one.
-    fn result(_branch: &Branch<Self::World>, _position: usize) -> Option<QueryResult> {
-        None
-    }
-
-    /// Renders the picture.
-    fn draw(scene: &Scene<Self::World>) -> Html;
-
-    /// The text alternative of the picture.
-    fn description(
-        world: &Self::World,
-        last: &[<Self::World as World>::Event],
-        lang: Lang,
-    ) -> Description;
-
-    /// Deprecated alias of [`Stage::description`].
-    #[deprecated(note = "it is called `description`")]
-    fn twin(
-        world: &Self::World,
-        last: &[<Self::World as World>::Event],
-        lang: Lang,
-    ) -> Description {
-        Self::description(world, last, lang)
-    }
-
-    /// Builds the run's timeline. Called when the log changes, not when the playhead moves.
-    fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline;
-
-    /// A short summary of a command, shown beside the player's buttons. Empty at the start.
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String;
-
-    /// The elements that can be selected in this state, in reading order.
-    fn points(world: &Self::World, lang: Lang) -> Vec<Selectable>;
-
-    /// Explains the state of the element `point` at `position`. Returns `None` if there is no such element.
-    fn why(
-        branch: &Branch<Self::World>,
-        position: usize,
-        point: &str,
-        lang: Lang,
-    ) -> Option<Explanation>;
-
-    /// Renders the section of further experiments below a lesson. Most worlds have none.
-    fn workshop(_: &WorkshopInput<Self::World>) -> Html {
-        html! {}
-    }
-
-    /// Renders the controls below a playground's introduction, which send commands to `on_act`. Most worlds have none.
-    fn playground_tools(_lang: Lang, _on_act: Callback<String>) -> Html {
-        html! {}
-    }
-}
 
 #[deprecated(note = "it is called `Visitor`")]
 #[doc(hidden)]
@@ -254,54 +141,6 @@ const fn str_eq(a: &str, b: &str) -> bool {
         at += 1;
     }
     at == a.len() && at == b.len()
-}
-
-/// The input of a stage: a world's state and the learner's selection.
-pub struct Scene<'a, W: World> {
-    /// The world at the current position.
-    pub world: &'a W,
-    /// The events of the last command.
-    pub last: &'a [W::Event],
-    /// The language of labels.
-    pub lang: Lang,
-    /// The ID of the selected element.
-    pub pointed: Option<&'a str>,
-    /// Called with an element's ID when the learner selects it.
-    pub on_point: Callback<AttrValue>,
-    /// Called with a command when the learner uses a control on the stage. The command is logged like any other. `None`
-    /// on a read-only stage: a figure, or a run shown for comparison.
-    pub on_act: Option<Callback<String>>,
-    /// Distinguishes stages on the same page. IDs inside a drawing use it as their prefix.
-    pub id: &'static str,
-}
-
-/// An element of a stage that the learner can select.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selectable {
-    /// The ID that lessons refer to, such as `position-0`.
-    pub id: String,
-    /// The human-readable name.
-    pub label: String,
-}
-
-/// What the inspector shows: a question, and the events that answer it, oldest first.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explanation {
-    /// `Explanation is element 3 at position 0?`
-    pub question: String,
-    /// The events. The last one produced the current state.
-    pub chain: Vec<Reason>,
-}
-
-/// One event of an [`Explanation`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reason {
-    /// The log position just after the event, which the learner can jump to.
-    pub position: usize,
-    /// The event, in a few words.
-    pub what: String,
-    /// The detail, with numbers; may be empty.
-    pub how: String,
 }
 
 // Former names, kept for compatibility.

@@ -1,9 +1,8 @@
 //! What nginx did, for the stages of both load worlds: requests per upstream server, verdicts and status codes.
 
 use labs::simulation::nginx::Report;
+use lesson::Lang;
 use yew::prelude::*;
-
-use crate::strings::Lang;
 
 /// A table for each side that has nginx, or one for both while they are equal.
 pub(super) fn reports(reports: &[Option<Report>; 2], lang: Lang) -> Html {

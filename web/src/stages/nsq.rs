@@ -9,15 +9,13 @@
 use charts::{Description, Table};
 use labs::line::seconds;
 use labs::nsq::{Event, NsqWorld, Outcome, Record, SERVER};
-use lesson::{Branch, Entry, Localized};
-use yew::prelude::*;
-
-use super::draw::truncated;
-use super::{
+use lesson::{Branch, Entry, Lang, Localized};
+use stage_kit::draw::truncated;
+use stage_kit::{
     Band, Clock, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline,
     Tone, history_of,
 };
-use crate::strings::Lang;
+use yew::prelude::*;
 
 mod audit;
 mod flow;

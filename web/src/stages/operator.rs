@@ -8,11 +8,9 @@
 
 use charts::{Description, Table};
 use labs::operator::{Command, Event, Member, OperatorWorld, Pod, Status};
-use lesson::{Branch, Entry, Localized, World};
+use lesson::{Branch, Entry, Lang, Localized, World, plural};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw, history_of, selectable};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline, draw, history_of, selectable};
-use crate::strings::{Lang, plural};
 
 mod timeline;
 

@@ -4,14 +4,14 @@ use charts::{Description, Table};
 use labs::overload::{Command, Event, OverloadWorld};
 use labs::simulation::service::FaultKind;
 use labs::simulation::{RunStats, breaker_state_name, hundredths, percent};
-use lesson::{Branch, Entry, Localized};
+use lesson::{Branch, Entry, Lang, Localized};
+use stage_kit::{
+    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
+    history_of, selectable,
+};
 use yew::prelude::*;
 
-use super::{
-    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
-    history_of, nginx, selectable,
-};
-use crate::strings::Lang;
+use super::nginx;
 
 mod plot;
 mod policies;

@@ -3,11 +3,9 @@
 
 use charts::{Description, Table};
 use labs::pipeline::{Event, Kind, Model, PipelineWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline, draw};
-use crate::strings::Lang;
 
 /// Formats the English or the Chinese text.
 macro_rules! say {

@@ -13,12 +13,11 @@
 
 use charts::Description;
 use labs::raft::{Event, RaftWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 use self::subject::Subject;
-use super::{Explanation, Scene, Selectable, Stage, Timeline, WorkshopInput};
-use crate::strings::Lang;
 
 mod subject;
 mod view;
@@ -39,8 +38,6 @@ mod clients;
 mod clock;
 mod reasons;
 mod timeline;
-
-mod workshop;
 
 mod description;
 mod label;
@@ -128,9 +125,5 @@ impl Stage for RaftStage {
         lang: Lang,
     ) -> Option<Explanation> {
         reasons::why(branch, position, point, lang)
-    }
-
-    fn workshop(workshop: &WorkshopInput<RaftWorld>) -> Html {
-        workshop::draw(workshop)
     }
 }

@@ -12,11 +12,9 @@
 
 use charts::Description;
 use labs::redis::{Event, RedisWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod actions;
 mod keys;

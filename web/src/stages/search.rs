@@ -15,11 +15,9 @@
 
 use charts::Description;
 use labs::search::{Event, SearchWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline, WorkshopInput};
-use crate::strings::Lang;
 
 mod algorithms;
 mod lane;
@@ -40,8 +38,6 @@ mod timeline;
 
 mod strings;
 mod view;
-
-mod workshop;
 
 /// The stage of [`SearchWorld`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,10 +87,6 @@ impl Stage for SearchStage {
         lang: Lang,
     ) -> Option<Explanation> {
         reasons::why(branch, position, point, lang)
-    }
-
-    fn workshop(workshop: &WorkshopInput<SearchWorld>) -> Html {
-        workshop::draw(workshop)
     }
 }
 
@@ -159,7 +151,7 @@ mod tests {
                 .iter()
                 .filter(|thread| {
                     let last = thread.pieces.last();
-                    last.is_some_and(|piece| piece.line != crate::stages::LineStyle::Dotted)
+                    last.is_some_and(|piece| piece.line != stage_kit::LineStyle::Dotted)
                 })
                 .map(|thread| thread.name.clone())
                 .collect();

@@ -2,11 +2,9 @@
 
 use charts::Description;
 use labs::shuffle::{Event, Move, ShuffleWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod row;
 mod threads;

@@ -11,11 +11,9 @@
 
 use charts::Description;
 use labs::sql::{Event, SqlWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod view;
 use view::View;

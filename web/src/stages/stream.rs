@@ -2,14 +2,12 @@
 
 use charts::{Description, Table};
 use labs::stream::{Command, Event, Part, StreamWorld, report};
-use lesson::{Branch, Entry, Localized, Sentence};
-use yew::prelude::*;
-
-use super::{
+use lesson::{Branch, Entry, Lang, Localized, Sentence};
+use stage_kit::{
     Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
     history_of, selectable,
 };
-use crate::strings::Lang;
+use yew::prelude::*;
 
 mod rows;
 

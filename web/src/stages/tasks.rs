@@ -12,11 +12,9 @@
 
 use charts::Description;
 use labs::tasks::{Event, TaskWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod cluster;
 mod effects;
@@ -112,9 +110,9 @@ fn task_id(task: u64) -> String {
 #[cfg(test)]
 mod tests {
     use lesson::{Player, World};
+    use stage_kit::LineStyle;
 
     use super::*;
-    use crate::stages::LineStyle;
 
     fn played(seed: u64) -> Player<TaskWorld> {
         labs::samples::played(seed, 25)

@@ -11,11 +11,9 @@
 
 use charts::Description;
 use labs::timers::{Event, TimerWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline};
-use crate::strings::Lang;
 
 mod panel;
 
@@ -93,9 +91,9 @@ impl Stage for TimerStage {
 #[cfg(test)]
 mod tests {
     use lesson::{Player, World};
+    use stage_kit::LineStyle;
 
     use super::*;
-    use crate::stages::LineStyle;
 
     fn played(seed: u64) -> Player<TimerWorld> {
         labs::samples::played(seed, 30)

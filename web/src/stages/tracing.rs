@@ -11,12 +11,10 @@
 
 use charts::Description;
 use labs::tracing::{Command, Event, TracingWorld, View, report};
-use lesson::{Branch, Entry, Localized};
+use lesson::{Branch, Entry, Lang, Localized};
+use stage_kit::draw::{symbol, truncated};
+use stage_kit::{Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline};
 use yew::prelude::*;
-
-use super::draw::{symbol, truncated};
-use super::{Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline};
-use crate::strings::Lang;
 
 mod actions;
 mod description;

@@ -2,14 +2,12 @@
 
 use charts::Description;
 use labs::wal::{Event, WalWorld};
-use lesson::{Branch, Entry};
-use yew::prelude::*;
-
-use super::{
-    Explanation, Reason, Scene, Selectable, Stage, Thread, TickKind, Timeline, history_of,
+use lesson::{Branch, Entry, Lang};
+use stage_kit::{
+    Explanation, LineStyle, Reason, Scene, Selectable, Stage, Thread, TickKind, Timeline,
+    history_of,
 };
-use crate::stages::LineStyle;
-use crate::strings::Lang;
+use yew::prelude::*;
 
 mod record;
 mod record_list;

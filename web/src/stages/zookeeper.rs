@@ -2,12 +2,10 @@
 
 use charts::Description;
 use labs::zookeeper::{Event, ZooKeeperWorld};
-use lesson::{Branch, Entry};
+use lesson::{Branch, Entry, Lang};
 use small_sort::SmallSort;
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, queue};
 use yew::prelude::*;
-
-use super::{Explanation, Scene, Selectable, Stage, Timeline, queue};
-use crate::strings::Lang;
 
 mod nodes;
 mod queues;

@@ -1,11 +1,11 @@
 //! The commands that the stage's buttons send.
 
 use labs::cluster::ClusterWorld;
+use lesson::Lang;
 use server::Member;
 use yew::prelude::*;
 
 use super::strings;
-use crate::strings::Lang;
 
 /// A button: its label and its command.
 #[derive(Clone, Debug, PartialEq)]

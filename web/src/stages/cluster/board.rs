@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use labs::cluster::Role;
+use lesson::Lang;
 use yew::prelude::*;
 
 use super::actions::{self, Action};
@@ -10,7 +11,6 @@ use super::layout::{COMPACT, WIDE};
 use super::picture::Picture;
 use super::strings;
 use super::view::{Column, View};
-use crate::strings::Lang;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct BoardProps {

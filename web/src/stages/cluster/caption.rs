@@ -1,11 +1,11 @@
 //! The two sentences under the picture. They report a cluster problem if there is one, and otherwise the last request.
 
 use labs::cluster::{ClusterWorld, Role, Scope, TrackedRequest};
+use lesson::Lang;
 use server::Member;
 
 use super::strings::{self, brief};
 use super::view::{is_durable, written_entry};
-use crate::strings::Lang;
 
 /// The main sentence and its detail, which may be empty.
 pub(super) fn caption(world: &ClusterWorld, lang: Lang) -> (String, String) {

@@ -1,14 +1,14 @@
 //! The messages in flight, as shapes on arcs between the members. Requests are filled, and responses are hollow.
 
 use labs::cluster::ClusterWorld;
+use lesson::Lang;
 use raft::MessageKind;
 use server::Member;
+use stage_kit::draw;
 use yew::prelude::*;
 
 use super::layout::Layout;
 use super::strings;
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// A message between two columns.
 #[derive(Debug, PartialEq)]

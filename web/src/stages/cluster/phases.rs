@@ -2,10 +2,10 @@
 //! earlier one resends a put or a get and stops there.
 
 use labs::cluster::{ClusterWorld, Phase, TrackedRequest};
+use lesson::Lang;
 use yew::prelude::*;
 
 use super::view::written_entry;
-use crate::strings::Lang;
 
 /// The phases of a request, in order.
 #[derive(Debug, PartialEq)]

@@ -1,13 +1,13 @@
 //! The members, with their memory above a double line and their disks below it.
 
 use labs::cluster::Role;
+use lesson::Lang;
+use stage_kit::{draw, selectable_with};
 use yew::prelude::*;
 
 use super::layout::{ColumnSpan, Layout};
 use super::messages;
 use super::view::{Column, View, WalRow};
-use crate::stages::{draw, selectable_with};
-use crate::strings::Lang;
 
 /// The character widths of values and of names.
 const CHAR_WIDTH: f64 = 7.3;

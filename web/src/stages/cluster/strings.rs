@@ -2,13 +2,12 @@
 
 use charts::{Description, Table};
 use labs::cluster::{ClusterWorld, Event, Role};
-use lesson::{Localized, World};
+use lesson::{Lang, Localized, World};
 use server::Member;
+use stage_kit::draw;
 
 use super::caption::caption;
 use super::view::ValueCopies;
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// `20 kB`
 pub(super) fn size(bytes: u64) -> String {

@@ -1,12 +1,11 @@
 //! Tests the stage's text and buttons after typical runs.
 
 use labs::cluster::{ClusterWorld, Event, Phase, Role};
-use lesson::{Player, World, parse_script};
+use lesson::{Lang, Player, World, parse_script};
+use stage_kit::LineStyle;
 
 use super::timeline::timeline;
 use super::view::{View, WalRow};
-use crate::stages::LineStyle;
-use crate::strings::Lang;
 
 /// Runs a script whose commands are separated by `;`.
 fn played(script: &str) -> Player<ClusterWorld> {

@@ -2,10 +2,8 @@
 //! threads. The ruler shows the leader's term.
 
 use labs::cluster::{Activity, ClusterWorld, Event, MemberState, Role};
-use lesson::Branch;
-
-use crate::stages::{Band, LineStyle, Piece, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{Band, LineStyle, Piece, Stroke, Thread, TickKind, Timeline, Tone};
 
 /// The term in which m1 leads a new cluster.
 const FIRST_TERM: u64 = 2;

@@ -2,13 +2,13 @@
 //! last row in a backend.
 
 use labs::cluster::{ClusterWorld, Copies, MemberState, Role, TrackedRequest};
+use lesson::Lang;
 use server::Member;
 
 use super::actions::{self, Action};
 use super::messages::{self, InFlightMessage};
 use super::phases::RequestPhases;
 use super::{caption, strings};
-use crate::strings::Lang;
 
 /// The number of WAL entries in a column.
 pub(super) const WAL_ROWS: u64 = 3;

@@ -4,10 +4,9 @@
 
 use config::{INTERVAL_MS, Instance, Link, REQUEST_MS, Releases, Request, Source};
 use labs::config::{ConfigWorld, words};
+use lesson::Lang;
+use stage_kit::{Scene, draw, selectable_over};
 use yew::prelude::*;
-
-use crate::stages::{Scene, draw, selectable_over};
-use crate::strings::Lang;
 
 const STORE_HEIGHT: u32 = 35;
 const INSTANCE_HEIGHT: u32 = 52;

@@ -2,10 +2,8 @@
 
 use config::{Change, INSTANCES};
 use labs::config::{ConfigWorld, Event, words};
-use lesson::{Branch, World};
-
-use crate::stages::{Band, Clock, LineStyle, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
+use lesson::{Branch, Lang, World};
+use stage_kit::{Band, Clock, LineStyle, Thread, TickKind, Timeline, Tone};
 
 pub(super) fn timeline(branch: &Branch<ConfigWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);

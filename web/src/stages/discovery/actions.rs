@@ -1,9 +1,8 @@
 //! Buttons for the main faults. They act on the selected instance, or on the first.
 
 use labs::discovery::{DiscoveryWorld, words};
+use stage_kit::Scene;
 use yew::prelude::*;
-
-use crate::stages::Scene;
 
 /// Renders the buttons, or nothing on a read-only stage.
 pub(super) fn draw(scene: &Scene<DiscoveryWorld>) -> Html {

@@ -2,11 +2,11 @@
 
 use discovery::{Instance, Members, Node, UNKNOWN};
 use labs::discovery::{DiscoveryWorld, words};
+use lesson::Lang;
+use stage_kit::{Scene, draw, selectable_over};
 use yew::prelude::*;
 
 use super::{REGISTRY, WIDTH, legend_entry};
-use crate::stages::{Scene, draw, selectable_over};
-use crate::strings::Lang;
 
 const HEADER: u64 = 34;
 const ROW: u64 = 26;

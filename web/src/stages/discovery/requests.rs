@@ -4,11 +4,11 @@ use std::fmt::Write;
 
 use discovery::{HISTORY_MS, History, Id, SLOT_MS, Snapshot, Tally, UNKNOWN};
 use labs::discovery::{DiscoveryWorld, words};
+use lesson::Lang;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::{WIDTH, legend_entry};
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 /// The edges of the plot.
 const LEFT: u64 = 36;

@@ -2,13 +2,12 @@
 
 use discovery::{CLIENTS, EventKind, INSTANCES_MAX, Node, Phase, Settings};
 use labs::discovery::{Command, DiscoveryWorld, Event, words};
-use lesson::{Branch, Entry, Localized};
-
-use super::REGISTRY;
-use crate::stages::{
+use lesson::{Branch, Entry, Lang, Localized};
+use stage_kit::{
     Band, Clock, Explanation, LineStyle, Reason, Thread, TickKind, Timeline, Tone, draw,
 };
-use crate::strings::Lang;
+
+use super::REGISTRY;
 
 /// The maximum length of an explanation. The latest events are kept.
 const REASONS_MAX: usize = 16;

@@ -2,6 +2,7 @@
 
 use charts::{Description, Table};
 use labs::etcd::EtcdWorld;
+use lesson::{Lang, plural};
 use mvcc::KeyIndex;
 use small_sort::SmallSort;
 
@@ -9,7 +10,6 @@ use super::strings::{
     ended_label, escaped, in_queue, lease_label, more_leases, version, watcher_label,
 };
 use super::view::View;
-use crate::strings::{Lang, plural};
 
 /// The maximum number of a key's versions in the table. The latest are listed.
 const VERSIONS_MAX: usize = 8;

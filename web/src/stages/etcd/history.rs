@@ -1,13 +1,13 @@
 //! The history: a row per key, a column per revision, a box where the key changed.
 
+use labs::etcd::{EtcdWorld, Event};
 use mvcc::{KeyIndex, Row};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::subject::Subject;
 use super::view::View;
 use super::{change_id, strings};
-use crate::stages::{Scene, draw, selectable};
-use labs::etcd::{EtcdWorld, Event};
 
 const LEFT: f64 = 82.0;
 const COLUMN: f64 = 54.0;

@@ -9,10 +9,10 @@
 
 use labs::etcd::{EndedLease, EtcdWorld};
 use mvcc::{Bytes, Lease};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::{lease_id, strings};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 690.0;
 const TOP: f64 = 8.0;

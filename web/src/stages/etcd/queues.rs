@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use labs::etcd::{EtcdWorld, QueuePosition};
 use small_sort::SmallSort;
+use stage_kit::{QueueEntry, Scene, WatchTarget, queue};
 use yew::prelude::*;
 
 use super::subject::Subject;
 use super::{key_id, strings};
-use crate::stages::{QueueEntry, Scene, WatchTarget, queue};
 
 /// Whether a client believes it holds a lock although its key is gone.
 pub(super) fn is_stale(place: &QueuePosition, etcd: &EtcdWorld) -> bool {

@@ -1,14 +1,14 @@
 //! The two steps of a read: from a key through the index to the backend's rows, which are in revision order.
 
+use labs::etcd::EtcdWorld;
+use lesson::Lang;
 use mvcc::{IndexEntry, KeyIndex, Row};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::subject::Subject;
 use super::view::View;
 use super::{key_id, strings};
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
-use labs::etcd::EtcdWorld;
 
 const TOP: f64 = 36.0;
 const ROW: f64 = 27.0;

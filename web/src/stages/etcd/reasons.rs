@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 
 use labs::etcd::{EtcdWorld, WatcherView};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use mvcc::{Lease, Revision};
+use stage_kit::{Explanation, history_of};
 
 use super::{strings, watcher_id};
-use crate::stages::{Explanation, history_of};
-use crate::strings::Lang;
 
 /// The budget for replaying a log, in the world's cost units. Lessons stay far below it. For a store with a million
 /// rows, timelines and explanations end at the budget, so that the page does not freeze after every command.

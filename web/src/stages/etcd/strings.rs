@@ -1,12 +1,12 @@
 //! The etcd stage's strings, in both languages.
 
 use labs::etcd::{EndedLease, EtcdWorld, QueuePosition};
+use lesson::{Lang, plural};
 use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
+use stage_kit::draw;
 
 use super::queues::is_stale;
 use super::view::View;
-use crate::stages::draw;
-use crate::strings::{Lang, plural};
 
 mod watchers;
 pub(super) use watchers::*;

@@ -1,9 +1,9 @@
 //! The part of the stage that matters most after a command. The page scrolls it into view.
 
 use labs::etcd::{EtcdWorld, Event};
+use stage_kit::Scene;
 
 use super::tree;
-use crate::stages::Scene;
 
 /// A part of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

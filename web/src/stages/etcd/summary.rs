@@ -4,10 +4,8 @@
 //! `"ModRevision" : 3` and the nine lines around it become `ModRevision 3`.
 
 use labs::etcd::{Action, Command, EtcdWorld, Event, WatcherReport, WatcherSummary};
-use lesson::{Entry, Localized, Refusal, World};
+use lesson::{Entry, Lang, Localized, Refusal, World, plural};
 use mvcc::watch::WatcherState;
-
-use crate::strings::{Lang, plural};
 
 /// The maximum width of a summary. A Chinese character counts as two.
 const WIDTH_MAX: usize = 100;

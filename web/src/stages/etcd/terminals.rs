@@ -2,11 +2,11 @@
 
 use labs::etcd::{EtcdWorld, Event, PauseKind, Terminal};
 use small_sort::SmallSort;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::strings;
 use super::subject::Subject;
-use crate::stages::Scene;
 
 /// The number of lines shown per terminal.
 const LINES: usize = 9;

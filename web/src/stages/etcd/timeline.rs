@@ -4,15 +4,14 @@
 use std::collections::BTreeMap;
 
 use labs::etcd::{Action, EtcdWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use mvcc::Bytes;
 use mvcc::watch::WatcherState;
 use small_sort::SmallCollect;
+use stage_kit::{Band, Clock, LineStyle, Thread, TickKind, Timeline, Tone};
 
 use super::reasons::COST_MAX;
 use super::{strings, watcher_id};
-use crate::stages::{Band, Clock, LineStyle, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
 
 /// The most keys that get a thread.
 const THREADS_MAX: usize = 12;

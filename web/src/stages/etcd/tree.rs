@@ -6,11 +6,11 @@
 use labs::etcd::{EtcdWorld, WatcherView};
 use mvcc::watch::Group;
 use mvcc::watch::interval_tree::{Node, UpperBound};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
 use super::subject::Subject;
-use crate::stages::{Scene, draw};
 
 /// The width of a small tree, which fits a phone.
 const WIDTH: f64 = 366.0;

@@ -15,11 +15,11 @@
 use labs::etcd::{EtcdWorld, WatcherView, range};
 use mvcc::watch::WatcherState;
 use mvcc::{Span, Store};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::subject::Subject;
 use super::{strings, watcher_id};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 366.0;
 /// The horizontal extent of the bars, from the oldest relevant revision to the current one.

@@ -2,11 +2,11 @@
 
 use goroutines::{Machine, Status};
 use labs::go::GoWorld;
+use lesson::Lang;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::grid;
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 /// Renders the buttons, or nothing on a read-only stage.
 pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {

@@ -2,10 +2,9 @@
 
 use goroutines::Machine;
 use labs::go::{Event, GoWorld, UNTRACKED, grouped, leak_lines, race_lines};
+use lesson::Lang;
+use stage_kit::Scene;
 use yew::prelude::*;
-
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 /// Returns one line per race or leak. A race that was just reported may be one step ahead of the machine.
 pub(super) fn lines(

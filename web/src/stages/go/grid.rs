@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use goroutines::{Effect, Machine, Outcome, Status, Step};
 use labs::go::{Event, GoWorld, LostUpdate, clipped, overwrites};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw, selectable};
 
 /// The most columns that fit side by side.
 const COLUMNS: usize = 5;

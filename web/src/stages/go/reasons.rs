@@ -2,11 +2,10 @@
 
 use goroutines::{Effect, Step};
 use labs::go::{Event, GoWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason};
 
 use super::strings;
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// The maximum length of an explanation. The latest steps are kept.
 const REASONS_MAX: usize = 24;
@@ -29,7 +28,7 @@ pub(super) fn why(
     lang: Lang,
 ) -> Option<Explanation> {
     let world = branch.world_at(position);
-    let known = <super::GoStage as crate::stages::Stage>::points(&world, lang);
+    let known = <super::GoStage as stage_kit::Stage>::points(&world, lang);
     if !known.iter().any(|known| known.id == point) {
         return None;
     }

@@ -1,10 +1,10 @@
 //! The outcomes of all schedules or of many runs: a bar per result, and a button that replays a schedule.
 
 use labs::go::{GoWorld, brief, count, percent};
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::Scene;
 
 /// The maximum number of results drawn.
 const RESULTS_MAX: usize = 8;

@@ -3,8 +3,7 @@
 use charts::{Description, Table};
 use goroutines::{Effect, Leak, Machine, SearchResult, Status, Step, Value};
 use labs::go::{Event, GoWorld, LostUpdate, SampledRuns, act, brief, clipped, count};
-
-use crate::strings::{Lang, plural};
+use lesson::{Lang, plural};
 
 /// The number of latest steps in the description's table.
 const ROWS: usize = 12;

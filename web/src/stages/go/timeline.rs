@@ -4,10 +4,8 @@
 
 use goroutines::{Effect, Operation, Step};
 use labs::go::{Event, GoWorld};
-use lesson::Branch;
-
-use crate::stages::{LineStyle, Thread, TickKind, Timeline};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{LineStyle, Thread, TickKind, Timeline};
 
 /// The maximum number of goroutine threads.
 const ROWS: usize = 8;

@@ -2,11 +2,11 @@
 
 use goroutines::Machine;
 use labs::go::GoWorld;
+use lesson::Lang;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::{shown_variables, strings, variable_id};
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
 
 const BOX: (f64, f64) = (106.0, 38.0);
 

@@ -3,9 +3,8 @@
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
 use labs::ids::{Command, IdWorld};
+use stage_kit::Scene;
 use yew::prelude::*;
-
-use crate::stages::Scene;
 
 /// The maximum number of processes with their own buttons.
 const PROCESSES_MAX: usize = 4;

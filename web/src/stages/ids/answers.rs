@@ -1,12 +1,11 @@
 //! Figures for two queries: the layouts of Snowflake and Sonyflake, and an ID as JavaScript parses it.
 
 use labs::ids::{Event, IdWorld, LayoutRow};
-use lesson::Sentence;
+use lesson::{Lang, Sentence};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 /// The width of a bit, and the height of a layout with its labels.
 const BIT: f64 = 5.6;

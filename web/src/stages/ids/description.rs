@@ -2,13 +2,13 @@
 
 use charts::{Description, Table};
 use labs::ids::{Event, IdWorld};
+use lesson::Lang;
 
 use super::strings::{
     bits_in, blocked_call_notes, duplicate_cause, field_name, nodes, rate, split, until, years,
 };
 use super::summary::summarize_event;
 use super::view::View;
-use crate::strings::Lang;
 
 /// Describes the world.
 pub(super) fn description(world: &IdWorld, last: &[Event], lang: Lang) -> Description {

@@ -1,12 +1,11 @@
 //! Explains the state of an ID, a process or a field.
 
 use labs::ids::{Event, IdWorld, IssuedId};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason};
 
 use super::history::{for_each_event, is_reset};
 use super::strings;
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// Explains an element such as `field node`, `process a` or `id 3`.
 pub(super) fn why(

@@ -5,11 +5,11 @@
 
 use ids::layout::{SHARED_BITS, TWITTER_EPOCH_MS};
 use ids::{Layout, calendar};
+use lesson::Lang;
+use stage_kit::{draw, selectable_with};
 use yew::prelude::*;
 
 use super::{field_id, strings};
-use crate::stages::{draw, selectable_with};
-use crate::strings::Lang;
 
 /// The fields of an ID, from the highest bit down.
 pub(super) const FIELDS: [&str; 3] = ["time", "node", "step"];

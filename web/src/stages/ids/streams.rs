@@ -2,11 +2,11 @@
 
 use ids::generator::NextError;
 use labs::ids::{Event, IdWorld, IssuedId};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::view::{COLUMNS, View};
 use super::{issued_id, process_id, strings};
-use crate::stages::{Scene, draw, selectable};
 
 const LEFT: f64 = 100.0;
 const COLUMN: f64 = 45.0;

@@ -3,10 +3,9 @@
 use ids::generator::NextError;
 use ids::{Layout, calendar};
 use labs::ids::{DuplicateCause, Event, IdWorld, IssuedId};
-use lesson::Localized;
+use lesson::{Lang, Localized};
 
 use super::view::View;
-use crate::strings::Lang;
 
 /// Shortens a timestamp to at most five characters, keeping its last digits.
 pub(super) fn tail(time: i64) -> String {

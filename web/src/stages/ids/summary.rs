@@ -4,11 +4,10 @@ use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
 use ids::{Layout, Parts};
 use labs::ids::{CapacityCheck, Command, Event, IdWorld, IssuedId};
-use lesson::{Entry, Localized};
+use lesson::{Entry, Lang, Localized};
+use stage_kit::draw;
 
 use super::{answers, strings};
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// The maximum length of a summary: about what fits beside a stage without wrapping.
 const CHARS_MAX: usize = 100;

@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use labs::ids::{Command, Event, IdWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use small_sort::SmallSort;
+use stage_kit::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 
 use super::history::{for_each_event, is_reset};
-use crate::stages::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
 
 /// The most processes that get a thread.
 const THREADS_MAX: usize = 10;

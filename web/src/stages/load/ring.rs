@@ -3,10 +3,10 @@
 use std::f64::consts::TAU;
 
 use labs::load::{LoadWorld, Policy, SAMPLED_CLIENTS};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::side_title;
-use crate::stages::{Scene, draw};
 
 const SIZE: (f64, f64) = (360.0, 196.0);
 const CENTRE: f64 = 98.0;

@@ -1,10 +1,10 @@
 //! The order in which A and B route the next few requests.
 
 use labs::load::LoadWorld;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::side_title;
-use crate::stages::{Scene, draw};
 
 /// One row of server numbers per side.
 pub(super) fn order(scene: &Scene<LoadWorld>, next: &[Vec<usize>; 2]) -> Html {

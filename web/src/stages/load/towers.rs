@@ -1,10 +1,10 @@
 //! One column per server, A beside B, on one scale: queues as towers of squares, or shares of the requests as bars.
 
 use labs::load::LoadWorld;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::{SIDES, id, label, side_title};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 784.0;
 const HEIGHT: f64 = 300.0;

@@ -1,12 +1,12 @@
 //! The audit: the totals, a box for each message, and the order of each key's updates.
 
 use labs::nsq::{NsqWorld, Outcome, Sequence};
+use lesson::Lang;
+use stage_kit::draw::{figure, image, picture, rect, symbol, text, truncated};
+use stage_kit::{Scene, selectable};
 use yew::prelude::*;
 
 use super::{SHOWN_MAX, label, message_id, outcome_name, shown};
-use crate::stages::draw::{figure, image, picture, rect, symbol, text, truncated};
-use crate::stages::{Scene, selectable};
-use crate::strings::Lang;
 
 const COLUMNS: usize = 10;
 const OUTCOMES: [Outcome; 5] = [

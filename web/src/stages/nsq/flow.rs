@@ -1,11 +1,10 @@
 //! The path of a message: producers, nsqd with its topics and channels, and consumers.
 
 use labs::nsq::{ChannelView, ClientView, FlightView, NsqWorld, Role, SERVER, TopicView};
+use lesson::Lang;
+use stage_kit::Scene;
+use stage_kit::draw::{image, rect, symbol, text, truncated};
 use yew::prelude::*;
-
-use crate::stages::Scene;
-use crate::stages::draw::{image, rect, symbol, text, truncated};
-use crate::strings::Lang;
 
 /// The number of messages in flight that get a row: those with the nearest deadlines.
 const FLIGHTS_MAX: usize = 3;

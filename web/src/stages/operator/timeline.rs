@@ -1,10 +1,8 @@
 //! The timeline: a thread for the operator, and one for each member while it is in the member list.
 
 use labs::operator::{Event, OperatorWorld, Spec, Status};
-use lesson::Branch;
-
-use crate::stages::{LineStyle, Thread, TickKind, Timeline};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{LineStyle, Thread, TickKind, Timeline};
 
 pub(super) fn timeline(branch: &Branch<OperatorWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);

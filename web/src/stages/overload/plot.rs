@@ -3,10 +3,9 @@
 //! A plot has no `viewBox`. Its labels are placed by percentages and its paths are stretched, so that text keeps its size at any
 //! width.
 
+use lesson::Lang;
+use stage_kit::draw;
 use yew::prelude::*;
-
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// One chart for each side, on the same scale, under one title and legend.
 pub(super) struct Panel {

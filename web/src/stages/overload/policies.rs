@@ -4,12 +4,12 @@ use labs::overload::Levels;
 use labs::simulation::breaker::State;
 use labs::simulation::service::RateLimit;
 use labs::simulation::{RunStats, breaker_state_name, hundredths};
+use lesson::Lang;
+use stage_kit::draw;
 use yew::prelude::*;
 
 use super::plot::{self, Fill, Panel, Scale, pc};
 use super::view::View;
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// The length of a rate limiter's window.
 const WINDOW_MS: u64 = 1_000;

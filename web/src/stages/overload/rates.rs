@@ -2,10 +2,9 @@
 
 use labs::simulation::breaker::State;
 use labs::simulation::service::SliceCounts;
+use lesson::Lang;
+use stage_kit::draw;
 use yew::prelude::*;
-
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// The data of the chart.
 #[derive(Clone, Debug, PartialEq)]

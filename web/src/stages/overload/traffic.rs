@@ -3,12 +3,12 @@
 use labs::overload::Interval;
 use labs::simulation::percent;
 use labs::simulation::service::{FaultKind, Traffic};
+use lesson::Lang;
+use stage_kit::draw;
 use yew::prelude::*;
 
 use super::plot::{self, Fill, Panel, Scale, pc};
 use super::view::View;
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// First attempts, retries and rejections, stacked. Unless the subject is the rate limiter's verdicts, goodput and capacity are
 /// drawn over them.

@@ -1,10 +1,10 @@
 //! The data behind the stage, and the choice of charts for the policies in use.
 
 use labs::overload::{Interval, OverloadWorld};
+use lesson::Lang;
 
 use super::plot::{Panel, TimeAxis};
 use super::{policies, traffic};
-use crate::strings::Lang;
 
 /// The longest runs that are charted in intervals of 100 ms: under steady load, and when requests arrive only in
 /// bursts.

@@ -1,11 +1,9 @@
 //! The buttons: the steps and faults that the current model allows.
 
 use labs::pipeline::{Model, PipelineWorld};
-use lesson::World;
+use lesson::{Lang, World};
+use stage_kit::Scene;
 use yew::prelude::*;
-
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 pub(super) fn draw(scene: &Scene<PipelineWorld>) -> Html {
     let Some(on_act) = &scene.on_act else {

@@ -1,10 +1,9 @@
 //! The chart of a cluster's lag over time.
 
+use lesson::Lang;
 use pipeline::cluster::Cluster;
+use stage_kit::draw;
 use yew::prelude::*;
-
-use crate::stages::draw;
-use crate::strings::Lang;
 
 const LEFT: u64 = 52;
 const WIDTH: u64 = 266;

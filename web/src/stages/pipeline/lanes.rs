@@ -1,10 +1,10 @@
 //! Draws the lanes of a view, and their legend.
 
 use labs::pipeline::PipelineWorld;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::view::{Lane, State, View};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: usize = 324;
 const MARGIN: usize = 6;

@@ -1,11 +1,10 @@
 //! The map of crash points: a row per batch, and a column per step. Activating a point opens its run.
 
 use labs::pipeline::{Command, PipelineWorld, name_of_point};
+use lesson::Lang;
 use pipeline::search::Crash;
+use stage_kit::{Scene, draw, selectable_with};
 use yew::prelude::*;
-
-use crate::stages::{Scene, draw, selectable_with};
-use crate::strings::Lang;
 
 const COLUMNS: usize = 8;
 const SOURCE_COLUMNS: usize = 5;

@@ -1,11 +1,10 @@
 //! The run as a timeline, and the events that explain a cell.
 
 use labs::pipeline::{Kind, PipelineWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, LineStyle, Reason, Stroke, Thread, TickKind, Timeline};
 
 use super::view::View;
-use crate::stages::{Explanation, LineStyle, Reason, Stroke, Thread, TickKind, Timeline};
-use crate::strings::Lang;
 
 /// The longest chain; earlier reasons are dropped.
 const REASONS_MAX: usize = 12;

@@ -1,11 +1,10 @@
 //! What the stage shows of each model, as lanes of cells. The picture and its description both use it.
 
 use labs::pipeline::{Model, PipelineWorld};
+use lesson::Lang;
 use pipeline::agent::{Agent, Channel};
 use pipeline::cluster::{Cluster, TASK_RATE};
 use pipeline::pool::{Batch, Pool};
-
-use crate::strings::Lang;
 
 pub(super) struct View {
     /// The counters, as a sentence.

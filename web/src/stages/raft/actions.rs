@@ -2,11 +2,11 @@
 //! restart a node.
 
 use labs::raft::RaftWorld;
+use lesson::Lang;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::view::View;
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 /// Renders the buttons, or nothing on a read-only stage or without a cluster.
 pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>) -> Html {

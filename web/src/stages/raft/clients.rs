@@ -1,11 +1,11 @@
 //! The history of client operations, in the order that clients observed, and its linearizability verdict.
 
 use labs::raft::{History, Operation, OperationOutcome, RaftWorld, Request, Verdict};
+use lesson::Lang;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::label;
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
 
 const LEFT: f64 = 54.0;
 /// The width of one step of the history: a request or a response.

@@ -2,8 +2,7 @@
 
 use labs::raft::{Command, Event, RaftWorld};
 use lesson::Branch;
-
-use crate::stages::Clock;
+use stage_kit::Clock;
 
 /// The ticks elapsed since the cluster started, at each position.
 pub(super) fn clock(branch: &Branch<RaftWorld>) -> Clock {

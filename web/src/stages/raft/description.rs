@@ -2,13 +2,13 @@
 
 use charts::{Description, Table};
 use labs::raft::{Event, NodeSummary, RaftWorld, invariants};
+use lesson::Lang;
 use raft::{NodeId, Role};
 use small_sort::SmallSort;
 
 use super::label::{self, listed};
 use super::partitions::Partitions;
 use super::view::{COLUMNS, MemberStatus, NodeView, View};
-use crate::strings::Lang;
 
 pub(super) fn description(world: &RaftWorld, _last: &[Event], lang: Lang) -> Description {
     let view = View::of(world);

@@ -8,11 +8,11 @@
 //! | `a#4` | operation 4, by client a |
 
 use labs::raft::{EntrySummary, History, Operation, OperationOutcome, Request, Verdict};
+use lesson::{Lang, plural};
 use raft::{Message, MessageKind, NodeId, Role};
+use stage_kit::draw;
 
 use super::view::{MemberStatus, NodeView, View};
-use crate::stages::draw;
-use crate::strings::{Lang, plural};
 
 pub(super) fn node_id(id: NodeId) -> String {
     format!("n{id}")

@@ -1,13 +1,13 @@
 //! The logs as a matrix: a row per node, a column per index. Each cell shows an entry's term and content.
 
 use labs::raft::{EntrySummary, RaftWorld};
+use lesson::Lang;
 use raft::Index;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::label;
 use super::view::{NodeView, View, term_class};
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
 
 const LEFT: f64 = 46.0;
 const COLUMN: f64 = 52.0;

@@ -1,10 +1,10 @@
 //! The configuration that each running node uses to count a majority.
 
+use lesson::Lang;
 use raft::{ConfState, NodeId};
 use yew::prelude::*;
 
 use super::view::View;
-use crate::strings::Lang;
 
 /// Renders a line per configuration in use, or nothing until a membership change is proposed.
 pub(super) fn draw(view: &View, lang: Lang) -> Html {

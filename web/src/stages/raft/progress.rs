@@ -1,10 +1,10 @@
 //! Each leader's view of its peers: etcd-raft's progress, one row per member.
 
+use lesson::Lang;
 use raft::progress::{Progress, ProgressState};
 use yew::prelude::*;
 
 use super::view::{NodeView, View};
-use crate::strings::Lang;
 
 /// Renders a table per leader, or nothing if there is none.
 pub(super) fn draw(view: &View, lang: Lang) -> Html {

@@ -4,10 +4,8 @@
 //! whether a guard of the protocol holds now ([`guards`]).
 
 use labs::raft::{Event, RaftWorld};
-use lesson::Branch;
-
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason};
 
 mod node;
 

@@ -3,16 +3,15 @@
 use std::f64::consts::PI;
 
 use labs::raft::{Event, RaftWorld};
-use lesson::World;
+use lesson::{Lang, World};
 use raft::{Message, NodeId, Role};
 use sim::SimEvent;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::geometry::{Coord, Ring};
 use super::view::{LinkQueue, MemberStatus, NodeView, View, WAITING_MAX, term_class};
 use super::{label, partitions, symbols};
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
 
 const NODE: f64 = 27.0;
 /// The radius of the timer's arc and of a leader's second ring.

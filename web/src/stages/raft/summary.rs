@@ -11,13 +11,12 @@
 use std::collections::BTreeMap;
 
 use labs::raft::{Command, Event, MessageSelector, RaftWorld, invariants};
-use lesson::Entry;
+use lesson::{Entry, Lang, plural};
 use raft::{ConfState, Index, NodeId};
 use sim::SimEvent;
 
 use self::elections::Elections;
 use super::label::listed;
-use crate::strings::{Lang, plural};
 
 mod delivery;
 mod effect;

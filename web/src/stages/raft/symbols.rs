@@ -10,11 +10,11 @@
 //! | arrow | a proposal forwarded to the leader |
 //! | two arrows | leadership transfer: TransferLeader, TimeoutNow |
 
+use lesson::Lang;
 use raft::{Message, MessageKind};
 use yew::prelude::*;
 
 use super::geometry::Coord;
-use crate::strings::Lang;
 
 /// The SVG path of a kind's symbol.
 fn outline(kind: MessageKind) -> &'static str {

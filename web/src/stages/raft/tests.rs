@@ -1,7 +1,7 @@
 use lesson::Player;
+use stage_kit::{LineStyle, Tone};
 
 use super::*;
-use crate::stages::{LineStyle, Tone};
 
 /// Compares the roles and terms that the stage derives from events with the world's actual state.
 #[test]

@@ -6,14 +6,13 @@
 use std::collections::BTreeMap;
 
 use labs::raft::{Event, RaftWorld, Request, Setup, StorageMode};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use raft::{EventKind, Message, NodeId, Role, Term};
 use sim::SimEvent;
 use small_sort::SmallCollect;
+use stage_kit::{Band, LineStyle, Piece, Stroke, Thread, TickKind, Timeline, Tone};
 
 use super::clock::clock;
-use crate::stages::{Band, LineStyle, Piece, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
 
 /// Above this number, strokes are sampled to keep the timeline legible.
 const STROKES_MAX: usize = 400;

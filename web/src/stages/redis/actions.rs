@@ -1,11 +1,11 @@
 //! The stage's buttons. Each sends a command that suits the current state.
 
 use labs::redis::RedisWorld;
+use lesson::Lang;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::lanes;
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 /// Renders the buttons, or nothing on a read-only stage.
 pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {

@@ -1,12 +1,12 @@
 //! The primary's keys as a table: the first few, each with the start of its value.
 
 use labs::redis::RedisWorld;
+use lesson::Lang;
 use redis::{Entry, Value};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 /// The maximum numbers of keys listed, and of elements per key.
 const KEYS: usize = 8;

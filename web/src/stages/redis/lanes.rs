@@ -2,11 +2,11 @@
 
 use labs::redis::{Event, Grant, RedisWorld};
 use small_sort::SmallSort;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::scale::{LEFT, RIGHT, Scale, WIDTH};
 use super::{client_id, colour, stores, strings, view};
-use crate::stages::{Scene, draw, selectable};
 
 const TOP: f64 = 16.0;
 /// The heights of the Redis lane and of a client lane.

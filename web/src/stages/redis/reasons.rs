@@ -1,11 +1,10 @@
 //! Explains the state of a client or a store by listing the commands that changed it.
 
 use labs::redis::{Event, RedisWorld, describe_change};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason, Stage};
 
 use super::{strings, view};
-use crate::stages::{Explanation, Reason, Stage};
-use crate::strings::Lang;
 
 /// The maximum length of an explanation. The latest events are kept.
 const REASONS_MAX: usize = 24;

@@ -5,12 +5,12 @@
 
 use charts::{Description, Table};
 use labs::redis::{Burst, Limiter, RedisWorld};
+use lesson::Lang;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::scale::WIDTH;
 use super::{stores, strings};
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 const LEFT: f64 = 58.0;
 const TOP: f64 = 18.0;

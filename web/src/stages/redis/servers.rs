@@ -1,12 +1,12 @@
 //! The primary and its replica side by side, each with its keys, and the replication link between them.
 
 use labs::redis::RedisWorld;
+use lesson::Lang;
 use redis::{Role, Server};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::scale::WIDTH;
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 const PORTS: [u16; 2] = [6379, 6380];
 const BOX: (f64, f64) = (140.0, 52.0);

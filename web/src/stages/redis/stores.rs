@@ -1,12 +1,12 @@
 //! The protected resource: an unfenced and a fenced store that receive the same writes.
 
 use labs::redis::{RedisWorld, Write};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::scale::{LEFT, RIGHT, Scale, WIDTH};
 use super::strings;
 use super::view::{STORES, shown_stores};
-use crate::stages::{Scene, draw, selectable};
 
 const STORE: f64 = 36.0;
 const MARK: f64 = 16.0;

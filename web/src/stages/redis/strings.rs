@@ -2,9 +2,9 @@
 
 use charts::{Description, Table};
 use labs::redis::{Event, Grant, RedisWorld, Write, describe_change, seconds};
+use lesson::Lang;
 
 use super::view::STORES;
-use crate::strings::Lang;
 
 pub(super) fn empty(lang: Lang) -> &'static str {
     lang.say(

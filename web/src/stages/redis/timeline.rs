@@ -4,11 +4,9 @@
 use std::collections::BTreeMap;
 
 use labs::redis::{Action, Event, LockChange, RedisWorld, STEP_MS, seconds};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use small_sort::{SmallCollect, SmallSort};
-
-use crate::stages::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
+use stage_kit::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 
 /// The maximum number of client threads.
 const CLIENTS: usize = 6;

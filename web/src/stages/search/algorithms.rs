@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use labs::search::{AlgorithmRun, SearchWorld, seek_name};
+use lesson::Lang;
 use postings::intersect::Step;
 use small_sort::SmallCollect;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::lane::{self, Axis};
 use super::strings;
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 const WIDTH: f64 = 328.0;
 /// The maximum number of lists that get a lane.

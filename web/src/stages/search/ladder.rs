@@ -4,10 +4,10 @@
 use labs::search::{PositionedHit, SearchWorld};
 use postings::Analyzer;
 use small_sort::SmallSort;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
 
 /// The maximum number of texts drawn.
 const ROWS: usize = 20;

@@ -8,13 +8,13 @@
 use std::collections::BTreeMap;
 
 use labs::search::{SearchWorld, row_name};
+use lesson::Lang;
 use postings::feed::{Difference, Feed, FeedMode, Row};
+use stage_kit::draw;
 use yew::prelude::*;
 
 use super::strings;
 use super::view::{SyncStatus, shown_rows, sync_status};
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// The number of latest changes drawn.
 const CHANGES: usize = 12;

@@ -1,12 +1,11 @@
 //! Explains the state of a list, a segment or a query node.
 
 use labs::search::{Event, SearchWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use postings::feed::RowSelector;
+use stage_kit::{Explanation, Reason, history_of};
 
 use super::{strings, view};
-use crate::stages::{Explanation, Reason, history_of};
-use crate::strings::Lang;
 
 /// The budget for a replay, in the world's cost units.
 const COST_MAX: u64 = 4_000;

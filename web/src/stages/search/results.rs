@@ -1,12 +1,12 @@
 //! Results that are lists: search hits, the tokens of a text, and the entries of a posting list.
 
 use labs::search::Passage;
+use lesson::Lang;
 use postings::analysis::Token;
 use postings::run::SearchResult;
 use yew::prelude::*;
 
 use super::strings;
-use crate::strings::Lang;
 
 /// The maximum number of entries shown.
 const ENTRIES_MAX: usize = 24;

@@ -1,11 +1,11 @@
 //! The index's buffer and segments: buffered changes, searchable documents, and documents marked as deleted.
 
 use labs::search::{Event, SearchWorld};
+use lesson::Lang;
+use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, Selectable, draw, selectable};
-use crate::strings::Lang;
 
 const CELL: (f64, f64) = (26.0, 20.0);
 /// The number of cells per row.

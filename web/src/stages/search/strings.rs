@@ -5,12 +5,10 @@ use charts::{Description, Table};
 use labs::search::{
     AlgorithmRun, Event, FindMode, PositionedHit, SYNC_INDEX, SearchWorld, seek_name,
 };
-use lesson::Localized;
+use lesson::{Lang, Localized};
 use postings::Message;
 use postings::intersect::{Counts, Seek};
 use postings::sql::Node;
-
-use crate::strings::Lang;
 
 mod table_sync;
 pub(super) use table_sync::*;

@@ -11,15 +11,15 @@
 //! ```
 
 use labs::search::{Event, SYNC_INDEX, SearchWorld, TEXT};
+use lesson::Lang;
 use postings::Value;
 use postings::feed::{Difference, Row};
 use postings::segment::Document;
+use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;
 
 use super::view::{SyncStatus, shown_rows, sync_status};
 use super::{progress, strings};
-use crate::stages::{Scene, Selectable, draw, selectable};
-use crate::strings::Lang;
 
 const WIDTH: f64 = 340.0;
 const ROW: f64 = 34.0;

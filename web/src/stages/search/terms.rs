@@ -1,14 +1,14 @@
 //! Terms with their posting lists, and the learner's custom lists.
 
 use labs::search::{Event, SearchWorld};
+use lesson::Lang;
 use small_sort::SmallSort;
+use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;
 
 use super::lane::{self, Axis};
 use super::strings;
 use super::view::{TERMS, longest};
-use crate::stages::{Scene, Selectable, draw, selectable};
-use crate::strings::Lang;
 
 const WIDTH: f64 = 328.0;
 const ROW: f64 = 24.0;

@@ -4,10 +4,8 @@
 use std::collections::BTreeSet;
 
 use labs::search::{Command, Event, SYNC_INDEX, SearchWorld, SyncEvent};
-use lesson::Branch;
-
-use crate::stages::{Band, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{Band, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 
 /// The maximum number of segment threads.
 pub(super) const THREADS: usize = 10;

@@ -5,11 +5,11 @@ use postings::dsl;
 use postings::json::Json;
 use postings::sql::Translation;
 use small_sort::SmallSort;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::strings;
 use super::view::{FlatNode, flatten, letter};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 328.0;
 const ROW: f64 = 26.0;

@@ -11,12 +11,12 @@
 use std::collections::BTreeSet;
 
 use labs::search::{AlgorithmState, SearchWorld, Walk, WalkTrace, seek_name};
+use lesson::Lang;
 use small_sort::SmallCollect;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 const WIDTH: f64 = 328.0;
 /// The maximum number of lists drawn.

@@ -2,12 +2,12 @@
 
 use charts::{Chart, FirstPosition, Servers};
 use labs::shuffle::{Answer, Clients, ShuffleWorld};
+use lesson::Lang;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::view::{bias_matrix, shares};
 use super::{exact, strings};
-use crate::stages::{Scene, draw};
-use crate::strings::Lang;
 
 /// The chart widths. The charts fit side by side on a wide page and stack on a phone.
 const MATRIX_WIDTH: u32 = 336;

@@ -5,10 +5,10 @@ use charts::{Chart, Description, Table};
 use labs::shuffle::{
     Answer, Clients, PermutationStats, Probability, Seeds, ServerLoad, Verdict, row,
 };
+use lesson::Lang;
 
 use super::strings;
 use super::view::{bias_matrix, shares};
-use crate::strings::Lang;
 
 /// Describes an answer.
 pub(super) fn description(answer: &Answer, lang: Lang) -> Description {

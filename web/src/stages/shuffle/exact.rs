@@ -2,10 +2,9 @@
 
 use balance::Square;
 use labs::shuffle::{PermutationStats, Probability};
+use lesson::Lang;
+use stage_kit::draw;
 use yew::prelude::*;
-
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// A bar: its name, its value, and the label after it.
 pub(super) struct Bar {

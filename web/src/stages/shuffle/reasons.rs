@@ -1,11 +1,10 @@
 //! Explains an element's position by listing every move that brought it there.
 
 use labs::shuffle::{Event, ShuffleWorld};
-use lesson::{Branch, Localized};
+use lesson::{Branch, Lang, Localized};
+use stage_kit::{Explanation, Reason};
 
 use super::strings;
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// Traces the element at a position since the list was last reset.
 pub(super) fn why(

@@ -6,10 +6,10 @@
 use balance::Shuffle;
 use balance::trial::Operation;
 use labs::shuffle::{Move, ShuffleWorld};
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::{last_move, point_id, strings, touches};
-use crate::stages::{Scene, draw, selectable};
 
 /// The number of boxes per line.
 const PER_LINE: usize = 15;

@@ -3,9 +3,8 @@
 use balance::Shuffle;
 use charts::{Description, Table};
 use labs::shuffle::{Event, Move, ShuffleWorld, row};
+use lesson::Lang;
 use yew::{Html, html};
-
-use crate::strings::Lang;
 
 /// The display name of a shuffle.
 pub(super) fn shuffle_name(shuffle: Shuffle, n: usize, lang: Lang) -> String {

@@ -4,10 +4,9 @@ use charts::percent;
 use labs::shuffle::{
     Answer, Clients, Counts, Event, Move, PermutationStats, ServerLoad, ShuffleWorld, row,
 };
-use lesson::{Entry, Localized};
+use lesson::{Entry, Lang, Localized};
 
 use super::strings::{moved, shuffle_name};
-use crate::strings::Lang;
 
 /// The summary of a command; empty if it was refused.
 pub(super) fn summarize(entry: &Entry<ShuffleWorld>, lang: Lang) -> String {

@@ -2,11 +2,11 @@
 
 use balance::trial::Operation;
 use labs::shuffle::{Move, ShuffleWorld, row};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::row::ENLARGED;
 use super::strings;
-use crate::stages::{Scene, draw};
 
 const LEFT: f64 = 34.0;
 const TOP: f64 = 14.0;

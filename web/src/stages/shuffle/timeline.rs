@@ -2,11 +2,10 @@
 
 use balance::Shuffle;
 use labs::shuffle::{Event, ShuffleWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Band, LineStyle, Piece, Thread, TickKind, Timeline, Tone};
 
 use super::strings;
-use crate::stages::{Band, LineStyle, Piece, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
 
 /// The maximum number of threads. A longer list shows every kth element.
 const THREADS_MAX: usize = 12;

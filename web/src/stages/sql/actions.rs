@@ -1,12 +1,12 @@
 //! The stage's buttons: the switches that matter to the last query, and the faults.
 
 use labs::sql::{Command, Focus, NODES, SqlWorld};
+use lesson::Lang;
 use sql::{Health, node_name};
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::point::{Item, Point};
-use crate::stages::Scene;
-use crate::strings::Lang;
 
 /// The node that the fault buttons act on, unless another is selected.
 const DEFAULT_NODE: usize = 1;

@@ -2,12 +2,12 @@
 
 use charts::grouped;
 use labs::sql::SqlWorld;
+use stage_kit::draw::{picture, rect, text};
+use stage_kit::{Scene, selectable_over};
 use yew::prelude::*;
 
 use super::point::Point;
 use super::view::{percent, scaled};
-use crate::stages::draw::{picture, rect, text};
-use crate::stages::{Scene, selectable_over};
 
 const ROW: u32 = 24;
 /// The height of the label of the even share.

@@ -8,17 +8,17 @@
 //! ```
 
 use labs::sql::{NODES, SqlWorld};
+use lesson::Lang;
 use small_sort::SmallSort;
 use sql::{Health, Region, TableInfo, node_name};
+use stage_kit::draw::{figure, picture, rect, text, truncated};
+use stage_kit::{Scene, selectable_over};
 use yew::prelude::*;
 
 use super::network::region_shape;
 use super::point::{Item, Point};
 use super::strings::{self, counted};
 use super::view::WIDTH;
-use crate::stages::draw::{figure, picture, rect, text, truncated};
-use crate::stages::{Scene, selectable_over};
-use crate::strings::Lang;
 
 /// The height of a node's lane.
 pub(super) const LANE: u32 = 36;

@@ -5,15 +5,13 @@
 
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
-use lesson::Sentence;
+use lesson::{Lang, Sentence};
 use sql::csv;
+use stage_kit::Listener;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, HtmlInputElement};
 use yew::prelude::*;
-
-use crate::lesson_page::Listener;
-use crate::strings::Lang;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CsvDropProps {
@@ -91,7 +89,7 @@ fn dragged_files(event: &Event) -> Option<DataTransfer> {
 
 /// Yields between its steps, each of which passes over up to 10 MB.
 async fn import(file: File, status: UseStateSetter<Status>, on_act: Callback<String>) {
-    let name = crate::stages::draw::truncated(&file.name(), 60);
+    let name = stage_kit::draw::truncated(&file.name(), 60);
     let reading = Sentence::new(format!("Reading {name}…"), format!("正在读取 {name}……"));
     status.set(Status::Note(reading));
     let (text, encoding) = match read(&file).await {

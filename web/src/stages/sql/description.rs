@@ -2,14 +2,14 @@
 
 use charts::{Description, Table, grouped};
 use labs::sql::{Level, NODES, SqlWorld, Workload, milliseconds};
+use lesson::Lang;
 use sql::node_name;
+use stage_kit::draw::truncated;
 
 use super::network::Traffic;
 use super::strings::{self, counted, rows};
 use super::view::{Side, View, percent, shows_run};
 use super::{cluster, writes};
-use crate::stages::draw::truncated;
-use crate::strings::Lang;
 
 /// The most regions in a table of numbers.
 const REGIONS_MAX: usize = 40;

@@ -7,16 +7,16 @@ use std::cmp::Reverse;
 
 use charts::grouped;
 use labs::sql::SqlWorld;
+use lesson::Lang;
 use small_sort::SmallSort;
 use sql::{Health, Task, TaskKind, node_name};
+use stage_kit::draw::{figure, picture, rect, symbol, text};
+use stage_kit::{Scene, selectable_over};
 use yew::prelude::*;
 
 use super::point::{Item, Links};
 use super::strings::{self, counted};
 use super::view::{Side, WIDTH, scaled};
-use crate::stages::draw::{figure, picture, rect, symbol, text};
-use crate::stages::{Scene, selectable_over};
-use crate::strings::Lang;
 
 const SERVER_HEIGHT: u32 = 26;
 const NODES_TOP: u32 = 78;

@@ -1,8 +1,7 @@
 //! What each operator does, in a sentence.
 
+use lesson::Lang;
 use sql::{Plan, Site};
-
-use crate::strings::Lang;
 
 pub(super) fn purpose(plan: &Plan, lang: Lang) -> &'static str {
     let is_remote = plan.site == Site::Cop;

@@ -11,15 +11,15 @@
 
 use charts::grouped;
 use labs::sql::{Level, SqlWorld};
+use lesson::Lang;
 use sql::{Plan, Site};
+use stage_kit::Scene;
+use stage_kit::draw::{figure, truncated};
 use yew::prelude::*;
 
 use super::point::{Item, Links, selectable_text, tasks_of};
 use super::strings::{self, counted};
 use super::view::Side;
-use crate::stages::Scene;
-use crate::stages::draw::{figure, truncated};
-use crate::strings::Lang;
 
 /// Deeper operators are not indented further. The style sheet has a class for each depth.
 const DEPTH_MAX: usize = 9;

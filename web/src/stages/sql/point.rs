@@ -9,11 +9,11 @@ use std::ops::Range;
 
 use labs::sql::{Level, SqlWorld};
 use sql::{Plan, Report, Site, Task, TaskKind};
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::statement::covers;
 use super::view::Side;
-use crate::stages::Scene;
 
 /// A selectable element. Its `Display` is the ID that lessons use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -178,7 +178,7 @@ fn task_operator(report: &Report, plan: &Plan) -> u32 {
     top.map_or(plan.id, |top| top.id)
 }
 
-/// Makes HTML selectable, as [`selectable`](crate::stages::selectable) does for a drawing. Its text is its name.
+/// Makes HTML selectable, as [`selectable`](stage_kit::selectable) does for a drawing. Its text is its name.
 pub(super) fn selectable_text(
     scene: &Scene<SqlWorld>,
     point: Point,

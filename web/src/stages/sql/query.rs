@@ -2,13 +2,13 @@
 
 use charts::grouped;
 use labs::sql::{Event, SqlWorld, milliseconds};
+use stage_kit::Scene;
+use stage_kit::draw::rect;
 use yew::prelude::*;
 
 use super::point::{Item, Links, Point, selectable_text};
 use super::view::{Side, WIDTH, scaled, shows_run};
 use super::{network, plan, statement, strings, summary, workers};
-use crate::stages::Scene;
-use crate::stages::draw::rect;
 
 /// What the last command was about.
 #[derive(Clone, Copy, PartialEq)]

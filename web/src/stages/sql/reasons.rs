@@ -2,17 +2,16 @@
 
 use charts::grouped;
 use labs::sql::{Command, Event, Level, SqlWorld, milliseconds};
-use lesson::{Branch, Entry, Localized};
+use lesson::{Branch, Entry, Lang, Localized};
 use sql::{JoinMode, Plan, Pool, PoolKind, Site};
+use stage_kit::draw::truncated;
+use stage_kit::{Explanation, Reason};
 
 use super::network::Traffic;
 use super::point::{Item, Links, tasks_of};
 use super::strings::{self, counted, keys, rows};
 use super::view::{Side, View};
 use super::{operators, writes};
-use crate::stages::draw::truncated;
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// The most faults and moves listed; the latest are kept.
 const CHANGES_MAX: usize = 8;

@@ -4,9 +4,7 @@ use charts::Field;
 use labs::sql::{Command, Event, SqlWorld};
 use lesson::{Branch, Entry};
 use sql::{Outcome, Rows, Value};
-
-use crate::stages::QueryResult;
-use crate::stages::result::ResultRows;
+use stage_kit::{QueryResult, ResultRows};
 
 pub(super) fn latest(branch: &Branch<SqlWorld>, position: usize) -> Option<QueryResult> {
     let has_rows = |it: &Event| matches!(it, Event::RowCount(_));
@@ -20,7 +18,7 @@ pub(super) fn latest(branch: &Branch<SqlWorld>, position: usize) -> Option<Query
     let statement = text.to_string();
     if let Some(rows) = logged(&log[at], text) {
         let step = Box::new(move || Ok(Some(fields(rows.clone()))));
-        return Some(QueryResult { statement, step });
+        return Some(QueryResult::new(statement, step));
     }
     // The engine is deterministic, so a copy of the database before the statement gives the same rows.
     let mut database = branch.world_at(at).database().clone();
@@ -35,7 +33,7 @@ pub(super) fn latest(branch: &Branch<SqlWorld>, position: usize) -> Option<Query
                 .map_or_else(|| (Vec::new(), Box::new(std::iter::empty()) as _), fields),
         }))
     });
-    Some(QueryResult { statement, step })
+    Some(QueryResult::new(statement, step))
 }
 
 /// The rows of a `SELECT`, if the log has all of them. The report of an `EXPLAIN ANALYZE` does not hold what it printed.

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use labs::sql::SqlWorld;
 use small_sort::SmallSort;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::point::{Item, Links, selectable_text};
 use super::view::Side;
-use crate::stages::Scene;
 
 /// A longer piece, such as a long `IN` list, loses its middle.
 const PIECE_CHARS_MAX: usize = 100;

@@ -2,16 +2,16 @@
 
 use charts::grouped;
 use labs::sql::{Level, milliseconds};
+use lesson::Lang;
 use sql::{
     Health, JoinMode, Node, Plan, Pool, PoolKind, Region, Role, Site, Totals, Worker, node_name,
 };
+use stage_kit::draw::truncated;
 
 use super::network::Traffic;
 use super::point::{Item, Point};
 use super::statement::abbreviated;
 use super::view::{View, percent};
-use crate::stages::draw::truncated;
-use crate::strings::Lang;
 
 /// A count with its English noun, or its Chinese measure word and noun.
 pub(super) fn counted(count: u64, en: &str, zh: &str, lang: Lang) -> String {

@@ -1,11 +1,10 @@
 //! A command in one line, for the player's bar and for a cell's short output.
 
 use labs::sql::{Command, Event, Query, SqlWorld, milliseconds};
-use lesson::{Entry, Localized};
+use lesson::{Entry, Lang, Localized};
+use stage_kit::draw::truncated;
 
 use super::strings::{self, rows};
-use crate::stages::draw::truncated;
-use crate::strings::Lang;
 
 const CHARS_MAX: usize = 130;
 /// A longer row is left to the full output.

@@ -2,12 +2,11 @@
 //! ruler shows the rows that each query sent over the network.
 
 use labs::sql::{Event, NODES, SqlWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use sql::{Health, node_name};
+use stage_kit::{Band, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 
 use super::strings;
-use crate::stages::{Band, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
-use crate::strings::Lang;
 
 pub(super) fn timeline(branch: &Branch<SqlWorld>, lang: Lang) -> Timeline {
     let mut timeline = Timeline::of(branch);

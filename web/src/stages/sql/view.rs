@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use labs::sql::{Focus, Level, NODES, Query, SqlWorld, Workload};
+use lesson::Lang;
 use small_sort::SmallSort;
 use sql::{Plan, Pool, PoolKind, Report};
 
 use super::point::{Item, Point};
 use super::{cluster, network, workers, writes};
-use crate::strings::Lang;
 
 /// The width of a drawing, which fits a phone or half of a wide stage.
 pub(super) const WIDTH: u32 = 344;

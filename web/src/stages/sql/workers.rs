@@ -5,14 +5,14 @@ use std::cmp::Reverse;
 use labs::sql::SqlWorld;
 use small_sort::SmallSort;
 use sql::{Pool, PoolKind, Worker};
+use stage_kit::Scene;
+use stage_kit::draw::figure;
 use yew::prelude::*;
 
 use super::bars::{self, Bar};
 use super::point::{Item, Links};
 use super::strings;
 use super::view::Side;
-use crate::stages::Scene;
-use crate::stages::draw::figure;
 
 /// The most bars of one pool.
 const WORKERS_MAX: usize = 10;

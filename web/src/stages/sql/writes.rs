@@ -7,6 +7,8 @@ use std::cmp::Reverse;
 use labs::sql::{NODES, SqlWorld, Workload, milliseconds};
 use small_sort::SmallSort;
 use sql::node_name;
+use stage_kit::Scene;
+use stage_kit::draw::{figure, picture, rect, text};
 use yew::prelude::*;
 
 use super::bars::{self, Bar, is_hot};
@@ -14,8 +16,6 @@ use super::cluster::{self, LANE, LEFT};
 use super::point::{Item, Point};
 use super::strings::{self, counted};
 use super::view::{WIDTH, percent, scaled};
-use crate::stages::Scene;
-use crate::stages::draw::{figure, picture, rect, text};
 
 const REGIONS_MAX: usize = 6;
 /// The width of a lane's total.

@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use labs::stream::Part;
+use lesson::Lang;
+use stage_kit::draw;
 use stream::simulation::Simulation;
 use yew::prelude::*;
-
-use crate::stages::draw;
-use crate::strings::Lang;
 
 /// The most cells that still have room for their numbers.
 const NUMBERED_MAX: u64 = 20;

@@ -1,12 +1,12 @@
 //! The nodes as lanes, each with its copies of shards, and the consumer on their right.
 
 use labs::tasks::TaskWorld;
+use stage_kit::{Scene, draw, selectable};
 use timers::tasks::{self, Call, Cluster};
 use yew::prelude::*;
 
 use super::view::{ShardCopy, copies};
 use super::{copy_id, node_id, strings};
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 466.0;
 /// The left edge of the copies, and their number per line.

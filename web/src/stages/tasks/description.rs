@@ -2,11 +2,11 @@
 
 use charts::{Description, Table};
 use labs::tasks::{Event, TaskWorld};
+use lesson::{Lang, plural};
 use timers::tasks::Cluster;
 
 use super::strings::{LISTED_TASKS_MAX, node_name, node_state};
 use super::summary::summarize;
-use crate::strings::{Lang, plural};
 
 /// Describes the world.
 pub(super) fn description(world: &TaskWorld, last: &[Event], lang: Lang) -> Description {

@@ -3,11 +3,11 @@
 use std::mem::discriminant;
 
 use labs::tasks::TaskWorld;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::view::{TaskOutcome, shown};
 use super::{strings, task_id};
-use crate::stages::{Scene, draw, selectable};
 
 const PER_LINE: usize = 11;
 pub(super) const CELL: (f64, f64) = (26.0, 24.0);

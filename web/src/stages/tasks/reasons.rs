@@ -1,12 +1,11 @@
 //! Explains the state of a task, a node or a copy by listing the events that involve it.
 
 use labs::tasks::{Event, TaskWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason};
 use timers::tasks::{self, Settings};
 
 use super::{strings, summary};
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// The maximum length of an explanation. The latest events are kept.
 pub(super) const REASONS_MAX: usize = 24;

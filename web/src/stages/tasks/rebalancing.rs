@@ -1,10 +1,10 @@
 //! Rebalancing when nodes are added: the answer to `moved`, as two bars and a sample of tasks.
 
 use labs::tasks::{Event, MOVED_OF, TaskWorld};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
 
 /// The number of tasks in the sample.
 const TASKS: u64 = 10;

@@ -1,10 +1,10 @@
 //! The counters in large numerals: due, done, lost and duplicated.
 
 use labs::tasks::TaskWorld;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::Scene;
 
 pub(super) fn draw(scene: &Scene<TaskWorld>) -> Html {
     let (cluster, lang) = (scene.world.cluster(), scene.lang);

@@ -1,9 +1,9 @@
 //! The task stage's strings, in both languages.
 
+use lesson::{Lang, plural};
 use timers::tasks::{Cluster, Delivery, Settings};
 
 use super::view::{ShardCopy, TaskOutcome};
-use crate::strings::{Lang, plural};
 
 /// The maximum number of tasks listed per shard.
 pub(super) const LISTED_TASKS_MAX: usize = 10;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use labs::tasks::{Event, MOVED_OF, NodeState};
+use lesson::{Lang, plural};
 use small_sort::SmallCollect;
 use timers::tasks::{self};
 
 use super::strings::{node_name, settings};
-use crate::strings::{Lang, plural};
 
 /// The maximum number of tasks or shards that a summary lists by number.
 const LISTED_MAX: usize = 4;

@@ -3,12 +3,11 @@
 //! A command such as `run 20` takes one log position, and its events are placed in that interval by their ticks.
 
 use labs::tasks::{Event, NodeState, TaskWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{LineStyle, Stroke, Thread, TickKind, Timeline};
 use timers::tasks::{self, Settings};
 
 use super::strings::node_name;
-use crate::stages::{LineStyle, Stroke, Thread, TickKind, Timeline};
-use crate::strings::Lang;
 
 /// The maximum number of strokes in a run.
 const STROKES_MAX: usize = 400;

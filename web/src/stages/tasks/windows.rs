@@ -1,11 +1,11 @@
 //! Prefetch windows on a time axis, with each task at its due time.
 
 use labs::tasks::TaskWorld;
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::effects::{CELL, cell_box, cell_text, legend};
 use super::view::TaskOutcome;
-use crate::stages::{Scene, draw};
 
 /// The number of windows that are drawn.
 const WINDOWS: u64 = 3;

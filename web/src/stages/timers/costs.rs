@@ -1,10 +1,10 @@
 //! The answer to `counts`: the operations of all four structures on one scale.
 
+use lesson::Lang;
 use timers::Counts;
 use yew::prelude::*;
 
 use super::strings;
-use crate::strings::Lang;
 
 /// One bar per structure, with its operations by kind.
 pub(super) fn draw(counts: &[Counts; 4], lang: Lang) -> Html {

@@ -2,10 +2,10 @@
 
 use charts::{Description, Table, grouped};
 use labs::timers::{Event, TimerWorld};
+use lesson::Lang;
 use timers::{Counts, TimerEntry};
 
 use super::strings::{LISTED_TIMERS_MAX, structure, summary};
-use crate::strings::Lang;
 
 /// The maximum number of a structure's entries in the table.
 const ENTRIES_MAX: usize = 16;

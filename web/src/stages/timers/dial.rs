@@ -1,13 +1,13 @@
 //! Timing wheels as dials. Slot 0 is at the top, and the hand points to the current time.
 
 use labs::timers::TimerWorld;
+use stage_kit::{Scene, draw, selectable};
 use timers::TimerEntry;
 use yew::prelude::*;
 
 use super::geometry::Ring;
 use super::location::{self, Location, SLOTS_MAX, SlotRange};
 use super::strings;
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 328.0;
 /// The radial distance between the entries of a slot.

@@ -1,10 +1,10 @@
 //! The panel of one structure: its name, its operation counts and its picture.
 
 use labs::timers::{Event, TimerWorld};
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::{costs, strings};
-use crate::stages::Scene;
 
 /// Renders a panel. The bar shows the structure's operations relative to the busiest structure's.
 pub(super) fn draw(scene: &Scene<TimerWorld>, structure: usize, picture: Html) -> Html {

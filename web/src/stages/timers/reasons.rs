@@ -1,12 +1,11 @@
 //! Explains a timer's location by listing every command that moved it.
 
 use labs::timers::TimerWorld;
-use lesson::Branch;
+use lesson::{Branch, Lang};
+use stage_kit::{Explanation, Reason, history_of};
 
 use super::location::Location;
 use super::strings;
-use crate::stages::{Explanation, Reason, history_of};
-use crate::strings::Lang;
 
 /// The budget for a replay, in the world's cost units.
 const COST_MAX: u64 = 40_000;

@@ -9,10 +9,10 @@
 //! The line covers every start time within a tick. The dot is a timer started now.
 
 use labs::timers::{RoundingErrors, TimerWorld};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings::{self, signed};
-use crate::stages::{Scene, draw};
 
 const WIDTH: f64 = 360.0;
 /// The x coordinates of one tick early and one tick late.

@@ -2,10 +2,10 @@
 
 use charts::grouped;
 use labs::timers::{Event, RankedStructure, RoundingErrors, TimerWorld, Verdict};
+use lesson::{Lang, plural};
 use timers::{Counts, TimerEntry};
 
 use super::location::{Location, SlotRange};
-use crate::strings::{Lang, plural};
 
 /// The maximum number of timers listed per location.
 pub(super) const LISTED_TIMERS_MAX: usize = 6;

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use labs::timers::{Command, Event, TimerWorld};
-use lesson::Branch;
-
-use crate::stages::{LineStyle, Thread, TickKind, Timeline};
-use crate::strings::Lang;
+use lesson::{Branch, Lang};
+use stage_kit::{LineStyle, Thread, TickKind, Timeline};
 
 /// The maximum number of timer threads. Bulk-loaded timers get none.
 const THREADS_MAX: usize = 12;

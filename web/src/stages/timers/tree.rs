@@ -1,12 +1,12 @@
 //! Draws a heap as a tree, with its array below.
 
 use labs::timers::TimerWorld;
+use stage_kit::{Scene, draw, selectable};
 use timers::TimerEntry;
 use yew::prelude::*;
 
 use super::location::{BINARY_MAX, FOUR_MAX, Location};
 use super::strings;
-use crate::stages::{Scene, draw, selectable};
 
 const WIDTH: f64 = 328.0;
 const BOX: (f64, f64) = (38.0, 24.0);

@@ -2,10 +2,10 @@
 
 use labs::tracing::TracingWorld;
 use services::Instrumentation;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::map::service_id;
-use crate::stages::Scene;
 
 /// Renders the buttons, or nothing on a read-only stage.
 pub(super) fn draw(scene: &Scene<TracingWorld>) -> Html {

@@ -2,9 +2,9 @@
 
 use charts::{Description, Table};
 use labs::tracing::{Event, TracingWorld, View, report};
+use lesson::{Lang, plural};
 
 use super::{map, waterfall};
-use crate::strings::{Lang, plural};
 
 /// Describes what the stage shows first. The table lists the spans of a waterfall, and otherwise the services.
 pub(super) fn description(world: &TracingWorld, last: &[Event], lang: Lang) -> Description {

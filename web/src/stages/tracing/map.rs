@@ -1,13 +1,13 @@
 //! The service graph, with callers above their callees.
 
 use labs::tracing::{Edge, Event, Node, ServiceMap, TracingWorld, View, report};
+use lesson::{Lang, plural};
 use services::{Instrumentation, Mode, Service, System};
+use stage_kit::draw::{figure, picture, rect, text};
+use stage_kit::{Scene, selectable_over};
 use yew::prelude::*;
 
 use super::{WIDTH, legend, path};
-use crate::stages::draw::{figure, picture, rect, text};
-use crate::stages::{Scene, selectable_over};
-use crate::strings::{Lang, plural};
 
 /// The size of a service's box.
 const BOX: (i64, i64) = (80, 34);

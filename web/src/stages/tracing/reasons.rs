@@ -1,12 +1,11 @@
 //! Explains a span's duration, and the commands that set up a service.
 
 use labs::tracing::{Event, Row, TracingWorld, report};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use services::{SpanKind, System};
+use stage_kit::{Explanation, Reason, history_of};
 
 use super::{map, waterfall};
-use crate::stages::{Explanation, Reason, history_of};
-use crate::strings::Lang;
 
 /// The cost of the replay that looks for a service's changes: about ten of the largest `send`s.
 const REPLAY_COST_MAX: u64 = 10_000;

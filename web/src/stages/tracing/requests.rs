@@ -3,12 +3,12 @@
 use std::fmt::Write;
 
 use labs::tracing::{Batch, report};
+use lesson::Lang;
 use services::Storage;
+use stage_kit::draw::{figure, image, text};
 use yew::prelude::*;
 
 use super::{WIDTH, axis_step, legend, path};
-use crate::stages::draw::{figure, image, text};
-use crate::strings::Lang;
 
 /// Draws what is stored if anything failed or is missing, and otherwise the latencies.
 pub(super) fn draw(batch: &Batch, lang: Lang) -> Html {

@@ -1,13 +1,13 @@
 //! One request's stored traces on a shared time axis, a row per span.
 
 use labs::tracing::{Inspected, Row, TracingWorld, View, report};
+use lesson::plural;
 use services::{SpanKind, System};
+use stage_kit::draw::{figure, picture, rect, text, truncated};
+use stage_kit::{Scene, selectable_over};
 use yew::prelude::*;
 
 use super::{WIDTH, axis_step, legend, path};
-use crate::stages::draw::{figure, picture, rect, text, truncated};
-use crate::stages::{Scene, selectable_over};
-use crate::strings::plural;
 
 /// The most spans drawn.
 const ROWS_MAX: usize = 40;

@@ -3,12 +3,12 @@
 use std::ops::RangeInclusive;
 
 use labs::wal::{Damage, WalWorld};
+use lesson::Lang;
+use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
 use super::record::{self, Content};
 use super::strings;
-use crate::stages::{Scene, draw, selectable};
-use crate::strings::Lang;
 
 const HEIGHT: u32 = 40;
 /// The widths of a record that shows only its number, of an internal entry, and of any other.

@@ -2,12 +2,11 @@
 
 use charts::{Description, Table};
 use labs::wal::{Action, Command, Damage, Event, WalWorld};
-use lesson::Localized;
+use lesson::{Lang, Localized, plural};
 use mvcc::{Bytes, RangeRequest};
 use wal::HardState;
 
 use super::record::{Content, content};
-use crate::strings::{Lang, plural};
 
 /// The maximum number of keys in the table, and of lost writes listed.
 const KEYS: i64 = 10;

@@ -1,10 +1,10 @@
 //! The nodes as a table: each one's data, owner and watchers.
 
 use labs::zookeeper::ZooKeeperWorld;
+use stage_kit::Scene;
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::Scene;
 
 /// The maximum number of nodes shown.
 const NODES_MAX: usize = 14;

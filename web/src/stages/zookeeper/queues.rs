@@ -1,13 +1,13 @@
 //! Builds the queues to draw: those of the lock recipe, and those that clients create manually.
 
 use labs::zookeeper::{LockQueue, ZooKeeperWorld};
+use lesson::Lang;
 use small_sort::SmallSort;
+use stage_kit::{QueueEntry, WatchTarget};
 use zookeeper::NodeKind;
 use zookeeper::recipe::WatchStrategy;
 
 use super::strings;
-use crate::stages::{QueueEntry, WatchTarget};
-use crate::strings::Lang;
 
 /// The ID of a waiter. It depends on the strategy, because the same waiter appears in both queues.
 pub(super) fn waiter_id(form: WatchStrategy, name: &str) -> String {

@@ -1,11 +1,10 @@
 //! The history of a client or a waiter: its actions and its notifications.
 
 use labs::zookeeper::{Event, ZooKeeperWorld};
-use lesson::{Branch, Localized};
+use lesson::{Branch, Lang, Localized};
+use stage_kit::{Explanation, Reason, Stage};
 
 use super::strings;
-use crate::stages::{Explanation, Reason, Stage};
-use crate::strings::Lang;
 
 /// The maximum length of an explanation. The latest events are kept.
 const REASONS_MAX: usize = 24;

@@ -2,11 +2,9 @@
 
 use charts::{Description, Table};
 use labs::zookeeper::{Event, LockQueue, ZooKeeperWorld};
-use lesson::Localized;
+use lesson::{Lang, Localized, plural};
 use zookeeper::NodeKind;
 use zookeeper::recipe::{Waiter, WatchStrategy};
-
-use crate::strings::{Lang, plural};
 
 pub(super) fn empty(lang: Lang) -> &'static str {
     lang.say(

@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 
 use labs::zookeeper::{Action, Event, ZooKeeperWorld};
-use lesson::Branch;
+use lesson::{Branch, Lang};
 use small_sort::{SmallCollect, SmallSort};
-
-use crate::stages::{LineStyle, Stroke, Thread, TickKind, Timeline};
-use crate::strings::Lang;
+use stage_kit::{LineStyle, Stroke, Thread, TickKind, Timeline};
 
 /// The maximum number of client threads.
 const CLIENTS: usize = 6;

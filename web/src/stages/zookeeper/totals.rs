@@ -1,10 +1,10 @@
 //! The total wake-ups of the two watch strategies as bars, once the queue has drained.
 
 use labs::zookeeper::{LockQueue, ZooKeeperWorld};
+use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
-use crate::stages::{Scene, draw};
 
 const WIDTH: f64 = 340.0;
 const BAR_MAX: f64 = 290.0;

@@ -1,11 +1,11 @@
 //! The strings for watchers and their interval tree.
 
 use labs::etcd::{WatcherView, range};
+use lesson::{Lang, plural};
 use mvcc::watch::{Group, WatcherState};
 
 use super::{escaped, short_key, terminal};
 use crate::stages::etcd::view::count_search_results;
-use crate::strings::{Lang, plural};
 
 /// A group's name and explanation.
 pub fn group(place: WatcherState, lang: Lang) -> (&'static str, &'static str) {

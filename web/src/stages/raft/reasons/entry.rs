@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use raft::{Index, Message, MessageKind, NodeId, Term};
 use sim::SimEvent;
+use stage_kit::{Explanation, Reason};
 
 use super::{RunContext, guards};
 use crate::stages::raft::view::{NodeView, View};
-use crate::stages::{Explanation, Reason};
 
 /// The maximum number of past events listed. The latest are kept.
 const REASONS_MAX: usize = 12;

@@ -1,9 +1,8 @@
 //! Explains the protocol's guards, with the values that they compare.
 
+use lesson::Lang;
 use raft::quorum::Majority;
 use raft::{Ballot, EventKind, Index, Node, NodeId, Term};
-
-use crate::strings::Lang;
 
 /// Explains why a voter granted, rejected or ignored a vote request.
 pub(in crate::stages::raft) fn ballot(kind: &EventKind, lang: Lang) -> Option<String> {

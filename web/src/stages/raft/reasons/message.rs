@@ -3,11 +3,11 @@
 use labs::raft::Event;
 use raft::{EventKind, Message, MessageKind};
 use sim::{Link, SimEvent};
+use stage_kit::{Explanation, Reason};
 
 use super::{RunContext, guards};
 use crate::stages::raft::label;
 use crate::stages::raft::view::View;
-use crate::stages::{Explanation, Reason};
 
 pub(super) fn why(told: &RunContext, link: Link, behind: usize) -> Option<Explanation> {
     let lang = told.lang;

@@ -1,13 +1,13 @@
 //! Explains why a node leads, follows, campaigns or is down, from its events since its last transition.
 
+use lesson::Lang;
 use raft::{EventKind, NodeId, Role, Term};
 use sim::SimEvent;
+use stage_kit::{Explanation, Reason};
 
 use super::{RunContext, guards};
 use crate::stages::raft::label;
 use crate::stages::raft::view::{NodeView, View};
-use crate::stages::{Explanation, Reason};
-use crate::strings::Lang;
 
 /// The maximum number of past events listed. The latest are kept.
 const REASONS_MAX: usize = 14;

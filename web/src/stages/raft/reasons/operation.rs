@@ -3,11 +3,11 @@
 use labs::raft::{Event, Operation, OperationOutcome, Request, Verdict};
 use raft::Payload;
 use sim::SimEvent;
+use stage_kit::{Explanation, Reason};
 
 use super::{RunContext, guards};
 use crate::stages::raft::label;
 use crate::stages::raft::view::View;
-use crate::stages::{Explanation, Reason};
 
 pub(super) fn why(told: &RunContext, client: &str, number: usize) -> Option<Explanation> {
     let history = told.world.history();

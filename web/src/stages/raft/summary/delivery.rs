@@ -1,6 +1,7 @@
 //! Summarizes how a node handled one delivered message: a vote, a tally or a rejection.
 
 use labs::raft::Event;
+use lesson::{Lang, plural};
 use raft::{EventKind, Message, MessageKind};
 use sim::SimEvent;
 
@@ -8,7 +9,6 @@ use super::elections::Elections;
 use super::{progress, responses, sim_events};
 use crate::stages::raft::label;
 use crate::stages::raft::reasons::guards;
-use crate::strings::{Lang, plural};
 
 pub(super) fn summarize(events: &[Event], lang: Lang) -> Vec<String> {
     let mut clauses = responses(events, lang);

@@ -1,14 +1,14 @@
 //! Summarizes a command's direct effect, then its consequences.
 
 use labs::raft::{Command, Event, LinkSelector, MessageSelector, Request};
+use lesson::{Lang, plural};
 use raft::{EventKind, NodeId, Operation};
 use sim::SimEvent;
+use stage_kit::draw;
 
 use super::elections::Elections;
 use super::{WIDTH, names, progress, responses, sim_events};
-use crate::stages::draw;
 use crate::stages::raft::label;
-use crate::strings::{Lang, plural};
 
 pub(super) fn summarize(command: &Command, events: &[Event], lang: Lang) -> Vec<String> {
     let mut clauses = Vec::new();

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use labs::raft::Event;
+use lesson::{Lang, plural};
 use raft::{EventKind, MessageKind, NodeId, Term};
 use sim::SimEvent;
 use small_sort::SmallCollect;
 
 use super::{names, sim_events};
-use crate::strings::{Lang, plural};
 
 /// The elections in a sequence of events.
 #[derive(Default)]

@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 
 use labs::raft::NodeSummary;
+use lesson::{Lang, plural};
 use raft::{NodeId, Role};
 
 use super::names;
-use crate::strings::{Lang, plural};
 
 pub(super) fn summarize(nodes: &[NodeSummary], in_flight: usize, lang: Lang) -> Vec<String> {
     let is_leader = |node: &&NodeSummary| node.role == Some(Role::Leader);

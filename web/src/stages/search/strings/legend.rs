@@ -1,6 +1,6 @@
 //! Legends and axis titles.
 
-use crate::strings::Lang;
+use lesson::Lang;
 
 /// The axis of a posting list.
 pub fn document_id(lang: Lang) -> &'static str {

@@ -2,12 +2,12 @@
 
 use charts::Table;
 use labs::search::{SearchWorld, TEXT, row_name};
+use lesson::Lang;
 use postings::Value;
 use postings::feed::{Difference, Row};
 
 use super::{ROWS, count, truncate_to_width};
 use crate::stages::search::view::{self, SyncStatus};
-use crate::strings::Lang;
 
 /// Counts the rows, and the differences between the table and the index.
 pub(in crate::stages::search) fn sync_summary(

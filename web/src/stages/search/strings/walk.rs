@@ -2,10 +2,10 @@
 
 use charts::Table;
 use labs::search::{AlgorithmState, Walk, WalkTrace, seek_name};
+use lesson::Lang;
 
 use super::{comparisons, count, grouped, skipped};
 use crate::stages::search::view::sign;
-use crate::strings::Lang;
 
 /// Names the lists being intersected.
 pub(in crate::stages::search) fn walk(names: &[String], lists: &[Vec<u32>], lang: Lang) -> String {

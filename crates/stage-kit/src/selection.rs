@@ -21,7 +21,7 @@ pub fn selectable<W: World>(
 ///
 /// A button's accessible name must contain its visible text. Here the text stays outside the button, so `label` can be a
 /// sentence.
-pub(super) fn selectable_over<W: World>(
+pub fn selectable_over<W: World>(
     scene: &Scene<W>,
     id: impl Into<AttrValue>,
     label: impl Into<AttrValue>,

@@ -4,9 +4,7 @@
 //! not pixels. `x` is a log position: 0 is the start, and the entry that leads from 3 to 4 spans `x = 3` to `x = 4`.
 //! `y` is a row, counted from 0 at the top.
 
-use lesson::{Branch, World};
-
-use crate::strings::Lang;
+use lesson::{Branch, Lang, World};
 
 /// A run, ready to be drawn as a timeline.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,9 +1,8 @@
 //! Builds explanations by replaying the run and recording each change to an observed value.
 
-use lesson::{Branch, World};
+use lesson::{Branch, Lang, World};
 
 use super::Reason;
-use crate::strings::Lang;
 
 /// The maximum number of characters shown of a command, which may be a whole pasted text.
 const COMMAND_CHARS_MAX: usize = 100;
@@ -78,34 +77,7 @@ pub fn history_of<W: World, T: Default + PartialEq>(
 
 #[cfg(test)]
 mod tests {
-    use labs::timers::TimerWorld;
-    use lesson::Player;
-
     use super::*;
-
-    #[test]
-    fn a_chain_has_a_link_for_each_change_and_says_where_it_had_to_stop() {
-        let mut player: Player<TimerWorld> = Player::new(1);
-        for line in ["add 1 50", "counts", "add 2 50", "cancel 1"] {
-            player.act(line.parse().expect("a line"));
-        }
-        let told = |most, lang| {
-            let look = |world: &TimerWorld| world.binary().pending();
-            let say = |was: &_, is: &_, _: &_| vec![(format!("{was} to {is}"), String::new())];
-            let chain = history_of((player.branch(), 4), most, lang, look, say);
-            let links = chain.into_iter();
-            let links = links.map(|it| format!("{}: {}, {}", it.position, it.how, it.what));
-            links.collect::<Vec<_>>().join("; ")
-        };
-        assert_eq!(
-            told(9, Lang::En),
-            "1: add 1 50, 0 to 1; 3: add 2 50, 1 to 2; 4: cancel 1, 2 to 1"
-        );
-        assert_eq!(
-            told(2, Lang::Zh),
-            "1: add 1 50, 0 to 1; 3: add 2 50, 后面的命令太费时，没有逐条查看"
-        );
-    }
 
     #[test]
     fn of_a_long_line_the_beginning_is_shown() {

@@ -1,11 +1,11 @@
 //! The experiment below a lesson: indexes and searches the learner's own text, pasted or from a file.
 
+use charts::grouped;
 use labs::search::{Command, SearchWorld, TEXT_MAX};
 use lesson::Block;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::strings::grouped;
 use crate::page::Route;
 use crate::site::notebook::text_of;
 use crate::stages::WorkshopInput;
@@ -15,7 +15,7 @@ use crate::strings::Lang;
 const NAME: &str = "mine";
 
 /// Renders the text area and the search form.
-pub(super) fn draw(workshop: &WorkshopInput<SearchWorld>) -> Html {
+pub(crate) fn draw(workshop: &WorkshopInput<SearchWorld>) -> Html {
     let lang = workshop.page.lang;
     if !searches_texts(&workshop.page.place) {
         return html! {};

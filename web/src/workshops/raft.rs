@@ -16,7 +16,7 @@ mod trace_file;
 use trace_file::TraceOpener;
 
 /// Renders a section per experiment.
-pub(super) fn draw(workshop: &WorkshopInput<RaftWorld>) -> Html {
+pub(crate) fn draw(workshop: &WorkshopInput<RaftWorld>) -> Html {
     let lang = workshop.page.lang;
     let variants = variants::of(workshop.branch, workshop.position);
     html! {

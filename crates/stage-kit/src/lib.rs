@@ -1,0 +1,40 @@
+//! What all stages share. A [`Stage`] turns a world and its latest events into what a page shows.
+//!
+//! ```text
+//!   &World, &[Event] ──> draw         the picture on the stage
+//!                   ├──> description  its text alternative: print, search, screen readers, golden tests
+//!                   └──> points       its selectable elements: predictions, the inspector
+//!   &Branch         ├──> timeline     the whole run, a thread for each actor
+//!                   └──> why          the chain of events that led to an element's state
+//! ```
+//!
+//! Draw with [`draw`], build the timeline with [`Timeline::of`], and explain an element with [`history_of`]. If a stage
+//! shows only some of its world, select that once in a `view` module, for both picture and description. The page scrolls
+//! the element with the class `subject` into view.
+
+#![warn(unreachable_pub)]
+
+mod stage;
+pub use stage::{Explanation, Reason, Scene, Selectable, Stage};
+
+mod timeline;
+pub use timeline::{
+    Band, Clock, LineStyle, Piece, Stroke, Thread, TickKind, TickMark, Timeline, Tone,
+};
+
+pub mod draw;
+
+mod selection;
+pub use selection::{selectable, selectable_over, selectable_with};
+
+mod history;
+pub use history::history_of;
+
+mod queue;
+pub use queue::{QueueEntry, WatchTarget, queue};
+
+mod result;
+pub use result::{QueryResult, ResultRows};
+
+mod listener;
+pub use listener::Listener;

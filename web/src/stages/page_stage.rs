@@ -1,0 +1,135 @@
+//! A stage as the page sees it: the kit's trait, and a workshop, which needs the page's data.
+
+use charts::Description;
+use lesson::{Branch, Entry, Lang, World};
+use stage_kit::{Explanation, QueryResult, Scene, Selectable, Timeline};
+use yew::prelude::*;
+
+use super::WorkshopInput;
+
+/// The stage of a world, with its workshop. Implement [`stage_kit::Stage`] instead: every listed stage gets this trait
+/// from that one.
+pub trait Stage: Clone + PartialEq + 'static {
+    /// The world that the stage shows.
+    type World: World;
+
+    /// The prompt of the world's terminal. A stage that changes it also sets the scrollback's in its style sheet.
+    const PROMPT: &'static str = "$";
+
+    /// Whether the world's commands return rows that [`Stage::result`] can export.
+    const HAS_RESULTS: bool = false;
+
+    /// The latest result up to `position`, if there is one.
+    fn result(_branch: &Branch<Self::World>, _position: usize) -> Option<QueryResult> {
+        None
+    }
+
+    /// Renders the picture.
+    fn draw(scene: &Scene<Self::World>) -> Html;
+
+    /// The text alternative of the picture.
+    fn description(
+        world: &Self::World,
+        last: &[<Self::World as World>::Event],
+        lang: Lang,
+    ) -> Description;
+
+    /// Deprecated alias of [`Stage::description`].
+    #[deprecated(note = "it is called `description`")]
+    fn twin(
+        world: &Self::World,
+        last: &[<Self::World as World>::Event],
+        lang: Lang,
+    ) -> Description {
+        Self::description(world, last, lang)
+    }
+
+    /// Builds the run's timeline. Called when the log changes, not when the playhead moves.
+    fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline;
+
+    /// A short summary of a command, shown beside the player's buttons. Empty at the start.
+    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String;
+
+    /// The elements that can be selected in this state, in reading order.
+    fn points(world: &Self::World, lang: Lang) -> Vec<Selectable>;
+
+    /// Explains the state of the element `point` at `position`. Returns `None` if there is no such element.
+    fn why(
+        branch: &Branch<Self::World>,
+        position: usize,
+        point: &str,
+        lang: Lang,
+    ) -> Option<Explanation>;
+
+    /// Renders the section of further experiments below a lesson. Most worlds have none.
+    fn workshop(_: &WorkshopInput<Self::World>) -> Html {
+        html! {}
+    }
+
+    /// Renders the controls below a playground's introduction, which send commands to `on_act`. Most worlds have none.
+    fn playground_tools(_lang: Lang, _on_act: Callback<String>) -> Html {
+        html! {}
+    }
+}
+
+/// The method that renders a world's workshop, if it has one.
+macro_rules! workshop {
+    (raft) => {
+        workshop!(=> crate::workshops::raft::draw);
+    };
+    (search) => {
+        workshop!(=> crate::workshops::search::draw);
+    };
+    (=> $draw:path) => {
+        fn workshop(input: &WorkshopInput<Self::World>) -> Html {
+            $draw(input)
+        }
+    };
+    ($world:ident) => {};
+}
+
+macro_rules! forward_to_kit {
+    ($($world:ident => $stage:ident),+ $(,)?) => {$(
+        impl Stage for super::$stage {
+            type World = <Self as stage_kit::Stage>::World;
+
+            const PROMPT: &'static str = <Self as stage_kit::Stage>::PROMPT;
+            const HAS_RESULTS: bool = <Self as stage_kit::Stage>::HAS_RESULTS;
+
+            fn result(branch: &Branch<Self::World>, position: usize) -> Option<QueryResult> {
+                <Self as stage_kit::Stage>::result(branch, position)
+            }
+
+            fn draw(scene: &Scene<Self::World>) -> Html {
+                <Self as stage_kit::Stage>::draw(scene)
+            }
+
+            fn description(world: &Self::World, last: &[<Self::World as World>::Event], lang: Lang) -> Description {
+                <Self as stage_kit::Stage>::description(world, last, lang)
+            }
+
+            fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline {
+                <Self as stage_kit::Stage>::timeline(branch, lang)
+            }
+
+            fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+                <Self as stage_kit::Stage>::moment(entry, lang)
+            }
+
+            fn points(world: &Self::World, lang: Lang) -> Vec<Selectable> {
+                <Self as stage_kit::Stage>::points(world, lang)
+            }
+
+            fn why(branch: &Branch<Self::World>, position: usize, point: &str, lang: Lang) -> Option<Explanation> {
+                <Self as stage_kit::Stage>::why(branch, position, point, lang)
+            }
+
+            fn playground_tools(lang: Lang, on_act: Callback<String>) -> Html {
+                <Self as stage_kit::Stage>::playground_tools(lang, on_act)
+            }
+
+            workshop!($world);
+        }
+    )+};
+}
+crate::for_stages!(forward_to_kit);
