@@ -5,17 +5,13 @@
 //! simulate a service under load share [`simulation`].
 
 pub mod cluster;
-pub mod completion;
 pub mod config;
 pub mod discovery;
 pub mod etcd;
 pub mod go;
-pub mod help;
 pub mod ids;
-pub mod line;
 pub mod load;
 pub mod nsq;
-mod offer;
 pub mod operator;
 pub mod overload;
 pub mod pipeline;
@@ -37,3 +33,30 @@ pub mod trials;
 pub mod wal;
 pub mod worlds;
 pub mod zookeeper;
+
+pub use world_kit::{completion, help, line};
+
+world_kit::declare! {
+    cluster::ClusterWorld, digest 0xd16e57_0c;
+    config::ConfigWorld, digest 0x2e0b_daca_8e60_44f5;
+    discovery::DiscoveryWorld, digest 0x1656_782f_8d93_48f6;
+    etcd::EtcdWorld, digest 0xd16e57_0d;
+    go::GoWorld, digest 0xd16e57_07;
+    ids::IdWorld, digest 0xd16e57_03;
+    load::LoadWorld, digest 0xd16e57_12;
+    nsq::NsqWorld, digest 0x6134_858b_4a61_f1e2;
+    operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
+    overload::OverloadWorld, digest 0xd16e57_13;
+    pipeline::PipelineWorld, digest 0x38d2_f398_7091_5380;
+    raft::RaftWorld, digest 0xd16e57_14;
+    redis::RedisWorld, digest 0xd16e57_08;
+    search::SearchWorld, digest 0xd16e57_06;
+    shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
+    sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
+    stream::StreamWorld, digest 0x8a5b_8520_3252_783b;
+    tasks::TaskWorld, digest 0xd16e57_04;
+    timers::TimerWorld, digest 0xd16e57_05;
+    tracing::TracingWorld, digest 0x265b_ca77_1265_5768;
+    wal::WalWorld, digest 0xd16e57_0e;
+    zookeeper::ZooKeeperWorld, digest 0xd16e57_09;
+}

@@ -22,8 +22,8 @@ mod command;
 pub use command::{Action, Command};
 
 mod event;
-pub use crate::line::seconds;
 pub use event::{Event, describe_change};
+pub use world_kit::line::seconds;
 
 mod files;
 use files::Files;
@@ -269,7 +269,7 @@ impl World for RedisWorld {
     }
 
     fn clients(&self) -> Vec<lesson::Client> {
-        const OFFERED: [&str; 3] = [crate::line::CLIENT, "b", "c"];
+        const OFFERED: [&str; 3] = [world_kit::line::CLIENT, "b", "c"];
         let others = self
             .clients
             .keys()

@@ -3,6 +3,7 @@
 use lesson::World;
 #[cfg(feature = "script")]
 use lesson::{Diagnostic, Lesson};
+use world_kit::{Declaration, Declared};
 
 /// A visitor: code that is generic over the world, and runs on one chosen by name.
 pub trait Task {
@@ -28,10 +29,10 @@ macro_rules! list {
             None
         }
 
-        /// The source file of a world's metrics.
-        fn metrics_source(name: &str) -> Option<&'static str> {
+        /// What the world with this name declares.
+        pub(crate) fn declaration(name: &str) -> Option<Declaration> {
             $(if name == <$world>::NAME {
-                return Some(include_str!(concat!(stringify!($module), "/metrics.rs")));
+                return Some(<$world>::DECLARATION);
             })+
             None
         }
@@ -79,7 +80,7 @@ pub fn language(world: &str) -> Option<&'static str> {
 /// The Markdown that lists a world's metrics, which is the documentation of its `metrics` module.
 #[must_use]
 pub fn metrics(world: &str) -> Option<String> {
-    let lines = metrics_source(world)?.lines();
+    let lines = declaration(world)?.metrics_source.lines();
     let docs = lines.map_while(|line| line.strip_prefix("//!"));
     Some(Vec::from_iter(docs.map(str::trim)).join("\n"))
 }

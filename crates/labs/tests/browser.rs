@@ -2,21 +2,14 @@
 //! to the same constant in both. `cargo test` runs this natively, `cargo xtask test wasm` in Chromium.
 
 use labs::cluster::ClusterWorld;
-use labs::config::ConfigWorld;
-use labs::discovery::DiscoveryWorld;
 use labs::etcd::EtcdWorld;
 use labs::ids::IdWorld;
 use labs::load::LoadWorld;
-use labs::nsq::NsqWorld;
-use labs::operator::OperatorWorld;
 use labs::overload::OverloadWorld;
-use labs::pipeline::PipelineWorld;
 use labs::search::SearchWorld;
 use labs::shuffle::ShuffleWorld;
-use labs::sql::SqlWorld;
-use labs::stream::StreamWorld;
-use labs::tracing::TracingWorld;
-use lesson::{Lang, World};
+use labs::worlds::{NAMES, Task, visit};
+use lesson::World;
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
@@ -240,41 +233,23 @@ fn digest_of<W: World>(seeds: u64, lines: &[&str], length: usize) -> u64 {
     digest
 }
 
-/// Hashes the output of random runs of a world's samples.
-fn digest_of_samples<W: World>() -> u64 {
-    let mut digest = 0xcbf2_9ce4_8422_2325;
-    for seed in 0..8 {
-        for entry in labs::samples::played::<W>(seed, 40).branch().log() {
-            digest = add(digest, &entry.told(Lang::En));
-        }
+/// Checks the digest that a world declares.
+struct HasDeclaredDigest;
+
+impl Task for HasDeclaredDigest {
+    type Output = bool;
+
+    fn run<W: World>(self) -> bool {
+        let declaration = labs::samples::declaration::<W>();
+        declaration.computed_digest::<W>() == declaration.digest
     }
-    digest
 }
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn sample_runs_are_the_same_natively_and_in_webassembly() {
-    let digests = [
-        digest_of_samples::<ConfigWorld>(),
-        digest_of_samples::<DiscoveryWorld>(),
-        digest_of_samples::<OperatorWorld>(),
-        digest_of_samples::<TracingWorld>(),
-        digest_of_samples::<NsqWorld>(),
-        digest_of_samples::<StreamWorld>(),
-        digest_of_samples::<PipelineWorld>(),
-        digest_of_samples::<SqlWorld>(),
-    ];
-    let expected = [
-        0x2e0b_daca_8e60_44f5,
-        0x1656_782f_8d93_48f6,
-        0xb7fc_71c5_9a81_50b1,
-        0x265b_ca77_1265_5768,
-        0x6134_858b_4a61_f1e2,
-        0x8a5b_8520_3252_783b,
-        0x38d2_f398_7091_5380,
-        0x0f68_1e57_fb25_f10c,
-    ];
-    assert_eq!(digests, expected, "{digests:#018x?}");
+    let differs = |world: &&str| visit(world, HasDeclaredDigest) != Some(true);
+    assert_eq!(Vec::from_iter(NAMES.into_iter().filter(differs)), [""; 0]);
 }
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]

@@ -7,11 +7,9 @@ use lesson::{Lang, Localized, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-mod common;
-
 #[track_caller]
 fn plays(script: &str) {
-    common::plays::<IdWorld>(script, true);
+    test_kit::transcript::plays::<IdWorld>(script, true);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Which commands only look at a world, and so are no failed attempt at a challenge.
 
-use labs::worlds::{NAMES, Task, visit};
+use labs::worlds::{Task, visit};
 use lesson::{Block, Lesson, World, parse_script};
 
 struct IsLooking<'a> {
@@ -64,28 +64,5 @@ fn a_command_that_shows_the_state_is_no_answer_unless_the_solution_is_of_its_kin
     ] {
         let found = visit(world, IsLooking { solution, answer });
         assert_eq!(found, Some(is_looking), "{world}: {answer}");
-    }
-}
-
-#[test]
-fn every_inspection_and_query_begins_with_a_verb_of_its_world() {
-    struct AreVerbs;
-    impl Task for AreVerbs {
-        type Output = ();
-        fn run<W: World>(self) {
-            // `get` is the default, which not every world has.
-            for name in W::INSPECTIONS
-                .iter()
-                .chain(W::QUERIES)
-                .filter(|it| **it != "get")
-            {
-                let verb = name.split(' ').next().unwrap();
-                let is_known = W::verbs().iter().any(|it| it.name == verb);
-                assert!(is_known, "{}: {name}", W::NAME);
-            }
-        }
-    }
-    for name in NAMES {
-        visit(name, AreVerbs).expect("it is on the list");
     }
 }

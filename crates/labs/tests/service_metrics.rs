@@ -1,7 +1,5 @@
 //! The metrics of the worlds about configuration, discovery, queues and pipelines, and Go's durations in their options.
 
-mod measuring;
-
 use labs::config::ConfigWorld;
 use labs::discovery::DiscoveryWorld;
 use labs::nsq::NsqWorld;
@@ -9,7 +7,7 @@ use labs::operator::OperatorWorld;
 use labs::pipeline::PipelineWorld;
 use labs::stream::StreamWorld;
 use lesson::World;
-use measuring::measures;
+use test_kit::measures;
 
 #[test]
 fn the_config_world_measures_keys_and_what_each_instance_runs() {

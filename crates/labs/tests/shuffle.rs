@@ -3,15 +3,13 @@
 use labs::shuffle::{Command, ShuffleWorld};
 use lesson::{Lang, Localized, World};
 
-mod common;
-
 fn played(world: &mut ShuffleWorld, script: &str) -> String {
-    common::played(world, script, false)
+    test_kit::transcript::played(world, script, false)
 }
 
 #[track_caller]
 fn plays(script: &str) {
-    common::plays::<ShuffleWorld>(script, false);
+    test_kit::transcript::plays::<ShuffleWorld>(script, false);
 }
 
 #[test]

@@ -1,9 +1,7 @@
 //! The SQL world's metrics of tables and results, and what its judges must not accept.
 
-mod measuring;
-
 use labs::sql::SqlWorld;
-use measuring::measures;
+use test_kit::measures;
 
 const FRUIT: &str =
     "CREATE TABLE f (id INT PRIMARY KEY, name VARCHAR(9), price DECIMAL(5,2), INDEX (name));

@@ -4,11 +4,9 @@ use labs::tasks::TaskWorld;
 use labs::timers::TimerWorld;
 use lesson::{Lang, Localized, World};
 
-mod common;
-
 #[track_caller]
 fn plays<W: World>(script: &str) {
-    common::plays::<W>(script, true);
+    test_kit::transcript::plays::<W>(script, true);
 }
 
 #[test]

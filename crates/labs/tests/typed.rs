@@ -7,8 +7,7 @@ use labs::tasks::TaskWorld;
 use labs::timers::TimerWorld;
 use lesson::World;
 
-mod common;
-use common::{played, plays};
+use test_kit::transcript::{played, plays};
 
 /// The parse error of a line, in English.
 #[track_caller]
@@ -183,4 +182,23 @@ fn a_number_of_ticks_where_a_node_stands_is_explained() {
         "there is no node 20; for 20 ticks on all nodes, type `tick all 20`"
     );
     assert!(wrong::<RaftWorld>("cut 1 2").contains("`1<->2` between two nodes"));
+}
+
+#[test]
+fn every_verb_that_a_synonym_suggests_belongs_to_some_world() {
+    let known = [
+        ShuffleWorld::verbs(),
+        labs::etcd::EtcdWorld::verbs(),
+        RaftWorld::verbs(),
+        IdWorld::verbs(),
+        TimerWorld::verbs(),
+        TaskWorld::verbs(),
+    ]
+    .concat();
+    for name in labs::line::synonym_targets() {
+        assert!(
+            known.iter().any(|verb| verb.name == name),
+            "no world has `{name}`"
+        );
+    }
 }

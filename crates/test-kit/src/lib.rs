@@ -4,3 +4,33 @@
 
 mod seeds;
 pub use seeds::seeds;
+
+#[cfg(feature = "worlds")]
+mod lessons;
+#[cfg(feature = "worlds")]
+mod metrics;
+#[cfg(feature = "worlds")]
+mod samples;
+#[cfg(feature = "worlds")]
+pub mod transcript;
+#[cfg(feature = "worlds")]
+#[doc(hidden)]
+pub mod worlds;
+#[cfg(feature = "worlds")]
+pub use {
+    lessons::lessons,
+    metrics::measures,
+    samples::{commands, played},
+};
+
+/// Defines a test for each named function of one of the kit's modules, applied to one type.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! tests_of {
+    ($subject:ty, $module:ident: $($test:ident)+) => {$(
+        #[test]
+        fn $test() {
+            $crate::$module::$test::<$subject>();
+        }
+    )+};
+}

@@ -5,12 +5,12 @@ use std::str::FromStr;
 
 use lesson::{ParseError, Sentence, Verb};
 use server::Flags;
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, read, time};
 
 use super::tracking::Phase;
 use super::verbs::VERBS;
 use crate::etcd;
-use crate::help::{self, Help};
-use crate::line::{Line, read, time};
 
 /// A parsed command line.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,12 +3,12 @@
 use ::etcd::etcdctl::Folder;
 use ::etcd::etcdctl::call::{Program, command_name};
 use lesson::{Refusal, World};
+use world_kit::line::Line;
 
 use super::command::{is_cluster_verb, parse_cluster_command};
 use super::script::ShellHost;
 use super::verbs::VERBS;
 use super::{Action, ClusterWorld, Command, Event};
-use crate::line::Line;
 use crate::shell::{Call, Destination, Exit, Host, Options, say, unsupported};
 
 /// The maximum number of files, and of spare data directories.

@@ -1,8 +1,7 @@
 //! The verbs of the cluster world, with their help texts.
 
 use lesson::Verb;
-
-use crate::help;
+use world_kit::help;
 
 /// The verbs: `etcdctl` first, then the operator's verbs.
 pub(super) const VERBS: &[Verb] = &[

@@ -5,11 +5,11 @@ use std::str::FromStr;
 
 use config::{Config, Currency, INSTANCES, Options};
 use lesson::{ParseError, Sentence};
+use world_kit::help::Help;
+use world_kit::line::{self, Line, read, seconds};
 
 use super::verbs::{OFFERS, OWN_VERBS, VERBS};
 use crate::etcd::{self, embedded};
-use crate::help::Help;
-use crate::line::{self, Line, read, seconds};
 
 /// A command of this world. Lists of instances are sorted and not empty.
 #[derive(Clone, Debug, PartialEq)]

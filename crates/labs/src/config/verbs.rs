@@ -1,9 +1,9 @@
 //! The verbs and completions of the config world, followed by the etcd world's.
 
 use lesson::{Offer, Verb};
+use world_kit::offer;
 
 use crate::etcd::embedded::{self, OFFER_COUNT, VERB_COUNT};
-use crate::offer::offer;
 
 pub(super) const VERBS: &[Verb] = &embedded::verbs::<{ OWN_VERBS.len() + VERB_COUNT }>(OWN_VERBS);
 pub(super) const OFFERS: &[Offer] =

@@ -5,9 +5,9 @@ use config::{
     TIMEOUT_MAX_MS,
 };
 use lesson::{Lang, Sentence};
+use world_kit::line::seconds;
 
 use super::ConfigWorld;
-use crate::line::seconds;
 
 /// A time or duration: `2.5 s`.
 #[must_use]
@@ -144,7 +144,7 @@ pub fn change(change: Change, lang: Lang) -> String {
             age_ms,
         } => {
             let from = origin(source, age_ms, lang);
-            let spaced = crate::line::after_han(&from);
+            let spaced = world_kit::line::after_han(&from);
             say(
                 format!("started with rev {revision} from {from}"),
                 format!("以版本 {revision} 启动，来自{spaced}"),

@@ -5,12 +5,12 @@ use std::str::FromStr;
 
 use discovery::{CLIENTS, INSTANCES_MAX, Id, Node};
 use lesson::{ParseError, Sentence};
+use world_kit::help::Help;
+use world_kit::line::{Line, Word, read};
 
 use super::options::{self, Assignment};
 use super::verbs::{OFFERS, OWN_VERBS, VERBS};
 use crate::etcd::{self, embedded};
-use crate::help::Help;
-use crate::line::{Line, Word, read};
 
 /// A command of the discovery world.
 #[derive(Clone, Debug, PartialEq, Eq)]

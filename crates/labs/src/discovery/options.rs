@@ -5,9 +5,10 @@ use std::ops::{Range, RangeInclusive};
 
 use discovery::{Protection, Settings};
 use lesson::{ParseError, Sentence};
+use world_kit::duration::go_duration;
+use world_kit::line::{Line, one_of};
 
 use super::command::unexpected;
-use crate::line::{Line, go_duration, one_of};
 
 /// A parsed option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

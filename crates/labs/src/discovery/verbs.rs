@@ -1,9 +1,9 @@
 //! The verbs and completions of the discovery world, followed by those of the etcd world.
 
 use lesson::{Offer, Verb};
+use world_kit::offer;
 
 use crate::etcd::embedded;
-use crate::offer::offer;
 
 pub(super) const VERBS: &[Verb] =
     &embedded::verbs::<{ OWN_VERBS.len() + embedded::VERB_COUNT }>(OWN_VERBS);

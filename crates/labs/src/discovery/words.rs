@@ -2,9 +2,9 @@
 
 use discovery::{Client, EventKind, Failure, Id, Instance, Members, Phase, Tally, UNKNOWN};
 use lesson::{Lang, Sentence};
+use world_kit::line::seconds;
 
 use super::DiscoveryWorld;
-use crate::line::seconds;
 
 /// One event, without its time.
 #[must_use]

@@ -7,12 +7,12 @@ use std::str::FromStr;
 use etcd::etcdctl::Manual;
 use lesson::{ParseError, Sentence};
 use mvcc::Version;
+use world_kit::help::Help;
 
 use super::offers::OFFERS;
 use super::shell::{Words, line_end, shell_word, without_prompt};
 use super::verbs::VERBS;
 use super::{input, version};
-use crate::help::Help;
 
 /// A command and the terminal that it runs in.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,12 +6,12 @@
 
 use lesson::{Offer, Verb};
 use mvcc::Server;
+use world_kit::help;
+use world_kit::line::without_prompt;
 
 use super::offers::OFFERS;
 use super::verbs::VERBS;
 use super::{EtcdWorld, Event};
-use crate::help;
-use crate::line::without_prompt;
 
 /// The number of etcd verbs that [`verbs`] adds: all but `view`, which only concerns the etcd world's stage.
 pub const VERB_COUNT: usize = VERBS.len() - 1;

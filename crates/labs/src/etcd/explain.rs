@@ -3,10 +3,10 @@
 use etcd::etcdctl::Manual;
 use lesson::{Refusal, Sentence};
 use mvcc::{Error, Store, Version};
+use world_kit::line::{closest_name, one_of, plain, suggest_verbs};
 
 use super::command::{Action, Command};
 use super::verbs::VERBS;
-use crate::line::{closest_name, one_of, plain, suggest_verbs};
 
 /// Turns an etcdctl error into a refusal. Unless the message is self-explanatory, adds a reason and a corrected command
 /// for the same terminal.

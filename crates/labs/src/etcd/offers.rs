@@ -4,7 +4,7 @@
 
 use lesson::Offer;
 
-pub(crate) use crate::offer::offer;
+pub(crate) use world_kit::offer;
 
 const FORMATTED_VERBS: &[&str] = &[
     "get", "put", "del", "txn", "watch", "lease", "endpoint", "member",

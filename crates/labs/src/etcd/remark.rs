@@ -3,11 +3,11 @@
 use etcd::etcdctl::{Manual, Unused};
 use lesson::Sentence;
 use mvcc::{Bytes, Span, Store};
+use world_kit::line::{closest_name, one_of, plain, suggest_verbs};
 
 use super::EtcdWorld;
 use super::command::{Action, Command};
 use super::verbs::{self, VERBS};
-use crate::line::{closest_name, one_of, plain, suggest_verbs};
 
 /// The remarks on a command line that etcdctl accepted.
 pub(super) fn on_line(manual: Manual, argv: &[String]) -> Vec<Sentence> {

@@ -4,9 +4,9 @@
 use std::ops::Range;
 
 use lesson::{ParseError, Sentence};
+use world_kit::line::plain;
 
 use super::verbs::VERBS;
-use crate::line::plain;
 
 /// The end of the first logical line. A `\` before a newline continues the line, except in a comment or in single
 /// quotes. A quote extends to the line that closes it, if there is one.

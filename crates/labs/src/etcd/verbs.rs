@@ -1,9 +1,9 @@
 //! The verbs of the etcd world, with their help texts.
 
 use lesson::Verb;
+use world_kit::help;
 
 use super::offers::OFFERS;
-use crate::help;
 
 /// The verbs, in the order in which the lessons introduce them.
 pub(super) const VERBS: &[Verb] = &[

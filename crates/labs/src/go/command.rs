@@ -6,11 +6,11 @@ use std::str::FromStr;
 
 use goroutines::{CompileError, GOROUTINES_MAX, Program};
 use lesson::{ParseError, Sentence};
+use world_kit::help::Help;
+use world_kit::line::{Line, read, without_prompt};
 
 use super::split::{begins_command, is_go_run};
 use super::verbs::{OFFERS, VERBS};
-use crate::help::Help;
-use crate::line::{Line, read, without_prompt};
 
 /// The largest count that `runs` accepts.
 pub(super) const RUNS_MAX: usize = 10_000;

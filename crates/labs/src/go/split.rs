@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
+use world_kit::line::without_prompt;
+
 use super::command::{Command, looks_like_go};
 use super::verbs::{PROGRAM, VERBS};
-use crate::line::without_prompt;
 
 /// The brackets, raw string or comment left unclosed by some lines of Go.
 #[derive(Clone, Copy, Default)]

@@ -7,9 +7,8 @@ use ids::allocate::Source;
 use ids::calendar;
 use ids::generator::RollbackPolicy;
 use lesson::{ParseError, Sentence, Verb};
-
-use crate::help::{self, Help};
-use crate::line::{Line, Word, after_han, read};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, Word, after_han, read};
 
 /// The largest count that `next` accepts.
 pub(super) const NEXT_MAX: u32 = 10_000;

@@ -4,10 +4,10 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Verb};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, percent, read, time};
 
 use super::policy::Policy;
-use crate::help::{self, Help};
-use crate::line::{Line, percent, read, time};
 use crate::simulation::{Slo, nginx, slo};
 
 /// A command of this world.

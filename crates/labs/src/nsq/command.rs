@@ -7,11 +7,11 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::ParseError;
+use world_kit::help::Help;
+use world_kit::line::{self, Line};
 
 use super::settings::{self, Setting};
 use super::verbs::{OFFERS, VERBS};
-use crate::help::Help;
-use crate::line::{self, Line};
 
 /// The longest `sleep`, in milliseconds.
 pub(super) const SLEEP_MAX: u64 = 300_000;

@@ -3,9 +3,9 @@
 use std::fmt;
 
 use lesson::{Lang, Localized, Sentence};
+use world_kit::line::seconds;
 
 use super::Score;
-use crate::line::seconds;
 
 /// One effect of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,7 @@
 //! fixed when a client is created, so a challenge cannot be solved by making the problem smaller.
 
 use lesson::ParseError;
-
-use crate::line::{self, Line};
+use world_kit::line::{self, Line};
 
 pub(super) const FLAGS: &[&str] = &[
     "--msg-timeout",

@@ -1,8 +1,7 @@
 //! The verbs and options of the NSQ world, with their help.
 
 use lesson::{Offer, Verb};
-
-use crate::offer::offer;
+use world_kit::offer;
 
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
@@ -133,7 +132,7 @@ pub(super) const VERBS: &[Verb] = &[
         "Start over with an empty server and no clients",
         "从头开始：空的服务器，没有客户端",
     ),
-    crate::help::VERB,
+    world_kit::help::VERB,
 ];
 
 const NSQD: &[&str] = &["nsqd"];

@@ -5,11 +5,11 @@ use std::str::FromStr;
 
 use lesson::{Offer, ParseError, Verb};
 use raft::NodeId;
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, read};
+use world_kit::offer;
 
 use super::{IDS_MAX, Policy, Spec};
-use crate::help::{self, Help};
-use crate::line::{Line, read};
-use crate::offer::offer;
 
 /// The largest size in a spec.
 pub(super) const SIZE_MAX: usize = 7;

@@ -3,16 +3,15 @@
 use std::fmt;
 use std::str::FromStr;
 
-use lesson::{Lang, ParseError};
-
 use ::load::backoff::Jitter;
 use ::load::service::{FaultKind, RateLimit};
+use lesson::{Lang, ParseError};
+use world_kit::help::Help;
+use world_kit::line::{Line, percent, percent_of, read, time};
 
 use super::policy::{Policy, Retry};
 use super::spelling;
 use super::verbs::{POLICIES, VERBS};
-use crate::help::Help;
-use crate::line::{Line, percent, percent_of, read, time};
 use crate::simulation::duration::{option_ms, option_ms_up_to};
 use crate::simulation::{Slo, nginx, slo};
 

@@ -2,14 +2,13 @@
 
 use std::fmt;
 
-use lesson::ParseError;
-
 use ::load::backoff::Jitter;
 use ::load::service::{FaultKind, RateLimit};
+use lesson::ParseError;
+use world_kit::line::Line;
 
 use super::command::{Command, JITTERS, StartSettings};
 use super::policy::Policy;
-use crate::line::Line;
 use crate::simulation::duration::duration_argument;
 
 /// A word's `(former, current)` spelling. One that ends with `=` is the name of an option.

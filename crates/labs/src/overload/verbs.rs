@@ -1,8 +1,8 @@
 //! The verbs of the world and their help texts.
 
 use lesson::Verb;
+use world_kit::help;
 
-use crate::help;
 use crate::simulation::nginx;
 
 const RETRY: Verb = Verb::new(

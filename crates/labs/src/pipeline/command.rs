@@ -7,10 +7,10 @@ use lesson::ParseError;
 use pipeline::agent::{self, Channel, Point, Save, Turn};
 use pipeline::cluster::PARTITIONS;
 use pipeline::pool::{self, Rule};
+use world_kit::help::Help;
+use world_kit::line::{Line, read};
 
 use super::verbs::{OFFERS, VERBS};
-use crate::help::Help;
-use crate::line::{Line, read};
 
 pub(super) const EVENTS_MAX: u64 = 24;
 pub(super) const MACHINES_MAX: usize = 10;

@@ -6,9 +6,9 @@ use lesson::{ParseError, Sentence};
 use raft::{NodeId, Operation, Transition};
 use sim::Link;
 use small_sort::SmallSort;
+use world_kit::line::{Line, Word, after_han, one_of};
 
 use super::setup::NODES_MAX;
-use crate::line::{Line, Word, after_han, one_of};
 
 /// Selects the messages that a command applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

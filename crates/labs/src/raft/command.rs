@@ -6,14 +6,14 @@ use std::str::FromStr;
 use lesson::ParseError;
 use raft::{NodeId, Operation, Rules, Transition};
 use sim::Link;
+use world_kit::help::Help;
+use world_kit::line::{Line, in_quotes, read};
 
 use super::args::{self, LinkSelector, MessageSelector};
 use super::read_mode::{READ_MODES, ReadMode};
 use super::setup::Setup;
 use super::trace::TraceCommand;
 use super::verbs::VERBS;
-use crate::help::Help;
-use crate::line::{Line, in_quotes, read};
 
 /// The maximum number of ticks in one command.
 pub const TICKS_MAX: u64 = 1000;

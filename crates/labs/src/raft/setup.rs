@@ -5,8 +5,7 @@ use std::fmt;
 use lesson::{ParseError, Sentence};
 use raft::{Config, NodeId, ReadOption};
 use sim::{Cluster, Settings};
-
-use crate::line::{Line, Word};
+use world_kit::line::{Line, Word};
 
 /// The maximum number of nodes.
 pub const NODES_MAX: NodeId = 9;

@@ -1,8 +1,7 @@
 //! The verbs of the raft world, with their help texts.
 
 use lesson::Verb;
-
-use crate::help;
+use world_kit::help;
 
 /// The verbs, in the order in which the lessons introduce them.
 pub(super) const VERBS: &[Verb] = &[

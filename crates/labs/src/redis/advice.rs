@@ -2,10 +2,10 @@
 
 use lesson::Sentence;
 use redis::limits::{LIMIT, UNSUPPORTED};
+use world_kit::line::did_you_mean;
 
 use super::command::FULL_WIDTH_PUNCTUATION;
 use super::verbs::VERBS;
-use crate::line::did_you_mean;
 
 pub(super) fn remark(line: &str, output: &str) -> Option<Sentence> {
     let first = line.split([' ', '(']).next().unwrap_or_default();

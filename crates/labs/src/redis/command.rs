@@ -4,12 +4,12 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence};
+use world_kit::help::Help;
+use world_kit::line::{CLIENT, Line, read, time, typed_by, without_prompt};
 
 use super::limiter::{GET_INCR, Policy};
 use super::verbs::{OFFERS, VERBS};
 use super::{BURST_MAX, DELAY_MAX, LINE_BYTES_MAX, SLEEP_MAX, files, pasted, shell};
-use crate::help::Help;
-use crate::line::{CLIENT, Line, read, time, typed_by, without_prompt};
 
 /// A command and the client that issues it.
 #[derive(Clone, Debug, PartialEq)]
@@ -270,7 +270,7 @@ fn parse_world_command(text: &str) -> Result<Action, ParseError> {
             return Err(line.missing(["a client", "客户端"]));
         };
         let name = word.text.strip_prefix('@').unwrap_or(word.text);
-        crate::line::client(name, word.span)
+        world_kit::line::client(name, word.span)
     };
     let verb = match text.split_whitespace().next() {
         Some(CUT) => line.take().map_or("", |_| "partition"),
@@ -358,7 +358,7 @@ impl fmt::Display for Action {
             Action::Pause(name) => write!(f, "pause {name}"),
             Action::Resume(name) => write!(f, "resume {name}"),
             Action::Write { value, number } => {
-                write!(f, "write {}", crate::line::in_quotes(value))?;
+                write!(f, "write {}", world_kit::line::in_quotes(value))?;
                 number.map_or(Ok(()), |number| write!(f, " {number}"))
             }
             Action::Replica => f.write_str("replica"),

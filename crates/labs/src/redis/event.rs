@@ -3,10 +3,10 @@
 use std::fmt;
 
 use lesson::{Lang, Localized, Sentence};
+use world_kit::line::seconds;
 
 use super::locks::LockChange;
 use super::{Burst, Policy, Request, Write};
-use crate::line::seconds;
 
 /// An event of the Redis world.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use lesson::{Refusal, Sentence};
 use small_sort::SmallCollect;
+use world_kit::line::one_of;
 
 use super::FILES_MAX;
-use crate::line::one_of;
 
 /// The files that every world starts with.
 const FILES: [(&str, &str); 4] = [

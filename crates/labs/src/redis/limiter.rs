@@ -7,8 +7,7 @@ use std::fmt;
 
 use lesson::Lang;
 use redis::{Bytes, Cli, Network, Reply};
-
-use crate::line::seconds;
+use world_kit::line::seconds;
 
 /// The key that holds the limiter's state.
 pub(super) const KEY: &str = "rate";

@@ -1,8 +1,7 @@
 //! The commands and options that `help`, completion and the reference list.
 
 use lesson::{Offer, Verb};
-
-use crate::help;
+use world_kit::help;
 
 #[rustfmt::skip]
 pub(super) const VERBS: &[Verb] = &[

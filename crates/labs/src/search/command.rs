@@ -1,12 +1,14 @@
 //! The search world's commands and their parser. A command may span several lines.
 
-use super::{sentence, verbs};
-use crate::help::Help;
-use crate::line::{Line, Word, after_han, without_prompt};
+use std::str::FromStr;
+
 use lesson::{ParseError, Sentence, Verb};
 use postings::intersect::Seek;
 use postings::{Analyzer, FieldType, SpannedError};
-use std::str::FromStr;
+use world_kit::help::Help;
+use world_kit::line::{Line, Word, after_han, without_prompt};
+
+use super::{sentence, verbs};
 
 mod split;
 pub(super) use split::{is_unfinished, split_commands};

@@ -3,9 +3,9 @@
 use lesson::{Deferred, OptionalPart};
 use postings::Mistake;
 use postings::sql::{Translation, translate};
+use world_kit::line::without_prompt;
 
 use super::command::verb_of;
-use crate::line::without_prompt;
 
 type Translate = fn(&str) -> Result<Translation, Mistake>;
 

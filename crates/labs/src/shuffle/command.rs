@@ -6,9 +6,8 @@ use std::str::FromStr;
 use balance::generator::Kind;
 use balance::shuffle::{MAX_SWAPS, NAMES};
 use lesson::{ParseError, Verb};
-
-use crate::help::{self, Help};
-use crate::line::{Line, read};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, read};
 
 /// The most elements in a list.
 pub const N_MAX: usize = balance::MAX_N;

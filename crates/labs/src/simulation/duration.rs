@@ -1,8 +1,7 @@
 //! Durations: parsed from options, and formatted for commands and prose.
 
 use lesson::{Lang, ParseError};
-
-use crate::line::{Line, Options, Word, time};
+use world_kit::line::{Line, Options, Word, time};
 
 /// Parses an option as a duration in milliseconds.
 pub(crate) fn option_ms(options: &Options, name: &str) -> Result<Option<u64>, ParseError> {

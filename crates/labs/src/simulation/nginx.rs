@@ -18,9 +18,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lesson::{Deferred, Offer, ParseError, Reference, Refusal, Sentence, Verb};
-
-use crate::help::Help;
-use crate::line::Line;
+use world_kit::help::Help;
+use world_kit::line::Line;
 
 mod config;
 mod directives;

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use lesson::{Lang, ParseError, Sentence};
+use world_kit::line::{Line, Word, percent_of};
 
 use super::duration::{duration_argument, ms, option_ms};
 use super::stats::{RunStats, hundredths, percent};
-use crate::line::{Line, Word, percent_of};
 
 /// A service-level objective. Fields that are `None` are not checked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence};
+use world_kit::help::Help;
+use world_kit::line::{self, Line};
 
 use super::import::Import;
 use super::sample::{SAMPLE_ROWS_MAX, SAMPLE_ROWS_MIN, Sample};
@@ -12,8 +14,6 @@ use super::script::{self, Ending};
 use super::verbs::{OFFERS, VERBS};
 use super::workload::WORKLOAD_MAX;
 use super::{NODES, SLOWDOWN_MAX};
-use crate::help::Help;
-use crate::line::{self, Line};
 
 /// A command of this world. Nodes count from 0, and print as `tikv-1` and so on.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use lesson::{Refusal, Sentence};
 use sql::{Database, Error, Health};
+use world_kit::line::closest_name;
 
 use super::Sample;
-use crate::line::closest_name;
 
 /// The most names that an explanation lists.
 const LISTED_MAX: usize = 12;

@@ -9,10 +9,10 @@ use std::rc::Rc;
 
 use lesson::{ParseError, Refusal, Sentence};
 use sql::{Database, Type, csv};
+use world_kit::line::Line;
 
 use super::command::table_name;
 use super::{csv_notes, dump, errors, script};
-use crate::line::Line;
 
 /// Data of up to this many bytes is short enough to be echoed.
 const ECHOED_MAX: usize = 200;

@@ -7,11 +7,11 @@ use ::stream::cluster::{AckAfter, Commit};
 use ::stream::consumer::Deliver;
 use ::stream::simulation::{CrashPoint, Idempotence, Processing, Retries};
 use lesson::ParseError;
+use world_kit::help::Help;
+use world_kit::line::{self, Line, Options};
 
 use super::ORDERS_MAX;
 use super::verbs::{OFFERS, VERBS};
-use crate::help::Help;
-use crate::line::{self, Line, Options};
 
 pub(super) const REPLICAS_MAX: usize = 5;
 pub(super) const RUN_MAX_MS: i64 = 10_000;

@@ -5,10 +5,10 @@ use std::str::FromStr;
 
 use lesson::{ParseError, Verb};
 use timers::tasks::{Delivery, Settings};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, read};
 
 use super::{NodeState, TASKS_MAX};
-use crate::help::{self, Help};
-use crate::line::{Line, read};
 
 /// The most nodes in a cluster.
 pub(super) const NODES_MAX: u32 = 12;

@@ -1,8 +1,7 @@
 //! Options and subcommands, for completion and `help`.
 
 use lesson::Offer;
-
-use crate::offer::offer;
+use world_kit::offer;
 
 pub(super) const OFFERS: &[Offer] = &[
     offer(&["cluster"], "nodes=", "the number of nodes", "节点数"),

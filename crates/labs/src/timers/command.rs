@@ -4,10 +4,10 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence, Verb};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, Word, read};
 
 use super::{ADVANCE_MAX, IDS, LOADED_MAX, joined};
-use crate::help::{self, Help};
-use crate::line::{Line, Word, read};
 
 /// A command of this world.
 #[derive(Clone, Debug, PartialEq)]

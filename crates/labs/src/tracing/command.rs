@@ -5,11 +5,11 @@ use std::str::FromStr;
 
 use lesson::{ParseError, Sentence};
 use services::{Instrumentation, Mode, Rate, Sampler, SamplerKind, TailPolicy};
+use world_kit::help::Help;
+use world_kit::line::{Line, Options, Word, read};
 
 use super::examples::EXAMPLES;
 use super::verbs::{OFFERS, VERBS};
-use crate::help::Help;
-use crate::line::{Line, Options, Word, read};
 
 /// The most requests per `send`.
 pub(super) const REQUESTS_MAX: u32 = 1000;

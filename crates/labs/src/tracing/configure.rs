@@ -5,9 +5,9 @@ use services::{
     CALLS_MAX, CALLS_PER_REQUEST_MAX, Call, Error, Instrumentation, Mode, OPERATIONS_MAX,
     SERVICES_MAX, System,
 };
+use world_kit::line::closest_name;
 
 use super::{Command, both, examples, report};
-use crate::line::closest_name;
 
 /// Applies a command and describes the new setting. After a refusal the system is invalid, so pass a copy.
 pub(super) fn apply(system: &mut System, command: &Command) -> Result<Sentence, Refusal> {

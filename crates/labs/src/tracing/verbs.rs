@@ -1,9 +1,8 @@
 //! The verbs and their options, for completion and `help`.
 
 use lesson::{Offer, Verb};
-
-use crate::help;
-use crate::offer::offer;
+use world_kit::help;
+use world_kit::offer;
 
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(

@@ -4,9 +4,8 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{Offer, ParseError, Sentence, Verb};
-
-use crate::help::{self, Help};
-use crate::line::{Line, Word, in_quotes, read};
+use world_kit::help::{self, Help};
+use world_kit::line::{Line, Word, in_quotes, read};
 
 /// A parsed command line.
 #[derive(Clone, Debug, PartialEq)]

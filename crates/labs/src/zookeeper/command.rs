@@ -4,13 +4,13 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence, Verb};
+use world_kit::help::Help;
+use world_kit::line::{CLIENT, Line, client, did_you_mean, read, time, typed_by, without_prompt};
 use zookeeper::{CliOutput, Unsupported};
 
 use super::pasted::{self, Launch};
 use super::verbs::{OFFERS, VERBS};
 use super::{SLEEP_MAX, WAITERS_MAX};
-use crate::help::Help;
-use crate::line::{CLIENT, Line, client, did_you_mean, read, time, typed_by, without_prompt};
 
 /// A command and the client that issues it.
 #[derive(Clone, Debug, PartialEq)]

@@ -107,7 +107,7 @@ impl Localized for Event {
                 f.write_str(&lines.collect::<Vec<_>>().join("\n"))
             }
             Event::Slept(ms) => {
-                let seconds = crate::line::seconds(*ms);
+                let seconds = world_kit::line::seconds(*ms);
                 f.write_fmt(lang.say(
                     format_args!("{seconds} s pass"),
                     format_args!("过了 {seconds} 秒"),

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use lesson::{ParseError, Sentence};
+use world_kit::line::Line;
 
 use super::verbs::VERBS;
-use crate::line::Line;
 
 pub(super) const NO_CHROOT: [&str; 2] = [
     "a chroot suffix is not supported here; leave it out and write full paths",

@@ -4,7 +4,7 @@ use labs::raft::{CASES, Case, RaftWorld, Symptom};
 use lesson::{Player, World};
 use sim::Invariant;
 
-use crate::common::played;
+use test_kit::transcript::played;
 
 /// The invariant or output line that detects a bug.
 fn caught(id: &str) -> Symptom {

@@ -25,12 +25,9 @@ mod random;
 
 mod traces;
 
-#[path = "../common/mod.rs"]
-mod common;
-
 #[track_caller]
 fn plays(script: &str) {
-    common::plays::<RaftWorld>(script, false);
+    test_kit::transcript::plays::<RaftWorld>(script, false);
 }
 
 /// Runs commands that must all be accepted, and returns the output of the last.

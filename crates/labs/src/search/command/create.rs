@@ -1,10 +1,11 @@
 //! The commands that create indexes and documents: `index`, `text`.
 
-use super::{Command, found_instead, name};
-use crate::line::{Line, one_of};
-use crate::search::text::TEXT_MAX;
 use lesson::{ParseError, Sentence};
 use postings::{Analyzer, FieldType};
+use world_kit::line::{Line, one_of};
+
+use super::{Command, found_instead, name};
+use crate::search::text::TEXT_MAX;
 
 /// Parses the arguments of `index`.
 pub(super) fn index(line: &mut Line) -> Result<Command, ParseError> {

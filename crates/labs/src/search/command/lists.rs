@@ -1,10 +1,11 @@
 //! The commands for user-defined lists: `list`, `intersect`, `walk`.
 
-use super::{Command, name};
-use crate::line::{Line, Word};
-use crate::search::{LIST_MAX, STEPS_MAX};
 use lesson::ParseError;
 use postings::intersect::Seek;
+use world_kit::line::{Line, Word};
+
+use super::{Command, name};
+use crate::search::{LIST_MAX, STEPS_MAX};
 
 /// The algorithms by name; `all` runs the four that differ only in how they seek.
 pub(super) const ALGORITHMS: [(&str, &[Seek]); 6] = [

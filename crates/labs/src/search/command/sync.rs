@@ -1,11 +1,13 @@
 //! The commands for the database table and the job that syncs it to an index: `table`, `sync`. Times are whole seconds,
 //! like update times.
 
-use super::{Command, found_instead, one_line, time};
-use crate::line::{Line, Word};
+use std::fmt;
+
 use lesson::ParseError;
 use postings::feed::RowSelector;
-use std::fmt;
+use world_kit::line::{Line, Word};
+
+use super::{Command, found_instead, one_line, time};
 
 /// A command for the table.
 #[derive(Clone, Debug, PartialEq, Eq)]

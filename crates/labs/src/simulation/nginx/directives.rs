@@ -1,6 +1,6 @@
 //! The names of nginx's directives, to distinguish a typo from a directive that is not simulated.
 
-use crate::line::closest_name;
+use world_kit::line::closest_name;
 
 /// The directives that are simulated outside an upstream.
 const SIMULATED: &str = "upstream http server location limit_req limit_req_zone limit_req_status limit_req_dry_run limit_conn \

@@ -103,5 +103,5 @@ pub(super) fn suggest_variable(name: &str) -> Option<&'static str> {
         "server_name",
     ];
     let near = |it: &&str| it.len().abs_diff(name.len()) <= 1;
-    crate::line::closest_name(name, common.into_iter().filter(near))
+    world_kit::line::closest_name(name, common.into_iter().filter(near))
 }

@@ -7,10 +7,10 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lesson::{ParseError, Sentence, Verb};
+use world_kit::line::{Line, read};
 
 use super::syntax::{Lexer, TokenKind, is_ellipsis};
 use super::{Action, BYTES_MAX, CONFIGURATOR, Command, directives, limit_exceeded};
-use crate::line::{Line, read};
 
 /// The line that begins at an offset, without its comment.
 fn line_at(text: &str, at: usize) -> &str {

@@ -146,32 +146,8 @@ pub fn closest_name<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) ->
     near.min_by_key(|name| (far(name), Reverse(alike(name))))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::{
-        etcd::EtcdWorld, ids::IdWorld, raft::RaftWorld, shuffle::ShuffleWorld, tasks::TaskWorld,
-        timers::TimerWorld,
-    };
-    use lesson::World;
-
-    /// A suggested verb must exist.
-    #[test]
-    fn every_verb_that_is_suggested_is_one_of_some_world() {
-        let known = [
-            ShuffleWorld::verbs(),
-            EtcdWorld::verbs(),
-            RaftWorld::verbs(),
-            IdWorld::verbs(),
-            TimerWorld::verbs(),
-            TaskWorld::verbs(),
-        ]
-        .concat();
-        for name in SYNONYMS.iter().flat_map(|(_, names)| names.split(' ')) {
-            assert!(
-                known.iter().any(|verb| verb.name == name),
-                "no world has `{name}`"
-            );
-        }
-    }
+/// The verbs that synonyms lead to, for the test that some world has each.
+#[doc(hidden)]
+pub fn synonym_targets() -> impl Iterator<Item = &'static str> {
+    SYNONYMS.iter().flat_map(|(_, names)| names.split(' '))
 }

@@ -4,10 +4,10 @@ use std::ops::{Range, RangeInclusive};
 
 use lesson::{ParseError, Sentence};
 
-use super::{Line, seconds, time};
+use crate::line::{Line, seconds, time};
 
 /// Parses a Go duration, or a plain number of seconds, into milliseconds.
-pub(crate) fn go_duration(
+pub fn go_duration(
     text: &str,
     at: Range<usize>,
     allowed: RangeInclusive<u64>,
@@ -34,7 +34,7 @@ pub(crate) fn go_duration(
 }
 
 /// Parses the next argument as a duration from 1 ms to `most`.
-pub(crate) fn next_go_duration(line: &mut Line, most: u64) -> Result<u64, ParseError> {
+pub fn next_go_duration(line: &mut Line, most: u64) -> Result<u64, ParseError> {
     match line.take() {
         Some(word) => go_duration(word.text, word.span, 1..=most),
         None => Err(line.missing(["a duration: `3` seconds, `500ms`", "时间：`3` 秒，`500ms`"])),

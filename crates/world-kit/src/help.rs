@@ -67,7 +67,8 @@ impl Help {
     }
 
     /// Like [`Help::answer`], in a world with several clients: the list starts with how to send `example` from another.
-    pub(crate) fn answer_with_clients(&self, example: &str) -> Sentence {
+    #[must_use]
+    pub fn answer_with_clients(&self, example: &str) -> Sentence {
         let answer = self.answer();
         if self.about.is_some() {
             return answer;

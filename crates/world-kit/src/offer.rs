@@ -3,7 +3,8 @@
 use lesson::Offer;
 
 /// A word that can follow these verbs, with its help text in English and in Chinese.
-pub(crate) const fn offer(
+#[must_use]
+pub const fn offer(
     behind: &'static [&'static str],
     word: &'static str,
     en: &'static str,

@@ -11,13 +11,10 @@ use lesson::{ParseError, Sentence, Verb};
 use crate::help;
 
 mod suggest;
-pub use suggest::{closest_name, suggest_verbs};
+pub use suggest::{closest_name, suggest_verbs, synonym_targets};
 
 mod clients;
 pub use clients::{CLIENT, client, did_you_mean, seconds, time, typed_by};
-
-mod go_duration;
-pub(crate) use go_duration::{go_duration, next_go_duration};
 
 mod percent;
 pub use percent::{percent, percent_of};

@@ -1,0 +1,29 @@
+//! The repository's lessons, by world.
+
+use std::fs;
+use std::path::Path;
+
+use lesson::Lesson;
+
+/// The English lessons of a world, including retired ones, sorted by ID.
+///
+/// # Panics
+/// If one does not parse, or the world has none.
+#[must_use]
+pub fn lessons(world: &str) -> Vec<Lesson> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let folders = fs::read_dir(root).expect("there are lessons").flatten();
+    let mut found = Vec::new();
+    for folder in folders.filter(|entry| entry.path().is_dir()) {
+        let file = format!("{}/en.md", folder.file_name().display());
+        let source = fs::read_to_string(folder.path().join("en.md"));
+        let source = source.unwrap_or_else(|error| panic!("{file}: {error}"));
+        let lesson = Lesson::parse(&source, &file).unwrap_or_else(|errors| panic!("{errors:?}"));
+        if lesson.world == world {
+            found.push(lesson);
+        }
+    }
+    assert!(!found.is_empty(), "no lesson has the world `{world}`");
+    found.sort_by(|a, b| a.id.cmp(&b.id));
+    found
+}

@@ -1,0 +1,174 @@
+//! The properties of every world, tested on its lessons and on random runs of its samples.
+
+use std::collections::BTreeSet;
+
+use lesson::{Judge, Player, ProgramError};
+use world_kit::Declared;
+
+use crate::{commands, lessons, played, seeds};
+
+mod reference;
+pub use reference::every_verb_has_an_example_that_runs;
+
+/// Defines the tests of a world. `world_kit::declare!` calls it.
+#[macro_export]
+macro_rules! world_tests {
+    ($world:ty) => {
+        $crate::world_tests!($world, $crate::worlds::no_judge);
+    };
+    ($world:ty, $judge:path) => {
+        $crate::tests_of!($world, worlds:
+            a_command_round_trips_through_its_text
+            a_refused_or_read_only_command_changes_nothing
+            a_replay_gives_the_same_events_and_an_equal_world
+            every_verb_has_a_usage_that_begins_with_it_and_both_languages
+            help_describes_every_verb
+            the_parser_survives_arbitrary_lines
+            every_verb_has_an_example_that_runs
+            every_inspection_and_query_begins_with_a_verb
+            sample_runs_have_the_declared_digest
+        );
+
+        #[test]
+        fn its_lessons_pass_their_checks() {
+            $crate::worlds::check_lessons::<$world>(&$judge);
+        }
+    };
+}
+
+pub fn check_lessons<W: Declared>(judge: Judge) {
+    let lessons = lessons(W::NAME);
+    let diagnostics = lessons
+        .iter()
+        .flat_map(|lesson| lesson::check::<W>(lesson, judge));
+    let lines: Vec<String> = diagnostics.map(|it| format!("lessons/{it}")).collect();
+    assert!(lines.is_empty(), "{}", lines.join("\n"));
+}
+
+pub fn no_judge(_program: &str) -> Result<Vec<String>, ProgramError> {
+    panic!("a challenge is a program, but its world declares no judge")
+}
+
+pub fn sample_runs_have_the_declared_digest<W: Declared>() {
+    let digest = W::DECLARATION.computed_digest::<W>();
+    assert!(
+        digest == W::DECLARATION.digest,
+        "the digest of `{}` is {digest:#018x}",
+        W::NAME
+    );
+}
+
+pub fn every_inspection_and_query_begins_with_a_verb<W: Declared>() {
+    // `get` is the default, which not every world has.
+    for name in W::INSPECTIONS
+        .iter()
+        .chain(W::QUERIES)
+        .filter(|it| **it != "get")
+    {
+        let verb = name.split(' ').next().unwrap();
+        let is_known = W::verbs().iter().any(|it| it.name == verb);
+        assert!(is_known, "{}: {name}", W::NAME);
+    }
+}
+
+pub fn a_command_round_trips_through_its_text<W: Declared>() {
+    for command in commands::<W>() {
+        let line = command.to_string();
+        assert_eq!(line.parse().as_ref(), Ok(&command), "{}: `{line}`", W::NAME);
+    }
+}
+
+/// A replay skips refused and read-only commands, so any change that they made would be lost.
+pub fn a_refused_or_read_only_command_changes_nothing<W: Declared>() {
+    let mut refused = BTreeSet::new();
+    for seed in seeds(10) {
+        let mut world = W::new(seed);
+        for entry in played::<W>(seed, 60).branch().log() {
+            let line = entry.command.to_string();
+            let before = world.clone();
+            let is_refused = world.apply(&entry.command).is_err();
+            if is_refused || W::only_looks(&entry.command) {
+                assert!(world == before, "{}, seed {seed}: `{line}`", W::NAME);
+            }
+            if is_refused {
+                refused.insert(line);
+            }
+        }
+    }
+    let name = W::NAME;
+    assert!(refused.len() > 2, "{name}: only {refused:?} were refused");
+}
+
+pub fn a_replay_gives_the_same_events_and_an_equal_world<W: Declared>() {
+    for seed in seeds(4) {
+        let player = played::<W>(seed, 40);
+        let mut world = W::new(seed);
+        for (position, entry) in (1..).zip(player.branch().log()) {
+            let at = format!("{}, seed {seed}: `{}`", W::NAME, entry.command);
+            assert_eq!(world.apply(&entry.command), entry.outcome, "{at}");
+            assert!(world == player.branch().world_at(position), "{at}");
+        }
+    }
+}
+
+pub fn every_verb_has_a_usage_that_begins_with_it_and_both_languages<W: Declared>() {
+    for verb in W::verbs() {
+        let is_short = |about: &&str| !about.is_empty() && !about.ends_with(['.', '。']);
+        assert!(verb.usage.starts_with(verb.name), "{verb:?}");
+        assert!(verb.about.iter().all(is_short), "{verb:?}");
+    }
+}
+
+/// `help` lists and describes every verb, `help <verb>` shows its usage, and neither changes the world.
+pub fn help_describes_every_verb<W: Declared>() {
+    let told = |line: &str| {
+        let mut player = Player::<W>::new(1);
+        let command = line.parse().expect("a verb of the world");
+        let told = player.act(command).printed();
+        assert!(player.world() == &W::new(1), "{}: `{line}`", W::NAME);
+        told
+    };
+    let list = told("help");
+    for verb in W::verbs() {
+        assert!(list.contains(verb.about[0]), "{}: {list}", verb.name);
+        let usage = told(&format!("help {}", verb.name));
+        assert!(usage.contains(verb.usage), "{}: {usage}", verb.name);
+    }
+    assert_eq!([told("?"), told("$ ？")], [list.clone(), list]);
+}
+
+/// Fuzzes each parser with the world's words and unusual characters. No line may panic, an error's span must lie within
+/// the line, and a parsed command must round-trip.
+pub fn the_parser_survives_arbitrary_lines<W: Declared>() {
+    const SIGNS: [&str; 28] = [
+        "\"", "'", "“", "”", "‘x", "１", "＝", "；", "　", "→", "—2", "n1", "all", "Ⅻ", "🙂", "é",
+        "#", "$", ">", "?", "a", "3", "0->1", "1,2|3", "k=3", "A=B", "\"a b\"", "İ",
+    ];
+    let verbs: Vec<&str> = W::verbs().iter().map(|verb| verb.name).collect();
+    let mut random = fastrand::Rng::with_seed(11);
+    let mut pick = |words: &[&str]| {
+        let at = random.usize(..words.len());
+        words[at].to_string()
+    };
+    let mut read = 0;
+    for _ in 0..3_000 {
+        let mut line = pick(&verbs);
+        for _ in 0..3 {
+            line += &pick(&[" ", "", "　"]);
+            line += &pick(&SIGNS);
+        }
+        match line.parse::<W::Command>() {
+            Ok(command) => {
+                read += 1;
+                let printed = command.to_string();
+                let again = printed.parse();
+                assert_eq!(again.as_ref(), Ok(&command), "`{line}`: `{printed}`");
+            }
+            Err(error) => {
+                let is_within = line.get(error.span.clone()).is_some();
+                assert!(is_within, "`{line}`: {error:?}");
+            }
+        }
+    }
+    assert!(read > 9, "{}: only {read} lines were read", W::NAME);
+}

@@ -1,0 +1,114 @@
+//! What a world declares for the tests and tools that apply to all worlds.
+
+use lesson::{Lang, Player, World, parse_script};
+
+/// Declares a subject's worlds, in its `lib.rs`. This implements [`Declared`] for each, and gives it the tests of all
+/// worlds.
+///
+/// ```text
+/// world_kit::declare! {
+///     nsq::NsqWorld, digest 0x6134_858b_4a61_f1e2;
+/// }
+/// ```
+///
+/// The module has the world's name. It needs `samples/<world>.txt` and `src/<world>/metrics.rs`. Start with the digest
+/// 0: its test prints the right one. A world whose challenges are programs adds `, judge <path>`.
+#[macro_export]
+macro_rules! declare {
+    ($($module:ident::$world:ident, digest $digest:literal $(, judge $judge:path)?;)+) => {
+        $(impl $crate::Declared for $module::$world {
+            const DECLARATION: $crate::Declaration = $crate::Declaration::new(
+                include_str!(concat!("../samples/", stringify!($module), ".txt")),
+                include_str!(concat!(stringify!($module), "/metrics.rs")),
+                $digest,
+            );
+        })+
+
+        #[cfg(test)]
+        mod properties {
+            $(mod $module {
+                test_kit::world_tests!(super::super::$module::$world $(, $judge)?);
+            })+
+        }
+    };
+}
+
+/// A world that its subject has named in [`declare!`].
+pub trait Declared: World {
+    /// What it declares.
+    const DECLARATION: Declaration;
+}
+
+/// A world's sample commands, the documentation of its metrics, and the digest of its output.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Declaration {
+    /// A script with each command, response and refusal at least once, in an order that makes sense.
+    pub samples: &'static str,
+    /// The source of the world's `metrics` module, whose documentation `lockstep metrics` prints.
+    pub metrics_source: &'static str,
+    /// What [`Declaration::computed_digest`] must return, natively and in WebAssembly.
+    pub digest: u64,
+}
+
+impl Declaration {
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn new(samples: &'static str, metrics_source: &'static str, digest: u64) -> Self {
+        Self {
+            samples,
+            metrics_source,
+            digest,
+        }
+    }
+
+    /// The sample commands.
+    ///
+    /// # Panics
+    /// If a sample does not parse.
+    #[must_use]
+    pub fn commands<W: World>(&self) -> Vec<W::Command> {
+        let commands = parse_script::<W>(self.samples);
+        commands.unwrap_or_else(|error| panic!("samples/{}.txt: {error}", W::NAME))
+    }
+
+    /// A random run, deterministic per seed. It mostly follows the samples in order, and sometimes jumps to a random
+    /// line.
+    #[must_use]
+    pub fn played<W: World>(&self, seed: u64, length: usize) -> Player<W> {
+        let commands = self.commands::<W>();
+        let mut rng = seed;
+        let mut player = Player::new(seed);
+        let mut at = 0;
+        for _ in 0..length {
+            if split_mix(&mut rng).is_multiple_of(3) {
+                at = (split_mix(&mut rng) % commands.len() as u64) as usize;
+            }
+            player.act(commands[at % commands.len()].clone());
+            at += 1;
+        }
+        player
+    }
+
+    /// FNV-1a over the output of eight random runs.
+    #[must_use]
+    pub fn computed_digest<W: World>(&self) -> u64 {
+        let mut digest = 0xcbf2_9ce4_8422_2325_u64;
+        for seed in 0..8 {
+            for entry in self.played::<W>(seed, 40).branch().log() {
+                for byte in entry.told(Lang::En).bytes().chain([b'\n']) {
+                    digest = (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+                }
+            }
+        }
+        digest
+    }
+}
+
+/// SplitMix64. The digests depend on this sequence, so it cannot come from a library that may change its own.
+fn split_mix(state: &mut u64) -> u64 {
+    *state = state.wrapping_add(0x9E37_79B9_7F4A_7C15);
+    let z = (*state ^ (*state >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
+    let z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
+    z ^ (z >> 31)
+}

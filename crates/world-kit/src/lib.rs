@@ -1,0 +1,18 @@
+//! What all worlds share. A world wraps an engine so that lines of text drive it ([`lesson::World`]).
+//!
+//! Each world has its own command language, which its `World::verbs` lists. The languages share [`mod@line`] (words,
+//! options, parse errors with spans), [`duration`], [`help`] and [`completion`]. A subject names its worlds with
+//! [`declare!`].
+
+#![warn(unreachable_pub)]
+
+pub mod completion;
+pub mod duration;
+pub mod help;
+pub mod line;
+
+mod declaration;
+pub use declaration::{Declaration, Declared};
+
+mod offer;
+pub use offer::offer;
