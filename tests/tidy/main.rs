@@ -114,7 +114,7 @@ const NON_ENGINES: [&str; 16] = [
 ];
 
 /// Compact replacements for parts of the standard library, which any package may use.
-const UTILITIES: [&str; 2] = ["small-float", "small-sort"];
+const UTILITIES: [&str; 3] = ["go-duration", "small-float", "small-sort"];
 
 /// The allowed external dependencies of engines.
 const ENGINES_MAY_NEED: &[(&str, &str)] = &[

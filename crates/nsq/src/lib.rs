@@ -45,9 +45,10 @@ pub use event::{
     CloseReason, DropReason, Event, EventKind, Frame, LostFrom, Message, MessageId, Place,
     Received, Refusal,
 };
+pub use go_duration::parse_millis as parse_duration;
 pub use http::Response;
 pub use in_flight::InFlight;
-pub use options::{Options, parse_duration};
+pub use options::Options;
 pub use protocol::is_valid_name;
 pub use queue::Queue;
 pub use server::{MAX_CONNECTIONS, MAX_TIME, Nsqd};

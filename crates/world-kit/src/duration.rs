@@ -14,7 +14,7 @@ pub fn go_duration(
 ) -> Result<u64, ParseError> {
     let plain = time(&mut Line::new(text), i64::MAX).ok();
     let ms = plain.map(i64::unsigned_abs);
-    let message = match ms.or_else(|| nsq::parse_duration(text)) {
+    let message = match ms.or_else(|| go_duration::parse_millis(text)) {
         Some(ms) if allowed.contains(&ms) => return Ok(ms),
         Some(_) => {
             let [min, max] = [allowed.start(), allowed.end()].map(|&ms| seconds(ms as i64));

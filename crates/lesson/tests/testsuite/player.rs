@@ -577,7 +577,7 @@ struct Metered(Counter);
 
 impl World for Metered {
     type Command = Command;
-    type Event = counter::Event;
+    type Event = crate::counter::Event;
     const NAME: &'static str = "metered";
 
     fn new(seed: u64) -> Self {
