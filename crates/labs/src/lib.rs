@@ -11,10 +11,8 @@ pub mod etcd;
 pub mod go;
 pub mod ids;
 pub mod load;
-pub mod nsq;
 pub mod operator;
 pub mod overload;
-pub mod pipeline;
 pub mod play;
 pub mod raft;
 pub mod redis;
@@ -25,7 +23,6 @@ mod shell;
 pub mod shuffle;
 pub mod simulation;
 pub mod sql;
-pub mod stream;
 pub mod tasks;
 pub mod timers;
 pub mod tracing;
@@ -34,6 +31,7 @@ pub mod wal;
 pub mod worlds;
 pub mod zookeeper;
 
+pub use queues_world::{nsq, pipeline, stream};
 pub use world_kit::{completion, help, line};
 
 world_kit::declare! {
@@ -44,16 +42,13 @@ world_kit::declare! {
     go::GoWorld, digest 0xd16e57_07;
     ids::IdWorld, digest 0xd16e57_03;
     load::LoadWorld, digest 0xd16e57_12;
-    nsq::NsqWorld, digest 0x6134_858b_4a61_f1e2;
     operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
     overload::OverloadWorld, digest 0xd16e57_13;
-    pipeline::PipelineWorld, digest 0x38d2_f398_7091_5380;
     raft::RaftWorld, digest 0xd16e57_14;
     redis::RedisWorld, digest 0xd16e57_08;
     search::SearchWorld, digest 0xd16e57_06;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
     sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
-    stream::StreamWorld, digest 0x8a5b_8520_3252_783b;
     tasks::TaskWorld, digest 0xd16e57_04;
     timers::TimerWorld, digest 0xd16e57_05;
     tracing::TracingWorld, digest 0x265b_ca77_1265_5768;

@@ -3,6 +3,7 @@
 //! To add one, re-export it here and list it in [`for_stages!`](crate::for_stages).
 
 use lesson::World;
+pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
 pub use stage_kit::{
     Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
     Stroke, Thread, TickKind, TickMark, Timeline, Tone, WatchTarget, draw, history_of, queue,
@@ -23,14 +24,10 @@ mod ids;
 pub use self::ids::IdStage;
 mod load;
 pub use self::load::LoadStage;
-mod nsq;
-pub use self::nsq::NsqStage;
 mod operator;
 pub use self::operator::OperatorStage;
 pub mod overload;
 pub use self::overload::OverloadStage;
-mod pipeline;
-pub use self::pipeline::PipelineStage;
 mod raft;
 pub use self::raft::RaftStage;
 mod redis;
@@ -41,8 +38,6 @@ mod shuffle;
 pub use self::shuffle::ShuffleStage;
 mod sql;
 pub use self::sql::SqlStage;
-mod stream;
-pub use self::stream::StreamStage;
 mod tasks;
 pub use self::tasks::TaskStage;
 mod timers;

@@ -1,7 +1,8 @@
 //! The pipeline world's own guarantees.
 
-use labs::pipeline::{Command, Model, PipelineWorld};
 use lesson::World;
+
+use crate::pipeline::{Command, Model, PipelineWorld};
 
 fn apply(world: &mut PipelineWorld, line: &str) -> bool {
     world.apply(&line.parse().expect("a command")).is_ok()

@@ -7,6 +7,7 @@ use ::stream::cluster::{AckAfter, Commit};
 use ::stream::consumer::Deliver;
 use ::stream::simulation::{CrashPoint, Idempotence, Processing, Retries};
 use lesson::ParseError;
+use world_kit::duration::{go_duration, next_go_duration};
 use world_kit::help::Help;
 use world_kit::line::{self, Line, Options};
 
@@ -224,7 +225,7 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             }
         },
         "restart" => Command::Restart(part(line)?.0),
-        "run" => Command::Run(line::next_go_duration(line, RUN_MAX_MS.unsigned_abs())?),
+        "run" => Command::Run(next_go_duration(line, RUN_MAX_MS.unsigned_abs())?),
         "status" => Command::Status,
         _ => Command::Help(Help {
             offers: OFFERS,
@@ -264,7 +265,7 @@ fn add(line: &mut Line) -> Result<Command, ParseError> {
 fn duration(options: &Options, name: &str) -> Result<Option<u64>, ParseError> {
     options
         .get(name)
-        .map(|word| line::go_duration(word.text, word.span.clone(), 0..=TIME_MAX_MS))
+        .map(|word| go_duration(word.text, word.span.clone(), 0..=TIME_MAX_MS))
         .transpose()
 }
 

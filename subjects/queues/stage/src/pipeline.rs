@@ -2,8 +2,8 @@
 //! points, and a cluster is its machines above a chart of the lag.
 
 use charts::{Description, Table};
-use labs::pipeline::{Event, Kind, Model, PipelineWorld};
 use lesson::{Branch, Entry, Lang};
+use queues_world::pipeline::{Event, Kind, Model, PipelineWorld};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
 

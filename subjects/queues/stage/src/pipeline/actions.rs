@@ -1,7 +1,7 @@
 //! The buttons: the steps and faults that the current model allows.
 
-use labs::pipeline::{Model, PipelineWorld};
 use lesson::{Lang, World};
+use queues_world::pipeline::{Model, PipelineWorld};
 use stage_kit::Scene;
 use yew::prelude::*;
 

@@ -4,7 +4,8 @@
 //! fixed when a client is created, so a challenge cannot be solved by making the problem smaller.
 
 use lesson::ParseError;
-use world_kit::line::{self, Line};
+use world_kit::duration::go_duration;
+use world_kit::line::Line;
 
 pub(super) const FLAGS: &[&str] = &[
     "--msg-timeout",
@@ -86,7 +87,7 @@ pub(super) fn parse(line: &mut Line, groups: &[&[&str]]) -> Result<Vec<Setting>,
                 .choice(name, &[(no, false), (yes, true)])
                 .map(Option::unwrap_or_default)
         };
-        let time = |min, max| line::go_duration(word.text, word.span.clone(), min..=max);
+        let time = |min, max| go_duration(word.text, word.span.clone(), min..=max);
         settings.push(match name {
             "--msg-timeout" | "msg-timeout" => Setting::MsgTimeout(time(1000, 900_000)?),
             "--max-msg-timeout" => Setting::MaxMsgTimeout(time(1000, 86_400_000)?),

@@ -1,7 +1,7 @@
 //! The path of a message: producers, nsqd with its topics and channels, and consumers.
 
-use labs::nsq::{ChannelView, ClientView, FlightView, NsqWorld, Role, SERVER, TopicView};
 use lesson::Lang;
+use queues_world::nsq::{ChannelView, ClientView, FlightView, NsqWorld, Role, SERVER, TopicView};
 use stage_kit::Scene;
 use stage_kit::draw::{image, rect, symbol, text, truncated};
 use yew::prelude::*;

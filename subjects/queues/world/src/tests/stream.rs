@@ -1,7 +1,8 @@
 //! The stream world's own guarantees.
 
-use labs::stream::{StreamWorld, report};
 use lesson::World;
+
+use crate::stream::{StreamWorld, report};
 
 fn play(script: &str) -> StreamWorld {
     let mut world = StreamWorld::new(1);

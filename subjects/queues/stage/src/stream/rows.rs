@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use labs::stream::Part;
 use lesson::Lang;
+use queues_world::stream::Part;
 use stage_kit::draw;
 use stream::simulation::Simulation;
 use yew::prelude::*;
@@ -44,7 +44,7 @@ pub(super) struct Painter<'a> {
 }
 
 impl<'a> Painter<'a> {
-    pub fn new(system: &'a Simulation, lang: Lang) -> Self {
+    pub(crate) fn new(system: &'a Simulation, lang: Lang) -> Self {
         let logs = system.cluster.replicas().iter().map(|it| it.log.len());
         let extent = logs.fold(system.producer.orders().len().max(10), usize::max) as u64;
         Painter {
@@ -56,7 +56,7 @@ impl<'a> Painter<'a> {
     }
 
     /// A part's row and its height.
-    pub fn row(&mut self, part: &Part) -> (u64, Html) {
+    pub(crate) fn row(&mut self, part: &Part) -> (u64, Html) {
         match part {
             Part::Server(n) => (CELL_HEIGHT + 6, self.replica(n - 1)),
             Part::Worker(name) => (CELL_HEIGHT + 16, self.consumer(name)),
@@ -64,7 +64,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    pub fn legend(&self) -> Html {
+    pub(crate) fn legend(&self) -> Html {
         let lang = self.lang;
         let keys = KINDS.iter().filter(|it| self.used.contains(it.0)).map(|&(class, en, zh)| {
             let (y, height) = shape(class);

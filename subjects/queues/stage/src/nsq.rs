@@ -7,14 +7,14 @@
 //! ```
 
 use charts::{Description, Table};
-use labs::line::seconds;
-use labs::nsq::{Event, NsqWorld, Outcome, Record, SERVER};
 use lesson::{Branch, Entry, Lang, Localized};
+use queues_world::nsq::{Event, NsqWorld, Outcome, Record, SERVER};
 use stage_kit::draw::truncated;
 use stage_kit::{
     Band, Clock, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline,
     Tone, history_of,
 };
+use world_kit::line::seconds;
 use yew::prelude::*;
 
 mod audit;

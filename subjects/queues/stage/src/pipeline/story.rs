@@ -1,7 +1,7 @@
 //! The run as a timeline, and the events that explain a cell.
 
-use labs::pipeline::{Kind, PipelineWorld};
 use lesson::{Branch, Lang};
+use queues_world::pipeline::{Kind, PipelineWorld};
 use stage_kit::{Explanation, LineStyle, Reason, Stroke, Thread, TickKind, Timeline};
 
 use super::view::View;

@@ -1,8 +1,8 @@
 //! The map of crash points: a row per batch, and a column per step. Activating a point opens its run.
 
-use labs::pipeline::{Command, PipelineWorld, name_of_point};
 use lesson::Lang;
 use pipeline::search::Crash;
+use queues_world::pipeline::{Command, PipelineWorld, name_of_point};
 use stage_kit::{Scene, draw, selectable_with};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The stage of the stream world: one row for the producer, for each replica and for each consumer.
 
 use charts::{Description, Table};
-use labs::stream::{Command, Event, Part, StreamWorld, report};
 use lesson::{Branch, Entry, Lang, Localized, Sentence};
+use queues_world::stream::{Command, Event, Part, StreamWorld, report};
 use stage_kit::{
     Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
     history_of, selectable,

@@ -1,8 +1,9 @@
 //! The guarantees of the NSQ world: what its consumers and its audit promise under crashes.
 
-use labs::nsq::{NsqWorld, Score};
-use labs::samples::seeds;
 use lesson::World;
+use test_kit::seeds;
+
+use crate::nsq::{NsqWorld, Score};
 
 fn run(world: &mut NsqWorld, script: &str) -> Score {
     for line in script.split("; ") {
@@ -135,7 +136,7 @@ fn a_consumer_cannot_dead_letter_to_its_own_topic() {
 #[test]
 fn the_handshake_is_refused_by_name() {
     for line in ["  V2", "@a IDENTIFY {}", "AUTH secret"] {
-        let error = line.parse::<labs::nsq::Command>().unwrap_err();
+        let error = line.parse::<crate::nsq::Command>().unwrap_err();
         assert!(error.to_string().contains("not simulated"), "{error}");
     }
 }

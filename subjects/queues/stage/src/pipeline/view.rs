@@ -1,10 +1,10 @@
 //! What the stage shows of each model, as lanes of cells. The picture and its description both use it.
 
-use labs::pipeline::{Model, PipelineWorld};
 use lesson::Lang;
 use pipeline::agent::{Agent, Channel};
 use pipeline::cluster::{Cluster, TASK_RATE};
 use pipeline::pool::{Batch, Pool};
+use queues_world::pipeline::{Model, PipelineWorld};
 
 pub(super) struct View {
     /// The counters, as a sentence.
@@ -52,7 +52,7 @@ impl State {
         }
     }
 
-    pub fn name(self, lang: Lang) -> String {
+    pub(crate) fn name(self, lang: Lang) -> String {
         let (en, zh) = match self {
             State::Unread => ("unread", "未读"),
             State::Read => ("read", "已读"),
@@ -85,12 +85,12 @@ impl Cell {
         }
     }
 
-    pub fn id(&self) -> Option<String> {
+    pub(crate) fn id(&self) -> Option<String> {
         self.subject
             .map(|(noun, number)| format!("{noun} {number}"))
     }
 
-    pub fn label(&self, lang: Lang) -> String {
+    pub(crate) fn label(&self, lang: Lang) -> String {
         let (text, state) = (&self.text, self.state.name(lang));
         say!(lang, "{text} ({state})", "{text}（{state}）")
     }
@@ -107,7 +107,7 @@ impl Lane {
 }
 
 impl View {
-    pub fn of(world: &PipelineWorld, lang: Lang) -> View {
+    pub(crate) fn of(world: &PipelineWorld, lang: Lang) -> View {
         match world.model() {
             Model::Agent(agent) => of_agent(agent, lang),
             Model::Pool(pool) => of_pool(pool, lang),
@@ -115,7 +115,7 @@ impl View {
         }
     }
 
-    pub fn cells(&self) -> impl Iterator<Item = &Cell> {
+    pub(crate) fn cells(&self) -> impl Iterator<Item = &Cell> {
         self.lanes.iter().flat_map(|lane| &lane.cells)
     }
 }

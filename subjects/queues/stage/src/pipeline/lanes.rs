@@ -1,6 +1,6 @@
 //! Draws the lanes of a view, and their legend.
 
-use labs::pipeline::PipelineWorld;
+use queues_world::pipeline::PipelineWorld;
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The audit: the totals, a box for each message, and the order of each key's updates.
 
-use labs::nsq::{NsqWorld, Outcome, Sequence};
 use lesson::Lang;
+use queues_world::nsq::{NsqWorld, Outcome, Sequence};
 use stage_kit::draw::{figure, image, picture, rect, symbol, text, truncated};
 use stage_kit::{Scene, selectable};
 use yew::prelude::*;

@@ -7,6 +7,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::ParseError;
+use world_kit::duration::next_go_duration;
 use world_kit::help::Help;
 use world_kit::line::{self, Line};
 
@@ -167,7 +168,7 @@ fn action(verb: &str, line: &mut Line) -> Result<Action, ParseError> {
             name: name(line)?,
             settings: settings::parse(line, &[settings::CLIENT, settings::ROUTING])?,
         },
-        "sleep" => Action::Sleep(line::next_go_duration(line, SLEEP_MAX)?),
+        "sleep" => Action::Sleep(next_go_duration(line, SLEEP_MAX)?),
         "kill" => Action::Kill(name(line)?),
         "start" => Action::Start(name(line)?),
         "stop" => line

@@ -1,0 +1,12 @@
+//! The stages of message queues and pipelines.
+
+#![warn(unreachable_pub)]
+
+mod nsq;
+pub use self::nsq::NsqStage;
+
+mod pipeline;
+pub use self::pipeline::PipelineStage;
+
+mod stream;
+pub use self::stream::StreamStage;
