@@ -9,7 +9,6 @@ pub mod config;
 pub mod discovery;
 pub mod etcd;
 pub mod go;
-pub mod ids;
 pub mod load;
 pub mod operator;
 pub mod overload;
@@ -31,6 +30,7 @@ pub mod wal;
 pub mod worlds;
 pub mod zookeeper;
 
+pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
 pub use world_kit::{completion, help, line};
 
@@ -40,7 +40,6 @@ world_kit::declare! {
     discovery::DiscoveryWorld, digest 0x1656_782f_8d93_48f6;
     etcd::EtcdWorld, digest 0xd16e57_0d;
     go::GoWorld, digest 0xd16e57_07;
-    ids::IdWorld, digest 0xd16e57_03;
     load::LoadWorld, digest 0xd16e57_12;
     operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
     overload::OverloadWorld, digest 0xd16e57_13;

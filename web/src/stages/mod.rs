@@ -2,6 +2,7 @@
 //!
 //! To add one, re-export it here and list it in [`for_stages!`](crate::for_stages).
 
+pub use ids_stage::IdStage;
 use lesson::World;
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
 pub use stage_kit::{
@@ -20,8 +21,6 @@ mod etcd;
 pub use self::etcd::EtcdStage;
 mod go;
 pub use self::go::GoStage;
-mod ids;
-pub use self::ids::IdStage;
 mod load;
 pub use self::load::LoadStage;
 mod operator;

@@ -1,7 +1,7 @@
 //! The IDs in order of generation, one row per process, and below them the same IDs sorted by value.
 
 use ids::generator::NextError;
-use labs::ids::{Event, IdWorld, IssuedId};
+use ids_world::ids::{Event, IdWorld, IssuedId};
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 

@@ -12,7 +12,7 @@
 //! The answers to `compare` and `text` get a figure of their own, above the rest.
 
 use charts::Description;
-use labs::ids::{Event, IdWorld};
+use ids_world::ids::{Event, IdWorld};
 use lesson::{Branch, Entry, Lang};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     fn played(seed: u64) -> Player<IdWorld> {
-        let mut player = labs::samples::played(seed, 24);
+        let mut player = test_kit::played(seed, 24);
         // Generate a duplicate, and finish with a command that ends no process.
         for line in ["start x", "next x", "clone x y", "next y", "show"] {
             player.act(line.parse().expect("a line of the world"));

@@ -2,7 +2,7 @@
 
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
-use labs::ids::{Command, IdWorld};
+use ids_world::ids::{Command, IdWorld};
 use stage_kit::Scene;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use ids::generator::NextError;
 use ids::{Layout, calendar};
-use labs::ids::{DuplicateCause, Event, IdWorld, IssuedId};
+use ids_world::ids::{DuplicateCause, Event, IdWorld, IssuedId};
 use lesson::{Lang, Localized};
 
 use super::view::View;

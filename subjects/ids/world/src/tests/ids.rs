@@ -1,11 +1,13 @@
 //! Transcript tests of the ID world: a command after `>`, followed by its expected output.
 
-use balance::generator::splitmix64;
-use ids::generator::{Generator, NextError};
-use labs::ids::{Command, Event, IdWorld, Inversion, IssuedId};
-use lesson::{Lang, Localized, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
+
+use balance::generator::splitmix64;
+use ids::generator::{Generator, NextError};
+use lesson::{Lang, Localized, World};
+
+use crate::ids::{Command, Event, IdWorld, Inversion, IssuedId};
 
 #[track_caller]
 fn plays(script: &str) {

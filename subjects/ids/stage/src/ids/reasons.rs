@@ -1,6 +1,6 @@
 //! Explains the state of an ID, a process or a field.
 
-use labs::ids::{Event, IdWorld, IssuedId};
+use ids_world::ids::{Event, IdWorld, IssuedId};
 use lesson::{Branch, Lang};
 use stage_kit::{Explanation, Reason};
 

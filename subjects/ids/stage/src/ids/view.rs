@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
-use labs::ids::{Event, IdWorld};
+use ids_world::ids::{Event, IdWorld};
 use small_sort::{SmallCollect, SmallSort};
 
 /// The maximum number of IDs drawn.
-pub const COLUMNS: usize = 12;
+pub(crate) const COLUMNS: usize = 12;
 /// The maximum number of processes drawn.
-pub const ROWS: usize = 6;
+pub(crate) const ROWS: usize = 6;
 
 /// The visible IDs and processes.
-pub struct View<'a> {
+pub(crate) struct View<'a> {
     /// The world.
     pub world: &'a IdWorld,
     /// The indexes of the drawn IDs, in order of generation.
@@ -26,7 +26,7 @@ pub struct View<'a> {
 
 impl<'a> View<'a> {
     /// Selects the latest IDs, or those up to the latest duplicate if it is further back.
-    pub fn of(world: &'a IdWorld) -> View<'a> {
+    pub(crate) fn of(world: &'a IdWorld) -> View<'a> {
         let ids = world.issued();
         let last_twice = ids
             .iter()
@@ -80,7 +80,7 @@ impl<'a> View<'a> {
     }
 
     /// The ID shown in the ribbon: the selected one, the one just queried, or the latest.
-    pub fn shown(&self, pointed: Option<&str>, last: &[Event]) -> Option<i64> {
+    pub(crate) fn shown(&self, pointed: Option<&str>, last: &[Event]) -> Option<i64> {
         let ids = self.world.issued();
         let pointed = pointed.and_then(|point| point.strip_prefix("id ")?.parse::<usize>().ok());
         let place = pointed.and_then(|number| number.checked_sub(1));
@@ -95,7 +95,7 @@ impl<'a> View<'a> {
     }
 
     /// Whether the streams of IDs matter more now than the bit layout.
-    pub fn streams_come_first(&self, last: &[Event]) -> bool {
+    pub(crate) fn streams_come_first(&self, last: &[Event]) -> bool {
         if matches!(last, [Event::About(..) | Event::Compared(_)]) {
             return false;
         }
@@ -110,7 +110,7 @@ impl<'a> View<'a> {
     }
 
     /// The column indexes, sorted by ID. Equal IDs stay in order of generation.
-    pub fn sorted(&self) -> Vec<usize> {
+    pub(crate) fn sorted(&self) -> Vec<usize> {
         let ids = self.world.issued();
         let mut order: Vec<usize> = (0..self.columns.len()).collect();
         order.small_sort_by_key(|&column| ids[self.columns[column]].id);

@@ -1,7 +1,7 @@
 //! The text alternative of the stage: a sentence and a table.
 
 use charts::{Description, Table};
-use labs::ids::{Event, IdWorld};
+use ids_world::ids::{Event, IdWorld};
 use lesson::Lang;
 
 use super::strings::{

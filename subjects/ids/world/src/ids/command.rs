@@ -362,7 +362,7 @@ impl fmt::Display for Command {
 pub(super) const RENAMED_VERBS: &[(&str, &str)] = &[("storm", "chaos"), ("sum", "stats")];
 
 /// Every verb, in the order a learner meets them.
-pub const VERBS: &[Verb] = &[
+pub(crate) const VERBS: &[Verb] = &[
     Verb::new(
         "layout",
         "layout <worker bits> <sequence bits> [epoch=2021-01-01]",

@@ -1,6 +1,6 @@
 //! Iterates over the log's events with storms expanded, and detects resets by `layout`, `policy` or `source`.
 
-use labs::ids::{Event, IdWorld};
+use ids_world::ids::{Event, IdWorld};
 use lesson::Branch;
 
 /// Calls `tell` with every event up to position `upto`, and the position after the event's command.
@@ -22,7 +22,7 @@ pub(super) fn for_each_event<'a>(
 /// Whether the command before `position` ended all processes and discarded all IDs. `show` emits the same events but
 /// resets nothing.
 pub(super) fn is_reset(branch: &Branch<IdWorld>, position: usize) -> bool {
-    use labs::ids::Command::{Layout, Policy, Source};
+    use ids_world::ids::Command::{Layout, Policy, Source};
     let entry = &branch.log()[position - 1];
     entry.outcome.is_ok() && matches!(entry.command, Layout { .. } | Policy(_) | Source(_))
 }

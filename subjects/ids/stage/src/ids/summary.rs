@@ -3,7 +3,7 @@
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
 use ids::{Layout, Parts};
-use labs::ids::{CapacityCheck, Command, Event, IdWorld, IssuedId};
+use ids_world::ids::{CapacityCheck, Command, Event, IdWorld, IssuedId};
 use lesson::{Entry, Lang, Localized};
 use stage_kit::draw;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::ids::{Command, Event, IdWorld};
+use ids_world::ids::{Command, Event, IdWorld};
 use lesson::{Branch, Lang};
 use small_sort::SmallSort;
 use stage_kit::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};

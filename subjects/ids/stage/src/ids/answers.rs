@@ -1,6 +1,6 @@
 //! Figures for two queries: the layouts of Snowflake and Sonyflake, and an ID as JavaScript parses it.
 
-use labs::ids::{Event, IdWorld, LayoutRow};
+use ids_world::ids::{Event, IdWorld, LayoutRow};
 use lesson::{Lang, Sentence};
 use stage_kit::{Scene, draw};
 use yew::prelude::*;

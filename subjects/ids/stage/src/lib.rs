@@ -1,0 +1,6 @@
+//! The stage of distributed IDs.
+
+#![warn(unreachable_pub)]
+
+mod ids;
+pub use self::ids::IdStage;
