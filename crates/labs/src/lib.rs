@@ -22,8 +22,6 @@ mod shell;
 pub mod shuffle;
 pub mod simulation;
 pub mod sql;
-pub mod tasks;
-pub mod timers;
 pub mod tracing;
 pub mod trials;
 pub mod wal;
@@ -32,6 +30,7 @@ pub mod zookeeper;
 
 pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
+pub use timers_world::{tasks, timers};
 pub use world_kit::{completion, help, line};
 
 world_kit::declare! {
@@ -48,8 +47,6 @@ world_kit::declare! {
     search::SearchWorld, digest 0xd16e57_06;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
     sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
-    tasks::TaskWorld, digest 0xd16e57_04;
-    timers::TimerWorld, digest 0xd16e57_05;
     tracing::TracingWorld, digest 0x265b_ca77_1265_5768;
     wal::WalWorld, digest 0xd16e57_0e;
     zookeeper::ZooKeeperWorld, digest 0xd16e57_09;

@@ -10,6 +10,7 @@ pub use stage_kit::{
     Stroke, Thread, TickKind, TickMark, Timeline, Tone, WatchTarget, draw, history_of, queue,
     selectable, selectable_with,
 };
+pub use timers_stage::{TaskStage, TimerStage};
 
 mod cluster;
 pub use self::cluster::ClusterStage;
@@ -37,10 +38,6 @@ mod shuffle;
 pub use self::shuffle::ShuffleStage;
 mod sql;
 pub use self::sql::SqlStage;
-mod tasks;
-pub use self::tasks::TaskStage;
-mod timers;
-pub use self::timers::TimerStage;
 mod tracing;
 pub use self::tracing::TracingStage;
 mod wal;

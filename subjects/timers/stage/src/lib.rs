@@ -1,0 +1,9 @@
+//! The stages of timers and delayed tasks.
+
+#![warn(unreachable_pub)]
+
+mod tasks;
+pub use self::tasks::TaskStage;
+
+mod timers;
+pub use self::timers::TimerStage;
