@@ -17,7 +17,6 @@ pub mod raft;
 pub mod redis;
 pub mod samples;
 pub mod script;
-pub mod search;
 mod shell;
 pub mod shuffle;
 pub mod simulation;
@@ -30,6 +29,7 @@ pub mod zookeeper;
 
 pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
+pub use search_world::search;
 pub use timers_world::{tasks, timers};
 pub use world_kit::{completion, help, line};
 
@@ -44,7 +44,6 @@ world_kit::declare! {
     overload::OverloadWorld, digest 0xd16e57_13;
     raft::RaftWorld, digest 0xd16e57_14;
     redis::RedisWorld, digest 0xd16e57_08;
-    search::SearchWorld, digest 0xd16e57_06;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
     sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
     tracing::TracingWorld, digest 0x265b_ca77_1265_5768;

@@ -5,6 +5,7 @@
 pub use ids_stage::IdStage;
 use lesson::World;
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
+pub use search_stage::SearchStage;
 pub use stage_kit::{
     Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
     Stroke, Thread, TickKind, TickMark, Timeline, Tone, WatchTarget, draw, history_of, queue,
@@ -32,8 +33,6 @@ mod raft;
 pub use self::raft::RaftStage;
 mod redis;
 pub use self::redis::RedisStage;
-mod search;
-pub use self::search::SearchStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
 mod sql;

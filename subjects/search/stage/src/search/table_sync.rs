@@ -10,11 +10,11 @@
 //!                           [3  前天        ]        orphaned
 //! ```
 
-use labs::search::{Event, SYNC_INDEX, SearchWorld, TEXT};
 use lesson::Lang;
 use postings::Value;
 use postings::feed::{Difference, Row};
 use postings::segment::Document;
+use search_world::search::{Event, SYNC_INDEX, SearchWorld, TEXT};
 use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;
 

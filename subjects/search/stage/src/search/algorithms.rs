@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use labs::search::{AlgorithmRun, SearchWorld, seek_name};
 use lesson::Lang;
 use postings::intersect::Step;
+use search_world::search::{AlgorithmRun, SearchWorld, seek_name};
 use small_sort::SmallCollect;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;

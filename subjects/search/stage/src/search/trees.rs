@@ -1,9 +1,9 @@
 //! A WHERE clause in three forms: as SQL, as a tree, and as query DSL. A node has the same letter in all three.
 
-use labs::search::SearchWorld;
 use postings::dsl;
 use postings::json::Json;
 use postings::sql::Translation;
+use search_world::search::SearchWorld;
 use small_sort::SmallSort;
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Shows phrase matches as a ladder: below each text, one rung per term marks the term's positions. A phrase is a
 //! staircase without gaps.
 
-use labs::search::{PositionedHit, SearchWorld};
 use postings::Analyzer;
+use search_world::search::{PositionedHit, SearchWorld};
 use small_sort::SmallSort;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Explains the state of a list, a segment or a query node.
 
-use labs::search::{Event, SearchWorld};
 use lesson::{Branch, Lang};
 use postings::feed::RowSelector;
+use search_world::search::{Event, SearchWorld};
 use stage_kit::{Explanation, Reason, history_of};
 
 use super::{strings, view};

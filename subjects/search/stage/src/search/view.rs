@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use labs::search::SearchWorld;
 use postings::feed::{Difference, Row};
 use postings::sql::Node;
 use postings::{Query, dsl};
+use search_world::search::SearchWorld;
 
 /// The maximum number of terms drawn. Those with the longest lists are kept.
 pub(super) const TERMS: usize = 12;

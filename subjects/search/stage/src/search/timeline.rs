@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use labs::search::{Command, Event, SYNC_INDEX, SearchWorld, SyncEvent};
 use lesson::{Branch, Lang};
+use search_world::search::{Command, Event, SYNC_INDEX, SearchWorld, SyncEvent};
 use stage_kit::{Band, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 
 /// The maximum number of segment threads.

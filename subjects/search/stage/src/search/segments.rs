@@ -1,7 +1,7 @@
 //! The index's buffer and segments: buffered changes, searchable documents, and documents marked as deleted.
 
-use labs::search::{Event, SearchWorld};
 use lesson::Lang;
+use search_world::search::{Event, SearchWorld};
 use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;
 

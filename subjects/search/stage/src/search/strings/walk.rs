@@ -1,14 +1,14 @@
 //! The strings for stepping through an intersection.
 
 use charts::Table;
-use labs::search::{AlgorithmState, Walk, WalkTrace, seek_name};
 use lesson::Lang;
+use search_world::search::{AlgorithmState, Walk, WalkTrace, seek_name};
 
 use super::{comparisons, count, grouped, skipped};
-use crate::stages::search::view::sign;
+use crate::search::view::sign;
 
 /// Names the lists being intersected.
-pub(in crate::stages::search) fn walk(names: &[String], lists: &[Vec<u32>], lang: Lang) -> String {
+pub(in crate::search) fn walk(names: &[String], lists: &[Vec<u32>], lang: Lang) -> String {
     let lengths = names.iter().zip(lists);
     let lengths: Vec<String> = lengths
         .map(|(name, list)| format!("{name} ({})", grouped(list.len() as u64)))
@@ -20,7 +20,7 @@ pub(in crate::stages::search) fn walk(names: &[String], lists: &[Vec<u32>], lang
     )
 }
 
-pub(in crate::stages::search) fn so_far(done: u64, all: u64, lang: Lang) -> String {
+pub(in crate::search) fn so_far(done: u64, all: u64, lang: Lang) -> String {
     let (done, all) = (grouped(done), grouped(all));
     lang.say(
         format!("{done} of {all} comparisons"),
@@ -29,7 +29,7 @@ pub(in crate::stages::search) fn so_far(done: u64, all: u64, lang: Lang) -> Stri
 }
 
 /// How far a cursor has advanced through its list.
-pub(in crate::stages::search) fn passed(cursor: usize, length: usize, lang: Lang) -> String {
+pub(in crate::search) fn passed(cursor: usize, length: usize, lang: Lang) -> String {
     let (cursor, length) = (grouped(cursor as u64), grouped(length as u64));
     lang.say(
         format!("{cursor} of {length} passed"),
@@ -38,11 +38,7 @@ pub(in crate::stages::search) fn passed(cursor: usize, length: usize, lang: Lang
 }
 
 /// The pair that was compared last.
-pub(in crate::stages::search) fn pair(
-    course: &WalkTrace,
-    now: &AlgorithmState,
-    lang: Lang,
-) -> String {
+pub(in crate::search) fn pair(course: &WalkTrace, now: &AlgorithmState, lang: Lang) -> String {
     let Some(pair) = now.pair else {
         return lang.say("nothing compared yet", "还没有比较").to_string();
     };
@@ -58,7 +54,7 @@ pub(in crate::stages::search) fn pair(
     )
 }
 
-pub(in crate::stages::search) fn hits_so_far(hits: &[u32], most: usize, lang: Lang) -> String {
+pub(in crate::search) fn hits_so_far(hits: &[u32], most: usize, lang: Lang) -> String {
     if hits.is_empty() {
         return lang.say("no hit yet", "还没有命中").to_string();
     }
@@ -73,7 +69,7 @@ pub(in crate::stages::search) fn hits_so_far(hits: &[u32], most: usize, lang: La
     )
 }
 
-pub(in crate::stages::search) fn walk_label(
+pub(in crate::search) fn walk_label(
     name: &str,
     pair: &str,
     now: &AlgorithmState,

@@ -1,9 +1,9 @@
 //! Results that are lists: search hits, the tokens of a text, and the entries of a posting list.
 
-use labs::search::Passage;
 use lesson::Lang;
 use postings::analysis::Token;
 use postings::run::SearchResult;
+use search_world::search::Passage;
 use yew::prelude::*;
 
 use super::strings;

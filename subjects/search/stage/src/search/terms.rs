@@ -1,7 +1,7 @@
 //! Terms with their posting lists, and the learner's custom lists.
 
-use labs::search::{Event, SearchWorld};
 use lesson::Lang;
+use search_world::search::{Event, SearchWorld};
 use small_sort::SmallSort;
 use stage_kit::{Scene, Selectable, draw, selectable};
 use yew::prelude::*;

@@ -14,8 +14,8 @@
 //! (dark), those that it skipped (pale) and, if there are few, the comparisons in order from top to bottom.
 
 use charts::Description;
-use labs::search::{Event, SearchWorld};
 use lesson::{Branch, Entry, Lang};
+use search_world::search::{Event, SearchWorld};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     fn played(seed: u64) -> Player<SearchWorld> {
-        labs::samples::played(seed, 40)
+        test_kit::played(seed, 40)
     }
 
     /// The segments that the timeline derives from the log are those that the world holds.

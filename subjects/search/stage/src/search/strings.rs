@@ -2,13 +2,13 @@
 
 pub(super) use charts::grouped;
 use charts::{Description, Table};
-use labs::search::{
-    AlgorithmRun, Event, FindMode, PositionedHit, SYNC_INDEX, SearchWorld, seek_name,
-};
 use lesson::{Lang, Localized};
 use postings::Message;
 use postings::intersect::{Counts, Seek};
 use postings::sql::Node;
+use search_world::search::{
+    AlgorithmRun, Event, FindMode, PositionedHit, SYNC_INDEX, SearchWorld, seek_name,
+};
 
 mod table_sync;
 pub(super) use table_sync::*;

@@ -7,9 +7,9 @@
 
 use std::collections::BTreeMap;
 
-use labs::search::{SearchWorld, row_name};
 use lesson::Lang;
 use postings::feed::{Difference, Feed, FeedMode, Row};
+use search_world::search::{SearchWorld, row_name};
 use stage_kit::draw;
 use yew::prelude::*;
 

@@ -10,8 +10,8 @@
 
 use std::collections::BTreeSet;
 
-use labs::search::{AlgorithmState, SearchWorld, Walk, WalkTrace, seek_name};
 use lesson::Lang;
+use search_world::search::{AlgorithmState, SearchWorld, Walk, WalkTrace, seek_name};
 use small_sort::SmallCollect;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;

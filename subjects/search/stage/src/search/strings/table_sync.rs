@@ -1,16 +1,16 @@
 //! The strings for a table and its sync job.
 
 use charts::Table;
-use labs::search::{SearchWorld, TEXT, row_name};
 use lesson::Lang;
 use postings::Value;
 use postings::feed::{Difference, Row};
+use search_world::search::{SearchWorld, TEXT, row_name};
 
 use super::{ROWS, count, truncate_to_width};
-use crate::stages::search::view::{self, SyncStatus};
+use crate::search::view::{self, SyncStatus};
 
 /// Counts the rows, and the differences between the table and the index.
-pub(in crate::stages::search) fn sync_summary(
+pub(in crate::search) fn sync_summary(
     world: &SearchWorld,
     difference: Option<&Difference>,
     lang: Lang,
@@ -51,7 +51,7 @@ fn rows(number: usize, lang: Lang) -> String {
     lang.say(count(number, "row", "rows"), format!("{number} 行"))
 }
 
-pub(in crate::stages::search) fn status_label(state: SyncStatus, lang: Lang) -> &'static str {
+pub(in crate::search) fn status_label(state: SyncStatus, lang: Lang) -> &'static str {
     match state {
         SyncStatus::NoSyncJob => lang.say("not synced", "未同步"),
         SyncStatus::Missing => lang.say("missing", "缺失"),
@@ -61,14 +61,14 @@ pub(in crate::stages::search) fn status_label(state: SyncStatus, lang: Lang) -> 
     }
 }
 
-pub(in crate::stages::search) fn kind(is_ghost: bool, lang: Lang) -> &'static str {
+pub(in crate::search) fn kind(is_ghost: bool, lang: Lang) -> &'static str {
     match is_ghost {
         true => lang.say("orphaned: no row", "残留：行已删除"),
         false => lang.say("duplicate of a row", "同一行的重复文档"),
     }
 }
 
-pub(in crate::stages::search) fn extra_document(id: &str, is_ghost: bool, lang: Lang) -> String {
+pub(in crate::search) fn extra_document(id: &str, is_ghost: bool, lang: Lang) -> String {
     let kind = kind(is_ghost, lang);
     lang.say(
         format!("Document {id}: {kind}"),
@@ -76,7 +76,7 @@ pub(in crate::stages::search) fn extra_document(id: &str, is_ghost: bool, lang: 
     )
 }
 
-pub(in crate::stages::search) fn updated(updated: Option<u64>, lang: Lang) -> String {
+pub(in crate::search) fn updated(updated: Option<u64>, lang: Lang) -> String {
     match updated {
         Some(seconds) => lang.say(
             format!("updated at {seconds} s"),
@@ -86,7 +86,7 @@ pub(in crate::stages::search) fn updated(updated: Option<u64>, lang: Lang) -> St
     }
 }
 
-pub(in crate::stages::search) fn row(row: &Row, state: SyncStatus, lang: Lang) -> String {
+pub(in crate::search) fn row(row: &Row, state: SyncStatus, lang: Lang) -> String {
     let (updated, state) = (updated(row.updated, lang), status_label(state, lang));
     let text = row
         .document
@@ -105,7 +105,7 @@ pub(in crate::stages::search) fn row(row: &Row, state: SyncStatus, lang: Lang) -
 }
 
 /// The query of the next poll by time.
-pub(in crate::stages::search) fn next_poll(overlap: u64, last: Option<u64>, lang: Lang) -> String {
+pub(in crate::search) fn next_poll(overlap: u64, last: Option<u64>, lang: Lang) -> String {
     match last {
         Some(last) if last >= overlap => {
             let bound = last - overlap;
@@ -129,11 +129,11 @@ pub(in crate::stages::search) fn next_poll(overlap: u64, last: Option<u64>, lang
     }
 }
 
-pub(in crate::stages::search) fn last_poll(last: u64, lang: Lang) -> String {
+pub(in crate::search) fn last_poll(last: u64, lang: Lang) -> String {
     lang.say(format!("watermark {last} s"), format!("水位线 {last} s"))
 }
 
-pub(in crate::stages::search) fn unstamped(names: &[String], lang: Lang) -> String {
+pub(in crate::search) fn unstamped(names: &[String], lang: Lang) -> String {
     let names = names.join(" ");
     lang.say(
         format!("No update time, so never polled: {names}"),
@@ -141,7 +141,7 @@ pub(in crate::stages::search) fn unstamped(names: &[String], lang: Lang) -> Stri
     )
 }
 
-pub(in crate::stages::search) fn log_position(position: usize, all: usize, lang: Lang) -> String {
+pub(in crate::search) fn log_position(position: usize, all: usize, lang: Lang) -> String {
     lang.say(
         format!(
             "at position {position} of {}",
@@ -151,7 +151,7 @@ pub(in crate::stages::search) fn log_position(position: usize, all: usize, lang:
     )
 }
 
-pub(in crate::stages::search) fn read_to(position: usize, lang: Lang) -> String {
+pub(in crate::search) fn read_to(position: usize, lang: Lang) -> String {
     lang.say(format!("position {position}"), format!("位点 {position}"))
 }
 

@@ -1,0 +1,12 @@
+//! The world of full-text search.
+
+#![warn(unreachable_pub)]
+
+pub mod search;
+
+#[cfg(test)]
+mod tests;
+
+world_kit::declare! {
+    search::SearchWorld, digest 0xd16e57_06;
+}
