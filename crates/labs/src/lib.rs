@@ -8,7 +8,6 @@ pub mod cluster;
 pub mod config;
 pub mod discovery;
 pub mod etcd;
-pub mod go;
 pub mod load;
 pub mod operator;
 pub mod overload;
@@ -27,6 +26,7 @@ pub mod wal;
 pub mod worlds;
 pub mod zookeeper;
 
+pub use go_world::go;
 pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
 pub use search_world::search;
@@ -38,7 +38,6 @@ world_kit::declare! {
     config::ConfigWorld, digest 0x2e0b_daca_8e60_44f5;
     discovery::DiscoveryWorld, digest 0x1656_782f_8d93_48f6;
     etcd::EtcdWorld, digest 0xd16e57_0d;
-    go::GoWorld, digest 0xd16e57_07;
     load::LoadWorld, digest 0xd16e57_12;
     operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
     overload::OverloadWorld, digest 0xd16e57_13;

@@ -2,6 +2,7 @@
 //!
 //! To add one, re-export it here and list it in [`for_stages!`](crate::for_stages).
 
+pub use go_stage::GoStage;
 pub use ids_stage::IdStage;
 use lesson::World;
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
@@ -21,8 +22,6 @@ mod discovery;
 pub use self::discovery::DiscoveryStage;
 mod etcd;
 pub use self::etcd::EtcdStage;
-mod go;
-pub use self::go::GoStage;
 mod load;
 pub use self::load::LoadStage;
 mod operator;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use go_world::go::{Event, GoWorld, LostUpdate, clipped, overwrites};
 use goroutines::{Effect, Machine, Outcome, Status, Step};
-use labs::go::{Event, GoWorld, LostUpdate, clipped, overwrites};
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
@@ -128,7 +128,7 @@ fn head(scene: &Scene<GoWorld>, machine: &Machine<'_>, at: usize) -> Html {
 fn step(scene: &Scene<GoWorld>, step: &Step, lost: Option<&LostUpdate>) -> Html {
     let text = match lost {
         Some(lost) => strings::overwrites(&step.did, lost, scene.lang),
-        None => labs::go::act(&step.did, scene.lang),
+        None => go_world::go::act(&step.did, scene.lang),
     };
     let class = match (&step.did, lost) {
         (_, Some(_)) | (Effect::Fails(_) | Effect::Panics(_), _) => "did lost",

@@ -1,7 +1,7 @@
 //! The data races and goroutine leaks of the current run.
 
+use go_world::go::{Event, GoWorld, UNTRACKED, grouped, leak_lines, race_lines};
 use goroutines::Machine;
-use labs::go::{Event, GoWorld, UNTRACKED, grouped, leak_lines, race_lines};
 use lesson::Lang;
 use stage_kit::Scene;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The shared state of the goroutines: a box for each variable, and what the program has printed.
 
+use go_world::go::GoWorld;
 use goroutines::Machine;
-use labs::go::GoWorld;
 use lesson::Lang;
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
@@ -46,7 +46,7 @@ pub(super) fn output(machine: &Machine<'_>, lang: Lang) -> Html {
     let failed = machine.outcome().filter(|outcome| outcome.exit != 0);
     let failure = failed.map_or_else(Vec::new, |outcome| match outcome.limit() {
         Some(limit) => vec![lang.say(limit.to_string(), limit.chinese().to_string())],
-        None => labs::go::failure(machine, outcome),
+        None => go_world::go::failure(machine, outcome),
     });
     let printed = machine.printed();
     if printed.is_empty() && failure.is_empty() {

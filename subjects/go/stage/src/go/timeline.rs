@@ -2,8 +2,8 @@
 //!
 //! A `run` command takes one log position, and its steps are spread evenly over that interval.
 
+use go_world::go::{Event, GoWorld};
 use goroutines::{Effect, Operation, Step};
-use labs::go::{Event, GoWorld};
 use lesson::{Branch, Lang};
 use stage_kit::{LineStyle, Thread, TickKind, Timeline};
 

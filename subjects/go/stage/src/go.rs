@@ -12,8 +12,8 @@
 //! ```
 
 use charts::Description;
+use go_world::go::{Event, GoWorld};
 use goroutines::{Machine, Value};
-use labs::go::{Event, GoWorld};
 use lesson::{Branch, Entry, Lang};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The outcomes of all schedules or of many runs: a bar per result, and a button that replays a schedule.
 
-use labs::go::{GoWorld, brief, count, percent};
+use go_world::go::{GoWorld, brief, count, percent};
 use stage_kit::Scene;
 use yew::prelude::*;
 

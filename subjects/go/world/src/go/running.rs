@@ -33,7 +33,7 @@ pub(super) struct Trace {
 }
 
 impl Trace {
-    pub fn push(&mut self, step: Step) {
+    pub(crate) fn push(&mut self, step: Step) {
         if self.steps.len() == 3 * STEPS_KEPT {
             self.steps.drain(STEPS_KEPT..2 * STEPS_KEPT);
             self.omitted += STEPS_KEPT;
@@ -43,11 +43,11 @@ impl Trace {
 }
 
 impl RunningProgram {
-    pub fn new(source: &Source) -> RunningProgram {
+    pub(crate) fn new(source: &Source) -> RunningProgram {
         RunningProgram::from(source, Machine::new(source.program()))
     }
 
-    pub fn from(source: &Source, machine: Machine<'_>) -> RunningProgram {
+    pub(crate) fn from(source: &Source, machine: Machine<'_>) -> RunningProgram {
         RunningProgram {
             source: source.clone(),
             moment: machine.into_moment(),
@@ -57,7 +57,7 @@ impl RunningProgram {
     }
 
     /// Calls `action` with the machine, without copying its state.
-    pub fn with<T>(&mut self, action: impl FnOnce(&mut Machine<'_>) -> T) -> T {
+    pub(crate) fn with<T>(&mut self, action: impl FnOnce(&mut Machine<'_>) -> T) -> T {
         let moment = std::mem::take(&mut self.moment);
         let mut machine = Machine::at(self.source.program(), moment);
         let result = action(&mut machine);
@@ -66,7 +66,11 @@ impl RunningProgram {
     }
 
     /// Takes one step of a goroutine.
-    pub fn step(&mut self, goroutine: usize, case: Option<usize>) -> Result<Vec<Event>, Refusal> {
+    pub(crate) fn step(
+        &mut self,
+        goroutine: usize,
+        case: Option<usize>,
+    ) -> Result<Vec<Event>, Refusal> {
         let mut trace = Trace::default();
         trace.push(self.with(|machine| {
             check_runnable(machine, goroutine)?;
@@ -87,7 +91,7 @@ impl RunningProgram {
     }
 
     /// Runs one goroutine until it blocks or returns.
-    pub fn run_one(&mut self, goroutine: usize) -> Result<Vec<Event>, Refusal> {
+    pub(crate) fn run_one(&mut self, goroutine: usize) -> Result<Vec<Event>, Refusal> {
         let (mut trial, mut trace) = (self.clone(), Trace::default());
         trial.with(|machine| {
             check_runnable(machine, goroutine)?;
@@ -107,7 +111,7 @@ impl RunningProgram {
     }
 
     /// Adds the steps of a command to the latest ones, and returns their event.
-    pub fn record(&mut self, Trace { steps, omitted }: Trace, each: bool) -> Event {
+    pub(crate) fn record(&mut self, Trace { steps, omitted }: Trace, each: bool) -> Event {
         let mut unbroken = &steps[..];
         if omitted > 0 {
             self.steps.clear();
@@ -130,7 +134,7 @@ impl RunningProgram {
 
     /// Reports on a program that has ended: its failure or limit, and its leaks. As in Go, data races are reported only
     /// on request (`race`).
-    pub fn ending(&mut self) -> Vec<Event> {
+    pub(crate) fn ending(&mut self) -> Vec<Event> {
         let mut events = self.with(|machine| {
             let Some(outcome) = machine.outcome() else {
                 return Vec::new();

@@ -1,7 +1,8 @@
 //! The Go world on pasted programs: what it prints, reports and refuses.
 
-use labs::go::GoWorld;
 use lesson::{Lang, Localized, World};
+
+use crate::go::GoWorld;
 
 /// What each command of a script prints.
 fn printed(script: &str) -> Vec<String> {

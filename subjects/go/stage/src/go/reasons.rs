@@ -1,7 +1,7 @@
 //! Explains the state of a variable or a goroutine by listing the steps that involve it.
 
+use go_world::go::{Event, GoWorld};
 use goroutines::{Effect, Step};
-use labs::go::{Event, GoWorld};
 use lesson::{Branch, Lang};
 use stage_kit::{Explanation, Reason};
 

@@ -1,8 +1,8 @@
 //! The Go stage's strings, in both languages.
 
 use charts::{Description, Table};
+use go_world::go::{Event, GoWorld, LostUpdate, SampledRuns, act, brief, clipped, count};
 use goroutines::{Effect, Leak, Machine, SearchResult, Status, Step, Value};
-use labs::go::{Event, GoWorld, LostUpdate, SampledRuns, act, brief, clipped, count};
 use lesson::{Lang, plural};
 
 /// The number of latest steps in the description's table.
@@ -300,8 +300,8 @@ pub(super) fn summary(last: &[Event], lang: Lang) -> String {
         }
         Event::Failed { exit, .. } => format!("exit status {exit}"),
         Event::Note(note) => note.in_lang(lang).to_string(),
-        Event::Races(races) => labs::go::race_lines(races, lang).swap_remove(0),
-        Event::Leaks(leaks) => labs::go::leak_lines(leaks, lang).swap_remove(0),
+        Event::Races(races) => go_world::go::race_lines(races, lang).swap_remove(0),
+        Event::Leaks(leaks) => go_world::go::leak_lines(leaks, lang).swap_remove(0),
         Event::Verified(verified) => verified.summary().in_lang(lang).to_string(),
         Event::Found(found) => found_title(found, lang),
         Event::Sampled(sampled) => sampled_title(sampled, lang),

@@ -1,7 +1,7 @@
 //! Buttons that control the program. Each sends a command.
 
+use go_world::go::GoWorld;
 use goroutines::{Machine, Status};
-use labs::go::GoWorld;
 use lesson::Lang;
 use stage_kit::Scene;
 use yew::prelude::*;
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn the_world_accepts_every_button() {
         for seed in 0..20 {
-            let player = labs::samples::played::<GoWorld>(seed, 40);
+            let player = test_kit::played::<GoWorld>(seed, 40);
             let world = player.world();
             let Some(machine) = world.machine() else {
                 continue;

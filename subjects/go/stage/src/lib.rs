@@ -1,0 +1,6 @@
+//! The stage of concurrent Go programs.
+
+#![warn(unreachable_pub)]
+
+mod go;
+pub use self::go::GoStage;
