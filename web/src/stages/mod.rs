@@ -6,6 +6,7 @@ pub use go_stage::GoStage;
 pub use ids_stage::IdStage;
 use lesson::World;
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
+pub use redis_stage::RedisStage;
 pub use search_stage::SearchStage;
 pub use stage_kit::{
     Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
@@ -30,8 +31,6 @@ pub mod overload;
 pub use self::overload::OverloadStage;
 mod raft;
 pub use self::raft::RaftStage;
-mod redis;
-pub use self::redis::RedisStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
 mod sql;

@@ -24,7 +24,7 @@ pub(super) struct Audit {
 }
 
 impl Audit {
-    pub fn of(run: &JudgedRun<'_, RedisWorld>) -> Audit {
+    pub(crate) fn of(run: &JudgedRun<'_, RedisWorld>) -> Audit {
         let (mut audit, mut world) = (Audit::default(), run.start.clone());
         for entry in run.log {
             let before = world.clone();

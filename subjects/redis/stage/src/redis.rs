@@ -11,8 +11,8 @@
 //! ```
 
 use charts::Description;
-use labs::redis::{Event, RedisWorld};
 use lesson::{Branch, Entry, Lang};
+use redis_world::redis::{Event, RedisWorld};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 

@@ -1,23 +1,23 @@
 //! Maps times to x coordinates.
 
-use labs::redis::RedisWorld;
+use redis_world::redis::RedisWorld;
 
 /// The width of the lanes, which fits a phone, and where their time axis begins and ends.
-pub const WIDTH: f64 = 370.0;
-pub const LEFT: f64 = 32.0;
-pub const RIGHT: f64 = 316.0;
+pub(crate) const WIDTH: f64 = 370.0;
+pub(crate) const LEFT: f64 = 32.0;
+pub(crate) const RIGHT: f64 = 316.0;
 /// The shortest time span that is drawn.
 const SPAN_MIN_MS: i64 = 4000;
 
 /// The time span that the lanes cover.
-pub struct Scale {
+pub(crate) struct Scale {
     pub from: i64,
     pub to: i64,
 }
 
 impl Scale {
     /// The span from the earliest of the recent lock grants to the current time.
-    pub fn of(world: &RedisWorld) -> Scale {
+    pub(crate) fn of(world: &RedisWorld) -> Scale {
         let now = world.now();
         let grants = world.grants();
         // Consider only the last four grants.
@@ -29,13 +29,13 @@ impl Scale {
         }
     }
 
-    pub fn x(&self, ms: i64) -> f64 {
+    pub(crate) fn x(&self, ms: i64) -> f64 {
         let share = (ms - self.from) as f64 / (self.to - self.from) as f64;
         LEFT + (RIGHT - LEFT) * share.clamp(0.0, 1.0)
     }
 
     /// The times that get a label: whole seconds, spaced so that there are only a few.
-    pub fn marks(&self) -> Vec<i64> {
+    pub(crate) fn marks(&self) -> Vec<i64> {
         let steps = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 3600, 7200];
         let length = self.to - self.from;
         let step = steps.into_iter().find(|step| length / (step * 1000) <= 6);

@@ -1,6 +1,6 @@
 //! Selects the visible part of the world, once for both the picture and its description.
 
-use labs::redis::{Grant, RedisWorld};
+use redis_world::redis::{Grant, RedisWorld};
 
 /// The IDs that lessons use for the stores.
 pub(super) const STORES: [&str; 2] = ["plain store", "fenced store"];

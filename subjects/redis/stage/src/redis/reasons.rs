@@ -1,7 +1,7 @@
 //! Explains the state of a client or a store by listing the commands that changed it.
 
-use labs::redis::{Event, RedisWorld, describe_change};
 use lesson::{Branch, Lang};
+use redis_world::redis::{Event, RedisWorld, describe_change};
 use stage_kit::{Explanation, Reason, Stage};
 
 use super::{strings, view};

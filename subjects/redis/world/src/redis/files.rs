@@ -72,7 +72,7 @@ fn file_name(path: &str) -> &str {
 }
 
 impl Files {
-    pub fn new() -> Files {
+    pub(crate) fn new() -> Files {
         Files(
             FILES
                 .iter()
@@ -81,7 +81,7 @@ impl Files {
         )
     }
 
-    pub fn read(&self, path: &str) -> Result<&str, Refusal> {
+    pub(crate) fn read(&self, path: &str) -> Result<&str, Refusal> {
         self.0
             .get(file_name(path))
             .map(String::as_str)
@@ -99,12 +99,12 @@ impl Files {
     }
 
     /// The text of a built-in file, if it has not been overwritten with another.
-    pub fn original(&self, name: &str) -> Option<&str> {
+    pub(crate) fn original(&self, name: &str) -> Option<&str> {
         let text = self.read(name).ok()?;
         FILES.contains(&(name, text)).then_some(text)
     }
 
-    pub fn write(&mut self, path: &str, text: &str) -> Result<(), Refusal> {
+    pub(crate) fn write(&mut self, path: &str, text: &str) -> Result<(), Refusal> {
         if self.0.len() == FILES_MAX && self.read(path).is_err() {
             return Err(Refusal::new(Sentence::new(
                 format!("there can be at most {FILES_MAX} files; overwrite one of them"),
@@ -116,7 +116,7 @@ impl Files {
     }
 
     /// The file named after `--eval` in the arguments of `redis-cli`, keyed by the path given there.
-    pub fn for_eval(&self, words: &[String]) -> BTreeMap<String, String> {
+    pub(crate) fn for_eval(&self, words: &[String]) -> BTreeMap<String, String> {
         let paths = words
             .windows(2)
             .filter(|pair| pair[0] == "--eval")

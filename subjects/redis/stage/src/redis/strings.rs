@@ -1,8 +1,8 @@
 //! The Redis stage's strings, in both languages.
 
 use charts::{Description, Table};
-use labs::redis::{Event, Grant, RedisWorld, Write, describe_change, seconds};
 use lesson::Lang;
+use redis_world::redis::{Event, Grant, RedisWorld, Write, describe_change, seconds};
 
 use super::view::STORES;
 
@@ -115,8 +115,8 @@ pub(super) fn client(world: &RedisWorld, name: &str, lang: Lang) -> String {
         _ => lang.say("holds no lock", "未持有锁"),
     };
     let client = world.clients().get(name);
-    let is_paused = client.is_some_and(labs::redis::Client::is_paused);
-    let is_cut_off = client.is_some_and(labs::redis::Client::is_cut_off);
+    let is_paused = client.is_some_and(redis_world::redis::Client::is_paused);
+    let is_cut_off = client.is_some_and(redis_world::redis::Client::is_cut_off);
     match (is_paused, is_cut_off) {
         (true, _) => lang.say(
             format!("{name} is paused and {state}"),

@@ -1,8 +1,8 @@
 //! The primary's keys as a table: the first few, each with the start of its value.
 
-use labs::redis::RedisWorld;
 use lesson::Lang;
 use redis::{Entry, Value};
+use redis_world::redis::RedisWorld;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 

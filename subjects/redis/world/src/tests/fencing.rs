@@ -4,9 +4,10 @@
 //! Every client follows the protocol: it acquires the lock with `lock.lua`, writes with its fencing token, and releases
 //! only its own lock. Its machine may pause at any moment.
 
-use labs::redis::{Command, Event, RedisWorld};
 use lesson::World;
 use raft::Random;
+
+use crate::redis::{Command, Event, RedisWorld};
 
 const CLIENTS: [&str; 3] = ["a", "b", "c"];
 
@@ -102,7 +103,7 @@ fn shrink(mut lines: Vec<String>, is_fenced: bool) -> Vec<String> {
 
 #[test]
 fn a_fenced_store_rejects_stale_writes_while_the_primary_is_up() {
-    for seed in labs::samples::seeds(600) {
+    for seed in test_kit::seeds(600) {
         let lines = run(seed, false);
         assert!(
             !accepts_stale_write(&lines, true),

@@ -1,6 +1,6 @@
 //! The lanes: one for Redis with the lock's remaining TTL, and one per client with its view of the lock.
 
-use labs::redis::{Event, Grant, RedisWorld};
+use redis_world::redis::{Event, Grant, RedisWorld};
 use small_sort::SmallSort;
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The stage's buttons. Each sends a command that suits the current state.
 
-use labs::redis::RedisWorld;
 use lesson::Lang;
+use redis_world::redis::RedisWorld;
 use stage_kit::Scene;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ fn buttons(world: &RedisWorld, lang: Lang) -> Vec<(String, String)> {
         let is_paused = world
             .clients()
             .get(name)
-            .is_some_and(labs::redis::Client::is_paused);
+            .is_some_and(redis_world::redis::Client::is_paused);
         let holds = world.holds_lock(name);
         match (is_paused, holds) {
             (true, _) => add(
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn the_world_accepts_every_button() {
         for seed in 0..20 {
-            let player = labs::samples::played::<RedisWorld>(seed, 40);
+            let player = test_kit::played::<RedisWorld>(seed, 40);
             for (line, _) in buttons(player.world(), Lang::En) {
                 let done = player.world().clone().apply(&line.parse().expect("a line"));
                 assert!(done.is_ok(), "seed {seed}: {line}: {done:?}");

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use labs::redis::{Action, Event, LockChange, RedisWorld, STEP_MS, seconds};
 use lesson::{Branch, Lang};
+use redis_world::redis::{Action, Event, LockChange, RedisWorld, STEP_MS, seconds};
 use small_sort::{SmallCollect, SmallSort};
 use stage_kit::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
 

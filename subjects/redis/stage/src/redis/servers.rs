@@ -1,8 +1,8 @@
 //! The primary and its replica side by side, each with its keys, and the replication link between them.
 
-use labs::redis::RedisWorld;
 use lesson::Lang;
 use redis::{Role, Server};
+use redis_world::redis::RedisWorld;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
@@ -112,6 +112,6 @@ pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
     let is_write = scene
         .last
         .iter()
-        .any(|event| matches!(event, labs::redis::Event::Wrote(_)));
+        .any(|event| matches!(event, redis_world::redis::Event::Wrote(_)));
     html! { <figure class={classes!((!is_write && world.limiter().is_none()).then_some("subject"))}>{ draw::image("", (WIDTH, BOX.1 + 2.0), label, body) }</figure> }
 }

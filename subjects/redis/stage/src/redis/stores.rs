@@ -1,6 +1,6 @@
 //! The protected resource: an unfenced and a fenced store that receive the same writes.
 
-use labs::redis::{RedisWorld, Write};
+use redis_world::redis::{RedisWorld, Write};
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 

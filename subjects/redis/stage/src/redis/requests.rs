@@ -4,8 +4,8 @@
 //! column's height. Rejected requests are drawn below the axis.
 
 use charts::{Description, Table};
-use labs::redis::{Burst, Limiter, RedisWorld};
 use lesson::Lang;
+use redis_world::redis::{Burst, Limiter, RedisWorld};
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 

@@ -1,9 +1,10 @@
 //! The Redis world with pasted text: scripts over several lines, prompts, the shell, files and rate limits.
 
-use labs::redis::{Command, RedisWorld};
-use labs::samples::seeds;
 use lesson::{Player, World, parse_script};
 use raft::Random;
+use test_kit::seeds;
+
+use crate::redis::{Command, RedisWorld};
 
 /// Plays a text, and returns the player and the output of the last command.
 fn play(text: &str) -> (Player<RedisWorld>, String) {
