@@ -23,7 +23,6 @@ pub mod tracing;
 pub mod trials;
 pub mod wal;
 pub mod worlds;
-pub mod zookeeper;
 
 pub use go_world::go;
 pub use ids_world::ids;
@@ -32,6 +31,7 @@ pub use redis_world::redis;
 pub use search_world::search;
 pub use timers_world::{tasks, timers};
 pub use world_kit::{completion, help, line};
+pub use zookeeper_world::zookeeper;
 
 world_kit::declare! {
     cluster::ClusterWorld, digest 0xd16e57_0c;
@@ -46,5 +46,4 @@ world_kit::declare! {
     sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
     tracing::TracingWorld, digest 0x265b_ca77_1265_5768;
     wal::WalWorld, digest 0xd16e57_0e;
-    zookeeper::ZooKeeperWorld, digest 0xd16e57_09;
 }

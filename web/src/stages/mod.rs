@@ -14,6 +14,7 @@ pub use stage_kit::{
     selectable, selectable_with,
 };
 pub use timers_stage::{TaskStage, TimerStage};
+pub use zookeeper_stage::ZooKeeperStage;
 
 mod cluster;
 pub use self::cluster::ClusterStage;
@@ -39,8 +40,6 @@ mod tracing;
 pub use self::tracing::TracingStage;
 mod wal;
 pub use self::wal::WalStage;
-mod zookeeper;
-pub use self::zookeeper::ZooKeeperStage;
 mod nginx;
 
 mod page_stage;

@@ -1,8 +1,8 @@
 //! The nodes as a table: each one's data, owner and watchers.
 
-use labs::zookeeper::ZooKeeperWorld;
 use stage_kit::Scene;
 use yew::prelude::*;
+use zookeeper_world::zookeeper::ZooKeeperWorld;
 
 use super::strings;
 

@@ -1,11 +1,11 @@
 //! Builds the queues to draw: those of the lock recipe, and those that clients create manually.
 
-use labs::zookeeper::{LockQueue, ZooKeeperWorld};
 use lesson::Lang;
 use small_sort::SmallSort;
 use stage_kit::{QueueEntry, WatchTarget};
 use zookeeper::NodeKind;
 use zookeeper::recipe::WatchStrategy;
+use zookeeper_world::zookeeper::{LockQueue, ZooKeeperWorld};
 
 use super::strings;
 

@@ -1,11 +1,11 @@
 //! The ZooKeeper stage: its nodes with their owners and watches, and a lock's queue under both watch strategies.
 
 use charts::Description;
-use labs::zookeeper::{Event, ZooKeeperWorld};
 use lesson::{Branch, Entry, Lang};
 use small_sort::SmallSort;
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, queue};
 use yew::prelude::*;
+use zookeeper_world::zookeeper::{Event, ZooKeeperWorld};
 
 mod nodes;
 mod queues;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use labs::zookeeper::{Action, Event, ZooKeeperWorld};
 use lesson::{Branch, Lang};
 use small_sort::{SmallCollect, SmallSort};
 use stage_kit::{LineStyle, Stroke, Thread, TickKind, Timeline};
+use zookeeper_world::zookeeper::{Action, Event, ZooKeeperWorld};
 
 /// The maximum number of client threads.
 const CLIENTS: usize = 6;

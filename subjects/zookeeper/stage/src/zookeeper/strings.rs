@@ -1,10 +1,10 @@
 //! The ZooKeeper stage's strings, in both languages.
 
 use charts::{Description, Table};
-use labs::zookeeper::{Event, LockQueue, ZooKeeperWorld};
 use lesson::{Lang, Localized, plural};
 use zookeeper::NodeKind;
 use zookeeper::recipe::{Waiter, WatchStrategy};
+use zookeeper_world::zookeeper::{Event, LockQueue, ZooKeeperWorld};
 
 pub(super) fn empty(lang: Lang) -> &'static str {
     lang.say(

@@ -1,8 +1,8 @@
 //! The history of a client or a waiter: its actions and its notifications.
 
-use labs::zookeeper::{Event, ZooKeeperWorld};
 use lesson::{Branch, Lang, Localized};
 use stage_kit::{Explanation, Reason, Stage};
+use zookeeper_world::zookeeper::{Event, ZooKeeperWorld};
 
 use super::strings;
 

@@ -1,8 +1,8 @@
 //! The total wake-ups of the two watch strategies as bars, once the queue has drained.
 
-use labs::zookeeper::{LockQueue, ZooKeeperWorld};
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
+use zookeeper_world::zookeeper::{LockQueue, ZooKeeperWorld};
 
 use super::strings;
 

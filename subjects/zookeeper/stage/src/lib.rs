@@ -1,0 +1,6 @@
+//! The stage of ZooKeeper.
+
+#![warn(unreachable_pub)]
+
+mod zookeeper;
+pub use self::zookeeper::ZooKeeperStage;
