@@ -19,7 +19,6 @@ mod shell;
 pub mod shuffle;
 pub mod simulation;
 pub mod sql;
-pub mod tracing;
 pub mod trials;
 pub mod wal;
 pub mod worlds;
@@ -30,6 +29,7 @@ pub use queues_world::{nsq, pipeline, stream};
 pub use redis_world::redis;
 pub use search_world::search;
 pub use timers_world::{tasks, timers};
+pub use tracing_world::tracing;
 pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
 
@@ -44,6 +44,5 @@ world_kit::declare! {
     raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
     sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
-    tracing::TracingWorld, digest 0x265b_ca77_1265_5768;
     wal::WalWorld, digest 0xd16e57_0e;
 }

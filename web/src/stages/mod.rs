@@ -14,6 +14,7 @@ pub use stage_kit::{
     selectable, selectable_with,
 };
 pub use timers_stage::{TaskStage, TimerStage};
+pub use tracing_stage::TracingStage;
 pub use zookeeper_stage::ZooKeeperStage;
 
 mod cluster;
@@ -36,8 +37,6 @@ mod shuffle;
 pub use self::shuffle::ShuffleStage;
 mod sql;
 pub use self::sql::SqlStage;
-mod tracing;
-pub use self::tracing::TracingStage;
 mod wal;
 pub use self::wal::WalStage;
 mod nginx;

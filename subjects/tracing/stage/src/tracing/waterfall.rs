@@ -1,10 +1,10 @@
 //! One request's stored traces on a shared time axis, a row per span.
 
-use labs::tracing::{Inspected, Row, TracingWorld, View, report};
 use lesson::plural;
 use services::{SpanKind, System};
 use stage_kit::draw::{figure, picture, rect, text, truncated};
 use stage_kit::{Scene, selectable_over};
+use tracing_world::tracing::{Inspected, Row, TracingWorld, View, report};
 use yew::prelude::*;
 
 use super::{WIDTH, axis_step, legend, path};

@@ -1,8 +1,8 @@
 //! The text alternative of the stage: a sentence and a table.
 
 use charts::{Description, Table};
-use labs::tracing::{Event, TracingWorld, View, report};
 use lesson::{Lang, plural};
+use tracing_world::tracing::{Event, TracingWorld, View, report};
 
 use super::{map, waterfall};
 

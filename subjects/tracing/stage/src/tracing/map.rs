@@ -1,10 +1,10 @@
 //! The service graph, with callers above their callees.
 
-use labs::tracing::{Edge, Event, Node, ServiceMap, TracingWorld, View, report};
 use lesson::{Lang, plural};
 use services::{Instrumentation, Mode, Service, System};
 use stage_kit::draw::{figure, picture, rect, text};
 use stage_kit::{Scene, selectable_over};
+use tracing_world::tracing::{Edge, Event, Node, ServiceMap, TracingWorld, View, report};
 use yew::prelude::*;
 
 use super::{WIDTH, legend, path};

@@ -1,8 +1,8 @@
 //! Buttons that send requests, and that break or repair the selected service.
 
-use labs::tracing::TracingWorld;
 use services::Instrumentation;
 use stage_kit::Scene;
+use tracing_world::tracing::TracingWorld;
 use yew::prelude::*;
 
 use super::map::service_id;

@@ -10,10 +10,10 @@
 //! The world's [`View`] says which of them the last command was about. That one is the subject.
 
 use charts::Description;
-use labs::tracing::{Command, Event, TracingWorld, View, report};
 use lesson::{Branch, Entry, Lang, Localized};
 use stage_kit::draw::{symbol, truncated};
 use stage_kit::{Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline};
+use tracing_world::tracing::{Command, Event, TracingWorld, View, report};
 use yew::prelude::*;
 
 mod actions;

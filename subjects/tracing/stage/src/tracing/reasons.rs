@@ -1,9 +1,9 @@
 //! Explains a span's duration, and the commands that set up a service.
 
-use labs::tracing::{Event, Row, TracingWorld, report};
 use lesson::{Branch, Lang};
 use services::{SpanKind, System};
 use stage_kit::{Explanation, Reason, history_of};
+use tracing_world::tracing::{Event, Row, TracingWorld, report};
 
 use super::{map, waterfall};
 

@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use labs::tracing::{Batch, report};
 use lesson::Lang;
 use services::Storage;
 use stage_kit::draw::{figure, image, text};
+use tracing_world::tracing::{Batch, report};
 use yew::prelude::*;
 
 use super::{WIDTH, axis_step, legend, path};

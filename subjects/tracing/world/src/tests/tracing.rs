@@ -1,8 +1,9 @@
 //! The tracing world's own guarantees.
 
-use labs::samples::{played, seeds};
-use labs::tracing::TracingWorld;
 use lesson::{Player, parse_script};
+use test_kit::{played, seeds};
+
+use crate::tracing::TracingWorld;
 
 /// Runs a script, and returns the player with the output of its last command.
 fn run(script: &str) -> (Player<TracingWorld>, String) {

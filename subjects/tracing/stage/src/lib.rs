@@ -1,0 +1,6 @@
+//! The stage of distributed tracing.
+
+#![warn(unreachable_pub)]
+
+mod tracing;
+pub use self::tracing::TracingStage;

@@ -1,0 +1,12 @@
+//! The world of distributed tracing.
+
+#![warn(unreachable_pub)]
+
+pub mod tracing;
+
+#[cfg(test)]
+mod tests;
+
+world_kit::declare! {
+    tracing::TracingWorld, digest 0x265b_ca77_1265_5768;
+}
