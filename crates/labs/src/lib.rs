@@ -18,7 +18,6 @@ pub mod script;
 mod shell;
 pub mod shuffle;
 pub mod simulation;
-pub mod sql;
 pub mod trials;
 pub mod wal;
 pub mod worlds;
@@ -28,6 +27,7 @@ pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
 pub use redis_world::redis;
 pub use search_world::search;
+pub use sql_world::sql;
 pub use timers_world::{tasks, timers};
 pub use tracing_world::tracing;
 pub use world_kit::{completion, help, line};
@@ -43,6 +43,5 @@ world_kit::declare! {
     overload::OverloadWorld, digest 0xd16e57_13;
     raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
-    sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
     wal::WalWorld, digest 0xd16e57_0e;
 }

@@ -8,6 +8,7 @@ use lesson::World;
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
 pub use redis_stage::RedisStage;
 pub use search_stage::SearchStage;
+pub use sql_stage::SqlStage;
 pub use stage_kit::{
     Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
     Stroke, Thread, TickKind, TickMark, Timeline, Tone, WatchTarget, draw, history_of, queue,
@@ -35,8 +36,6 @@ mod raft;
 pub use self::raft::RaftStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
-mod sql;
-pub use self::sql::SqlStage;
 mod wal;
 pub use self::wal::WalStage;
 mod nginx;

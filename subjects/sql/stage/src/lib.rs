@@ -1,0 +1,6 @@
+//! The stage of distributed SQL.
+
+#![warn(unreachable_pub)]
+
+mod sql;
+pub use self::sql::SqlStage;

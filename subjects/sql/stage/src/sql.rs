@@ -1,0 +1,109 @@
+//! The SQL stage: a query's statement, network traffic and plan, linked to each other; or the cluster's regions and writes.
+//!
+//! ```text
+//!   SELECT COUNT(c1) FROM t WHERE c1 > 10
+//!   6 rows sent            [ SQL server ]          a pinned query is drawn beside the latest
+//!   over the network        ↑ 2   ↑ 2   ↑ 2
+//!                         tikv-1 tikv-2 tikv-3     with their regions
+//!   Plan: logical | physical | distributed
+//!   worker 1 ██                                    for a hash join or an index lookup
+//! ```
+
+use charts::Description;
+use lesson::{Branch, Entry, Lang};
+use sql_world::sql::{Event, SqlWorld};
+use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
+use yew::prelude::*;
+
+mod view;
+use view::View;
+
+mod point;
+
+mod network;
+mod plan;
+mod query;
+mod statement;
+mod workers;
+
+mod cluster;
+mod writes;
+
+mod actions;
+mod bars;
+mod csv_drop;
+
+mod description;
+mod operators;
+mod reasons;
+mod result;
+mod strings;
+mod summary;
+mod timeline;
+
+#[cfg(test)]
+mod tests;
+
+/// The stage of [`SqlWorld`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SqlStage;
+
+impl Stage for SqlStage {
+    type World = SqlWorld;
+
+    const PROMPT: &'static str = "mysql>";
+
+    const HAS_RESULTS: bool = true;
+
+    fn result(branch: &Branch<SqlWorld>, position: usize) -> Option<QueryResult> {
+        result::latest(branch, position)
+    }
+
+    fn draw(scene: &Scene<SqlWorld>) -> Html {
+        let view = View::of(scene.world);
+        let mut points = view.points(scene.world).into_iter();
+        let selected = scene
+            .pointed
+            .and_then(|id| points.find(|it| it.to_string() == id));
+        let picture = match view {
+            View::Queries(sides) => query::draw(scene, sides, selected),
+            View::Writes(workload) => writes::draw(scene, workload),
+            View::Tables(table) => cluster::draw(scene, table),
+        };
+        html! { <div class="room sql-room">{ picture }{ actions::draw(scene, selected) }</div> }
+    }
+
+    fn description(world: &SqlWorld, _last: &[Event], lang: Lang) -> Description {
+        description::of(world, lang)
+    }
+
+    fn timeline(branch: &Branch<SqlWorld>, lang: Lang) -> Timeline {
+        timeline::timeline(branch, lang)
+    }
+
+    fn moment(entry: &Entry<SqlWorld>, lang: Lang) -> String {
+        summary::of(entry, lang)
+    }
+
+    fn points(world: &SqlWorld, lang: Lang) -> Vec<Selectable> {
+        let view = View::of(world);
+        let selectable = |point: point::Point| Selectable {
+            id: point.to_string(),
+            label: strings::point(&view, point, lang),
+        };
+        view.points(world).into_iter().map(selectable).collect()
+    }
+
+    fn why(
+        branch: &Branch<SqlWorld>,
+        position: usize,
+        point: &str,
+        lang: Lang,
+    ) -> Option<Explanation> {
+        reasons::why(branch, position, point, lang)
+    }
+
+    fn playground_tools(lang: Lang, on_act: Callback<String>) -> Html {
+        html! { <csv_drop::CsvDrop {lang} {on_act} /> }
+    }
+}

@@ -1,0 +1,198 @@
+//! Imports the learner's own CSV file or SQL dump, dropped anywhere on the playground or chosen with a button.
+//!
+//! This only turns the file's bytes into text. The text goes to the world in a command, so the import is logged,
+//! undone and replayed like any other.
+
+use gloo_timers::future::TimeoutFuture;
+use js_sys::{Array, Function, Object, Reflect, Uint8Array};
+use lesson::{Lang, Sentence};
+use sql::csv;
+use stage_kit::Listener;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{DataTransfer, File, HtmlInputElement};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CsvDropProps {
+    pub lang: Lang,
+    pub on_act: Callback<String>,
+}
+
+#[derive(Clone, Default, PartialEq)]
+enum Status {
+    #[default]
+    Idle,
+    Note(Sentence),
+    Refused(Sentence),
+}
+
+/// The drop zone.
+#[component]
+pub(super) fn CsvDrop(CsvDropProps { lang, on_act }: &CsvDropProps) -> Html {
+    let status = use_state(Status::default);
+    let is_dragging = use_state_eq(|| false);
+    let open = {
+        let (status, on_act) = (status.setter(), on_act.clone());
+        Callback::from(move |file| spawn_local(import(file, status.clone(), on_act.clone())))
+    };
+    use_effect_with((), {
+        let (open, is_dragging) = (open.clone(), is_dragging.setter());
+        // The whole page listens, because a browser leaves the page for a file that misses the zone.
+        move |()| {
+            let listeners = ["dragover", "dragleave", "drop"].map(|name| {
+                let (open, is_dragging) = (open.clone(), is_dragging.clone());
+                Listener::new(gloo_utils::document().into(), name, move |event| {
+                    let data = dragged_files(&event);
+                    is_dragging.set(name == "dragover" && data.is_some());
+                    let Some(data) = data else { return };
+                    event.prevent_default();
+                    let file = data.files().and_then(|files| files.get(0));
+                    if let Some(file) = file.filter(|_| name == "drop") {
+                        open.emit(file);
+                    }
+                })
+            });
+            move || drop(listeners)
+        }
+    });
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            // So that the same file can be chosen again.
+            input.set_value("");
+            open.emit(file);
+        }
+    });
+    let (note, refusal) = match &*status {
+        Status::Idle => ("", ""),
+        Status::Note(words) => (words.in_lang(*lang), ""),
+        Status::Refused(words) => ("", words.in_lang(*lang)),
+    };
+    html! {
+        <div class={classes!("sql-drop", "needs-script", "no-print", is_dragging.then_some("sql-dragging"))}>
+            <label class="btn small file">{ lang.say("Choose a CSV file or SQL dump", "选择 CSV 或 SQL 文件") }<input type="file" {onchange} /></label>
+            <span>{ lang.say("or drop one here, up to 10 MB. It stays in your browser.", "或把文件拖到这里，最大 10 MB。文件不会上传。") }</span>
+            <p role="status">{ note }</p>
+            <p role="alert">{ refusal }</p>
+        </div>
+    }
+}
+
+/// What a drag carries, if that is files and no file button is there to take them.
+fn dragged_files(event: &Event) -> Option<DataTransfer> {
+    let input = event.target_dyn_into::<HtmlInputElement>();
+    let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
+    let has_files = data.types().includes(&"Files".into(), 0);
+    (has_files && input.is_none_or(|input| input.type_() != "file")).then_some(data)
+}
+
+/// Yields between its steps, each of which passes over up to 10 MB.
+async fn import(file: File, status: UseStateSetter<Status>, on_act: Callback<String>) {
+    let name = stage_kit::draw::truncated(&file.name(), 60);
+    let reading = Sentence::new(format!("Reading {name}…"), format!("正在读取 {name}……"));
+    status.set(Status::Note(reading));
+    let (text, encoding) = match read(&file).await {
+        Ok(read) => read,
+        Err(why) => {
+            return status.set(Status::Refused(Sentence::new(
+                format!("{name} was not imported: {}.", why.en()),
+                format!("没有导入 {name}：{}。", why.zh()),
+            )));
+        }
+    };
+    TimeoutFuture::new(0).await;
+    let line = sql_world::sql::import_line(&file.name(), &text);
+    TimeoutFuture::new(0).await;
+    status.set(encoding.map_or(Status::Idle, |encoding| {
+        Status::Note(Sentence::new(
+            format!("{name} is not UTF-8, so it was read as {encoding}. If its text looks wrong, save it as “CSV UTF-8” and drop it again."),
+            format!("{name} 不是 UTF-8 编码，已按 {encoding} 读取。如有乱码，请另存为“CSV UTF-8”后重新导入。"),
+        ))
+    }));
+    on_act.emit(line);
+}
+
+/// A file's text, and its encoding if that had to be guessed.
+async fn read(file: &File) -> Result<(String, Option<&'static str>), Sentence> {
+    if file.size() > csv::MAX_BYTES as f64 {
+        let bytes = charts::grouped(file.size() as u64);
+        let most = charts::grouped(csv::MAX_BYTES as u64);
+        return Err(Sentence::new(
+            format!("it has {bytes} bytes, and the limit is 10 MB ({most} bytes)"),
+            format!("文件有 {bytes} 字节，上限是 10 MB（{most} 字节）"),
+        ));
+    }
+    let unreadable = || Sentence::new("the browser cannot read it", "浏览器读不了这个文件");
+    let buffer = JsFuture::from(file.array_buffer()).await;
+    let array = Uint8Array::new(&buffer.map_err(|_| unreadable())?);
+    let bytes = array.to_vec();
+    if let Some(text) = sql_world::sql::dump_text(&bytes) {
+        return Ok((text, None));
+    }
+    match csv::decode(&bytes) {
+        Ok(text) => Ok((text, None)),
+        Err(csv::Error::Encoding { .. }) if is_legacy(&bytes) => {
+            let gbk = looks_like_gbk(&bytes).then(|| decode("gb18030", &array));
+            match gbk.flatten() {
+                Some(text) => Ok((text, Some("GBK"))),
+                None => {
+                    let text = decode("windows-1252", &array).ok_or_else(unreadable)?;
+                    Ok((text, Some("Windows-1252")))
+                }
+            }
+        }
+        Err(error) => Err(sql_world::sql::csv_refusal(&error).message),
+    }
+}
+
+/// Whether a file may be in a Windows code page. A byte order mark or a zero byte means damaged Unicode instead.
+fn is_legacy(bytes: &[u8]) -> bool {
+    let has_mark = matches!(
+        bytes,
+        [0xef, 0xbb, 0xbf, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]
+    );
+    !has_mark && !bytes.iter().take(4096).any(|&byte| byte == 0)
+}
+
+/// Most Western text is valid GBK too, so validity decides nothing. But both bytes of a common Chinese character are
+/// above 127, whereas an accented letter is usually followed by a plain one.
+fn looks_like_gbk(bytes: &[u8]) -> bool {
+    const SAMPLE: usize = 10_000;
+    let runs = bytes.split(u8::is_ascii).filter(|run| !run.is_empty());
+    let (mut paired, mut single) = (0, 0);
+    for run in runs.take(SAMPLE) {
+        paired += run.len() / 2;
+        single += run.len() % 2;
+    }
+    paired > 4 * single
+}
+
+/// Decodes with the browser's `TextDecoder`, which saves shipping the code pages. `None` if a byte is invalid.
+fn decode(encoding: &str, bytes: &Uint8Array) -> Option<String> {
+    let function = |of: &JsValue, name: &str| {
+        Reflect::get(of, &name.into())
+            .ok()?
+            .dyn_into::<Function>()
+            .ok()
+    };
+    let options = Object::new();
+    Reflect::set(&options, &"fatal".into(), &true.into()).ok()?;
+    let class = function(&js_sys::global(), "TextDecoder")?;
+    let decoder = Reflect::construct(&class, &Array::of2(&encoding.into(), &options)).ok()?;
+    function(&decoder, "decode")?
+        .call1(&decoder, bytes)
+        .ok()?
+        .as_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn chinese_is_told_from_western_text_that_is_also_valid_gbk() {
+        assert!(looks_like_gbk(b"id,city\n1,\xb1\xb1\xbe\xa9\n"));
+        assert!(!looks_like_gbk(b"name,Gr\xf6\xdfe\nM\xfcller,1\n"));
+    }
+}

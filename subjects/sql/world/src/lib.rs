@@ -1,0 +1,12 @@
+//! The world of distributed SQL.
+
+#![warn(unreachable_pub)]
+
+pub mod sql;
+
+#[cfg(test)]
+mod tests;
+
+world_kit::declare! {
+    sql::SqlWorld, digest 0x0f68_1e57_fb25_f10c;
+}

@@ -1,0 +1,8 @@
+//! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
+
+mod dumps;
+mod sql;
+mod sql_changes;
+mod sql_import;
+mod sql_metrics;
+mod sql_unsaved;
