@@ -4,10 +4,8 @@
 //! lists. The languages share [`mod@line`] (words, options, parse errors with spans) and [`help`]. The two worlds that
 //! simulate a service under load share [`simulation`].
 
-pub mod cluster;
 pub mod config;
 pub mod discovery;
-pub mod etcd;
 pub mod load;
 pub mod operator;
 pub mod overload;
@@ -15,13 +13,12 @@ pub mod play;
 pub mod raft;
 pub mod samples;
 pub mod script;
-mod shell;
 pub mod shuffle;
 pub mod simulation;
 pub mod trials;
-pub mod wal;
 pub mod worlds;
 
+pub use etcd_world::{cluster, etcd, wal};
 pub use go_world::go;
 pub use ids_world::ids;
 pub use queues_world::{nsq, pipeline, stream};
@@ -34,14 +31,11 @@ pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
 
 world_kit::declare! {
-    cluster::ClusterWorld, digest 0xd16e57_0c;
     config::ConfigWorld, digest 0x2e0b_daca_8e60_44f5;
     discovery::DiscoveryWorld, digest 0x1656_782f_8d93_48f6;
-    etcd::EtcdWorld, digest 0xd16e57_0d;
     load::LoadWorld, digest 0xd16e57_12;
     operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
     overload::OverloadWorld, digest 0xd16e57_13;
     raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
-    wal::WalWorld, digest 0xd16e57_0e;
 }

@@ -2,6 +2,7 @@
 //!
 //! To add one, re-export it here and list it in [`for_stages!`](crate::for_stages).
 
+pub use etcd_stage::{ClusterStage, EtcdStage, WalStage};
 pub use go_stage::GoStage;
 pub use ids_stage::IdStage;
 use lesson::World;
@@ -18,14 +19,10 @@ pub use timers_stage::{TaskStage, TimerStage};
 pub use tracing_stage::TracingStage;
 pub use zookeeper_stage::ZooKeeperStage;
 
-mod cluster;
-pub use self::cluster::ClusterStage;
 mod config;
 pub use self::config::ConfigStage;
 mod discovery;
 pub use self::discovery::DiscoveryStage;
-mod etcd;
-pub use self::etcd::EtcdStage;
 mod load;
 pub use self::load::LoadStage;
 mod operator;
@@ -36,8 +33,6 @@ mod raft;
 pub use self::raft::RaftStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
-mod wal;
-pub use self::wal::WalStage;
 mod nginx;
 
 mod page_stage;

@@ -1,0 +1,124 @@
+//! The verdicts of the etcd lessons' challenges. The lessons' own `accepts:` and `rejects:` test whether an attempt
+//! passes; this tests that a failed attempt reports the right reason.
+
+use std::fs;
+use std::path::Path;
+
+use lesson::{Block, Lesson, parse_script};
+
+use crate::etcd::EtcdWorld;
+
+/// The challenge as `lesson#id`, the commands, and a part of the first measurement that misses its goal.
+const NEAR_MISSES: &[(&str, &str, &str)] = &[
+    (
+        "revisions#restore",
+        "put limit 100\ncompaction 8",
+        "differ from revision 4 is 3;",
+    ),
+    (
+        "compare-and-swap#sell",
+        "put tickets 5\nput order/ann 2",
+        "new revisions is 2;",
+    ),
+    (
+        "compare-and-swap#sell",
+        "txn <<EOF\nvalue(\"tickets\") > \"1\"\n\nput tickets 5\nput order/ann 2\n\n\nEOF",
+        "concurrent change to tickets is 1;",
+    ),
+    (
+        "compare-and-swap#first",
+        "@a put job a\n@b put job b",
+        "job is “b”;",
+    ),
+    (
+        "compare-and-swap#first",
+        "@a put job a\n@b get job",
+        "by going first is 1;",
+    ),
+    ("compaction#report", "compaction 7", "reads as abc12 is 2;"),
+    (
+        "compaction#report",
+        "compaction 11",
+        "oldest readable revision is 11;",
+    ),
+    (
+        "list-watch#copy",
+        "compaction 8\n@w watch --prefix app/ --rev=8",
+        "no running watch received is 1;",
+    ),
+    (
+        "list-watch#copy",
+        "@w watch --prefix app/ --rev=7\n@w ^Z",
+        "no running watch received is 3;",
+    ),
+    (
+        "list-watch#copy",
+        "@w watch --prefix app/ --rev=5",
+        "already had is 2;",
+    ),
+    (
+        "list-watch#copy",
+        "@w watch --prefix app/ --rev=7\n@v watch app/a --rev=7",
+        "already had is 1;",
+    ),
+    ("slow-watchers#catch-up", "compaction 151", "is “victim”;"),
+    (
+        "slow-watchers#catch-up",
+        "compaction 132\n@slow fg",
+        "is “canceled”;",
+    ),
+    (
+        "slow-watchers#provoke",
+        "@slow ^Z\nfill log 130 1\ncompaction 281\n@slow fg",
+        "is “synced”;",
+    ),
+    ("slow-watchers#provoke", "crash", "@slow is missing;"),
+    (
+        "interval-tree#between",
+        "@w watch svc/db svc/wf --rev=100",
+        "write to svc/db is 0;",
+    ),
+    ("etcd-lock#two-locks", "@x lock jobs", "jobs ends as “@c”"),
+    (
+        "etcd-lock#two-locks",
+        "@c ^C\n@x lock jobs\nput report from-x",
+        "without @x holding jobs is 1;",
+    ),
+    (
+        "write-path#noticed",
+        "fill k 3 1\nsleep 1s\ndel limit\ncrash",
+        "replayed from the WAL is 1;",
+    ),
+];
+
+/// The measurement of the first condition that an attempt misses.
+fn first_miss(challenge: &str, commands: &str) -> Option<String> {
+    let (id, name) = challenge.split_once('#').expect("lesson#id");
+    let file = format!("../../../lessons/{id}/en.md");
+    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&file));
+    let lesson = Lesson::parse(&text.expect("the lesson exists"), &file);
+    let lesson = lesson.unwrap_or_else(|mistakes| panic!("{mistakes:?}"));
+    let challenge = lesson.blocks.iter().find_map(|block| match block {
+        Block::Challenge(challenge) if challenge.id == name => Some(challenge),
+        _ => None,
+    });
+    let commands = parse_script::<EtcdWorld>(commands).expect("valid commands");
+    let challenge = challenge.expect("the challenge exists");
+    let verdict = challenge.attempt::<EtcdWorld>(&lesson, &commands);
+    let findings = verdict.expect("valid cells").findings;
+    let missed = findings.iter().find(|finding| !finding.holds)?;
+    Some(missed.measured.en().to_string())
+}
+
+#[test]
+fn a_near_miss_is_told_what_was_measured() {
+    let wrong: Vec<String> = NEAR_MISSES
+        .iter()
+        .filter_map(|(challenge, commands, expected)| {
+            let told = first_miss(challenge, commands);
+            let is_right = told.as_ref().is_some_and(|told| told.contains(expected));
+            (!is_right).then(|| format!("{challenge} by `{commands}`: {told:?}"))
+        })
+        .collect();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
