@@ -4,10 +4,7 @@
 //! lists. The languages share [`mod@line`] (words, options, parse errors with spans) and [`help`]. The two worlds that
 //! simulate a service under load share [`simulation`].
 
-pub mod config;
-pub mod discovery;
 pub mod load;
-pub mod operator;
 pub mod overload;
 pub mod play;
 pub mod raft;
@@ -21,6 +18,7 @@ pub mod worlds;
 pub use etcd_world::{cluster, etcd, wal};
 pub use go_world::go;
 pub use ids_world::ids;
+pub use operations_world::{config, discovery, operator};
 pub use queues_world::{nsq, pipeline, stream};
 pub use redis_world::redis;
 pub use search_world::search;
@@ -31,10 +29,7 @@ pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
 
 world_kit::declare! {
-    config::ConfigWorld, digest 0x2e0b_daca_8e60_44f5;
-    discovery::DiscoveryWorld, digest 0x1656_782f_8d93_48f6;
     load::LoadWorld, digest 0xd16e57_12;
-    operator::OperatorWorld, digest 0xb7fc_71c5_9a81_50b1;
     overload::OverloadWorld, digest 0xd16e57_13;
     raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;

@@ -1,0 +1,12 @@
+//! The stages of configuration, service discovery and an operator.
+
+#![warn(unreachable_pub)]
+
+mod config;
+pub use self::config::ConfigStage;
+
+mod discovery;
+pub use self::discovery::DiscoveryStage;
+
+mod operator;
+pub use self::operator::OperatorStage;
