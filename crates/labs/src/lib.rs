@@ -4,20 +4,18 @@
 //! lists. The languages share [`mod@line`] (words, options, parse errors with spans) and [`help`]. The two worlds that
 //! simulate a service under load share [`simulation`].
 
-pub mod load;
-pub mod overload;
 pub mod play;
 pub mod raft;
 pub mod samples;
 pub mod script;
 pub mod shuffle;
-pub mod simulation;
 pub mod trials;
 pub mod worlds;
 
 pub use etcd_world::{cluster, etcd, wal};
 pub use go_world::go;
 pub use ids_world::ids;
+pub use load_world::{load, overload, simulation};
 pub use operations_world::{config, discovery, operator};
 pub use queues_world::{nsq, pipeline, stream};
 pub use redis_world::redis;
@@ -29,8 +27,6 @@ pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
 
 world_kit::declare! {
-    load::LoadWorld, digest 0xd16e57_12;
-    overload::OverloadWorld, digest 0xd16e57_13;
     raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
 }

@@ -5,10 +5,6 @@
 //! | [`ShuffleJob`] | a trial of a built-in shuffle | [`PartialResult`] |
 //! | `ProgramJob` (with the feature `script`) | a run of the learner's program | [`PartialResult`] |
 //! | [`SeedSweep`] | a trial of either kind | for each of many seeds: biased or not |
-//! | [`TailLatencyJob`] | a request to each of two services | [`TailResults`]: latencies, and the queues that one traced request met |
-//! | [`Sweep`] | the same, at other loads or seeds | the p99 latency of each |
-//! | [`StormJob`] | a simulated second at both services | [`StormResults`]: goodput before, during and after a fault |
-//! | [`StormSeeds`] | a seed | the recovery time |
 //! | [`ElectionJob`] | a seed of a Raft cluster | for each of many seeds: the time to the first leader, and the split votes before it |
 //!
 //! A [`PartialResult`] is flat, a few numbers and lists, so that it is cheap to send from a worker to the page (160 KB
@@ -28,22 +24,12 @@ mod bare_cluster;
 mod elections;
 pub use elections::{ELECTION_TICKS_MAX, Election, ElectionJob, ElectionResults};
 
-mod tail;
-pub use tail::{
-    Frame, LOADS, RARITIES, SEEDS, Sweep, TailLatencyJob, TailResults, TailSettings, TracedRequest,
-    rarity,
-};
-
-mod storm;
-pub use storm::{
-    FAULT, Recovery, RetryPolicy, STORM_SECONDS, StormJob, StormResults, StormSeeds, StormSettings,
-    StormSide, TracedAttempt,
-};
-
 #[cfg(feature = "script")]
 mod programs;
 #[cfg(feature = "script")]
 pub use programs::ProgramJob;
+
+pub use load_world::trials::*;
 
 use balance::run::Counts;
 use balance::stats::{self, BIASED_BELOW, Point, TestResult};

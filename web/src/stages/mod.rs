@@ -6,6 +6,7 @@ pub use etcd_stage::{ClusterStage, EtcdStage, WalStage};
 pub use go_stage::GoStage;
 pub use ids_stage::IdStage;
 use lesson::World;
+pub use load_stage::{LoadStage, OverloadStage, overload};
 pub use operations_stage::{ConfigStage, DiscoveryStage, OperatorStage};
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
 pub use redis_stage::RedisStage;
@@ -20,15 +21,10 @@ pub use timers_stage::{TaskStage, TimerStage};
 pub use tracing_stage::TracingStage;
 pub use zookeeper_stage::ZooKeeperStage;
 
-mod load;
-pub use self::load::LoadStage;
-pub mod overload;
-pub use self::overload::OverloadStage;
 mod raft;
 pub use self::raft::RaftStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
-mod nginx;
 
 mod page_stage;
 pub use page_stage::Stage;

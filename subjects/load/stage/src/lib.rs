@@ -1,0 +1,11 @@
+//! The stages of load balancing and overload.
+
+#![warn(unreachable_pub)]
+
+mod load;
+pub use self::load::LoadStage;
+
+pub mod overload;
+pub use self::overload::OverloadStage;
+
+mod nginx;

@@ -1,0 +1,383 @@
+//! The stage of the overload world: charts of two services that receive the same requests.
+
+use charts::{Description, Table};
+use lesson::{Branch, Entry, Lang, Localized};
+use load_world::overload::{Command, Event, OverloadWorld};
+use load_world::simulation::service::FaultKind;
+use load_world::simulation::{RunStats, breaker_state_name, hundredths, percent};
+use stage_kit::{
+    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
+    history_of, selectable,
+};
+use yew::prelude::*;
+
+use super::nginx;
+
+mod plot;
+mod policies;
+pub mod rates;
+mod traffic;
+mod view;
+use plot::Panel;
+use view::{View, shown_sides, shows_servers};
+
+/// The stage of [`OverloadWorld`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OverloadStage;
+
+/// The cost budget for the commands that the inspector replays.
+const REPLAY_MAX: u64 = 30_000;
+const SIDES: [char; 2] = ['A', 'B'];
+/// The maximum length of the summary beside the player's buttons.
+const SUMMARY_CHARS_MAX: usize = 120;
+
+impl Stage for OverloadStage {
+    type World = OverloadWorld;
+
+    fn draw(scene: &Scene<OverloadWorld>) -> Html {
+        let (world, lang) = (scene.world, scene.lang);
+        let view = View::new(world, lang, format!("{}-hatch", scene.id));
+        let panels = view.panels();
+        let class = classes!(
+            "room",
+            "overload-room",
+            (panels.len() == 1).then_some("single"),
+            shows_servers(world).then_some("shares")
+        );
+        let heading = |side| html! { <p><b>{ name(world, side, lang) }</b>{ " " }{ world.about(side).in_lang(lang) }</p> };
+        html! {
+            <div {class}>
+                <div class="subject">
+                    <div class="sides who">{ for view.each(heading) }</div>
+                    { for panels.into_iter().enumerate().map(|(at, it)| panel(scene, &view, it, at == 0)) }
+                </div>
+                { nginx::reports(world.reports(), lang) }
+                { action_buttons(scene) }
+            </div>
+        }
+    }
+
+    fn description(world: &OverloadWorld, _last: &[Event], lang: Lang) -> Description {
+        let [a, b] = [0, 1].map(|side| world.last(side));
+        let (in_a, in_b) = (share(a, lang), share(b, lang));
+        let [at_a, at_b] = [0, 1].map(|side| world.moments(side));
+        let seconds = at_a.iter().zip(&at_b).enumerate().map(|(second, (a, b))| {
+            let cells = [
+                a.calls + a.limited,
+                a.answered,
+                b.calls + b.limited,
+                b.answered,
+            ];
+            let cells = cells.map(|count| count.to_string());
+            [
+                vec![(((second + 1) as u64 * world.slice_ms()) as f64 / 1000.0).to_string()],
+                cells.to_vec(),
+            ]
+            .concat()
+        });
+        let headers = lang.say(
+            [
+                "time (s)",
+                "attempts at A",
+                "goodput at A",
+                "attempts at B",
+                "goodput at B",
+            ],
+            [
+                "时间（秒）",
+                "A 的尝试次数",
+                "A 的成功响应",
+                "B 的尝试次数",
+                "B 的成功响应",
+            ],
+        );
+        Description {
+            verdict: match a.answered().or(b.answered()) {
+                None => lang
+                    .say("No requests have finished.", "还没有请求完成。")
+                    .to_string(),
+                Some(_) => lang.say(
+                    format!("Success rate in the last run: A {in_a}, B {in_b}."),
+                    format!("上一次运行的成功率：A {in_a}，B {in_b}。"),
+                ),
+            },
+            finding: [0, 1]
+                .map(|side| finding(world, side, lang))
+                .join(lang.say("; ", "；"))
+                + lang.say(".", "。")
+                + nginx::describe(world.reports(), lang).as_str(),
+            table: Table {
+                caption: lang.say("Counts per interval", "各时段的计数").to_string(),
+                headers: headers.map(String::from).to_vec(),
+                rows: seconds.collect(),
+            },
+        }
+    }
+
+    fn timeline(branch: &Branch<OverloadWorld>, lang: Lang) -> Timeline {
+        let mut timeline = Timeline::of(branch);
+        let end = (branch.len() as f64).max(1.0);
+        let mut loads = vec![(0.0, 70)];
+        let mut lines = [const { Vec::new() }; 2];
+        for (i, entry) in branch.log().iter().enumerate() {
+            let x = (i + 1) as f64;
+            for event in entry.events() {
+                match event {
+                    Event::Busy(percent) => loads.push((x, *percent)),
+                    Event::Started(_) => loads.push((x, 70)),
+                    Event::Passed(_, figures) => {
+                        timeline.mark(x, TickKind::Long);
+                        for (side, lines) in lines.iter_mut().enumerate() {
+                            let line = match figures[side].answered() {
+                                Some(..500) => LineStyle::Dotted,
+                                Some(..950) => LineStyle::Dashed,
+                                _ => LineStyle::Single,
+                            };
+                            lines.push((x - 1.0, line));
+                        }
+                    }
+                    Event::Fault(..) => timeline.mark(x, TickKind::Cross),
+                    _ => {}
+                }
+            }
+        }
+        timeline.rows = SIDES.len();
+        timeline.threads = (SIDES.iter().zip(lines).enumerate())
+            .map(|(row, (side, mut lines))| {
+                if lines.first().is_none_or(|first| first.0 > 0.0) {
+                    lines.insert(0, (0.0, LineStyle::Single));
+                }
+                Thread::along(side.to_string(), row, &lines, end)
+            })
+            .collect();
+        timeline.bands = Band::ruler(&loads, end, |i, percent, _| {
+            let label = lang.say(format!("load {percent}%"), format!("负载 {percent}%"));
+            (label, Tone::by_turns(i))
+        });
+        timeline
+    }
+
+    fn moment(entry: &Entry<OverloadWorld>, lang: Lang) -> String {
+        let told = entry
+            .events()
+            .iter()
+            .rfind(|it| !matches!(it, Event::Note(_)))
+            .map(|event| match event {
+                Event::Help(_) => lang.say("commands", "命令列表").to_string(),
+                Event::Passed(_, figures) if figures.iter().all(|it| it.answered().is_none()) => {
+                    lang_say(lang, "no requests finished", "没有请求完成")
+                }
+                Event::Passed(_, figures) => {
+                    let [a, b] = figures.each_ref().map(|it| share(it, lang));
+                    lang.say(
+                        format!("success rate: A {a}, B {b}"),
+                        format!("成功率：A {a}，B {b}"),
+                    )
+                }
+                Event::Queues(_) => lang.say("queue lengths", "队列长度").to_string(),
+                event => {
+                    let told = event.told(lang).replace('\n', lang.say("; ", "；"));
+                    match told.chars().count() <= SUMMARY_CHARS_MAX {
+                        true => told,
+                        // The stage lists the policies in full.
+                        false => lang_say(lang, "the policies have changed", "策略已更新"),
+                    }
+                }
+            });
+        told.unwrap_or_default()
+    }
+
+    fn points(world: &OverloadWorld, lang: Lang) -> Vec<Selectable> {
+        let point = |side: usize| Selectable {
+            id: id(side),
+            label: label(world, side, lang),
+        };
+        (0..shown_sides(world)).map(point).collect()
+    }
+
+    fn why(
+        branch: &Branch<OverloadWorld>,
+        position: usize,
+        point: &str,
+        lang: Lang,
+    ) -> Option<Explanation> {
+        let side = (0..2).find(|&side| id(side) == point)?;
+        let look = |world: &OverloadWorld| {
+            let about = world.about(side).in_lang(lang).to_string();
+            (world.last(side).answered(), about)
+        };
+        let say = |was: &(Option<u64>, String),
+                   now: &(Option<u64>, String),
+                   world: &OverloadWorld| {
+            let mut links = Vec::new();
+            if now.1 != was.1 {
+                links.push((now.1.clone(), String::new()));
+            }
+            if now.0 != was.0 {
+                let share = share(world.last(side), lang);
+                let words = lang.say(format!("success rate {share}"), format!("成功率 {share}"));
+                links.push((words, String::new()));
+            }
+            links
+        };
+        let name = SIDES[side];
+        Some(Explanation {
+            question: lang.say(
+                format!("What led to {name}'s success rate?"),
+                format!("{name} 的成功率是怎么来的？"),
+            ),
+            chain: history_of((branch, position), REPLAY_MAX, lang, look, say),
+        })
+    }
+}
+
+fn lang_say(lang: Lang, en: &str, zh: &str) -> String {
+    lang.say(en, zh).to_string()
+}
+
+fn id(side: usize) -> String {
+    ["a", "b"][side].to_string()
+}
+
+/// The success rate, `98.7%`, if any request finished.
+fn share(figures: &RunStats, lang: Lang) -> String {
+    match figures.answered() {
+        None => lang_say(lang, "not measured", "暂无"),
+        Some(tenths) => percent(tenths, lang),
+    }
+}
+
+fn label(world: &OverloadWorld, side: usize, lang: Lang) -> String {
+    let (name, about) = (name(world, side, lang), world.about(side));
+    let share = share(world.last(side), lang);
+    lang.say(
+        format!("{name}, {}: success rate {share}", about.en()),
+        format!("{name}，{}：成功率 {share}", about.zh()),
+    )
+}
+
+/// The name of a side's column.
+fn name(world: &OverloadWorld, side: usize, lang: Lang) -> String {
+    match shown_sides(world) {
+        1 => lang_say(lang, "A and B", "A 和 B"),
+        _ => SIDES[side].to_string(),
+    }
+}
+
+/// A row of plots under its title and legend. The plots of the first row are selectable.
+fn panel(scene: &Scene<OverloadWorld>, view: &View, panel: Panel, is_first: bool) -> Html {
+    let (world, lang) = (scene.world, scene.lang);
+    let key = |&(class, name): &(&'static str, &'static str)| {
+        let symbol = match class {
+            "trace" | "bound" => html! { <path {class} d="M0 7h14" /> },
+            "trial" => draw::circle(class, (7, 7), 3.5),
+            "hatched" => {
+                html! { <rect x="1" y="2" width="12" height="10" fill={format!("url(#{})", view.hatch)} /> }
+            }
+            _ => draw::rect(class, (1, 2), (12, 10)),
+        };
+        html! { <span>{ draw::symbol((14, 14), symbol) }{ name }</span> }
+    };
+    let plot = |(side, body): (usize, Html)| {
+        let title = format!(
+            "{}{}{}",
+            name(world, side, lang),
+            lang.say(": ", "："),
+            panel.title
+        );
+        let reach = draw::rect("reach", (0, 0), ("100%", "100%"));
+        html! {
+            <svg class="st plot" role={if is_first { "group" } else { "img" }} aria-label={title}>
+                if is_first && side == 0 { { draw::hatch(&view.hatch) } }
+                <g aria-hidden="true">{ body }</g>
+                if is_first { { selectable(scene, id(side), label(world, side, lang), reach) } }
+            </svg>
+        }
+    };
+    html! {
+        <div class={classes!("chart-row", panel.class)}>
+            <p class="legend"><b>{ &panel.title }</b>{ for panel.legend.iter().map(key) }</p>
+            <div class="sides">{ for panel.plots.into_iter().enumerate().map(plot) }</div>
+        </div>
+    }
+}
+
+/// A side's policies, and what the charts show of them.
+fn finding(world: &OverloadWorld, side: usize, lang: Lang) -> String {
+    let figures = world.last(side);
+    let mut parts = vec![world.about(side).in_lang(lang).to_string()];
+    parts.extend(figures.by_class(lang));
+    parts.extend(figures.backlog(lang));
+    if let Some(state) = figures.breaker {
+        let state = breaker_state_name(state, lang);
+        parts.push(lang.say(format!("now {state}"), format!("当前{state}")));
+    }
+    if let Some(levels) = world.levels(side) {
+        parts.push(traffic::verdicts(&world.intervals(side, 1000), lang));
+        let name = policies::gauge(levels.limit, lang).0;
+        let level = levels.points.last().map_or(0.0, |last| last.1.round());
+        parts.push(lang.say(format!("{name}: {level}"), format!("{name}为 {level}")));
+    }
+    if let [_, .., calls] = policies::calls_by_layer(figures)[..] {
+        let calls = hundredths(calls);
+        parts.push(lang.say(
+            format!("{calls} calls per request from the last layer"),
+            format!("最后一层为每个请求调用 {calls} 次"),
+        ));
+    }
+    if shows_servers(world) {
+        let busiest = (0..figures.traffic.len()).max_by_key(|&at| figures.traffic[at].routed);
+        if let Some((at, Some(share))) =
+            busiest.map(|at| (at + 1, traffic::share(&figures.traffic, at)))
+        {
+            parts.push(lang.say(
+                format!("server {at} is the busiest with {share}%"),
+                format!("服务器 {at} 的流量最多，占 {share}%"),
+            ));
+        }
+        let ejected: Vec<String> = world
+            .ejected(side)
+            .iter()
+            .map(|at| (at + 1).to_string())
+            .collect();
+        if !ejected.is_empty() {
+            let list = ejected.join(lang.say(", ", "、"));
+            parts.push(lang.say(format!("ejected: {list}"), format!("已摘除服务器 {list}")));
+        }
+    }
+    let parts = parts.join(lang.say(", ", "，"));
+    format!("{}{}{parts}", SIDES[side], lang.say(": ", "："))
+}
+
+/// Buttons for common commands.
+fn action_buttons(scene: &Scene<OverloadWorld>) -> Html {
+    let (Some(on_act), lang) = (&scene.on_act, scene.lang) else {
+        return html! {};
+    };
+    let offers: [(Command, &str); 3] = [
+        (Command::Run(10_000), lang.say("Run 10 s", "运行 10 秒")),
+        (
+            Command::Fault(FaultKind::Works(0.0), (1, 4), 10_000),
+            lang.say(
+                "Pause servers 1 to 4 for 10 s",
+                "让服务器 1 到 4 停顿 10 秒",
+            ),
+        ),
+        (
+            Command::Load(20),
+            lang.say("Set load to 20%", "负载设为 20%"),
+        ),
+    ];
+    html! {
+        <div class="acts needs-script" role="group" aria-label={lang.say("Act on the services", "对服务操作")}>
+            <p>{ for offers.into_iter().map(|(command, words)| {
+                let onclick = on_act.reform(move |_: MouseEvent| command.to_string());
+                html! { <button type="button" class="btn small" {onclick}>{ words }</button> }
+            }) }</p>
+        </div>
+    }
+}
+
+// Former names, kept for compatibility.
+#[doc(hidden)]
+pub use self::OverloadStage as OverloadRoom;
