@@ -5,7 +5,6 @@
 //! simulate a service under load share [`simulation`].
 
 pub mod play;
-pub mod raft;
 pub mod samples;
 pub mod script;
 pub mod shuffle;
@@ -18,6 +17,7 @@ pub use ids_world::ids;
 pub use load_world::{load, overload, simulation};
 pub use operations_world::{config, discovery, operator};
 pub use queues_world::{nsq, pipeline, stream};
+pub use raft_world::raft;
 pub use redis_world::redis;
 pub use search_world::search;
 pub use sql_world::sql;
@@ -27,6 +27,5 @@ pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
 
 world_kit::declare! {
-    raft::RaftWorld, digest 0xd16e57_14;
     shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
 }

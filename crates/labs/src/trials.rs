@@ -5,7 +5,6 @@
 //! | [`ShuffleJob`] | a trial of a built-in shuffle | [`PartialResult`] |
 //! | `ProgramJob` (with the feature `script`) | a run of the learner's program | [`PartialResult`] |
 //! | [`SeedSweep`] | a trial of either kind | for each of many seeds: biased or not |
-//! | [`ElectionJob`] | a seed of a Raft cluster | for each of many seeds: the time to the first leader, and the split votes before it |
 //!
 //! A [`PartialResult`] is flat, a few numbers and lists, so that it is cheap to send from a worker to the page (160 KB
 //! for n = 100, whatever the number of trials).
@@ -19,17 +18,14 @@ pub use seeds::{SeedSweep, Verdicts};
 mod stopping;
 pub use stopping::{Inconclusive, Proof};
 
-mod bare_cluster;
-
-mod elections;
-pub use elections::{ELECTION_TICKS_MAX, Election, ElectionJob, ElectionResults};
-
 #[cfg(feature = "script")]
 mod programs;
 #[cfg(feature = "script")]
 pub use programs::ProgramJob;
 
 pub use load_world::trials::*;
+
+pub use raft_world::trials::*;
 
 use balance::run::Counts;
 use balance::stats::{self, BIASED_BELOW, Point, TestResult};

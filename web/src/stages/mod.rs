@@ -9,6 +9,7 @@ use lesson::World;
 pub use load_stage::{LoadStage, OverloadStage, overload};
 pub use operations_stage::{ConfigStage, DiscoveryStage, OperatorStage};
 pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
+pub use raft_stage::RaftStage;
 pub use redis_stage::RedisStage;
 pub use search_stage::SearchStage;
 pub use sql_stage::SqlStage;
@@ -21,8 +22,6 @@ pub use timers_stage::{TaskStage, TimerStage};
 pub use tracing_stage::TracingStage;
 pub use zookeeper_stage::ZooKeeperStage;
 
-mod raft;
-pub use self::raft::RaftStage;
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
 

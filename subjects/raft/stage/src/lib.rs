@@ -1,0 +1,6 @@
+//! The stage of Raft.
+
+#![warn(unreachable_pub)]
+
+mod raft;
+pub use self::raft::RaftStage;
