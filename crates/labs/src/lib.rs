@@ -6,8 +6,6 @@
 
 pub mod play;
 pub mod samples;
-pub mod script;
-pub mod shuffle;
 pub mod trials;
 pub mod worlds;
 
@@ -20,12 +18,9 @@ pub use queues_world::{nsq, pipeline, stream};
 pub use raft_world::raft;
 pub use redis_world::redis;
 pub use search_world::search;
+pub use shuffle_world::{script, shuffle};
 pub use sql_world::sql;
 pub use timers_world::{tasks, timers};
 pub use tracing_world::tracing;
 pub use world_kit::{completion, help, line};
 pub use zookeeper_world::zookeeper;
-
-world_kit::declare! {
-    shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
-}

@@ -12,6 +12,7 @@ pub use queues_stage::{NsqStage, PipelineStage, StreamStage};
 pub use raft_stage::RaftStage;
 pub use redis_stage::RedisStage;
 pub use search_stage::SearchStage;
+pub use shuffle_stage::ShuffleStage;
 pub use sql_stage::SqlStage;
 pub use stage_kit::{
     Band, Clock, Explanation, LineStyle, Piece, QueryResult, QueueEntry, Reason, Scene, Selectable,
@@ -21,9 +22,6 @@ pub use stage_kit::{
 pub use timers_stage::{TaskStage, TimerStage};
 pub use tracing_stage::TracingStage;
 pub use zookeeper_stage::ZooKeeperStage;
-
-mod shuffle;
-pub use self::shuffle::ShuffleStage;
 
 mod page_stage;
 pub use page_stage::Stage;

@@ -2,8 +2,8 @@
 
 use balance::Shuffle;
 use charts::{Description, Table};
-use labs::shuffle::{Event, Move, ShuffleWorld, row};
 use lesson::Lang;
+use shuffle_world::shuffle::{Event, Move, ShuffleWorld, row};
 use yew::{Html, html};
 
 /// The display name of a shuffle.

@@ -1,8 +1,8 @@
 //! The shuffle stage: the list, the threads of the running trial, and the answer to the last query.
 
 use charts::Description;
-use labs::shuffle::{Event, Move, ShuffleWorld};
 use lesson::{Branch, Entry, Lang};
+use shuffle_world::shuffle::{Event, Move, ShuffleWorld};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! Transcript tests of the shuffle world: a command after `>`, followed by its expected output.
 
-use labs::shuffle::{Command, ShuffleWorld};
 use lesson::{Lang, Localized, World};
+
+use crate::shuffle::{Command, ShuffleWorld};
 
 fn played(world: &mut ShuffleWorld, script: &str) -> String {
     test_kit::transcript::played(world, script, false)

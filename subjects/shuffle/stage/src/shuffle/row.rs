@@ -5,7 +5,7 @@
 
 use balance::Shuffle;
 use balance::trial::Operation;
-use labs::shuffle::{Move, ShuffleWorld};
+use shuffle_world::shuffle::{Move, ShuffleWorld};
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 

@@ -23,22 +23,22 @@ pub(super) struct DrawSource {
 }
 
 impl DrawSource {
-    pub fn draw_from(&mut self, generator: Generator) {
+    pub(crate) fn draw_from(&mut self, generator: Generator) {
         self.begin();
         self.generator = Some(generator);
     }
 
-    pub fn answer(&mut self, answers: Vec<u32>) {
+    pub(crate) fn answer(&mut self, answers: Vec<u32>) {
         self.begin();
         self.answers = answers;
     }
 
-    pub fn give_back(&mut self) -> Option<Generator> {
+    pub(crate) fn give_back(&mut self) -> Option<Generator> {
         self.generator.take()
     }
 
     /// The draws of this run, as `(bound, value)`.
-    pub fn drawn(&self) -> Vec<(u32, u32)> {
+    pub(crate) fn drawn(&self) -> Vec<(u32, u32)> {
         self.drawn.clone()
     }
 

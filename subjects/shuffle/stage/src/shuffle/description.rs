@@ -2,10 +2,10 @@
 
 use balance::Square;
 use charts::{Chart, Description, Table};
-use labs::shuffle::{
+use lesson::Lang;
+use shuffle_world::shuffle::{
     Answer, Clients, PermutationStats, Probability, Seeds, ServerLoad, Verdict, row,
 };
-use lesson::Lang;
 
 use super::strings;
 use super::view::{bias_matrix, shares};

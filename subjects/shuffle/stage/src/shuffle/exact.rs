@@ -1,8 +1,8 @@
 //! Charts of exact probabilities: bars against the fair share, and the matrix of every element at every position.
 
 use balance::Square;
-use labs::shuffle::{PermutationStats, Probability};
 use lesson::Lang;
+use shuffle_world::shuffle::{PermutationStats, Probability};
 use stage_kit::draw;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Prepares an answer's data, once for both its picture and its description.
 
 use charts::BiasMatrix;
-use labs::shuffle::ServerLoad;
+use shuffle_world::shuffle::ServerLoad;
 
 pub(super) fn bias_matrix<'a>(
-    counts: &'a labs::shuffle::Counts,
+    counts: &'a shuffle_world::shuffle::Counts,
     exact: &'a [f64],
     p_value: Option<f64>,
 ) -> BiasMatrix<'a> {

@@ -1,8 +1,8 @@
 //! Renders the answer to a query.
 
 use charts::{Chart, FirstPosition, Servers};
-use labs::shuffle::{Answer, Clients, ShuffleWorld};
 use lesson::Lang;
+use shuffle_world::shuffle::{Answer, Clients, ShuffleWorld};
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
@@ -94,7 +94,7 @@ pub(super) fn draw(answer: &Answer, scene: &Scene<ShuffleWorld>) -> Html {
 }
 
 fn counted(
-    counts: &labs::shuffle::Counts,
+    counts: &shuffle_world::shuffle::Counts,
     exact: &[f64],
     p_value: Option<f64>,
     lang: Lang,

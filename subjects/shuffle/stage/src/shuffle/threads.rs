@@ -1,7 +1,7 @@
 //! The running trial as threads: one per element, a crossing per move.
 
 use balance::trial::Operation;
-use labs::shuffle::{Move, ShuffleWorld, row};
+use shuffle_world::shuffle::{Move, ShuffleWorld, row};
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The one-line summary of a command. It gives the most surprising figure, so that runs can be compared.
 
 use charts::percent;
-use labs::shuffle::{
+use lesson::{Entry, Lang, Localized};
+use shuffle_world::shuffle::{
     Answer, Clients, Counts, Event, Move, PermutationStats, ServerLoad, ShuffleWorld, row,
 };
-use lesson::{Entry, Lang, Localized};
 
 use super::strings::{moved, shuffle_name};
 

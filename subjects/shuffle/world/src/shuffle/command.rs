@@ -10,9 +10,9 @@ use world_kit::help::{self, Help};
 use world_kit::line::{Line, read};
 
 /// The most elements in a list.
-pub const N_MAX: usize = balance::MAX_N;
+pub(crate) const N_MAX: usize = balance::MAX_N;
 /// The most trials per `run`. Larger experiments belong in the laboratory, which runs them in a worker.
-pub const TRIALS_MAX: u64 = 100_000_000;
+pub(crate) const TRIALS_MAX: u64 = 100_000_000;
 /// The most clients that `clients` starts.
 pub(super) const CLIENTS_MAX: usize = 12;
 
@@ -257,7 +257,7 @@ impl fmt::Display for Command {
 }
 
 /// Every verb, in the order a learner meets them.
-pub const VERBS: &[Verb] = &[
+pub(crate) const VERBS: &[Verb] = &[
     Verb::new(
         "new",
         "new <n>",

@@ -1,8 +1,8 @@
 //! The timeline: one thread per element, crossing others where a command moved it.
 
 use balance::Shuffle;
-use labs::shuffle::{Event, ShuffleWorld};
 use lesson::{Branch, Lang};
+use shuffle_world::shuffle::{Event, ShuffleWorld};
 use stage_kit::{Band, LineStyle, Piece, Thread, TickKind, Timeline, Tone};
 
 use super::strings;

@@ -1,7 +1,7 @@
 //! Explains an element's position by listing every move that brought it there.
 
-use labs::shuffle::{Event, ShuffleWorld};
 use lesson::{Branch, Lang, Localized};
+use shuffle_world::shuffle::{Event, ShuffleWorld};
 use stage_kit::{Explanation, Reason};
 
 use super::strings;

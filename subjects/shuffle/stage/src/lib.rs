@@ -1,0 +1,6 @@
+//! The stage of shuffles.
+
+#![warn(unreachable_pub)]
+
+mod shuffle;
+pub use self::shuffle::ShuffleStage;

@@ -1,0 +1,3 @@
+//! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
+
+mod shuffle;
