@@ -3,6 +3,6 @@
 //!
 //! This library holds the suites' shared helpers; `conform/` is the binary behind `cargo xtask conform`.
 
-pub mod golden;
+pub use test_kit::golden;
 pub mod report;
 pub mod rng;

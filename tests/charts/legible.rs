@@ -4,7 +4,7 @@ use charts::{
     BiasKey, BiasMatrix, Chart, ChiSquared, FirstPosition, Lang, Permutations, Servers, Threads,
 };
 
-use crate::run::SplitMix64;
+use super::run::SplitMix64;
 
 #[test]
 fn any_data_gives_a_legible_picture() {

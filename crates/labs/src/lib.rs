@@ -1,8 +1,6 @@
-//! The worlds, one module each, and the long experiments in `trials`. [`worlds`] lists the worlds.
+//! The list of worlds ([`worlds`]), and a console that plays any of them ([`play`]).
 //!
-//! A world wraps an engine so that lines of text drive it. Each has its own command language, which its `World::verbs`
-//! lists. The languages share [`mod@line`] (words, options, parse errors with spans) and [`help`]. The two worlds that
-//! simulate a service under load share [`simulation`].
+//! The worlds are in `subjects/*/world`, and what they share is in [`world_kit`]. This crate re-exports both.
 
 pub mod play;
 pub mod samples;

@@ -2,6 +2,8 @@
 
 #![warn(unreachable_pub)]
 
+pub mod golden;
+
 mod seeds;
 pub use seeds::seeds;
 
@@ -11,6 +13,9 @@ mod lessons;
 mod metrics;
 #[cfg(feature = "worlds")]
 mod samples;
+#[cfg(feature = "stages")]
+#[doc(hidden)]
+pub mod stages;
 #[cfg(feature = "worlds")]
 pub mod transcript;
 #[cfg(feature = "worlds")]

@@ -3,11 +3,10 @@
 use balance::generator::Kind;
 use balance::run::Settings;
 use balance::{Refusal, Shuffle};
-use labs::trials::{
-    ElectionJob, PartialResult, SEEDS, SeedSweep, ShuffleJob, StormJob, StormSeeds, Sweep,
-    TailLatencyJob, TailSettings,
-};
 use lesson::{Job, Progress};
+use load_world::trials::{SEEDS, StormJob, StormSeeds, Sweep, TailLatencyJob, TailSettings};
+use raft_world::trials::ElectionJob;
+use shuffle_world::trials::{PartialResult, SeedSweep, ShuffleJob};
 
 use crate::work::{FIRST_BUDGET, Task, refused};
 use crate::{Experiment, Request, ServiceExperiment, ShuffleUnderTest, Update, Work};
@@ -135,7 +134,7 @@ fn service_work(service: ServiceExperiment) -> Work {
                 })),
                 Box::new(JobTask(seeds, Update::Recoveries)),
             ];
-            Work::new(tasks, Vec::new(), labs::trials::STORM_SECONDS)
+            Work::new(tasks, Vec::new(), load_world::trials::STORM_SECONDS)
         }
     }
 }

@@ -27,12 +27,11 @@ pub use slicer::Slicer;
 #[cfg(test)]
 mod tests;
 
-use labs::script::ScriptError;
-use labs::trials::{
-    ElectionResults, PartialResult, Recovery, StormResults, StormSettings, TailResults,
-    TailSettings, Verdicts,
-};
+use load_world::trials::{Recovery, StormResults, StormSettings, TailResults, TailSettings};
+use raft_world::trials::ElectionResults;
 use serde::{Deserialize, Serialize};
+use shuffle_world::script::ScriptError;
+use shuffle_world::trials::{PartialResult, Verdicts};
 
 /// A request from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use balance::generator::Kind;
 use balance::{Refusal, Shuffle};
-use labs::script::{Judging, Program};
-use labs::trials::{ProgramJob, Proof, SeedSweep};
 use lesson::{Job, Progress, Sentence};
+use shuffle_world::script::{Judging, Program};
+use shuffle_world::trials::{ProgramJob, Proof, SeedSweep};
 
 use crate::work::{Task, refused};
 use crate::{Experiment, Request, ShuffleUnderTest, Update, Work};

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use balance::Refusal;
-use labs::trials::SeedSweep;
 use lesson::{Job, Progress};
+use shuffle_world::trials::SeedSweep;
 
 use crate::Update;
 

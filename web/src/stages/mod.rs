@@ -29,9 +29,6 @@ pub use page_stage::Stage;
 mod workshop;
 pub use workshop::{RunScript, Variation, WorkshopInput};
 
-#[cfg(test)]
-mod tests;
-
 #[deprecated(note = "it is called `Visitor`")]
 #[doc(hidden)]
 pub use Visitor as Errand;

@@ -87,7 +87,7 @@ pub fn quick(options: Options) -> Result<Outcome> {
         outcome = on_site(ON_PAGES_ONLY)?;
         build::build(Profile::Dev)?;
         // Simulate an edit of this stage, which gives its lessons a separate program.
-        let stage = root().join("web/src/stages/etcd.rs");
+        let stage = root().join("subjects/etcd/stage/src/etcd.rs");
         ensure!(
             build::incremental::rebuild_changed(&[stage].into())?,
             "a stage was not rebuilt"

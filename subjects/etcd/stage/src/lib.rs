@@ -10,3 +10,6 @@ pub use self::etcd::EtcdStage;
 
 mod wal;
 pub use self::wal::WalStage;
+
+#[cfg(test)]
+mod tests;

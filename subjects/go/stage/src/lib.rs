@@ -4,3 +4,6 @@
 
 mod go;
 pub use self::go::GoStage;
+
+#[cfg(test)]
+mod tests;

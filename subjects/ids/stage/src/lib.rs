@@ -4,3 +4,6 @@
 
 mod ids;
 pub use self::ids::IdStage;
+
+#[cfg(test)]
+mod tests;

@@ -9,3 +9,6 @@ pub mod overload;
 pub use self::overload::OverloadStage;
 
 mod nginx;
+
+#[cfg(test)]
+mod tests;

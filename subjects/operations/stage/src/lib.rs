@@ -10,3 +10,6 @@ pub use self::discovery::DiscoveryStage;
 
 mod operator;
 pub use self::operator::OperatorStage;
+
+#[cfg(test)]
+mod tests;

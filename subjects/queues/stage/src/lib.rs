@@ -10,3 +10,6 @@ pub use self::pipeline::PipelineStage;
 
 mod stream;
 pub use self::stream::StreamStage;
+
+#[cfg(test)]
+mod tests;

@@ -4,3 +4,6 @@
 
 mod raft;
 pub use self::raft::RaftStage;
+
+#[cfg(test)]
+mod tests;

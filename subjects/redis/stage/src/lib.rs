@@ -4,3 +4,6 @@
 
 mod redis;
 pub use self::redis::RedisStage;
+
+#[cfg(test)]
+mod tests;

@@ -4,3 +4,6 @@
 
 mod search;
 pub use self::search::SearchStage;
+
+#[cfg(test)]
+mod tests;

@@ -4,3 +4,6 @@
 
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
+
+#[cfg(test)]
+mod tests;

@@ -4,3 +4,6 @@
 
 mod sql;
 pub use self::sql::SqlStage;
+
+#[cfg(test)]
+mod tests;

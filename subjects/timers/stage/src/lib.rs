@@ -7,3 +7,6 @@ pub use self::tasks::TaskStage;
 
 mod timers;
 pub use self::timers::TimerStage;
+
+#[cfg(test)]
+mod tests;

@@ -4,3 +4,6 @@
 
 mod tracing;
 pub use self::tracing::TracingStage;
+
+#[cfg(test)]
+mod tests;

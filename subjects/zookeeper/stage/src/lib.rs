@@ -4,3 +4,6 @@
 
 mod zookeeper;
 pub use self::zookeeper::ZooKeeperStage;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,5 @@
+//! The tests of all stages, with what stays English on a Chinese page.
+
+mod history;
+mod tasks;
+mod timers;

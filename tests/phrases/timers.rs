@@ -1,3 +1,0 @@
-//! What stays English on a Chinese page of the world `timers`.
-
-pub const WORDS: &[&str] = &[];
