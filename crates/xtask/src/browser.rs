@@ -1,9 +1,9 @@
 //! Runners for headless Chromium: tests compiled to WebAssembly, and scripts that drive a built site.
 
-use crate::process::{delegate, root};
+use crate::process::{delegate, root, xtask_path};
 use crate::{install, tools};
 use anyhow::Result;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, ExitCode};
 
 /// Cargo's runner for test binaries of the WebAssembly target: `wasm-test-runner <file> [filter..]`.
@@ -25,20 +25,9 @@ pub fn node(file: &Path, names: &[String]) -> Command {
         node.arg(format!("--test-name-pattern=^{name}$"));
     }
     node.arg(file);
+    // The tests use xtask as their server. Without this variable they start it through cargo, and may wait for its lock.
     if let Some(program) = xtask_path() {
         node.env("XTASK", program);
     }
     node
-}
-
-/// The path of the running xtask, which the tests use as their server. A rebuild replaces the file, but on Linux it
-/// stays available under `/proc`. If neither exists, the tests start the server through cargo and may wait for its
-/// lock.
-fn xtask_path() -> Option<PathBuf> {
-    let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
-    let file = std::env::current_exe().ok();
-    [Some(running), file]
-        .into_iter()
-        .flatten()
-        .find(|program| program.exists())
 }

@@ -30,8 +30,10 @@ mod lessons;
 mod play;
 
 mod browser;
+mod cpu;
 mod install;
 mod process;
+mod reap;
 mod tools;
 mod workspace;
 
@@ -114,6 +116,8 @@ fn main() -> ExitCode {
         }
         // Internal: cargo's runner for tests compiled to WebAssembly (see .cargo/config.toml).
         "wasm-test-runner" => finish(browser::run_wasm_test(args)),
+        // Internal: a wrapper for the programs that test suites run.
+        "reap" => finish(reap::run(args)),
         _ => match COMMANDS.iter().find(|command| command.name == name) {
             Some(command) if args.iter().any(|arg| arg == "-h" || arg == "--help") => {
                 println!("{}", command.help);

@@ -1,10 +1,11 @@
 //! Helpers for running subprocesses, mainly cargo, and the project's paths.
 
+use crate::{cpu, reap};
 use anyhow::{Context, Result, bail};
 use std::cell::Cell;
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode, Stdio};
+use std::process::{Child, Command, ExitCode, ExitStatus, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::thread;
@@ -23,6 +24,16 @@ pub fn root() -> &'static Path {
 /// The output folder of the release build.
 pub fn dist() -> PathBuf {
     root().join("dist")
+}
+
+/// The path of the running xtask. A rebuild replaces the file, but on Linux it stays available under `/proc`.
+pub fn xtask_path() -> Option<PathBuf> {
+    let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
+    let file = std::env::current_exe().ok();
+    [Some(running), file]
+        .into_iter()
+        .flatten()
+        .find(|program| program.exists())
 }
 
 static TARGET: OnceLock<PathBuf> = OnceLock::new();
@@ -81,9 +92,7 @@ pub fn is_ci() -> bool {
 
 /// Runs a command to completion. On failure, the error includes the command line.
 pub fn run(command: &mut Command) -> Result<()> {
-    let status = command
-        .status()
-        .with_context(|| format!("could not start {}", command_line(command)))?;
+    let status = cpu::wait(start(command)?)?;
     if !status.success() {
         bail!("{} failed ({status})", command_line(command));
     }
@@ -92,14 +101,40 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a command to completion and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
-    let output = command
-        .stderr(Stdio::inherit())
-        .output()
-        .with_context(|| format!("could not start {}", command_line(command)))?;
-    if !output.status.success() {
-        bail!("{} failed ({})", command_line(command), output.status);
+    let (text, status) = output_and_status(command)?;
+    if !status.success() {
+        bail!("{} failed ({status})", command_line(command));
     }
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    Ok(text)
+}
+
+/// Runs a command to completion, and returns its standard output even if it fails.
+pub fn output_and_status(command: &mut Command) -> Result<(String, ExitStatus)> {
+    let mut child = start(command.stdin(Stdio::null()).stdout(Stdio::piped()))?;
+    let text = read_all(child.stdout.take().expect("standard output is piped"))?;
+    Ok((text, cpu::wait(child)?))
+}
+
+/// Like [`output_and_status`], but with standard error mixed into the text.
+pub fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
+    let (reader, writer) = std::io::pipe()?;
+    command.stdin(Stdio::null()).stdout(writer.try_clone()?);
+    let child = start(command.stderr(writer))?;
+    // The command holds its ends of the pipe open until they are replaced.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    Ok((read_all(reader)?, cpu::wait(child)?))
+}
+
+/// Starts a command. Wait for it with [`cpu::wait`].
+pub fn start(command: &mut Command) -> Result<Child> {
+    let child = command.spawn();
+    child.with_context(|| format!("could not start {}", command_line(command)))
+}
+
+fn read_all(mut pipe: impl Read) -> Result<String> {
+    let mut bytes = Vec::new();
+    pipe.read_to_end(&mut bytes)?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 thread_local! {
@@ -108,12 +143,11 @@ thread_local! {
 }
 
 /// Runs a command to completion, echoing its standard output. Returns that output and whether the command succeeded.
-/// When commands run in parallel, the output is buffered and printed at the end, below the command line.
+/// When commands run in parallel, the output is buffered and printed at the end, below the command line. The time of
+/// orphaned descendants is counted too.
 pub fn tee(command: &mut Command) -> Result<(String, bool)> {
-    let mut child = command
-        .stdout(Stdio::piped())
-        .spawn()
-        .with_context(|| format!("could not start {}", command_line(command)))?;
+    let mut wrapped = reap::wrap(command);
+    let mut child = start(wrapped.as_mut().unwrap_or(command).stdout(Stdio::piped()))?;
     let mut text = String::new();
     let stdout = child.stdout.take().expect("standard output is piped");
     for line in BufReader::new(stdout).split(b'\n') {
@@ -128,7 +162,7 @@ pub fn tee(command: &mut Command) -> Result<(String, bool)> {
     if IS_PARALLEL.get() {
         print!("\n-- {}\n{text}", command_line(command));
     }
-    Ok((text, child.wait()?.success()))
+    Ok((text, cpu::wait(child)?.success()))
 }
 
 /// Parses cargo's messages, which are JSON lines.
@@ -149,9 +183,7 @@ pub fn executable(text: &str, name: &str) -> Option<PathBuf> {
 
 /// Runs a command and returns its exit code for xtask to exit with.
 pub fn delegate(command: &mut Command) -> Result<ExitCode> {
-    let status = command
-        .status()
-        .with_context(|| format!("could not start {}", command_line(command)))?;
+    let status = cpu::wait(start(command)?)?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from)) // killed by a signal: no code
 }
@@ -180,8 +212,8 @@ pub fn parallel_map<T: Send, R: Send>(
         Ok(done)
     };
     let done: Result<Vec<Vec<R>>> = thread::scope(|scope| {
-        let hands: Vec<_> = (0..processors()).map(|_| scope.spawn(take)).collect();
-        let done = hands.into_iter().map(|hand| hand.join());
+        let workers: Vec<_> = (0..processors()).map(|_| cpu::spawn(scope, take)).collect();
+        let done = workers.into_iter().map(|worker| worker.join());
         done.map(|done| done.expect("a worker thread does not panic"))
             .collect()
     });
@@ -221,6 +253,12 @@ mod tests {
             .stderr(Stdio::null());
         let code = delegate(&mut nothing_to_build).expect("cargo starts");
         assert_eq!(code, ExitCode::from(101));
+    }
+
+    #[test]
+    fn a_failed_program_s_errors_are_in_its_output() {
+        let (text, status) = all_output(cargo().arg("--nosuch")).expect("cargo starts");
+        assert!(text.contains("--nosuch") && !status.success(), "{text}");
     }
 
     #[test]

@@ -3,12 +3,16 @@
 //! They are small programs with large dependencies that the site does not use. They have a separate target folder, so
 //! that cargo compiles them in parallel with the site instead of waiting for its lock.
 
+use crate::cpu;
 use crate::process::{self, executable, output, target_dir};
 use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::Command;
 
 pub const ALL: [&str; 3] = ["wasm-bind", "wasm-split", "wasm-test"];
+
+/// The account for the CPU time of [`program`].
+pub const ACCOUNT: &str = "(tools)";
 
 /// A cargo command for all the tools, so that one build serves to run, test and lint them. Any other package selection
 /// changes the features, and would recompile the dependencies.
@@ -23,8 +27,8 @@ pub fn program(name: &str) -> Result<PathBuf> {
         false => cargo("build", &[name]),
     };
     build.args(["--message-format", "json-render-diagnostics"]);
-    executable(&output(&mut build)?, name)
-        .with_context(|| format!("cargo built no binary `{name}`"))
+    let built = cpu::charge_to(ACCOUNT, || output(&mut build))?;
+    executable(&built, name).with_context(|| format!("cargo built no binary `{name}`"))
 }
 
 fn cargo(verb: &str, packages: &[&str]) -> Command {

@@ -1,7 +1,7 @@
 //! The WebAssembly programs of the site: compiled by cargo, bound to JavaScript by wasm-bindgen.
 
 use crate::process::{self, WASM, cargo, dev_cargo};
-use crate::tools;
+use crate::{cpu, tools};
 use anyhow::{Context, Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -132,7 +132,7 @@ pub fn build(profile: Profile) -> Result<Vec<(&'static Program, BoundProgram)>> 
         let mut bound = Vec::new();
         for programs in by_package() {
             let messages = compile(programs, profile)?;
-            bound.push(scope.spawn(move || -> Result<Vec<_>> {
+            bound.push(cpu::spawn(scope, move || -> Result<Vec<_>> {
                 let bind =
                     |program: &'static Program| Ok((program, program.bind(&messages, profile)?));
                 programs.iter().map(bind).collect()
@@ -226,9 +226,9 @@ fn build_quickly() -> Result<Vec<(&'static Program, BoundProgram)>> {
     thread::scope(|scope| {
         // The last crates leave a core idle, so prebuild these two tools. Their errors are reported when they are
         // needed.
-        scope.spawn(|| tools::program("wasm-bind").map(drop));
+        cpu::spawn(scope, || tools::program("wasm-bind").map(drop));
         let messages = process::output(&mut quick_compilation())?;
-        scope.spawn(|| super::renderer_program(Profile::Dev).map(drop));
+        cpu::spawn(scope, || super::renderer_program(Profile::Dev).map(drop));
         let bind =
             |program: &'static Program| Ok((program, program.bind(&messages, Profile::Dev)?));
         PROGRAMS.iter().map(bind).collect()

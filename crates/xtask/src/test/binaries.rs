@@ -4,10 +4,14 @@
 //! half of the workspace, so that is done only if the native tests are not being built.
 
 use super::Options;
+use crate::cpu;
 use crate::process::{dev_cargo, executable, output};
 use anyhow::{Context, Result, anyhow};
 use std::path::PathBuf;
 use std::sync::LazyLock;
+
+/// The account for the CPU time of [`with_tests`].
+pub const ACCOUNT: &str = "(test build)";
 
 /// The path of a package's binary, which is built if necessary.
 pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
@@ -26,7 +30,8 @@ pub fn beside_tests(name: &str) -> Result<PathBuf> {
 /// Builds the native tests and returns cargo's messages. The result is cached, since a second call would wait for
 /// cargo's lock.
 pub fn with_tests() -> Result<&'static str> {
-    static BUILT: LazyLock<Result<String>> = LazyLock::new(|| build(&["test", "--no-run"]));
+    static BUILT: LazyLock<Result<String>> =
+        LazyLock::new(|| cpu::charge_to(ACCOUNT, || build(&["test", "--no-run"])));
     BUILT.as_deref().map_err(|error| anyhow!("{error:#}"))
 }
 

@@ -3,7 +3,7 @@
 use super::Options;
 use super::outcome::Outcome;
 use crate::install;
-use crate::process::{root, run};
+use crate::process::{all_output, root, run};
 use anyhow::Result;
 use std::process::Command;
 
@@ -29,11 +29,10 @@ pub fn deny(_: Options) -> Result<Outcome> {
     for name in CHECKS {
         outcome = outcome.and(Outcome::of(run(&mut check(name)).is_ok()));
     }
-    let output = check("advisories").output()?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    if said.contains(FETCH_FAILED) {
+    let (text, status) = all_output(&mut check("advisories"))?;
+    if text.contains(FETCH_FAILED) {
         return Ok(outcome.with_note("advisories not checked: the database is unreachable"));
     }
-    print!("{said}");
-    Ok(outcome.and(Outcome::of(output.status.success())))
+    print!("{text}");
+    Ok(outcome.and(Outcome::of(status.success())))
 }

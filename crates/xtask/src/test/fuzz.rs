@@ -2,7 +2,7 @@
 
 use super::Options;
 use super::outcome::Outcome;
-use crate::process::cargo;
+use crate::process::{cargo, run};
 use anyhow::Result;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -45,7 +45,7 @@ pub fn fuzz(_: Options) -> Result<Outcome> {
         test.args(["test", "--quiet"])
             .args(args.split(' '))
             .envs(vars);
-        outcome = outcome.and(Outcome::of(test.status()?.success()));
+        outcome = outcome.and(Outcome::of(run(&mut test).is_ok()));
     }
     Ok(outcome.with_note(format!("FIRST_SEED={first}")))
 }

@@ -18,14 +18,16 @@ mod retry;
 mod rust;
 mod site;
 mod sizes;
+mod summary;
 
-use crate::install;
 use crate::process::{is_ci, lint_while_compiling, parallel_map};
+use crate::{cpu, install};
 use anyhow::{Result, ensure};
 use outcome::Outcome;
 use std::process::ExitCode;
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Instant;
+use summary::Row;
 
 pub const HELP: &str = "\
 Usage: cargo xtask test [suite..] [--strict] [--no-build]
@@ -34,6 +36,11 @@ Usage: cargo xtask test [suite..] [--strict] [--no-build]
 Runs all suites or the named ones, partly in parallel, and ends with a table and the line `N passed, N failed`.
 Missing system dependencies (Chromium and its driver, Firefox, WebKitGTK, a Chinese font, Node, etcd, Redis) are
 installed with apt if that needs no password. Otherwise the suite is reported as `not run`, with the command to run.
+
+The table gives each suite's wall-clock time, and on Unix its CPU time with all the processes that it started. Builds
+that several suites need have their own rows: `(test build)` compiles and lints the native tests and programs, and
+`(tools)` the WebAssembly tools. Any other shared crate counts for the first suite that compiles it, so the WebAssembly
+dev build falls to `clippy-wasm`. Outside Linux, the time of a browser's helper processes may be missing.
 
   --list        list the suites and what they check
   --strict      exit with 1 if a suite could not run, except `traces`, `deny` and `webkit` (always on if CI is set)
@@ -213,9 +220,6 @@ const SHARE_BUILDS: [&str; 7] = [
 /// release build run alongside it, and short ones come last, so that no long suite finishes alone.
 const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "traces"), ("lighthouse", "sizes")];
 
-/// The number of slowest tests listed below the table.
-const SLOWEST: usize = 10;
-
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut strict = is_ci();
     let mut options = Options {
@@ -269,8 +273,8 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             parallel_map(neighbours.to_vec(), |suite| Ok(timed(suite, options)))
         })?);
     }
-    results.sort_by_key(|(suite, ..)| suite_index(suite.name));
-    Ok(print_summary(&results, strict, start.elapsed()))
+    results.sort_by_key(|row| suite_index(row.name));
+    Ok(summary::print(&results, strict, start.elapsed()))
 }
 
 /// A suite's index in `SUITES`.
@@ -287,112 +291,15 @@ fn parallel_group(suite: &Suite) -> Option<usize> {
     PARALLEL_GROUPS.iter().position(holds)
 }
 
-fn timed(suite: &'static Suite, options: Options) -> (&'static Suite, Outcome, Duration) {
+fn timed(suite: &'static Suite, options: Options) -> Row {
     println!("\n== {}: {}", suite.name, suite.about);
     let start = Instant::now();
     // An error means that the suite failed before it could report counts.
-    let outcome =
-        (suite.run)(options).unwrap_or_else(|error| Outcome::broken(format!("{error:#}")));
-    (suite, outcome, start.elapsed())
-}
-
-/// Prints the table and the summary line, and returns the exit code.
-fn print_summary(
-    results: &[(&Suite, Outcome, Duration)],
-    strict: bool,
-    took: Duration,
-) -> ExitCode {
-    println!(
-        "\n{:12} {:8} {:>8} {:>7} {:>9}",
-        "suite", "result", "passed", "failed", "seconds"
-    );
-    for (suite, outcome, time) in results {
-        let Outcome { passed, failed, .. } = outcome;
-        let line = format!(
-            "{:12} {:8} {passed:8} {failed:7} {:9.1}",
-            suite.name,
-            outcome.word(),
-            time.as_secs_f64()
-        );
-        let excuse = if outcome.was_not_run() && MAY_BE_MISSING.contains(&suite.name) {
-            " (may be missing in CI too)"
-        } else {
-            ""
-        };
-        println!("{line}  {}{excuse}", outcome.note);
-    }
-    if results.len() > 1 {
-        let seconds = took.as_secs_f64();
-        println!("{:38} {seconds:9.1}  wall-clock time", "all");
-    }
-    for line in slowest(results) {
-        println!("{line}");
-    }
-    let total = |count: fn(&Outcome) -> u64| {
-        results
-            .iter()
-            .map(|(_, outcome, _)| count(outcome))
-            .sum::<u64>()
-    };
-    let passed = total(|outcome| outcome.passed);
-    let failed = total(|outcome| outcome.failed);
-    let not_run = total(|outcome| outcome.was_not_run().into());
-    if not_run > 0 {
-        println!(
-            "\n{not_run} of {} suites could not run, so their checks were skipped",
-            results.len()
-        );
-    }
-    println!();
-    match not_run {
-        0 => println!("{passed} passed, {failed} failed"),
-        _ => println!("{passed} passed, {failed} failed, {not_run} skipped"),
-    }
-    if is_good(results, strict) {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    }
-}
-
-/// The slowest tests among the suites that report timings.
-fn slowest(results: &[(&Suite, Outcome, Duration)]) -> Vec<String> {
-    let tests = results
-        .iter()
-        .flat_map(|(suite, outcome, _)| outcome.times.iter().map(move |test| (suite.name, test)));
-    let mut tests: Vec<_> = tests.collect();
-    tests.sort_by(|(_, (a, _)), (_, (b, _))| b.total_cmp(a));
-    let lines = tests.iter().take(SLOWEST);
-    let lines = lines.map(|(suite, (seconds, name))| format!("{seconds:9.1} s  {suite}: {name}"));
-    let title = (!tests.is_empty()).then(|| "\nthe slowest tests".to_string());
-    title.into_iter().chain(lines).collect()
-}
-
-/// Whether something passed and nothing failed. In strict mode, every required suite must also have run.
-fn is_good(results: &[(&Suite, Outcome, Duration)], strict: bool) -> bool {
-    let passed = results.iter().any(|(_, outcome, _)| outcome.passed > 0);
-    let holds = |(suite, outcome, _): &(&Suite, Outcome, Duration)| {
-        let excused = !strict || MAY_BE_MISSING.contains(&suite.name);
-        outcome.failed == 0 && (excused || !outcome.was_not_run())
-    };
-    passed && results.iter().all(holds)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_traces_may_be_missing_where_every_suite_must_run() {
-        let suite = |name| SUITES.iter().find(|suite| suite.name == name).unwrap();
-        let with_missing = |name| {
-            let row = |name, outcome| (suite(name), outcome, Duration::ZERO);
-            let missing = row(name, Outcome::not_run("nobody put it here"));
-            [row("format", Outcome::of(true)), missing]
-        };
-        assert!(is_good(&with_missing("traces"), true));
-        assert!(is_good(&with_missing("conform"), false));
-        assert!(!is_good(&with_missing("conform"), true));
-        assert!(!is_good(&with_missing("traces")[1..], true));
+    let outcome = cpu::charge_to(suite.name, || (suite.run)(options))
+        .unwrap_or_else(|error| Outcome::broken(format!("{error:#}")));
+    Row {
+        name: suite.name,
+        outcome,
+        wall_time: start.elapsed(),
     }
 }

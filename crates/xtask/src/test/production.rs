@@ -14,7 +14,7 @@ use anyhow::{Context, Result, ensure};
 use servers::Servers;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 /// Debian packages that start no service when they are installed.
 const PACKAGES: &[&str] = &[
@@ -212,14 +212,8 @@ fn find(program: &str) -> Result<PathBuf> {
 
 /// Runs a command; a failure carries its output.
 fn succeeds(command: &mut Command) -> Result<()> {
-    let output = command.stdin(Stdio::null()).output()?;
-    let text = [output.stdout, output.stderr].concat();
-    ensure!(
-        output.status.success(),
-        "{}\n{}",
-        output.status,
-        String::from_utf8_lossy(&text)
-    );
+    let (text, status) = process::all_output(command)?;
+    ensure!(status.success(), "{status}\n{text}");
     Ok(())
 }
 

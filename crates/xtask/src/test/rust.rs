@@ -3,11 +3,11 @@
 use super::outcome::{self, Outcome};
 use super::{Options, binaries};
 use crate::build::{Profile, programs};
-use crate::process::{WASM, cargo, dev_cargo, messages, tee};
+use crate::process::{WASM, cargo, dev_cargo, messages, output_and_status, tee};
 use crate::workspace::packages;
 use crate::{install, tools};
 use anyhow::Result;
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 pub fn format(_: Options) -> Result<Outcome> {
     install::rust(&["rustfmt"])?;
@@ -36,13 +36,12 @@ pub fn clippy(options: Options) -> Result<Outcome> {
 /// Runs a build under clippy, and fails on any warning. Cargo replays the warnings of crates that are already compiled.
 fn lint_build(build: &mut Command) -> Result<Outcome> {
     build.args(["--message-format", "json"]);
-    let ended = build.stderr(Stdio::inherit()).output()?;
-    let built = String::from_utf8_lossy(&ended.stdout);
+    let (built, status) = output_and_status(build)?;
     let warnings =
         messages(&built).filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_string()));
     let warnings: String = warnings.collect();
     print!("{warnings}");
-    Ok(Outcome::of(ended.status.success() && warnings.is_empty()))
+    Ok(Outcome::of(status.success() && warnings.is_empty()))
 }
 
 /// Lints the site's programs and the crates they use, with the features that the site enables.

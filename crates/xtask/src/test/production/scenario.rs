@@ -1,7 +1,8 @@
 //! Scenarios: shell scripts that put a lesson's snippets through the fault that the lesson teaches.
 
 use super::{Checked, Snippet, empty_folder, go};
-use crate::process::root;
+use crate::cpu;
+use crate::process::{root, start};
 use anyhow::{Result, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -43,7 +44,7 @@ fn run_script(id: &str, snippets: &[Snippet], programs: &Path) -> Result<Checked
         .env("LESSON_FILE", root().join(format!("lessons/{id}/en.md")))
         .current_dir(&folder);
     bash.stdin(Stdio::null()).stdout(output.try_clone()?);
-    let status = bash.stderr(output).status()?;
+    let status = cpu::wait(start(bash.stderr(output))?)?;
     match status.code() {
         Some(0) => Ok(Checked::WithTool),
         Some(SKIPPED) => Ok(Checked::NotPackaged),

@@ -75,9 +75,9 @@ impl Servers {
 
 impl Drop for Servers {
     fn drop(&mut self) {
-        for child in &mut self.children {
+        for mut child in self.children.drain(..) {
             let _ = child.kill();
-            let _ = child.wait();
+            let _ = crate::cpu::wait(child);
         }
     }
 }
