@@ -1,8 +1,9 @@
 //! `cargo xtask play`: delegates to the `play` binary, which links the worlds.
 
-use crate::process::{cargo, delegate};
+use crate::build::native;
+use crate::process::{delegate, root};
 use anyhow::Result;
-use std::process::ExitCode;
+use std::process::{Command, ExitCode};
 
 pub const HELP: &str = "\
 Usage: cargo xtask play <world> [file] [--seed=N]
@@ -12,9 +13,6 @@ shows it. In a terminal, without a file, it prompts for commands. The worlds are
 search and so on. The default seed is 1.";
 
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
-    delegate(
-        cargo()
-            .args(["run", "--quiet", "-p", "labs", "--bin", "play", "--"])
-            .args(args),
-    )
+    let mut play = Command::new(native::program("play")?);
+    delegate(play.current_dir(root()).args(args))
 }

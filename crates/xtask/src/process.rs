@@ -125,6 +125,20 @@ pub fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
     Ok((read_all(reader)?, cpu::wait(child)?))
 }
 
+/// Runs a build silently and, on Unix, at a low priority, so that it takes only the cores that other builds leave idle.
+/// Errors are ignored: whatever needs the result builds it again, and reports them.
+pub fn in_background(build: &mut Command) {
+    #[cfg(unix)]
+    // SAFETY: the closure makes only system calls, and does not allocate.
+    unsafe {
+        std::os::unix::process::CommandExt::pre_exec(build, || {
+            libc::nice(10);
+            Ok(())
+        });
+    }
+    let _ = all_output(build);
+}
+
 /// Starts a command. Wait for it with [`cpu::wait`].
 pub fn start(command: &mut Command) -> Result<Child> {
     let child = command.spawn();

@@ -22,13 +22,22 @@ pub fn cargo_for_all(verb: &str) -> Command {
 
 /// The path of a tool, which is built if it is not up to date.
 pub fn program(name: &str) -> Result<PathBuf> {
-    let mut build = match process::lints_while_compiling() {
-        true => cargo_for_all("build"),
-        false => cargo("build", &[name]),
-    };
+    let mut build = compilation(name);
     build.args(["--message-format", "json-render-diagnostics"]);
     let built = cpu::charge_to(ACCOUNT, || output(&mut build))?;
     executable(&built, name).with_context(|| format!("cargo built no binary `{name}`"))
+}
+
+/// Compiles a tool on idle cores. [`program`] reports any errors.
+pub fn prebuild(name: &str) {
+    cpu::charge_to(ACCOUNT, || process::in_background(&mut compilation(name)));
+}
+
+fn compilation(name: &str) -> Command {
+    match process::lints_while_compiling() {
+        true => cargo_for_all("build"),
+        false => cargo("build", &[name]),
+    }
 }
 
 fn cargo(verb: &str, packages: &[&str]) -> Command {

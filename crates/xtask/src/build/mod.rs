@@ -16,12 +16,13 @@
 
 mod assets;
 pub mod incremental;
+pub mod native;
 pub mod programs;
 mod sources;
 mod style;
 
-use crate::install;
-use crate::process::{cargo, dist, executable, output, root, target_dir};
+use crate::process::{dist, output, root, target_dir};
+use crate::{cpu, install};
 use anyhow::{Context, Result};
 use assets::Assets;
 pub use programs::Profile;
@@ -86,7 +87,13 @@ pub fn build_assets(profile: Profile) -> Result<()> {
 /// Builds the site. The previous build stays in place until every fallible step has succeeded.
 pub fn build(profile: Profile) -> Result<()> {
     build_with(profile, |assets| {
-        add_programs(profile, assets)?;
+        std::thread::scope(|scope| {
+            // The quick build's programs hold the lock that this needs; it follows them instead.
+            if !profile.is_quick() {
+                cpu::spawn(scope, prebuild_renderer);
+            }
+            add_programs(profile, assets)
+        })?;
         let steps = programs::steps(profile) + 1;
         print_step(steps, steps, "rendering the pages");
         Ok(())
@@ -215,7 +222,7 @@ pub fn share_renderer(find: fn() -> Result<PathBuf>) {
 
 /// Runs the pre-renderer once for all pages. The page tests use the same program.
 fn render_pages(profile: Profile, assets: &Path, site: &Path) -> Result<()> {
-    let (program, kept) = (renderer_program(profile)?, cached_renderer(profile));
+    let (program, kept) = (renderer_program()?, cached_renderer(profile));
     fs::hard_link(&program, &kept).or_else(|_| fs::copy(&program, &kept).map(drop))?;
     let mut prerender = renderer(profile);
     prerender.arg("--assets").arg(assets).arg("--out").arg(site);
@@ -242,24 +249,25 @@ fn cached_renderer(profile: Profile) -> PathBuf {
 fn renderer(profile: Profile) -> Command {
     let mut renderer = Command::new(cached_renderer(profile));
     renderer.current_dir(root());
+    // The stack frames of an unoptimised parser are large.
+    renderer.env("RUST_MIN_STACK", (16 << 20).to_string());
     renderer.args(["--shell", "index.html", "--lessons", "lessons"]);
     renderer
 }
 
 /// The path of the pre-renderer, which is built if it is not up to date.
-fn renderer_program(profile: Profile) -> Result<PathBuf> {
-    if let Some(find) = RENDERER.get() {
-        return find();
+fn renderer_program() -> Result<PathBuf> {
+    match RENDERER.get() {
+        Some(find) => find(),
+        None => native::program("prerender"),
     }
-    let mut build = cargo();
-    build
-        .args(["build", "-p", "web", "--bin", "prerender"])
-        .args(quiet_flag());
-    if profile.is_quick() {
-        build.args(["--config", ".cargo/prerender.toml"]);
+}
+
+/// Compiles the pre-renderer on idle cores, unless another build provides it.
+fn prebuild_renderer() {
+    if RENDERER.get().is_none() {
+        native::prebuild("prerender");
     }
-    build.args(["--message-format", "json-render-diagnostics"]);
-    executable(&output(&mut build)?, "prerender").context("cargo built no pre-renderer")
 }
 
 /// Prints the build's progress.

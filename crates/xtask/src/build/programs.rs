@@ -123,14 +123,21 @@ parts = Promise.all(Array.from(document.querySelectorAll('link[rel=part]'), ({ h
 parts.catch(failed);
 ";
 
-/// Builds all programs in order. One package's programs are bound while the next package compiles.
+/// Builds the page's program, then the workers. The tools compile while the page is linked, which takes one core for
+/// minutes, and the page is split and bound while the workers compile.
 pub fn build(profile: Profile) -> Result<Vec<(&'static Program, BoundProgram)>> {
     if profile.is_quick() {
         return build_quickly();
     }
     let built: Result<Vec<_>> = thread::scope(|scope| {
+        cpu::spawn(scope, || {
+            if profile.splits() {
+                tools::prebuild("wasm-split");
+            }
+            tools::prebuild("wasm-bind");
+        });
         let mut bound = Vec::new();
-        for programs in by_package() {
+        for programs in by_step() {
             let messages = compile(programs, profile)?;
             bound.push(cpu::spawn(scope, move || -> Result<Vec<_>> {
                 let bind =
@@ -151,11 +158,16 @@ fn by_package() -> impl Iterator<Item = &'static [Program]> {
     PROGRAMS.chunk_by(|a, b| a.package == b.package)
 }
 
+/// The programs that each step of a release build compiles: the page, then all workers, which are linked in parallel.
+fn by_step() -> impl Iterator<Item = &'static [Program]> {
+    PROGRAMS.chunk_by(|a, b| a.is_page() == b.is_page())
+}
+
 /// The number of compilation steps.
 pub fn steps(profile: Profile) -> usize {
     match profile.is_quick() {
         true => 1,
-        false => by_package().count(),
+        false => by_step().count(),
     }
 }
 
@@ -178,9 +190,9 @@ const FAST: [&str; 3] = [
     "--config=profile.web.package.sim.opt-level='s'",
 ];
 
-/// Compiles a package's programs for release, and returns cargo's JSON messages.
+/// Compiles one step's programs for release, and returns cargo's JSON messages.
 fn compile(programs: &[Program], profile: Profile) -> Result<String> {
-    let before = by_package().take_while(|it| it[0].name != programs[0].name);
+    let before = by_step().take_while(|it| it[0].name != programs[0].name);
     let names: Vec<_> = programs.iter().map(|program| program.name).collect();
     let what = format!("compiling {}", names.join(", "));
     super::print_step(before.count() + 1, steps(profile) + 1, &what);
@@ -224,11 +236,10 @@ fn quick_compilation() -> Command {
 fn build_quickly() -> Result<Vec<(&'static Program, BoundProgram)>> {
     super::print_step(1, steps(Profile::Dev) + 1, "compiling the programs");
     thread::scope(|scope| {
-        // The last crates leave a core idle, so prebuild these two tools. Their errors are reported when they are
-        // needed.
-        cpu::spawn(scope, || tools::program("wasm-bind").map(drop));
+        // The last crates leave a core idle, so prebuild the binder and the pre-renderer.
+        cpu::spawn(scope, || tools::prebuild("wasm-bind"));
         let messages = process::output(&mut quick_compilation())?;
-        cpu::spawn(scope, || super::renderer_program(Profile::Dev).map(drop));
+        cpu::spawn(scope, super::prebuild_renderer);
         let bind =
             |program: &'static Program| Ok((program, program.bind(&messages, Profile::Dev)?));
         PROGRAMS.iter().map(bind).collect()

@@ -14,12 +14,15 @@ pub fn format(_: Options) -> Result<Outcome> {
     check(cargo().args(["fmt", "--all", "--check"]))
 }
 
+/// Unlike `--all-targets`, this compiles no test harness for a library or program with `test = false`.
+const TESTED_TARGETS: [&str; 4] = ["--lib", "--bins", "--tests", "--examples"];
+
 /// Lints the default members, then each other package separately. Linting them together would unify features
 /// differently, and share no artifacts with other suites.
 pub fn clippy(options: Options) -> Result<Outcome> {
     let mut outcome = if options.native {
         binaries::with_tests()?;
-        lint_build(dev_cargo().args(["build", "--quiet", "--all-targets"]))?
+        lint_build(dev_cargo().args(["build", "--quiet"]).args(TESTED_TARGETS))?
     } else {
         lint(["--all-targets"])?
     };
@@ -74,7 +77,7 @@ pub fn docs(_: Options) -> Result<Outcome> {
     )
 }
 
-/// Runs every package's `browser` test target (`tests/browser.rs`) in wasm-bindgen's stock runner.
+/// Runs every package's `browser` test target in wasm-bindgen's stock runner.
 pub fn wasm(_: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
