@@ -53,7 +53,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     native.args([
         "run",
         "--quiet",
-        "--release",
+        "--profile=fast",
         "-p",
         "bench",
         "--bin",
@@ -103,7 +103,7 @@ fn measure_in_browser(areas: &[String]) -> Result<PathBuf> {
     compile
         .args([
             "build",
-            "--release",
+            "--profile=fast",
             "-p",
             "bench",
             "--bin",

@@ -25,16 +25,7 @@ pub fn run(mut args: Vec<String>) -> Result<ExitCode> {
     }
     delegate(
         cargo()
-            .args([
-                "run",
-                "--quiet",
-                "--release",
-                "-p",
-                "tests",
-                "--bin",
-                "conform",
-                "--",
-            ])
+            .args(["run", "--quiet", "-p", "tests", "--bin", "conform", "--"])
             .args(args),
     )
 }

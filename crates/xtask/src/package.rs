@@ -53,7 +53,13 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         build::build(Profile::Release)?;
         println!("compiling lockstep");
         let mut compile = cargo();
-        compile.args(["build", "--locked", "--release", "--package", "lockstep"]);
+        compile.args([
+            "build",
+            "--locked",
+            "--profile=fast",
+            "--package",
+            "lockstep",
+        ]);
         package(compile, Profile::Release, &root().join("target/package"))?;
     }
     Ok(ExitCode::SUCCESS)
