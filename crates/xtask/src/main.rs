@@ -9,7 +9,7 @@
 //! build    crates/*, web/, lessons/ ----> dist/
 //! assets   crates/*, web/ ----> everything that is the same for every course
 //! package  the program and the site, as archives
-//! test     all test suites and lints
+//! test     the test suites and lints
 //! bench    benchmarks against peer libraries
 //! conform  an engine against recorded cases
 //! lessons  check, record, new
@@ -75,7 +75,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "test",
-        about: "run all test suites and lints",
+        about: "run the test suites and lints",
         help: test::HELP,
         run: test::run,
     },

@@ -17,7 +17,7 @@ the sources, rebuilds on changes, and reloads open pages. On the first run it se
 readable, while the wasm programs still compile.
 
   --port N      the port (default: 8017, or a free one if that is taken; 0: any free one)
-  --release     serve the optimised release build, compressed; it takes a few minutes longer and is not watched
+  --release     serve the optimised release build, compressed; it takes about twice as long and is not watched
   --dev         serve the quick build (the default)
   --no-build    serve an existing build
   --dir DIR     the folder to serve (default: dist)

@@ -33,7 +33,8 @@ pub const HELP: &str = "\
 Usage: cargo xtask test [suite..] [--strict] [--no-build]
        cargo xtask test --list
 
-Runs all suites or the named ones, partly in parallel, and ends with a table and the line `N passed, N failed`.
+Runs the named suites, or all but the optional ones, partly in parallel. It ends with a table and the line
+`N passed, N failed`.
 Missing system dependencies (Chromium and its driver, Firefox, WebKitGTK, a Chinese font, Node, etcd, Redis) are
 installed with apt if that needs no password. Otherwise the suite is reported as `not run`, with the command to run.
 
@@ -43,7 +44,7 @@ that several suites need have their own rows: `(test build)` compiles and lints 
 dev build falls to `clippy-wasm`. Outside Linux, the time of a browser's helper processes may be missing.
 
   --list        list the suites and what they check
-  --strict      exit with 1 if a suite could not run, except `traces`, `deny` and `webkit` (always on if CI is set)
+  --strict      exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
   --no-build    test the existing dist/";
 
 /// A test suite: its name, its description, and its entry point.
@@ -136,7 +137,7 @@ const SUITES: &[Suite] = &[
         run: conformance::lessons,
     },
     Suite {
-        name: "traces",
+        name: "external",
         about: "raft and the trace readers against other projects' files, which are not in this repository",
         run: conformance::foreign,
     },
@@ -202,7 +203,7 @@ const OPTIONAL: [&str; 4] = ["production", "mariadb", "fuzz", "install"];
 
 /// Suites that may be skipped even in strict mode. They need another project's test cases, a tool that takes minutes to
 /// compile, and a browser that not every system packages.
-const MAY_BE_MISSING: [&str; 3] = ["traces", "deny", "webkit"];
+const MAY_BE_MISSING: [&str; 3] = ["external", "deny", "webkit"];
 
 /// Suites that lint, or whose builds are linted. Each compiles the same way when run alone, so it reuses the artifacts
 /// of a full run.
@@ -218,7 +219,7 @@ const SHARE_BUILDS: [&str; 7] = [
 
 /// Inclusive ranges of suites that run in parallel, since one alone would leave cores idle. Suites that do not need the
 /// release build run alongside it, and short ones come last, so that no long suite finishes alone.
-const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "traces"), ("lighthouse", "sizes")];
+const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "external"), ("lighthouse", "sizes")];
 
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut strict = is_ci();
@@ -240,6 +241,8 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             }
             Long("strict") => strict = true,
             Long("no-build") => options.build = false,
+            // The former name of the suite.
+            Value(name) if name == "traces" => names.push("external".to_owned()),
             Value(name) => names.push(name.string()?),
             _ => return Err(arg.unexpected().into()),
         }

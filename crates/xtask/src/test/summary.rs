@@ -143,10 +143,10 @@ mod tests {
             let missing = row(name, Outcome::not_run("no cases"));
             [row("format", Outcome::of(true)), missing]
         };
-        assert!(is_good(&with_missing("traces"), true));
+        assert!(is_good(&with_missing("external"), true));
         assert!(is_good(&with_missing("conform"), false));
         assert!(!is_good(&with_missing("conform"), true));
-        assert!(!is_good(&with_missing("traces")[1..], true));
+        assert!(!is_good(&with_missing("external")[1..], true));
     }
 
     #[test]
