@@ -5,6 +5,9 @@
 
 #[path = "../xtask/src/build/sources.rs"]
 mod sources;
+#[path = "../xtask/src/subjects.rs"]
+#[expect(dead_code, reason = "only the folders are needed here")]
+mod subjects;
 
 use std::env;
 use std::error::Error;

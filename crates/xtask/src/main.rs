@@ -34,6 +34,7 @@ mod cpu;
 mod install;
 mod process;
 mod reap;
+mod subjects;
 mod tools;
 mod workspace;
 

@@ -75,7 +75,14 @@ pub fn is_built(site: Profile) -> bool {
 pub fn package_dev(site: Profile) -> Result<()> {
     let mut compile = dev_cargo();
     // Naming a test enables the features of dev-dependencies, as `cargo test` did.
-    compile.args(["build", "--quiet", "--bin", "lockstep", "--test", "cli"]);
+    compile.args([
+        "build",
+        "--quiet",
+        "--bin",
+        "lockstep",
+        "--test",
+        "testsuite",
+    ]);
     package(compile, site, &root().join("target/package-dev"))
 }
 

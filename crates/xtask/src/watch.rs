@@ -8,7 +8,14 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 /// The watched paths. A change to xtask itself needs a manual restart.
-const SOURCES: &[&str] = &["crates", "web", "lessons", "index.html", "Cargo.toml"];
+const SOURCES: &[&str] = &[
+    "crates",
+    "subjects",
+    "web",
+    "lessons",
+    "index.html",
+    "Cargo.toml",
+];
 
 /// Rebuilds on every change, and also immediately if `at_once` is set.
 pub fn rebuild_forever(site: &Site, at_once: bool) {
@@ -40,5 +47,19 @@ fn rebuild(edited: Option<&BTreeSet<PathBuf>>) -> Result<()> {
     {
         Some(true) => Ok(()),
         _ => build::build(Profile::Dev),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_source_of_the_assets_is_watched() {
+        for path in build::sources::paths(root()).unwrap() {
+            let is_watched = SOURCES.iter().any(|it| path.starts_with(root().join(it)));
+            // A build may write the lock file, which would start another.
+            assert!(is_watched || path.ends_with("Cargo.lock"), "{path:?}");
+        }
     }
 }

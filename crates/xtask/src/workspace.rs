@@ -3,9 +3,11 @@
 use crate::process::{cargo, output};
 use anyhow::{Context, Result};
 use serde_json::Value;
+use std::path::{Path, PathBuf};
 
 pub struct Package {
     pub name: String,
+    pub folder: PathBuf,
     /// Whether it is a default member, which a plain `cargo test` includes.
     pub is_default: bool,
     /// Kind and name of its targets: `("bin", "site")`.
@@ -28,6 +30,7 @@ pub fn packages() -> Result<Vec<Package>> {
         .iter()
         .map(|package| Package {
             name: string(&package["name"]),
+            folder: Path::new(&string(&package["manifest_path"])).with_file_name(""),
             is_default: defaults.contains(&package["id"]),
             targets: list(&package["targets"])
                 .iter()

@@ -6,6 +6,7 @@ use super::assets::{Asset, Assets};
 use super::programs::{PROGRAMS, build_stage};
 use super::{Profile, cached_renderer, files, folder, renderer, style, work_dir};
 use crate::process::{output, root};
+use crate::subjects::{self, Subject};
 use anyhow::{Context, Result};
 use std::collections::BTreeSet;
 use std::fs;
@@ -31,7 +32,11 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         load_stages(&site)?;
         return Ok(true);
     }
-    let worlds: Option<BTreeSet<String>> = changed.iter().map(|file| world_of(file)).collect();
+    let subjects = subjects::all(root())?;
+    let worlds: Option<BTreeSet<String>> = changed
+        .iter()
+        .map(|file| world_of(file, &subjects))
+        .collect();
     if let Some(worlds) = worlds.filter(|worlds| !worlds.is_empty()) {
         for world in worlds {
             rebuild_stage(&site, &world)?;
@@ -39,8 +44,7 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         load_stages(&site)?;
         return Ok(true);
     }
-    let is_style = |file: &PathBuf| file.starts_with(root().join("web/css"));
-    if changed.is_empty() || !changed.iter().all(is_style) {
+    if changed.is_empty() || !changed.iter().all(|file| is_style(file, &subjects)) {
         return Ok(false);
     }
     rebuild_styles(&site, &list)?;
@@ -54,13 +58,18 @@ fn lesson_of(file: &Path) -> Option<&str> {
     folder.to_str()
 }
 
-/// The world whose stage a source file belongs to. Modules shared by all stages have no style sheet of their name, and
-/// give `None`.
-fn world_of(file: &Path) -> Option<String> {
-    let below = file.strip_prefix(root().join("web/src/stages")).ok()?;
-    let world = Path::new(below.iter().next()?).file_stem()?.to_str()?;
-    let style = root().join(format!("web/css/stages/{world}.css"));
-    style.is_file().then(|| world.to_string())
+/// The world whose stage a source file belongs to. A module that a subject's stages share gives `None`.
+fn world_of(file: &Path, subjects: &[Subject]) -> Option<String> {
+    subjects.iter().find_map(|subject| {
+        let below = file.strip_prefix(subject.folder.join("stage/src")).ok()?;
+        let stem = Path::new(below.iter().next()?).file_stem()?.to_str()?;
+        subject.worlds.iter().find(|world| *world == stem).cloned()
+    })
+}
+
+fn is_style(file: &Path, subjects: &[Subject]) -> bool {
+    let mut folders = subjects.iter().map(|it| it.folder.join("stage/css"));
+    file.starts_with(root().join("web/css")) || folders.any(|it| file.starts_with(it))
 }
 
 /// The script tag of a page's program, up to the URL.
@@ -157,13 +166,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stage_is_known_by_its_files_and_what_all_share_is_none() {
-        let of = |file: &str| world_of(&root().join("web/src").join(file));
-        assert_eq!(of("stages/raft.rs").as_deref(), Some("raft"));
-        assert_eq!(of("stages/raft/ring.rs").as_deref(), Some("raft"));
-        for other in ["stages/queue.rs", "stages/mod.rs", "app.rs"] {
+    fn an_edit_under_subjects_is_known_as_a_stage_or_a_style_sheet() {
+        let subjects = subjects::all(root()).unwrap();
+        let path = |file: &str| root().join("subjects/queues").join(file);
+        let of = |file: &str| world_of(&path(file), &subjects);
+        assert_eq!(of("stage/src/nsq.rs").as_deref(), Some("nsq"));
+        assert_eq!(of("stage/src/stream/view.rs").as_deref(), Some("stream"));
+        for other in ["stage/src/lib.rs", "world/src/nsq.rs", "stage/css/nsq.css"] {
             assert_eq!(of(other), None, "{other}");
         }
+        assert!(is_style(&path("stage/css/nsq.css"), &subjects));
+        assert!(!is_style(&path("stage/src/nsq.rs"), &subjects));
     }
 
     #[test]

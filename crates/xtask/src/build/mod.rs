@@ -18,7 +18,7 @@ mod assets;
 pub mod incremental;
 pub mod native;
 pub mod programs;
-mod sources;
+pub mod sources;
 mod style;
 
 use crate::process::{dist, output, root, target_dir};

@@ -4,6 +4,7 @@
 //! The assets record this hash, and the build script of `lockstep`, which includes this file, refuses assets with
 //! another one. It therefore uses only the standard library.
 
+use crate::subjects;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -20,6 +21,10 @@ pub fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
         if !is_native_only && package.join("src").is_dir() {
             paths.push(package.join("src"));
         }
+    }
+    for subject in subjects::all(root)? {
+        let folders = ["world/src", "world/samples", "stage/src", "stage/css"];
+        paths.extend(folders.map(|folder| subject.folder.join(folder)));
     }
     paths.sort();
     Ok(paths)
@@ -69,26 +74,35 @@ mod tests {
             fs::create_dir_all(file.parent().unwrap()).unwrap();
             fs::write(file, text).unwrap();
         };
-        for path in [
+        let sources = [
             "Cargo.lock",
             "index.html",
             "web/a.rs",
             "crates/raft/src/a.rs",
-        ] {
+            "subjects/a/world/src/a.rs",
+            "subjects/a/world/samples/a.txt",
+            "subjects/a/stage/src/a.rs",
+            "subjects/a/stage/css/a.css",
+        ];
+        for path in sources {
             write(path, "one\n");
         }
         let before = hash(&root).unwrap();
         write("web/a.rs", "one\r\n");
         for ignored in [
             "web/.a.rs.swp",
+            "subjects/a/stage/golden/a.svg",
             "crates/xtask/src/a.rs",
             "crates/raft/tests/a.rs",
         ] {
             write(ignored, "two");
         }
         assert_eq!(hash(&root).unwrap(), before);
-        write("crates/raft/src/a.rs", "two\n");
-        assert_ne!(hash(&root).unwrap(), before);
+        for path in sources {
+            let before = hash(&root).unwrap();
+            write(path, "two\n");
+            assert_ne!(hash(&root).unwrap(), before, "{path}");
+        }
         fs::remove_dir_all(&root).unwrap();
     }
 }

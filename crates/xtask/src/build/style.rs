@@ -1,7 +1,7 @@
 //! Bundles the style sheets by inlining `@import url("x.css");` lines. Each world has a separate sheet.
 
-use super::files;
 use crate::process::root;
+use crate::subjects;
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::Path;
@@ -20,9 +20,11 @@ pub fn all() -> Result<Vec<(String, String)>> {
         ),
         ("home_style".to_string(), bundle(&index, is_of_home)?),
     ];
-    for sheet in files(&root().join("web/css/stages"))? {
-        let world = sheet.file_stem().unwrap_or_default().to_string_lossy();
-        all.push((format!("{world}_style"), without_comments(&read(&sheet)?)));
+    for subject in subjects::all(root())? {
+        for world in &subject.worlds {
+            let sheet = subject.folder.join(format!("stage/css/{world}.css"));
+            all.push((format!("{world}_style"), without_comments(&read(&sheet)?)));
+        }
     }
     Ok(all)
 }
@@ -108,6 +110,13 @@ fn imported(line: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_world_has_a_sheet_beside_the_site_s_three() {
+        let sheets = all().unwrap();
+        assert!(sheets.len() >= 3 + 22, "{} sheets", sheets.len());
+        assert!(sheets.iter().any(|(name, _)| name == "nsq_style"));
+    }
 
     #[test]
     fn comments_go_and_quoted_text_stays() {

@@ -11,7 +11,7 @@ pub fn mariadb(_: Options) -> Result<Outcome> {
     if let Err(error) = install::mariadb() {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
-    let args = "test --quiet -p sql --test random mariadb -- --ignored --nocapture";
+    let args = "test --quiet -p sql --test testsuite mariadb -- --ignored --nocapture";
     let (text, success) = tee(cargo().args(args.split(' ')))?;
     let summary = text.lines().find(|line| line.contains("answers agree"));
     let outcome = Outcome::counted(outcome::of_cargo_test(&text), success);

@@ -4,8 +4,9 @@
 
 use super::outcome::Outcome;
 use crate::build::files;
-use crate::process::parallel_map;
-use anyhow::Result;
+use crate::process::{parallel_map, root};
+use crate::subjects;
+use anyhow::{Context, Result, ensure};
 use compression::compressed;
 use std::collections::BTreeMap;
 use std::fs;
@@ -20,40 +21,14 @@ const COMMON_FILES: [&str; 7] = [
 /// The sum of all programs and styles.
 const TOTAL: &str = "total";
 
-/// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails.
+/// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
+/// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 353),
     (TOTAL, 6_120),
-    // Worlds.
-    ("cluster", 455),
-    ("config", 234),
-    ("discovery", 234),
-    ("etcd", 250),
-    ("go", 288),
-    ("ids", 113),
-    ("load", 143),
-    ("nsq", 112),
-    ("operator", 118),
-    ("overload", 143),
-    ("pipeline", 70),
-    ("raft", 254),
-    ("redis", 258),
-    ("search", 246),
-    ("shuffle", 136),
-    ("sql", 660),
-    ("stream", 102),
-    ("tasks", 101),
-    ("timers", 94),
-    ("tracing", 111),
-    ("wal", 167),
-    ("zookeeper", 110),
-    // Optional parts.
+    // Optional parts of every world.
     ("export", 32),
-    ("nginx", 25),
     ("playground", 33),
-    ("raft_trace", 14),
-    ("shell", 56),
-    ("sql_to_dsl", 225),
     // Other pages, and the workers.
     ("home", 127),
     ("laboratory", 165),
@@ -123,11 +98,16 @@ pub fn check(site: &Path) -> Result<Outcome> {
         println!("{:7.1}  {parts}", kibibytes(*bytes));
     }
 
+    let limits = limits()?;
     println!("\n{:>7} {:>6}", "KiB", "limit");
     for (group, bytes) in &sizes {
-        println!("{:7.1} {:6}  {group}", kibibytes(*bytes), limit(group));
+        println!(
+            "{:7.1} {:6}  {group}",
+            kibibytes(*bytes),
+            limit(&limits, group)
+        );
     }
-    let over = over_limit(&sizes);
+    let over = over_limit(&limits, &sizes);
     let note = match over.is_empty() {
         true => format!(
             "heaviest lesson {:.0} KiB, total {:.0} KiB",
@@ -140,15 +120,48 @@ pub fn check(site: &Path) -> Result<Outcome> {
     Ok(Outcome::counted(Some(counts), over.is_empty()).with_note(note))
 }
 
-fn limit(group: &str) -> u64 {
-    let found = LIMITS.iter().find(|(name, _)| *name == group);
-    found.map_or(0, |(_, limit)| *limit)
+/// KiB by name.
+type Limits = BTreeMap<String, u64>;
+
+/// [`LIMITS`] and those of the subjects. Every world must have one.
+fn limits() -> Result<Limits> {
+    let mut limits: Limits = LIMITS
+        .iter()
+        .map(|(name, it)| (name.to_string(), *it))
+        .collect();
+    for subject in subjects::all(root())? {
+        let file = format!("subjects/{}/sizes.txt", subject.name);
+        let text = fs::read_to_string(root().join(&file))
+            .with_context(|| format!("could not read {file}"))?;
+        let lines = text.lines().filter_map(|line| line.split('#').next());
+        for line in lines.map(str::trim).filter(|line| !line.is_empty()) {
+            let row = line.split_once(char::is_whitespace);
+            let row = row.and_then(|(name, limit)| Some((name, limit.trim().parse().ok()?)));
+            let (name, limit) =
+                row.with_context(|| format!("{file}: `{line}` is not a name and a number of KiB"))?;
+            ensure!(
+                limits.insert(name.to_owned(), limit).is_none(),
+                "{file}: {name} already has a limit"
+            );
+        }
+        for world in &subject.worlds {
+            ensure!(
+                limits.contains_key(world),
+                "{file} has no limit for {world}"
+            );
+        }
+    }
+    Ok(limits)
 }
 
-fn over_limit<'a>(sizes: &BTreeMap<&'a str, u64>) -> Vec<&'a str> {
+fn limit(limits: &Limits, group: &str) -> u64 {
+    limits.get(group).copied().unwrap_or(0)
+}
+
+fn over_limit<'a>(limits: &Limits, sizes: &BTreeMap<&'a str, u64>) -> Vec<&'a str> {
     let over = sizes
         .iter()
-        .filter(|(group, bytes)| **bytes > limit(group) * 1024);
+        .filter(|(group, bytes)| **bytes > limit(limits, group) * 1024);
     over.map(|(group, _)| *group).collect()
 }
 
@@ -187,10 +200,11 @@ mod tests {
 
     #[test]
     fn a_small_world_fails_at_its_own_limit_and_a_new_one_needs_a_limit() {
-        let timers = limit("timers") * 1024;
-        assert!(over_limit(&BTreeMap::from([("timers", timers)])).is_empty());
+        let limits = limits().unwrap();
+        let timers = limit(&limits, "timers") * 1024;
+        assert!(over_limit(&limits, &BTreeMap::from([("timers", timers)])).is_empty());
         let sizes = BTreeMap::from([("timers", timers + 1), ("new", 1), ("raft", timers + 1)]);
-        assert_eq!(over_limit(&sizes), ["new", "timers"]);
+        assert_eq!(over_limit(&limits, &sizes), ["new", "timers"]);
     }
 
     #[test]

@@ -1,0 +1,67 @@
+//! The subjects: the folders of `subjects/`, each with a `world` and a `stage` package.
+//!
+//! The build script of `lockstep` includes this file, so it uses only the standard library.
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+
+pub struct Subject {
+    pub name: String,
+    pub folder: PathBuf,
+    /// The stems of `world/samples/*.txt`, in order.
+    pub worlds: Vec<String>,
+}
+
+/// All subjects, by name. It is an error if there are none, or if one has no world.
+pub fn all(root: &Path) -> io::Result<Vec<Subject>> {
+    let mut subjects = Vec::new();
+    for folder in entries(&root.join("subjects"), Path::is_dir)? {
+        let is_sample = |file: &Path| file.extension().is_some_and(|it| it == "txt");
+        let samples = entries(&folder.join("world/samples"), is_sample)?;
+        subjects.push(Subject {
+            name: stem(&folder),
+            worlds: samples.iter().map(|file| stem(file)).collect(),
+            folder,
+        });
+    }
+    Ok(subjects)
+}
+
+/// The visible, wanted entries of a folder, in order. There must be at least one.
+fn entries(folder: &Path, is_wanted: fn(&Path) -> bool) -> io::Result<Vec<PathBuf>> {
+    let error = |why: String| io::Error::other(format!("{}: {why}", folder.display()));
+    let mut paths = Vec::new();
+    for entry in fs::read_dir(folder).map_err(|it| error(it.to_string()))? {
+        paths.push(entry?.path());
+    }
+    paths.retain(|path| is_wanted(path) && !stem(path).starts_with('.'));
+    paths.sort();
+    match paths.is_empty() {
+        true => Err(error("the folder must not be empty".to_owned())),
+        false => Ok(paths),
+    }
+}
+
+fn stem(path: &Path) -> String {
+    path.file_stem()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::process::root;
+
+    #[test]
+    fn every_subject_is_found_with_its_worlds() {
+        let subjects = all(root()).unwrap();
+        let worlds: usize = subjects.iter().map(|it| it.worlds.len()).sum();
+        assert!(subjects.len() >= 14 && worlds >= 22, "{worlds} worlds");
+        let queues = subjects.iter().find(|it| it.name == "queues").unwrap();
+        assert_eq!(queues.worlds, ["nsq", "pipeline", "stream"]);
+        assert!(all(&root().join("web")).is_err());
+    }
+}
