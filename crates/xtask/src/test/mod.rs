@@ -18,10 +18,11 @@ mod retry;
 mod rust;
 mod site;
 mod sizes;
+mod subject;
 mod summary;
 
-use crate::process::{is_ci, lint_while_compiling, parallel_map};
-use crate::{cpu, install};
+use crate::process::{is_ci, lint_while_compiling, parallel_map, root};
+use crate::{cpu, install, subjects};
 use anyhow::{Result, ensure};
 use outcome::Outcome;
 use std::process::ExitCode;
@@ -31,6 +32,7 @@ use summary::Row;
 
 pub const HELP: &str = "\
 Usage: cargo xtask test [suite..] [--strict] [--no-build]
+       cargo xtask test <subject> [e2e]
        cargo xtask test --list
 
 Runs the named suites, or all but the optional ones, partly in parallel. It ends with a table and the line
@@ -38,12 +40,15 @@ Runs the named suites, or all but the optional ones, partly in parallel. It ends
 Missing system dependencies (Chromium and its driver, Firefox, WebKitGTK, a Chinese font, Node, etcd, Redis) are
 installed with apt if that needs no password. Otherwise the suite is reported as `not run`, with the command to run.
 
+A subject is a folder of subjects/. Naming one runs the tests of its worlds, stages and lessons, without lints or a
+site. With `e2e`, its pages in dist/ are tested in a browser too; add `site` to build them first.
+
 The table gives each suite's wall-clock time, and on Unix its CPU time with all the processes that it started. Builds
 that several suites need have their own rows: `(test build)` compiles and lints the native tests and programs, and
 `(tools)` the WebAssembly tools. Any other shared crate counts for the first suite that compiles it, so the WebAssembly
 dev build falls to `clippy-wasm`. Outside Linux, the time of a browser's helper processes may be missing.
 
-  --list        list the suites and what they check
+  --list        list the suites and what they check, and the subjects
   --strict      exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
   --no-build    test the existing dist/";
 
@@ -229,6 +234,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         quick: false,
     };
     let mut names = Vec::new();
+    let mut subjects = subjects::all(root())?;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
         use lexopt::prelude::*;
@@ -236,6 +242,10 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             Long("list") => {
                 for suite in SUITES {
                     println!("{:12} {}", suite.name, suite.about);
+                }
+                println!("\nsubjects, with their worlds:");
+                for subject in &subjects {
+                    println!("{:12} {}", subject.name, subject.worlds.join(", "));
                 }
                 return Ok(ExitCode::SUCCESS);
             }
@@ -247,10 +257,12 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             _ => return Err(arg.unexpected().into()),
         }
     }
+    subjects.retain(|subject| names.contains(&subject.name));
     for name in &names {
         ensure!(
-            SUITES.iter().any(|suite| suite.name == name),
-            "there is no suite `{name}`; see --list"
+            SUITES.iter().any(|suite| suite.name == name)
+                || subjects.iter().any(|it| it.name == *name),
+            "there is no suite or subject `{name}`; see --list"
         );
     }
     let is_chosen = |name| match names.is_empty() {
@@ -273,10 +285,18 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             if names.is_empty() && neighbours[0].name == "site" {
                 scope.spawn(install::prefetch);
             }
-            parallel_map(neighbours.to_vec(), |suite| Ok(timed(suite, options)))
+            parallel_map(neighbours.to_vec(), |suite| {
+                Ok(timed(suite.name, suite.about, || (suite.run)(options)))
+            })
         })?);
     }
     results.sort_by_key(|row| suite_index(row.name));
+    for subject in &subjects {
+        let name = subject.name.clone().leak();
+        results.push(timed(name, "its worlds, stages and lessons", || {
+            subject::tests(subject)
+        }));
+    }
     Ok(summary::print(&results, strict, start.elapsed()))
 }
 
@@ -294,14 +314,14 @@ fn parallel_group(suite: &Suite) -> Option<usize> {
     PARALLEL_GROUPS.iter().position(holds)
 }
 
-fn timed(suite: &'static Suite, options: Options) -> Row {
-    println!("\n== {}: {}", suite.name, suite.about);
+fn timed(name: &'static str, about: &str, run: impl FnOnce() -> Result<Outcome>) -> Row {
+    println!("\n== {name}: {about}");
     let start = Instant::now();
     // An error means that the suite failed before it could report counts.
-    let outcome = cpu::charge_to(suite.name, || (suite.run)(options))
-        .unwrap_or_else(|error| Outcome::broken(format!("{error:#}")));
+    let outcome =
+        cpu::charge_to(name, run).unwrap_or_else(|error| Outcome::broken(format!("{error:#}")));
     Row {
-        name: suite.name,
+        name,
         outcome,
         wall_time: start.elapsed(),
     }

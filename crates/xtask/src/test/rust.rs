@@ -98,7 +98,7 @@ pub fn wasm(_: Options) -> Result<Outcome> {
 }
 
 /// Runs `cargo test`.
-fn counted(test: &mut Command) -> Result<Outcome> {
+pub fn counted(test: &mut Command) -> Result<Outcome> {
     let (text, success) = tee(test)?;
     Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
 }
