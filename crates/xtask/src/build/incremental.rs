@@ -38,10 +38,7 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         .map(|file| world_of(file, &subjects))
         .collect();
     if let Some(worlds) = worlds.filter(|worlds| !worlds.is_empty()) {
-        for world in worlds {
-            rebuild_stage(&site, &world)?;
-        }
-        load_stages(&site)?;
+        build_lessons_of(&Vec::from_iter(worlds))?;
         return Ok(true);
     }
     if changed.is_empty() || !changed.iter().all(|file| is_style(file, &subjects)) {
@@ -49,6 +46,15 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
     }
     rebuild_styles(&site, &list)?;
     Ok(true)
+}
+
+/// Gives the lessons of these worlds programs of their own, which compile much faster than that of all pages.
+pub fn build_lessons_of(worlds: &[String]) -> Result<()> {
+    let site = folder(Profile::Dev);
+    for world in worlds {
+        rebuild_stage(&site, world)?;
+    }
+    load_stages(&site)
 }
 
 /// The lesson that a file under `lessons/` belongs to.
