@@ -56,7 +56,7 @@ fn a_crate_with_debug_assertions_or_unsafe_code_is_tested_with_them() {
         .lines()
         .filter(|line| line.contains("debug-assertions = true"));
     let checked: Vec<_> = checked.filter_map(|line| line.split(' ').next()).collect();
-    for file in ["crates", "web/src", "tests"]
+    for file in ["crates", "subjects", "web/src", "tests"]
         .map(|folder| files(folder, ".rs"))
         .concat()
     {
@@ -66,7 +66,10 @@ fn a_crate_with_debug_assertions_or_unsafe_code_is_tested_with_them() {
             .iter()
             .any(|word| text.contains(word));
         let is_in = |name: &&str| {
+            let of_subject = name.rsplit_once('-');
+            let of_subject = of_subject.map(|(subject, half)| format!("subjects/{subject}/{half}"));
             file.starts_with(root().join(name))
+                || of_subject.is_some_and(|folder| file.starts_with(root().join(folder)))
                 || file.starts_with(root().join("crates").join(name))
                 || file.starts_with(root().join("crates/tools").join(name))
         };
