@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use labs::worlds::NAMES;
 
+use super::worlds::subject_of;
 use super::{files, read_if_there, shown};
 
 /// The modules that each module imports.
@@ -73,22 +74,26 @@ fn reachable<'a>(imports: &'a Imports, module: &'a str) -> BTreeSet<&'a str> {
 
 #[test]
 fn no_world_or_stage_is_part_of_an_import_cycle() {
-    for (folder, prefix, shared) in [
-        ("crates/labs/src", "crate::", "simulation"),
-        ("web/src/stages", "crate::stages::", "nginx"),
-    ] {
-        let imports = imports(folder, prefix);
+    for (half, shared) in [("world/src", "simulation"), ("stage/src", "nginx")] {
         for world in NAMES {
+            let folder = shown(&subject_of(world).join(half));
+            let imports = imports(&folder, "crate::");
+            assert!(
+                imports.contains_key(world),
+                "{folder} has no module {world}"
+            );
             let reached = reachable(&imports, world);
             assert!(
                 !reached.contains(world),
                 "{folder}/{world} imports itself through one of {reached:?}"
             );
-        }
-        for (world, other) in [("load", "overload"), ("overload", "load")] {
-            let reached = reachable(&imports, world);
-            assert!(reached.contains(shared), "{folder}/{world}: {reached:?}");
-            assert!(!reached.contains(other), "{folder}/{world} imports {other}");
+            if ["load", "overload"].contains(&world) {
+                assert!(reached.contains(shared), "{folder}/{world}: {reached:?}");
+                assert!(
+                    !reached.contains("load") && !reached.contains("overload"),
+                    "{folder}/{world}: {reached:?}"
+                );
+            }
         }
     }
 }

@@ -93,8 +93,11 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
         .collect()
 }
 
-/// Packages of the workspace that are not engines.
-const NON_ENGINES: [&str; 16] = [
+/// Packages of the workspace that are neither engines nor subjects.
+const NON_ENGINES: [&str; 19] = [
+    "world-kit",
+    "stage-kit",
+    "test-kit",
     "course",
     "lockstep",
     "preview",
@@ -113,7 +116,7 @@ const NON_ENGINES: [&str; 16] = [
     "tests",
 ];
 
-/// Compact replacements for parts of the standard library, which any package may use.
+/// Small libraries without dependencies, which any package may use.
 const UTILITIES: [&str; 3] = ["go-duration", "small-float", "small-sort"];
 
 /// The allowed external dependencies of engines.
@@ -165,7 +168,9 @@ fn dependencies_point_one_way() {
         .iter()
         .copied()
         .filter(|name| !NON_ENGINES.contains(name) && !UTILITIES.contains(name))
+        .filter(|name| !name.ends_with("-world") && !name.ends_with("-stage"))
         .collect();
+    let ending = |end: &'static str| ours.iter().copied().filter(move |name| name.ends_with(end));
     for (name, needed) in &needs {
         let allowed: BTreeSet<&str> = match name.as_str() {
             "lesson" | "wasm-bind" | "wasm-split" | "compression" | "wasm-test" => BTreeSet::new(),
@@ -179,14 +184,47 @@ fn dependencies_point_one_way() {
             "bench" => engines.iter().copied().chain(["lesson", "labs"]).collect(),
             // The front ends of an engine: its APIs and command line.
             "etcd" => BTreeSet::from(["mvcc"]),
-            "labs" => engines.iter().copied().chain(["lesson"]).collect(),
-            "worker" => BTreeSet::from(["balance", "lesson", "labs"]),
+            "world-kit" => BTreeSet::from(["lesson"]),
+            "stage-kit" => BTreeSet::from(["charts", "lesson"]),
+            "test-kit" => BTreeSet::from(["lesson", "stage-kit", "world-kit"]),
+            // Its worlds accept etcdctl commands too.
+            "operations-world" => engines
+                .iter()
+                .copied()
+                .chain(["etcd-world", "lesson", "world-kit"])
+                .collect(),
+            world if world.ends_with("-world") => engines
+                .iter()
+                .copied()
+                .chain(["lesson", "world-kit"])
+                .collect(),
+            stage if stage.ends_with("-stage") => ending("-world")
+                .filter(|world| world.strip_suffix("-world") == stage.strip_suffix("-stage"))
+                .chain(engines.iter().copied())
+                .chain(["charts", "lesson", "stage-kit", "world-kit"])
+                .collect(),
+            "labs" => ending("-world").chain(["lesson", "world-kit"]).collect(),
+            "worker" => BTreeSet::from([
+                "balance",
+                "lesson",
+                "load-world",
+                "raft-world",
+                "shuffle-world",
+            ]),
             "trace-worker" => BTreeSet::from(["lesson", "trace-formats", "traces"]),
             "trace-formats" => BTreeSet::from(["traces"]),
             "web" => engines
                 .iter()
                 .copied()
-                .chain(["lesson", "labs", "charts", "trace-worker", "worker"])
+                .chain(ending("-stage"))
+                .chain([
+                    "lesson",
+                    "labs",
+                    "charts",
+                    "stage-kit",
+                    "trace-worker",
+                    "worker",
+                ])
                 .collect(),
             "tests" => ours
                 .iter()
@@ -233,7 +271,7 @@ fn dependencies_point_one_way() {
 }
 
 #[test]
-fn only_the_web_and_its_workers_know_the_browser() {
+fn only_the_page_its_stages_and_its_workers_know_the_browser() {
     let browser = [
         "yew",
         "web-sys",
@@ -243,7 +281,18 @@ fn only_the_web_and_its_workers_know_the_browser() {
     ];
     for (name, needed) in dependencies()
         .iter()
-        .filter(|(name, _)| !["web", "worker", "trace-worker", "bench"].contains(&name.as_str()))
+        .filter(|(name, _)| {
+            ![
+                "web",
+                "worker",
+                "trace-worker",
+                "stage-kit",
+                "test-kit",
+                "bench",
+            ]
+            .contains(&name.as_str())
+        })
+        .filter(|(name, _)| !name.ends_with("-stage"))
     {
         let found: Vec<_> = browser
             .iter()
@@ -251,7 +300,7 @@ fn only_the_web_and_its_workers_know_the_browser() {
             .collect();
         assert!(
             found.is_empty(),
-            "{name} needs {found:?}: only web and the workers know the browser"
+            "{name} needs {found:?}: only web, the stages and the workers know the browser"
         );
     }
 }
@@ -316,7 +365,7 @@ fn the_laboratories_that_lessons_may_link_to_are_those_of_the_site() {
 /// A source file is in use if its parent module declares it.
 #[test]
 fn no_source_file_is_dead() {
-    let sources = ["crates", "web/src", "tests"]
+    let sources = ["crates", "subjects", "web/src", "tests"]
         .map(|folder| files(folder, ".rs"))
         .concat();
     let dead: Vec<String> = sources
@@ -335,7 +384,10 @@ fn is_root(file: &Path) -> bool {
     let manifest = read_if_there(&root().join("tests/Cargo.toml"));
     ["lib", "main"].contains(&&*name)
         || name == "build" && folder.join("Cargo.toml").is_file()
-        || ["bin", "tests", "examples"].contains(&&*folder_name) && folder != root().join("tests")
+        || ["bin", "examples"].contains(&&*folder_name)
+        || folder_name == "tests"
+            && folder.with_file_name("Cargo.toml").is_file()
+            && folder != root().join("tests")
         || folder == root().join("tests") && manifest.contains(&format!("path = \"{name}.rs\""))
 }
 
@@ -398,7 +450,7 @@ fn no_picture_helper_or_golden_file_is_dead() {
         .cloned()
         .collect();
     let drivers = [scripts, files("crates/xtask/src", ".rs")].concat();
-    let charts = [root().join("tests/charts/main.rs")];
+    let charts = [root().join("tests/charts/mod.rs")];
     let whole = |name: &str| name.to_owned();
     // `"chart"` of `chart.en.svg`.
     let stem = |name: &str| format!("\"{}\"", name.split('.').next().unwrap_or_default());
@@ -412,11 +464,20 @@ fn no_picture_helper_or_golden_file_is_dead() {
     // A golden stage must belong to a lesson, which may be a superseded one.
     let book = book();
     let lessons = [book.lessons, book.retired].concat();
-    dead.extend(files("tests/golden/stages", "").into_iter().filter(|file| {
-        let folder = file.parent().and_then(Path::file_name);
-        !lessons
-            .iter()
-            .any(|[lesson, _]| folder == Some(lesson.id.as_ref()))
+    let mut golden = files("subjects", "");
+    golden.retain(|file| shown(file).replace('\\', "/").contains("/stage/golden/"));
+    assert!(
+        golden.len() >= 3 * lessons.len(),
+        "only {} golden files",
+        golden.len()
+    );
+    dead.extend(golden.into_iter().filter(|file| {
+        !lessons.iter().any(|[lesson, _]| {
+            let folder = worlds::subject_of(&lesson.world)
+                .join("stage/golden")
+                .join(&lesson.id);
+            file.parent() == Some(&folder)
+        })
     }));
     let dead: Vec<String> = dead.iter().map(|file| shown(file)).collect();
     assert!(dead.is_empty(), "nobody reads {dead:?}");
@@ -445,7 +506,7 @@ fn unreferenced(
 /// native code. Write `(number % n as u64) as usize`.
 #[test]
 fn a_remainder_is_taken_before_casting_to_usize() {
-    for path in files("crates", ".rs") {
+    for path in [files("crates", ".rs"), files("subjects", ".rs")].concat() {
         if !path.components().any(|part| part.as_os_str() == "src") {
             continue;
         }
@@ -476,7 +537,9 @@ fn only_one_module_asks_for_the_browser_s_storage() {
         .iter()
         .any(|name| text.contains(name))
     };
-    let asking: Vec<String> = files("web/src", ".rs")
+    let asking: Vec<String> = ["web/src", "subjects", "crates/stage-kit"]
+        .map(|folder| files(folder, ".rs"))
+        .concat()
         .iter()
         .filter(|file| asks(file))
         .map(|file| shown(file))

@@ -2,9 +2,17 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::PathBuf;
 
 use super::pages::{pages, values};
 use super::{files, read, read_if_there, shown};
+
+/// The sheets of the site and of every stage.
+fn all_sheets() -> Vec<PathBuf> {
+    let stages = files("subjects", ".css");
+    assert_eq!(stages.len(), labs::worlds::NAMES.len(), "a sheet per world");
+    [files("web/css", ".css"), stages].concat()
+}
 
 #[test]
 fn the_index_lists_every_style_sheet() {
@@ -13,15 +21,11 @@ fn the_index_lists_every_style_sheet() {
         .lines()
         .filter_map(|line| line.strip_prefix("@import url(\"")?.strip_suffix("\");"))
         .collect();
-    let sheets = files("web/css", ".css");
-    let (stages, others): (Vec<_>, Vec<_>) = sheets
-        .iter()
-        .partition(|file| shown(file).starts_with("web/css/stages/"));
-    for stage in stages {
+    for stage in files("subjects", ".css") {
         let world = stage.file_stem().unwrap_or_default().to_string_lossy();
-        assert!(labs::worlds::NAMES.contains(&&*world), "{}", shown(stage));
+        assert!(labs::worlds::NAMES.contains(&&*world), "{}", shown(&stage));
     }
-    let there: Vec<String> = others
+    let there: Vec<String> = files("web/css", ".css")
         .iter()
         .map(|file| shown(file).replace("web/css/", ""))
         .filter(|name| name != "index.css")
@@ -39,7 +43,7 @@ fn the_index_lists_every_style_sheet() {
 fn a_class_of_one_page_is_named_in_no_other_style_sheet() {
     // This laboratory extends the shared laboratory styles, and scopes all its rules under `.load`.
     let builds_on = |file: &str, page: &str| page == "lab" && file.ends_with("/lab-load.css");
-    let sheets: Vec<(String, String)> = files("web/css", ".css")
+    let sheets: Vec<(String, String)> = all_sheets()
         .iter()
         .map(|file| (shown(file), without_comments(&read_if_there(file))))
         .collect();
@@ -95,7 +99,7 @@ fn lone_class(selector: &str) -> Option<&str> {
 
 #[test]
 fn no_style_asks_another_origin() {
-    for file in files("web/css", ".css") {
+    for file in all_sheets() {
         let text = fs::read_to_string(&file).expect("a style sheet can be read");
         assert!(
             !text.contains("http"),

@@ -1,9 +1,47 @@
 //! Checks that 'Adding a world' in ARCHITECTURE.md names every file that a world needs, and every file that lists the
 //! worlds.
 
+use std::path::PathBuf;
+
 use labs::worlds::NAMES;
 
 use super::{files, read, read_if_there, root, shown};
+
+/// The folder of the subject that has this world's samples.
+pub(super) fn subject_of(world: &str) -> PathBuf {
+    let subjects = root()
+        .join("subjects")
+        .read_dir()
+        .expect("there are subjects");
+    let mut subjects = subjects.flatten().map(|entry| entry.path());
+    let subject = subjects.find(|it| it.join(format!("world/samples/{world}.txt")).is_file());
+    subject.unwrap_or_else(|| panic!("no subject has samples of `{world}`"))
+}
+
+#[test]
+fn every_world_of_a_subject_is_listed_and_its_stage_is_tested() {
+    let mut samples = files("subjects", ".txt");
+    samples.retain(|file| {
+        file.parent()
+            .is_some_and(|it| it.ends_with("world/samples"))
+    });
+    assert_eq!(samples.len(), NAMES.len(), "{samples:#?}");
+    for world in NAMES {
+        let source = subject_of(world).join("stage/src");
+        assert!(
+            read(source.join("lib.rs")).contains("mod tests;"),
+            "{world}"
+        );
+        assert!(
+            read(source.join("tests.rs")).contains(&format!("mod {world};")),
+            "{world}"
+        );
+        assert!(
+            read(source.join(format!("tests/{world}.rs"))).contains("test_kit::stage_tests!("),
+            "{world}"
+        );
+    }
+}
 
 /// The paths that the section names, relative to the repository root.
 fn named() -> Vec<String> {
@@ -20,9 +58,15 @@ fn named() -> Vec<String> {
 fn every_world_has_the_files_that_the_map_asks_for() {
     let named = named();
     assert!(named.iter().any(|path| path.contains("<world>")));
-    for path in named.iter().filter(|path| !path.contains("<engine>")) {
+    for path in named
+        .iter()
+        .filter(|path| !path.contains("<engine>") && !path.contains("<id>"))
+    {
         for world in NAMES {
-            let path = path.replace("<world>", world);
+            let subject = shown(&subject_of(world));
+            let path = path
+                .replace("subjects/<subject>", &subject)
+                .replace("<world>", world);
             assert!(root().join(&path).exists(), "there is no {path}");
         }
     }
@@ -33,6 +77,7 @@ fn every_world_has_the_files_that_the_map_asks_for() {
 fn the_map_names_every_file_that_lists_the_worlds() {
     let sources = [
         ("crates", ".rs"),
+        ("subjects", ".rs"),
         ("web", ".rs"),
         ("web", ".css"),
         ("tests", ".rs"),
