@@ -3,9 +3,9 @@
 //! ```text
 //!   &World, &[Event] ──> draw         the picture on the stage
 //!                   ├──> description  its text alternative: print, search, screen readers, golden tests
-//!                   └──> points       its selectable elements: predictions, the inspector
+//!                   └──> selectables  its selectable elements: predictions, the inspector
 //!   &Branch         ├──> timeline     the whole run, a thread for each actor
-//!                   └──> why          the chain of events that led to an element's state
+//!                   └──> explain      the chain of events that led to an element's state
 //! ```
 //!
 //! Draw with [`draw`], build the timeline with [`Timeline::of`], and explain an element with [`history_of`]. If a stage

@@ -36,13 +36,13 @@ pub trait Stage: Clone + PartialEq + 'static {
     fn timeline(branch: &Branch<Self::World>, lang: Lang) -> Timeline;
 
     /// A short summary of a command, shown beside the player's buttons. Empty at the start.
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String;
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String;
 
     /// The elements that can be selected in this state, in reading order.
-    fn points(world: &Self::World, lang: Lang) -> Vec<Selectable>;
+    fn selectables(world: &Self::World, lang: Lang) -> Vec<Selectable>;
 
     /// Explains the state of the element `point` at `position`. Returns `None` if there is no such element.
-    fn why(
+    fn explain(
         branch: &Branch<Self::World>,
         position: usize,
         point: &str,

@@ -66,13 +66,13 @@ pub fn every_selectable_element_has_an_explanation_and_a_unique_id<R: Stage<Worl
         for (position, lang) in [(0, Lang::En), (15, Lang::Zh), (30, Lang::En)] {
             let at = format!("{}, seed {seed}, position {position}", R::World::NAME);
             let world = player.branch().world_at(position);
-            let points = R::points(&world, lang);
+            let points = R::selectables(&world, lang);
             let mut ids: Vec<&str> = points.iter().map(|point| &*point.id).collect();
             ids.sort_unstable();
             ids.dedup();
             assert_eq!(ids.len(), points.len(), "{at}: {points:?}");
             for id in ids {
-                let why = R::why(player.branch(), position, id, lang)
+                let why = R::explain(player.branch(), position, id, lang)
                     .unwrap_or_else(|| panic!("{at}: nothing is known of `{id}`"));
                 let last = why.chain.last().map(|reason| reason.position);
                 assert!(last.is_some_and(|last| last <= position), "{at}: {why:?}");
@@ -88,7 +88,7 @@ pub fn every_command_has_a_short_summary_in_both_languages<R: Stage<World: Decla
         let player: Player<R::World> = played(seed, 60);
         let log = player.branch().log().iter();
         for entry in log.filter(|entry| entry.outcome.is_ok()) {
-            let told = Lang::ALL.map(|lang| R::moment(entry, lang));
+            let told = Lang::ALL.map(|lang| R::summary(entry, lang));
             let at = format!("{}: `{}`: {told:?}", R::World::NAME, entry.command);
             for line in told {
                 assert!(!line.is_empty() && !line.contains('\n'), "{at}");

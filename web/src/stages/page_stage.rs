@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::WorkshopInput;
 
 /// The stage of a world, with its workshop. Implement [`stage_kit::Stage`] instead: every listed stage gets this trait
-/// from that one.
+/// from that one. It keeps the former names `moment`, `points` and `why` for `summary`, `selectables` and `explain`.
 pub trait Stage: Clone + PartialEq + 'static {
     /// The world that the stage shows.
     type World: World;
@@ -113,15 +113,15 @@ macro_rules! forward_to_kit {
             }
 
             fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
-                <Self as stage_kit::Stage>::moment(entry, lang)
+                <Self as stage_kit::Stage>::summary(entry, lang)
             }
 
             fn points(world: &Self::World, lang: Lang) -> Vec<Selectable> {
-                <Self as stage_kit::Stage>::points(world, lang)
+                <Self as stage_kit::Stage>::selectables(world, lang)
             }
 
             fn why(branch: &Branch<Self::World>, position: usize, point: &str, lang: Lang) -> Option<Explanation> {
-                <Self as stage_kit::Stage>::why(branch, position, point, lang)
+                <Self as stage_kit::Stage>::explain(branch, position, point, lang)
             }
 
             fn playground_tools(lang: Lang, on_act: Callback<String>) -> Html {

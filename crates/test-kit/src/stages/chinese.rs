@@ -44,7 +44,7 @@ fn untranslated_summaries<R: Stage>(lesson: &Lesson, names: &[&str]) -> Vec<Stri
         if entry.outcome.is_err() {
             continue;
         }
-        let told = R::moment(entry, Lang::Zh);
+        let told = R::summary(entry, Lang::Zh);
         // It may quote the command as typed, and the output as a Chinese page prints it.
         let printed = entry.told(Lang::Zh);
         let mut words = left_in_english(&told, names);

@@ -114,7 +114,7 @@ fn missing_selectables<R: Stage>(lesson: &Lesson) -> Vec<String> {
                     .chain(&predict.look)
                     .flat_map(|thing| Lang::ALL.map(|lang| (thing, lang)))
                 {
-                    let points = R::points(player.world(), lang);
+                    let points = R::selectables(player.world(), lang);
                     if !points.iter().any(|point| point.id == *thing) {
                         let ids: Vec<&str> = points.iter().map(|point| &*point.id).collect();
                         missing.push(format!(

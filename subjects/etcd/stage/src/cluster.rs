@@ -48,11 +48,11 @@ impl Stage for ClusterStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<ClusterWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<ClusterWorld>, lang: Lang) -> String {
         strings::summary(entry.events(), lang)
     }
 
-    fn points(world: &ClusterWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &ClusterWorld, lang: Lang) -> Vec<Selectable> {
         let columns = view::View::of(world, lang).columns.into_iter();
         let point = |column: view::Column| Selectable {
             id: column.state.name,
@@ -61,7 +61,7 @@ impl Stage for ClusterStage {
         columns.filter(|it| it.has_started).map(point).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<ClusterWorld>,
         position: usize,
         point: &str,

@@ -73,11 +73,11 @@ impl Stage for EtcdStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<EtcdWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<EtcdWorld>, lang: Lang) -> String {
         summary::summarize(entry, lang)
     }
 
-    fn points(etcd: &EtcdWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(etcd: &EtcdWorld, lang: Lang) -> Vec<Selectable> {
         let view = view::View::of(etcd.store());
         let mut points = Vec::new();
         for key in &view.keys {
@@ -107,7 +107,7 @@ impl Stage for EtcdStage {
         points
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<EtcdWorld>,
         position: usize,
         point: &str,
@@ -186,7 +186,7 @@ mod tests {
             }
             for key in view::View::of(store).keys {
                 let id = key_id(key.key());
-                let why = EtcdStage::why(player.branch(), player.position(), &id, Lang::En)
+                let why = EtcdStage::explain(player.branch(), player.position(), &id, Lang::En)
                     .unwrap_or_else(|| panic!("seed {seed}: nothing is known of `{id}`"));
                 let last = why.chain.last().expect("a key has a past");
                 assert!(
@@ -201,8 +201,11 @@ mod tests {
     #[test]
     fn an_empty_store_has_no_points_and_no_answers() {
         let fresh = Player::<EtcdWorld>::new(0);
-        assert_eq!(EtcdStage::points(fresh.world(), Lang::En), []);
-        assert_eq!(EtcdStage::why(fresh.branch(), 0, "key a", Lang::En), None);
+        assert_eq!(EtcdStage::selectables(fresh.world(), Lang::En), []);
+        assert_eq!(
+            EtcdStage::explain(fresh.branch(), 0, "key a", Lang::En),
+            None
+        );
     }
 
     #[test]
@@ -224,7 +227,7 @@ mod tests {
             en.contains(&format!("Lease {id:016x}: 6.0 s of 10 s left, key node/a.")),
             "{en}"
         );
-        let why = EtcdStage::why(player.branch(), player.position(), &lease_id(id), Lang::En);
+        let why = EtcdStage::explain(player.branch(), player.position(), &lease_id(id), Lang::En);
         let what: Vec<String> = why
             .expect("it is there")
             .chain
@@ -241,7 +244,7 @@ mod tests {
         player.act("sleep 1s".parse().expect("a line"));
         assert!(!told(&player, Lang::En).contains("Lease"));
         assert_eq!(
-            EtcdStage::points(player.world(), Lang::En).len(),
+            EtcdStage::selectables(player.world(), Lang::En).len(),
             5,
             "two keys and three changes"
         );

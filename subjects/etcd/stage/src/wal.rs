@@ -77,11 +77,11 @@ impl Stage for WalStage {
         timeline
     }
 
-    fn moment(entry: &Entry<WalWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<WalWorld>, lang: Lang) -> String {
         strings::summary(&entry.command, entry.events(), lang)
     }
 
-    fn points(world: &WalWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &WalWorld, lang: Lang) -> Vec<Selectable> {
         let shown = record_list::shown(world);
         let points = shown.map(|number| Selectable {
             id: format!("record {number}"),
@@ -90,7 +90,7 @@ impl Stage for WalStage {
         points.collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<WalWorld>,
         position: usize,
         point: &str,

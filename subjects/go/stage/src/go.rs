@@ -66,11 +66,11 @@ impl Stage for GoStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         strings::summary(entry.events(), lang)
     }
 
-    fn points(world: &GoWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &GoWorld, lang: Lang) -> Vec<Selectable> {
         let Some(machine) = world.machine() else {
             return Vec::new();
         };
@@ -89,7 +89,7 @@ impl Stage for GoStage {
         variables.chain(goroutines).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<GoWorld>,
         position: usize,
         point: &str,

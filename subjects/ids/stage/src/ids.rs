@@ -69,11 +69,11 @@ impl Stage for IdStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         summary::summarize(entry, lang)
     }
 
-    fn points(world: &IdWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &IdWorld, lang: Lang) -> Vec<Selectable> {
         let view = View::of(world);
         let mut points: Vec<Selectable> = ribbon::FIELDS
             .iter()
@@ -93,7 +93,7 @@ impl Stage for IdStage {
         points
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<IdWorld>,
         position: usize,
         point: &str,
@@ -166,7 +166,7 @@ mod tests {
             "position 1",
             "nonsense",
         ] {
-            let why = IdStage::why(fresh.branch(), 0, id, Lang::En);
+            let why = IdStage::explain(fresh.branch(), 0, id, Lang::En);
             assert_eq!(why, None, "`{id}`");
         }
     }
@@ -179,7 +179,7 @@ mod tests {
             let player = played(seed);
             for (place, issued) in player.world().issued().iter().enumerate() {
                 let id = issued_id(place);
-                let why = IdStage::why(player.branch(), player.position(), &id, Lang::En)
+                let why = IdStage::explain(player.branch(), player.position(), &id, Lang::En)
                     .expect("it was made");
                 let made = format!("{} generates timestamp {}", issued.by, issued.parts.time);
                 let last = why.chain.last().expect("it was made");

@@ -131,7 +131,7 @@ impl Stage for LoadStage {
         timeline
     }
 
-    fn moment(entry: &Entry<LoadWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<LoadWorld>, lang: Lang) -> String {
         let events = entry.events().iter();
         let told = events
             .filter(|it| !matches!(it, Event::Note(_)))
@@ -178,7 +178,7 @@ impl Stage for LoadStage {
         told.collect::<Vec<String>>().join(lang.say("; ", "；"))
     }
 
-    fn points(world: &LoadWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &LoadWorld, lang: Lang) -> Vec<Selectable> {
         let side = |side: usize| {
             let queues = world.queues(side).into_iter().enumerate();
             queues.map(move |(server, queue)| Selectable {
@@ -189,7 +189,7 @@ impl Stage for LoadStage {
         side(0).chain(side(1)).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<LoadWorld>,
         position: usize,
         point: &str,

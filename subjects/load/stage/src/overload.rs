@@ -157,7 +157,7 @@ impl Stage for OverloadStage {
         timeline
     }
 
-    fn moment(entry: &Entry<OverloadWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<OverloadWorld>, lang: Lang) -> String {
         let told = entry
             .events()
             .iter()
@@ -187,7 +187,7 @@ impl Stage for OverloadStage {
         told.unwrap_or_default()
     }
 
-    fn points(world: &OverloadWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &OverloadWorld, lang: Lang) -> Vec<Selectable> {
         let point = |side: usize| Selectable {
             id: id(side),
             label: label(world, side, lang),
@@ -195,7 +195,7 @@ impl Stage for OverloadStage {
         (0..shown_sides(world)).map(point).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<OverloadWorld>,
         position: usize,
         point: &str,

@@ -83,7 +83,7 @@ impl Stage for ConfigStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<ConfigWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<ConfigWorld>, lang: Lang) -> String {
         let events = entry.events().iter();
         let mut telling =
             events.filter(|it| !matches!(it, Event::Etcd(_) | Event::Report(_) | Event::Torn(..)));
@@ -95,7 +95,7 @@ impl Stage for ConfigStage {
         draw::truncated(text.lines().next().unwrap_or_default(), 120)
     }
 
-    fn points(world: &ConfigWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &ConfigWorld, lang: Lang) -> Vec<Selectable> {
         let fleet = world.fleet();
         let point = |it: &Instance| Selectable {
             id: instance_id(it.number),
@@ -104,7 +104,7 @@ impl Stage for ConfigStage {
         fleet.instances().iter().map(point).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<ConfigWorld>,
         position: usize,
         point: &str,

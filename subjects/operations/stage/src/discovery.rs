@@ -89,11 +89,11 @@ impl Stage for DiscoveryStage {
         story::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<DiscoveryWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<DiscoveryWorld>, lang: Lang) -> String {
         story::moment(entry, lang)
     }
 
-    fn points(world: &DiscoveryWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &DiscoveryWorld, lang: Lang) -> Vec<Selectable> {
         let service: &Service = world.service();
         let point = |id: String, label| Selectable { id, label };
         let registry = point(REGISTRY.to_string(), words::registry(world, lang));
@@ -108,7 +108,7 @@ impl Stage for DiscoveryStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<DiscoveryWorld>,
         position: usize,
         point: &str,

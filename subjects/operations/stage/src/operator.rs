@@ -83,7 +83,7 @@ impl Stage for OperatorStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<OperatorWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<OperatorWorld>, lang: Lang) -> String {
         let mut told = entry
             .events()
             .iter()
@@ -96,7 +96,7 @@ impl Stage for OperatorStage {
         }
     }
 
-    fn points(world: &OperatorWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &OperatorWorld, lang: Lang) -> Vec<Selectable> {
         let status = world.status();
         let point = |it: &Member| Selectable {
             id: name(it.id),
@@ -105,7 +105,7 @@ impl Stage for OperatorStage {
         status.members.iter().map(point).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<OperatorWorld>,
         position: usize,
         point: &str,

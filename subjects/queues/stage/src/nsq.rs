@@ -165,7 +165,7 @@ impl Stage for NsqStage {
         timeline
     }
 
-    fn moment(entry: &Entry<NsqWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<NsqWorld>, lang: Lang) -> String {
         let events = entry.events().iter();
         let last = events
             .rev()
@@ -174,7 +174,7 @@ impl Stage for NsqStage {
         truncated(text.lines().next().unwrap_or_default(), 120)
     }
 
-    fn points(world: &NsqWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &NsqWorld, lang: Lang) -> Vec<Selectable> {
         shown(world)
             .map(|(index, record)| Selectable {
                 id: message_id(index),
@@ -183,7 +183,7 @@ impl Stage for NsqStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<NsqWorld>,
         position: usize,
         point: &str,

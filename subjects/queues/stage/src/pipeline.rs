@@ -98,7 +98,7 @@ impl Stage for PipelineStage {
         story::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<PipelineWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<PipelineWorld>, lang: Lang) -> String {
         let text = entry
             .events()
             .last()
@@ -109,7 +109,7 @@ impl Stage for PipelineStage {
         }
     }
 
-    fn points(world: &PipelineWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &PipelineWorld, lang: Lang) -> Vec<Selectable> {
         let view = View::of(world, lang);
         view.cells()
             .filter_map(|cell| {
@@ -121,7 +121,7 @@ impl Stage for PipelineStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<PipelineWorld>,
         position: usize,
         point: &str,

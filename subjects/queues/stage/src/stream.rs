@@ -123,7 +123,7 @@ impl Stage for StreamStage {
         timeline
     }
 
-    fn moment(entry: &Entry<StreamWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<StreamWorld>, lang: Lang) -> String {
         match entry.command {
             Command::Help(_) => lang.say("commands", "命令列表").to_string(),
             Command::Status => entry
@@ -142,7 +142,7 @@ impl Stage for StreamStage {
         }
     }
 
-    fn points(world: &StreamWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &StreamWorld, lang: Lang) -> Vec<Selectable> {
         let parts = parts(world).into_iter();
         parts
             .map(|(part, line)| Selectable {
@@ -152,14 +152,14 @@ impl Stage for StreamStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<StreamWorld>,
         position: usize,
         id: &str,
         lang: Lang,
     ) -> Option<Explanation> {
         let look = |world: &StreamWorld| {
-            Self::points(world, lang)
+            Self::selectables(world, lang)
                 .into_iter()
                 .find(|it| it.id == id)
                 .map(|it| it.label)

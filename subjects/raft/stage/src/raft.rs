@@ -84,11 +84,11 @@ impl Stage for RaftStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         summary::summarize(entry, lang)
     }
 
-    fn points(world: &RaftWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &RaftWorld, lang: Lang) -> Vec<Selectable> {
         let view = view::View::of(world);
         let mut points = Vec::new();
         let mut add = |id: String, label: String| points.push(Selectable { id, label });
@@ -118,7 +118,7 @@ impl Stage for RaftStage {
         points
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<RaftWorld>,
         position: usize,
         point: &str,

@@ -68,11 +68,11 @@ impl Stage for RedisStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         strings::summary(&entry.command.client, entry.events(), lang)
     }
 
-    fn points(world: &RedisWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &RedisWorld, lang: Lang) -> Vec<Selectable> {
         let clients = lanes::clients(world)
             .into_iter()
             .filter(|_| view::has_lanes(world))
@@ -87,7 +87,7 @@ impl Stage for RedisStage {
         clients.chain(stores).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<RedisWorld>,
         position: usize,
         point: &str,

@@ -69,18 +69,18 @@ impl Stage for SearchStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         strings::summary(entry.events(), lang)
     }
 
-    fn points(world: &SearchWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &SearchWorld, lang: Lang) -> Vec<Selectable> {
         let mut points = table_sync::points(world, lang);
         points.extend(segments::points(world, lang));
         points.extend(terms::points(world, lang));
         points
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<SearchWorld>,
         position: usize,
         point: &str,
@@ -188,7 +188,7 @@ mod tests {
             "list z",
             "node 40",
         ] {
-            let why = SearchStage::why(player.branch(), player.position(), id, Lang::En);
+            let why = SearchStage::explain(player.branch(), player.position(), id, Lang::En);
             assert_eq!(why, None, "`{id}`");
         }
     }

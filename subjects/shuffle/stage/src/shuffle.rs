@@ -52,11 +52,11 @@ impl Stage for ShuffleStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         summary::summarize(entry, lang)
     }
 
-    fn points(world: &ShuffleWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &ShuffleWorld, lang: Lang) -> Vec<Selectable> {
         let order = world.order().iter().enumerate();
         order
             .map(|(position, &element)| Selectable {
@@ -66,7 +66,7 @@ impl Stage for ShuffleStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<ShuffleWorld>,
         position: usize,
         point: &str,
@@ -145,9 +145,13 @@ mod tests {
                         "seed {seed}, after `{line}`: {order:?}"
                     );
                 }
-                let why =
-                    ShuffleStage::why(player.branch(), player.position(), "position 1", Lang::En)
-                        .expect("there is a position 1");
+                let why = ShuffleStage::explain(
+                    player.branch(),
+                    player.position(),
+                    "position 1",
+                    Lang::En,
+                )
+                .expect("there is a position 1");
                 assert!(
                     why.question
                         .contains(&format!("element {} at position 1", order[1])),
@@ -155,7 +159,7 @@ mod tests {
                     why.question
                 );
                 assert_eq!(
-                    ShuffleStage::points(player.world(), Lang::Zh).len(),
+                    ShuffleStage::selectables(player.world(), Lang::Zh).len(),
                     ShuffleWorld::order(player.world()).len()
                 );
                 let last = why

@@ -81,11 +81,11 @@ impl Stage for SqlStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<SqlWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<SqlWorld>, lang: Lang) -> String {
         summary::of(entry, lang)
     }
 
-    fn points(world: &SqlWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &SqlWorld, lang: Lang) -> Vec<Selectable> {
         let view = View::of(world);
         let selectable = |point: point::Point| Selectable {
             id: point.to_string(),
@@ -94,7 +94,7 @@ impl Stage for SqlStage {
         view.points(world).into_iter().map(selectable).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<SqlWorld>,
         position: usize,
         point: &str,

@@ -60,11 +60,11 @@ impl Stage for TaskStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         summary::summarize(entry.events(), lang)
     }
 
-    fn points(world: &TaskWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &TaskWorld, lang: Lang) -> Vec<Selectable> {
         let cluster = world.cluster();
         let nodes = (0..cluster.settings().nodes).map(|node| Selectable {
             id: node_id(node),
@@ -82,7 +82,7 @@ impl Stage for TaskStage {
         nodes.chain(copies).chain(tasks).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<TaskWorld>,
         position: usize,
         point: &str,
@@ -136,7 +136,7 @@ mod tests {
     fn unknown_elements_have_no_explanation() {
         let fresh = Player::<TaskWorld>::new(0);
         for id in ["task 1", "node 3", "shard 6 on node 0", "shard 0", ""] {
-            let why = TaskStage::why(fresh.branch(), 0, id, Lang::En);
+            let why = TaskStage::explain(fresh.branch(), 0, id, Lang::En);
             assert_eq!(why, None, "`{id}`");
         }
     }
@@ -148,9 +148,13 @@ mod tests {
             let player = played(seed);
             let cluster = player.world().cluster();
             for (task, _) in cluster.scheduled() {
-                let why =
-                    TaskStage::why(player.branch(), player.position(), &task_id(task), Lang::En)
-                        .expect("it was scheduled");
+                let why = TaskStage::explain(
+                    player.branch(),
+                    player.position(),
+                    &task_id(task),
+                    Lang::En,
+                )
+                .expect("it was scheduled");
                 // A long chain is truncated to its end.
                 if why.chain.len() == reasons::REASONS_MAX {
                     continue;

@@ -64,11 +64,11 @@ impl Stage for TimerStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         strings::summary(entry.events(), lang)
     }
 
-    fn points(world: &TimerWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &TimerWorld, lang: Lang) -> Vec<Selectable> {
         let places = location::drawn(world).into_iter();
         places
             .map(|place| Selectable {
@@ -78,7 +78,7 @@ impl Stage for TimerStage {
             .collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<TimerWorld>,
         position: usize,
         point: &str,
@@ -105,13 +105,13 @@ mod tests {
         for seed in 0..6_u64 {
             let player = played(seed);
             let world = player.world();
-            let points = TimerStage::points(world, Lang::En);
+            let points = TimerStage::selectables(world, Lang::En);
             let mut ids: Vec<_> = points.iter().map(|point| point.id.clone()).collect();
             ids.sort();
             ids.dedup();
             assert_eq!(ids.len(), points.len(), "seed {seed}: {points:?}");
             for Selectable { id, .. } in points {
-                let why = TimerStage::why(player.branch(), player.position(), &id, Lang::En)
+                let why = TimerStage::explain(player.branch(), player.position(), &id, Lang::En)
                     .unwrap_or_else(|| panic!("seed {seed}: nothing is known of `{id}`"));
                 let place: location::Location = id.parse().expect("the id of a place");
                 assert_eq!(place.to_string(), id);
@@ -172,7 +172,7 @@ mod tests {
         }
         let mut player: Player<TimerWorld> = Player::new(1);
         player.act("add 1 70".parse().expect("a line"));
-        let why = TimerStage::why(player.branch(), 1, "slots 4-7", Lang::En)
+        let why = TimerStage::explain(player.branch(), 1, "slots 4-7", Lang::En)
             .expect("there are such slots");
         assert!(
             why.chain[0].what.contains("lot 6 of the hashed wheel"),
@@ -185,7 +185,7 @@ mod tests {
         let mut player: Player<TimerWorld> = Player::new(1);
         player.act("add 1 70".parse().expect("a line"));
         let told = Lang::ALL.map(|lang| {
-            let why = TimerStage::why(player.branch(), 1, "slot 6", lang);
+            let why = TimerStage::explain(player.branch(), 1, "slot 6", lang);
             why.expect("there is such a slot").chain[0].what.clone()
         });
         assert_eq!(
@@ -213,7 +213,7 @@ mod tests {
             "level 1 slots 0-9999",
             "level 1 slots 9-3",
         ] {
-            let why = TimerStage::why(player.branch(), player.position(), id, Lang::En);
+            let why = TimerStage::explain(player.branch(), player.position(), id, Lang::En);
             assert_eq!(why, None, "`{id}`");
         }
         assert_eq!(TimerWorld::NAME, "timers");

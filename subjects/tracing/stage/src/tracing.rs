@@ -75,7 +75,7 @@ impl Stage for TracingStage {
         timeline
     }
 
-    fn moment(entry: &Entry<TracingWorld>, lang: Lang) -> String {
+    fn summary(entry: &Entry<TracingWorld>, lang: Lang) -> String {
         match entry.events().last() {
             Some(Event::Help(_)) => lang.say("help", "帮助").to_string(),
             Some(Event::Exported(_)) => lang
@@ -86,7 +86,7 @@ impl Stage for TracingStage {
         }
     }
 
-    fn points(world: &TracingWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &TracingWorld, lang: Lang) -> Vec<Selectable> {
         let spans = waterfall::shown(world).map(|(number, system, row)| Selectable {
             id: waterfall::span_id(number),
             label: report::row(system, row, lang),
@@ -98,7 +98,7 @@ impl Stage for TracingStage {
         spans.chain(services).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<TracingWorld>,
         position: usize,
         point: &str,

@@ -60,11 +60,11 @@ impl Stage for ZooKeeperStage {
         timeline::timeline(branch, lang)
     }
 
-    fn moment(entry: &Entry<Self::World>, lang: Lang) -> String {
+    fn summary(entry: &Entry<Self::World>, lang: Lang) -> String {
         strings::summary(&entry.command.client, entry.events(), lang)
     }
 
-    fn points(world: &ZooKeeperWorld, lang: Lang) -> Vec<Selectable> {
+    fn selectables(world: &ZooKeeperWorld, lang: Lang) -> Vec<Selectable> {
         let clients = world.clients().keys().map(|name| Selectable {
             id: format!("client {name}"),
             label: strings::client(world, name, lang),
@@ -78,7 +78,7 @@ impl Stage for ZooKeeperStage {
         clients.chain(waiters).collect()
     }
 
-    fn why(
+    fn explain(
         branch: &Branch<ZooKeeperWorld>,
         position: usize,
         point: &str,

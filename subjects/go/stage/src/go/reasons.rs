@@ -28,7 +28,7 @@ pub(super) fn why(
     lang: Lang,
 ) -> Option<Explanation> {
     let world = branch.world_at(position);
-    let known = <super::GoStage as stage_kit::Stage>::points(&world, lang);
+    let known = <super::GoStage as stage_kit::Stage>::selectables(&world, lang);
     if !known.iter().any(|known| known.id == point) {
         return None;
     }

@@ -35,8 +35,11 @@ fn threads_end_as_the_nodes_are() {
 #[test]
 fn unknown_elements_have_no_explanation() {
     let fresh = Player::<RaftWorld>::new(0);
-    assert_eq!(RaftStage::why(fresh.branch(), 0, "n9", Lang::En), None);
-    assert_eq!(RaftStage::why(fresh.branch(), 0, "1->2", Lang::En), None);
+    assert_eq!(RaftStage::explain(fresh.branch(), 0, "n9", Lang::En), None);
+    assert_eq!(
+        RaftStage::explain(fresh.branch(), 0, "1->2", Lang::En),
+        None
+    );
 }
 
 /// Runs commands, all of which the world must accept.
@@ -50,7 +53,7 @@ fn after(lines: &[&str]) -> Player<RaftWorld> {
 }
 
 fn last_link(player: &Player<RaftWorld>, point: &str) -> String {
-    let why = RaftStage::why(player.branch(), player.position(), point, Lang::En);
+    let why = RaftStage::explain(player.branch(), player.position(), point, Lang::En);
     let why = why.unwrap_or_else(|| panic!("nothing is known of `{point}`"));
     let last = why.chain.last().expect("a chain has links");
     format!("{} {}: {}", why.question, last.what, last.how)
@@ -89,7 +92,8 @@ fn the_inspector_names_the_guard_that_holds_an_entry_back() {
 fn the_inspector_says_why_a_vote_was_refused() {
     // Node 1 and node 2 campaign at once; node 3 has voted for 1 when 2 asks.
     let player = after(&["campaign 1", "campaign 2", "deliver 1->3", "deliver 2->3"]);
-    let why = RaftStage::why(player.branch(), player.position(), "n2", Lang::En).expect("a node");
+    let why =
+        RaftStage::explain(player.branch(), player.position(), "n2", Lang::En).expect("a node");
     let refused = why.chain.iter().find(|reason| reason.what == "n3 says no");
     let refused = refused.unwrap_or_else(|| panic!("{why:?}"));
     assert_eq!(
@@ -103,7 +107,7 @@ fn the_inspector_says_why_a_vote_was_refused() {
 fn an_entry_of_a_run_has_its_whole_chain() {
     let player = after(&["start 3", "run 40", "write a 1 5", "run 1"]);
     let index = player.world().committed();
-    let why = RaftStage::why(
+    let why = RaftStage::explain(
         player.branch(),
         player.position(),
         &format!("n1 entry {index}"),
@@ -152,9 +156,9 @@ fn a_trace_is_drawn_and_explained_at_every_command() {
         for lang in Lang::ALL {
             let told = RaftStage::description(&world, &[], lang).sentence();
             assert!(position < 3 || told.contains("n1"), "{told}");
-            for point in RaftStage::points(&world, lang) {
+            for point in RaftStage::selectables(&world, lang) {
                 why += usize::from(
-                    RaftStage::why(player.branch(), position, &point.id, lang).is_some(),
+                    RaftStage::explain(player.branch(), position, &point.id, lang).is_some(),
                 );
             }
         }
@@ -196,7 +200,7 @@ fn one_line_says_what_came_of_each_command_of_a_lesson() {
             if entry.outcome.is_err() {
                 continue;
             }
-            let [en, zh] = Lang::ALL.map(|lang| RaftStage::moment(entry, lang));
+            let [en, zh] = Lang::ALL.map(|lang| RaftStage::summary(entry, lang));
             seen += 1;
             println!("{}\n    {en}\n    {zh}", entry.command);
             assert!(

@@ -15,7 +15,7 @@ pub(super) fn why(
     point: &str,
     lang: Lang,
 ) -> Option<Explanation> {
-    let known = super::RedisStage::points(&branch.world_at(position), lang);
+    let known = super::RedisStage::selectables(&branch.world_at(position), lang);
     if !known.iter().any(|known| known.id == point) {
         return None;
     }

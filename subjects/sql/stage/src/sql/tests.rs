@@ -65,10 +65,10 @@ fn many_regions_operators_and_characters_leave_a_bounded_stage() {
     let split = format!("SPLIT TABLE t BY {};", borders.join(", "));
     let player = played(&format!("sample t\n{split}\n{branch}{more};"));
     assert_eq!(
-        SqlStage::points(&player.branch().world_at(2), Lang::En).len(),
+        SqlStage::selectables(&player.branch().world_at(2), Lang::En).len(),
         3
     );
-    let points = SqlStage::points(player.world(), Lang::En);
+    let points = SqlStage::selectables(player.world(), Lang::En);
     let count = |kind: &str| points.iter().filter(|it| it.id.starts_with(kind)).count();
     assert_eq!([count("region"), count("operator")], [15, 40]);
     assert!(points.iter().all(|it| it.label.chars().count() <= 40));
@@ -99,7 +99,7 @@ fn the_world_accepts_every_button() {
 fn a_summary_gives_the_result_of_a_query_but_not_of_explain_analyze() {
     let summary = |statement: &str| {
         let player = played(&format!("sample t\n{statement} COUNT(*) FROM t;"));
-        SqlStage::moment(player.last().expect("it ran"), Lang::En)
+        SqlStage::summary(player.last().expect("it ran"), Lang::En)
     };
     assert!(summary("SELECT").starts_with("result: 6000; "));
     assert!(!summary("EXPLAIN ANALYZE SELECT").contains("result"));
@@ -121,7 +121,7 @@ fn a_faster_query_that_sends_more_rows_is_compared_by_time() {
 #[test]
 fn a_logical_plan_is_shown_without_the_traffic() {
     let player = played("sample t\nSELECT MAX(c2) FROM t;\nplan logical");
-    let points = SqlStage::points(player.world(), Lang::En);
+    let points = SqlStage::selectables(player.world(), Lang::En);
     assert!(points.iter().any(|it| it.id.starts_with("operator")));
     assert!(!points.iter().any(|it| it.id.starts_with("region")));
 }

@@ -15,7 +15,7 @@ pub(super) fn why(
     point: &str,
     lang: Lang,
 ) -> Option<Explanation> {
-    let known = super::ZooKeeperStage::points(&branch.world_at(position), lang);
+    let known = super::ZooKeeperStage::selectables(&branch.world_at(position), lang);
     if !known.iter().any(|known| known.id == point) {
         return None;
     }
