@@ -11,7 +11,7 @@ pub mod wal;
 mod tests;
 
 world_kit::declare! {
-    cluster::ClusterWorld, digest 0xd16e57_0c;
-    etcd::EtcdWorld, digest 0xd16e57_0d;
-    wal::WalWorld, digest 0xd16e57_0e;
+    cluster::ClusterWorld, digest 0x254a_a274_c4eb_fadc;
+    etcd::EtcdWorld, digest 0xb8c1_31e1_c47e_8f06;
+    wal::WalWorld, digest 0xc614_aa38_96bf_cda1;
 }

@@ -8,5 +8,5 @@ pub mod go;
 mod tests;
 
 world_kit::declare! {
-    go::GoWorld, digest 0xd16e57_07;
+    go::GoWorld, digest 0xe843_e0c9_20df_974e;
 }

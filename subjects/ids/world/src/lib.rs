@@ -8,5 +8,5 @@ pub mod ids;
 mod tests;
 
 world_kit::declare! {
-    ids::IdWorld, digest 0xd16e57_03;
+    ids::IdWorld, digest 0xca20_50d4_831c_1415;
 }

@@ -11,6 +11,6 @@ pub mod trials;
 mod tests;
 
 world_kit::declare! {
-    load::LoadWorld, digest 0xd16e57_12;
-    overload::OverloadWorld, digest 0xd16e57_13;
+    load::LoadWorld, digest 0x0c8e_eb40_4e78_52f5;
+    overload::OverloadWorld, digest 0x533f_0e79_fd1f_6eed;
 }

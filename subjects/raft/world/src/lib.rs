@@ -9,5 +9,5 @@ pub mod trials;
 mod tests;
 
 world_kit::declare! {
-    raft::RaftWorld, digest 0xd16e57_14;
+    raft::RaftWorld, digest 0xc3bb_0b1b_aff2_5db2;
 }

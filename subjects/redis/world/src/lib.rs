@@ -8,5 +8,5 @@ pub mod redis;
 mod tests;
 
 world_kit::declare! {
-    redis::RedisWorld, digest 0xd16e57_08;
+    redis::RedisWorld, digest 0xd7c6_9226_2b40_69c3;
 }

@@ -8,5 +8,5 @@ pub mod search;
 mod tests;
 
 world_kit::declare! {
-    search::SearchWorld, digest 0xd16e57_06;
+    search::SearchWorld, digest 0xeb3c_3ebc_6b75_54ba;
 }

@@ -10,5 +10,5 @@ pub mod trials;
 mod tests;
 
 world_kit::declare! {
-    shuffle::ShuffleWorld, digest 0xd16e57_15, judge crate::script::judge;
+    shuffle::ShuffleWorld, digest 0xfb76_b8c8_0eaa_2893, judge crate::script::judge;
 }

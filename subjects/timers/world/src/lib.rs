@@ -9,6 +9,6 @@ pub mod timers;
 mod tests;
 
 world_kit::declare! {
-    tasks::TaskWorld, digest 0xd16e57_04;
-    timers::TimerWorld, digest 0xd16e57_05;
+    tasks::TaskWorld, digest 0x7104_db75_5f03_03f2;
+    timers::TimerWorld, digest 0x0fab_c990_db29_5f73;
 }

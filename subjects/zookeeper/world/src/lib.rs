@@ -5,5 +5,5 @@
 pub mod zookeeper;
 
 world_kit::declare! {
-    zookeeper::ZooKeeperWorld, digest 0xd16e57_09;
+    zookeeper::ZooKeeperWorld, digest 0x8198_8e34_5e2b_2901;
 }
