@@ -1,6 +1,7 @@
 //! The list of worlds ([`worlds`]), and a console that plays any of them ([`play`]).
 //!
-//! The worlds are in `subjects/*/world`, and what they share is in [`world_kit`]. This crate re-exports both.
+//! The worlds are in `subjects/*/world`, and what they share is in [`world_kit`]. The re-exports keep
+//! the paths of earlier releases working; a new world needs none.
 
 pub mod play;
 pub mod samples;

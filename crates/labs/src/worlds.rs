@@ -15,8 +15,8 @@ pub trait Task {
 }
 
 macro_rules! list {
-    ($($module:ident::$world:ident),+ $(,)?) => {
-        $(use crate::$module::$world;)+
+    ($($subject:ident::$module:ident::$world:ident),+ $(,)?) => {
+        $(use $subject::$module::$world;)+
 
         /// The names of all worlds, as used in lessons and links.
         pub const NAMES: [&str; [$(<$world>::NAME),+].len()] = [$(<$world>::NAME),+];
@@ -40,28 +40,28 @@ macro_rules! list {
 }
 
 list![
-    shuffle::ShuffleWorld,
-    etcd::EtcdWorld,
-    raft::RaftWorld,
-    ids::IdWorld,
-    timers::TimerWorld,
-    tasks::TaskWorld,
-    search::SearchWorld,
-    go::GoWorld,
-    redis::RedisWorld,
-    zookeeper::ZooKeeperWorld,
-    wal::WalWorld,
-    cluster::ClusterWorld,
-    load::LoadWorld,
-    overload::OverloadWorld,
-    config::ConfigWorld,
-    discovery::DiscoveryWorld,
-    operator::OperatorWorld,
-    tracing::TracingWorld,
-    nsq::NsqWorld,
-    stream::StreamWorld,
-    pipeline::PipelineWorld,
-    sql::SqlWorld,
+    shuffle_world::shuffle::ShuffleWorld,
+    etcd_world::etcd::EtcdWorld,
+    raft_world::raft::RaftWorld,
+    ids_world::ids::IdWorld,
+    timers_world::timers::TimerWorld,
+    timers_world::tasks::TaskWorld,
+    search_world::search::SearchWorld,
+    go_world::go::GoWorld,
+    redis_world::redis::RedisWorld,
+    zookeeper_world::zookeeper::ZooKeeperWorld,
+    etcd_world::wal::WalWorld,
+    etcd_world::cluster::ClusterWorld,
+    load_world::load::LoadWorld,
+    load_world::overload::OverloadWorld,
+    operations_world::config::ConfigWorld,
+    operations_world::discovery::DiscoveryWorld,
+    operations_world::operator::OperatorWorld,
+    tracing_world::tracing::TracingWorld,
+    queues_world::nsq::NsqWorld,
+    queues_world::stream::StreamWorld,
+    queues_world::pipeline::PipelineWorld,
+    sql_world::sql::SqlWorld,
 ];
 
 /// The code-fence language of a world's cells in a lesson: usually its name, but `etcdctl` for `etcd`.
