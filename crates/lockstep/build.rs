@@ -2,6 +2,9 @@
 //!
 //! The assets are the folder that `LOCKSTEP_ASSETS` names, if it is set. Otherwise a release build, such as that of
 //! `cargo install`, runs `cargo xtask assets`. Other builds embed none, so that tests and lints need not wait for them.
+//!
+//! Page data is positional, so assets whose source hash differs from the renderer's are refused. `cargo install` ignores
+//! rust-toolchain.toml, so if the splitter fails on another compiler, the build falls back to `--whole`.
 
 #[path = "../xtask/src/build/sources.rs"]
 mod sources;

@@ -1,7 +1,7 @@
 //! Golden tests for the picture and the description of every chart.
 //!
 //! The pictures are under golden/charts/; view them in a page that has the site's CSS tokens.
-//! `UPDATE=1 cargo test -p tests --test charts` rewrites them; review the diff afterwards. The data comes from a naive
+//! `UPDATE=1 cargo test -p tests charts::` rewrites them; review the diff afterwards. The data comes from a naive
 //! shuffle and a small local generator, so that engine changes do not affect the pictures.
 
 mod legible;

@@ -3,6 +3,9 @@
 //! An embedded page is an ordinary lesson or playground with `?embed` in its address. `web/static/theme.js` marks the root
 //! element before the first paint, so that `web/css/embed.css` hides the lesson from the start. Such a page has no storage
 //! and no service worker.
+//!
+//! It does not pause at predictions either. `theme.js` is the only script without an `integrity` attribute: a sandboxed frame
+//! may block all the others, and it then shows a link to the run.
 
 /// The query that makes a page an embedded one.
 pub const QUERY: &str = "?embed";

@@ -2,6 +2,32 @@
 //!
 //! `web/src/bin/page.rs` has their entry points, and [`lesson::Deferred`] keeps their code out of the other parts. In a build that
 //! is not split, every part counts as loaded.
+//!
+//! | Part | Contents | Pages that can load it |
+//! | --- | --- | --- |
+//! | `export` | export and import of notebooks, pictures, tables and query results; embedding | all worlds |
+//! | `playground` | the terminal and the guide | all worlds |
+//! | `nginx` | nginx configuration | `load`, `overload` |
+//! | `raft_trace` | the runner of etcd-raft's test scripts | `raft` |
+//! | `shell` | the shell interpreter | `cluster` |
+//! | `sql_to_dsl` | the SQL translator | `search` |
+//!
+//! A page loads a part before it starts if the lesson, the saved work or the link needs it. If that download fails, the page
+//! does not start, so it cannot overwrite work that it could not open. Otherwise `lesson_page::gate` loads it on demand.
+//!
+//! # Adding an optional part
+//!
+//! `subjects/search/world/src/search/sql.rs` is a small example. A world can have one optional part.
+//!
+//! 1. Wrap the function, or a struct of functions, in a `static` `Deferred`. Call it only through `Deferred::get`: a direct
+//!    call pulls the code back into the world's part.
+//! 2. Write a public entry point that calls `Deferred::link`, and add it to `optional_parts!` in `web/src/bin/page.rs`.
+//! 3. Add the part, and the worlds that can load it, to `OPTIONAL` in `crates/tools/wasm-split/src/layout.rs`.
+//! 4. Set `World::OPTIONAL_PART`. Its `is_needed_by` says whether a command needs the part, and must work before the part
+//!    is loaded. For a feature of the page rather than a command, await `optional::load_or_report` before you use it.
+//! 5. Give the part a limit in its subject's `sizes.txt`, and a case in `tests/e2e/optional-parts.test.mjs`.
+//!
+//! Native tests and the quick build are not split, so check the result with `cargo xtask test site e2e sizes`.
 
 use std::cell::{Cell, RefCell};
 use std::pin::Pin;

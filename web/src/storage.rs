@@ -5,6 +5,31 @@
 //!
 //! Storage belongs to the origin, which several courses may share. Callers name keys as on Lockstep's own site, and
 //! [`stored_key`] moves them into the course's namespace.
+//!
+//! # Keys
+//!
+//! All keys start with `lockstep.`, and a playground's `<lesson>` is `play-<world>`.
+//!
+//! | Key | Value | Written by |
+//! | --- | --- | --- |
+//! | `theme` | `"light"` or `"dark"`; absent to follow the system | `site::theme` |
+//! | `lang` | `"en"` or `"zh"`, once chosen | `site::language` |
+//! | `slash` | `"off"` if the `/` key should not open the search | `site::search` |
+//! | `track` | the track that "Next" follows; absent for the whole curriculum | home, through `site::track` |
+//! | `last` | the lesson that you last worked on, for the home page | lesson page |
+//! | `work.<lesson>` | cells, answers and position | lesson page; home, on importing a whole notebook |
+//! | `before.<lesson>` | work replaced by starting over or opening other work, until you restore it | lesson page |
+//! | `replaying.<lesson>` | set while the saved run is replayed | lesson page |
+//! | `handoff` | a lesson's run, passed to the playground | "Continue in the playground" |
+//! | `progress.<lesson>` | `{"done", "steps_done", "steps"}`, for the home page | lesson page |
+//! | `view.<lesson>` | `"time"` if the timeline's axis is time; absent if it is events | lesson page |
+//! | `typed.<lesson>` | the latest 40 KB of commands as they were typed, for the scrollback | a playground's terminal |
+//! | `aside.<lesson>` | work set aside after a lesson failed twice, or replaced by an import | `web/start.js`; home |
+//! | `failed.<path>` | how often a page has failed in this tab (session storage) | `web/start.js` |
+//!
+//! A course's namespace is `lockstep.course.<id>.`; this module and `web/start.js` take the id from `<html data-course>`.
+//! The preferences `theme`, `lang` and `slash` hold for the whole origin, and `failed.<path>` needs no namespace.
+//! `web/static/theme.js` reads the theme before the first paint, and `language.js` does so for the language on `/`.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -1,4 +1,7 @@
 //! The page's side of a worker.
+//!
+//! `WorkerHandle` reports a worker that crashes or fails to load. `site::load_failure` finds the cause: after a deployment, an
+//! open page may request files that no longer exist.
 
 use std::cell::{Cell, RefCell};
 use std::fmt;

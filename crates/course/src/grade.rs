@@ -8,6 +8,11 @@
 //! Only the text of an answer is taken from a student's file. The seed, the setup cells and the conditions are the course's,
 //! and a "solved" flag earns nothing. What replaying cannot tell is who wrote an answer: a lesson's page contains its
 //! sample solutions.
+//!
+//! Saved work keeps the last answer that solved each challenge (`SavedAttempt::accepted`) beside the current draft, and
+//! starting over keeps it. The grader replays the one, then the other. It shares `Challenge::attempt` and its cost limit with
+//! the page. An export names its course, and one from another course is not graded. `cargo test -p course grade::` compares
+//! the grader with the page on a sample of lessons, and `cargo xtask test fuzz` on all.
 
 use std::io;
 use std::path::Path;

@@ -1,4 +1,11 @@
 //! Autosave, and the loading of saved work and share links. All in effects, after hydration.
+//!
+//! - Work is saved within 0.4 s of a change or of the last move, and when you leave the page. Another tab with the same
+//!   lesson is notified, and asks before it writes.
+//! - A link's run is saved only once you work on it.
+//! - A failed save is tried again every 5 s. Until one succeeds, an alert floats above the page and the header says "Not
+//!   saved" (`lesson_page::save_alert`).
+//! - If `replaying.<lesson>` is still set at the next visit, the page opens the texts without the run.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,6 +2,10 @@
 //!
 //! A browser gives the whole site about 5 MB of storage. A file that does not fit is left out, and its command is saved
 //! in the short form of [`lesson::World::with_unsaved_file`], so the rest of the work is kept. A notebook file holds everything.
+//!
+//! Autosave keeps up to 2 MB of files per notebook, and less if storage is full. The short form, `import <name> --not-saved`,
+//! drops the tables that the file had replaced. The page's own notebook file holds the data until you reload; an export that
+//! lacks it says so.
 
 use lesson::{LINK_MAX, Link, Notebook};
 

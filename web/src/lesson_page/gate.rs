@@ -2,6 +2,8 @@
 //!
 //! The state parses and runs commands synchronously, so the part must be loaded before it sees a command that needs it. Later
 //! messages wait too, which keeps their order.
+//!
+//! If the download fails, the page shows a notice, keeps the input, and tries again next time.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;

@@ -1,6 +1,9 @@
 //! The guide of a laboratory, above its terminal: a tour, exercises and closing notes, one section at a time.
 //!
 //! Every section is in the page. The style sheet hides all but the current one, except on paper and without JavaScript.
+//!
+//! A tour step starts from your current state: `World::preparation` supplies the commands that lead to the step, and
+//! `World::frame_ms` slows time down for an election. An exercise is judged by the state that you reach in the terminal.
 
 use lesson::{Block, Cell, ChallengeKind, Inline, Prose};
 use yew::prelude::*;

@@ -8,6 +8,11 @@
 //! The article on the left is the lesson's prose with its cells, predictions and challenges. The stage on the right
 //! shows the world at the run's current position. The timeline below both is a slider over the run. A playground
 //! replaces most of the article with a terminal.
+//!
+//! After an attempt at a challenge, the stage shows the run that the verdict describes (`lesson::Evidence`). If that is another
+//! seed's, it gets a branch with its own initial world (`Player::fork_with_seed`), which is saved with an empty first step
+//! named `seed-<n>`. Commands that only look (`World::INSPECTIONS`, `World::QUERIES`) print their output and count as no
+//! attempt, unless they solve the challenge.
 
 use yew::prelude::*;
 

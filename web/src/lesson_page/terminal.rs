@@ -1,6 +1,14 @@
 //! The terminal of a playground: tabs, scrollback and a command line.
 //!
 //! The scrollback is the log of the run up to the current position, so it rewinds with the timeline and is saved with it.
+//!
+//! It echoes each command as you typed it, or in its canonical spelling if the run comes from a link or a file. Lines that do
+//! not parse, or that you stop, are shown but not logged.
+//!
+//! A world supplies continuation prompts, clients, server logs and suggested commands through `World::continuation`,
+//! `clients`, `server_logs` and `suggestion`. A stage can name the prompt (`Stage::PROMPT`), add controls
+//! (`Stage::playground_tools`), and offer a query's rows as CSV (`Stage::result`). A dropped file travels inside a command,
+//! and the terminal shows its short form (`World::without_file`).
 
 use std::rc::Rc;
 

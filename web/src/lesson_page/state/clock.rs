@@ -1,4 +1,7 @@
 //! The clock of a playground: simulated time follows real time, and goes into the log like any other command.
+//!
+//! It logs a `World::idle` command five times a second, and merges quiet ones. It starts with your first command. It stops
+//! when you rewind or step by hand, and after five minutes without input.
 
 use lesson::World;
 

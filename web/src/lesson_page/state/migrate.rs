@@ -10,6 +10,9 @@
 //! ```
 //!
 //! Commands are compared after parsing, so a changed spelling does not count as a difference.
+//!
+//! The page asks which to keep only if both the learner and the lesson changed the commands of one cell. A solved challenge
+//! stays solved.
 
 use lesson::{Fork, Notebook, SavedBranch, SavedStep, World, parse_script};
 
