@@ -48,7 +48,7 @@ for (const path of PAGES) {
     assert.equal(lhr.runtimeError, undefined, lhr.runtimeError?.message);
     if (process.env.TIMED) {
       const times = TIMES.map((id) => `${lhr.audits[id].title.toLowerCase()} ${lhr.audits[id].displayValue}`);
-      t.diagnostic(`${path || 'home'}: performance ${score(lhr, 'performance')} (bar 95): ${times.join(', ')}`);
+      t.diagnostic(`${path || 'home'}: performance ${score(lhr, 'performance')}: ${times.join(', ')}`);
     }
     for (const category of HELD) {
       assert.equal(score(lhr, category), 100, `${category}\n  ${failed(lhr, category).join('\n  ')}`);
