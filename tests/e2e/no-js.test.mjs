@@ -1,4 +1,4 @@
-// What pages are without JavaScript. That each reads whole, and offers nothing that would not work, is in every.mjs.
+// What pages are without JavaScript. That each reads whole, and offers nothing that would not work, is in all-pages.mjs.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';

@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertLinked, holdsForEvery } from './every.mjs';
+import { assertLinked, holdsForEvery } from './all-pages.mjs';
 import { address, current, pages, visit } from './site.mjs';
 
 const all = pages();

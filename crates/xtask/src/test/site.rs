@@ -51,7 +51,7 @@ const ON_QUICK: &str = "quick.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
 /// The slowest files, which visit every page. They start first, so that no core idles at the end.
-const LONG: &[&str] = &["pages.test.mjs", "chinese.test.mjs", "way.test.mjs"];
+const LONG: &[&str] = &["pages.test.mjs", "chinese.test.mjs", "walkthrough.test.mjs"];
 
 /// Runs tests/e2e with Node's test runner and Playwright.
 pub fn e2e(_: Options) -> Result<Outcome> {
