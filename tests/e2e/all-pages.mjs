@@ -1,88 +1,121 @@
-// What holds for every page of the site, whatever is on it. The pages of each language are a file of tests, so that two processors
-// share them.
+// The checks that apply to every page: no console errors, axe, no horizontal scrolling, printing, and reading without JavaScript.
+// A lesson is also walked through, in the same visit.
+//
+// By default a page is checked in one combination of language, theme and width. The first lesson of each world, and the pages that
+// belong to no world, are checked in all of them. The suite `matrix` checks every page in all of them.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, drawn, visit, WIDTHS } from './site.mjs';
+import { COMBINATIONS, combinationOf, translated } from './combinations.mjs';
+import { assertAccessible, assertFits, current, drawn, LANGUAGES, lessons, pages, visit } from './site.mjs';
+import { walkThrough } from './walkthrough.mjs';
+import { isFirstLesson, isUnderTest, worldOf } from './worlds.mjs';
 
-// What a theme can break, and what a width can; all else is asked once a page.
-const COLOURS = ['color-contrast', 'link-in-text-block'];
-const LOOKS = [...COLOURS, 'scrollable-region-focusable', 'target-size'];
+// The rules of axe that depend on the theme, and on the width. The others run once per visit.
+const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
+const LAYOUT_RULES = ['scrollable-region-focusable', 'target-size'];
 
-// A4 with the margins that a browser gives it, in px.
+// A4 within a browser's default margins, in px.
 const PAPER = { width: 718, height: 1047 };
+const DESKTOP = { width: 1280, height: 900 };
 
-export function holdsForEvery(paths) {
-  for (const [at, path] of paths.entries()) {
-    test(`${path || 'the first page'} is clean, accessible, linked, and of one width, in both themes, three sizes, and on paper`, () =>
-      visit(path, {}, async (page) => {
-        await assertNamed(page, path);
-        await assertLinked(page);
-        let rules;
-        for (const width of WIDTHS) {
-          await page.setViewportSize({ width, height: 900 });
-          await drawn(page);
-          await assertFits(page, `${width} px`);
-          await assertAccessible(page, `light, ${width} px`, rules);
-          rules = LOOKS;
-        }
-        // The dark theme has other colours, and the same at every width: each page is seen at one of them, by turns.
-        await page.emulateMedia({ colorScheme: 'dark' });
-        await page.setViewportSize({ width: WIDTHS[(at + path.startsWith('zh/')) % WIDTHS.length], height: 900 });
-        await drawn(page);
-        await assertAccessible(page, 'dark', COLOURS);
-        // On paper: all there is to read, black on white though the screen is dark, and nothing that only a screen can do.
-        await page.emulateMedia({ media: 'print' });
-        await page.setViewportSize(PAPER);
-        await drawn(page);
-        await assertFits(page, 'on paper');
-        const { ground, controls, cut } = await page.evaluate(printed);
-        assert.deepEqual({ ground, controls, cut }, { ground: 'rgb(255, 255, 255)', controls: [], cut: [] });
-      }));
+const LESSONS = lessons();
+const CURRENT = current();
+const PAGES = pages().filter((path) => !path.startsWith('zh/') && isUnderTest(path));
 
-    test(`${path || 'the first page'} reads without JavaScript, and offers nothing to press, choose or type into that would not answer`, () =>
-      visit(path, { javascript: false }, async (page) => {
-        assert.notEqual((await page.locator('h1').innerText()).trim(), '');
-        const dead = page.locator(':is(button, input, select, textarea):visible');
-        assert.deepEqual(await dead.evaluateAll((all) => all.map((one) => one.outerHTML)), []);
-        await assertFits(page, path);
-      }));
-  }
-}
-
-// The language is said, there is a title, and one heading above all others.
-async function assertNamed(page, path) {
-  assert.equal(await page.locator('html').getAttribute('lang'), path.startsWith('zh/') ? 'zh-CN' : 'en');
-  assert.notEqual(await page.title(), '');
-  assert.equal(await page.locator('h1').count(), 1, 'number of h1');
-}
-
-// Every link within the site leads to a page of it without a detour, and every `#id` to an element of that page. Sources lie
-// elsewhere: a test asks no other host for anything. What many pages link to is asked for once.
-const answers = new Map();
-async function answer(page, url) {
-  if (!answers.has(url)) {
-    const response = await page.request.get(url, { maxRedirects: 0 });
-    answers.set(url, { status: response.status(), text: await response.text() });
-  }
-  return answers.get(url);
-}
-
-export async function assertLinked(page) {
-  const links = await page.locator('a[href]').evaluateAll((links) =>
-    links.filter((link) => link.origin === location.origin).map((link) => link.href));
-  for (const link of new Set(links)) {
-    const [url, id] = link.split('#');
-    const { status, text } = await answer(page, url);
-    assert.equal(status, 200, link);
-    // A hash with a dot carries work (`#v1.shuffle..`), it names no element.
-    if (id && !id.includes('.') && url !== page.url().split('#')[0]) {
-      assert.match(text, new RegExp(`id="${decodeURIComponent(id)}"`), link);
+// Declares the default tests of every second page, starting at index `half`. Each half is a test file, so two cores share the work.
+export function testHalfOfPages(half) {
+  for (const path of PAGES.filter((_, index) => index % 2 === half)) {
+    const own = combinationOf(path);
+    if (!CURRENT.includes(path)) {
+      testRetiredLesson(path, own.language);
+    } else if (isFirstLesson(path) || !worldOf(path)) {
+      for (const language of LANGUAGES) testPage(path, allIn(language, own), { walk: language === own.language });
+    } else {
+      testPage(path, [own], { walk: true });
     }
   }
 }
 
-// Runs in the page: its ground, the controls that are seen, and the boxes whose content is cut off.
+// Declares the tests of every current page of a language, in every theme and width.
+export function testMatrix(language) {
+  for (const path of PAGES.filter((path) => CURRENT.includes(path))) {
+    testPage(path, allIn(language, combinationOf(path)), { walk: true, contrastAtEveryWidth: true });
+  }
+}
+
+// The combinations of a language. Those with the page's own width come first, so its contrast is checked at that width.
+function allIn(language, own) {
+  const all = COMBINATIONS.filter((combination) => combination.language === language);
+  return [...all.filter(({ width }) => width === own.width), ...all.filter(({ width }) => width !== own.width)];
+}
+
+// `combinations` have the same language.
+function testPage(englishPath, combinations, { walk, contrastAtEveryWidth = false }) {
+  const [first, ...others] = combinations;
+  const path = translated(englishPath, first.language);
+  const name = path || 'the home page';
+  const where = others.length > 0 ? 'every theme and width' : label(first);
+  const walks = walk && LESSONS.includes(englishPath);
+
+  test(`${name} (${where}) is accessible, fits and prints${walks ? ', and can be completed' : ''}`, () =>
+    visit(path, { theme: first.theme, width: first.width, patience: 240_000 }, async (page) => {
+      assert.equal(await page.locator('h1').count(), 1, 'number of h1');
+      await assertFits(page, label(first));
+      await assertAccessible(page, label(first));
+      const themes = new Set([first.theme]);
+      for (const other of others) {
+        await show(page, { colorScheme: other.theme }, { ...DESKTOP, width: other.width });
+        await assertFits(page, label(other));
+        const contrast = contrastAtEveryWidth || !themes.has(other.theme);
+        await assertAccessible(page, label(other), [...LAYOUT_RULES, ...(contrast ? COLOUR_RULES : [])]);
+        themes.add(other.theme);
+      }
+      await assertPrints(page);
+      if (walks) {
+        await show(page, { media: null, colorScheme: first.theme }, DESKTOP);
+        await walkThrough(page);
+      }
+    }));
+
+  test(`${name} is readable without JavaScript, and shows no control that needs it`, () =>
+    visit(path, { width: first.width, javascript: false }, async (page) => {
+      assert.notEqual((await page.locator('h1').innerText()).trim(), '');
+      const controls = page.locator(':is(button, input, select, textarea):visible');
+      assert.deepEqual(await controls.evaluateAll((all) => all.map((control) => control.outerHTML)), []);
+      await assertFits(page, label(first));
+    }));
+}
+
+// Stored links and work still lead to retired lessons.
+function testRetiredLesson(englishPath, language) {
+  const path = translated(englishPath, language);
+  test(`${path} is retired, and still runs to its end`, () =>
+    visit(path, {}, async (page) => {
+      await page.locator('.timeline[role=slider]').press('End');
+      await page.waitForFunction(() => {
+        const { ariaValueNow, ariaValueMax } = document.querySelector('.timeline');
+        return ariaValueNow === ariaValueMax;
+      });
+    }));
+}
+
+const label = ({ theme, width }) => `${theme}, ${width} px`;
+
+async function show(page, media, size) {
+  await page.emulateMedia(media);
+  await page.setViewportSize(size);
+  await drawn(page);
+}
+
+// A printed page is white even in the dark theme, has no controls, and clips nothing.
+async function assertPrints(page) {
+  await show(page, { media: 'print', colorScheme: 'dark' }, PAPER);
+  await assertFits(page, 'on paper');
+  assert.deepEqual(await page.evaluate(printed), { background: 'rgb(255, 255, 255)', controls: [], cut: [] });
+}
+
+// Runs in the page: its background, its visible controls, and the boxes whose content is clipped.
 function printed() {
   const seen = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
   const named = (element) => element.outerHTML.slice(0, 120);
@@ -94,7 +127,7 @@ function printed() {
   };
   const all = [...document.body.querySelectorAll('*')].filter(seen);
   return {
-    ground: getComputedStyle(document.body).backgroundColor,
+    background: getComputedStyle(document.body).backgroundColor,
     controls: all.filter((element) => element.matches('button, input[type=file]')).map(named),
     cut: all.filter((element) => element instanceof HTMLElement && isCut(element)).map(named),
   };

@@ -1,13 +1,9 @@
-// What a lesson keeps in the browser: a reload in mid-lesson loses nothing in any world, also right after a change, and what
-// has not changed is not written.
+// What a lesson saves in the browser, and when. worlds.test.mjs checks in each world that a reload loses nothing.
 
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { goOn, settled, visit } from './site.mjs';
-
-// One lesson of each world.
-const LESSONS = ['shuffle', 'mvcc', 'elections', 'snowflake', 'timers', 'tasks', 'postings'];
 
 const slider = (page) => page.locator('.timeline[role=slider]');
 const now = async (page) => Number(await slider(page).getAttribute('aria-valuenow'));
@@ -15,35 +11,8 @@ const standsAt = (page, position) =>
   page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 const text = (page, cell) => page.locator('.prose > .cell textarea').nth(cell);
 
-for (const lesson of LESSONS) {
-  test(`${lesson}: a reload in mid-lesson loses nothing`, () =>
-    visit(`lessons/${lesson}/`, {}, async (page) => {
-      await slider(page).focus();
-      await page.keyboard.press('Home');
-      await standsAt(page, 0);
-      for (let i = 0; i < 3; i++) await goOn(page);
-      await page.keyboard.press('ArrowLeft');
-      await standsAt(page, 2);
-      // A note of the learner's own is no command: the text is the work here.
-      const mine = `${await text(page, 1).inputValue()}\n# mine`;
-      await text(page, 1).fill(mine);
-      // What can be pointed at may be folded away.
-      const question = page.locator('.predict:has(input[type=radio]:visible)').first();
-      await question.locator('input[type=radio]').first().check();
-      await question.locator('button[type=submit]').click();
-      await question.locator('.why').first().waitFor();
-      const graded = await question.innerText();
-      // At once: what was done a moment ago is not saved yet, and must be when the page is left.
-      await page.reload();
-      await settled(page);
-      await standsAt(page, 2);
-      assert.equal(await text(page, 1).inputValue(), mine);
-      assert.equal(await question.innerText(), graded);
-    }));
-}
-
 test('an edited run, its fork and where one stood on it are there after a reload', () =>
-  visit('lessons/mvcc/', {}, async (page) => {
+  visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).press('Control+Enter');
     const own = `${await text(page, 1).inputValue()}\nput mine 1`;
     await text(page, 1).fill(own);
@@ -58,7 +27,7 @@ test('an edited run, its fork and where one stood on it are there after a reload
   }));
 
 test('what does not change is not written, and one who plays is not written down at every step', () =>
-  visit('lessons/elections/', { fresh: true }, async (page) => {
+  visit('lessons/new-leader/', { fresh: true }, async (page) => {
     await page.addInitScript(() => {
       window.written = [];
       const set = Storage.prototype.setItem;
@@ -88,7 +57,7 @@ test('what does not change is not written, and one who plays is not written down
   }));
 
 test('what is typed before the program comes is in the cell when it has come', () =>
-  visit('lessons/shuffle/', { serviceWorkers: 'block', expected: [/Service Worker registration blocked/] }, async (page) => {
+  visit('lessons/fair-shuffle/', { serviceWorkers: 'block', expected: [/Service Worker registration blocked/] }, async (page) => {
     let come;
     const coming = new Promise((resume) => { come = resume; });
     await page.route(/\.wasm$/, async (route) => {
@@ -106,7 +75,7 @@ test('what is typed before the program comes is in the cell when it has come', (
   }));
 
 test('work in another tab is told, and neither is written over', () =>
-  visit('lessons/mvcc/', {}, async (page) => {
+  visit('lessons/revisions/', {}, async (page) => {
     const other = await page.context().newPage();
     await other.goto(page.url());
     await settled(other);
@@ -115,7 +84,7 @@ test('work in another tab is told, and neither is written over', () =>
     await notice.getByText('in another tab').waitFor();
     await text(other, 2).fill('put b 2');
     await other.waitForTimeout(600);
-    const kept = () => other.evaluate(() => localStorage['lockstep.work.mvcc']);
+    const kept = () => other.evaluate(() => localStorage['lockstep.work.revisions']);
     assert.ok((await kept()).includes('put a 1') && !(await kept()).includes('put b 2'), 'before the choice');
     await notice.getByRole('button', { name: 'Load the other tab’s work' }).click();
     assert.equal(await text(other, 1).inputValue(), 'put a 1');
@@ -123,11 +92,11 @@ test('work in another tab is told, and neither is written over', () =>
     assert.equal(await text(other, 2).inputValue(), 'put b 2');
     await page.locator('.about-work').getByText('in another tab').waitFor();
     await page.locator('.about-work').getByRole('button', { name: 'Keep this tab’s work' }).click();
-    await other.waitForFunction(() => localStorage['lockstep.work.mvcc'].includes('put a 1'));
+    await other.waitForFunction(() => localStorage['lockstep.work.revisions'].includes('put a 1'));
   }));
 
 test('a notebook that is opened leaves what was there at hand, and one that was cut off is not opened', () =>
-  visit('lessons/mvcc/', {}, async (page) => {
+  visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).fill('put a 1');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Notebook (Markdown)' }).click();

@@ -182,11 +182,11 @@ test('on a phone the settings and a mistake are a touch away from the top, and n
 test('a wrong line is mended by a click, and the original and the mended text can both be had back', () =>
   visit(path('en', '#trials=20000'), LONG, async (page) => {
     const side = page.locator('.program').first();
-    assert.match(await side.locator('.listing pre').innerText(), /^for s in 0\.\.k \{\n    let i = rand\(n\);/);
+    assert.match(await side.locator('.listing pre').innerText(), /^for s in 0\.\.k \{\n {4}let i = rand\(n\);/);
     assert.equal(await side.locator('.nos .hl').count(), 3);
     await side.getByRole('button', { name: 'Fix lines 1 to 3' }).click();
     const area = side.locator('textarea');
-    assert.match(await area.inputValue(), /let i = s;\n    let j = rand\(s \+ 1\);/);
+    assert.match(await area.inputValue(), /let i = s;\n {4}let j = rand\(s \+ 1\);/);
     await run(page);
     await over(page);
     assert.match(await side.locator('.ruling').innerText(), /verdict: fair$/);

@@ -3,16 +3,13 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { address, assertAccessible, assertFits, pages, reloads, settled, visit } from './site.mjs';
-
-const PLAYGROUNDS = pages().filter((path) => /^play\/\w+\/$/.test(path));
+import { address, reloads, settled, visit } from './site.mjs';
+import { commands, partLoaded } from './terminal.mjs';
+import { ALL_WORLDS } from './worlds.mjs';
 
 const line = (page) => page.locator('#prompt-line');
 const output = (page, text) => page.locator('.terminal .out', { hasText: text }).last();
-const commands = (page) => page.locator('.terminal .command').allInnerTexts();
 const saved = (page, id) => page.waitForFunction((key) => localStorage.getItem(key), `lockstep.work.${id}`);
-
-const partLoaded = (page) => page.getByText(/Loading the code for this command|正在载入这条命令/).waitFor({ state: 'detached' });
 
 async function enter(page, text) {
   await line(page).fill(text);
@@ -23,31 +20,8 @@ async function enter(page, text) {
 test('the list of laboratories links to a playground for every world', () =>
   visit('lab/', {}, async (page) => {
     const links = await page.locator('dt a').evaluateAll((all) => all.map((link) => link.href));
-    assert.deepEqual(links.sort(), await Promise.all(PLAYGROUNDS.map(address)));
+    assert.deepEqual(links.sort(), await Promise.all(ALL_WORLDS.map((world) => address(`play/${world}/`))));
   }));
-
-for (const [at, path] of PLAYGROUNDS.entries()) {
-  const [localised, width] = at % 2 ? [`zh/${path}`, 390] : [path, 1280];
-  test(`every example of ${localised} runs, and is still there after a reload`, () =>
-    visit(localised, { width }, async (page) => {
-      const starters = page.locator('.terminal .assist button');
-      const count = await starters.count();
-      assert.ok(count >= 3);
-      for (let starter = 0; starter < count; starter += 1) {
-        await starters.nth(starter).click();
-        await partLoaded(page);
-        await page.locator('.terminal .busy').waitFor({ state: 'detached' });
-      }
-      assert.deepEqual(await page.locator('.terminal .refused').allInnerTexts(), []);
-      const ran = await commands(page);
-      assert.ok(ran.length >= count);
-      await assertFits(page, 'after the examples');
-      await assertAccessible(page, 'after the examples');
-      await reloads(page, () => page.evaluate(() => location.reload()));
-      await page.locator('.terminal .command').nth(ran.length - 1).waitFor();
-      assert.deepEqual(await commands(page), ran);
-    }));
-}
 
 test('the terminal runs a paste line by line, and asks for the rest of an unfinished command', () =>
   visit('play/cluster/', {}, async (page) => {

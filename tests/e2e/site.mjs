@@ -1,7 +1,7 @@
 // What every test of the built site begins with: the site on loopback below a sub-path, a browser, and visits that fail
 // on any complaint.
 //
-//   await visit('lessons/shuffle/', { theme: 'dark', width: 390 }, async (page) => { .. });
+//   await visit('lessons/fair-shuffle/', { theme: 'dark', width: 390 }, async (page) => { .. });
 //
 // A visit finds a browser in which nothing is stored, hands over Playwright's page, and at the end fails if the page
 // logged an error or a warning, threw, lost a request, or asked another origin for anything. When it fails, a picture of the
@@ -28,7 +28,7 @@ export const LANGUAGES = ['en', 'zh'];
 export const THEMES = ['light', 'dark'];
 export const WIDTHS = [320, 768, 1280];
 
-// The paths of all pages, from the site's root: '', 'zh/', 'lessons/shuffle/'; '404.html' stands for itself.
+// The paths of all pages, from the site's root: '', 'zh/', 'lessons/fair-shuffle/'; '404.html' stands for itself.
 export function pages() {
   const files = readdirSync(DIST, { recursive: true }).map((file) => file.split(sep).join('/'));
   return files
@@ -37,14 +37,18 @@ export function pages() {
     .sort();
 }
 
-// The lessons that home lists: `lessons/shuffle/`. Those that others took the place of are pages too, and none of these.
-export function lessons() {
-  const home = readFileSync(join(DIST, 'index.html'), 'utf8');
-  const listed = [...home.matchAll(/href="(?:\.\/)?(lessons\/[a-z0-9-]+\/)"/g)].map(([, path]) => path);
-  return [...new Set(listed)].sort();
+// The HTML of a page, as built.
+export function source(path) {
+  return readFileSync(join(DIST, path.replace(/(^|\/)$/, '$1index.html')), 'utf8');
 }
 
-// All pages but the lessons that others took the place of: those are opened by what people have stored.
+// The current lessons, in the home page's order: `lessons/fair-shuffle/`. Retired lessons keep their pages, but are not listed.
+export function lessons() {
+  const listed = [...source('').matchAll(/href="(?:\.\/)?(lessons\/[a-z0-9-]+\/)"/g)].map(([, path]) => path);
+  return [...new Set(listed)];
+}
+
+// All pages except those of retired lessons.
 export function current() {
   const listed = lessons();
   return pages().filter((path) => !/lessons\/./.test(path) || listed.includes(path.replace(/^zh\//, '')));

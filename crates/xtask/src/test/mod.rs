@@ -182,6 +182,11 @@ const SUITES: &[Suite] = &[
         run: site::sizes,
     },
     Suite {
+        name: "matrix",
+        about: "every page in every language, theme and width (only when named)",
+        run: site::matrix,
+    },
+    Suite {
         name: "production",
         about: "the lessons' production snippets, with the real tools (only when named)",
         run: production::production,
@@ -204,7 +209,7 @@ const SUITES: &[Suite] = &[
 ];
 
 /// Slow suites, which run only when they are named.
-const OPTIONAL: [&str; 4] = ["production", "mariadb", "fuzz", "install"];
+const OPTIONAL: [&str; 5] = ["matrix", "production", "mariadb", "fuzz", "install"];
 
 /// Suites that may be skipped even in strict mode. They need another project's test cases, a tool that takes minutes to
 /// compile, and a browser that not every system packages.

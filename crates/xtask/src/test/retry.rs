@@ -1,10 +1,8 @@
 //! Retries of failed browser tests, which tell a flaky test from a broken one.
 
 use super::outcome::{self, Outcome};
-use crate::browser::node;
-use crate::process::{root, tee};
+use crate::process::root;
 use anyhow::Result;
-use std::path::Path;
 
 /// The tests that may pass on a retry, each with its cause.
 const FLAKY: &str = "tests/e2e/flaky.txt";
@@ -13,13 +11,19 @@ const FLAKY: &str = "tests/e2e/flaky.txt";
 const FAILURES_MAX: usize = 2;
 
 /// Runs the failed tests of a file once more, alone. A test that passes then still fails, unless it is listed in [`FLAKY`].
-pub fn failed_tests(first: Outcome, output: &str, file: &Path) -> Result<Outcome> {
+///
+/// `rerun` runs the named tests, and returns their output and whether they passed.
+pub fn failed_tests(
+    first: Outcome,
+    output: &str,
+    rerun: impl FnOnce(&[String]) -> Result<(String, bool)>,
+) -> Result<Outcome> {
     let failed = outcome::failures_of_node_test(output);
     if first.failed != failed.len() as u64 || !(1..=FAILURES_MAX).contains(&failed.len()) {
         return Ok(first);
     }
     println!("\n-- retrying: {}", failed.join("; "));
-    let (output, success) = tee(&mut node(file, &failed))?;
+    let (output, success) = rerun(&failed)?;
     if !success || outcome::of_node_test(&output) != Some((first.failed, 0)) {
         return Ok(first);
     }

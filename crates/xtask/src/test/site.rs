@@ -50,8 +50,13 @@ const IN_WEBKIT: &str = "webkit.test.mjs";
 const ON_QUICK: &str = "quick.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
-/// The slowest files, which visit every page. They start first, so that no core idles at the end.
-const LONG: &[&str] = &["pages.test.mjs", "chinese.test.mjs", "walkthrough.test.mjs"];
+/// The files that test each page and each world. They are the slowest, so they start first and no core idles at the end.
+const PER_WORLD: [&str; 4] = [
+    "pages-even.test.mjs",
+    "pages-odd.test.mjs",
+    "worlds.test.mjs",
+    "pictures.test.mjs",
+];
 
 /// Runs tests/e2e with Node's test runner and Playwright.
 pub fn e2e(_: Options) -> Result<Outcome> {
@@ -67,9 +72,22 @@ pub fn e2e(_: Options) -> Result<Outcome> {
                 && !file.ends_with(ON_PAGES_ONLY)
         })
         .collect();
-    let is_long = |file: &PathBuf| LONG.iter().any(|name| file.ends_with(name));
+    let is_long = |file: &PathBuf| PER_WORLD.iter().any(|name| file.ends_with(name));
     tests.sort_by_key(|file| (!is_long(file), file.clone()));
     in_browser(&dist(), &tests, &[install::npm_ci])
+}
+
+/// Runs the tests of each page and each world, for the given worlds only.
+pub fn pages_of(worlds: &[String], _: Options) -> Result<Outcome> {
+    let files = PER_WORLD.map(|name| root().join("tests/e2e").join(name));
+    let env = [("WORLDS", worlds.join(","))];
+    in_browser_with(&dist(), &files, &[install::npm_ci], &env)
+}
+
+/// Checks every page in every combination of language, theme and width.
+pub fn matrix(_: Options) -> Result<Outcome> {
+    let files = ["matrix-en.mjs", "matrix-zh.mjs"].map(|name| root().join("tests/e2e").join(name));
+    in_browser(&dist(), &files, &[install::npm_ci])
 }
 
 /// Tests the site as `serve` builds it. Its program is unsplit, which is also the fallback if a new compiler breaks the
@@ -136,6 +154,16 @@ pub fn in_browser(
     files: &[PathBuf],
     packages: &[fn() -> Result<()>],
 ) -> Result<Outcome> {
+    in_browser_with(site, files, packages, &[])
+}
+
+/// Like [`in_browser`], with additional environment variables.
+fn in_browser_with(
+    site: &Path,
+    files: &[PathBuf],
+    packages: &[fn() -> Result<()>],
+    env: &[(&str, String)],
+) -> Result<Outcome> {
     if !site.join("index.html").is_file() {
         return Ok(Outcome::not_run(format!(
             "there is no site in {}",
@@ -152,11 +180,13 @@ pub fn in_browser(
         }
     }
     let mut outcome = Outcome::default();
-    let run = |file: PathBuf| Ok((tee(&mut node(&file, &[]))?, file));
+    let run_tests = |file: &Path, names: &[String]| tee(node(file, names).envs(env.to_vec()));
+    let run = |file: PathBuf| Ok((run_tests(&file, &[])?, file));
     for ((text, success), file) in parallel_map(files.to_vec(), run)? {
         let part = Outcome::counted(outcome::of_node_test(&text), success);
         let part = part.with_times(outcome::times_of_node_test(&text));
-        outcome = outcome.and(retry::failed_tests(part, &text, &file)?);
+        let rerun = |names: &[String]| run_tests(&file, names);
+        outcome = outcome.and(retry::failed_tests(part, &text, rerun)?);
     }
     Ok(outcome)
 }
