@@ -5,9 +5,13 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { settled, visit } from './site.mjs';
+import { lessonOf, WORLDS } from './worlds.mjs';
 
-// One of each world.
-const LESSONS = ['snowflake', 'hourly', 'heap', 'fair-shuffle', 'inverted-index', 'elections', 'revisions'];
+// Worlds whose exported picture loses labels, with the cause. The test fails when the fault is fixed, until its entry is removed.
+const KNOWN_FAULTS = {
+  go: 'the background of a table header is painted over the drawing inside it',
+  overload: 'the export omits the CSS properties `overflow` and `transform`, which place the axis labels',
+};
 
 // Saves the picture of the stage as it stands.
 async function saved(page, kind) {
@@ -45,9 +49,9 @@ const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
   });
 }, [picture, places]);
 
-for (const lesson of LESSONS) {
-  test(`${lesson}: the words on the stage are in its picture`, () =>
-    visit(`lessons/${lesson}/`, { height: 4_000 }, async (page) => {
+for (const world of WORLDS) {
+  test(`${world}: the exported picture ${KNOWN_FAULTS[world] ? 'has a known fault' : 'has the labels of the stage'}`, () =>
+    visit(lessonOf(world), { height: 4_000 }, async (page) => {
       const slider = page.locator('.timeline[role=slider]');
       await slider.focus();
       await page.keyboard.press('Home');
@@ -59,7 +63,8 @@ for (const lesson of LESSONS) {
       const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, places);
       const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, places);
       const lost = places.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
-      assert.deepEqual(lost.map(({ text }) => text), [], `of ${places.length} words`);
+      if (KNOWN_FAULTS[world]) assert.notEqual(lost.length, 0, `fixed, so remove it from KNOWN_FAULTS: ${KNOWN_FAULTS[world]}`);
+      else assert.deepEqual(lost.map(({ text }) => text), [], `of ${places.length} words`);
       assert.ok(places.length > 0 || /<text/.test(svg), 'a stage without a word');
     }));
 }
@@ -74,7 +79,7 @@ test('a value with `]]>` or a control character leaves the picture well-formed',
   }));
 
 test('a picture that is too large for a PNG says so', () =>
-  visit('lessons/shuffle/', { init: () => { HTMLCanvasElement.prototype.toBlob = (take) => setTimeout(() => take(null)); }, expected: [/the canvas gives no picture/] }, async (page) => {
+  visit('lessons/fair-shuffle/', { init: () => { HTMLCanvasElement.prototype.toBlob = (take) => setTimeout(() => take(null)); }, expected: [/the canvas gives no picture/] }, async (page) => {
     await page.locator('.take').getByRole('button', { name: 'PNG' }).click();
     const said = page.locator('.notice', { hasText: 'the picture is too large. Use the SVG' });
     await said.getByRole('button', { name: 'Close' }).click();
