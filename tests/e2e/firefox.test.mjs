@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { launchFirefox } from './browser.mjs';
 import { host } from './host.mjs';
+import { lessonOf, WORLDS } from './worlds.mjs';
 
 let browser;
 let site;
@@ -60,15 +61,9 @@ async function moves(page) {
   }
 }
 
-const WORLDS = {
-  cluster: 'majority-ok', etcd: 'revisions', go: 'lost-update', ids: 'snowflake', raft: 'elections', redis: 'redis-lock', search: 'inverted-index', load: 'load-balancing', overload: 'retry-storm',
-  shuffle: 'fair-shuffle', tasks: 'hourly', timers: 'heap', tracing: 'critical-path', wal: 'write-ahead', zookeeper: 'herd',
-  config: 'hot-reload', discovery: 'service-discovery', operator: 'operator', nsq: 'acknowledgements', stream: 'group-commit', pipeline: 'offset-commit',
-  sql: 'distributed-plan',
-};
-for (const [world, lesson] of Object.entries(WORLDS)) {
+for (const world of WORLDS) {
   test(`${world}: a lesson goes on, and a cell runs`, () =>
-    open(`lessons/${lesson}/`, async (page) => {
+    open(lessonOf(world), async (page) => {
       await moves(page);
       const cell = page.locator('.prose > .cell').first();
       await cell.locator('textarea').press('Control+Enter');
@@ -91,19 +86,19 @@ test('a service under more load answers more slowly', () =>
   }));
 
 test('a browser that forbids sites to keep data has a living page', () =>
-  openFresh('lessons/elections/', moves, () => {
+  openFresh('lessons/new-leader/', moves, () => {
     Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('The operation is insecure.', 'SecurityError'); } });
   }));
 
 test('programs without a type run; one that is not there is told', async () => {
   site.habit = (path) => path.endsWith('.wasm') && { type: null };
-  await openFresh('lessons/timers/', moves);
+  await openFresh('lessons/heap/', moves);
   site.habit = (path) => /timers-.*\.wasm$/.test(path) && { status: 404 };
-  await openFresh('lessons/timers/', (page) => page.locator('.notice', { hasText: 'The interactive part did not load' }).waitFor());
+  await openFresh('lessons/heap/', (page) => page.locator('.notice', { hasText: 'The interactive part did not load' }).waitFor());
   site.habit = () => undefined;
 });
 
 test('where the policy of the site is not understood, the page says that the browser is too old', () =>
-  openFresh('lessons/elections/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
+  openFresh('lessons/new-leader/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
     WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); };
   }));
