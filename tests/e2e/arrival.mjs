@@ -1,16 +1,16 @@
-// Pages as they come to somebody who opens them for the first time, also on a slow phone.
+// Simulates a first visit, optionally on a slow phone.
 
 import { settled } from './site.mjs';
 
-// One of each kind.
+// One page of each kind.
 export const PAGES = { home: '', lesson: 'lessons/shuffle/', 'lesson (etcd)': 'lessons/mvcc/', laboratory: 'lab/shuffle/', glossary: 'glossary/' };
 
 export const PHONE = { width: 390, height: 844 };
 
-// Lighthouse's slow 4G: 150 ms there and back, 1.6 Mbit/s down.
+// Lighthouse's slow 4G: 150 ms round trip, 1.6 Mbit/s down.
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: (1.6e6 / 8) * 0.9, uploadThroughput: (750e3 / 8) * 0.9 };
 
-// Loads the page that is open once more, with nothing of it kept; if that is asked, over a slow line and by a processor four times slower.
+// Reloads the page with an empty cache, optionally over a slow network and with the CPU throttled four times.
 export async function arrive(page, isSlow = false) {
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');

@@ -1,4 +1,4 @@
-// Nothing that one reads moves while a page arrives.
+// The layout does not shift while a page loads.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -8,7 +8,7 @@ import { visit } from './site.mjs';
 // The cumulative layout shift that we allow. Google calls a tenth good.
 const SHIFT_AT_MOST = 0.02;
 
-// Runs in the page before anything of it.
+// Runs in the page before its own scripts.
 function watch() {
   window.shift = 0;
   const add = (entry) => { if (!entry.hadRecentInput) window.shift += entry.value; };
@@ -18,7 +18,7 @@ function watch() {
 const SLOW = ['home', 'lesson', 'laboratory'];
 const arrivals = [...Object.keys(PAGES).map((name) => [name, false]), ...SLOW.map((name) => [name, true])];
 for (const [name, isSlow] of arrivals) {
-  test(`${name}${isSlow ? ', on a slow phone' : ''}: nothing moves while it arrives`, () =>
+  test(`${name}${isSlow ? ', on a slow phone' : ''}: the layout does not shift while it loads`, () =>
     visit(PAGES[name], { ...(isSlow && PHONE), init: watch }, async (page) => {
       if (isSlow) await arrive(page, isSlow);
       const shift = await page.evaluate(() => window.shift);

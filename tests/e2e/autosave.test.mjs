@@ -11,7 +11,7 @@ const standsAt = (page, position) =>
   page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 const text = (page, cell) => page.locator('.prose > .cell textarea').nth(cell);
 
-test('an edited run, its fork and where one stood on it are there after a reload', () =>
+test('an edited run, its fork and the position in it survive a reload', () =>
   visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).press('Control+Enter');
     const own = `${await text(page, 1).inputValue()}\nput mine 1`;
@@ -26,7 +26,7 @@ test('an edited run, its fork and where one stood on it are there after a reload
     assert.match(await page.locator('.prose > .cell').nth(1).locator('header .chip').first().innerText(), /^done/);
   }));
 
-test('what does not change is not written, and one who plays is not written down at every step', () =>
+test('unchanged work is not written, and writes are throttled while stepping', () =>
   visit('lessons/new-leader/', { fresh: true }, async (page) => {
     await page.addInitScript(() => {
       window.written = [];
@@ -56,7 +56,7 @@ test('what does not change is not written, and one who plays is not written down
     assert.equal(new Set(await page.evaluate(() => window.written)).size, before, 'every entry is another');
   }));
 
-test('what is typed before the program comes is in the cell when it has come', () =>
+test('text typed before the program loads stays in the cell', () =>
   visit('lessons/fair-shuffle/', { serviceWorkers: 'block', expected: [/Service Worker registration blocked/] }, async (page) => {
     let come;
     const coming = new Promise((resume) => { come = resume; });
@@ -74,7 +74,7 @@ test('what is typed before the program comes is in the cell when it has come', (
     await page.locator('.prose > .cell').nth(1).getByText('swap 0 1', { exact: false }).first().waitFor();
   }));
 
-test('work in another tab is told, and neither is written over', () =>
+test('a change in another tab is reported, and neither version is overwritten', () =>
   visit('lessons/revisions/', {}, async (page) => {
     const other = await page.context().newPage();
     await other.goto(page.url());
@@ -95,7 +95,7 @@ test('work in another tab is told, and neither is written over', () =>
     await other.waitForFunction(() => localStorage['lockstep.work.revisions'].includes('put a 1'));
   }));
 
-test('a notebook that is opened leaves what was there at hand, and one that was cut off is not opened', () =>
+test('opening a notebook keeps the previous work restorable, and a truncated one is refused', () =>
   visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).fill('put a 1');
     const download = page.waitForEvent('download');

@@ -1,4 +1,4 @@
-// What one takes away from a lesson, and brings back: tables, links and notebooks, as other programs need and leave them.
+// Exporting and importing a lesson's tables, links and notebooks, in the forms that other programs need and produce.
 
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -7,7 +7,7 @@ import { assertAccessible, visit } from './site.mjs';
 
 const cell = (page, at) => page.locator('.prose > .cell textarea').nth(at);
 
-// Runs a text in the first cell: once the page has taken it, for a key that comes before the program is lost.
+// Runs a text in the first cell. Waits until the page has registered the edit, since an earlier key press would be lost.
 async function run(page, text) {
   await cell(page, 0).fill(text);
   await page.locator('.prose > .cell').first().locator('.chip', { hasText: /edited|已编辑/ }).waitFor();
@@ -24,8 +24,8 @@ async function open(page, name, buffer) {
   await page.locator('.take input[type=file]').setInputFiles({ name, mimeType: '', buffer });
 }
 
-test('a table opens in a spreadsheet as it is, and its file stays until Safari has read it', () =>
-  visit('zh/lessons/mvcc/', {}, async (page) => {
+test('a spreadsheet reads an exported table unchanged, and the file outlives the download in Safari', () =>
+  visit('zh/lessons/revisions/', {}, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.evaluate(() => {
       globalThis.revoked = 0;
@@ -44,8 +44,8 @@ test('a table opens in a spreadsheet as it is, and its file stays until Safari h
     assert.ok(copied.includes("\t'1541815603606036481"), copied);
   }));
 
-test('a notebook opens as Windows saves it, and one in a code page says how to save it', () =>
-  visit('zh/lessons/mvcc/', {}, async (page) => {
+test('a notebook saved by Windows opens, and one in a legacy code page gets advice on saving it', () =>
+  visit('zh/lessons/revisions/', {}, async (page) => {
     const own = 'put 名字 值';
     await cell(page, 0).fill(own);
     const text = (await download(page, '笔记本（Markdown）')).toString();
@@ -64,8 +64,8 @@ test('a notebook opens as Windows saves it, and one in a code page says how to s
     assert.equal(await cell(page, 0).inputValue(), own);
   }));
 
-test('a link opens whole, and marks what answers otherwise than it did', () =>
-  visit('lessons/mvcc/#v1.etcd.1.put+a+1;put+k+%3C+file;!get+a;put+b+2.4', {}, async (page) => {
+test('a link opens completely, and marks the commands whose results have changed', () =>
+  visit('lessons/revisions/#v1.etcd.1.put+a+1;put+k+%3C+file;!get+a;put+b+2.4', {}, async (page) => {
     const told = page.locator('.about-work li');
     await told.nth(1).waitFor();
     const [unread, done] = await told.allInnerTexts();
@@ -79,8 +79,8 @@ test('a link opens whole, and marks what answers otherwise than it did', () =>
     await assertAccessible(page, 'a link that is told');
   }));
 
-test('a long link says that some programs cut it, and offers the notebook', () =>
-  visit('lessons/mvcc/', {}, async (page) => {
+test('a long link warns of truncation, and offers the notebook', () =>
+  visit('lessons/revisions/', {}, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(page, Array.from({ length: 150 }, (_, i) => `put key${i} ${i}`).join('\n'));
     await page.locator('.stage [role=tab]').nth(1).waitFor();

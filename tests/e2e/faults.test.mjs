@@ -1,5 +1,5 @@
-// The site where something is wrong: a browser that keeps nothing or is too old, a program that does not come or comes late,
-// another version on the host. A page always can be read, and says why it does not move.
+// Failures around the site: a browser that blocks storage or is too old, a program that loads late or not at all, and a new
+// deployment. The page must stay readable, and say why it is not interactive.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -13,7 +13,7 @@ const next = (page, lang = 'en') => page.getByRole('button', { name: NEXT[lang],
 const moves = (page, from) =>
   page.waitForFunction((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > from, from);
 
-// Runs with a host of its own. A service worker would answer with what it kept.
+// Visits through a dedicated host. Service workers are blocked, since they would answer from their cache.
 async function on(habit, path, options, body) {
   const site = await host(habit);
   try {
@@ -30,7 +30,7 @@ const noStorage = () => {
   }
 };
 
-test('a browser that forbids sites to keep data: all works, and the page says that nothing is kept', async () => {
+test('with storage blocked, the site works and says that work is not saved', async () => {
   await visit(LESSON.en, { init: noStorage }, async (page) => {
     const from = await at(page);
     await next(page).click();
@@ -57,7 +57,7 @@ test('a browser that forbids sites to keep data: all works, and the page says th
 });
 
 for (const [what, type] of [['with another type', 'application/octet-stream'], ['without a type', null]]) {
-  test(`programs that are sent ${what} run, also in a worker`, () =>
+  test(`programs served ${what} run, also in a worker`, () =>
     on((path) => path.endsWith('.wasm') && { type }, LESSON.en, {}, async (page, site) => {
       const from = await at(page);
       await next(page).click();
@@ -76,8 +76,8 @@ for (const [what, habit] of [
   ['the connection breaks half way', (path) => raft.test(path) && { cut: true }],
   ['something puts a page of its own in its place', (path) => raft.test(path) && { type: 'text/html', body: '<h1>Blocked</h1>' }],
 ]) {
-  test(`${what}: the page says so, and is as without scripts`, async () => {
-    // The words are the same: once in both languages is enough.
+  test(`${what}: the page says so, and falls back to its static form`, async () => {
+    // The message is the same in each case, so one case checks both languages.
     for (const lang of what === 'a part is not there' ? LANGUAGES : ['en']) {
       await on(habit, LESSON[lang], { expected: [/assets\//, /integrity/], withoutProgram: what === 'the script is not there' }, async (page) => {
         const said = page.locator('.notice', { hasText: lang === 'zh' ? '互动部分没有载入' : 'The interactive part did not load' });
@@ -94,7 +94,7 @@ for (const [what, habit] of [
   });
 }
 
-test('a connection that breaks once is no reason to say anything: what it held is fetched again', () => {
+test('a download that fails once is retried silently', () => {
   let times = 0;
   return on((path) => raft.test(path) && times++ === 0 && { cut: true }, LESSON.en, { expected: [/assets\/raft/] }, async (page) => {
     const from = await at(page);
@@ -105,7 +105,7 @@ test('a connection that breaks once is no reason to say anything: what it held i
 });
 
 for (const lang of LANGUAGES) {
-  test(`what is pressed before the program is there is done when it is, ${lang}`, async () => {
+  test(`a button pressed before the program loads takes effect once it has, ${lang}`, async () => {
     let come;
     const there = new Promise((resume) => { come = resume; });
     const site = await host();
@@ -141,7 +141,7 @@ for (const lang of LANGUAGES) {
   });
 }
 
-// As after a deployment: other pages, other names.
+// Simulates a deployment: the pages have changed, and the old assets are gone.
 const replaced = (path) => path.startsWith('assets/')
   ? { status: 404 }
   : /(\/|^)$/.test(path) && { body: '<!doctype html><title>The next version</title>' };
@@ -150,7 +150,7 @@ const NEWER = { en: 'A new version is available. Reload the page; your work is s
 for (const lang of LANGUAGES) {
   const root = lang === 'zh' ? 'zh/' : '';
   const gone = { expected: [/assets\//] };
-  test(`a tab that was open while another version came says so: laboratory, judge, search, ${lang}`, async () => {
+  test(`a tab left open during a deployment reports the new version in the laboratory, the judge and search, ${lang}`, async () => {
     await on(undefined, `${root}lab/shuffle/`, gone, async (page, site) => {
       site.habit = replaced;
       await page.locator('.act-run').click();
@@ -167,10 +167,10 @@ for (const lang of LANGUAGES) {
   });
 }
 
-test('a page whose program was replaced while it came is told from one that is blocked', () =>
+test('a deployment during loading is reported as a new version, not as a blocked download', () =>
   on((path, request) => {
     if (/assets\/page-.*\.wasm$/.test(path)) return { status: 404 };
-    // The second time the page is asked for it is the next version's.
+    // The second request for the page gets the next version.
     return request.headers['sec-fetch-dest'] === 'empty' && replaced(path);
   }, LESSON.en, { expected: [/assets\//] }, async (page) => {
     await page.locator('.notice', { hasText: 'A new version is available. Your work is saved.' }).waitFor();
@@ -178,10 +178,10 @@ test('a page whose program was replaced while it came is told from one that is b
 
 for (const [what, init] of [
   ['has no WebAssembly', () => { delete window.WebAssembly; }],
-  // As Firefox 101 and Safari 15 understand the site's policy.
+  // How Firefox 101 and Safari 15 apply the site's content security policy.
   ['compiles none here', () => { WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); }; }],
 ]) {
-  test(`a browser that ${what} gets the text, and a sentence that says why it does not move`, async () => {
+  test(`a browser that ${what} shows the text, and explains why the page is not interactive`, async () => {
     for (const lang of LANGUAGES) {
       await visit(LESSON[lang], { init, expected: [/WebAssembly/], withoutProgram: true }, async (page) => {
         await page.locator('.notice', { hasText: lang === 'zh' ? '这个浏览器太旧' : 'This browser is too old' }).waitFor();
@@ -191,7 +191,7 @@ for (const [what, init] of [
   });
 }
 
-test('where work is deleted after a week without a visit, the site says so and offers the file', () =>
+test('a browser that deletes storage after a week gets a warning and an offer to export', () =>
   visit('', { init: () => Object.defineProperty(Navigator.prototype, 'vendor', { get: () => 'Apple Computer, Inc.' }) }, async (page) => {
     const foot = page.locator('.foot', { hasText: 'deletes your work after seven days without a visit' });
     await foot.getByRole('link', { name: 'save it as a file' }).click();

@@ -1,5 +1,5 @@
-// The site in Firefox: one lesson of each world, the laboratory, and what keeps a page from moving. All else is tested in
-// Chromium: this file has two minutes.
+// The site in Firefox: one lesson of each world, the laboratories, and failures to start. Everything else is tested in
+// Chromium.
 
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -47,8 +47,8 @@ async function load(page, path, body) {
   }
 }
 
-// The run goes on by a command; back where it stands at its end. It is asked for at once: what is pressed before the program is
-// there is done then.
+// Steps forward by a command, or back if the run is at its end. Does not wait for the program: the page replays
+// an early click once it has loaded.
 async function moves(page) {
   const [from, end] = await page.evaluate(() => ['now', 'max'].map((name) => Number(document.querySelector('.timeline').getAttribute(`aria-value${name}`))));
   const button = page.getByRole('button', { name: from < end ? 'Next command' : 'Previous command', exact: true });
@@ -62,7 +62,7 @@ async function moves(page) {
 }
 
 for (const world of WORLDS) {
-  test(`${world}: a lesson goes on, and a cell runs`, () =>
+  test(`${world}: a lesson steps forward, and a cell runs`, () =>
     open(lessonOf(world), async (page) => {
       await moves(page);
       const cell = page.locator('.prose > .cell').first();
@@ -71,7 +71,7 @@ for (const world of WORLDS) {
     }));
 }
 
-test('the laboratory counts', () =>
+test('the shuffle laboratory finishes a run', () =>
   open('lab/shuffle/#trials=100000', async (page) => {
     await page.locator('.act-run').click();
     await page.locator('.prog .state', { hasText: /^done$/ }).waitFor({ timeout: 90_000 });
@@ -85,12 +85,12 @@ test('a service under more load answers more slowly', () =>
     await page.waitForFunction((before) => Number(document.querySelectorAll('.measured td b')[1].innerText.replace(',', '')) > 2 * before, before);
   }));
 
-test('a browser that forbids sites to keep data has a living page', () =>
+test('a page is interactive with storage blocked', () =>
   openFresh('lessons/new-leader/', moves, () => {
     Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('The operation is insecure.', 'SecurityError'); } });
   }));
 
-test('programs without a type run; one that is not there is told', async () => {
+test('programs without a content type run, and a missing one is reported', async () => {
   site.habit = (path) => path.endsWith('.wasm') && { type: null };
   await openFresh('lessons/heap/', moves);
   site.habit = (path) => /timers-.*\.wasm$/.test(path) && { status: 404 };
@@ -98,7 +98,7 @@ test('programs without a type run; one that is not there is told', async () => {
   site.habit = () => undefined;
 });
 
-test('where the policy of the site is not understood, the page says that the browser is too old', () =>
+test('if the content security policy blocks WebAssembly, the page says that the browser is too old', () =>
   openFresh('lessons/new-leader/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
     WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); };
   }));

@@ -15,20 +15,20 @@ const misbehaviours = {
 };
 
 for (const [what, [pattern, misbehave]] of Object.entries(misbehaviours)) {
-  test(`a page that ${what} is found out`, () =>
+  test(`a page that ${what} fails the visit`, () =>
     assert.rejects(visit('', {}, async (page) => {
       await page.evaluate(misbehave);
       await page.waitForTimeout(200);
     }), pattern));
 }
 
-test('a picture without a word is found out by axe', () =>
+test('axe detects an image without alternative text', () =>
   assert.rejects(visit('', {}, async (page) => {
     await page.evaluate(() => document.querySelector('main').append(document.createElement('img')));
     await assertAccessible(page, 'as it is');
   }), /image-alt/));
 
-test('content wider than the window is found out', () =>
+test('content wider than the window is detected', () =>
   assert.rejects(visit('', { width: 320 }, async (page) => {
     await page.evaluate(() => {
       const wide = document.createElement('pre');

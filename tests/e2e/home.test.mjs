@@ -1,4 +1,4 @@
-// The home page: its cluster loses its leader and finds another, and goes back; the curriculum shows how far one is.
+// The home page: its cluster elects a new leader and can be rewound, and the curriculum shows progress.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -8,7 +8,7 @@ import { LANGUAGES, address, assertAccessible, settled, visit } from './site.mjs
 const root = (lang) => (lang === 'zh' ? 'zh/' : '');
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: the first picture is stepped through by keyboard alone`, () =>
+  test(`${lang}: the cluster can be stepped through by keyboard`, () =>
     visit(root(lang), {}, async (page) => {
       const slider = page.getByRole('slider');
       const now = async () => Number(await slider.getAttribute('aria-valuenow'));
@@ -27,7 +27,7 @@ for (const lang of LANGUAGES) {
       assert.equal(await now(), Number(await slider.getAttribute('aria-valuemax')));
     }));
 
-  test(`${lang}: who kills the leader sees another take over, until too few are left`, () =>
+  test(`${lang}: killing the leader elects another, until the quorum is lost`, () =>
     visit(root(lang), {}, async (page) => {
       const [said, button] = [page.locator('.sheet .description-line'), page.locator('.hero button.solid')];
       const leader = async () => (await said.innerText()).match(/n\d/)[0];
@@ -44,7 +44,7 @@ for (const lang of LANGUAGES) {
       assert.match(await said.innerText(), /is the new leader|成为新的领导者/);
     }));
 
-  test(`${lang}: a node is killed and started again by keyboard`, () =>
+  test(`${lang}: a node can be killed and restarted by keyboard`, () =>
     visit(root(lang), {}, async (page) => {
       const node = page.locator('.sheet').getByRole('button', { name: /n1/ });
       await node.press('Enter');
@@ -54,7 +54,7 @@ for (const lang of LANGUAGES) {
     }));
 }
 
-test('within ten seconds another leads, and then time stands still', () =>
+test('a new leader is elected within ten seconds, and then time pauses', () =>
   visit('', { motion: true }, async (page) => {
     const [slider, said] = [page.getByRole('slider'), page.locator('.sheet .description-line')];
     const now = async () => Number(await slider.getAttribute('aria-valuenow'));
@@ -69,7 +69,7 @@ test('within ten seconds another leads, and then time stands still', () =>
     assert.equal(await now(), end, await said.innerText());
   }));
 
-test('time that runs can be stopped', () =>
+test('time can be paused', () =>
   visit('', { motion: true }, async (page) => {
     const slider = page.getByRole('slider');
     const before = Number(await slider.getAttribute('aria-valuenow'));
@@ -81,7 +81,7 @@ test('time that runs can be stopped', () =>
     assert.equal(await slider.getAttribute('aria-valuenow'), paused);
   }));
 
-test('a pointer moves the needle', () =>
+test('the pointer moves the playhead', () =>
   visit('', {}, async (page) => {
     const box = await page.locator('.home-timeline .timeline').boundingBox();
     await page.mouse.click(box.x, box.y + 60);
@@ -90,7 +90,7 @@ test('a pointer moves the needle', () =>
     assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0', 'a pointer that only passes moves nothing');
   }));
 
-test('the curriculum shows what lesson pages have kept', () =>
+test('the curriculum shows the progress that lessons have saved', () =>
   visit('', {}, async (page) => {
     const row = page.locator('.part a.row').first();
     assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started');
@@ -110,7 +110,7 @@ test('the curriculum shows what lesson pages have kept', () =>
     assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started', 'what cannot be read counts as not begun');
   }));
 
-test('the ways in lead to the lesson behind the picture, and to the shuffle that is not fair', () =>
+test('the entry links lead to the cluster lesson and to the biased shuffle', () =>
   visit('', {}, async (page) => {
     for (const [way, leads] of [
       [page.locator('.hero a.btn'), /\/lessons\/new-leader\/$/],
@@ -125,7 +125,7 @@ test('the ways in lead to the lesson behind the picture, and to the shuffle that
     }
   }));
 
-test('the skip link leads past the head', () =>
+test('the skip link skips the header', () =>
   visit('', {}, async (page) => {
     await page.keyboard.press('Tab');
     assert.equal(await page.evaluate(() => document.activeElement.className), 'skip');
@@ -134,10 +134,10 @@ test('the skip link leads past the head', () =>
     assert.ok(await page.evaluate(() => document.activeElement.closest('#main') !== null));
   }));
 
-test('all work leaves as one file, and opens again in another browser', async () => {
-  const file = await visit('lessons/shuffle/', {}, async (page) => {
+test('all work exports as one file, which opens in another browser', async () => {
+  const file = await visit('lessons/fair-shuffle/', {}, async (page) => {
     await page.locator('.transport').getByRole('button', { name: 'Next command' }).first().click();
-    await page.waitForFunction(() => /"position":[1-9]/.test(localStorage['lockstep.work.shuffle'] ?? ''));
+    await page.waitForFunction(() => /"position":[1-9]/.test(localStorage['lockstep.work.fair-shuffle'] ?? ''));
     await page.goto(await address());
     await settled(page);
     await page.getByLabel('Your name').fill('Ada L.');
@@ -148,7 +148,7 @@ test('all work leaves as one file, and opens again in another browser', async ()
   });
   const { lockstep, course, name, lessons } = JSON.parse(file);
   assert.deepEqual([lockstep, course, name], [1, '', 'Ada L.']);
-  const { work } = lessons.shuffle;
+  const { work } = lessons['fair-shuffle'];
   await visit('', {}, async (page) => {
     await page.evaluate(() => localStorage.clear());
     await page.getByRole('button', { name: 'Export my notebook' }).click();
@@ -159,17 +159,17 @@ test('all work leaves as one file, and opens again in another browser', async ()
     await open(Buffer.from(String(file).replace('"course": ""', '"course": "caching"')));
     await page.getByText('Nothing was opened: this file comes from another course, “caching”').waitFor();
     await open(file);
-    await page.getByText('Opened: Will it shuffle?').waitFor();
+    await page.getByText('Opened: Shuffle bias and Fisher–Yates').waitFor();
     assert.equal(await page.getByText('set aside').count(), 0, 'nothing was there');
-    assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.shuffle'])), work);
+    assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.fair-shuffle'])), work);
     await assertAccessible(page, 'an opened notebook');
-    // Once more, over other work: that is set aside.
+    // Importing over different work sets that work aside.
     await page.evaluate(() => {
-      localStorage['lockstep.work.shuffle'] = localStorage['lockstep.work.shuffle'].replace(/"position":\d+/, '"position":0');
+      localStorage['lockstep.work.fair-shuffle'] = localStorage['lockstep.work.fair-shuffle'].replace(/"position":\d+/, '"position":0');
     });
     await open(file);
-    await page.waitForFunction(() => 'lockstep.aside.shuffle' in localStorage);
+    await page.waitForFunction(() => 'lockstep.aside.fair-shuffle' in localStorage);
     await page.getByText('set aside').waitFor();
-    assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.shuffle'])), work);
+    assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.fair-shuffle'])), work);
   });
 });

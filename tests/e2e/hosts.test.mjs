@@ -1,4 +1,4 @@
-// Hosts differ in what they make of an address that is not there, and of one that ends in `.html`.
+// Hosts differ in how they serve an unknown address, and one that ends in `.html`.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -28,7 +28,7 @@ const HABITS = {
 
 const TITLE = { en: 'This page isn’t here', zh: '这里没有这个页面' };
 
-// It says so, has its style, and its links lead to pages.
+// The page reports the unknown address, is styled, and has working links.
 async function assertFound(page, lang, what) {
   await page.getByRole('heading', { name: TITLE[lang] }).waitFor();
   await settled(page);
@@ -44,7 +44,7 @@ for (const [what, habit] of Object.entries(HABITS)) {
     let running = true;
     try {
       const lost = LANGUAGES.flatMap((lang) => ['typo', 'lessons/electoins/'].map((path) => [lang, `${lang === 'zh' ? 'zh/' : ''}${path}`]));
-      // What such a page asks for before it has found the site's root is not there; what is on its way when it is left, breaks off.
+      // Requests fail until the page has found the site's root, and those in flight are aborted when it redirects.
       const expected = [/404/, /MIME type/, /ERR_FAILED/, /ERR_CONNECTION_REFUSED/, /Failed to fetch/, /Fetch API cannot load/];
       await visit('', { serviceWorkers: 'allow', url: site.url, expected, patience: 120_000 }, async (page) => {
         await page.evaluate(async () => {

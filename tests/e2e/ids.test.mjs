@@ -1,11 +1,11 @@
-// The id world: borders that are dragged, moved by key and typed, and buttons that act. Each leaves a line in the log.
+// The ID world: field boundaries that are dragged, moved by key or typed, and action buttons. Each adds a command to the log.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { LANGUAGES, assertAccessible, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/snowflake/', zh: 'zh/lessons/snowflake/' };
-const CLOCKS = { en: 'lessons/clocks/', zh: 'zh/lessons/clocks/' };
+const CLOCKS = { en: 'lessons/clock-back/', zh: 'zh/lessons/clock-back/' };
 
 const ribbon = (page) => page.locator('.stage .ribbon');
 const border = (page, which) => ribbon(page).locator('.handle').nth(which);
@@ -14,7 +14,7 @@ const stands = (page, which, bit) =>
   page.waitForFunction(([which, bit]) => document.querySelectorAll('.stage .ribbon .handle')[which].getAttribute('aria-valuenow') === String(bit), [which, bit]);
 
 for (const language of LANGUAGES) {
-  test(`a border moves by key, and the move can be undone, ${language}`, () =>
+  test(`a field boundary moves by key, and the move can be undone, ${language}`, () =>
     visit(LESSON[language], {}, async (page) => {
       assert.equal(await at(page, 0), 42);
       await border(page, 0).focus();
@@ -33,7 +33,7 @@ for (const language of LANGUAGES) {
     }));
 }
 
-test('a border is dragged, and shows what it would be before it is let go', () =>
+test('dragging a field boundary previews the layout until it is released', () =>
   visit(LESSON.en, {}, async (page) => {
     const svg = await ribbon(page).locator('svg').boundingBox();
     const cell = (9.6 * svg.width) / 640;
@@ -50,7 +50,7 @@ test('a border is dragged, and shows what it would be before it is let go', () =
     assert.match(await page.locator('.stage .budget').innerText(), /128 workers/);
   }));
 
-test('bits are typed; too many are refused and change nothing', () =>
+test('field widths can be typed, and too many bits are refused', () =>
   visit(LESSON.en, {}, async (page) => {
     const node = page.locator('.stage .budget input').first();
     await node.fill('11');
@@ -68,7 +68,7 @@ test('bits are typed; too many are refused and change nothing', () =>
     assert.match(await page.locator('.stage .budget').innerText(), /139\.4 years/);
   }));
 
-test('processes act by buttons, and a chosen policy follows a step back', () =>
+test('buttons drive the processes, and the selected policy follows a rewind', () =>
   visit(CLOCKS.en, {}, async (page) => {
     const policy = page.locator('.stage .acts select').first();
     assert.equal(await policy.inputValue(), 'policy bwmarrin');

@@ -1,5 +1,5 @@
-// The laboratory 'Will it shuffle?': long runs that end, stop and stay out of the way; a learner's own program; settings in
-// the address; the same in words, tables, files.
+// The shuffle laboratory: long runs that finish, stop and leave the page responsive; custom programs; settings in the address;
+// text alternatives and exports.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -16,7 +16,7 @@ const progress = (page) => page.getByRole('progressbar').getAttribute('aria-valu
 const program = (page, letter) => page.locator('.program select').nth(letter === 'A' ? 0 : 1);
 const verdict = (page, side = 0) => page.locator('.pane').nth(side).locator('.verdict').first();
 
-// How far the layout has shifted by itself since the page was opened.
+// The cumulative layout shift since the page was opened.
 const shifted = (page) => page.evaluate(() => new Promise((told) => {
   let sum = 0;
   new PerformanceObserver((list) => {
@@ -25,7 +25,7 @@ const shifted = (page) => page.evaluate(() => new Promise((told) => {
   setTimeout(() => told(sum), 100);
 }));
 
-// The element's share as counted, the exact chance that stands beside it, and the standard errors between.
+// An element's measured share, its exact probability, and their distance in standard errors.
 async function against(page, side = 0) {
   const words = await page.locator('.pane').nth(side).locator('.exact').innerText();
   const [counted, exact, off] = words.match(/\d+\.\d+/g).map(Number);
@@ -33,7 +33,7 @@ async function against(page, side = 0) {
 }
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: ten million trials agree with the exact value that stands beside them`, () =>
+  test(`${lang}: ten million trials agree with the exact value shown`, () =>
     visit(path(lang, '#trials=10000000'), LONG, async (page) => {
       const before = await page.locator('.pane').first().locator('.exact').innerText();
       assert.match(before, /0\.224169576712/, 'the exact value is there before any trial');
@@ -62,11 +62,11 @@ test('a million trials are within 4 standard errors of 0.224169576712', () =>
     assert.ok(Math.abs(counted - 0.224169576712) < 4 * 0.000417, words);
   }));
 
-test('a run of a billion is stopped, keeps what it has, and can be run again', (t) =>
+test('a run of a billion trials can be stopped with its results, and restarted', (t) =>
   visit(path('en', '#trials=1000000000&n=52'), LONG, async (page) => {
     await run(page);
     await page.locator('.prog .rate').waitFor();
-    // From the click to the word, in the page itself: Playwright's own way there and back is not the page's.
+    // Measured in the page, to exclude Playwright's round trip.
     const ms = await page.evaluate(async () => {
       const start = performance.now();
       document.querySelector('.act-run').click();
@@ -80,7 +80,7 @@ test('a run of a billion is stopped, keeps what it has, and can be run again', (
     assert.doesNotMatch(kept, /\b0( of|,)/);
     assert.ok((await progress(page)) < 100);
     assert.match(await verdict(page).innerText(), /^Biased\./);
-    // The worker's last word may come a moment after.
+    // The worker's last message may arrive a moment later.
     await page.waitForTimeout(500);
     const words = (await against(page)).words;
     await page.waitForTimeout(1000);
@@ -91,10 +91,10 @@ test('a run of a billion is stopped, keeps what it has, and can be run again', (
     await over(page, /stopped/);
   }));
 
-test('a click that comes too late for Stop starts nothing, and what another run replaces can be had back', () =>
-  // So many that it takes some frames: a shorter run is over before the button has said Stop.
+test('a late click on Stop starts nothing, and a replaced result can be restored', () =>
+  // Enough trials to last a few frames: a shorter run ends before the button shows Stop.
   visit(path('en', '#trials=50000000'), LONG, async (page) => {
-    // Pressed in the very frame in which the run has ended, and a little later.
+    // Click in the frame in which the run ends, and again a little later.
     await page.evaluate(async () => {
       const button = document.querySelector('.act-run');
       const is = (word) => button.textContent.startsWith(word);
@@ -119,7 +119,7 @@ test('a click that comes too late for Stop starts nothing, and what another run 
     assert.equal(await back.count(), 1, 'nor is the second run lost');
   }));
 
-test('a wrong program gets the line, the column and the reason, and the cursor is led there', () =>
+test('an invalid program reports the line, column and reason, and moves the cursor there', () =>
   visit(path('en', '#trials=20000'), LONG, async (page) => {
     await program(page, 'A').selectOption('program');
     const area = page.locator('.editor textarea');
@@ -133,7 +133,7 @@ test('a wrong program gets the line, the column and the reason, and the cursor i
     assert.equal(await area.evaluate((area) => area.value.slice(area.selectionStart)), 'm));\n}\n');
     assert.equal(await area.getAttribute('aria-invalid'), 'true');
     await assertAccessible(page, 'a wrong program');
-    // B is not harmed, and a mended program runs.
+    // B is unaffected, and the corrected program runs.
     await over(page);
     assert.match(await page.locator('.prog').innerText(), /^A failed in line 2: there is no variable `m`.*\s+B:\s+100%\s+done\s+20,000 of 20,000 trials\s/);
     assert.match(await verdict(page, 1).innerText(), /^No bias found/);
@@ -145,7 +145,7 @@ test('a wrong program gets the line, the column and the reason, and the cursor i
     assert.match(await verdict(page).innerText(), /^No bias found/);
   }));
 
-test('on a phone the settings and a mistake are a touch away from the top, and nothing moves meanwhile', () =>
+test('on a phone, the settings and an error are one tap from the top, without layout shift', () =>
   visit(path('en', '#n=5&trials=3000000'), { ...LONG, width: 390, height: 844 }, async (page) => {
     const inSight = (target) => target.evaluate((element) => {
       const { top, bottom } = element.getBoundingClientRect();
@@ -179,7 +179,7 @@ test('on a phone the settings and a mistake are a touch away from the top, and n
     assert.ok(await inSight(page.locator('.program .error')));
   }));
 
-test('a wrong line is mended by a click, and the original and the mended text can both be had back', () =>
+test('a click fixes a wrong line, and both the original and the fixed text can be restored', () =>
   visit(path('en', '#trials=20000'), LONG, async (page) => {
     const side = page.locator('.program').first();
     assert.match(await side.locator('.listing pre').innerText(), /^for s in 0\.\.k \{\n {4}let i = rand\(n\);/);
@@ -217,7 +217,7 @@ test('an endless program is stopped, and so is one that loses an element', () =>
     assert.match(await error.innerText(), /结束时列表为 \[1, 1, 2, 3, 4, 5, 6\]：0 丢了，1 出现两次/);
   }));
 
-test('settings go into the address and come out of it again', () =>
+test('settings round-trip through the address', () =>
   visit(path('en'), LONG, async (page) => {
     assert.equal(new URL(page.url()).hash, '', 'an untouched page has an untouched address');
     await program(page, 'B').selectOption('sattolo');
@@ -246,7 +246,7 @@ test('settings go into the address and come out of it again', () =>
   }));
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: a link with a program of one's own opens without a jump`, () =>
+  test(`${lang}: a link with a custom program opens without layout shift`, () =>
     visit(path(lang, '#a=program:swap(a,0,1)'), {}, async (page) => {
       await page.locator('.editor textarea').waitFor();
       const shift = await shifted(page);
@@ -256,7 +256,7 @@ for (const lang of LANGUAGES) {
 
 const FAIR = 'for i in 0..n { swap(a, i, i + rand(n - i)); }';
 
-test('who follows a link sees its result without a click, and the run that it is for is still to be started', () =>
+test('a shared link shows a result without a click, and leaves the full run to be started', () =>
   visit(path('en', `#a=program:${encodeURIComponent(FAIR)}&b=sattolo&n=5`), LONG, async (page) => {
     const look = page.locator('.shown-by-link');
     await look.getByText(/No bias found.*In 20,000 trials.*Computed just now/).waitFor();
@@ -268,7 +268,7 @@ test('who follows a link sees its result without a click, and the run that it is
     await run(page);
     assert.equal(await look.count(), 0);
     await over(page);
-    // The page's own address is no link to follow.
+    // The page's own address does not count as a shared link.
     await page.locator('#n-number').fill('6');
     await page.waitForURL(/n=6/);
     await page.reload();
@@ -277,7 +277,7 @@ test('who follows a link sees its result without a click, and the run that it is
     assert.match(await page.locator('.pane .sub').first().innerText(), /you wrote/);
   }));
 
-test('a program is run until its verdict is clear, and to the end if one asks again', () =>
+test('a program runs until its verdict is clear, and to the end on request', () =>
   visit(path('en'), LONG, async (page) => {
     await program(page, 'A').selectOption('program');
     await run(page);
@@ -289,7 +289,7 @@ test('a program is run until its verdict is clear, and to the end if one asks ag
     await over(page, /stopped/);
   }));
 
-test('an address that cannot be read gets exact messages and harms nothing', () =>
+test('an invalid address gets precise messages and breaks nothing', () =>
   visit(path('en', '#n=999&seed=-1&b=bogo&trials=50000&speed=9&dead=%E0'), LONG, async (page) => {
     const items = await page.locator('.misread li').allInnerTexts();
     assert.deepEqual(items.map((item) => item.split(':')[0]), ['n=999', 'seed=-1', 'b=bogo', 'speed=9', 'dead=%E0']);
@@ -306,7 +306,7 @@ test('an address that cannot be read gets exact messages and harms nothing', () 
     await page.locator('.exact').first().getByText('0.407407407407').waitFor();
   }));
 
-test('a number that is out of range is refused beside its field, and the old one stays', () =>
+test('a number out of range is refused beside its field, and the old value stays', () =>
   visit(path('en'), {}, async (page) => {
     const field = page.locator('#n-number');
     await field.fill('1');
@@ -320,7 +320,7 @@ test('a number that is out of range is refused beside its field, and the old one
     assert.equal(await field.inputValue(), '11');
   }));
 
-test('other settings show their exact values at once, and the last run can be had back', () =>
+test('new settings show their exact values at once, and the last run can be restored', () =>
   visit(path('en', '#trials=30000'), LONG, async (page) => {
     await run(page);
     await over(page);
@@ -332,7 +332,7 @@ test('other settings show their exact values at once, and the last run can be ha
     assert.equal((await against(page)).words, words);
   }));
 
-test('the seeds are tried, one is taken by key and run, another by click', () =>
+test('after a sweep of seeds, a seed can be chosen by keyboard or by click', () =>
   visit(path('en', '#trials=20000'), LONG, async (page) => {
     await run(page);
     await over(page);
@@ -346,7 +346,7 @@ test('the seeds are tried, one is taken by key and run, another by click', () =>
     assert.match(await strip.getAttribute('aria-valuetext'), /A: biased/, 'the verdicts stay');
     await page.keyboard.press('Enter');
     await over(page);
-    // The picture is drawn anew while the button is down, as it is when a verdict comes.
+    // The picture is redrawn while the button is down, as happens when a verdict arrives.
     await strip.hover({ position: { x: 2, y: 6 } });
     await page.mouse.down();
     await page.keyboard.press('ArrowRight');
@@ -356,7 +356,7 @@ test('the seeds are tried, one is taken by key and run, another by click', () =>
     await over(page);
   }));
 
-test('the servers can be looked at another way without another run', () =>
+test('the view of the servers changes without a new run', () =>
   visit(path('en', '#trials=30000'), LONG, async (page) => {
     await run(page);
     await over(page);
@@ -383,7 +383,7 @@ test('every picture has a sentence and a table', () =>
     await assertAccessible(page, 'all tables open');
   }));
 
-test('tables, pictures and the link can be taken along', () =>
+test('tables, pictures and the link can be exported', () =>
   visit(path('en', '#trials=20000'), LONG, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(page);
@@ -428,7 +428,7 @@ for (const width of [320, 768]) {
     }));
 }
 
-test('without JavaScript the exact values are there, and nothing pretends to run', () =>
+test('without JavaScript the exact values are shown, and nothing appears to be running', () =>
   visit(path('en'), { javascript: false }, async (page) => {
     assert.match(await page.locator('.exact').first().innerText(), /0\.224169576712/);
     assert.equal(await page.locator('.drawn svg').count() >= 8, true);

@@ -1,6 +1,6 @@
-// The lesson page: step to the end and back, edit cells wrongly and rightly, predict, solve, share, keep, take along.
+// The lesson page: stepping, editing cells, predictions, sharing, saving and exporting.
 //
-// The tests speak the language of the shuffle world and look at blocks by their kind, so that the lesson's words may change.
+// The tests use the shuffle world's commands and select blocks by kind, so the lesson's text can change.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -19,7 +19,7 @@ const length = async (page) => Number(await slider(page).getAttribute('aria-valu
 const cells = (page) => page.locator('.prose > .cell');
 const chip = (cell) => cell.locator('header .chip').first();
 
-// The run stands there; a press is answered within a frame or two.
+// Waits for a position. A key press takes effect within a frame or two.
 const standsAt = (page, position) =>
   page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 
@@ -29,11 +29,11 @@ async function run(cell, text) {
   await cell.locator('textarea').press('Control+Enter');
 }
 
-// All that a cell printed, where it shows one line for each command.
+// Expands a cell's output from one line per command to all of it.
 const whole = (cell) => cell.locator('.more-output button').click();
 
 for (const language of LANGUAGES) {
-  test(`by keyboard alone one steps to the end and back, ${language}`, () =>
+  test(`the keyboard steps to the end and back, ${language}`, () =>
     visit(LESSON[language], {}, async (page) => {
       const told = async () => (await page.locator('.stage .description [role=status]').innerText()).trim();
       await slider(page).focus();
@@ -63,7 +63,7 @@ for (const language of LANGUAGES) {
     }));
 }
 
-test('a position far away is sought by a click on the timeline', () =>
+test('a click on the timeline seeks to a distant position', () =>
   visit(LESSON.en, {}, async (page) => {
     const box = await slider(page).boundingBox();
     await page.mouse.click(box.x + box.width - 4, box.y + 40);
@@ -72,7 +72,7 @@ test('a position far away is sought by a click on the timeline', () =>
     assert.equal(await now(page), 0);
   }));
 
-test('it plays by itself and stops when someone acts', () =>
+test('playback stops at a key press', () =>
   visit(LESSON.en, {}, async (page) => {
     const before = await now(page);
     await page.locator('.transport .play').click();
@@ -83,7 +83,7 @@ test('it plays by itself and stops when someone acts', () =>
     assert.equal(await now(page), stopped);
   }));
 
-test('a cell edited wrongly says where and why, and red clears on recovery', () =>
+test('an invalid cell shows where and why, and the error clears once it is fixed', () =>
   visit(LESSON.en, {}, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nswep 1 2');
@@ -98,7 +98,7 @@ test('a cell edited wrongly says where and why, and red clears on recovery', () 
     assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'both futures are kept');
   }));
 
-test('a verb that is almost one is mended with a click, in a cell and in a challenge', () =>
+test('a click fixes a misspelt command, in a cell and in a challenge', () =>
   visit(LESSON.en, {}, async (page) => {
     const attempt = page.locator('.challenge .cell').first();
     for (const cell of [cells(page).nth(1), attempt]) {
@@ -123,11 +123,11 @@ test('an empty cell offers a command that runs', () =>
   }));
 
 for (const [lesson, field] of [['lessons/phrases/', 'Your text'], ['zh/lessons/phrases/', '你的文本']]) {
-  test(`a text too long for a cell is refused, and the field that takes it is named and there: ${lesson}`, () =>
+  test(`a text too long for a cell is refused, and the message names the field for long texts: ${lesson}`, () =>
     visit(lesson, { language: lesson.startsWith('zh') ? 'zh' : 'en' }, async (page) => {
       const cell = cells(page).first();
       const before = await cell.locator('textarea').inputValue();
-      // In one piece, as a paste puts it there: what is typed comes line by line, and the last line is short again.
+      // Set at once, as a paste does. Typing would add it line by line.
       await cell.locator('textarea').evaluate((area, text) => {
         area.value = text;
         area.dispatchEvent(new InputEvent('input', { bubbles: true }));
@@ -141,7 +141,7 @@ for (const [lesson, field] of [['lessons/phrases/', 'Your text'], ['zh/lessons/p
     }));
 }
 
-test('a refusal shows the engine first, then why, then a fix to click', () =>
+test('a refusal shows the error from the engine, an explanation, and a fix to click', () =>
   visit(LESSON.en, {}, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\ndraw\nswap 1 2');
@@ -152,7 +152,7 @@ test('a refusal shows the engine first, then why, then a fix to click', () =>
     assert.match(await chip(cell).innerText(), /^done/);
   }));
 
-test('a cell of one\'s own is typed into at once, runs, and takes along what it did when it is removed', () =>
+test('an added cell takes the focus and runs, and removing it undoes its commands', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).first(), 'new 4');
     await cells(page).first().getByRole('button', { name: 'Add a cell' }).click();
@@ -168,7 +168,7 @@ test('a cell of one\'s own is typed into at once, runs, and takes along what it 
     await cells(page).nth(1).locator('.out', { hasText: '0 1 2 3' }).waitFor();
   }));
 
-test('words are completed, history comes back, the original is restored and that is undone', () =>
+test('a cell has completion and history, and restoring its original text can be undone', () =>
   visit(LESSON.en, {}, async (page) => {
     const cell = cells(page).nth(1);
     const area = cell.locator('textarea');
@@ -187,7 +187,7 @@ test('words are completed, history comes back, the original is restored and that
     assert.equal(await area.inputValue(), 'new 6');
   }));
 
-test('a word that is completed in the middle of a text is typed on from there, and keys belong to an input method that composes', () =>
+test('typing continues after a completion in the middle of a text, and an input method keeps its keys', () =>
   visit(LESSON.en, {}, async (page) => {
     const area = cells(page).nth(1).locator('textarea');
     await area.fill('\nnew 4\nshow');
@@ -204,7 +204,7 @@ test('a word that is completed in the middle of a text is typed on from there, a
     assert.equal(await area.inputValue(), 'swap 1 2\nnew 4\nshow');
   }));
 
-test('two futures stand side by side, with the first difference marked', () =>
+test('two runs are shown side by side, with the first difference marked', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(1), 'new 5\nswap 0 4');
     await page.getByRole('button', { name: SAY.en.both }).click();
@@ -215,7 +215,7 @@ test('two futures stand side by side, with the first difference marked', () =>
     assert.equal(await page.locator('.stage [role=tab]').count(), 1, 'undo takes the fork back');
   }));
 
-test('a thing on the stage says how it came to be, by keyboard too', () =>
+test('an element on the stage explains its history, by keyboard too', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(0), 'new 4\nswap 0 3');
     const thing = page.locator('.stage .thing').first();
@@ -229,11 +229,11 @@ test('a thing on the stage says how it came to be, by keyboard too', () =>
   }));
 
 for (const [width, height] of [[390, 844], [320, 640]]) {
-  test(`on a phone what explains the picture leaves it in sight, ${width}`, () =>
+  test(`on a phone the description and the inspector do not cover the picture, ${width}`, () =>
     visit(LESSON.zh, { width, height, touch: true }, async (page) => {
       const box = (selector) => page.locator(selector).boundingBox();
       const before = await box('.stage .pics');
-      // The words are opened by keyboard, and closed by touch.
+      // The description is opened by keyboard, and closed by touch.
       const whole = page.getByRole('button', { name: '全文和数字' });
       await whole.focus();
       await page.keyboard.press('Enter');
@@ -257,9 +257,9 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
 }
 
 for (const [width, height] of [[1280, 900], [390, 844], [640, 360]]) {
-  test(`what has the focus is in sight, ${width} × ${height}`, () =>
+  test(`the focused element is visible, ${width} × ${height}`, () =>
     visit(LESSON.en, { width, height }, async (page) => {
-      // The name of what has the focus, if the stage, the head or the player lies over it.
+      // The focused element's HTML, if the stage, the header or the player covers it.
       const covered = () => page.evaluate(() => {
         const focused = document.activeElement;
         if (!focused.closest('.prose')) return '';
@@ -279,7 +279,7 @@ for (const [width, height] of [[1280, 900], [390, 844], [640, 360]]) {
 }
 
 for (const lesson of ['lessons/postings/', 'zh/lessons/postings/']) {
-  test(`between a phone and a screen the page fits as well: ${lesson}`, () =>
+  test(`the page fits at every width from phone to desktop: ${lesson}`, () =>
     visit(lesson, {}, async (page) => {
       for (let width = 320; width <= 1280; width += 16) {
         await page.setViewportSize({ width, height: 800 });
@@ -289,7 +289,7 @@ for (const lesson of ['lessons/postings/', 'zh/lessons/postings/']) {
 }
 
 for (const [width, height] of [[844, 390], [640, 360]]) {
-  test(`a phone on its side, or a page at 200 %, leaves room to read: ${width} × ${height}`, () =>
+  test(`a phone in landscape, or 200% zoom, leaves room to read: ${width} × ${height}`, () =>
     visit(LESSON.en, { width, height, touch: true }, async (page) => {
       await cells(page).nth(1).scrollIntoViewIfNeeded();
       const read = await page.evaluate(() => {
@@ -321,7 +321,7 @@ test('predictions are graded, and asked again', () =>
     assert.match(await first.locator('.tag').innerText(), /not answered/);
   }));
 
-test('work is there after a reload, and leaves and returns as a file', () =>
+test('work survives a reload, and round-trips through a file', () =>
   visit(LESSON.en, {}, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nswap 0 4');
@@ -361,7 +361,7 @@ test('work on a cell that the lesson has changed since waits for a decision', ()
       kept.branches[0].steps[1].script = kept.branches[0].steps[1].script.replace(/.*/, 'new 9');
       localStorage.setItem(key, JSON.stringify({ ...kept, version: 'older' }));
     });
-    // Whatever comes with it, the old work stays what is kept until the choice.
+    // Even with a link and an edit, the old work stays saved until the learner decides.
     const lesson = page.url();
     await page.goto('about:blank');
     await page.goto(`${lesson}#v1.shuffle.42.new+4.1`);
@@ -378,7 +378,7 @@ test('work on a cell that the lesson has changed since waits for a decision', ()
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
   }));
 
-test('a run is shared by a link that opens it where it stood', async () => {
+test('a shared link opens the run at the same position', async () => {
   const link = await visit(LESSON.en, {}, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(cells(page).nth(0), 'new 5\nswap 0 4\nswap 1 3');
@@ -415,7 +415,7 @@ for (const [hash, pattern] of Object.entries({
   'v1.shuffle.42.new+5;swap+0+9.2': /Command 2 swap 0 9: it succeeded before, and is refused now: there is no position 9/,
   'v1.shuffle.42.new+5;swop+0+1.2': /swop 0 1: skipped, because it can no longer be parsed/,
 })) {
-  test(`a link opens whole, and says what is different now: ${hash}`, () =>
+  test(`a link opens completely, and reports what has changed: ${hash}`, () =>
     visit(`${LESSON.en}#${hash}`, {}, async (page) => {
       assert.match(await page.locator('.about-work').last().innerText(), pattern);
       assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'the run stands beside the lesson');
@@ -424,7 +424,7 @@ for (const [hash, pattern] of Object.entries({
 
 for (const language of LANGUAGES) {
   for (const [width, height, theme] of [[320, 640, 'light'], [390, 844, 'dark'], [768, 1024, 'light'], [1280, 900, 'dark']]) {
-    test(`nothing is out of reach or out of sight at every moment, ${language} ${width} ${theme}`, () =>
+    test(`the page is accessible and fits in every state, ${language} ${width} ${theme}`, () =>
       visit(LESSON[language], { width, height, theme, patience: 120_000 }, async (page) => {
         await assertAccessible(page, 'first frame');
         await run(cells(page).nth(1), 'new 5\nswep');
@@ -443,7 +443,7 @@ for (const language of LANGUAGES) {
   }
 }
 
-test('a run is renamed, by its button or not at all, and keeps its name', () =>
+test('a run can be renamed to an unused name, which survives a reload', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(1), 'new 5\nswap 1 2');
     const tab = page.locator('.stage [role=tab][aria-selected=true]');
@@ -462,7 +462,7 @@ test('a run is renamed, by its button or not at all, and keeps its name', () =>
     await page.locator('.stage [role=tab]', { hasText: 'by hand' }).waitFor();
   }));
 
-test('a browser that keeps nothing is told of, and a file offered', () =>
+test('a failure to save is reported, with an offer to export', () =>
   visit(LESSON.en, { fresh: true }, async (page) => {
     await page.addInitScript(() => {
       const set = Storage.prototype.setItem;
@@ -482,7 +482,7 @@ test('a browser that keeps nothing is told of, and a file offered', () =>
     assert.match(await chip(cells(page).nth(1)).innerText(), /^done/);
   }));
 
-test('what we say is said in Chinese on a Chinese page, also why something is refused', () =>
+test('a Chinese page shows output and refusals in Chinese', () =>
   visit(LESSON.zh, {}, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nrun 100\ndraw\nswap 1 2');
@@ -507,7 +507,7 @@ test('words on the stage are in its picture', () =>
     assert.ok([...svg.matchAll(/<rect [^>]*stroke-width="2"/g)].length >= 3, 'the first server of each has its frame');
   }));
 
-test('where time passes the timeline goes by events or by time, and remembers which', () =>
+test('the timeline of a world with a clock switches between events and time, and remembers the choice', () =>
   visit('lessons/timers/', {}, async (page) => {
     const needle = () => page.locator('.timeline .needle').getAttribute('x');
     const told = () => slider(page).getAttribute('aria-valuetext');

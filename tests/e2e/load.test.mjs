@@ -1,5 +1,5 @@
-// The laboratory 'Will it hold?': what a newcomer does there in the first minute, settings in the address, and the same for
-// everyone.
+// The load laboratory: a newcomer's first minute, settings in the address, exports and
+// accessibility.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -29,7 +29,7 @@ test('99% utilisation quadruples the p99 latency of A, and B copes', () =>
     await page.getByRole('status').filter({ hasText: 'The p99 latency is' }).waitFor({ state: 'attached' });
   }));
 
-test('a request is picked by mouse and by keyboard, and its way through the queues plays', () =>
+test('a request can be picked by mouse and by keyboard, and its path through the queues plays', () =>
   visit(path('en'), LONG, async (page) => {
     const curve = page.locator('.pane').first().getByRole('slider');
     const yours = page.locator('.pane').first().locator('text.me');
@@ -59,7 +59,7 @@ test('after a short fault every request fails at A and succeeds at B; 64 seeds a
     assert.match(page.url(), /#storm&a=deadlines&b=budget/);
   }));
 
-test('an address is read: what it sets, and what is wrong with it', () =>
+test('settings are read from the address, and invalid ones are reported', () =>
   visit(path('en', '#a=shuffled&b=fewest&load=80&servers=0'), LONG, async (page) => {
     const said = page.getByRole('alert').filter({ hasText: 'servers=0: expected a whole number from 3 to 32' });
     await said.waitFor();
@@ -112,7 +112,7 @@ test('the attempts of one request have a time axis', () =>
   }));
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: the fault, too, fits and is accessible, in both themes, on a phone and a desk`, () =>
+  test(`${lang}: the fault scenario fits and is accessible in both themes, on a phone and a desktop`, () =>
     visit(path(lang, '#storm'), LONG, async (page) => {
       await page.locator('.tries').first().waitFor();
       for (const width of [1280, 390]) {

@@ -1,5 +1,5 @@
-// A cell of more than twenty thousand commands, or of one that is long: it runs in slices, says so, can be stopped, and others
-// wait for it. The page answers meanwhile.
+// A cell with over twenty thousand commands, or one slow command, runs in slices, shows its progress and can be stopped. Other cells
+// are queued, and the page stays responsive.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -13,10 +13,10 @@ const SAY = {
 const cells = (page) => page.locator('.prose > .cell');
 const chip = (cell) => cell.locator('header .chip').first();
 const button = (cell, name) => cell.locator('header').getByRole('button', { name });
-// In the page: a text of so many lines is so high that Playwright takes long to scroll to what is below it.
+// Clicks in the page, since Playwright is slow to scroll past such a long text.
 const press = (cell, name) => button(cell, name).evaluate((button) => button.click());
 
-// Waits until a cell says that.
+// Waits for a cell's status.
 async function says(cell, words) {
   for (let turn = 0; turn < 3_000; turn++) {
     const said = await chip(cell).innerText();
@@ -28,7 +28,7 @@ async function says(cell, words) {
 }
 
 const attribute = async (page, name) => Number(await page.locator('.timeline[role=slider]').getAttribute(name));
-// The run has so many commands; a press is answered within a frame or two.
+// Waits for the run's length. A key press takes effect within a frame or two.
 const isLong = (page, length) =>
   page.waitForFunction((length) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) === length, length);
 
@@ -40,7 +40,7 @@ async function put(cell, lines) {
   }, lines.join('\n'));
 }
 
-// The tasks that kept the page from answering, in ms, from now on.
+// Starts recording the durations of long tasks, in ms.
 const watch = (page) => page.evaluate(() => {
   window.tasks = [];
   new PerformanceObserver((list) => list.getEntries().forEach(({ duration }) => window.tasks.push(Math.round(duration)))).observe({ type: 'longtask' });
@@ -55,7 +55,7 @@ const ticks = ['start 3 leader=1', ...Array.from({ length: COUNT }, (_, i) => (i
 
 for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons/elections/']]) {
   const say = SAY[language];
-  test(`a cell of ${COUNT} commands says that it runs, is stopped, goes on and is undone, ${language}`, (t) =>
+  test(`a cell of ${COUNT} commands shows progress, and can be stopped, resumed and undone, ${language}`, (t) =>
     visit(path, { patience: 180_000 }, async (page) => {
       const [long, other] = [cells(page).nth(0), cells(page).nth(1)];
       const length = await attribute(page, 'aria-valuemax');
@@ -68,7 +68,7 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
       assert.equal(await attribute(page, 'aria-valuemax'), length, 'the page stays as it was');
       assert.ok(!(await long.locator('header [aria-live=polite]').ariaSnapshot()).includes('.'), 'the seconds are not told to one who listens');
 
-      // The page answers: another cell is written, and waits when it is run.
+      // The page is responsive: another cell can be edited, and is queued when it is run.
       await put(other, ['run 3']);
       await press(other, say.run);
       assert.equal(await chip(other).innerText(), say.queued);
@@ -104,7 +104,7 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
     }));
 }
 
-test('a cell that is run meanwhile runs when its turn comes', (t) =>
+test('a queued cell runs after the running one', (t) =>
   visit('lessons/mvcc/', { patience: 180_000 }, async (page) => {
     const [long, other] = [cells(page).nth(0), cells(page).nth(1)];
     await put(long, Array.from({ length: COUNT }, (_, i) => `put k ${i % 10}`));
@@ -123,11 +123,11 @@ test('a cell that is run meanwhile runs when its turn comes', (t) =>
     t.diagnostic(`longest task ${await tasks(page)}`);
   }));
 
-// Sorting by a coin, with the dearest numbers: the longest that one line can ask for. One result is kept, so that each line
-// asks for another.
+// The slowest single command: a random comparator with the most expensive generator. The last result is cached, so each line
+// uses a different count.
 const trials = ['new 100', 'shuffle sort_coin_comparator_v8_timsort', 'generator chacha8', ...Array.from({ length: 8 }, (_, i) => `run ${42_000 - i}`)];
 
-test('a long command says that it runs, is stopped inside, and is stopped after a reload too', (t) =>
+test('a slow command can be interrupted, and stays stopped after a reload', (t) =>
   visit('lessons/shuffle/', {}, async (page) => {
     const cell = cells(page).first();
     const length = await attribute(page, 'aria-valuemax');
@@ -145,7 +145,7 @@ test('a long command says that it runs, is stopped inside, and is stopped after 
     });
     assert.match(said[0], /^running/);
     assert.equal(said[1], SAY.en.stopped);
-    // Whoever stops before the first command has been done (a busy machine) keeps the run that was there.
+    // On a busy machine the stop may precede the first command, which keeps the previous run.
     const kept = await attribute(page, 'aria-valuemax');
     assert.ok(kept < trials.length || kept === length, `half a command is none, and the run has ${kept}`);
     const stopping = await tasks(page);
@@ -153,7 +153,7 @@ test('a long command says that it runs, is stopped inside, and is stopped after 
     await page.waitForTimeout(600);
     await page.reload();
     await settled(page);
-    // What had been done is played again first, if it is long.
+    // The completed commands are replayed first.
     await chip(cell).and(page.getByText(SAY.en.stopped)).waitFor();
     await press(cell, SAY.en.on);
     await says(cell, SAY.en.done);
@@ -166,7 +166,7 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
     en: { played: /^Replaying your run/, stop: 'Stop', again: 'Replay it', shared: /^Replaying the shared run/ },
     zh: { played: /^正在重放你的运行/, stop: '停止', again: '重新播放', shared: /^正在播放分享的运行/ },
   }[language];
-  test(`a long run that was saved is played beside the page, and is not lost when it is stopped, ${language}`, (t) =>
+  test(`a long saved run replays in the background, and stopping the replay does not lose it, ${language}`, (t) =>
     visit(path, { patience: 180_000 }, async (page) => {
       await put(cells(page).first(), ticks);
       await press(cells(page).first(), SAY[language].run);
@@ -190,7 +190,7 @@ for (const [language, path] of [['en', 'lessons/elections/'], ['zh', 'zh/lessons
       t.diagnostic(`longest task while it was played ${await tasks(page)}`);
     }));
 
-  test(`a link that asks for minutes leaves the page usable, ${language}`, () =>
+  test(`a link that takes minutes to replay leaves the page usable, ${language}`, () =>
     visit(`${path}#v1.raft.1.run+1000*9000.0`, {}, async (page) => {
       const notice = page.locator('.about-work');
       await notice.getByText(say.shared).waitFor();

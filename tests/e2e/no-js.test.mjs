@@ -1,20 +1,20 @@
-// What pages are without JavaScript. That each reads whole, and offers nothing that would not work, is in all-pages.mjs.
+// Pages without JavaScript. all-pages.mjs checks that each is readable and shows no control that needs it.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { LANGUAGES, THEMES, visit } from './site.mjs';
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: a lesson says what JavaScript would add, on a phone too, and its cells stand there with what they print`, () =>
-    visit(lang === 'zh' ? 'zh/lessons/shuffle/' : 'lessons/shuffle/', { javascript: false, width: 390, height: 844 }, async (page) => {
+  test(`${lang}: a lesson says what JavaScript would add, also on a phone, and shows its cells with their output`, () =>
+    visit(lang === 'zh' ? 'zh/lessons/fair-shuffle/' : 'lessons/fair-shuffle/', { javascript: false, width: 390, height: 844 }, async (page) => {
       assert.match(await page.locator('.stage').innerText(), /^(Enable|没有) JavaScript/);
-      assert.match(await page.locator('.cell').nth(1).innerText(), /trial\s+trial[^]*0\.|rand\(7\)/);
+      assert.match(await page.locator('.cell').nth(1).innerText(), /run 1000000[^]*0\.224360/);
       assert.ok(await page.locator('.stage .numbers').isVisible());
     }));
 }
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: the first picture stands there, with its sentence`, () =>
+  test(`${lang}: the home page shows its cluster and the description`, () =>
     visit(lang === 'zh' ? 'zh/' : '', { javascript: false }, async (page) => {
       assert.ok(await page.locator('.sheet svg').isVisible());
       assert.ok(await page.locator('.home-timeline .th').count() >= 5, 'a thread for each node');

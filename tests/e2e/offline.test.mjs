@@ -1,4 +1,4 @@
-// Offline: the second visit works whole without a network, and a newer version is offered and taken over cleanly.
+// Offline use: after one visit the whole site works without a network, and updates are offered and applied cleanly.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -14,7 +14,7 @@ const controlled = (page) => page.evaluate(async () => {
   }
 });
 
-// Runs in the page: which of these pages, or of the files that they name, cannot be had.
+// Runs in the page: which of these pages, or of the files that they reference, cannot be fetched.
 async function lost(pages) {
   const has = (url) => fetch(url).then((response) => (response.ok ? response : undefined), () => undefined);
   const gone = [];
@@ -40,7 +40,7 @@ test('every page of both languages opens without a network, and search works', a
     assert.equal(await page.locator('.notice').count(), 0, 'the first visit is offered nothing');
     await server.stop();
     await page.context().setOffline(true);
-    // All that any page asks for is kept; and of every tenth page it is seen that nothing else is needed.
+    // Every page's files are cached. Every tenth page is also opened, to show that it needs nothing else.
     assert.deepEqual(await page.evaluate(lost, current().map((path) => new URL(path, server.url).href)), []);
     for (const path of current().filter((_, i) => i % 10 === 0)) {
       await page.goto(new URL(path, server.url).href);
@@ -55,7 +55,7 @@ test('every page of both languages opens without a network, and search works', a
   });
 });
 
-test('without a network, an address without its last slash leads on, and an unknown one says so', async () => {
+test('without a network, an address without its trailing slash redirects, and an unknown one shows the 404 page', async () => {
   const server = await serve();
   await visit('', { serviceWorkers: 'allow', url: server.url, expected: [/no-such-page/] }, async (page) => {
     await controlled(page);
@@ -69,7 +69,7 @@ test('without a network, an address without its last slash leads on, and an unkn
   });
 });
 
-test('a newer version is offered, and a reload brings it whole', async () => {
+test('a newer version is offered, and a reload installs all of it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   cpSync(DIST, folder, { recursive: true });
   const server = await serve(folder);

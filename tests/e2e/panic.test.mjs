@@ -15,7 +15,7 @@ async function broken(page, path) {
   await page.locator('#failure').waitFor();
 }
 
-// A service worker would answer with the page that isn't broken.
+// A service worker would serve the intact page.
 const EXPECTED = {
   serviceWorkers: 'block',
   expected: [/data block `page`/, /unreachable/, /exception/, /RuntimeError/, /Service Worker registration blocked/],
@@ -23,7 +23,7 @@ const EXPECTED = {
 
 for (const lang of LANGUAGES) {
   const path = lang === 'zh' ? 'zh/glossary/' : 'glossary/';
-  test(`${lang}: the page says what happened and can be read all the same`, () =>
+  test(`${lang}: the page reports the panic and stays readable`, () =>
     visit('404.html', EXPECTED, async (page) => {
       await broken(page, path);
       const panel = page.getByRole('alertdialog');
@@ -38,22 +38,22 @@ for (const lang of LANGUAGES) {
     }));
 }
 
-test('kept work survives, and the report can be copied', () =>
+test('saved work survives, and the report can be copied', () =>
   visit('404.html', EXPECTED, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.evaluate(() => localStorage.setItem('lockstep.progress.shuffle', '{"done":true,"steps_done":9,"steps":9}'));
+    await page.evaluate(() => localStorage.setItem('lockstep.progress.fair-shuffle', '{"done":true,"steps_done":9,"steps":9}'));
     await broken(page, 'glossary/');
     await page.getByRole('button', { name: 'Copy the report' }).click();
     await page.getByText('Copied', { exact: true }).waitFor();
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /data block `page`[^]*version /);
-    assert.match(await page.evaluate(() => localStorage.getItem('lockstep.progress.shuffle')), /"done":true/);
+    assert.match(await page.evaluate(() => localStorage.getItem('lockstep.progress.fair-shuffle')), /"done":true/);
   }));
 
-test('work that cannot be opened is set aside at the second failure, and can be brought back', () =>
+test('work that cannot be opened is set aside after the second failure, and can be restored', () =>
   visit('404.html', EXPECTED, async (page) => {
-    const path = 'lessons/shuffle/';
-    const kept = (name) => page.evaluate((name) => localStorage.getItem(`lockstep.${name}.shuffle`), name);
-    await page.evaluate(() => localStorage.setItem('lockstep.work.shuffle', '"mine"'));
+    const path = 'lessons/fair-shuffle/';
+    const kept = (name) => page.evaluate((name) => localStorage.getItem(`lockstep.${name}.fair-shuffle`), name);
+    await page.evaluate(() => localStorage.setItem('lockstep.work.fair-shuffle', '"mine"'));
     await broken(page, path);
     const afresh = page.getByRole('button', { name: 'Restart this lesson' });
     assert.equal(await afresh.count(), 0, 'the first failure is met by a reload');
@@ -67,7 +67,7 @@ test('work that cannot be opened is set aside at the second failure, and can be 
     assert.deepEqual([await kept('aside'), await kept('work')], [null, '"mine"'], 'it is where the lesson looks for it');
   }));
 
-test('reload brings a page that works', () =>
+test('reloading gives a working page', () =>
   visit('404.html', EXPECTED, async (page) => {
     await broken(page, 'glossary/');
     await page.unroute(await address('glossary/'));

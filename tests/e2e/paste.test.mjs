@@ -8,11 +8,11 @@ const LINE = '今天天气很好 the quick brown fox ';
 const TEXTS = { 'one line': LINE.repeat(25_000), 'five thousand lines': `${LINE.repeat(5)}\n`.repeat(5_000) };
 
 for (const [what, text] of Object.entries(TEXTS)) {
-  test(`a megabyte in ${what} is not taken, and the cell is as it was`, () =>
-    visit('lessons/postings/', { patience: 20_000 }, async (page) => {
+  test(`a megabyte in ${what} is refused, and the cell is unchanged`, () =>
+    visit('lessons/inverted-index/', { patience: 20_000 }, async (page) => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       const area = page.locator('.prose > .cell textarea').first();
-      // The page answers: what is pressed before is done then.
+      // Wait until the page responds to input.
       await page.getByRole('button', { name: 'Switch between light and dark' }).click();
       await page.waitForFunction(() => document.documentElement.dataset.theme);
       const before = await area.inputValue();

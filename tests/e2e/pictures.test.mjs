@@ -1,5 +1,5 @@
-// A picture that is saved shows what the stage shows: each word of the stage stands in the file's picture at its place, in
-// about as much ink.
+// An exported picture matches the stage: each label is at the same position, with
+// a similar amount of ink.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -13,13 +13,13 @@ const KNOWN_FAULTS = {
   overload: 'the export omits the CSS properties `overflow` and `transform`, which place the axis labels',
 };
 
-// Saves the picture of the stage as it stands.
+// Exports the current picture.
 async function saved(page, kind) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.take').getByRole('button', { name: kind }).click()]);
   return readFile(await download.path());
 }
 
-// Where the drawings' words stand on the stage, in px from its corner; those that can be seen at all.
+// The boxes of the visible labels, in px from the stage's corner.
 const words = (page) => page.locator('#stage-panel').evaluate((stage) => {
   const frame = stage.getBoundingClientRect();
   const texts = [...stage.querySelectorAll('svg text')].filter((text) => !text.closest('button') && text.textContent.trim());
@@ -29,7 +29,7 @@ const words = (page) => page.locator('#stage-panel').evaluate((stage) => {
   }).filter(({ width, height }) => width > 2 && height > 2);
 });
 
-// For each place of a picture, the share of points that are not of its commonest colour.
+// For each box, the share of pixels that differ from its most common colour.
 const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
   const image = new Image();
   image.src = url;

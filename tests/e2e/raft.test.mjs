@@ -1,4 +1,4 @@
-// Below a raft lesson: bugs that have happened, a run beside one that differs by a setting, a thousand seeds, traces from files.
+// The workshop below a Raft lesson: real bugs, comparing runs that differ by a setting, a thousand seeds, and trace files.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -20,8 +20,8 @@ ok
 
 const tab = (page, name) => page.locator('.stage [role=tab][aria-selected=true]', { hasText: name });
 
-test('a run stands beside one that differs by one setting', () =>
-  visit('lessons/elections/', {}, async (page) => {
+test('a run is compared with one that differs by one setting', () =>
+  visit('lessons/new-leader/', {}, async (page) => {
     await page.locator('.timeline[role=slider]').press('End');
     await page.locator('.workshop button', { hasText: 'seed=1' }).click();
     await tab(page, 'seed=1').waitFor();
@@ -30,8 +30,8 @@ test('a run stands beside one that differs by one setting', () =>
     assert.match(differs, /First difference: command \d+/);
   }));
 
-test('a bug from a real project is replayed, and stands beside the run in which it is fixed', () =>
-  visit('zh/lessons/membership/', {}, async (page) => {
+test('a bug from a real project is replayed, and compared with the fixed run', () =>
+  visit('zh/lessons/members/', {}, async (page) => {
     const ghost = page.locator('#case-not-applied');
     await ghost.getByRole('button', { name: '重放' }).click();
     await tab(page, 'not-applied').waitFor();
@@ -39,15 +39,15 @@ test('a bug from a real project is replayed, and stands beside the run in which 
     await ghost.getByRole('button', { name: '并排对照' }).click();
     await tab(page, 'not-applied fixed').waitFor();
     assert.equal(await page.locator('.pics.two .pic').count(), 2);
-    // The rule differs in the second command; that node 2 may not stand for election is the first that comes of it.
+    // The rule differs in the second command. Its first effect is that node 2 may not campaign.
     assert.match(await page.locator('.differs').innerText(), /命令 2[^0-9][^]*第一处结果不同：命令 24/);
   }));
 
-test('a thousand seeds are run, stopped and run again; a seed that is chosen stands on the stage with its leader', () =>
-  visit('lessons/elections/', { patience: 60_000 }, async (page) => {
+test('a sweep of a thousand seeds can be stopped and rerun, and a chosen seed is shown with its leader', () =>
+  visit('lessons/new-leader/', { patience: 60_000 }, async (page) => {
     const shop = page.locator('.workshop');
     const again = shop.getByRole('button', { name: 'Run 1,000 seeds' });
-    // All seeds take a fraction of a second: they are stopped in the frame after they were begun.
+    // The sweep takes a fraction of a second, so stop it in the next frame.
     await page.evaluate(async () => {
       const press = (words) => [...document.querySelectorAll('.seeds-raft button')].find((button) => button.textContent.includes(words)).click();
       press('Run 1,000 seeds');
@@ -73,8 +73,8 @@ test('a thousand seeds are run, stopped and run again; a seed that is chosen sta
     assert.match(await page.locator('.stage .description').innerText(), new RegExp(`${leader[1]} is the leader`));
   }));
 
-test('a trace of etcd-raft plays on the stage; a file that is none is told by its line', () =>
-  visit('zh/lessons/elections/', {}, async (page) => {
+test('an etcd-raft trace plays on the stage, and an invalid file is reported with its line', () =>
+  visit('zh/lessons/new-leader/', {}, async (page) => {
     const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
     const input = page.locator('.workshop input[type=file]');
     await input.setInputFiles(file('own.txt', TRACE));

@@ -31,7 +31,7 @@ test('the Enter that commits a word of an input method stays in the field, in Sa
     await ask(page, '选举');
     const before = page.url();
     const field = page.getByRole('dialog').getByRole('combobox');
-    // Safari: first the end of the composition, then its Enter, which only the code tells from one's own.
+    // Safari ends the composition first, then sends an Enter that only its key code distinguishes from a real one.
     const taken = await field.evaluate((field) => {
       field.dispatchEvent(new CompositionEvent('compositionend', { data: '选举', bubbles: true }));
       return !field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 229, bubbles: true, cancelable: true }));
@@ -58,7 +58,7 @@ test('a Chinese question finds on an English page too', () =>
     assert.ok(options.some((text) => text.includes('Shuffle bias and Fisher–Yates')), options.join('\n'));
   }));
 
-test('a term is found by the beginning of its name and shown in the glossary', () =>
+test('a term is found by prefix and shown in the glossary', () =>
   visit('lab/shuffle/', {}, async (page) => {
     const [first] = await ask(page, 'chi-sq');
     assert.match(first, /chi-squared/);
@@ -68,7 +68,7 @@ test('a term is found by the beginning of its name and shown in the glossary', (
     assert.ok(await page.locator('#chi-squared').isVisible());
   }));
 
-test('the arrow keys go round, Escape closes and gives the focus back', () =>
+test('the arrow keys wrap around, and Escape closes the dialog and restores the focus', () =>
   visit('', {}, async (page) => {
     await page.getByRole('button', { name: 'Search' }).focus();
     const options = await ask(page, 'log');
@@ -85,7 +85,7 @@ test('the arrow keys go round, Escape closes and gives the focus back', () =>
     assert.equal(await page.evaluate(() => document.activeElement.className), 'search needs-script');
   }));
 
-test('what is not there is said', () =>
+test('a search without results says so', () =>
   visit('', {}, async (page) => {
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('xyzzy');
@@ -93,15 +93,15 @@ test('what is not there is said', () =>
     assert.equal(await page.getByRole('option').count(), 0);
   }));
 
-test('a slash that is written somewhere stays a slash', () =>
+test('a slash typed in a field does not open search', () =>
   visit('', {}, async (page) => {
     await page.keyboard.press('/');
     await page.getByRole('combobox').pressSequentially('a/b');
     assert.equal(await page.getByRole('combobox').inputValue(), 'a/b');
   }));
 
-// Between Escape and the next frame the focus is still in the closed field: the slash is no text for it.
-test('a slash right behind Escape opens it again', () =>
+// Between Escape and the next frame the closed field still has the focus, and must not take the slash as text.
+test('a slash right after Escape reopens search', () =>
   visit('', {}, async (page) => {
     await ask(page, 'seed');
     for (let time = 0; time < 5; time++) {
@@ -111,7 +111,7 @@ test('a slash right behind Escape opens it again', () =>
     }
   }));
 
-test('the key can be switched off, and stays off', () =>
+test('the shortcut can be disabled, and stays disabled', () =>
   visit('', {}, async (page) => {
     await page.keyboard.press('/');
     const box = page.getByRole('checkbox', { name: 'Open search with the / key' });
@@ -131,7 +131,7 @@ test('the key can be switched off, and stays off', () =>
     await page.getByRole('dialog').waitFor();
   }));
 
-test('an index that cannot be loaded is said, and asked for again', () =>
+test('an index that fails to load is reported, and requested again', () =>
   visit('', { serviceWorkers: 'block', expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
     await page.route(/search-.*json/, (route) => route.abort());
     await page.keyboard.press('/');

@@ -1,11 +1,11 @@
-// What every test of the built site begins with: the site on loopback below a sub-path, a browser, and visits that fail
-// on any complaint.
+// The harness of the browser tests: serves the built site on loopback below a sub-path, starts a browser, and fails a visit
+// on any error.
 //
 //   await visit('lessons/fair-shuffle/', { theme: 'dark', width: 390 }, async (page) => { .. });
 //
-// A visit finds a browser in which nothing is stored, hands over Playwright's page, and at the end fails if the page
-// logged an error or a warning, threw, lost a request, or asked another origin for anything. When it fails, a picture of the
-// page is left in target/e2e.
+// A visit starts with empty storage and passes Playwright's page to the test. It fails if the page
+// logged an error or a warning, threw, had a request fail, or contacted another origin. A failed visit saves a screenshot
+// in target/e2e.
 //
 // The server is xtask's own; the program is taken from XTASK, as `cargo xtask test` sets it, else run through cargo.
 
@@ -87,7 +87,7 @@ async function start() {
   return { server: await started.server, browser: await started.browser };
 }
 
-// Also when one of the two could not start: what is left running would keep the file from ending.
+// Runs even if one of the two failed to start, since the other would keep the process alive.
 after(async () => {
   await started?.browser.then((browser) => browser.close(), () => {});
   await started?.server.then((server) => server.stop(), () => {});
@@ -98,13 +98,13 @@ export async function address(path = '') {
   return new URL(path, (await start()).server.url).href;
 }
 
-// Opens a page of the site, runs `body`, and fails if the page had anything to complain about.
+// Opens a page of the site, runs `body`, and fails if the page reported any error.
 //
 // Options: theme 'light' or 'dark'; width and height in px; javascript false; language of the browser; touch true;
-// motion true; stored: what the browser has kept, by its key; init: what is done in the page before anything of it; serviceWorkers
-// 'allow', for a test of what they do: each would fetch the whole site; expected: patterns of complaints that this test provokes;
-// url: the address of another server's site; patience: how long `body` may take, in ms; fresh true: in a browser that has opened
-// nothing yet, for a `body` that leaves something behind; withoutProgram true: see `settled`.
+// motion true; stored: initial localStorage entries; init: a script to run before the page's own; serviceWorkers
+// 'allow', only to test them, since each fetches the whole site; expected: patterns of errors that this test provokes;
+// url: the site's address on another server; patience: the timeout of `body`, in ms; fresh true: use a new browser
+// context, for a `body` that leaves state behind; withoutProgram true: see `settled`.
 export async function visit(path, options, body) {
   const { server } = await start();
   const site = options.url ?? server.url;
@@ -119,11 +119,11 @@ export async function visit(path, options, body) {
     await page.goto(new URL(path, site).href, { waitUntil: 'load' });
     if (options.javascript ?? true) await settled(page, options);
     const result = await within(options.patience ?? 60_000, body(page));
-    // What the page still has to say is heard before it is closed.
+    // A round trip delivers the page's pending console messages.
     if (options.javascript ?? true) await page.evaluate(() => 0);
     assert.deepEqual(complaints, [], `complaints of ${path || 'the first page'}`);
     assert.deepEqual(await context.cookies(), [], 'cookies');
-    // One that cannot be taken again is closed.
+    // A window that cannot be reset is closed.
     await left(window).catch(() => {});
     return result;
   } catch (error) {
@@ -135,8 +135,8 @@ export async function visit(path, options, body) {
   }
 }
 
-// Windows that visits have left as they found them. The next one of the same kind takes it: its process has the program compiled, and
-// a page is there in half the time.
+// Idle windows, reset for the next visit with the same options. Their process has already compiled the program, so
+// a page loads in half the time.
 const free = new Set();
 
 async function opened(options, origin) {
@@ -171,14 +171,14 @@ async function opened(options, origin) {
   return window;
 }
 
-// Takes back what a visit may have done to its window.
+// Resets a window for reuse.
 async function left(window) {
   const { kind, origin, context, page } = window;
   if (!kind || page.isClosed()) return;
   await page.unrouteAll();
   await page.mouse.move(0, 0);
   await page.evaluate(() => sessionStorage.clear());
-  // First the page is left, since it keeps work when it goes.
+  // Leave the page first, since it saves work on unload.
   await page.goto('about:blank');
   const session = await context.newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
@@ -192,7 +192,7 @@ async function left(window) {
 
 const entries = (stored = {}) => Object.entries(stored).map(([name, value]) => ({ name, value }));
 
-// A script in the page that never answers would otherwise hold the run for ever: Playwright's own limits leave it out.
+// Playwright's timeouts do not cover a script that hangs in the page.
 async function within(ms, work) {
   let timer;
   const late = new Promise((_, failed) => {
@@ -201,10 +201,10 @@ async function within(ms, work) {
   return Promise.race([work, late]).finally(() => clearTimeout(timer));
 }
 
-// What Chromium says of a fetch that was under way when the page was left: it gives no reason.
+// Chromium's message for a fetch that was in flight when the page unloaded.
 const LEFT = /^Fetch API cannot load \S+\.\s*$/;
 
-// What the pages of a context have asked for and not got yet. What a service worker fetches for later is none of it.
+// Each context's pending requests, except those of service workers.
 const requests = new WeakMap();
 
 function listen(context, origin, complain) {
@@ -226,7 +226,7 @@ function listen(context, origin, complain) {
   });
   context.on('requestfailed', (request) => {
     const reason = request.failure()?.errorText;
-    // What was still under way when the page was left is no fault of the page.
+    // A request that navigation aborted is not an error.
     if (reason !== 'net::ERR_ABORTED') complain(`failed request: ${request.url()} ${reason}`);
   });
   context.on('response', (response) => {
@@ -234,7 +234,7 @@ function listen(context, origin, complain) {
   });
 }
 
-// Goes on by a key of the player, past questions: each that is open stops the run once. Gives how often it stopped.
+// Advances with a player key, past any questions, each of which stops the run once. Returns the number of stops.
 export async function goOn(page, key = 'ArrowRight') {
   const slider = page.locator('.timeline[role=slider]');
   const at = () => page.evaluate(() => [document.querySelector('.timeline').getAttribute('aria-valuenow'), document.querySelector('.predict.asked')?.id]);
@@ -248,9 +248,9 @@ export async function goOn(page, key = 'ArrowRight') {
   }
 }
 
-// The page is still: its program answers or has failed, nothing is on its way to it, and two frames have been drawn. Needs JavaScript.
+// Waits until the program is ready or has failed, no request is pending, and two frames have been drawn. Needs JavaScript.
 export async function settled(page, { withoutProgram = false } = {}) {
-  // The program comes after the first paint, and answers when it has hydrated. A test that blocks it passes `withoutProgram`.
+  // The program loads after the first paint, and is ready once it has hydrated. A test that blocks it passes `withoutProgram`.
   const started = page.waitForFunction(() => globalThis.programCame, null, { timeout: withoutProgram ? 5_000 : 30_000 });
   await (withoutProgram ? started.catch(() => {}) : started);
   const underway = requests.get(page.context());
@@ -264,7 +264,7 @@ export async function settled(page, { withoutProgram = false } = {}) {
   } while (underway.size > 0);
 }
 
-// Does what makes the page load itself again, and waits for the new one. An event would not tell which of two loads is over.
+// Runs `act`, which reloads the page, and waits for the new page. A load event would not tell the two loads apart.
 export async function reloads(page, act) {
   await page.evaluate(() => { globalThis.isFormer = true; });
   await act();
@@ -272,7 +272,7 @@ export async function reloads(page, act) {
   await settled(page);
 }
 
-// Fonts are there, and two frames have been drawn: after a change of size or theme.
+// Waits for fonts and two frames, after a change of size or theme.
 export async function drawn(page) {
   await page.evaluate(async () => {
     await document.fonts.ready;
@@ -289,8 +289,8 @@ async function picture(page, path) {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-// Fails if axe-core finds anything on the page as it stands. `what` is said in the message.
-// `rules`: only these, where the others have been asked.
+// Fails if axe-core finds a violation. `what` labels the failure.
+// `rules` limits the run to those rules.
 export async function assertAccessible(page, what, rules) {
   // Evaluated through the driver, which the page's content security policy does not concern.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`(() => { ${AXE} })()`);

@@ -1,4 +1,4 @@
-// Light and dark, English and Chinese: what the reader chose is kept; until then the browser is asked, gently.
+// Themes and languages: the reader's choice is saved. Until there is one, the browser's preference is used or offered.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -7,7 +7,7 @@ import { address, assertAccessible, settled, visit } from './site.mjs';
 const ground = (page) => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
 const theme = (page) => page.locator('html').getAttribute('data-theme');
 
-test('the switch turns the theme, and a reload keeps it', () =>
+test('the switch changes the theme, and a reload keeps it', () =>
   visit('', { theme: 'light' }, async (page) => {
     const light = await ground(page);
     await page.getByRole('button', { name: 'Switch between light and dark' }).click();
@@ -35,7 +35,7 @@ test('the language switch leads to the same page, with its hash', () =>
     await settled(page);
   }));
 
-test('a Chinese reader is offered Chinese once, and goes nowhere unasked', () =>
+test('a Chinese reader is offered Chinese once, and is not redirected', () =>
   visit('', { language: 'zh' }, async (page) => {
     const offer = page.getByText('这个页面有中文版');
     await offer.waitFor();
@@ -48,7 +48,7 @@ test('a Chinese reader is offered Chinese once, and goes nowhere unasked', () =>
     assert.equal(await offer.count(), 0, 'no means no');
   }));
 
-test('the offer leads to the Chinese page, where English is not offered in turn', () =>
+test('the offer leads to the Chinese page, which does not offer English back', () =>
   visit('', { language: 'zh' }, async (page) => {
     await page.getByRole('link', { name: '看中文版' }).click();
     await page.waitForURL(/\/zh\/$/);
@@ -61,7 +61,7 @@ test('an English reader is offered nothing on the English page', () =>
     assert.equal(await page.locator('.notice').count(), 0);
   }));
 
-test('the first page opens in the language that was chosen, and the way back to English stays open', () =>
+test('the home page opens in the chosen language, and English stays reachable', () =>
   visit('', {}, async (page) => {
     await page.locator('.site-head a[hreflang=zh-CN]').click();
     await page.waitForURL(/\/zh\/$/);
@@ -70,7 +70,7 @@ test('the first page opens in the language that was chosen, and the way back to 
     await later.waitForURL(/\/zh\/$/);
     await settled(later);
     assert.equal(await later.locator('.notice', { hasText: /English|英文/ }).count(), 0, 'English is not offered');
-    // As a click on the switch that comes before the program: only the address says what is wanted.
+    // Like a click on the switch before the program loads: only the address carries the choice.
     await later.evaluate(() => location.assign('../'));
     await later.waitForURL(/path\/$/);
     await settled(later);
@@ -87,9 +87,9 @@ test('the first page opens in the language that was chosen, and the way back to 
 test('a lesson opens in the language of its address, and offers the one that was chosen', () =>
   visit('zh/', { language: 'zh' }, async (page) => {
     await page.evaluate(() => localStorage.setItem('lockstep.lang', '"zh"'));
-    await page.goto(await address('lessons/shuffle/#v1.shuffle.42.new+5;swap+0+1.2'));
+    await page.goto(await address('lessons/fair-shuffle/#v1.shuffle.42.new+5;swap+0+1.2'));
     await page.getByRole('link', { name: '看中文版' }).click();
-    await page.waitForURL(/\/zh\/lessons\/shuffle\/#v1\.shuffle/);
+    await page.waitForURL(/\/zh\/lessons\/fair-shuffle\/#v1\.shuffle/);
     await settled(page);
     assert.equal(await page.locator('.notice').count(), 0);
   }));

@@ -46,7 +46,7 @@ test('the usage of a command is shown whole on a phone', () =>
   }));
 
 test('pointing at the stage waits for confirmation, and then marks the chosen and the right item', () =>
-  visit('lessons/elections/', {}, async (page) => {
+  visit('lessons/new-leader/', {}, async (page) => {
     await page.locator('.timeline[role=slider]').press('End');
     const question = page.locator('.predict:has(.by-name)').first();
     await question.getByRole('button', { name: 'Point at it on the stage' }).click();

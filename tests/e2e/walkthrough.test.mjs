@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { visit } from './site.mjs';
 import { answer } from './walkthrough.mjs';
 
-test('a lesson that is done says so, also after a reload, and its progress never falls', () =>
+test('a finished lesson stays finished after a failed attempt, a rewind and a reload', () =>
   visit('lessons/snowflake/', { patience: 120_000 }, async (page) => {
     const slider = page.locator('.timeline[role=slider]');
     await slider.press('End');
@@ -18,7 +18,7 @@ test('a lesson that is done says so, also after a reload, and its progress never
       await area.press('Control+Enter');
       await block.locator('.tag', { hasText: 'solved' }).waitFor();
     }
-    // A later try that misses takes nothing back, and is not praised.
+    // A later failed attempt does not undo the solution, and is not shown as a success.
     const last = page.locator('.challenge').last();
     await last.locator('textarea').fill('start a');
     await last.locator('textarea').press('Control+Enter');
@@ -34,7 +34,7 @@ test('a lesson that is done says so, also after a reload, and its progress never
     await head.filter({ hasText: 'Done' }).waitFor();
   }));
 
-test('one who leaves the lesson\'s run is told, and led back', () =>
+test('leaving the run of the lesson shows a notice with a way back', () =>
   visit('lessons/new-leader/', {}, async (page) => {
     await page.locator('button', { hasText: 'Advance one tick' }).first().click();
     const strip = page.locator('.whose');
@@ -43,7 +43,7 @@ test('one who leaves the lesson\'s run is told, and led back', () =>
     await strip.waitFor({ state: 'detached' });
   }));
 
-test('work that gave way to a fresh start is brought back beside the button, also after a reload', () =>
+test('work discarded by Start over can be restored, also after a reload', () =>
   visit('lessons/revisions/', {}, async (page) => {
     const area = page.locator('.cell textarea').first();
     const was = await area.inputValue();

@@ -1,4 +1,4 @@
-// Safari's engine: WebKitGTK and its small browser, driven by WebDriver, on a display that nobody sees.
+// Safari's engine: WebKitGTK's MiniBrowser, driven by WebDriver on a virtual display.
 //
 //   const browser = await launchWebkit();
 //   await browser.open(url);
@@ -11,7 +11,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-// A port of loopback that nobody has at the moment.
+// A free loopback port.
 async function freePort() {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -22,7 +22,7 @@ async function freePort() {
 }
 
 export async function launchWebkit() {
-  // What the browser keeps and downloads lies there.
+  // Holds the browser's storage and downloads.
   const home = mkdtempSync(join(tmpdir(), 'webkit-'));
   const display = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', '1280x1000x24', '-nolisten', 'tcp'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const [number] = await once(display.stdio[3], 'data');
@@ -52,7 +52,7 @@ export async function launchWebkit() {
     version: `${capabilities.browserName} ${capabilities.browserVersion}`,
     open: (url) => ask('POST', `${session}/url`, { url }),
     run,
-    // Until it holds in the page.
+    // Waits until the condition holds in the page.
     async until(what, ...args) {
       const end = Date.now() + 30_000;
       while (!(await run(what, ...args))) {

@@ -1,5 +1,5 @@
-// The site in Safari's engine: a few worlds, among them the one that needs the vectors of WebAssembly, and a file that is
-// downloaded whole.
+// The site in Safari's engine: a few worlds, including the one that needs WebAssembly SIMD, and a complete
+// download.
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ after(async () => {
 
 const place = () => Number(document.querySelector('.timeline').getAttribute('aria-valuenow'));
 
-// Back by a command: that is always possible, and no question stands in the way.
+// Steps back by a command, which no question can block.
 async function moves() {
   const from = await browser.run(place);
   assert.ok(from > 0, 'the page begins behind a command');
@@ -30,7 +30,7 @@ async function moves() {
 }
 
 for (const lesson of ['majority-ok', 'inverted-index', 'elections', 'fair-shuffle', 'redis-lock']) {
-  test(`${lesson} moves`, async () => {
+  test(`${lesson} steps back`, async () => {
     await browser.open(`${site.url}lessons/${lesson}/`);
     await moves();
   });

@@ -10,10 +10,10 @@ import { serve } from '../e2e/site.mjs';
 
 const PAGES = ['', 'zh/', 'lab/shuffle/', 'glossary/', 'lessons/fair-shuffle/', 'lessons/revisions/', 'lessons/new-leader/', 'lessons/inverted-index/'];
 const HELD = ['accessibility', 'best-practices', 'seo'];
-// What the performance is made of.
+// The metrics behind the performance score.
 const TIMES = ['first-contentful-paint', 'largest-contentful-paint', 'total-blocking-time', 'cumulative-layout-shift', 'speed-index'];
 
-// A port that nobody listens on.
+// A free port.
 function freePort() {
   return new Promise((found) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
@@ -31,7 +31,7 @@ after(async () => {
   await server.stop();
 });
 
-// The audits of a category that failed, each with the places where: `color-contrast: .. (main > p)`.
+// A category's failed audits, each with its elements: `color-contrast: .. (main > p)`.
 function failed({ audits, categories }, category) {
   const counted = categories[category].auditRefs.filter(({ id, weight }) => weight > 0 && audits[id].score !== null && audits[id].score < 1);
   return counted.map(({ id }) => {
@@ -42,7 +42,7 @@ function failed({ audits, categories }, category) {
 }
 
 for (const path of PAGES) {
-  test(`${path || 'home'}: nothing to mend`, { timeout: 180_000 }, async (t) => {
+  test(`${path || 'home'} scores 100`, { timeout: 180_000 }, async (t) => {
     const options = { port, logLevel: 'error', output: 'json', onlyCategories: process.env.TIMED ? ['performance', ...HELD] : HELD };
     const { lhr } = await lighthouse(new URL(path, server.url).href, options);
     assert.equal(lhr.runtimeError, undefined, lhr.runtimeError?.message);
