@@ -280,6 +280,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         install::rust(&["clippy"])?;
         lint_while_compiling();
     }
+    let worlds: Vec<String> = subjects.iter().flat_map(|it| it.worlds.clone()).collect();
     let start = Instant::now();
     let mut results = Vec::new();
     let chosen: Vec<_> = SUITES.iter().filter(|it| is_chosen(it.name)).collect();
@@ -291,7 +292,11 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
                 scope.spawn(install::prefetch);
             }
             parallel_map(neighbours.to_vec(), |suite| {
-                Ok(timed(suite.name, suite.about, || (suite.run)(options)))
+                let run = || match suite.name == "e2e" && !worlds.is_empty() {
+                    true => site::pages_of(&worlds, options),
+                    false => (suite.run)(options),
+                };
+                Ok(timed(suite.name, suite.about, run))
             })
         })?);
     }
