@@ -9,10 +9,13 @@ use raft::trace::{Kind, check, parse};
 
 #[test]
 fn every_case_of_the_named_directory_prints_what_it_should() {
-    let Some(directory) = std::env::var_os("RAFT_CASES") else {
-        println!("not run: RAFT_CASES names no directory");
+    // The default is that of `cargo xtask conform raft`.
+    let directory = std::env::var("RAFT_CASES");
+    let directory = directory.unwrap_or_else(|_| "../../../shared/conformance/raft".to_owned());
+    if !Path::new(&directory).is_dir() {
+        println!("not run: {directory} is missing");
         return;
-    };
+    }
     let mut failures = Vec::new();
     for (folder, kind) in [
         ("quorum", Kind::Quorum),

@@ -4,10 +4,13 @@ use crate::raft::{RaftWorld, TraceFile};
 
 #[test]
 fn every_trace_of_the_named_directory_opens_and_prints_what_it_should() {
-    let Some(directory) = std::env::var_os("RAFT_CASES") else {
-        println!("not run: RAFT_CASES names no directory");
+    // The default is that of `cargo xtask conform raft`.
+    let directory = std::env::var("RAFT_CASES");
+    let directory = directory.unwrap_or_else(|_| "../../../../shared/conformance/raft".to_owned());
+    if !std::path::Path::new(&directory).is_dir() {
+        println!("not run: {directory} is missing");
         return;
-    };
+    }
     let folder = std::path::Path::new(&directory).join("interaction");
     for path in std::fs::read_dir(folder).unwrap() {
         let path = path.unwrap().path();
