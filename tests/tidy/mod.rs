@@ -129,6 +129,7 @@ const ENGINES_MAY_NEED: &[(&str, &str)] = &[
     ("etcd", "base64"),
     ("etcd", "mvcc"),
     ("etcd", "serde_json"),
+    ("etcd", "wal"),
     ("pipeline", "fastrand"),
     ("services", "fastrand"),
     ("balance", "statrs"),
@@ -183,7 +184,7 @@ fn dependencies_point_one_way() {
             // The benchmarks; nothing depends on them.
             "bench" => engines.iter().copied().chain(["lesson", "labs"]).collect(),
             // The front ends of an engine: its APIs and command line.
-            "etcd" => BTreeSet::from(["mvcc"]),
+            "etcd" => BTreeSet::from(["mvcc", "wal"]),
             "world-kit" => BTreeSet::from(["lesson"]),
             "stage-kit" => BTreeSet::from(["charts", "lesson"]),
             "test-kit" => BTreeSet::from(["lesson", "stage-kit", "world-kit"]),

@@ -101,7 +101,9 @@ fn no_test_or_example_is_in_a_target_that_cargo_skips() {
     for target in &targets {
         for file in &target.sources {
             let source = read(file);
-            if has_test(&source) && !tested.contains(&file) {
+            // The tests in an exported macro run in the crate that calls it.
+            let own = source.split("#[macro_export]").next().unwrap_or_default();
+            if has_test(own) && !tested.contains(&file) {
                 skipped.push(format!("{}: remove `test = false`", shown(file)));
             }
             if target.kind.ends_with("lib") && !target.has_doc_tests && has_example(&source) {

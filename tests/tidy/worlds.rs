@@ -93,6 +93,7 @@ fn the_map_names_every_file_that_lists_the_worlds() {
     let mut lists: Vec<String> = lists.map(|file| shown(&file)).collect();
     assert!(lists.iter().any(|file| file == "crates/labs/src/worlds.rs"));
     let named = named();
-    lists.retain(|file| !named.contains(file));
+    // That file keeps the paths of earlier releases, which a new world does not have.
+    lists.retain(|file| !named.contains(file) && file != "crates/labs/src/lib.rs");
     assert!(lists.is_empty(), "'Adding a world' leaves out {lists:?}");
 }

@@ -124,8 +124,8 @@ mod tests {
             let mut random = seed;
             let mut player: Player<ShuffleWorld> = Player::new(seed);
             for _ in 0..20 {
-                let line =
-                    lines[balance::generator::splitmix64(&mut random) as usize % lines.len()];
+                let line = lines
+                    [(balance::generator::splitmix64(&mut random) % lines.len() as u64) as usize];
                 player.act(line.parse().expect("a line of the world"));
                 let order = player.world().order();
                 let timeline = ShuffleStage::timeline(player.branch(), Lang::En);

@@ -41,7 +41,7 @@ fn line(random: &mut Random) -> String {
 }
 
 fn start(seed: u64) -> String {
-    let storage = ["instant", "ready", "threads"][seed as usize % 3];
+    let storage = ["instant", "ready", "threads"][(seed % 3) as usize];
     let prevote = ["on", "off"][seed as usize / 3 % 2];
     let latency = seed % 4;
     format!(
