@@ -8,7 +8,7 @@ use lesson::{Answer, Block, Book, Challenge, ChallengeKind, Lesson, Prose, Test}
 fn book() -> Book {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
     let files = web::prerender::markdown(&folder).expect("the lessons are there");
-    Book::read(&files).unwrap_or_else(|mistakes| panic!("{mistakes:?}"))
+    Book::read(&files).unwrap_or_else(|diagnostics| panic!("{diagnostics:?}"))
 }
 
 /// Fails with everything that `problems` finds in the curriculum's lessons and the laboratories' guides.

@@ -32,13 +32,13 @@ fn files() -> BTreeMap<String, String> {
 }
 
 fn book() -> Book {
-    Book::read(&files()).unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)))
+    Book::read(&files()).unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)))
 }
 
-fn lines(mistakes: &[Diagnostic]) -> String {
-    mistakes
+fn lines(diagnostics: &[Diagnostic]) -> String {
+    diagnostics
         .iter()
-        .map(|mistake| format!("lessons/{mistake}\n"))
+        .map(|diagnostic| format!("lessons/{diagnostic}\n"))
         .collect()
 }
 
@@ -48,7 +48,7 @@ fn recording_again_changes_nothing() {
     for [lesson, _] in &book().lessons {
         let source = &files[&lesson.file];
         let recorded = worlds::record(source, lesson)
-            .unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)));
+            .unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)));
         assert!(
             recorded == *source,
             "{} changes when it is recorded again",
@@ -61,12 +61,12 @@ fn recording_again_changes_nothing() {
 #[test]
 fn every_chinese_sentence_is_chinese() {
     let is_chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
-    let is_sentence = |said: &&Prose| {
-        let text = said.plain();
+    let is_sentence = |prose: &&Prose| {
+        let text = prose.plain();
         let words = text
             .split_whitespace()
             .filter(|word| word.chars().all(char::is_alphabetic));
-        !matches!(said, Prose::Code { .. }) && words.count() > 3
+        !matches!(prose, Prose::Code { .. }) && words.count() > 3
     };
     for [_, lesson] in &book().lessons {
         assert!(
@@ -74,8 +74,8 @@ fn every_chinese_sentence_is_chinese() {
             "{}: title and summary",
             lesson.id
         );
-        let said = lesson.blocks.iter().flat_map(Block::prose).flatten();
-        for sentence in said.filter(is_sentence) {
+        let prose = lesson.blocks.iter().flat_map(Block::prose).flatten();
+        for sentence in prose.filter(is_sentence) {
             assert!(
                 is_chinese(&sentence.plain()),
                 "{}: not translated: {sentence}",

@@ -142,10 +142,10 @@ impl Report {
             .enumerate()
             .filter(|(_, line)| !line.trim().is_empty())
         {
-            let place = format!("{name}:{}", at + 1);
+            let location = format!("{name}:{}", at + 1);
             match serde_json::from_str(line) {
-                Ok(row) => rows.push((place, row)),
-                Err(error) => self.fail(&place, "a row in the format of the README", error),
+                Ok(row) => rows.push((location, row)),
+                Err(error) => self.fail(&location, "a row in the format of the README", error),
             }
         }
         rows

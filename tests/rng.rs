@@ -8,9 +8,9 @@ impl Pcg32 {
     /// Creates a generator from a seed.
     #[must_use]
     pub fn new(seed: u64) -> Pcg32 {
-        let mut dice = Pcg32(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-        dice.next();
-        dice
+        let mut rng = Pcg32(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        rng.next();
+        rng
     }
 
     fn next(&mut self) -> u32 {

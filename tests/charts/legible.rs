@@ -9,22 +9,22 @@ use super::run::SplitMix64;
 #[test]
 fn any_data_gives_a_legible_picture() {
     for seed in 0..400 {
-        let mut dice = SplitMix64(seed);
-        let width = 288 + dice.below(400) as u32;
-        let lang = if dice.below(2) == 0 {
+        let mut rng = SplitMix64(seed);
+        let width = 288 + rng.below(400) as u32;
+        let lang = if rng.below(2) == 0 {
             Lang::En
         } else {
             Lang::Zh
         };
-        let most = [6, 12, 99][dice.below(3)];
-        let n = 2 + dice.below(most);
-        let skew = dice.below(4);
-        let scale = [0, 3, 1_000, 1_000_000][dice.below(4)];
+        let most = [6, 12, 99][rng.below(3)];
+        let n = 2 + rng.below(most);
+        let skew = rng.below(4);
+        let scale = [0, 3, 1_000, 1_000_000][rng.below(4)];
         let mut counts = |len: usize| -> Vec<u64> {
             let skewed =
                 |at: usize| (scale as f64 * 0.5f64.powf(at as f64 * skew as f64 / 3.0)) as u64;
             (0..len)
-                .map(|at| skewed(at) + dice.below(scale / 10 + 1) as u64)
+                .map(|at| skewed(at) + rng.below(scale / 10 + 1) as u64)
                 .collect()
         };
         let first = counts(n);
@@ -36,21 +36,21 @@ fn any_data_gives_a_legible_picture() {
             .iter()
             .map(|&count| (count + 1) as f64 / (total(&first) + n as u64) as f64)
             .collect();
-        shares.rotate_left(dice.below(n));
+        shares.rotate_left(rng.below(n));
         let rising = |fold: f64| {
             (1..30)
                 .map(|step| (1 << step, 36.0 + fold * f64::from(1 << step)))
                 .collect::<Vec<(u64, f64)>>()
         };
         let (a, b) = (
-            rising(10f64.powi(-(dice.below(8) as i32))),
-            rising(10f64.powi(-(dice.below(12) as i32))),
+            rising(10f64.powi(-(rng.below(8) as i32))),
+            rising(10f64.powi(-(rng.below(12) as i32))),
         );
-        let swaps: Vec<_> = (0..dice.below(2 * n))
-            .map(|_| (dice.below(n), dice.below(n)))
+        let swaps: Vec<_> = (0..rng.below(2 * n))
+            .map(|_| (rng.below(n), rng.below(n)))
             .collect();
-        let chosen = Some(dice.below(n)).filter(|_| dice.below(3) > 0);
-        let p_value = [None, Some(0.0), Some(0.3)][dice.below(3)];
+        let chosen = Some(rng.below(n)).filter(|_| rng.below(3) > 0);
+        let p_value = [None, Some(0.0), Some(0.3)][rng.below(3)];
 
         let note = format!("seed {seed}, n {n}, width {width}, {lang:?}");
         let matrix = BiasMatrix {
@@ -61,7 +61,7 @@ fn any_data_gives_a_legible_picture() {
             p_value,
         };
         legible(&matrix, width, lang, &note);
-        let exact = Some(shares.as_slice()).filter(|_| dice.below(2) > 0);
+        let exact = Some(shares.as_slice()).filter(|_| rng.below(2) > 0);
         let first = FirstPosition {
             counts: &first,
             trials: total(&first),
@@ -102,7 +102,7 @@ fn any_data_gives_a_legible_picture() {
         legible(
             &Servers {
                 a: &shares,
-                b: Some(&shares).filter(|_| dice.below(2) > 0).map(|b| &b[..]),
+                b: Some(&shares).filter(|_| rng.below(2) > 0).map(|b| &b[..]),
                 dead: chosen,
             },
             width,

@@ -415,8 +415,8 @@ fn threads_of_random_swaps() {
 
 #[test]
 fn threads_of_fifty_elements() {
-    let mut dice = SplitMix64(11);
-    let swaps: Vec<_> = (0..50).map(|_| (dice.below(50), dice.below(50))).collect();
+    let mut rng = SplitMix64(11);
+    let swaps: Vec<_> = (0..50).map(|_| (rng.below(50), rng.below(50))).collect();
     golden(
         "threads-50",
         &Threads {

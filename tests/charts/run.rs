@@ -13,7 +13,7 @@ pub struct Run {
 
 impl Run {
     pub fn new(n: usize, trials: u64, shuffle: fn(&mut [usize], &mut SplitMix64)) -> Run {
-        let mut dice = SplitMix64(42);
+        let mut rng = SplitMix64(42);
         let orders = if n <= 7 { (1..=n).product() } else { 0 };
         let mut run = Run {
             n,
@@ -24,7 +24,7 @@ impl Run {
         };
         for _ in 0..trials {
             let mut a: Vec<usize> = (0..n).collect();
-            shuffle(&mut a, &mut dice);
+            shuffle(&mut a, &mut rng);
             run.first[a[0]] += 1;
             for (p, &v) in a.iter().enumerate() {
                 run.matrix[v * n + p] += 1;
@@ -110,9 +110,9 @@ impl SplitMix64 {
     }
 }
 
-pub fn random_swaps(a: &mut [usize], dice: &mut SplitMix64) {
+pub fn random_swaps(a: &mut [usize], rng: &mut SplitMix64) {
     for _ in 0..a.len() {
-        let (i, j) = (dice.below(a.len()), dice.below(a.len()));
+        let (i, j) = (rng.below(a.len()), rng.below(a.len()));
         a.swap(i, j);
     }
 }
@@ -133,28 +133,28 @@ pub fn random_swaps_exact(n: usize) -> Vec<f64> {
         .collect()
 }
 
-pub fn fisher_yates(a: &mut [usize], dice: &mut SplitMix64) {
+pub fn fisher_yates(a: &mut [usize], rng: &mut SplitMix64) {
     for i in (1..a.len()).rev() {
-        a.swap(i, dice.below(i + 1));
+        a.swap(i, rng.below(i + 1));
     }
 }
 
-pub fn sattolo(a: &mut [usize], dice: &mut SplitMix64) {
+pub fn sattolo(a: &mut [usize], rng: &mut SplitMix64) {
     for i in (1..a.len()).rev() {
-        a.swap(i, dice.below(i));
+        a.swap(i, rng.below(i));
     }
 }
 
-pub fn swap_with_any(a: &mut [usize], dice: &mut SplitMix64) {
+pub fn swap_with_any(a: &mut [usize], rng: &mut SplitMix64) {
     for i in 0..a.len() {
-        a.swap(i, dice.below(a.len()));
+        a.swap(i, rng.below(a.len()));
     }
 }
 
-pub fn coin_sort(a: &mut [usize], dice: &mut SplitMix64) {
+pub fn coin_sort(a: &mut [usize], rng: &mut SplitMix64) {
     for end in 1..a.len() {
         let mut at = end;
-        while at > 0 && dice.below(2) == 0 {
+        while at > 0 && rng.below(2) == 0 {
             a.swap(at, at - 1);
             at -= 1;
         }

@@ -34,8 +34,8 @@ pub fn run(dir: &Path) -> Report {
                 gateway: Gateway::new(switches),
                 watches: BTreeMap::new(),
             };
-            for (place, line) in &lines {
-                replay.line(&format!("{release} {place}"), line, &mut report);
+            for (location, line) in &lines {
+                replay.line(&format!("{release} {location}"), line, &mut report);
             }
         }
     }
@@ -68,16 +68,16 @@ struct Replay {
 }
 
 impl Replay {
-    fn line(&mut self, place: &str, line: &Value, report: &mut Report) {
+    fn line(&mut self, location: &str, line: &Value, report: &mut Report) {
         if line.get("trace").is_some() {
         } else if line.get("end").is_some() {
-            self.end(place, line, report);
+            self.end(location, line, report);
         } else if let Some(backend) = line.get("backend") {
-            self.backend(place, backend, report);
+            self.backend(location, backend, report);
         } else {
             let op = text(line, "op");
             let got = self.step(op, line);
-            let case = format!("{place} {op} {}", text(line, "note"));
+            let case = format!("{location} {op} {}", text(line, "note"));
             match got {
                 Ok(got) => report.check(&case, &normalized(op, line), &normalized(op, &got)),
                 Err(why) => report.fail(&case, "a step that can be run", why),
@@ -193,12 +193,12 @@ impl Replay {
         }
     }
 
-    fn end(&self, place: &str, line: &Value, report: &mut Report) {
+    fn end(&self, location: &str, line: &Value, report: &mut Report) {
         let store = self.gateway.server.store();
         let got = json!({ "revision": store.revision().to_string(), "compact_revision": store.compact_revision().to_string() });
         for field in ["revision", "compact_revision"] {
             report.check(
-                &format!("{place} closing {field}"),
+                &format!("{location} closing {field}"),
                 &line[field],
                 &got[field],
             );
@@ -206,7 +206,7 @@ impl Replay {
     }
 
     /// The strictest check: compares every remaining record byte for byte, under its revision.
-    fn backend(&self, place: &str, expected: &Value, report: &mut Report) {
+    fn backend(&self, location: &str, expected: &Value, report: &mut Report) {
         let backend = self.gateway.server.store().backend();
         let pair = |(key, value): (Vec<u8>, Vec<u8>)| json!([hex(&key), hex(&value)]);
         let keys: Value = backend
@@ -214,13 +214,13 @@ impl Replay {
             .map(|(_, row)| pair((row.key_bytes(), row.value_bytes())))
             .collect();
         report.check(
-            &format!("{place} backend bucket key"),
+            &format!("{location} backend bucket key"),
             &expected["key"],
             &keys,
         );
         let leases: Value = backend.lease_bytes().map(pair).collect();
         report.check(
-            &format!("{place} backend bucket lease"),
+            &format!("{location} backend bucket lease"),
             &expected["lease"],
             &leases,
         );
@@ -240,14 +240,14 @@ impl Replay {
         for name in names {
             let got = meta.get(name).unwrap_or(&Value::Null);
             report.check(
-                &format!("{place} backend meta {name}"),
+                &format!("{location} backend meta {name}"),
                 &expected["meta"][name],
                 got,
             );
         }
         let names: Value = buckets.iter().map(|(name, _)| json!(name)).collect();
         report.check(
-            &format!("{place} backend buckets"),
+            &format!("{location} backend buckets"),
             &expected["buckets"],
             &names,
         );

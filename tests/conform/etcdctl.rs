@@ -58,17 +58,23 @@ pub fn run(dir: &Path) -> Report {
                 console: Console::new(Server::new(switches)),
                 ..Session::default()
             };
-            for (place, row) in rows
+            for (location, row) in rows
                 .iter()
                 .filter(|(_, row)| row.get("transcript").is_none())
             {
                 match Step::deserialize(row) {
                     Ok(step) => session.step(
-                        &format!("{release} {place} step {} {}", step.i, step.argv.join(" ")),
+                        &format!(
+                            "{release} {location} step {} {}",
+                            step.i,
+                            step.argv.join(" ")
+                        ),
                         &step,
                         &mut report,
                     ),
-                    Err(error) => report.fail(place, "a step in the format of the README", error),
+                    Err(error) => {
+                        report.fail(location, "a step in the format of the README", error)
+                    }
                 }
             }
         }

@@ -34,12 +34,12 @@ struct RecordedOutcome {
 /// Runs every program of the directory.
 pub fn run(dir: &Path) -> Report {
     let mut report = Report::default();
-    for (place, row) in report.json_lines::<Recorded>(dir, "programs.jsonl") {
-        let place = format!("{place} {}", row.id);
+    for (location, row) in report.json_lines::<Recorded>(dir, "programs.jsonl") {
+        let location = format!("{location} {}", row.id);
         let program = match Program::read(&row.source) {
             Ok(program) => program,
-            Err(mistake) => {
-                report.fail(&place, "a program that runs", mistake.to_string());
+            Err(error) => {
+                report.fail(&location, "a program that runs", error.to_string());
                 continue;
             }
         };
@@ -59,14 +59,18 @@ pub fn run(dir: &Path) -> Report {
                     .any(|end| compared(&end.outcome) == wanted);
             match can_end {
                 true => report.pass(),
-                false => report.fail(&place, format!("{wanted:?}"), format!("{:?}", found.ends)),
+                false => report.fail(
+                    &location,
+                    format!("{wanted:?}"),
+                    format!("{:?}", found.ends),
+                ),
             }
         }
         if row.deterministic {
             let one = found.is_whole && found.ends.len() == 1;
             match one {
                 true => report.pass(),
-                false => report.fail(&place, "one outcome", describe_outcomes(&found)),
+                false => report.fail(&location, "one outcome", describe_outcomes(&found)),
             }
         }
     }

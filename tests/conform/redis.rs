@@ -59,10 +59,10 @@ pub fn run(dir: &Path) -> Report {
             clients: BTreeMap::new(),
             names: BTreeMap::new(),
         };
-        for (place, step) in report.json_lines::<Step>(dir, name) {
+        for (location, step) in report.json_lines::<Step>(dir, name) {
             // The first line is the session's header.
             if step.i.is_some() {
-                session.step(&place, &step, &mut report);
+                session.step(&location, &step, &mut report);
             }
         }
     }
@@ -70,7 +70,7 @@ pub fn run(dir: &Path) -> Report {
 }
 
 impl Session {
-    fn step(&mut self, place: &str, step: &Step, report: &mut Report) {
+    fn step(&mut self, location: &str, step: &Step, report: &mut Report) {
         let port = if step.name == "replica" { 6380 } else { 6379 };
         let is_server = ["primary", "replica"].contains(&step.name.as_str());
         let got = match step.what.as_deref() {
@@ -89,7 +89,7 @@ impl Session {
                 client.messages(&mut self.network)
             }
             _ => match &step.line {
-                Some(line) => return self.typed(place, step, line, report),
+                Some(line) => return self.typed(location, step, line, report),
                 None if !step.name.is_empty() => {
                     let port = step.argv.iter().position(|word| word == "-p");
                     let port = port.and_then(|at| step.argv.get(at + 1)?.parse().ok());
@@ -97,44 +97,44 @@ impl Session {
                     self.clients.insert(step.name.clone(), client);
                     return;
                 }
-                None => return self.shell(place, step, report),
+                None => return self.shell(location, step, report),
             },
         };
-        self.compare(place, step, &got, report);
+        self.compare(location, step, &got, report);
     }
 
-    fn typed(&mut self, place: &str, step: &Step, line: &str, report: &mut Report) {
+    fn typed(&mut self, location: &str, step: &Step, line: &str, report: &mut Report) {
         let line = fill(line, &self.names);
         let client = self.clients.get_mut(&step.name).expect("it was started");
         let printed = client.line(&mut self.network, &line);
         let prompt = client.prompt();
-        let place = format!("{place} `{line}`");
+        let location = format!("{location} `{line}`");
         if printed.exit != step.exit {
             let (wanted, got) = (format!("{:?}", step.exit), format!("{:?}", printed.exit));
-            return report.fail(&place, wanted, got);
+            return report.fail(&location, wanted, got);
         }
         let wanted = step.prompt.as_deref().unwrap_or("127.0.0.1:6379> ");
         let is_over = printed.exit.is_some() || step.what.as_deref() == Some("start");
         if !is_over && prompt != wanted {
-            return report.fail(&place, wanted, prompt);
+            return report.fail(&location, wanted, prompt);
         }
-        self.compare(&place, step, &printed.stdout, report);
+        self.compare(&location, step, &printed.stdout, report);
     }
 
-    fn shell(&mut self, place: &str, step: &Step, report: &mut Report) {
+    fn shell(&mut self, location: &str, step: &Step, report: &mut Report) {
         let stdin = step.stdin.as_deref();
         let words = &step.argv[1..];
         let printed = Cli::run(&mut self.network, words, stdin, &step.files, step.piped);
-        let place = format!("{place} {}", step.argv.join(" "));
+        let location = format!("{location} {}", step.argv.join(" "));
         let wanted = (step.stderr.clone().unwrap_or_default(), step.exit);
         let got = (printed.stderr, printed.exit);
         if wanted != got {
-            return report.fail(&place, format!("{wanted:?}"), format!("{got:?}"));
+            return report.fail(&location, format!("{wanted:?}"), format!("{got:?}"));
         }
-        self.compare(&place, step, &printed.stdout, report);
+        self.compare(&location, step, &printed.stdout, report);
     }
 
-    fn compare(&mut self, place: &str, step: &Step, got: &str, report: &mut Report) {
+    fn compare(&mut self, location: &str, step: &Step, got: &str, report: &mut Report) {
         let wanted = step.stdout.clone().unwrap_or_default();
         for (name, pattern) in &step.capture {
             let pattern = Regex::new(pattern).expect("the recorder's own pattern");
@@ -149,7 +149,7 @@ impl Session {
         };
         match is_same {
             true => report.pass(),
-            false => report.fail(place, wanted, got),
+            false => report.fail(location, wanted, got),
         }
     }
 

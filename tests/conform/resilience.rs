@@ -33,8 +33,8 @@ const FILES: [(&str, CaseRunner); 4] = [
 pub fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for (file, play) in FILES {
-        for (place, row) in report.json_lines::<Value>(dir, file) {
-            let case = format!("{place} {}", row["name"].as_str().unwrap_or_default());
+        for (location, row) in report.json_lines::<Value>(dir, file) {
+            let case = format!("{location} {}", row["name"].as_str().unwrap_or_default());
             match play(&row) {
                 Ok(fields) => compare(&case, &row, &fields, &mut report),
                 Err(why) => report.not_run(&case, why),
@@ -54,7 +54,7 @@ fn compare(case: &str, row: &Value, fields: &[(&str, Value)], report: &mut Repor
     });
     match difference {
         None => report.pass(),
-        Some((place, expected, got)) => report.fail(&place, expected, got),
+        Some((location, expected, got)) => report.fail(&location, expected, got),
     }
 }
 

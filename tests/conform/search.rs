@@ -145,19 +145,21 @@ fn inverted_lists(dir: &Path, indexes: &BTreeMap<String, Corpus>, report: &mut R
                 .into_iter()
                 .flat_map(|f| f.terms())
             {
-                let places = |doc: u32| {
+                let positions = |doc: u32| {
                     let start = part
                         .segment
                         .field(FIELD)
                         .expect("it has terms")
                         .stretch(doc)
                         .start;
-                    let places = list.places_in(doc).iter();
-                    places.map(|place| place - start).collect::<Vec<u32>>()
+                    let positions = list.places_in(doc).iter();
+                    positions
+                        .map(|location| location - start)
+                        .collect::<Vec<u32>>()
                 };
                 let entries = list.docs().iter().map(|&doc| {
                     let id = part.segment.ids()[doc as usize].parse().expect("a number");
-                    (id, places(doc))
+                    (id, positions(doc))
                 });
                 ours.insert((lang.clone(), term.to_string()), entries.collect());
             }
@@ -167,8 +169,8 @@ fn inverted_lists(dir: &Path, indexes: &BTreeMap<String, Corpus>, report: &mut R
     if rows.is_empty() {
         return;
     }
-    for (place, row) in rows {
-        let case = format!("{place} {} {}", row.lang, row.term);
+    for (location, row) in rows {
+        let case = format!("{location} {} {}", row.lang, row.term);
         let got = ours.remove(&(row.lang, row.term)).unwrap_or_default();
         report.equal(&case, &row.postings, &got);
     }
@@ -193,8 +195,8 @@ struct QueryRow {
 }
 
 fn queries(dir: &Path, indexes: &BTreeMap<String, Corpus>, report: &mut Report) {
-    for (place, row) in report.json_lines::<QueryRow>(dir, "phrase_queries.jsonl") {
-        let case = |what: &str| format!("{place} {} {}: {what}", row.id, row.r#type);
+    for (location, row) in report.json_lines::<QueryRow>(dir, "phrase_queries.jsonl") {
+        let case = |what: &str| format!("{location} {} {}: {what}", row.id, row.r#type);
         let Some(corpus) = indexes.get(&row.lang) else {
             report.not_run(&case("lang"), "there is no corpus of this language");
             continue;
@@ -241,7 +243,7 @@ fn build_query(kind: &str, query: &Value) -> Result<Query, String> {
             });
         }
         "bool" => {
-            return dsl::read_query(&query.to_string()).map_err(|mistake| mistake.to_string());
+            return dsl::read_query(&query.to_string()).map_err(|error| error.to_string());
         }
         "and" => combination.must = terms()?.into(),
         "or" => combination.should = terms()?.into(),
@@ -336,8 +338,8 @@ struct ListsRow {
 }
 
 fn intersections(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<ListsRow>(dir, "intersections.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.name);
+    for (location, row) in report.json_lines::<ListsRow>(dir, "intersections.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.name);
         let lists: Vec<&[u32]> = row.lists.iter().map(Vec::as_slice).collect();
         report.equal(
             &case("planned"),
@@ -367,11 +369,11 @@ struct SqlRow {
 }
 
 fn sql_to_dsl(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<SqlRow>(dir, "sql2dsl.jsonl") {
-        let case = |what: &str| format!("{place} {} {}: {what}", row.id, row.sql);
+    for (location, row) in report.json_lines::<SqlRow>(dir, "sql2dsl.jsonl") {
+        let case = |what: &str| format!("{location} {} {}: {what}", row.id, row.sql);
         let ours = sql::translate(&row.sql);
-        if let Err(mistake) = &ours {
-            let span = mistake.span.clone();
+        if let Err(error) = &ours {
+            let span = error.span.clone();
             let is_a_place = span.end <= row.sql.len() && row.sql.get(span).is_some();
             report.equal(&case("the place of the error"), &true, &is_a_place);
         }
@@ -390,7 +392,7 @@ fn sql_to_dsl(dir: &Path, report: &mut Report) {
                         report.equal(&case("table"), table, &ours.table);
                     }
                 }
-                Err(mistake) => report.fail(&case("dsl"), row.dsl.unwrap_or_default(), mistake),
+                Err(error) => report.fail(&case("dsl"), row.dsl.unwrap_or_default(), error),
             },
             // Where the library returned an error or nothing, the engine must return an error.
             ("error" | "empty", false) => match &ours {

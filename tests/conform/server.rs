@@ -21,14 +21,14 @@ pub fn run(dir: &Path) -> Report {
     for name in report.files(dir, "jsonl") {
         let rows: Vec<(String, Value)> = report.json_lines(dir, &name);
         let mut session = Session::default();
-        for (place, step) in rows {
+        for (location, step) in rows {
             if step.get("transcript").is_some() {
                 continue;
             }
             let argv = step["argv"].as_array().into_iter().flatten();
             let argv: Vec<&str> = argv.filter_map(Value::as_str).collect();
             let what = step["do"].as_str().unwrap_or_default();
-            let case = format!("{place} step {} {what} {}", step["i"], argv.join(" "));
+            let case = format!("{location} step {} {what} {}", step["i"], argv.join(" "));
             match session.step(&step) {
                 Ok(ours) => compare(&case, &step, &ours, &mut report),
                 Err(why) => report.fail(&case, "a step in the format of the README", why),

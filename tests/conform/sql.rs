@@ -35,7 +35,7 @@ struct Task {
 }
 
 fn tasks(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<Tasks>(dir, "tasks.jsonl") {
+    for (location, row) in report.json_lines::<Tasks>(dir, "tasks.jsonl") {
         let ranges: Vec<_> = row.ranges.iter().map(|&(start, end)| start..end).collect();
         let tasks = sql::region_tasks(&row.borders, &ranges)
             .into_iter()
@@ -47,6 +47,10 @@ fn tasks(dir: &Path, report: &mut Report) {
                     .map(|range| (range.start, range.end))
                     .collect(),
             });
-        report.equal(&format!("{place} {}", row.id), row.tasks, tasks.collect());
+        report.equal(
+            &format!("{location} {}", row.id),
+            row.tasks,
+            tasks.collect(),
+        );
     }
 }

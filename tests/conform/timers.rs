@@ -65,18 +65,18 @@ struct Generated {
 }
 
 fn schedules(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<Schedule>(dir, "schedules.jsonl") {
+    for (location, row) in report.json_lines::<Schedule>(dir, "schedules.jsonl") {
         let ops = match &row.r#gen {
             None => row.ops.clone(),
             Some(wish) if wish.prng != "splitmix64" => {
-                report.not_run(&place, format!("there is no generator `{}`", wish.prng));
+                report.not_run(&location, format!("there is no generator `{}`", wish.prng));
                 continue;
             }
             Some(wish)
                 if wish.at_below == 0 || wish.delay_below == 0 || wish.cancel_one_in == Some(0) =>
             {
                 report.fail(
-                    &format!("{place} {}: gen", row.name),
+                    &format!("{location} {}: gen", row.name),
                     "bounds above 0",
                     "a bound of 0",
                 );
@@ -85,35 +85,35 @@ fn schedules(dir: &Path, report: &mut Report) {
             Some(wish) => generated(wish),
         };
         if !ops.is_sorted_by_key(|op| op.at) {
-            let case = format!("{place} {}: ops", row.name);
+            let case = format!("{location} {}: ops", row.name);
             let times: Vec<u64> = ops.iter().map(|op| op.at).collect();
             report.fail(&case, "ascending times", format!("{times:?}"));
             continue;
         }
         schedule(
             Heap::<2>::new(),
-            &format!("{place} {} on a binary heap", row.name),
+            &format!("{location} {} on a binary heap", row.name),
             &row,
             &ops,
             report,
         );
         schedule(
             Heap::<4>::new(),
-            &format!("{place} {} on a 4-ary heap", row.name),
+            &format!("{location} {} on a 4-ary heap", row.name),
             &row,
             &ops,
             report,
         );
         schedule(
             HashedWheel::new(65_536),
-            &format!("{place} {} on a hashed wheel", row.name),
+            &format!("{location} {} on a hashed wheel", row.name),
             &row,
             &ops,
             report,
         );
         schedule(
             Wheel::default(),
-            &format!("{place} {} on a hierarchical wheel", row.name),
+            &format!("{location} {} on a hierarchical wheel", row.name),
             &row,
             &ops,
             report,
@@ -227,15 +227,15 @@ const LAST_TICK: u64 = 1 << 62;
 
 /// Follows one timer through the real wheel: its initial slot, and each cascade.
 fn placements(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<Placement>(dir, "wheel_placement.jsonl") {
+    for (location, row) in report.json_lines::<Placement>(dir, "wheel_placement.jsonl") {
         report.equal(
-            &format!("{place}: expires"),
+            &format!("{location}: expires"),
             Some(row.expires),
             row.jiffies.checked_add(row.ticks),
         );
         if row.expires < row.jiffies || row.expires > LAST_TICK {
             let expected = format!("a tick from {} to {LAST_TICK}", row.jiffies);
-            report.fail(&format!("{place}: expires"), expected, row.expires);
+            report.fail(&format!("{location}: expires"), expected, row.expires);
             continue;
         }
         let mut wheel = Wheel::starting_at(&[8, 6, 6, 6, 6], row.jiffies);
@@ -254,18 +254,18 @@ fn placements(dir: &Path, report: &mut Report) {
             wheel.process(at, &[1], &mut due);
             // A timer that cascaded and fired in the same tick went through level 1.
             let moved = wheel.counts().cascades > before;
-            let place = wheel.find(timer).unwrap_or(SlotPosition {
+            let location = wheel.find(timer).unwrap_or(SlotPosition {
                 level: 1,
                 slot: (at & 255) as usize,
             });
             if moved {
-                trail.push((at, place.level, place.slot));
+                trail.push((at, location.level, location.slot));
             }
             fired = due.pop().map(|_| at);
         }
-        report.equal(&format!("{place}: trail"), &row.trail, &trail);
+        report.equal(&format!("{location}: trail"), &row.trail, &trail);
         report.equal(
-            &format!("{place}: fires in the processing of"),
+            &format!("{location}: fires in the processing of"),
             Some(row.expires),
             fired,
         );
@@ -287,8 +287,8 @@ struct Step {
 }
 
 fn heap_traces(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<Trace>(dir, "heap_traces.jsonl") {
-        let case = format!("{place} {}", row.name);
+    for (location, row) in report.json_lines::<Trace>(dir, "heap_traces.jsonl") {
+        let case = format!("{location} {}", row.name);
         match row.arity {
             2 => trace(Heap::<2>::new(), &case, &row.steps, report),
             3 => trace(Heap::<3>::new(), &case, &row.steps, report),

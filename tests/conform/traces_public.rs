@@ -15,12 +15,12 @@ pub fn run(dir: &Path) -> Report {
     let nested = dir.join("traces-public");
     let dir = if nested.is_dir() { &nested } else { dir };
     let mut report = Report::default();
-    for (place, mut expected) in report.json_lines::<Map<String, Value>>(dir, "expected.jsonl") {
+    for (location, mut expected) in report.json_lines::<Map<String, Value>>(dir, "expected.jsonl") {
         expected.remove("source");
         expected.remove("note");
         let file = expected.remove("file").unwrap_or_default();
         let file = file.as_str().unwrap_or_default();
-        let case = format!("{place} {file}");
+        let case = format!("{location} {file}");
         match crate::tracing::read(&dir.join(file)) {
             Ok(file) => report.check(&case, &Value::Object(expected), &describe(file)),
             Err(error) => report.fail(&case, "a trace file", error),

@@ -28,10 +28,10 @@ pub fn run(dir: &Path) -> Report {
         .find(|dir| dir.is_dir())
         .map_or(dir, |dir| dir);
     let mut report = Report::default();
-    for (place, answer) in report.json_lines::<Answer>(dir, "answers.jsonl") {
+    for (location, answer) in report.json_lines::<Answer>(dir, "answers.jsonl") {
         for format in &answer.formats {
             let file = format!("{format}/{}.json", answer.trace);
-            let case = format!("{place} {file}");
+            let case = format!("{location} {file}");
             match read(&dir.join(file)).map(|file| Vec::from_iter(file.traces.into_values())) {
                 Ok(mut traces) if traces.len() == 1 => {
                     check(&mut report, &case, &answer, &Trace::new(traces.remove(0)))
@@ -41,7 +41,7 @@ pub fn run(dir: &Path) -> Report {
             }
         }
     }
-    for (place, case) in report.json_lines::<Header>(dir, "traceparent.jsonl") {
+    for (location, case) in report.json_lines::<Header>(dir, "traceparent.jsonl") {
         let headers: Vec<&str> = case.headers.iter().map(String::as_str).collect();
         let got = TraceParent::from_headers(&headers).ok();
         let got = got.map(|it| {
@@ -54,7 +54,7 @@ pub fn run(dir: &Path) -> Report {
         let expected = case
             .accepted
             .then_some((case.trace_id, case.parent_id, case.sampled));
-        report.equal(&format!("{place} {}", case.name), expected, got);
+        report.equal(&format!("{location} {}", case.name), expected, got);
     }
     report
 }

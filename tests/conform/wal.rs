@@ -71,8 +71,8 @@ pub fn run(dir: &Path) -> Report {
         report.check(&case, &expected(&directory.restart), &got);
         directories.insert(directory.dir.clone(), (directory, disk));
     }
-    for (place, line) in report.json_lines::<DamageCase>(dir, "damage.jsonl") {
-        let case = format!("{place} {} {}: {}", line.case, line.dir, line.say);
+    for (location, line) in report.json_lines::<DamageCase>(dir, "damage.jsonl") {
+        let case = format!("{location} {} {}: {}", line.case, line.dir, line.say);
         let Some((directory, disk)) = directories.get(&line.dir) else {
             report.fail(&case, "a directory of that name", &line.dir);
             continue;

@@ -60,8 +60,8 @@ fn folder(dir: &Path, report: &mut Report) {
     for name in report.files(dir, "jsonl") {
         let mut lines = report.json_lines::<Line>(dir, &name).into_iter();
         let others = lines.by_ref().next().map(|(_, first)| first);
-        let rest = lines.filter_map(|(place, line)| match line {
-            Line::Other(step) => Some((place, step)),
+        let rest = lines.filter_map(|(location, line)| match line {
+            Line::Other(step) => Some((location, step)),
             _ => None,
         });
         match others {
@@ -103,7 +103,7 @@ fn session(head: &Head, steps: impl Iterator<Item = (String, Value)>, report: &m
         clients: BTreeMap::new(),
         names: BTreeMap::new(),
     };
-    for (place, step) in steps {
+    for (location, step) in steps {
         let wanted = session.wanted(&step);
         let got = session.step(&step);
         let wanted = wanted.unwrap_or_else(|| session.wanted(&step).expect("it is known by now"));
@@ -111,14 +111,14 @@ fn session(head: &Head, steps: impl Iterator<Item = (String, Value)>, report: &m
             .as_str()
             .or(step["do"].as_str())
             .unwrap_or_default();
-        let place = format!("{place} `{name}`");
+        let location = format!("{location} `{name}`");
         match wanted
             .iter()
             .zip(&got)
             .find(|(wanted, got)| !wanted.is_match(got))
         {
             None => report.pass(),
-            Some((wanted, got)) => report.fail(&place, wanted, got),
+            Some((wanted, got)) => report.fail(&location, wanted, got),
         }
     }
 }
@@ -261,13 +261,13 @@ fn recipe(trace: &Trace, steps: impl Iterator<Item = (String, Value)>, report: &
     let mut lock = Recipe::new("/lock", form);
     let mut seen = 0;
     let [mut by_joins, mut by_leaving, mut most, mut count] = [0; 4];
-    for (place, wanted) in steps {
+    for (location, wanted) in steps {
         if wanted["end"] == json!(true) {
             let got = json!({
                 "end": true, "steps": count, "woken_by_joins": by_joins, "woken_by_leaving": by_leaving,
                 "most_at_once": most, "reads": lock.reads,
             });
-            report.equal(&place, &wanted, &got);
+            report.equal(&location, &wanted, &got);
             continue;
         }
         count += 1;
@@ -343,7 +343,7 @@ fn recipe(trace: &Trace, steps: impl Iterator<Item = (String, Value)>, report: &
                 Step::default()
             }
             other => {
-                report.fail(&place, "a step of the recipe", other);
+                report.fail(&location, "a step of the recipe", other);
                 continue;
             }
         };
@@ -374,6 +374,6 @@ fn recipe(trace: &Trace, steps: impl Iterator<Item = (String, Value)>, report: &
         let queue = &server.node("/lock").expect("it stays").children;
         got["queue"] = json!(queue);
         got["holder"] = json!(lock.holder(&server));
-        report.equal(&place, &wanted, &got);
+        report.equal(&location, &wanted, &got);
     }
 }

@@ -308,8 +308,8 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
 
 fn book() -> Book {
     let files = prerender::markdown(&root().join("lessons")).expect("the lessons can be read");
-    Book::read(&files).unwrap_or_else(|mistakes| {
-        let lines: Vec<String> = mistakes.iter().map(ToString::to_string).collect();
+    Book::read(&files).unwrap_or_else(|diagnostics| {
+        let lines: Vec<String> = diagnostics.iter().map(ToString::to_string).collect();
         panic!("lessons/ has mistakes:\n{}", lines.join("\n"))
     })
 }

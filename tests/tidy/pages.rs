@@ -85,7 +85,7 @@ pub fn values<'a>(html: &'a str, attribute: &'a str) -> impl Iterator<Item = &'a
 fn both_languages_of_a_page_have_the_same_structure() {
     let summary = Summary::parse(&read("lessons/SUMMARY.md"), "SUMMARY.md").expect("a summary");
     let summary = Rc::new(summary);
-    for place in [
+    for location in [
         Route::Home {
             swatches: Rc::default(),
         },
@@ -96,13 +96,13 @@ fn both_languages_of_a_page_have_the_same_structure() {
         let bones = |lang| {
             let page = Page {
                 lang,
-                place: place.clone(),
+                place: location.clone(),
                 summary: summary.clone(),
             };
             let html = prerender::body(&page, &Assets::default());
             ["<main", "<h1", "<h2", "<button", "<a ", "<svg", "<input"]
                 .map(|tag| html.matches(tag).count())
         };
-        assert_eq!(bones(Lang::En), bones(Lang::Zh), "{}", place.path());
+        assert_eq!(bones(Lang::En), bones(Lang::Zh), "{}", location.path());
     }
 }

@@ -30,22 +30,22 @@ impl<T> ById<T> {
 
     /// A mutable reference to the value for `id`.
     pub fn get_mut(&mut self, id: &str) -> Option<&mut T> {
-        let place = self.search(id).ok()?;
-        Some(&mut self.0[place].1)
+        let position = self.search(id).ok()?;
+        Some(&mut self.0[position].1)
     }
 
     /// Inserts a value, replacing any with the same ID.
     pub fn insert(&mut self, id: String, thing: T) {
         match self.search(&id) {
-            Ok(place) => self.0[place].1 = thing,
-            Err(place) => self.0.insert(place, (id, thing)),
+            Ok(position) => self.0[position].1 = thing,
+            Err(position) => self.0.insert(position, (id, thing)),
         }
     }
 
     /// Removes the value for `id`, if there is one.
     pub fn remove(&mut self, id: &str) {
-        if let Ok(place) = self.search(id) {
-            self.0.remove(place);
+        if let Ok(position) = self.search(id) {
+            self.0.remove(position);
         }
     }
 

@@ -262,9 +262,9 @@ mod tests {
 
     #[test]
     fn links_climb_to_the_root_and_down_again() {
-        let page = |lang, place| Page {
+        let page = |lang, position| Page {
             lang,
-            place,
+            place: position,
             summary: Rc::default(),
         };
         let swatches = Rc::default();

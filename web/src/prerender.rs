@@ -160,9 +160,9 @@ impl Site {
 
     /// The pages of one lesson, in each language; none if there is no such lesson.
     pub fn render_lesson(&self, id: &str) -> impl Iterator<Item = (String, String)> {
-        let place = self.lessons().position(|[lesson, _]| lesson.id == id);
+        let position = self.lessons().position(|[lesson, _]| lesson.id == id);
         let pages = self.plan();
-        let pages = pages.filter(move |(_, page)| Some(*page) == place.map(PlannedPage::Lesson));
+        let pages = pages.filter(move |(_, page)| Some(*page) == position.map(PlannedPage::Lesson));
         pages.map(|(lang, page)| self.draw(lang, page, Swatches::All))
     }
 
@@ -196,8 +196,8 @@ impl Site {
             PlannedPage::TraceLaboratory => Route::TraceLaboratory.path(),
             PlannedPage::Laboratories => Route::Laboratories.path(),
             PlannedPage::Glossary => "glossary/".to_owned(),
-            PlannedPage::Lesson(place) => {
-                match self.lessons().nth(place).expect("it was counted") {
+            PlannedPage::Lesson(position) => {
+                match self.lessons().nth(position).expect("it was counted") {
                     [guide, _] if guide.laboratory => format!("lab/{}/", guide.id),
                     [lesson, _] => page::lesson_path(&lesson.id),
                 }
@@ -252,8 +252,8 @@ impl Site {
                 glossary: Rc::new(self.book.glossary.clone()),
             },
             PlannedPage::NotFound => Route::NotFound,
-            PlannedPage::Lesson(place) => {
-                let [english, chinese] = self.lessons().nth(place).expect("it was counted");
+            PlannedPage::Lesson(position) => {
+                let [english, chinese] = self.lessons().nth(position).expect("it was counted");
                 let lesson = match lang {
                     Lang::En => english.clone(),
                     Lang::Zh => with_stage(&chinese.world, WithChineseOutput(chinese))

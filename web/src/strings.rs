@@ -16,8 +16,8 @@ pub fn of_document() -> Lang {
 
 /// Joins sentences, one per line.
 #[must_use]
-pub fn in_lines<'a>(said: impl IntoIterator<Item = &'a Sentence>, lang: Lang) -> String {
-    let lines: Vec<&str> = said.into_iter().map(|line| line.in_lang(lang)).collect();
+pub fn in_lines<'a>(text: impl IntoIterator<Item = &'a Sentence>, lang: Lang) -> String {
+    let lines: Vec<&str> = text.into_iter().map(|line| line.in_lang(lang)).collect();
     lines.join("\n")
 }
 

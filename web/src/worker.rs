@@ -89,8 +89,8 @@ impl WorkerHandle {
                 spawn_local(async move {
                     let why = LoadFailure::why(&url).await.words(lang).to_string();
                     let run = known.run.get();
-                    for news in [Update::Refused(why), Update::Over] {
-                        tell(Response { run, news });
+                    for update in [Update::Refused(why), Update::Over] {
+                        tell(Response { run, news: update });
                     }
                 });
             }

@@ -13,7 +13,10 @@ fn what_cannot_be_read_is_named() {
             .args([option, missing])
             .output()
             .expect("the program starts");
-        let said = String::from_utf8_lossy(&run.stderr);
-        assert!(!run.status.success() && said.contains(missing), "{said}");
+        let message = String::from_utf8_lossy(&run.stderr);
+        assert!(
+            !run.status.success() && message.contains(missing),
+            "{message}"
+        );
     }
 }

@@ -241,11 +241,14 @@ impl Enumeration {
     }
 
     fn count(&mut self, list: &[u8]) -> Option<()> {
-        let chance = self.path.iter().try_fold(Rational::ONE, |chance, answer| {
-            chance.over(u128::from(answer.bound))
-        })?;
+        let probability = self
+            .path
+            .iter()
+            .try_fold(Rational::ONE, |probability, answer| {
+                probability.over(u128::from(answer.bound))
+            })?;
         let sum = &mut self.chances[order::rank(list)];
-        *sum = sum.plus(chance)?;
+        *sum = sum.plus(probability)?;
         Some(())
     }
 
@@ -368,7 +371,7 @@ impl Distribution {
             reachable: self
                 .chances
                 .iter()
-                .filter(|chance| **chance != Rational::ZERO)
+                .filter(|probability| **probability != Rational::ZERO)
                 .count(),
         }
     }
@@ -376,9 +379,9 @@ impl Distribution {
     /// The probability that value `v` ends at position `p`.
     pub fn position_matrix(&self) -> Square<f64> {
         let mut matrix = Square::filled(self.n, 0.0);
-        for (rank, chance) in self.chances.iter().enumerate() {
+        for (rank, probability) in self.chances.iter().enumerate() {
             for (position, &value) in order::unrank(self.n, rank).iter().enumerate() {
-                *matrix.at_mut(value as usize, position) += chance.to_f64();
+                *matrix.at_mut(value as usize, position) += probability.to_f64();
             }
         }
         matrix

@@ -73,7 +73,7 @@ pub struct Run {
     /// Whether the run began at trial 0, so that its points describe the whole experiment.
     whole: bool,
     numbers: RandomSource,
-    way: Kernel,
+    kernel: Kernel,
     /// The current block of eight trials, if `next` is not a multiple of eight.
     block: Block,
     tally: Tally,
@@ -157,14 +157,14 @@ impl Run {
             Kind::ChaCha8 => RandomSource::ChaCha8(Box::new(Feed::of_chunk(seed, chunk))),
             Kind::Lcg | Kind::Go119 => RandomSource::Stream(generator.seeded(seed)),
         };
-        let way = match Schedule::of(shuffle, n) {
+        let kernel = match Schedule::of(shuffle, n) {
             Some(schedule) if n <= MAX_N_ORDERS && !by_moving && !generator.is_one_stream() => {
                 Kernel::Tables(Box::new(Tables::new(n, schedule)))
             }
             Some(schedule) => Kernel::InPlace(InPlace::new(n, schedule)),
             None => Kernel::Sorting,
         };
-        let order_of = match &way {
+        let order_of = match &kernel {
             Kernel::Tables(tables) => tables.orders_of_outcomes(),
             _ => Vec::new(),
         };
@@ -178,7 +178,7 @@ impl Run {
             end,
             whole: next == 0,
             numbers,
-            way,
+            kernel,
             block: in_place::sorted(),
             tally: Tally::new(n, by_moving, order_of),
             counts,
@@ -245,16 +245,16 @@ impl Run {
         self.count_block(until);
         let blocks = (until - self.next) / LANES as u64;
         if blocks > 0 {
-            let way = &self.way;
+            let kernel = &self.kernel;
             match &mut self.numbers {
                 RandomSource::Pcg32(feed) => {
-                    way.count(self.settings, feed, blocks, &mut self.tally)
+                    kernel.count(self.settings, feed, blocks, &mut self.tally)
                 }
                 RandomSource::Xoshiro128pp(feed) => {
-                    way.count(self.settings, feed, blocks, &mut self.tally)
+                    kernel.count(self.settings, feed, blocks, &mut self.tally)
                 }
                 RandomSource::ChaCha8(feed) => {
-                    way.count(self.settings, &mut **feed, blocks, &mut self.tally)
+                    kernel.count(self.settings, &mut **feed, blocks, &mut self.tally)
                 }
                 RandomSource::Stream(_) => unreachable!("a stream has no lanes"),
             }
@@ -262,12 +262,15 @@ impl Run {
         }
         if self.next < until {
             match &mut self.numbers {
-                RandomSource::Pcg32(feed) => self.way.block(self.settings, feed, &mut self.block),
+                RandomSource::Pcg32(feed) => {
+                    self.kernel.block(self.settings, feed, &mut self.block)
+                }
                 RandomSource::Xoshiro128pp(feed) => {
-                    self.way.block(self.settings, feed, &mut self.block)
+                    self.kernel.block(self.settings, feed, &mut self.block)
                 }
                 RandomSource::ChaCha8(feed) => {
-                    self.way.block(self.settings, &mut **feed, &mut self.block)
+                    self.kernel
+                        .block(self.settings, &mut **feed, &mut self.block)
                 }
                 RandomSource::Stream(_) => unreachable!("a stream has no lanes"),
             }

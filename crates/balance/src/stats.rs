@@ -63,11 +63,14 @@ impl TestResult {
 pub fn test_against(counts: &[u64], chances: &[f64]) -> TestResult {
     assert_eq!(counts.len(), chances.len(), "one chance for each count");
     let trials = counts.iter().sum::<u64>() as f64;
-    let possible = chances.iter().filter(|&&chance| chance > 0.0).count() as u32;
+    let possible = chances
+        .iter()
+        .filter(|&&probability| probability > 0.0)
+        .count() as u32;
     let impossible_happened = counts
         .iter()
         .zip(chances)
-        .any(|(&count, &chance)| chance <= 0.0 && count > 0);
+        .any(|(&count, &probability)| probability <= 0.0 && count > 0);
     let chi_squared = if impossible_happened {
         f64::INFINITY
     } else if trials == 0.0 {
@@ -76,9 +79,9 @@ pub fn test_against(counts: &[u64], chances: &[f64]) -> TestResult {
         let likely = counts
             .iter()
             .zip(chances)
-            .filter(|(_, chance)| **chance > 0.0);
+            .filter(|(_, probability)| **probability > 0.0);
         likely
-            .map(|(&count, &chance)| pearson(count as f64, trials * chance))
+            .map(|(&count, &probability)| pearson(count as f64, trials * probability))
             .sum()
     };
     TestResult::new(chi_squared, possible.saturating_sub(1))
@@ -123,10 +126,10 @@ fn pearson(observed: f64, expected: f64) -> f64 {
     (observed - expected) * (observed - expected) / expected
 }
 
-/// The z-score of `count` in `trials` trials that each have probability `chance`.
-pub fn z(count: u64, trials: u64, chance: f64) -> f64 {
-    let expected = trials as f64 * chance;
-    let deviation = (expected * (1.0 - chance)).sqrt();
+/// The z-score of `count` in `trials` trials that each have probability `probability`.
+pub fn z(count: u64, trials: u64, probability: f64) -> f64 {
+    let expected = trials as f64 * probability;
+    let deviation = (expected * (1.0 - probability)).sqrt();
     match count as f64 - expected {
         0.0 => 0.0,
         difference => difference / deviation, // infinite if the probability is 0 or 1
@@ -154,14 +157,17 @@ pub fn simultaneous_z(cells: usize, confidence: f64) -> f64 {
 }
 
 /// The range that contains all of `cells` observed shares of `trials` at this confidence, if the true probability is
-/// `chance`.
+/// `probability`.
 ///
 /// # Panics
 /// As [`simultaneous_z`].
-pub fn band(chance: f64, trials: u64, cells: usize, confidence: f64) -> (f64, f64) {
-    let reach =
-        simultaneous_z(cells, confidence) * (chance * (1.0 - chance) / trials.max(1) as f64).sqrt();
-    ((chance - reach).max(0.0), (chance + reach).min(1.0))
+pub fn band(probability: f64, trials: u64, cells: usize, confidence: f64) -> (f64, f64) {
+    let reach = simultaneous_z(cells, confidence)
+        * (probability * (1.0 - probability) / trials.max(1) as f64).sqrt();
+    (
+        (probability - reach).max(0.0),
+        (probability + reach).min(1.0),
+    )
 }
 
 /// The confidence interval for the probability behind an observed share: E. B. Wilson's, *JASA* 22 (1927), which stays

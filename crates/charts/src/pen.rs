@@ -159,17 +159,17 @@ impl<B: DrawingBackend> Pen<B> {
     /// A line through the points, of dashes 5 px long and 3 px apart.
     pub fn dashes(&mut self, ink: Ink, stroke_width: f64, points: &[Point]) {
         // The cumulative length of the line at each point.
-        let mut way = vec![0.0];
+        let mut path = vec![0.0];
         for pair in points.windows(2) {
             let (dx, dy) = (pair[1].0 - pair[0].0, pair[1].1 - pair[0].1);
-            way.push(way[way.len() - 1] + (dx * dx + dy * dy).sqrt());
+            path.push(path[path.len() - 1] + (dx * dx + dy * dy).sqrt());
         }
-        let length = way[way.len() - 1];
+        let length = path[path.len() - 1];
         let at = |along: f64| {
-            let next = way.partition_point(|&end| end <= along);
+            let next = path.partition_point(|&end| end <= along);
             let next = next.min(points.len() - 1);
             let (from, to) = (points[next - 1], points[next]);
-            let part = (along - way[next - 1]) / (way[next] - way[next - 1]);
+            let part = (along - path[next - 1]) / (path[next] - path[next - 1]);
             (
                 from.0 + (to.0 - from.0) * part,
                 from.1 + (to.1 - from.1) * part,
@@ -178,8 +178,9 @@ impl<B: DrawingBackend> Pen<B> {
         let mut start = 0.0;
         while start < length {
             let end = f64::min(start + 5.0, length);
-            let corners = way.iter().zip(points);
-            let corners = corners.filter(|(way, _)| (start..end).contains(*way) && **way > start);
+            let corners = path.iter().zip(points);
+            let corners =
+                corners.filter(|(path, _)| (start..end).contains(*path) && **path > start);
             let corners = corners.map(|(_, &point)| point);
             let dash: Vec<Point> = std::iter::once(at(start))
                 .chain(corners)

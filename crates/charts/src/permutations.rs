@@ -73,7 +73,7 @@ impl Permutations<'_> {
         let fair = 1.0 / exact.len() as f64;
         exact
             .iter()
-            .map(|chance| (chance - fair).abs())
+            .map(|probability| (probability - fair).abs())
             .sum::<f64>()
             / 2.0
     }
@@ -316,7 +316,10 @@ impl Permutations<'_> {
         }
         if let Some(exact) = self.exact.filter(|_| !is_fair) {
             let orders = exact.len() as f64;
-            let mut ratios: Vec<f64> = exact.iter().map(|chance| chance * orders).collect();
+            let mut ratios: Vec<f64> = exact
+                .iter()
+                .map(|probability| probability * orders)
+                .collect();
             ratios.small_sort_by(|a, b| b.total_cmp(a));
             lines.push((Line::Exact, frame.stairs(&ratios)));
         }
@@ -427,7 +430,10 @@ impl Permutations<'_> {
             times(self.ratio(least), lang),
         );
         let apart = format!("{:.1}", distance * 100.0);
-        let never = exact.iter().filter(|chance| **chance == 0.0).count() as u64;
+        let never = exact
+            .iter()
+            .filter(|probability| **probability == 0.0)
+            .count() as u64;
         if never > 0 {
             return lang.say(
                 format!("Exact: of {orders} permutations, {} never occur; the likeliest, {first}, has {high} the fair share. Distance from fair (total variation): {apart}%.", grouped(never)),

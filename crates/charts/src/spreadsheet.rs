@@ -110,8 +110,8 @@ fn is_converted(text: &str) -> bool {
 
 /// Formats a cell so that a spreadsheet preserves it.
 fn escape_cell(cell: &str) -> String {
-    let said = cell.trim_matches([' ', '\u{a0}']);
-    let bare = said.replace('\u{2212}', "-");
+    let text = cell.trim_matches([' ', '\u{a0}']);
+    let bare = text.replace('\u{2212}', "-");
     let bare = strip_separators(&bare).unwrap_or(bare);
     if is_number(&bare) {
         return match is_preserved(&bare) {
@@ -119,7 +119,7 @@ fn escape_cell(cell: &str) -> String {
             false => format!("'{cell}"),
         };
     }
-    match is_formula(said) || is_scientific(said) || is_date_or_time(said) {
+    match is_formula(text) || is_scientific(text) || is_date_or_time(text) {
         true => format!("'{cell}"),
         false => cell.to_owned(),
     }

@@ -32,11 +32,11 @@ impl Threads<'_> {
 
     /// The element at each position after the last swap.
     fn order_after(&self) -> Vec<usize> {
-        let places = self.places();
-        let last = places.last().expect("the start is always there");
+        let positions = self.places();
+        let last = positions.last().expect("the start is always there");
         let mut order = vec![0; self.n];
-        for (v, &place) in last.iter().enumerate() {
-            order[place] = v;
+        for (v, &position) in last.iter().enumerate() {
+            order[position] = v;
         }
         order
     }
@@ -86,8 +86,8 @@ struct Layout {
 }
 
 impl Layout {
-    fn y(&self, place: usize) -> f64 {
-        self.top + place as f64 * self.pitch
+    fn y(&self, position: usize) -> f64 {
+        self.top + position as f64 * self.pitch
     }
 
     fn right(&self) -> f64 {
@@ -95,15 +95,15 @@ impl Layout {
     }
 
     /// The path of one element: horizontal between swaps, an S-curve where it moves.
-    fn path(&self, v: usize, places: &[Vec<usize>]) -> Vec<Point> {
-        let mut way = vec![(self.left, self.y(places[0][v]))];
-        for (t, pair) in places.windows(2).enumerate() {
+    fn path(&self, v: usize, positions: &[Vec<usize>]) -> Vec<Point> {
+        let mut path = vec![(self.left, self.y(positions[0][v]))];
+        for (t, pair) in positions.windows(2).enumerate() {
             if pair[0][v] != pair[1][v] {
-                way.extend(self.crossing(t, pair[0][v], pair[1][v]));
+                path.extend(self.crossing(t, pair[0][v], pair[1][v]));
             }
         }
-        way.push((self.right(), self.y(places[places.len() - 1][v])));
-        way
+        path.push((self.right(), self.y(positions[positions.len() - 1][v])));
+        path
     }
 
     /// The S-curve of swap `t` from one position to another.
@@ -130,16 +130,16 @@ fn ease(t: f64) -> f64 {
 fn draw_threads<B: DrawingBackend>(
     pen: &mut Pen<B>,
     layout: &Layout,
-    places: &[Vec<usize>],
+    positions: &[Vec<usize>],
     highlight: Option<usize>,
     rim: f64,
     thin: f64,
 ) {
-    let others = || (0..places[0].len()).filter(|&v| Some(v) != highlight);
+    let others = || (0..positions[0].len()).filter(|&v| Some(v) != highlight);
     for v in others() {
-        pen.path(Ink::Ink3, thin, &layout.path(v, places));
+        pen.path(Ink::Ink3, thin, &layout.path(v, positions));
     }
-    for (t, pair) in places.windows(2).enumerate() {
+    for (t, pair) in positions.windows(2).enumerate() {
         for v in others().filter(|&v| pair[0][v] != pair[1][v]) {
             let crossing: Vec<Point> = layout.crossing(t, pair[0][v], pair[1][v]).collect();
             pen.path(Ink::Stage, rim, &crossing[1..crossing.len() - 1]);
@@ -147,9 +147,9 @@ fn draw_threads<B: DrawingBackend>(
         }
     }
     if let Some(v) = highlight {
-        let way = layout.path(v, places);
-        pen.path(Ink::Stage, rim, &way);
-        pen.path(Ink::Accent, thin * 1.8, &way);
+        let path = layout.path(v, positions);
+        pen.path(Ink::Stage, rim, &path);
+        pen.path(Ink::Accent, thin * 1.8, &path);
     }
 }
 
@@ -168,16 +168,16 @@ impl Chart for Threads<'_> {
             step: (pen.width - 2.0 * MARGIN) / steps as f64,
             steps,
         };
-        let places = self.places();
+        let positions = self.places();
         let (rim, thin) = if layout.pitch >= 10.0 {
             (6.0, 1.5)
         } else {
             (layout.pitch * 0.6, 1.0)
         };
-        draw_threads(pen, &layout, &places, self.highlight, rim, thin);
+        draw_threads(pen, &layout, &positions, self.highlight, rim, thin);
         for (t, &(i, _)) in self.swaps.iter().enumerate().filter(|(_, (i, j))| i == j) {
             let centre = (layout.left + layout.step * (t as f64 + 0.5), layout.y(i));
-            let chosen = self.highlight.is_some_and(|v| places[t][v] == i);
+            let chosen = self.highlight.is_some_and(|v| positions[t][v] == i);
             pen.ring(
                 if chosen { Ink::Accent } else { Ink::Ink3 },
                 1.25,
@@ -209,13 +209,13 @@ impl Chart for Threads<'_> {
             );
         }
         if let Some(v) = self.highlight {
-            let place = order
+            let position = order
                 .iter()
                 .position(|&at| at == v)
                 .expect("every element has a position");
             finding += &lang.say(
-                format!(" Element {v} ends at position {place}."),
-                format!("元素 {v} 落在位置 {place}。"),
+                format!(" Element {v} ends at position {position}."),
+                format!("元素 {v} 落在位置 {position}。"),
             );
         }
         Description {
@@ -246,16 +246,16 @@ impl Threads<'_> {
                 .position(|&at| at == v)
                 .expect("every element has a position")
         };
-        let clear = |place: usize, chosen: Option<usize>| match chosen {
-            Some(other) if other != place => place.abs_diff(other) >= every,
+        let clear = |position: usize, chosen: Option<usize>| match chosen {
+            Some(other) if other != position => position.abs_diff(other) >= every,
             _ => true,
         };
         let end = self.highlight.map(chosen_place);
-        for place in
-            (0..self.n).filter(|place| place % every == 0 || Some(*place) == self.highlight)
+        for position in (0..self.n)
+            .filter(|position| position % every == 0 || Some(*position) == self.highlight)
         {
-            if clear(place, self.highlight) {
-                let set = if Some(place) == self.highlight {
+            if clear(position, self.highlight) {
+                let set = if Some(position) == self.highlight {
                     TextFormat {
                         anchor: LABEL_END.anchor,
                         ..chosen
@@ -264,18 +264,20 @@ impl Threads<'_> {
                     LABEL_END
                 };
                 pen.text(
-                    &place.to_string(),
-                    (layout.left - 8.0, layout.y(place)),
+                    &position.to_string(),
+                    (layout.left - 8.0, layout.y(position)),
                     set,
                 );
             }
         }
-        for place in (0..self.n).filter(|place| place % every == 0 || Some(*place) == end) {
-            if clear(place, end) {
-                let set = if Some(place) == end { chosen } else { LABEL };
+        for position in
+            (0..self.n).filter(|position| position % every == 0 || Some(*position) == end)
+        {
+            if clear(position, end) {
+                let set = if Some(position) == end { chosen } else { LABEL };
                 pen.text(
-                    &order[place].to_string(),
-                    (layout.right() + 8.0, layout.y(place)),
+                    &order[position].to_string(),
+                    (layout.right() + 8.0, layout.y(position)),
                     set,
                 );
             }

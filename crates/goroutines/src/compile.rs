@@ -197,7 +197,7 @@ struct Variable {
     name: Rc<str>,
     kind: Type,
     package: usize,
-    place: Position,
+    position: Position,
     home: Location,
     /// The index of its function in `contexts`.
     level: usize,
@@ -305,19 +305,19 @@ impl<'a> Compiler<'a> {
         self.code().len()
     }
 
-    fn emit(&mut self, instruction: Instruction, place: Position) {
-        let line = if self.package == 0 { place.line } else { 0 };
+    fn emit(&mut self, instruction: Instruction, position: Position) {
+        let line = if self.package == 0 { position.line } else { 0 };
         self.effort += 1;
         self.code().push((instruction, line));
     }
 
-    fn emit_int(&mut self, number: usize, place: Position) {
-        self.emit(Instruction::Constant(Value::Int(number as i64)), place);
+    fn emit_int(&mut self, number: usize, position: Position) {
+        self.emit(Instruction::Constant(Value::Int(number as i64)), position);
     }
 
     /// Emits a jump whose target is not known yet, and returns its position.
-    fn jump(&mut self, jump: fn(usize) -> Instruction, place: Position) -> usize {
-        self.emit(jump(0), place);
+    fn jump(&mut self, jump: fn(usize) -> Instruction, position: Position) -> usize {
+        self.emit(jump(0), position);
         self.here() - 1
     }
 
@@ -337,9 +337,9 @@ impl<'a> Compiler<'a> {
     }
 
     /// Moves the top of the stack to a new slot.
-    fn stash(&mut self, place: Position) -> usize {
+    fn stash(&mut self, position: Position) -> usize {
         let slot = self.slot();
-        self.emit(Instruction::SetLocal(slot), place);
+        self.emit(Instruction::SetLocal(slot), position);
         slot
     }
 
@@ -367,19 +367,19 @@ impl<'a> Compiler<'a> {
     }
 
     /// Enters a nested construct. The caller leaves it by decrementing `depth`.
-    fn descend(&mut self, place: Position) -> CompileResult<()> {
+    fn descend(&mut self, position: Position) -> CompileResult<()> {
         self.depth += 1;
         // The parser has checked the syntax. Declarations that refer to later ones, such as the library's, add to its depth.
         if self.depth > NESTING_MAX + 30 {
-            return Err(place.too_deep());
+            return Err(position.too_deep());
         }
-        self.spend(1, place)
+        self.spend(1, position)
     }
 
-    fn spend(&mut self, effort: usize, place: Position) -> CompileResult<()> {
+    fn spend(&mut self, effort: usize, position: Position) -> CompileResult<()> {
         self.effort += effort;
         match self.effort > EFFORT_MAX {
-            true => Err(place.exceeds(EFFORT_MAX, ["compiler operations", "次编译操作"])),
+            true => Err(position.exceeds(EFFORT_MAX, ["compiler operations", "次编译操作"])),
             false => Ok(()),
         }
     }

@@ -79,8 +79,8 @@ pub struct Library {
 }
 
 impl Library {
-    pub fn file(&self, path: &str, place: Position) -> CompileResult<&File> {
-        let at = position(path, place)?;
+    pub fn file(&self, path: &str, position: Position) -> CompileResult<&File> {
+        let at = package_index(path, position)?;
         Ok(self.files[at].get_or_init(|| {
             let (source, template) = PACKAGES[at]
                 .1
@@ -92,15 +92,15 @@ impl Library {
                     .replace("integer", &it.to_lowercase())
             });
             parse::file(&(source.to_string() + &copies.concat()), false)
-                .unwrap_or_else(|mistake| panic!("{path}: {mistake}"))
+                .unwrap_or_else(|error| panic!("{path}: {error}"))
         }))
     }
 }
 
-fn position(path: &str, place: Position) -> CompileResult<usize> {
+fn package_index(path: &str, position: Position) -> CompileResult<usize> {
     PACKAGES.iter().position(|it| it.0 == path).ok_or_else(|| {
         let known = PACKAGES.map(|it| it.0).join(", ");
-        place.unsupported(
+        position.unsupported(
             [&format!("package {path}"), &format!("{path} 包")],
             [
                 &format!("you can import {known}"),
@@ -111,14 +111,14 @@ fn position(path: &str, place: Position) -> CompileResult<usize> {
 }
 
 /// Rejects a package that is not in the library.
-pub fn check(path: &str, place: Position) -> CompileResult<()> {
-    position(path, place).map(drop)
+pub fn check(path: &str, position: Position) -> CompileResult<()> {
+    package_index(path, position).map(drop)
 }
 
 /// Like `check`, for an undefined name before a dot in a cell without imports.
 pub fn check_name(name: &Name) -> CompileResult<()> {
     match UNSUPPORTED_PACKAGES.split(' ').any(|it| *it == *name.text) {
-        true => check(&name.text, name.place),
+        true => check(&name.text, name.position),
         false => Ok(()),
     }
 }
@@ -150,7 +150,7 @@ pub fn missing<'a>(
 ) -> Box<CompileError> {
     let known: Vec<&str> = known.map(|it| &**it).filter(|it| is_exported(it)).collect();
     let known = known.join(", ");
-    name.place.unsupported(
+    name.position.unsupported(
         [full, full],
         [
             &format!("you can use {known}"),

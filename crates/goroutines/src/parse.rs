@@ -67,12 +67,12 @@ impl Parser<'_> {
     /// The operator, punctuation or keyword `count` tokens ahead. Empty for any other token.
     fn sign_ahead(&self, count: usize) -> &'static str {
         match self.ahead(count) {
-            Token::Sign(sign) => sign,
+            Token::Sign(symbol) => symbol,
             _ => "",
         }
     }
 
-    fn sign(&self) -> &'static str {
+    fn symbol(&self) -> &'static str {
         self.sign_ahead(0)
     }
 
@@ -80,26 +80,26 @@ impl Parser<'_> {
         matches!(self.ahead(0), Token::Name(_))
     }
 
-    fn place(&self) -> Position {
-        self.lexemes[self.at].place
+    fn position(&self) -> Position {
+        self.lexemes[self.at].position
     }
 
     fn advance(&mut self) {
         self.at = (self.at + 1).min(self.lexemes.len() - 1);
     }
 
-    fn accept(&mut self, sign: &str) -> bool {
-        let is_next = self.sign() == sign;
+    fn accept(&mut self, symbol: &str) -> bool {
+        let is_next = self.symbol() == symbol;
         if is_next {
             self.advance();
         }
         is_next
     }
 
-    fn expect(&mut self, sign: &str) -> CompileResult<()> {
-        match self.accept(sign) {
+    fn expect(&mut self, symbol: &str) -> CompileResult<()> {
+        match self.accept(symbol) {
             true => Ok(()),
-            false => Err(self.expected(sign)),
+            false => Err(self.expected(symbol)),
         }
     }
 
@@ -109,7 +109,11 @@ impl Parser<'_> {
 
     /// An "unexpected token" error, worded like Go's compiler.
     fn unexpected(&self, context: &str) -> Box<CompileError> {
-        let Lexeme { token, span, place } = &self.lexemes[self.at];
+        let Lexeme {
+            token,
+            span,
+            position,
+        } = &self.lexemes[self.at];
         let text: String = self.source[span.0..span.1].chars().take(40).collect();
         let got = match token {
             Token::Name(_) => format!("name {text}"),
@@ -117,16 +121,18 @@ impl Parser<'_> {
             Token::Sign(";") if text.is_empty() => "newline".to_string(),
             Token::Sign(";") => "semicolon".to_string(),
             Token::Sign(",") => "comma".to_string(),
-            Token::Sign(sign) if sign.starts_with(char::is_alphabetic) => format!("keyword {sign}"),
+            Token::Sign(symbol) if symbol.starts_with(char::is_alphabetic) => {
+                format!("keyword {symbol}")
+            }
             Token::Sign(_) => text,
             Token::End => "EOF".to_string(),
         };
-        place.invalid(format!("syntax error: unexpected {got}{context}"))
+        position.invalid(format!("syntax error: unexpected {got}{context}"))
     }
 
     /// Consumes the comma after an item, unless the list ends here.
     fn separator(&mut self, closing: &str, list: &str) -> CompileResult<()> {
-        match self.accept(",") || self.sign() == closing {
+        match self.accept(",") || self.symbol() == closing {
             true => Ok(()),
             false => {
                 Err(self.unexpected(&format!(" in {list}; possibly missing comma or {closing}")))
@@ -136,7 +142,7 @@ impl Parser<'_> {
 
     /// Consumes the semicolon after an item, unless the list ends here.
     fn terminator(&mut self, closing: &str) -> CompileResult<()> {
-        match self.accept(";") || self.sign() == closing {
+        match self.accept(";") || self.symbol() == closing {
             true => Ok(()),
             false => Err(self.unexpected(" at end of statement")),
         }
@@ -148,7 +154,7 @@ impl Parser<'_> {
         };
         let name = Name {
             text: text.clone(),
-            place: self.place(),
+            position: self.position(),
         };
         self.advance();
         Ok(name)
@@ -171,7 +177,7 @@ impl Parser<'_> {
     fn reach(&mut self, depth: usize) -> CompileResult<()> {
         self.deepest = self.deepest.max(depth);
         match depth > NESTING_MAX {
-            true => Err(self.place().too_deep()),
+            true => Err(self.position().too_deep()),
             false => Ok(()),
         }
     }
@@ -197,9 +203,9 @@ impl Parser<'_> {
     }
 
     fn import(&mut self) -> CompileResult<Import> {
-        let place = self.place();
-        if self.sign() == "." {
-            return Err(place.unsupported(
+        let position = self.position();
+        if self.symbol() == "." {
+            return Err(position.unsupported(
                 ["a dot import", "点导入"],
                 [
                     "write the package name before each use",
@@ -210,23 +216,27 @@ impl Parser<'_> {
         let alias = self.name().ok().map(|it| it.text);
         let Token::Literal(Constant::Text(path)) = self.ahead(0) else {
             return Err(self
-                .place()
+                .position()
                 .invalid("syntax error: missing import path; require quoted string"));
         };
         let path = String::from_utf8_lossy(path).into_owned();
         self.advance();
-        Ok(Import { alias, path, place })
+        Ok(Import {
+            alias,
+            path,
+            position,
+        })
     }
 
     fn top_level(&mut self, is_cell: bool) -> CompileResult<Vec<Declaration>> {
         let (mut declarations, mut body) = (Vec::new(), Vec::<Statement>::new());
         let mut locals = BTreeSet::new();
         while *self.ahead(0) != Token::End {
-            let (place, start) = (self.place(), self.at);
-            match self.sign() {
+            let (position, start) = (self.position(), self.at);
+            match self.symbol() {
                 ";" => {}
                 "import" => {
-                    return Err(place
+                    return Err(position
                         .invalid("syntax error: imports must appear before other declarations"));
                 }
                 "func" if !is_cell || self.is_at_named_function() => {
@@ -246,23 +256,23 @@ impl Parser<'_> {
                     }
                 }
                 _ if is_cell => self.statement_of_main(&mut body, &mut locals)?,
-                _ => return Err(place.invalid(OUTSIDE)),
+                _ => return Err(position.invalid(OUTSIDE)),
             }
             if !self.accept(";") && *self.ahead(0) != Token::End {
                 return Err(self.unexpected(" at end of statement"));
             }
         }
-        if let Some(place) = body.first().map(|it| it.place) {
+        if let Some(position) = body.first().map(|it| it.position) {
             let is_main = |it: &Declaration| matches!(it, Declaration::Function(name, function) if &*name.text == "main" && function.receiver.is_none());
             if declarations.iter().any(is_main) {
-                return Err(place.invalid(OUTSIDE));
+                return Err(position.invalid(OUTSIDE));
             }
             let Usage {
                 shared, has_defer, ..
             } = std::mem::take(&mut self.usage);
             let main = Function {
                 body: Some(body),
-                end: place,
+                end: position,
                 shared,
                 has_defer,
                 ..Function::default()
@@ -270,7 +280,7 @@ impl Parser<'_> {
             declarations.push(Declaration::Function(
                 Name {
                     text: "main".into(),
-                    place,
+                    position,
                 },
                 Box::new(main),
             ));

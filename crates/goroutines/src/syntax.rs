@@ -18,13 +18,13 @@ pub struct File {
 pub struct Import {
     pub alias: Option<Rc<str>>,
     pub path: String,
-    pub place: Position,
+    pub position: Position,
 }
 
 #[derive(Clone)]
 pub struct Name {
     pub text: Rc<str>,
-    pub place: Position,
+    pub position: Position,
 }
 
 pub enum Declaration {
@@ -83,12 +83,12 @@ pub struct Field {
 }
 
 pub struct Expression {
-    pub place: Position,
+    pub position: Position,
     /// Its bytes in the source.
     pub span: (usize, usize),
     /// Whether it contains a call or a receive, whose order Go defines.
     pub has_effects: bool,
-    pub form: ExpressionKind,
+    pub kind: ExpressionKind,
 }
 
 pub enum ExpressionKind {
@@ -123,22 +123,22 @@ pub enum ExpressionKind {
 impl Expression {
     /// The identifier, if the expression is one.
     pub fn name(&self) -> Option<Name> {
-        match &self.form {
+        match &self.kind {
             ExpressionKind::Name(text) => Some(Name {
                 text: text.clone(),
-                place: self.place,
+                position: self.position,
             }),
             _ => None,
         }
     }
 
     pub fn is_blank(&self) -> bool {
-        matches!(&self.form, ExpressionKind::Name(text) if &**text == "_")
+        matches!(&self.kind, ExpressionKind::Name(text) if &**text == "_")
     }
 }
 
 pub struct Statement {
-    pub place: Position,
+    pub position: Position,
     pub action: Box<StatementKind>,
 }
 
@@ -189,7 +189,7 @@ pub struct Assignment {
 
 /// A clause of a `switch`, which has values, or of a `select`, which has a communication. `default` has neither.
 pub struct Case {
-    pub place: Position,
+    pub position: Position,
     pub values: Vec<Expression>,
     pub communication: Option<Statement>,
     pub body: Vec<Statement>,

@@ -19,7 +19,7 @@ pub enum Token {
 /// A token and its position.
 pub struct Lexeme {
     pub token: Token,
-    pub place: Position,
+    pub position: Position,
     /// Its bytes in the source; none for an inserted semicolon.
     pub span: (usize, usize),
 }
@@ -33,28 +33,28 @@ const SIGNS: &str = "<<= >>= &^= ... := == != <= >= && || <- ++ -- += -= *= /= %
 struct Lexer<'a> {
     source: &'a str,
     at: usize,
-    place: Position,
+    position: Position,
 }
 
 pub fn tokens(source: &str) -> CompileResult<Vec<Lexeme>> {
     let mut lexer = Lexer {
         source,
         at: 0,
-        place: Position { line: 1, column: 1 },
+        position: Position { line: 1, column: 1 },
     };
     let (keywords, signs): (Vec<_>, Vec<_>) =
         (KEYWORDS.split(' ').collect(), SIGNS.split(' ').collect());
     let mut lexemes: Vec<Lexeme> = Vec::new();
     loop {
-        let (place, start) = (lexer.place, lexer.at);
+        let (position, start) = (lexer.position, lexer.at);
         let is_blank = lexer.skip_blank()?;
         let is_over = start == source.len();
-        if (lexer.place.line > place.line || is_over)
+        if (lexer.position.line > position.line || is_over)
             && lexemes.last().is_some_and(|it| ends_statement(&it.token))
         {
             lexemes.push(Lexeme {
                 token: Token::Sign(";"),
-                place,
+                position,
                 span: (start, start),
             });
         }
@@ -62,7 +62,7 @@ pub fn tokens(source: &str) -> CompileResult<Vec<Lexeme>> {
             let token = lexer.token(&keywords, &signs)?;
             lexemes.push(Lexeme {
                 token,
-                place,
+                position,
                 span: (start, lexer.at),
             });
         }
@@ -90,10 +90,10 @@ impl<'a> Lexer<'a> {
     fn advance(&mut self, bytes: usize) -> &'a str {
         let taken = &self.rest()[..bytes];
         for character in taken.chars() {
-            self.place.column += 1;
+            self.position.column += 1;
             if character == '\n' {
-                self.place = Position {
-                    line: self.place.line + 1,
+                self.position = Position {
+                    line: self.position.line + 1,
                     column: 1,
                 };
             }
@@ -119,7 +119,7 @@ impl<'a> Lexer<'a> {
             _ if rest.starts_with("/*") => {
                 4 + rest[2..]
                     .find("*/")
-                    .ok_or_else(|| self.place.invalid("comment not terminated"))?
+                    .ok_or_else(|| self.position.invalid("comment not terminated"))?
             }
             _ => return Ok(false),
         };
@@ -128,7 +128,7 @@ impl<'a> Lexer<'a> {
     }
 
     fn token(&mut self, keywords: &[&'static str], signs: &[&'static str]) -> CompileResult<Token> {
-        let (rest, place) = (self.rest(), self.place);
+        let (rest, position) = (self.rest(), self.position);
         let Some(first) = rest.chars().next() else {
             return Ok(Token::End);
         };
@@ -152,7 +152,7 @@ impl<'a> Lexer<'a> {
             '`' => {
                 let length = rest[1..]
                     .find('`')
-                    .ok_or_else(|| place.invalid("string not terminated"))?;
+                    .ok_or_else(|| position.invalid("string not terminated"))?;
                 let text = self.advance(length + 2)[1..=length].replace('\r', "");
                 Ok(Token::Literal(Constant::Text(text.as_bytes().into())))
             }
@@ -161,7 +161,7 @@ impl<'a> Lexer<'a> {
                     .iter()
                     .find(|sign| sign.as_bytes()[0] == first as u8 && rest.starts_with(**sign));
                 let sign = sign.ok_or_else(|| {
-                    place.invalid(format!(
+                    position.invalid(format!(
                         "invalid character U+{:04X} '{first}'",
                         first as u32
                     ))
@@ -173,7 +173,7 @@ impl<'a> Lexer<'a> {
     }
 
     fn number(&mut self) -> CompileResult<Constant> {
-        let (rest, place) = (self.rest().as_bytes(), self.place);
+        let (rest, position) = (self.rest().as_bytes(), self.position);
         let radix = match (rest[0], rest.get(1).map(u8::to_ascii_lowercase)) {
             (b'0', Some(b'x')) => 16,
             (b'0', Some(b'o')) => 8,
@@ -187,9 +187,9 @@ impl<'a> Lexer<'a> {
         };
         let written = self.advance(1 + (1..rest.len()).take_while(continues).count());
         let text = written.replace('_', "").to_ascii_lowercase();
-        let invalid = || place.invalid(format!("invalid number literal {written}"));
+        let invalid = || position.invalid(format!("invalid number literal {written}"));
         if text.ends_with('i') {
-            return Err(place.complex());
+            return Err(position.complex());
         }
         let digits = if radix == 10 { &text } else { &text[2..] };
         if digits.contains(['.', exponent as char]) {
@@ -202,7 +202,7 @@ impl<'a> Lexer<'a> {
             return if number.is_finite() {
                 Ok(Constant::Float(number))
             } else {
-                Err(too_large(place))
+                Err(too_large(position))
             };
         }
         let radix = if radix == 10 && digits.starts_with('0') {
@@ -215,17 +215,17 @@ impl<'a> Lexer<'a> {
         }
         i128::from_str_radix(digits, radix)
             .map(Constant::Int)
-            .map_err(|_| too_large(place))
+            .map_err(|_| too_large(position))
     }
 
     fn string(&mut self) -> CompileResult<Token> {
-        let place = self.place;
+        let position = self.position;
         let mut bytes = Vec::new();
         self.next();
         loop {
             let code = match self.next() {
-                None => return Err(place.invalid("string not terminated")),
-                Some('\n') => return Err(place.invalid("newline in string")),
+                None => return Err(position.invalid("string not terminated")),
+                Some('\n') => return Err(position.invalid("newline in string")),
                 Some('"') => return Ok(Token::Literal(Constant::Text(bytes.into()))),
                 Some('\\') if self.rest().starts_with(['u', 'U']) => self.escape('"')?,
                 Some('\\') => {
@@ -239,25 +239,25 @@ impl<'a> Lexer<'a> {
     }
 
     fn rune(&mut self) -> CompileResult<Token> {
-        let place = self.place;
+        let position = self.position;
         self.next();
         let rune = match self.next() {
-            None | Some('\n') => return Err(place.invalid("rune literal not terminated")),
+            None | Some('\n') => return Err(position.invalid("rune literal not terminated")),
             Some('\'') => {
-                return Err(place.invalid("empty rune literal or unescaped ' in rune literal"));
+                return Err(position.invalid("empty rune literal or unescaped ' in rune literal"));
             }
             Some('\\') => self.escape('\'')?,
             Some(character) => character,
         };
         match self.next() {
             Some('\'') => Ok(Token::Rune(rune.into())),
-            _ => Err(place.invalid("more than one character in rune literal")),
+            _ => Err(position.invalid("more than one character in rune literal")),
         }
     }
 
     /// Lexes the escape sequence after a backslash.
     fn escape(&mut self, quote: char) -> CompileResult<char> {
-        let place = self.place;
+        let position = self.position;
         let (skipped, digits, radix) = match self.rest().chars().next() {
             Some('x') => (1, 2, 16),
             Some('u') => (1, 4, 16),
@@ -268,7 +268,7 @@ impl<'a> Lexer<'a> {
                 return match "abtnvfr".find(letter) {
                     Some(at) => Ok(char::from(7 + at as u8)),
                     None if letter == quote || letter == '\\' => Ok(letter),
-                    None => Err(place.invalid("unknown escape")),
+                    None => Err(position.invalid("unknown escape")),
                 };
             }
         };
@@ -278,7 +278,7 @@ impl<'a> Lexer<'a> {
             .and_then(|it| u32::from_str_radix(it, radix).ok());
         let code = code
             .and_then(char::from_u32)
-            .ok_or_else(|| place.invalid("invalid character in escape"))?;
+            .ok_or_else(|| position.invalid("invalid character in escape"))?;
         self.advance(skipped + digits);
         Ok(code)
     }
@@ -294,8 +294,8 @@ fn hexadecimal_float(text: &str) -> Option<f64> {
     Some((0..exponent.abs().min(2200)).fold(digits, |number, _| number * factor))
 }
 
-pub fn too_large(place: Position) -> Box<crate::CompileError> {
-    place.unsupported(
+pub fn too_large(position: Position) -> Box<crate::CompileError> {
+    position.unsupported(
         ["a constant this large", "这么大的常量"],
         [
             "integers have 128 bits and floats have 64",

@@ -104,9 +104,13 @@ impl Generator {
     ///
     /// # Errors
     /// [`Refusal::Node`] if the node ID does not fit.
-    pub fn new(layout: Layout, node: i64, backwards: RollbackPolicy) -> Result<Self, Refusal> {
+    pub fn new(
+        layout: Layout,
+        node: i64,
+        rollback_policy: RollbackPolicy,
+    ) -> Result<Self, Refusal> {
         layout.check_node(node)?;
-        let step = match backwards {
+        let step = match rollback_policy {
             RollbackPolicy::CountOn => layout.step_max(),
             _ => 0,
         };
@@ -114,7 +118,7 @@ impl Generator {
         Ok(Generator {
             layout,
             node,
-            backwards,
+            backwards: rollback_policy,
             time,
             last: layout.id(Parts { time, node, step }),
             step_max: layout.step_max(),
@@ -261,9 +265,9 @@ mod tests {
             .collect()
     }
 
-    fn ids(backwards: RollbackPolicy, seed: u64) -> Vec<i64> {
+    fn ids(rollback_policy: RollbackPolicy, seed: u64) -> Vec<i64> {
         let layout = Layout::new(0, 3, 2).unwrap();
-        let mut generator = Generator::new(layout, 5, backwards).unwrap();
+        let mut generator = Generator::new(layout, 5, rollback_policy).unwrap();
         readings(seed, 4_000)
             .into_iter()
             .filter_map(|now| match generator.next(now) {
@@ -276,13 +280,13 @@ mod tests {
     #[test]
     fn every_policy_but_unnoticed_gives_increasing_ids_whatever_the_clock_does() {
         for seed in 0..50 {
-            for backwards in RollbackPolicy::ALL {
-                let ids = ids(backwards, seed);
+            for rollback_policy in RollbackPolicy::ALL {
+                let ids = ids(rollback_policy, seed);
                 let grows = ids.windows(2).all(|pair| pair[0] < pair[1]);
                 assert_eq!(
                     grows,
-                    backwards != RollbackPolicy::Unnoticed,
-                    "{backwards:?}, seed {seed}"
+                    rollback_policy != RollbackPolicy::Unnoticed,
+                    "{rollback_policy:?}, seed {seed}"
                 );
             }
         }
@@ -314,18 +318,18 @@ mod tests {
 
     #[test]
     fn a_generator_that_resumes_never_repeats_its_predecessor() {
-        for backwards in RollbackPolicy::ALL
+        for rollback_policy in RollbackPolicy::ALL
             .into_iter()
-            .filter(|&way| way != RollbackPolicy::Unnoticed)
+            .filter(|&policy| policy != RollbackPolicy::Unnoticed)
         {
             let layout = Layout::new(0, 3, 2).unwrap();
-            let mut before = Generator::new(layout, 1, backwards).unwrap();
+            let mut before = Generator::new(layout, 1, rollback_policy).unwrap();
             let first = before.next(100).unwrap();
-            let mut after = Generator::new(layout, 1, backwards).unwrap();
+            let mut after = Generator::new(layout, 1, rollback_policy).unwrap();
             after.resume_after(before.time());
             for now in [99, 100] {
                 if let Ok(id) | Err(NextError::Sleeps { id, .. }) = after.next(now) {
-                    assert!(id > first, "{backwards:?}");
+                    assert!(id > first, "{rollback_policy:?}");
                 }
             }
         }
@@ -335,9 +339,11 @@ mod tests {
     fn after_the_last_time_the_library_goes_negative_and_the_others_stop() {
         let layout = Layout::default();
         let end = layout.time_max() + 1;
-        for backwards in RollbackPolicy::ALL {
-            let got = Generator::new(layout, 0, backwards).unwrap().next(end);
-            match backwards {
+        for rollback_policy in RollbackPolicy::ALL {
+            let got = Generator::new(layout, 0, rollback_policy)
+                .unwrap()
+                .next(end);
+            match rollback_policy {
                 RollbackPolicy::Unnoticed => assert!(got.unwrap() < 0),
                 _ => assert_eq!(got, Err(NextError::Over)),
             }

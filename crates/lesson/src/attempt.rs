@@ -439,10 +439,10 @@ pub(crate) fn apply_and_print<W: World>(world: &mut W, command: &W::Command) -> 
 
 /// Concatenates the outputs of several commands.
 pub(crate) fn join_outputs(printed: &[String]) -> String {
-    let said: Vec<&str> = printed
+    let text: Vec<&str> = printed
         .iter()
         .map(String::as_str)
         .filter(|printed| !printed.is_empty())
         .collect();
-    said.join("\n").trim_end_matches('\n').to_owned()
+    text.join("\n").trim_end_matches('\n').to_owned()
 }

@@ -49,7 +49,7 @@ impl Book {
     /// everything else is checked against these two.
     pub fn read(files: &BTreeMap<String, String>) -> Result<Self, Vec<Diagnostic>> {
         let mut found = Vec::new();
-        let mut keep = |mistakes: Vec<Diagnostic>| found.extend(mistakes);
+        let mut keep = |diagnostics: Vec<Diagnostic>| found.extend(diagnostics);
         let text = |path: &str| files.get(path).map_or("", String::as_str);
         let summary = Summary::parse(text("SUMMARY.md"), "SUMMARY.md").map_err(&mut keep);
         let glossary = Glossary::parse(text("glossary.md"), "glossary.md").map_err(&mut keep);
@@ -67,9 +67,9 @@ impl Book {
             retired.extend(read_lesson(id, files).map_err(&mut keep));
         }
         summary.describe(&lessons, &retired);
-        let (tracks, mistakes) = tracks::read(text("tracks.md"), "tracks.md", &summary);
+        let (tracks, diagnostics) = tracks::read(text("tracks.md"), "tracks.md", &summary);
         summary.tracks = tracks;
-        found.extend(mistakes);
+        found.extend(diagnostics);
         let book = Self {
             summary,
             glossary,
@@ -93,7 +93,7 @@ impl Book {
     }
 
     fn unlisted(&self, files: &BTreeMap<String, String>) -> Vec<Diagnostic> {
-        let mut mistakes = Vec::new();
+        let mut diagnostics = Vec::new();
         for path in files.keys() {
             let known = match path.split_once('/') {
                 Some((id, "en.md" | "zh.md")) => {
@@ -107,31 +107,31 @@ impl Book {
                 let message =
                     "no lesson of SUMMARY.md has this file: expected `id/en.md` and `id/zh.md`"
                         .to_owned();
-                mistakes.push(Diagnostic {
+                diagnostics.push(Diagnostic {
                     file: path.clone(),
                     line: 1,
                     message: message.into(),
                 });
             }
         }
-        mistakes
+        diagnostics
     }
 
     /// Checks that the terms and lessons that a lesson refers to exist. `source` is the text of `file`, which holds the
     /// lesson's prose.
     #[must_use]
     pub fn check_references(&self, lesson: &Lesson, file: &str, source: &str) -> Vec<Diagnostic> {
-        let mut mistakes = Diagnostics::in_file(file);
-        let place = self.summary.number_of(&lesson.id);
+        let mut diagnostics = Diagnostics::in_file(file);
+        let position = self.summary.number_of(&lesson.id);
         for id in &lesson.became {
             let line = line_with("became:", source);
             if self.summary.number_of(id).is_none() {
-                mistakes.add(
+                diagnostics.add(
                     line,
                     format!("`became` names `{id}`, which SUMMARY.md doesn't list"),
                 );
-            } else if place.is_some() {
-                mistakes.add(
+            } else if position.is_some() {
+                diagnostics.add(
                     line,
                     "SUMMARY.md lists this lesson, but `became` marks it as retired",
                 );
@@ -141,28 +141,32 @@ impl Book {
         for need in lesson.needs.iter().filter(|_| file == lesson.file) {
             let line = line_with("needs:", source);
             match self.summary.number_of(need) {
-                None => mistakes.add(
+                None => diagnostics.add(
                     line,
                     format!("`needs` names `{need}`, which SUMMARY.md doesn't list"),
                 ),
-                at if at >= place && place.is_some() => mistakes.add(
+                at if at >= position && position.is_some() => diagnostics.add(
                     line,
                     format!("`needs` names `{need}`, which doesn't come earlier"),
                 ),
                 Some(_) => {}
             }
         }
-        let said = lesson.blocks.iter().flat_map(Block::prose);
-        self.check_links(said.flat_map(links), source, &mut mistakes);
-        mistakes.into_vec()
+        let prose = lesson.blocks.iter().flat_map(Block::prose);
+        self.check_links(prose.flat_map(links), source, &mut diagnostics);
+        diagnostics.into_vec()
     }
 
     /// Checks that the terms and lessons that the glossary refers to exist. `source` is the text of `file`.
     #[must_use]
     pub fn check_glossary(&self, file: &str, source: &str) -> Vec<Diagnostic> {
-        let mut mistakes = Diagnostics::in_file(file);
-        let said = self.glossary.terms.iter().flat_map(|term| &term.meaning);
-        self.check_links(said.flat_map(|said| links(said)), source, &mut mistakes);
+        let mut diagnostics = Diagnostics::in_file(file);
+        let prose = self.glossary.terms.iter().flat_map(|term| &term.meaning);
+        self.check_links(
+            prose.flat_map(|prose| links(prose)),
+            source,
+            &mut diagnostics,
+        );
         for term in &self.glossary.terms {
             if let Some(id) = term
                 .lesson
@@ -170,17 +174,17 @@ impl Book {
                 .filter(|id| self.summary.number_of(id).is_none())
             {
                 let message = format!("`Lesson:` names `{id}`, which SUMMARY.md doesn't list");
-                mistakes.add(term.line, message);
+                diagnostics.add(term.line, message);
             }
         }
-        mistakes.into_vec()
+        diagnostics.into_vec()
     }
 
     fn check_links<'a>(
         &self,
         targets: impl Iterator<Item = &'a Target>,
         source: &str,
-        mistakes: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) {
         for target in targets {
             let missing = match target {
@@ -197,7 +201,7 @@ impl Book {
                 _ => continue,
             };
             let line = line_with(&format!("]({target})"), source);
-            mistakes.add(line, format!("a link goes to `{target}`, and {missing}"));
+            diagnostics.add(line, format!("a link goes to `{target}`, and {missing}"));
         }
     }
 }

@@ -68,9 +68,9 @@ pub fn check_with_metrics<W: World>(
     judge: Judge,
     nearest: &dyn Fn(&str) -> Vec<String>,
 ) -> Vec<Diagnostic> {
-    let mut mistakes = Diagnostics::in_file(&lesson.file);
+    let mut diagnostics = Diagnostics::in_file(&lesson.file);
     if lesson.world != W::NAME {
-        mistakes.add(
+        diagnostics.add(
             1,
             format!(
                 "the lesson is for the world `{}`, not `{}`",
@@ -78,14 +78,14 @@ pub fn check_with_metrics<W: World>(
                 W::NAME
             ),
         );
-        return mistakes.into_vec();
+        return diagnostics.into_vec();
     }
     let mut checker = Checker::<W> {
         lesson,
         judge,
         nearest_metrics: nearest,
         worlds: vec![W::new(lesson.seed)],
-        mistakes,
+        diagnostics,
     };
     // Keep going after a cell fails, so that the author sees every error.
     let played = lesson
@@ -100,7 +100,7 @@ pub fn check_with_metrics<W: World>(
         checker.sources();
         checker.check_given();
     }
-    checker.mistakes.into_vec()
+    checker.diagnostics.into_vec()
 }
 
 struct Checker<'a, W> {
@@ -109,7 +109,7 @@ struct Checker<'a, W> {
     nearest_metrics: &'a dyn Fn(&str) -> Vec<String>,
     /// The world before the first cell, and after each.
     worlds: Vec<W>,
-    mistakes: Diagnostics,
+    diagnostics: Diagnostics,
 }
 
 impl<W: World> Checker<'_, W> {
@@ -117,7 +117,7 @@ impl<W: World> Checker<'_, W> {
     fn cell(&mut self, cell: &Cell) -> bool {
         if cell.language != W::LANGUAGE {
             let message = unknown_block(&cell.language, W::LANGUAGE);
-            self.mistakes.add(cell.line, message);
+            self.diagnostics.add(cell.line, message);
         }
         let mut world = self.worlds.last().expect("it begins with one").clone();
         let commands = match parse_script::<W>(&cell.input) {
@@ -128,7 +128,7 @@ impl<W: World> Checker<'_, W> {
             }
         };
         if commands.is_empty() {
-            self.mistakes.add(cell.line, "the cell has no command");
+            self.diagnostics.add(cell.line, "the cell has no command");
         }
         let mut printed = Vec::new();
         for command in &commands {
@@ -152,7 +152,7 @@ impl<W: World> Checker<'_, W> {
             let message = format!(
                 "the command prints as `{command}`, which parses as a different command: {again:?}"
             );
-            self.mistakes.add(line, message);
+            self.diagnostics.add(line, message);
         }
     }
 
@@ -173,7 +173,7 @@ impl<W: World> Checker<'_, W> {
             ends.push((player.position(), player.world().clone()));
         }
         if player.world() != self.worlds.last().expect("it begins with one") {
-            self.mistakes.add(
+            self.diagnostics.add(
                 1,
                 "stepping through the lesson ends in a different state than playing it",
             );
@@ -181,7 +181,7 @@ impl<W: World> Checker<'_, W> {
         for (i, (position, world)) in ends.iter().enumerate().rev() {
             if (player.position(), player.world()) != (*position, world) {
                 let line = lines.get(i).copied().unwrap_or(1);
-                self.mistakes.add(
+                self.diagnostics.add(
                     line,
                     "seeking back to this cell gives a different state than playing up to it",
                 );
@@ -234,7 +234,7 @@ impl<W: World> Checker<'_, W> {
             {
                 let difference = diff(&pattern.0, &printed);
                 let message = format!("`{}` prints something else:\n{difference}", probe.command);
-                self.mistakes.add(probe.line, message);
+                self.diagnostics.add(probe.line, message);
             }
             last = Some((probe, printed));
         }
@@ -264,7 +264,7 @@ impl<W: World> Checker<'_, W> {
                 let message = format!(
                     "the answer is {value} within {tolerance}, and `{command}` prints:\n  {printed}"
                 );
-                self.mistakes.add(probe.line, message);
+                self.diagnostics.add(probe.line, message);
             }
         }
     }
@@ -285,7 +285,7 @@ impl<W: World> Checker<'_, W> {
                     "expected commands of the world {} after `draw:`, with `;` between them; `{source}`: {wrong}",
                     W::NAME
                 );
-                self.mistakes.add(figure.line, message);
+                self.diagnostics.add(figure.line, message);
             }
         }
     }
@@ -298,7 +298,7 @@ impl<W: World> Checker<'_, W> {
                     "the source `{}` has no address: expected `  - [Title](https://..), author` below `sources:`",
                     source.title
                 );
-                self.mistakes.add(source.line, message);
+                self.diagnostics.add(source.line, message);
             }
         }
     }
@@ -311,7 +311,7 @@ impl<W: World> Checker<'_, W> {
                 program.verdict.as_deref(),
                 &join_outputs(&lines),
             ),
-            Err(error) => self.mistakes.add(
+            Err(error) => self.diagnostics.add(
                 program.line + error.line,
                 format!("column {}: {}", error.column, error.message),
             ),
@@ -326,10 +326,10 @@ impl<W: World> Checker<'_, W> {
                     "{what} prints something other than its recorded output:\n{}",
                     diff(recorded, printed)
                 );
-                self.mistakes.add(line, message);
+                self.diagnostics.add(line, message);
             }
             None => self
-                .mistakes
+                .diagnostics
                 .add(line, format!("the output of {what} is not recorded yet")),
         }
     }
@@ -343,7 +343,7 @@ impl<W: World> Checker<'_, W> {
             .chars()
             .count();
         let caret = format!("{}^", " ".repeat(before));
-        self.mistakes.add(
+        self.diagnostics.add(
             fence + error.line,
             format!("{}\n  {source}\n  {caret}", error.error),
         );

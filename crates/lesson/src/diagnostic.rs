@@ -59,12 +59,12 @@ impl Diagnostics {
 
     pub(crate) fn add(&mut self, line: usize, message: impl Into<Sentence>) {
         let message = message.into();
-        let place = self
+        let location = self
             .found
             .partition_point(|other| (other.line, &other.message) <= (line, &message));
         let file = self.file.clone();
         self.found.insert(
-            place,
+            location,
             Diagnostic {
                 file,
                 line,

@@ -102,12 +102,12 @@ impl Block {
                     Answer::Choice { choices, .. } => choices.as_slice(),
                     Answer::Number { .. } | Answer::Point { .. } => &[],
                 };
-                let said = choices
+                let text = choices
                     .iter()
                     .flat_map(|choice| [&*choice.text, &*choice.feedback]);
                 [&*predict.question]
                     .into_iter()
-                    .chain(said)
+                    .chain(text)
                     .chain([&*predict.why])
                     .collect()
             }

@@ -306,19 +306,19 @@ impl<W: World> Player<W> {
         }
     }
 
-    fn go_to(&mut self, place: Location) {
-        if place.branch != self.current {
-            let shared = self.branches[place.branch].shared_with(&self.branches[self.current]);
-            let has_other_start = self.branches[place.branch].seed() != self.branch().seed();
+    fn go_to(&mut self, location: Location) {
+        if location.branch != self.current {
+            let shared = self.branches[location.branch].shared_with(&self.branches[self.current]);
+            let has_other_start = self.branches[location.branch].seed() != self.branch().seed();
             if self.now.position > shared || has_other_start {
                 // The current world is past the fork, so restart from a checkpoint of the target branch.
-                self.now = self.branches[place.branch]
-                    .checkpoint_before(place.position)
+                self.now = self.branches[location.branch]
+                    .checkpoint_before(location.position)
                     .clone();
             }
-            self.current = place.branch;
+            self.current = location.branch;
         }
-        self.seek(place.position);
+        self.seek(location.position);
     }
 }
 

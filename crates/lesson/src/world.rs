@@ -41,7 +41,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     fn new(seed: u64) -> Self;
 
     /// The initial world of a stored run. `first` is the text of its first command, including the tag that
-    /// [`World::signed`] added. Runs stored before tagging was introduced have no tag.
+    /// [`World::tag_variant`] added. Runs stored before tagging was introduced have no tag.
     fn stored(seed: u64, _first: &str) -> Self {
         Self::new(seed)
     }
@@ -50,7 +50,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     ///
     /// If a release changes a world's behaviour, the tag records which variant the run used. The tag is a comment, so
     /// every release parses the same command.
-    fn signed(&self, first: String) -> String {
+    fn tag_variant(&self, first: String) -> String {
         first
     }
 
@@ -107,7 +107,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
 
     /// Spends a few milliseconds precomputing an event's lazily computed output. Returns true while work remains;
     /// formatting the event earlier blocks until the rest is done. Most events have nothing to compute.
-    fn work_out(_event: &Self::Event) -> bool {
+    fn precompute(_event: &Self::Event) -> bool {
         false
     }
 
@@ -128,17 +128,17 @@ pub trait World: Clone + PartialEq + Debug + 'static {
 
     /// Whether a cell prints the event. Events that only serve the stage or the 'why' explanation are logged but not
     /// printed.
-    fn is_told(_event: &Self::Event) -> bool {
+    fn is_printed(_event: &Self::Event) -> bool {
         true
     }
 
     /// Whether a command is read-only in every state, so that a replay can skip it.
-    fn only_looks(_command: &Self::Command) -> bool {
+    fn is_read_only(_command: &Self::Command) -> bool {
         false
     }
 
     /// Commands that show the state and are no answer to a challenge, beyond `help`, `show`, `status`, `stats` and those of
-    /// [`World::only_looks`]. Each is a verb in lower case, and optionally the text that must follow it: `member list`.
+    /// [`World::is_read_only`]. Each is a verb in lower case, and optionally the text that must follow it: `member list`.
     const INSPECTIONS: &'static [&'static str] = &[];
 
     /// Commands that read data, written like [`World::INSPECTIONS`]. They are answers to a challenge whose solution has one.
@@ -185,7 +185,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     }
 
     /// Completions for the words after a verb, in display order. Most languages are small enough to need none.
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         &[]
     }
 
@@ -254,6 +254,33 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// Whether an event only reports that time has passed.
     fn is_quiet(_event: &Self::Event) -> bool {
         false
+    }
+
+    // The former names of five methods. A world may implement either name, so generic code calls these.
+
+    #[doc(hidden)]
+    fn signed(&self, first: String) -> String {
+        self.tag_variant(first)
+    }
+
+    #[doc(hidden)]
+    fn work_out(event: &Self::Event) -> bool {
+        Self::precompute(event)
+    }
+
+    #[doc(hidden)]
+    fn is_told(event: &Self::Event) -> bool {
+        Self::is_printed(event)
+    }
+
+    #[doc(hidden)]
+    fn only_looks(command: &Self::Command) -> bool {
+        Self::is_read_only(command)
+    }
+
+    #[doc(hidden)]
+    fn offers() -> &'static [Offer] {
+        Self::completions()
     }
 }
 

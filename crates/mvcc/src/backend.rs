@@ -128,8 +128,8 @@ impl Chunk {
         }
     }
 
-    fn remove(&mut self, place: usize) {
-        Arc::make_mut(&mut self.rows)[place] = None;
+    fn remove(&mut self, position: usize) {
+        Arc::make_mut(&mut self.rows)[position] = None;
         self.live -= 1;
         if self.live == 0 {
             self.rows = Arc::from([]);

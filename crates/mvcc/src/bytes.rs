@@ -184,10 +184,10 @@ mod tests {
 
     #[test]
     fn order_is_that_of_slices_for_any_two() {
-        let mut dice = fastrand::Rng::with_seed(1);
+        let mut rng = fastrand::Rng::with_seed(1);
         let mut text = |most: u32| -> Vec<u8> {
-            (0..dice.u32(..(most + 1)))
-                .map(|_| [0, 1, 255][dice.u32(..3) as usize])
+            (0..rng.u32(..(most + 1)))
+                .map(|_| [0, 1, 255][rng.u32(..3) as usize])
                 .collect()
         };
         for _ in 0..20_000 {

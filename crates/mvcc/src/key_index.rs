@@ -314,7 +314,7 @@ impl KeyIndex {
             .iter()
             .rposition(|entry| entry.is_tombstone() && entry.main == at);
         let dropped = if keep_tombstone {
-            tombstone_at.map_or(gone, |place| place.min(gone))
+            tombstone_at.map_or(gone, |position| position.min(gone))
         } else {
             gone
         };

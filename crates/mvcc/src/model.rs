@@ -18,8 +18,8 @@ use pair::{Pair, rows};
 fn the_store_answers_as_its_naive_model() {
     for switches in both_behaviours() {
         for seed in 0..60 {
-            let (mut pair, mut dice) = (Pair::new(seed, switches), Rng::with_seed(seed));
-            (0..150).for_each(|_| pair.step(&mut dice));
+            let (mut pair, mut rng) = (Pair::new(seed, switches), Rng::with_seed(seed));
+            (0..150).for_each(|_| pair.step(&mut rng));
             pair.read_all();
         }
     }
@@ -29,8 +29,8 @@ fn the_store_answers_as_its_naive_model() {
 fn a_watch_brings_every_change_once_whether_live_or_replayed() {
     for switches in both_behaviours() {
         for seed in 100..140 {
-            let (mut pair, mut dice) = (Pair::new(seed, switches), Rng::with_seed(seed));
-            (0..150).for_each(|_| pair.step(&mut dice));
+            let (mut pair, mut rng) = (Pair::new(seed, switches), Rng::with_seed(seed));
+            (0..150).for_each(|_| pair.step(&mut rng));
             pair.server.advance(1000);
             pair.take_events();
             let compacted = pair.model.compact_revision;
@@ -82,9 +82,9 @@ fn a_watch_brings_every_change_once_whether_live_or_replayed() {
 fn a_crash_at_any_point_loses_nothing_and_the_same_bytes_come_again() {
     for switches in both_behaviours() {
         for seed in 200..212 {
-            let (mut pair, mut dice) = (Pair::new(seed, switches), Rng::with_seed(seed));
+            let (mut pair, mut rng) = (Pair::new(seed, switches), Rng::with_seed(seed));
             for _ in 0..120 {
-                pair.step(&mut dice);
+                pair.step(&mut rng);
                 let mut crashed = pair.server.clone();
                 crashed.crash();
                 let (before, after) = (pair.server.store(), crashed.store());
@@ -112,7 +112,7 @@ fn a_crash_at_any_point_loses_nothing_and_the_same_bytes_come_again() {
             // After a crash the server continues as if nothing had happened.
             pair.server.crash();
             pair.watches.clear();
-            (0..30).for_each(|_| pair.step(&mut dice));
+            (0..30).for_each(|_| pair.step(&mut rng));
             pair.read_all();
         }
     }
@@ -121,9 +121,9 @@ fn a_crash_at_any_point_loses_nothing_and_the_same_bytes_come_again() {
 #[test]
 fn what_was_committed_is_there_even_without_the_log() {
     for seed in 300..310 {
-        let (mut pair, mut dice) = (Pair::new(seed, Switches::default()), Rng::with_seed(seed));
+        let (mut pair, mut rng) = (Pair::new(seed, Switches::default()), Rng::with_seed(seed));
         for _ in 0..100 {
-            pair.step(&mut dice);
+            pair.step(&mut rng);
             let store = pair.server.store();
             let committed: Vec<_> = store
                 .backend()
@@ -143,8 +143,8 @@ fn what_was_committed_is_there_even_without_the_log() {
 fn the_index_built_again_from_the_backend_is_the_same() {
     for switches in both_behaviours() {
         for seed in 400..420 {
-            let (mut pair, mut dice) = (Pair::new(seed, switches), Rng::with_seed(seed));
-            (0..150).for_each(|_| pair.step(&mut dice));
+            let (mut pair, mut rng) = (Pair::new(seed, switches), Rng::with_seed(seed));
+            (0..150).for_each(|_| pair.step(&mut rng));
             pair.server.advance(1000);
             let store = pair.server.store();
             let restored = Store::open(store.backend().clone(), switches, 0);
@@ -167,8 +167,8 @@ fn the_index_built_again_from_the_backend_is_the_same() {
 fn the_hash_is_the_same_before_and_after_the_rows_are_removed() {
     for switches in both_behaviours() {
         for seed in 500..540 {
-            let (mut pair, mut dice) = (Pair::new(seed, switches), Rng::with_seed(seed));
-            (0..80).for_each(|_| pair.step(&mut dice));
+            let (mut pair, mut rng) = (Pair::new(seed, switches), Rng::with_seed(seed));
+            (0..80).for_each(|_| pair.step(&mut rng));
             let mut store = pair.server.store().clone();
             while store.step_removal() {}
             let revision = store.revision() - 3;

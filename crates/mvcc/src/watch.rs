@@ -149,8 +149,8 @@ impl Watchers {
     /// All watchers with their states, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = (&Watcher, WatcherState)> {
         self.numbered().map(|(number, watcher)| {
-            let place = self.place(number).expect("a watcher that is there");
-            (watcher, place)
+            let group = self.place(number).expect("a watcher that is there");
+            (watcher, group)
         })
     }
 
@@ -294,9 +294,9 @@ impl Watchers {
             .expect("the stream of a watcher")
     }
 
-    fn add_to_group(&mut self, number: u64, place: WatcherState) {
+    fn add_to_group(&mut self, number: u64, group: WatcherState) {
         let request = &self.watchers[&number].request;
-        match place {
+        match group {
             WatcherState::Synced => self.synced.add(number, &request.key, &request.range_end),
             WatcherState::Unsynced => self.unsynced.add(number, &request.key, &request.range_end),
             WatcherState::Victim => unreachable!("a victim comes with its batch"),
@@ -419,18 +419,18 @@ impl Watchers {
         self.unsynced.ranges().check();
         let mut members = 0;
         for (number, watcher) in &self.watchers {
-            let places = [
+            let groups = [
                 self.synced.members().contains(number),
                 self.unsynced.members().contains(number),
                 self.victims.contains_key(number),
             ];
             assert_eq!(
-                places.iter().filter(|&&is| is).count(),
+                groups.iter().filter(|&&is| is).count(),
                 1,
-                "watcher {number} is in one place, not {places:?}"
+                "watcher {number} is in one place, not {groups:?}"
             );
             assert!(
-                !places[1] || watcher.min_revision <= revision,
+                !groups[1] || watcher.min_revision <= revision,
                 "unsynced {watcher:?} at revision {revision}"
             );
             members += 1;

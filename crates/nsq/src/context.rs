@@ -36,11 +36,11 @@ impl Context {
     }
 
     #[inline]
-    pub fn report(&mut self, place: &Rc<Place>, message: &Message, kind: EventKind) {
+    pub fn report(&mut self, location: &Rc<Place>, message: &Message, kind: EventKind) {
         if let Some(events) = &mut self.events {
             events.push(Event {
                 at: self.now,
-                place: place.clone(),
+                place: location.clone(),
                 message: message.clone(),
                 kind,
             });
@@ -52,14 +52,14 @@ impl Context {
     pub fn report_by(
         &mut self,
         id: ClientId,
-        place: &Rc<Place>,
+        location: &Rc<Place>,
         message: &Message,
         kind: impl FnOnce(Rc<str>) -> EventKind,
     ) {
         if self.events.is_some()
             && let Some(client) = self.client(id)
         {
-            self.report(place, message, kind(client.name.clone()));
+            self.report(location, message, kind(client.name.clone()));
         }
     }
 }

@@ -93,9 +93,9 @@ pub struct Poll {
 impl Feed {
     /// A feed that has read nothing.
     #[must_use]
-    pub fn new(way: FeedMode) -> Feed {
+    pub fn new(mode: FeedMode) -> Feed {
         Feed {
-            way,
+            way: mode,
             made_up: 0,
             row_of: BTreeMap::new(),
         }

@@ -121,15 +121,15 @@ impl Highlighter<'_> {
         };
         let mut whole = Vec::new();
         for start in &self.tokens {
-            let places = terms.iter().map(|(term, offset)| {
-                at(start.position + offset).filter(|&place| self.tokens[place].term == *term)
+            let positions = terms.iter().map(|(term, offset)| {
+                at(start.position + offset).filter(|&location| self.tokens[location].term == *term)
             });
-            if let Some(places) = places.collect::<Option<Vec<usize>>>() {
-                whole.extend(places);
+            if let Some(positions) = positions.collect::<Option<Vec<usize>>>() {
+                whole.extend(positions);
             }
         }
-        for place in whole {
-            self.is_marked[place] = true;
+        for location in whole {
+            self.is_marked[location] = true;
         }
     }
 }

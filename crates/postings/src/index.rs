@@ -188,13 +188,13 @@ impl Index {
         self.made
     }
 
-    /// Merges the adjacent segments at the indices `places` in [`Index::parts`]. Queries match the same documents
+    /// Merges the adjacent segments at the indices `segments` in [`Index::parts`]. Queries match the same documents
     /// afterwards.
     ///
     /// # Panics
-    /// If `places` is out of range.
-    pub fn merge(&mut self, places: std::ops::Range<usize>) -> Merge {
-        let parts: Vec<IndexSegment> = self.segments.drain(places.clone()).collect();
+    /// If `segments` is out of range.
+    pub fn merge(&mut self, segments: std::ops::Range<usize>) -> Merge {
+        let parts: Vec<IndexSegment> = self.segments.drain(segments.clone()).collect();
         let pairs: Vec<(&Segment, &[bool])> = parts
             .iter()
             .map(|part| (&*part.segment, part.deleted.as_slice()))
@@ -210,7 +210,7 @@ impl Index {
                 segment: Rc::new(segment),
                 deleted,
             };
-            self.segments.insert(places.start, part);
+            self.segments.insert(segments.start, part);
         }
         Merge {
             from: parts.iter().map(|part| part.number).collect(),

@@ -130,9 +130,9 @@ mod tests {
         first.iter().filter(in_all).copied().collect()
     }
 
-    fn random_list(dice: &mut Rng, most: u32, up_to: u32) -> Vec<u32> {
-        let length = dice.u32(..(most + 1));
-        let mut list: Vec<u32> = (0..length).map(|_| dice.u32(..up_to)).collect();
+    fn random_list(rng: &mut Rng, most: u32, up_to: u32) -> Vec<u32> {
+        let length = rng.u32(..(most + 1));
+        let mut list: Vec<u32> = (0..length).map(|_| rng.u32(..up_to)).collect();
         list.sort_unstable();
         list.dedup();
         list
@@ -141,12 +141,12 @@ mod tests {
     #[test]
     fn every_way_finds_what_looking_at_everything_finds() {
         for seed in 0..400 {
-            let mut dice = Rng::with_seed(seed);
-            let up_to = [8, 100, 700, u32::MAX][dice.u32(..4) as usize];
-            let lists: Vec<Vec<u32>> = (0..dice.u32(..5))
+            let mut rng = Rng::with_seed(seed);
+            let up_to = [8, 100, 700, u32::MAX][rng.u32(..4) as usize];
+            let lists: Vec<Vec<u32>> = (0..rng.u32(..5))
                 .map(|_| {
-                    let most = [3, 40, 600][dice.u32(..3) as usize];
-                    random_list(&mut dice, most, up_to)
+                    let most = [3, 40, 600][rng.u32(..3) as usize];
+                    random_list(&mut rng, most, up_to)
                 })
                 .collect();
             let lists: Vec<&[u32]> = lists.iter().map(Vec::as_slice).collect();

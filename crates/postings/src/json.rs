@@ -485,12 +485,12 @@ mod tests {
     fn a_value_knows_its_place_and_is_written_as_it_was() {
         let text = r#"{"query": {"bool": {"must": [{"term": {"a": -1.50e+3}}, true, null]}}, "天": "气\n\"\u5f88\ud83d\ude00"}"#;
         let json = Json::read(text).expect("good JSON");
-        let place = json
+        let position = json
             .pointer("/query/bool/must/0/term/a")
             .expect("there")
             .span
             .clone();
-        assert_eq!(&text[place], "-1.50e+3");
+        assert_eq!(&text[position], "-1.50e+3");
         assert_eq!(
             json.get("天").map(|json| &json.value),
             Some(&JsonValue::Text("气\n\"很😀".into()))
@@ -528,8 +528,8 @@ mod tests {
             ("{a: 1}", 1..2),
             ("[] 天", 3..6),
         ] {
-            let mistake = Json::read(text).expect_err(text);
-            assert_eq!(mistake.span, span, "{text}: {mistake}");
+            let error = Json::read(text).expect_err(text);
+            assert_eq!(error.span, span, "{text}: {error}");
         }
         let deep = "[".repeat(100_000);
         assert_eq!(

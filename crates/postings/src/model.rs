@@ -28,10 +28,10 @@ fn ids(index: &Index, found: &[(u64, u32)]) -> Vec<String> {
 #[test]
 fn the_index_finds_what_looking_at_every_document_finds() {
     for seed in 0..300 {
-        let mut dice = Rng::with_seed(seed);
-        let (index, model) = random_index(&mut dice);
+        let mut rng = Rng::with_seed(seed);
+        let (index, model) = random_index(&mut rng);
         for _ in 0..40 {
-            let query = query(&mut dice, 2);
+            let query = query(&mut rng, 2);
             let found = run::matches(&index, &query).ok();
             let found = found.map(|found| ids(&index, &found));
             assert_eq!(found, model.find(&query), "seed {seed}: {query:?}");
@@ -43,10 +43,10 @@ fn the_index_finds_what_looking_at_every_document_finds() {
 fn the_same_is_found_where_terms_are_frequent() {
     let mut found_some = 0;
     for seed in 0..40 {
-        let mut dice = Rng::with_seed(seed);
-        let (index, model) = large_index(&mut dice);
+        let mut rng = Rng::with_seed(seed);
+        let (index, model) = large_index(&mut rng);
         for _ in 0..40 {
-            let query = query(&mut dice, 2);
+            let query = query(&mut rng, 2);
             let found = run::matches(&index, &query).ok();
             let found = found.map(|found| ids(&index, &found));
             assert_eq!(found, model.find(&query), "seed {seed}: {query:?}");
@@ -74,11 +74,11 @@ fn the_same_is_found_where_terms_are_frequent() {
 #[test]
 fn a_score_is_what_its_explanation_says_and_orders_the_hits() {
     for seed in 0..200 {
-        let mut dice = Rng::with_seed(seed);
-        let (index, _) = random_index(&mut dice);
+        let mut rng = Rng::with_seed(seed);
+        let (index, _) = random_index(&mut rng);
         for _ in 0..10 {
             let search = Search {
-                query: Some(query(&mut dice, 2)),
+                query: Some(query(&mut rng, 2)),
                 size: Some(1_000),
                 ..Search::default()
             };
@@ -111,8 +111,8 @@ fn a_score_is_what_its_explanation_says_and_orders_the_hits() {
 #[test]
 fn one_character_finds_what_a_look_at_each_text_finds() {
     for seed in 0..100 {
-        let mut dice = Rng::with_seed(seed);
-        let (index, model) = random_index(&mut dice);
+        let mut rng = Rng::with_seed(seed);
+        let (index, model) = random_index(&mut rng);
         for field in ["zh", "mixed"] {
             for c in ["天", "气", "很", "好"] {
                 let has_it = |document: &Document| {
@@ -211,8 +211,8 @@ fn steps_of_a_minimum_want_all_up_to_the_first_number() {
     assert!(close.is_ok());
     for wrong in ["2<", "<1", "2<1 1<1", "2<3<4", "2 1", "a<1", "2<101%", ""] {
         let text = format!(r#"{{"bool": {{"minimum_should_match": "{wrong}"}}}}"#);
-        let mistake = dsl::read_query(&text).expect_err(wrong);
-        assert_eq!(text[mistake.span], format!("\"{wrong}\""));
+        let error = dsl::read_query(&text).expect_err(wrong);
+        assert_eq!(text[error.span], format!("\"{wrong}\""));
     }
 }
 
@@ -257,8 +257,8 @@ fn hits_are_put_in_order_by_their_score_where_a_sort_names_it() {
 #[test]
 fn a_merged_index_is_the_one_that_was_made_of_what_is_alive() {
     for seed in 0..200 {
-        let mut dice = Rng::with_seed(seed);
-        let (mut index, _) = random_index(&mut dice);
+        let mut rng = Rng::with_seed(seed);
+        let (mut index, _) = random_index(&mut rng);
         index.refresh();
         let mut again = Index::new(mapping());
         for part in index.parts() {
@@ -286,8 +286,8 @@ fn a_merged_index_is_the_one_that_was_made_of_what_is_alive() {
 #[test]
 fn a_query_that_is_written_is_read_again() {
     for seed in 0..500 {
-        let mut dice = Rng::with_seed(seed);
-        let asked = query(&mut dice, 3);
+        let mut rng = Rng::with_seed(seed);
+        let asked = query(&mut rng, 3);
         let json = dsl::write_query(&asked);
         for text in [json.compact(), json.pretty(40)] {
             assert_eq!(
@@ -353,14 +353,14 @@ fn any_text_is_read_or_refused_with_a_place() {
         "select * from t where a = 1 ",
     ];
     for seed in 0..6_000 {
-        let mut dice = Rng::with_seed(seed);
+        let mut rng = Rng::with_seed(seed);
         let mut text = String::new();
-        if dice.u32(..3) == 0 {
+        if rng.u32(..3) == 0 {
             text += "select * from t where ";
         }
-        for _ in 0..dice.u32(..14) {
-            text += *dice.choice(&BITS).expect("there is one");
-            if dice.u32(..2) == 0 {
+        for _ in 0..rng.u32(..14) {
+            text += *rng.choice(&BITS).expect("there is one");
+            if rng.u32(..2) == 0 {
                 text.push(' ');
             }
         }
@@ -370,14 +370,14 @@ fn any_text_is_read_or_refused_with_a_place() {
             .chain(dsl::read_document(&text).err());
         #[cfg(feature = "sql")]
         let json = json.chain(crate::sql::translate(&text).err());
-        for mistake in json {
-            let place = text.get(mistake.span.clone());
+        for error in json {
+            let position = text.get(error.span.clone());
             assert!(
-                place.is_some(),
+                position.is_some(),
                 "seed {seed}: {:?} of {text:?}",
-                mistake.span
+                error.span
             );
-            assert!(!mistake.message.en.is_empty(), "seed {seed}: {text:?}");
+            assert!(!error.message.en.is_empty(), "seed {seed}: {text:?}");
         }
         for (_, analyzer) in Analyzer::NAMES {
             let tokens = analyzer.analyze(&text);

@@ -37,8 +37,8 @@ pub fn documents(segment: &Segment, field: &str, terms: &[(String, u32)]) -> Vec
 pub fn documents_of(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
     let mut docs = Vec::new();
     let mut doc = 0;
-    for place in starts(field, terms) {
-        doc = doc_at(field, doc, place);
+    for position in starts(field, terms) {
+        doc = doc_at(field, doc, position);
         if docs.last() != Some(&doc) {
             docs.push(doc);
         }
@@ -56,18 +56,18 @@ pub fn starts(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
             None => return Vec::new(),
         }
     }
-    lists.sort_by_key(|(places, _)| places.len());
+    lists.sort_by_key(|(positions, _)| positions.len());
     let Some(((rarest, offset), rest)) = lists.split_first() else {
         return Vec::new();
     };
     let mut starts: Vec<u32> = rarest
         .iter()
-        .filter_map(|place| place.checked_sub(*offset))
+        .filter_map(|position| position.checked_sub(*offset))
         .collect();
     let mut next = Vec::new();
-    for (places, offset) in rest {
+    for (positions, offset) in rest {
         next.clear();
-        intersect::pair_at(&starts, places, *offset, &mut next);
+        intersect::pair_at(&starts, positions, *offset, &mut next);
         std::mem::swap(&mut starts, &mut next);
     }
     let reach = terms.iter().map(|(_, offset)| *offset).max().unwrap_or(0);
@@ -84,8 +84,8 @@ pub fn starts(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
 pub fn starts_in(field: &Field, doc: u32, terms: &[(String, u32)]) -> Vec<u32> {
     let stretch = field.stretch(doc);
     let all = starts(field, terms).into_iter();
-    all.filter(|place| stretch.contains(place))
-        .map(|place| place - stretch.start)
+    all.filter(|position| stretch.contains(position))
+        .map(|position| position - stretch.start)
         .collect()
 }
 
@@ -108,14 +108,14 @@ pub fn any_pair(segment: &Segment, field: &str, terms: &[(String, u32)]) -> Vec<
 
 /// The document that contains a field-wide position, which must not precede `doc`. Gallops from there, since positions
 /// come in order.
-fn doc_at(field: &Field, doc: u32, place: u32) -> u32 {
+fn doc_at(field: &Field, doc: u32, position: u32) -> u32 {
     let starts = &field.starts()[doc as usize..];
     let mut reach = 1;
-    while reach < starts.len() && starts[reach] <= place {
+    while reach < starts.len() && starts[reach] <= position {
         reach *= 2;
     }
     let (from, to) = (reach / 2, reach.min(starts.len()));
     // Documents without the field have empty ranges, so the last document that starts there is the one with content.
-    let after = from + starts[from..to].partition_point(|&start| start <= place);
+    let after = from + starts[from..to].partition_point(|&start| start <= position);
     doc + after as u32 - 1
 }

@@ -146,8 +146,8 @@ impl Bool {
         let optional = self.should.queries.len();
         let is_alone = self.must.queries.is_empty() && self.filter.queries.is_empty();
         let least = usize::from(optional > 0 && is_alone);
-        let said = self.minimum_should_match.as_ref();
-        said.map_or(0, |minimum| minimum.of(optional)).max(least)
+        let written = self.minimum_should_match.as_ref();
+        written.map_or(0, |minimum| minimum.of(optional)).max(least)
     }
 }
 

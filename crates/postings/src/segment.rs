@@ -79,7 +79,7 @@ impl Postings {
         (self.first[at + 1] - self.first[at]) as usize
     }
 
-    fn push(&mut self, doc: u32, place: u32) {
+    fn push(&mut self, doc: u32, position: u32) {
         if self.first.is_empty() {
             self.first.push(0);
         }
@@ -87,7 +87,7 @@ impl Postings {
             self.docs.push(doc);
             self.first.push(self.places.len() as u32);
         }
-        self.places.push(place);
+        self.places.push(position);
         *self.first.last_mut().expect("there is one") += 1;
     }
 }
@@ -181,14 +181,14 @@ impl Field {
         self.pad_to(doc);
         let start = *self.starts.last().expect("one more than documents");
         for (term, position) in terms {
-            let place = start
+            let location = start
                 .checked_add(*position)
                 .expect("the texts of a segment have less than 2^32 positions");
             match self.terms.get_mut(term) {
-                Some(list) => list.push(doc, place),
+                Some(list) => list.push(doc, location),
                 None => {
                     let mut list = Postings::default();
-                    list.push(doc, place);
+                    list.push(doc, location);
                     self.terms.insert(term.clone(), list);
                 }
             }
@@ -383,10 +383,10 @@ impl Segment {
                 assert_eq!(list.first.len(), list.docs.len() + 1, "{name}: {term}");
                 for &doc in &list.docs {
                     let stretch = field.stretch(doc);
-                    let places = list.places_in(doc);
-                    assert!(!places.is_empty(), "{name}: {term}");
+                    let positions = list.places_in(doc);
+                    assert!(!positions.is_empty(), "{name}: {term}");
                     assert!(
-                        places.iter().all(|place| stretch.contains(place)),
+                        positions.iter().all(|position| stretch.contains(position)),
                         "{name}: {term}"
                     );
                 }
@@ -418,8 +418,8 @@ fn append(into: &mut Field, from: &Field, renumbered: &[Option<u32>]) {
             let Some(new) = moved(doc) else { continue };
             let into_list = into.terms.entry(term.clone()).or_default();
             let (old_start, new_start) = (from.starts[doc as usize], into.starts[new as usize]);
-            for place in list.places_in(doc) {
-                into_list.push(new, place - old_start + new_start);
+            for position in list.places_in(doc) {
+                into_list.push(new, position - old_start + new_start);
             }
         }
     }
@@ -444,16 +444,16 @@ mod tests {
             fields: BTreeMap::from([("text".to_string(), FieldType::Text(Analyzer::Words))]),
             text: Analyzer::Words,
         };
-        let mut dice = Rng::with_seed(1);
+        let mut rng = Rng::with_seed(1);
         // Each word occurs in one document out of this many.
         let words = [("all", 1), ("half", 2), ("few", 12), ("rare", 300)];
         let documents: Vec<(String, Rc<Document>)> = (0..5_000)
             .map(|id| {
-                let said: Vec<&str> = (words.iter())
-                    .filter(|(_, every)| dice.u32(..(*every)) == 0)
+                let terms: Vec<&str> = (words.iter())
+                    .filter(|(_, every)| rng.u32(..(*every)) == 0)
                     .map(|(word, _)| *word)
                     .collect();
-                let text = Value::from(said.join(" ").as_str());
+                let text = Value::from(terms.join(" ").as_str());
                 let document = Document::from([("text".to_string(), text)]);
                 (id.to_string(), Rc::new(document))
             })

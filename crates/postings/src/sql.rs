@@ -98,10 +98,10 @@ pub struct Note {
 /// If the text is not valid SQL, or the DSL cannot express it.
 pub fn translate(sql: &str) -> Result<Translation, SpannedError> {
     let sql = &*normalize_whitespace(sql);
-    let (query, places) = scan::parse(sql)?;
+    let (query, source_map) = scan::parse(sql)?;
     let mut translator = Translator {
         sql,
-        places,
+        places: source_map,
         notes: Vec::new(),
         substrings: Vec::new(),
     };

@@ -260,7 +260,7 @@ fn is(word: &[u8], name: &str) -> bool {
 /// The indices from `first` to `last`, inclusive, in a sequence of this length. Negative ones count from the end.
 fn range(first: i64, last: i64, length: usize) -> std::ops::Range<usize> {
     let length = length as i64;
-    let place = |at: i64| {
+    let position = |at: i64| {
         if at < 0 {
             length.saturating_add(at).max(0)
         } else {
@@ -268,7 +268,10 @@ fn range(first: i64, last: i64, length: usize) -> std::ops::Range<usize> {
         }
     };
     let is_before = last < 0 && length + last < 0;
-    let (first, end) = (place(first), place(last).saturating_add(1).min(length));
+    let (first, end) = (
+        position(first),
+        position(last).saturating_add(1).min(length),
+    );
     match first < end && !is_before {
         true => first as usize..end as usize,
         false => 0..0,

@@ -134,7 +134,7 @@ impl FromStr for Action {
         let link = || -> Result<Link, String> {
             words.get(1).ok_or("expected a link, such as 1->2")?.parse()
         };
-        let place = || -> Result<usize, String> {
+        let position = || -> Result<usize, String> {
             words.get(2).map_or(Ok(0), |word| {
                 word.parse()
                     .map_err(|_| format!("expected a place, got {word:?}"))
@@ -143,9 +143,9 @@ impl FromStr for Action {
         let (verb, most) = (words.first().copied().unwrap_or_default(), words.len());
         let (action, length) = match verb {
             "tick" => (Action::Tick(number(1)?), 2),
-            "deliver" => (Action::Deliver(link()?, place()?), 3),
-            "drop" => (Action::Drop(link()?, place()?), 3),
-            "duplicate" => (Action::Duplicate(link()?, place()?), 3),
+            "deliver" => (Action::Deliver(link()?, position()?), 3),
+            "drop" => (Action::Drop(link()?, position()?), 3),
+            "duplicate" => (Action::Duplicate(link()?, position()?), 3),
             "cut" => (Action::Cut(link()?), 2),
             "heal" => (Action::Heal(link()?), 2),
             "crash" => (Action::Crash(number(1)?), 2),

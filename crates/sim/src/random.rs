@@ -64,11 +64,11 @@ impl Schedule {
     pub fn next(&mut self, cluster: &Cluster) -> Action {
         let nodes = cluster.members().len() as u64;
         let id = 1 + self.random.below(nodes);
-        let dice = self.random.below(1000);
-        if dice < self.faults {
+        let roll = self.random.below(1000);
+        if roll < self.faults {
             return self.fault(cluster, id);
         }
-        if dice < self.faults + self.changes {
+        if roll < self.faults + self.changes {
             return self.change(cluster, id);
         }
         match self.random.below(100) {

@@ -31,17 +31,17 @@ pub fn parse(text: &str) -> Option<f64> {
     }
     let mut limbs = [0; FRACTION + WHOLE];
     let (mut is_truncated, mut overflows) = (false, false);
-    let mut place = parse_exponent(exponent)? + whole.len() as i64 + (FRACTION * DIGITS) as i64;
+    let mut position = parse_exponent(exponent)? + whole.len() as i64 + (FRACTION * DIGITS) as i64;
     for digit in whole.chars().chain(fraction.chars()) {
         let digit = u64::from(digit.to_digit(10)?);
-        place -= 1;
-        if place < 0 {
+        position -= 1;
+        if position < 0 {
             is_truncated |= digit > 0;
-        } else if place >= (limbs.len() * DIGITS) as i64 {
+        } else if position >= (limbs.len() * DIGITS) as i64 {
             overflows |= digit > 0;
         } else {
-            let place = place as usize;
-            limbs[place / DIGITS] += digit * 10_u64.pow((place % DIGITS) as u32);
+            let position = position as usize;
+            limbs[position / DIGITS] += digit * 10_u64.pow((position % DIGITS) as u32);
         }
     }
     let magnitude = if overflows {

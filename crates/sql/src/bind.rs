@@ -189,7 +189,7 @@ struct Binder<'a> {
 #[derive(Default)]
 struct Block {
     scope: names::Scope,
-    place: names::Place,
+    clause: names::Place,
     /// The select list, with each item's heading.
     outputs: Vec<(String, Expr)>,
     has_group_by: bool,

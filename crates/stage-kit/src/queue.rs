@@ -48,8 +48,8 @@ const CHIP: (f64, f64) = (52.0, 38.0);
 const ROW_HEIGHT: f64 = 60.0;
 
 /// Renders the queue under its title.
-pub fn queue<W: World>(scene: &Scene<W>, title: &str, places: &[QueueEntry]) -> Html {
-    let lines = places.len().div_ceil(PER_LINE).max(1);
+pub fn queue<W: World>(scene: &Scene<W>, title: &str, entries: &[QueueEntry]) -> Html {
+    let lines = entries.len().div_ceil(PER_LINE).max(1);
     let height = ROW_HEIGHT * lines as f64 + 4.0;
     let corner = |at: usize| {
         let (x, y) = ((at % PER_LINE) as f64, (at / PER_LINE) as f64);
@@ -58,40 +58,40 @@ pub fn queue<W: World>(scene: &Scene<W>, title: &str, places: &[QueueEntry]) -> 
     let caption = title.to_string();
     let body = html! {
         <>
-            { for places.iter().enumerate().map(|(at, place)| {
+            { for entries.iter().enumerate().map(|(at, entry)| {
                 let (x, y) = corner(at);
-                let class = classes!("place", place.holds.then_some("holds"), place.is_woken.then_some("woken"));
+                let class = classes!("place", entry.holds.then_some("holds"), entry.is_woken.then_some("woken"));
                 let drawing = html! {
                     <g {class}>
                         { draw::rect("", (x, y), (CHIP.0, CHIP.1)) }
-                        if place.holds {
+                        if entry.holds {
                             { draw::rect("inner", (x + 3.5, y + 3.5), (CHIP.0 - 7.0, CHIP.1 - 7.0)) }
                         }
                     </g>
                 };
-                selectable(scene, place.id.clone(), place.label.clone(), drawing)
+                selectable(scene, entry.id.clone(), entry.label.clone(), drawing)
             }) }
             <g class="letters" aria-hidden="true">
-                { for places.iter().enumerate().map(|(at, place)| {
+                { for entries.iter().enumerate().map(|(at, entry)| {
                     let (x, y) = corner(at);
                     let middle = x + CHIP.0 / 2.0;
-                    let way = match place.watches {
+                    let arrow = match entry.watches {
                         WatchTarget::Before => format!("M{x} {0}h-13m5 -4l-5 4l5 4", y + CHIP.1 / 2.0),
                         WatchTarget::Children => format!("M{middle} {y}v-8M{x} {0}h{STEP}", y - 8.0),
                         WatchTarget::Nothing => String::new(),
                     };
                     html! {
                         <>
-                            <path class="acc" d={way} />
-                            { draw::text("t13 mid", (middle, y + 17.0), place.name.clone()) }
-                            { draw::text("q mid m", (middle, y + 31.0), place.number.clone()) }
+                            <path class="acc" d={arrow} />
+                            { draw::text("t13 mid", (middle, y + 17.0), entry.name.clone()) }
+                            { draw::text("q mid m", (middle, y + 31.0), entry.number.clone()) }
                         </>
                     }
                 }) }
             </g>
         </>
     };
-    let (class, per_line) = match places.len() > NARROW {
+    let (class, per_line) = match entries.len() > NARROW {
         true => ("long", PER_LINE),
         false => ("", NARROW),
     };

@@ -205,7 +205,7 @@ impl Band {
         paint: impl Fn(usize, &T, f64) -> (String, Tone),
     ) -> Vec<Band> {
         let ends = values.iter().skip(1).map(|&(from, _)| from).chain([end]);
-        let stretches = values.iter().zip(ends).enumerate();
+        let segments = values.iter().zip(ends).enumerate();
         let band = |(i, ((from, value), to)): (usize, (&(f64, T), f64))| {
             let (label, tone) = paint(i, value, to - from);
             Band {
@@ -215,7 +215,7 @@ impl Band {
                 tone,
             }
         };
-        stretches
+        segments
             .filter(|(_, ((from, _), to))| to > from)
             .map(band)
             .collect()

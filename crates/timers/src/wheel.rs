@@ -131,15 +131,15 @@ impl Wheel {
     /// # Panics
     /// If there is no such slot.
     #[must_use]
-    pub fn slot(&self, place: SlotPosition) -> &[TimerEntry] {
-        &self.levels[place.level - 1].slots[place.slot]
+    pub fn slot(&self, position: SlotPosition) -> &[TimerEntry] {
+        &self.levels[position.level - 1].slots[position.slot]
     }
 
     /// The position of an entry. O(n), for stages and tests.
     #[must_use]
     pub fn find(&self, timer: TimerEntry) -> Option<SlotPosition> {
         self.places()
-            .find(|&place| self.slot(place).contains(&timer))
+            .find(|&position| self.slot(position).contains(&timer))
     }
 
     /// Where a timer of this deadline would be put now. A constant number of comparisons.
@@ -161,11 +161,11 @@ impl Wheel {
         } else {
             self.hand + (reach - 1)
         };
-        let place = SlotPosition {
+        let position = SlotPosition {
             level: level + 1,
             slot: (nominal >> shift & mask) as usize,
         };
-        (place, nominal >> shift << shift)
+        (position, nominal >> shift << shift)
     }
 
     /// The next tick in which something happens: a timer is due, or a slot of a coarser level is emptied.
@@ -203,23 +203,23 @@ impl Wheel {
     /// If an invariant is violated.
     pub fn check(&self) {
         let mut filed = 0;
-        for place in self.places() {
-            let level = &self.levels[place.level - 1];
-            let taken = level.taken[place.slot / 64] >> (place.slot % 64) & 1 == 1;
-            assert_eq!(taken, !self.slot(place).is_empty(), "{place:?}");
+        for position in self.places() {
+            let level = &self.levels[position.level - 1];
+            let taken = level.taken[position.slot / 64] >> (position.slot % 64) & 1 == 1;
+            assert_eq!(taken, !self.slot(position).is_empty(), "{position:?}");
             if !taken {
                 continue;
             }
-            let opens = level.opens(self.hand, place.slot as u64);
-            for timer in self.slot(place) {
+            let opens = level.opens(self.hand, position.slot as u64);
+            for timer in self.slot(position) {
                 filed += 1;
                 assert!(
                     opens <= timer.deadline,
-                    "{timer:?} in {place:?} opens at {opens}"
+                    "{timer:?} in {position:?} opens at {opens}"
                 );
                 assert!(
-                    place.level > 1 || opens == timer.deadline,
-                    "{timer:?} in {place:?}"
+                    position.level > 1 || opens == timer.deadline,
+                    "{timer:?} in {position:?}"
                 );
             }
         }

@@ -24,16 +24,16 @@ pub struct Place {
 pub fn place(count: usize, edges: &[(usize, usize)]) -> Layout {
     let callees = adjacency(count, edges.iter().copied());
     let callers = adjacency(count, edges.iter().map(|&(from, to)| (to, from)));
-    let mut places = vec![Place::default(); count];
+    let mut positions = vec![Place::default(); count];
     let mut placed = vec![false; count];
     let mut layers: Vec<Vec<usize>> = Vec::new();
     for service in reverse_postorder(&callees) {
         let above = callers[service].iter().filter(|&&caller| placed[caller]);
         let layer = above
-            .map(|&caller| places[caller].layer + 1)
+            .map(|&caller| positions[caller].layer + 1)
             .max()
             .unwrap_or(0);
-        (places[service].layer, placed[service]) = (layer, true);
+        (positions[service].layer, placed[service]) = (layer, true);
         layers.resize(layers.len().max(layer + 1), Vec::new());
         layers[layer].push(service);
     }
@@ -43,21 +43,22 @@ pub fn place(count: usize, edges: &[(usize, usize)]) -> Layout {
         services.sort_by_cached_key(|&service| {
             let above = callers[service]
                 .iter()
-                .map(|&caller| places[caller])
-                .filter(|place| place.layer < layer);
-            let position =
-                |place: Place| (2 * place.slot as u64 + 1) * 1000 / layer_sizes[place.layer] as u64;
+                .map(|&caller| positions[caller])
+                .filter(|location| location.layer < layer);
+            let position = |location: Place| {
+                (2 * location.slot as u64 + 1) * 1000 / layer_sizes[location.layer] as u64
+            };
             (
                 above.clone().map(position).sum::<u64>() / above.count().max(1) as u64,
                 service,
             )
         });
         for (slot, &service) in services.iter().enumerate() {
-            places[service].slot = slot;
+            positions[service].slot = slot;
         }
     }
     Layout {
-        places,
+        places: positions,
         layer_sizes,
     }
 }

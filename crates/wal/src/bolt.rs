@@ -98,8 +98,13 @@ fn leaf(elements: &[Element]) -> Vec<u8> {
     let mut page = head(LEAF, elements.len());
     let mut data: Vec<u8> = Vec::new();
     for (at, (key, value, flags)) in elements.iter().enumerate() {
-        let place = (elements.len() - at) * ELEMENT + data.len();
-        for number in [*flags, place as u32, key.len() as u32, value.len() as u32] {
+        let position = (elements.len() - at) * ELEMENT + data.len();
+        for number in [
+            *flags,
+            position as u32,
+            key.len() as u32,
+            value.len() as u32,
+        ] {
             page.extend(number.to_le_bytes());
         }
         data.extend(key);
@@ -113,8 +118,8 @@ fn branch(children: &[(Vec<u8>, u64)]) -> Vec<u8> {
     let mut page = head(BRANCH, children.len());
     let mut data: Vec<u8> = Vec::new();
     for (at, (key, id)) in children.iter().enumerate() {
-        let place = (children.len() - at) * ELEMENT + data.len();
-        page.extend((place as u32).to_le_bytes());
+        let position = (children.len() - at) * ELEMENT + data.len();
+        page.extend((position as u32).to_le_bytes());
         page.extend((key.len() as u32).to_le_bytes());
         page.extend(id.to_le_bytes());
         data.extend(key);
@@ -233,8 +238,8 @@ fn leaf_of(page: &[u8], elements: &mut Vec<Element>) -> Option<()> {
     for at in 0..usize::from(u16_at(page, 10)?) {
         let element = page.get(HEAD + at * ELEMENT..)?;
         let number = |at: usize| u32_at(element, at).map(|number| number as usize);
-        let (place, key, value) = (number(4)?, number(8)?, number(12)?);
-        let data = element.get(place..)?.get(..key.checked_add(value)?)?;
+        let (position, key, value) = (number(4)?, number(8)?, number(12)?);
+        let data = element.get(position..)?.get(..key.checked_add(value)?)?;
         let (key, value) = data.split_at(key);
         elements.push((key.to_vec(), value.to_vec(), u32_at(element, 0)?));
     }

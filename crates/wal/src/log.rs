@@ -142,12 +142,12 @@ pub(crate) fn needed_segments(
     notes: &mut Logger,
 ) -> Result<Vec<String>, Error> {
     let mut names = segments(disk, notes)?;
-    let places: Vec<(u64, u64)> = names.iter().filter_map(|name| parse_name(name)).collect();
-    let first = places.iter().rposition(|(_, index)| *index <= from.index);
+    let files: Vec<(u64, u64)> = names.iter().filter_map(|name| parse_name(name)).collect();
+    let first = files.iter().rposition(|(_, index)| *index <= from.index);
     let first = first.ok_or(Error::FileNotFound)?;
     // As in etcd, a gap right after segment 0 is not detected here. The checksum chain catches it.
     let gap = |pair: &[(u64, u64)]| pair[0].0 != 0 && pair[0].0 + 1 != pair[1].0;
-    if places[first..].windows(2).any(gap) {
+    if files[first..].windows(2).any(gap) {
         return Err(Error::FileNotFound);
     }
     Ok(names.split_off(first))
@@ -281,12 +281,12 @@ impl Log {
                 Kind::Entry => {
                     let entry = Entry::read(data)?;
                     last_index = entry.index;
-                    if let Some(place) = entry.index.checked_sub(from.index + 1) {
+                    if let Some(position) = entry.index.checked_sub(from.index + 1) {
                         // An entry overwrites earlier ones from its index on, as after a leader change.
-                        if place > entries.len() as u64 {
+                        if position > entries.len() as u64 {
                             return Err(Error::Gap);
                         }
-                        entries.truncate(place as usize);
+                        entries.truncate(position as usize);
                         entries.push(entry);
                     }
                 }

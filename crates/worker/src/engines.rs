@@ -160,10 +160,10 @@ mod tests {
     #[test]
     fn a_run_tells_what_it_counts_then_the_seeds_then_that_it_is_over() {
         let what = ShuffleUnderTest::Shuffle("two_random_n_swaps".into());
-        let news = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 40.0);
-        let partials: Vec<u64> = news
+        let update = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 40.0);
+        let partials: Vec<u64> = update
             .iter()
-            .filter_map(|news| match news {
+            .filter_map(|update| match update {
                 Update::Partial(partial, 50_000) => Some(partial.trials),
                 _ => None,
             })
@@ -171,21 +171,21 @@ mod tests {
         assert_eq!(partials[0], FIRST_BUDGET, "the first slice is told");
         assert!(partials.len() > 2 && partials.is_sorted(), "{partials:?}");
         assert_eq!(partials.last(), Some(&50_000));
-        let Some(Update::Seeds(verdicts)) = news.iter().rev().nth(1) else {
-            panic!("seeds come last: {news:?}")
+        let Some(Update::Seeds(verdicts)) = update.iter().rev().nth(1) else {
+            panic!("seeds come last: {update:?}")
         };
         assert_eq!(verdicts.biased, [true; 8]);
     }
 
     #[test]
     fn elections_tell_of_ever_more_seeds_and_can_be_stopped() {
-        let news = all_updates(
+        let update = all_updates(
             of(&Request::Elect(1, "start 3".into(), 0, 60)).unwrap(),
             40.0,
         );
-        let counts: Vec<usize> = news
+        let counts: Vec<usize> = update
             .iter()
-            .filter_map(|news| match news {
+            .filter_map(|update| match update {
                 Update::Elections(outcomes) => Some(outcomes.elections.len()),
                 _ => None,
             })
@@ -217,13 +217,13 @@ mod tests {
     fn what_the_engine_refuses_is_told() {
         let mut wrong = experiment(ShuffleUnderTest::Shuffle("sattolo".into()));
         wrong.n = 101;
-        let Err(Update::Refused(said)) = of(&Request::Run(1, wrong.clone())) else {
+        let Err(Update::Refused(message)) = of(&Request::Run(1, wrong.clone())) else {
             panic!("101 elements are too many")
         };
-        assert!(said.contains("101"), "{said}");
+        assert!(message.contains("101"), "{message}");
         wrong.generator = "dice".into();
         assert!(
-            matches!(of(&Request::Run(1, wrong.clone())), Err(Update::Refused(said)) if said.contains("dice"))
+            matches!(of(&Request::Run(1, wrong.clone())), Err(Update::Refused(message)) if message.contains("dice"))
         );
     }
 }

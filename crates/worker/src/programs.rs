@@ -107,7 +107,7 @@ impl Task for JudgeTask {
     fn news(&self) -> Update {
         let ruling = self.judging.partial();
         match ruling.mistake {
-            Some(mistake) => Update::Wrong(mistake),
+            Some(error) => Update::Wrong(error),
             None => {
                 let both = |line: &Sentence| [line.en().to_owned(), line.zh().to_owned()];
                 Update::Ruling(ruling.lines.iter().map(both).collect(), self.judging.runs())
@@ -127,7 +127,7 @@ impl Task for ProgramJob {
 
     fn news(&self) -> Update {
         match self.mistake() {
-            Some(mistake) => Update::Wrong(mistake.clone()),
+            Some(error) => Update::Wrong(error.clone()),
             None => Update::Partial(Box::new(self.partial()), self.trials()),
         }
     }
@@ -145,34 +145,37 @@ mod tests {
     #[test]
     fn a_program_is_judged_then_counted() {
         let what = ShuffleUnderTest::Program("for i in 0..n { swap(a, i, rand(i + 1)); }".into());
-        let news = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 4.0);
+        let update = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 4.0);
         assert!(
-            matches!(&news[0], Update::FirstTrial(order, Some(swaps)) if order.len() == 7 && swaps.len() == 7)
+            matches!(&update[0], Update::FirstTrial(order, Some(swaps)) if order.len() == 7 && swaps.len() == 7)
         );
-        let verdict = news.iter().rev().find_map(|news| match news {
+        let verdict = update.iter().rev().find_map(|update| match update {
             Update::Ruling(lines, _) => lines.last().map(|[en, _]| en.clone()),
             _ => None,
         });
         assert_eq!(verdict.as_deref(), Some("verdict: fair"));
-        let counted = news.iter().rev().find_map(|news| match news {
+        let counted = update.iter().rev().find_map(|update| match update {
             Update::Partial(partial, total) => Some((partial.trials, *total)),
             _ => None,
         });
         assert_eq!(counted, Some((20_000, 20_000)), "then its verdict is clear");
-        assert!(matches!(news.last(), Some(Update::Over)));
+        assert!(matches!(update.last(), Some(Update::Over)));
     }
 
     #[test]
     fn a_program_that_fails_ends_the_run() {
         let what = ShuffleUnderTest::Program("if rand(30) == 7 { a.pop(); }".into());
-        let news = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 4.0);
+        let update = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 4.0);
         assert!(
-            matches!(&news[news.len() - 2..], [Update::Wrong(_), Update::Over]),
-            "{news:?}"
+            matches!(
+                &update[update.len() - 2..],
+                [Update::Wrong(_), Update::Over]
+            ),
+            "{update:?}"
         );
         let endless = ShuffleUnderTest::Program("loop { }".into());
         assert!(
-            matches!(of(&Request::Run(1, experiment(endless))), Err(Update::Wrong(mistake)) if mistake.line == 1)
+            matches!(of(&Request::Run(1, experiment(endless))), Err(Update::Wrong(error)) if error.line == 1)
         );
     }
 }

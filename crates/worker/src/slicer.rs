@@ -62,8 +62,8 @@ impl Slicer {
             .expect("nothing can be handed over");
     }
 
-    fn send(&self, run: u32, news: Update) {
-        message::post(&Response { run, news }, |data| {
+    fn send(&self, run: u32, update: Update) {
+        message::post(&Response { run, news: update }, |data| {
             self.scope.post_message(data)
         });
     }
@@ -77,10 +77,10 @@ impl Slicer {
                     self.wake();
                 }
             }
-            Err(news) => {
+            Err(update) => {
                 self.run = None;
-                for news in [news, Update::Over] {
-                    self.send(run, news);
+                for update in [update, Update::Over] {
+                    self.send(run, update);
                 }
             }
         }
@@ -103,8 +103,8 @@ impl Slicer {
         };
         let told = work.slice(|| self.now());
         let over = told.last() == Some(&Update::Over);
-        for news in told {
-            self.send(run, news);
+        for update in told {
+            self.send(run, update);
         }
         if !over {
             self.run = Some((run, work));
@@ -117,8 +117,8 @@ impl Slicer {
             Some(run) => self.begin(run, (self.of)(&ask)),
             None => {
                 if let Some((run, work)) = self.run.take() {
-                    for news in work.stop() {
-                        self.send(run, news);
+                    for update in work.stop() {
+                        self.send(run, update);
                     }
                 }
             }

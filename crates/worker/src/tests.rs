@@ -28,9 +28,9 @@ pub fn all_updates(mut work: Work, tick: f64) -> Vec<Update> {
         clock.set(clock.get() + tick);
         clock.get()
     };
-    let mut news = Vec::new();
-    while news.last() != Some(&Update::Over) {
-        news.extend(work.slice(now));
+    let mut update = Vec::new();
+    while update.last() != Some(&Update::Over) {
+        update.extend(work.slice(now));
     }
-    news
+    update
 }

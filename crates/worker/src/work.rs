@@ -51,10 +51,10 @@ impl Work {
 
     /// Runs one slice and returns the updates to send. The last is [`Update::Over`] if no work remains.
     pub fn slice(&mut self, now: impl Fn() -> f64) -> Vec<Update> {
-        let mut news = std::mem::take(&mut self.opening);
+        let mut update = std::mem::take(&mut self.opening);
         let Some(task) = self.tasks.front_mut() else {
-            news.push(Update::Over);
-            return news;
+            update.push(Update::Over);
+            return update;
         };
         let start = now();
         let progress = task.advance(self.budget);
@@ -66,7 +66,7 @@ impl Work {
                 .told
                 .is_none_or(|told| end - told >= UPDATE_INTERVAL_MS)
         {
-            news.push(task.news());
+            update.push(task.news());
             self.told = Some(end);
         }
         if complete {
@@ -77,10 +77,10 @@ impl Work {
             // A unit of the next task may be much more work.
             self.budget = self.budget.min(FIRST_BUDGET);
             if self.tasks.is_empty() {
-                news.push(Update::Over);
+                update.push(Update::Over);
             }
         }
-        news
+        update
     }
 
     /// The final updates for a run that is stopped now.

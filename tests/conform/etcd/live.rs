@@ -84,7 +84,7 @@ impl Pair {
     fn new(real: Etcd, seed: u64) -> Pair {
         let ours = Gateway::new(switches(real.version));
         let random = RequestGenerator {
-            dice: Pcg32::new(seed),
+            rng: Pcg32::new(seed),
             revision: 1,
             compact_revision: -1,
         };

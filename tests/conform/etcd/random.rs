@@ -35,7 +35,7 @@ const LEASES: [i64; 5] = [1000, 1001, 7_587_848_390_000_000_483, -7, 424_242];
 
 /// Generates random requests.
 pub struct RequestGenerator {
-    pub dice: Pcg32,
+    pub rng: Pcg32,
     /// The store's revision, for choosing revisions near it.
     pub revision: i64,
     pub compact_revision: i64,
@@ -57,7 +57,7 @@ pub enum Step {
 
 impl RequestGenerator {
     pub fn step(&mut self) -> Step {
-        match self.dice.below(100) {
+        match self.rng.below(100) {
             0..=24 => Step::Post("/v3/kv/put", "put", self.put(true)),
             25..=44 => Step::Post("/v3/kv/range", "range", self.range()),
             45..=56 => Step::Post(
@@ -67,9 +67,9 @@ impl RequestGenerator {
             ),
             57..=80 => Step::Post("/v3/kv/txn", "txn", self.txn(2)),
             81..=83 => {
-                let revision = self.compact_revision + 2 - i64::from(self.dice.below(5))
-                    + i64::from(self.dice.below(8));
-                let revision = if self.dice.one_in(8) {
+                let revision = self.compact_revision + 2 - i64::from(self.rng.below(5))
+                    + i64::from(self.rng.below(8));
+                let revision = if self.rng.one_in(8) {
                     self.near()
                 } else {
                     revision.min(self.revision)
@@ -77,11 +77,11 @@ impl RequestGenerator {
                 Step::Post(
                     "/v3/kv/compaction",
                     "compaction",
-                    json!({ "revision": revision, "physical": self.dice.one_in(2) }),
+                    json!({ "revision": revision, "physical": self.rng.one_in(2) }),
                 )
             }
             84..=86 => {
-                let ttl = *self.dice.pick(&[600, 900, 1200, 9_000_000_001_i64]);
+                let ttl = *self.rng.pick(&[600, 900, 1200, 9_000_000_001_i64]);
                 Step::Post(
                     "/v3/lease/grant",
                     "lease_grant",
@@ -112,31 +112,31 @@ impl RequestGenerator {
     }
 
     fn key(&mut self) -> String {
-        base64(KEYS[self.dice.below(KEYS.len() as u32) as usize])
+        base64(KEYS[self.rng.below(KEYS.len() as u32) as usize])
     }
 
     fn value(&mut self) -> String {
-        base64(VALUES[self.dice.below(VALUES.len() as u32) as usize])
+        base64(VALUES[self.rng.below(VALUES.len() as u32) as usize])
     }
 
     fn lease(&mut self) -> i64 {
-        *self.dice.pick(&LEASES)
+        *self.rng.pick(&LEASES)
     }
 
     /// A revision near the current one, near the last compaction, or far from both.
     fn near(&mut self) -> i64 {
-        match self.dice.below(10) {
+        match self.rng.below(10) {
             0 => self.revision + 1,
-            1 => -i64::from(self.dice.below(4)),
-            2 | 3 => self.compact_revision - 1 + i64::from(self.dice.below(3)),
-            _ => self.revision - i64::from(self.dice.below(12)),
+            1 => -i64::from(self.rng.below(4)),
+            2 | 3 => self.compact_revision - 1 + i64::from(self.rng.below(3)),
+            _ => self.revision - i64::from(self.rng.below(12)),
         }
     }
 
     /// Sets a key range: one key, an interval, all keys from one on, all keys, or an inverted interval.
     fn span(&mut self, fields: &mut Map<String, Value>, unbounded: bool) {
         fields.insert("key".into(), json!(self.key()));
-        let end = match self.dice.below(8) {
+        let end = match self.rng.below(8) {
             0..=3 => return,
             4 if unbounded => base64(b"\0"),
             5 if unbounded => {
@@ -155,7 +155,7 @@ impl RequestGenerator {
     }
 
     fn flag(&mut self, fields: &mut Map<String, Value>, name: &str, one_in: u32) -> bool {
-        let on = self.dice.one_in(one_in);
+        let on = self.rng.one_in(one_in);
         if on {
             fields.insert(name.into(), json!(true));
         }
@@ -167,15 +167,15 @@ impl RequestGenerator {
         let mut fields = Map::new();
         fields.insert("key".into(), json!(self.key()));
         let keeps_value = may_keep && self.flag(&mut fields, "ignore_value", 10);
-        if !keeps_value || self.dice.one_in(8) {
+        if !keeps_value || self.rng.one_in(8) {
             fields.insert("value".into(), json!(self.value()));
         }
         let keeps_lease = may_keep && self.flag(&mut fields, "ignore_lease", 10);
-        if self.dice.one_in(4) && (!keeps_lease || self.dice.one_in(4)) {
+        if self.rng.one_in(4) && (!keeps_lease || self.rng.one_in(4)) {
             fields.insert("lease".into(), json!(self.lease()));
         }
         self.flag(&mut fields, "prev_kv", 3);
-        if self.dice.one_in(60) {
+        if self.rng.one_in(60) {
             fields.remove("key");
         }
         Value::Object(fields)
@@ -184,21 +184,21 @@ impl RequestGenerator {
     fn range(&mut self) -> Value {
         let mut fields = Map::new();
         self.span(&mut fields, true);
-        if self.dice.one_in(3) {
+        if self.rng.one_in(3) {
             fields.insert("revision".into(), json!(self.near()));
         }
-        if self.dice.one_in(3) {
-            fields.insert("limit".into(), json!(self.dice.below(6)));
+        if self.rng.one_in(3) {
+            fields.insert("limit".into(), json!(self.rng.below(6)));
         }
-        if self.dice.one_in(3) {
+        if self.rng.one_in(3) {
             fields.insert(
                 "sort_order".into(),
-                json!(self.dice.pick(&["NONE", "ASCEND", "DESCEND"])),
+                json!(self.rng.pick(&["NONE", "ASCEND", "DESCEND"])),
             );
         }
-        if self.dice.one_in(3) {
+        if self.rng.one_in(3) {
             let targets = ["KEY", "VERSION", "CREATE", "MOD", "VALUE"];
-            fields.insert("sort_target".into(), json!(self.dice.pick(&targets)));
+            fields.insert("sort_target".into(), json!(self.rng.pick(&targets)));
         }
         for bound in [
             "min_mod_revision",
@@ -206,14 +206,14 @@ impl RequestGenerator {
             "min_create_revision",
             "max_create_revision",
         ] {
-            if self.dice.one_in(12) {
+            if self.rng.one_in(12) {
                 fields.insert(bound.into(), json!(self.near()));
             }
         }
         self.flag(&mut fields, "keys_only", 8);
         self.flag(&mut fields, "count_only", 10);
         self.flag(&mut fields, "serializable", 4);
-        if self.dice.one_in(60) {
+        if self.rng.one_in(60) {
             fields.remove("key");
         }
         Value::Object(fields)
@@ -223,7 +223,7 @@ impl RequestGenerator {
         let mut fields = Map::new();
         self.span(&mut fields, unbounded);
         self.flag(&mut fields, "prev_kv", 2);
-        if self.dice.one_in(60) {
+        if self.rng.one_in(60) {
             fields.remove("key");
         }
         Value::Object(fields)
@@ -233,14 +233,14 @@ impl RequestGenerator {
     ///
     /// It never combines an unbounded delete with a put that keeps the value or lease, which crashes a real etcd.
     fn txn(&mut self, depth: u32) -> Value {
-        let may_keep = self.dice.one_in(2);
+        let may_keep = self.rng.one_in(2);
         self.txn_with(depth, may_keep)
     }
 
     fn txn_with(&mut self, depth: u32, may_keep: bool) -> Value {
-        let compare: Vec<Value> = (0..self.dice.below(3)).map(|_| self.compare()).collect();
+        let compare: Vec<Value> = (0..self.rng.below(3)).map(|_| self.compare()).collect();
         let branch = |random: &mut RequestGenerator| -> Vec<Value> {
-            (0..random.dice.below(4))
+            (0..random.rng.below(4))
                 .map(|_| random.op(depth, may_keep))
                 .collect()
         };
@@ -249,11 +249,11 @@ impl RequestGenerator {
     }
 
     fn op(&mut self, depth: u32, may_keep: bool) -> Value {
-        match self.dice.below(10) {
+        match self.rng.below(10) {
             0..=3 => json!({ "request_put": self.put(may_keep) }),
             4..=5 => json!({ "request_range": self.range() }),
             6..=7 => json!({ "request_delete_range": self.delete_range(!may_keep) }),
-            8 if self.dice.one_in(12) => json!({}),
+            8 if self.rng.one_in(12) => json!({}),
             _ if depth > 0 => json!({ "request_txn": self.txn_with(depth - 1, may_keep) }),
             _ => json!({ "request_range": self.range() }),
         }
@@ -264,17 +264,17 @@ impl RequestGenerator {
         self.span(&mut fields, true);
         fields.insert(
             "result".into(),
-            json!(self.dice.pick(&["EQUAL", "GREATER", "LESS", "NOT_EQUAL"])),
+            json!(self.rng.pick(&["EQUAL", "GREATER", "LESS", "NOT_EQUAL"])),
         );
-        let (target, name, with) = match self.dice.below(5) {
-            0 => ("VERSION", "version", json!(self.dice.below(4))),
+        let (target, name, with) = match self.rng.below(5) {
+            0 => ("VERSION", "version", json!(self.rng.below(4))),
             1 => ("CREATE", "create_revision", json!(self.near())),
             2 => ("MOD", "mod_revision", json!(self.near())),
             3 => ("VALUE", "value", json!(self.value())),
             _ => ("LEASE", "lease", json!(self.lease())),
         };
         fields.insert("target".into(), json!(target));
-        if !self.dice.one_in(10) {
+        if !self.rng.one_in(10) {
             fields.insert(name.into(), with);
         }
         Value::Object(fields)
@@ -282,32 +282,32 @@ impl RequestGenerator {
 
     fn watch(&mut self) -> Vec<Value> {
         let mut messages = Vec::new();
-        for _ in 0..=self.dice.below(3) {
+        for _ in 0..=self.rng.below(3) {
             let mut fields = Map::new();
             self.span(&mut fields, true);
-            if self.dice.one_in(12) {
+            if self.rng.one_in(12) {
                 fields.remove("key");
             }
-            if !self.dice.one_in(4) {
+            if !self.rng.one_in(4) {
                 // A negative start revision has no defined behaviour in 3.4.
                 fields.insert("start_revision".into(), json!(self.near().max(0)));
             }
             self.flag(&mut fields, "prev_kv", 2);
             self.flag(&mut fields, "fragment", 8);
             self.flag(&mut fields, "progress_notify", 8);
-            if self.dice.one_in(4) {
+            if self.rng.one_in(4) {
                 fields.insert(
                     "filters".into(),
-                    json!([self.dice.pick(&["NOPUT", "NODELETE"])]),
+                    json!([self.rng.pick(&["NOPUT", "NODELETE"])]),
                 );
             }
-            if self.dice.one_in(5) {
-                fields.insert("watch_id".into(), json!(self.dice.below(4)));
+            if self.rng.one_in(5) {
+                fields.insert("watch_id".into(), json!(self.rng.below(4)));
             }
             messages.push(json!({ "create_request": fields }));
         }
         // An unparsable message ends the request stream.
-        if self.dice.one_in(16) {
+        if self.rng.one_in(16) {
             let unreadable = [
                 json!(5),
                 json!({ "create_request": [] }),
@@ -315,8 +315,8 @@ impl RequestGenerator {
                 json!({ "create_request": { "key": "YQ==", "filters": ["NOSUCH"] } }),
                 json!({ "cancel_request": { "watch_id": "x" } }),
             ];
-            let at = 1 + self.dice.below(messages.len() as u32) as usize;
-            messages.insert(at, self.dice.pick(&unreadable).clone());
+            let at = 1 + self.rng.below(messages.len() as u32) as usize;
+            messages.insert(at, self.rng.pick(&unreadable).clone());
         }
         messages
     }

@@ -54,7 +54,7 @@ pub fn run(args: &[String]) -> Report {
         real,
         console,
         leases: Vec::new(),
-        dice: Pcg32::new(seed),
+        rng: Pcg32::new(seed),
     };
     for i in 1..=requests {
         let (argv, stdin) = pair.line();
@@ -75,7 +75,7 @@ struct Pair {
     console: Console,
     /// The IDs that the two sides gave to each lease.
     leases: Vec<(i64, i64)>,
-    dice: Pcg32,
+    rng: Pcg32,
 }
 
 /// The outcome of a command.
@@ -184,7 +184,7 @@ impl Pair {
     }
 
     fn word(&mut self, words: &[&str]) -> String {
-        self.dice.pick(words).to_string()
+        self.rng.pick(words).to_string()
     }
 
     fn key(&mut self) -> String {
@@ -216,17 +216,17 @@ impl Pair {
     }
 
     fn maybe(&mut self, argv: &mut Vec<String>, one_in: u32, words: &[&str]) {
-        if self.dice.one_in(one_in) {
+        if self.rng.one_in(one_in) {
             argv.extend(words.iter().map(ToString::to_string));
         }
     }
 
     fn format(&mut self, argv: &mut Vec<String>) {
-        match self.dice.below(12) {
+        match self.rng.below(12) {
             0..=1 => argv.push("-w=json".into()),
             2..=3 => argv.extend(["--write-out".into(), "fields".into()]),
-            4 if self.dice.one_in(2) => argv.push("-wtable".into()),
-            5 if self.dice.one_in(4) => argv.extend(["-w".into(), "nosuch".into()]),
+            4 if self.rng.one_in(2) => argv.push("-wtable".into()),
+            5 if self.rng.one_in(4) => argv.extend(["-w".into(), "nosuch".into()]),
             6 => argv.push("--hex".into()),
             _ => {}
         }
@@ -235,38 +235,38 @@ impl Pair {
     fn lease(&mut self) -> String {
         match self.leases.len() as u32 {
             0 => "12ab".into(),
-            _ if self.dice.one_in(6) => self.word(&["12ab", "zz", "-1", "ffffffffffffffffff", ""]),
-            leases => lease_name(self.dice.below(leases) as usize),
+            _ if self.rng.one_in(6) => self.word(&["12ab", "zz", "-1", "ffffffffffffffffff", ""]),
+            leases => lease_name(self.rng.below(leases) as usize),
         }
     }
 
     fn rev(&mut self) -> String {
         let now = self.console.server.store().revision();
-        (now + 1 - i64::from(self.dice.below(8))).to_string()
+        (now + 1 - i64::from(self.rng.below(8))).to_string()
     }
 
     /// A random command line and its standard input.
     fn line(&mut self) -> (Vec<String>, String) {
         let mut argv: Vec<String>;
         let mut stdin = String::new();
-        match self.dice.below(32) {
+        match self.rng.below(32) {
             0..=5 => {
                 argv = vec!["put".into(), self.key()];
-                match self.dice.below(6) {
+                match self.rng.below(6) {
                     0 => stdin = self.value(),
                     1 => argv.push("--ignore-value".into()),
                     _ => argv.push(self.value()),
                 }
                 self.maybe(&mut argv, 3, &["--prev-kv"]);
                 self.maybe(&mut argv, 10, &["--ignore-lease"]);
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     argv.push(format!("--lease={}", self.lease()));
                 }
                 self.format(&mut argv);
             }
             6..=13 => {
                 argv = vec!["get".into(), self.key()];
-                if self.dice.one_in(3) {
+                if self.rng.one_in(3) {
                     argv.push(self.key());
                 }
                 self.maybe(&mut argv, 3, &["--prefix"]);
@@ -278,16 +278,16 @@ impl Pair {
                 self.maybe(&mut argv, 30, &["--consistency=x"]);
                 self.maybe(&mut argv, 40, &["--nosuchflag"]);
                 self.maybe(&mut argv, 40, &["--limit", "x"]);
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     let order = self.word(&["ASCEND", "descend", "DESCEND", "up", ""]);
                     argv.push(format!("--order={order}"));
                 }
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     let target =
                         self.word(&["CREATE", "KEY", "modify", "VALUE", "VERSION", "size"]);
                     argv.push(format!("--sort-by={target}"));
                 }
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     let rev = self.rev();
                     argv.push(format!("--rev={rev}"));
                 }
@@ -295,7 +295,7 @@ impl Pair {
             }
             14..=16 => {
                 argv = vec!["del".into(), self.key()];
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     argv.push(self.key());
                 }
                 self.maybe(&mut argv, 4, &["--prefix"]);
@@ -311,7 +311,7 @@ impl Pair {
             }
             22 => {
                 argv = vec![self.word(&["compaction", "compact", "compac"])];
-                argv.push(if self.dice.one_in(8) {
+                argv.push(if self.rng.one_in(8) {
                     "x".into()
                 } else {
                     self.rev()
@@ -354,7 +354,7 @@ impl Pair {
             27 => {
                 let rev = self.rev();
                 argv = vec!["watch".into(), self.key(), format!("--rev={rev}")];
-                if self.dice.one_in(4) {
+                if self.rng.one_in(4) {
                     argv.push(self.key());
                 }
                 self.maybe(&mut argv, 3, &["--prefix"]);
@@ -483,14 +483,14 @@ impl Pair {
                 .iter()
                 .any(|verb| line.starts_with(verb));
         if !no_time {
-            argv.insert(self.dice.below(argv.len() as u32 + 1) as usize, flag);
+            argv.insert(self.rng.below(argv.len() as u32 + 1) as usize, flag);
         }
         argv
     }
 
     fn txn(&mut self) -> String {
         let mut lines = String::new();
-        for _ in 0..self.dice.below(3) {
+        for _ in 0..self.rng.below(3) {
             let target = self.word(&[
                 "value", "val", "version", "ver", "create", "c", "mod", "m", "size",
             ]);
@@ -502,13 +502,13 @@ impl Pair {
         }
         lines += "\n";
         for _ in 0..2 {
-            for _ in 0..self.dice.below(3) {
+            for _ in 0..self.rng.below(3) {
                 lines += &self.op();
                 lines += "\n";
             }
             lines += "\n";
         }
-        if self.dice.one_in(12) {
+        if self.rng.one_in(12) {
             lines.truncate(lines.len() - 2);
         }
         lines
@@ -516,7 +516,7 @@ impl Pair {
 
     fn op(&mut self) -> String {
         let key = quoted(&self.key());
-        match self.dice.below(10) {
+        match self.rng.below(10) {
             0..=3 => format!("put {key} {}", quoted(&self.value())),
             4 => format!("put {key} 7 --prev-kv"),
             5..=6 => format!(

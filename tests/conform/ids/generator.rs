@@ -18,8 +18,8 @@ struct NewNodeRow {
 }
 
 pub(super) fn new_node(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<NewNodeRow>(dir, "snowflake_newnode.jsonl") {
-        let case = |what: &str| format!("{place} {what}");
+    for (location, row) in report.json_lines::<NewNodeRow>(dir, "snowflake_newnode.jsonl") {
+        let case = |what: &str| format!("{location} {what}");
         let got = Layout::new(layout::TWITTER_EPOCH_MS, row.node_bits, row.step_bits)
             .and_then(|layout| Generator::new(layout, row.node, RollbackPolicy::Unnoticed));
         report.equal(&case("ok"), row.ok, got.is_ok());
@@ -46,8 +46,8 @@ struct TraceRow {
 }
 
 pub(super) fn clock_traces(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<TraceRow>(dir, "snowflake_clock_traces.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.name);
+    for (location, row) in report.json_lines::<TraceRow>(dir, "snowflake_clock_traces.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.name);
         let made = Layout::new(row.epoch_ms, row.node_bits, row.step_bits)
             .and_then(|layout| Generator::new(layout, row.node, RollbackPolicy::Unnoticed));
         let mut generator = match made {

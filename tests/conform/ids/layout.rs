@@ -26,8 +26,8 @@ struct LayoutRow {
 
 pub(super) fn layouts(dir: &Path, report: &mut Report) -> BTreeMap<String, Layout> {
     let mut layouts = BTreeMap::new();
-    for (place, row) in report.json_lines::<LayoutRow>(dir, "snowflake_layouts.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.layout);
+    for (location, row) in report.json_lines::<LayoutRow>(dir, "snowflake_layouts.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.layout);
         let layout = match Layout::new(row.epoch_ms, row.node_bits, row.step_bits) {
             Ok(layout) => layout,
             Err(refusal) => {
@@ -81,8 +81,8 @@ struct VectorRow {
 }
 
 pub(super) fn vectors(dir: &Path, layouts: &BTreeMap<String, Layout>, report: &mut Report) {
-    for (place, row) in report.json_lines::<VectorRow>(dir, "snowflake_vectors.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.id);
+    for (location, row) in report.json_lines::<VectorRow>(dir, "snowflake_vectors.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.id);
         let Some(&layout) = layouts.get(&row.layout) else {
             report.not_run(
                 &case("layout"),
@@ -128,8 +128,8 @@ struct DatacenterRow {
 }
 
 pub(super) fn datacenter_and_worker(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<DatacenterRow>(dir, "snowflake_dc_worker.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.id);
+    for (location, row) in report.json_lines::<DatacenterRow>(dir, "snowflake_dc_worker.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.id);
         let Some(id) = number(&case("id"), &row.id, report) else {
             continue;
         };

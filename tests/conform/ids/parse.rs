@@ -20,8 +20,8 @@ struct ParseRow {
 const UNTOUCHED: i64 = -77;
 
 pub(super) fn parse(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<ParseRow>(dir, "snowflake_parse.jsonl") {
-        let case = |what: &str| format!("{place} {}({:?}): {what}", row.function, row.input);
+    for (location, row) in report.json_lines::<ParseRow>(dir, "snowflake_parse.jsonl") {
+        let case = |what: &str| format!("{location} {}({:?}): {what}", row.function, row.input);
         let input = row.input.as_bytes();
         let got = match row.function.as_str() {
             "ParseString" | "ParseBytes" => text::parse(input),

@@ -23,8 +23,8 @@ struct SonyVectorRow {
 pub(super) fn sonyflake_vectors(dir: &Path, report: &mut Report) {
     let flake = Sonyflake::version1(&Settings::of(0), sonyflake::START_1_NS)
         .expect("the default start is not ahead of itself");
-    for (place, row) in report.json_lines::<SonyVectorRow>(dir, "sonyflake_vectors.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.id);
+    for (location, row) in report.json_lines::<SonyVectorRow>(dir, "sonyflake_vectors.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.id);
         let Ok(id) = row.id.parse::<u64>() else {
             report.fail(&case("id"), "a number of 64 bits", &row.id);
             continue;
@@ -66,8 +66,8 @@ struct ComposeRow {
 }
 
 pub(super) fn sonyflake_compose(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<ComposeRow>(dir, "sonyflake_compose.jsonl") {
-        let case = |what: &str| format!("{place} {what}");
+    for (location, row) in report.json_lines::<ComposeRow>(dir, "sonyflake_compose.jsonl") {
+        let case = |what: &str| format!("{location} {what}");
         let (Some(start), Some(at)) = (
             number(&case("start_unix_ns"), &row.start_unix_ns, report),
             number(&case("t_unix_ns"), &row.t_unix_ns, report),
@@ -104,8 +104,8 @@ struct SettingsRow {
 }
 
 pub(super) fn sonyflake_settings(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<SettingsRow>(dir, "sonyflake_settings.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.case);
+    for (location, row) in report.json_lines::<SettingsRow>(dir, "sonyflake_settings.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.case);
         let Some(now) = number(&case("now_unix_ns"), &row.now_unix_ns, report) else {
             continue;
         };
@@ -154,8 +154,8 @@ struct AddressRow {
 }
 
 pub(super) fn private_ip(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<AddressRow>(dir, "sonyflake_private_ip.jsonl") {
-        let case = |what: &str| format!("{place} {:?}: {what}", row.addresses);
+    for (location, row) in report.json_lines::<AddressRow>(dir, "sonyflake_private_ip.jsonl") {
+        let case = |what: &str| format!("{location} {:?}: {what}", row.addresses);
         let addresses = row.addresses.iter().map(String::as_str);
         let got = sonyflake::machine_of_private_address(addresses);
         report.equal(&case("ok"), row.ok, got.is_ok());
@@ -180,8 +180,8 @@ struct SonyTraceRow {
 }
 
 pub(super) fn sonyflake_clock_traces(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<SonyTraceRow>(dir, "sonyflake_clock_traces.jsonl") {
-        let case = |what: &str| format!("{place} {}: {what}", row.name);
+    for (location, row) in report.json_lines::<SonyTraceRow>(dir, "sonyflake_clock_traces.jsonl") {
+        let case = |what: &str| format!("{location} {}: {what}", row.name);
         let (Some(start), Some(mut now)) = (
             number(&case("start_unix_ns"), &row.start_unix_ns, report),
             number(&case("t0_unix_ns"), &row.t0_unix_ns, report),

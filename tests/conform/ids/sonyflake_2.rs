@@ -44,8 +44,8 @@ struct Decompose {
 }
 
 pub(super) fn sonyflake_2(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<Sony2Row>(dir, "sonyflake_v2.jsonl") {
-        let case = |what: &str| format!("{place} {what}");
+    for (location, row) in report.json_lines::<Sony2Row>(dir, "sonyflake_v2.jsonl") {
+        let case = |what: &str| format!("{location} {what}");
         let Some(now) = number(&case("now_unix_ns"), &row.now_unix_ns, report) else {
             continue;
         };

@@ -61,9 +61,9 @@ pub fn run(dir: &Path, report: &mut Report) {
             report.fail(&name, "a session that can be replayed", error);
         }
     }
-    for (place, row) in report.json_lines::<FsyncRow>(dir, "nsqd-fsync.jsonl") {
+    for (location, row) in report.json_lines::<FsyncRow>(dir, "nsqd-fsync.jsonl") {
         report.equal(
-            &place,
+            &location,
             Ok((row.fsync_data, row.fsync_meta)),
             count_fsyncs(&row),
         );
@@ -76,7 +76,8 @@ fn replay(
 ) -> Result<(), Box<dyn std::error::Error>> {
     let mut lines = lines.into_iter();
     let header: Header = serde_json::from_value(lines.next().ok_or("the file is empty")?.1)?;
-    let steps = lines.map(|(place, line)| serde_json::from_value(line).map(|step| (place, step)));
+    let steps =
+        lines.map(|(location, line)| serde_json::from_value(line).map(|step| (location, step)));
     let steps: Vec<(String, Step)> = steps.collect::<Result<_, _>>()?;
     let mut options = Options::default();
     for (flag, value) in &header.flags {
@@ -91,7 +92,7 @@ fn replay(
         let channels: Vec<&str> = channels.iter().map(String::as_str).collect();
         session.nsqd.declare(topic, &channels)?;
     }
-    for (index, (place, step)) in steps.iter().enumerate() {
+    for (index, (location, step)) in steps.iter().enumerate() {
         session
             .nsqd
             .advance_to(header.up_ms.saturating_add(step.at));
@@ -119,7 +120,7 @@ fn replay(
         };
         let frames = session.frames();
         report.check(
-            &format!("{place} {} {}", step.who, step.action),
+            &format!("{location} {} {}", step.who, step.action),
             &json!([recorded, session.comparable_frames(step.then.clone())]),
             &json!([response, session.comparable_frames(frames)]),
         );

@@ -58,7 +58,7 @@ fn play(real: &mut RealServer, seed: u64, report: &mut Report) -> Result<(), Str
     clients[0].call(&["flushall".to_string()])?;
     clients[0].call(&["script".to_string(), "flush".to_string()])?;
     let mut random = CommandGenerator(Pcg32::new(seed));
-    let mut said = Vec::new();
+    let mut transcript = Vec::new();
     for _ in 0..ROUND {
         let by = usize::from(random.0.one_in(4));
         let words = random.command();
@@ -66,16 +66,16 @@ fn play(real: &mut RealServer, seed: u64, report: &mut Report) -> Result<(), Str
         let bytes: Vec<Vec<u8>> = words.iter().map(|word| word.as_bytes().to_vec()).collect();
         let answer = ours.call(6379, connections[by], &bytes);
         let answer = answer.map_err(|lost| format!("{lost:?}"))?.reply;
-        said.push(format!("{by}> {words:?}"));
+        transcript.push(format!("{by}> {words:?}"));
         let [theirs, answer] = [theirs, answer].map(|reply| normalized(reply, &words[0]));
         if theirs == answer {
             report.pass();
             continue;
         }
-        let first = said.len().saturating_sub(SHOWN);
-        let place = format!("seed {seed}:\n{}\n", said[first..].join("\n"));
+        let first = transcript.len().saturating_sub(SHOWN);
+        let location = format!("seed {seed}:\n{}\n", transcript[first..].join("\n"));
         let [theirs, answer] = [theirs, answer].map(|reply| print(&reply, Style::Terminal));
-        report.fail(&place, theirs, answer);
+        report.fail(&location, theirs, answer);
         // Later differences may only be consequences of this one.
         break;
     }

@@ -23,8 +23,8 @@ struct MatrixRow {
 }
 
 pub(super) fn position_matrices(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<MatrixRow>(dir, "position_matrices.jsonl") {
-        let case = |what: &str| format!("{place} {} n = {}: {what}", row.algorithm, row.n);
+    for (location, row) in report.json_lines::<MatrixRow>(dir, "position_matrices.jsonl") {
+        let case = |what: &str| format!("{location} {} n = {}: {what}", row.algorithm, row.n);
         let Some(shuffle) = shuffle(&case("algorithm"), &row.algorithm, row.n, report) else {
             continue;
         };
@@ -86,11 +86,11 @@ pub(super) fn position_matrices(dir: &Path, report: &mut Report) {
             max,
         );
         let distance = exact::distance_from_fair(&first);
-        let said = &row.first_position_tv_distance_decimal;
+        let recorded = &row.first_position_tv_distance_decimal;
         decimal(
             report,
             &case("first_position_tv_distance_decimal"),
-            said,
+            recorded,
             distance,
         );
         let even = matrix
@@ -127,8 +127,8 @@ struct PermutationRow {
 }
 
 pub(super) fn permutation_level(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<PermutationRow>(dir, "permutation_level.jsonl") {
-        let case = |what: &str| format!("{place} {} n = {}: {what}", row.algorithm, row.n);
+    for (location, row) in report.json_lines::<PermutationRow>(dir, "permutation_level.jsonl") {
+        let case = |what: &str| format!("{location} {} n = {}: {what}", row.algorithm, row.n);
         let Some(shuffle) = shuffle(&case("algorithm"), &row.algorithm, row.n, report) else {
             continue;
         };
@@ -206,25 +206,25 @@ pub(super) fn permutation_level(dir: &Path, report: &mut Report) {
             fair,
         );
         let distance = orders.distance_from_fair();
-        let said = &row.tv_distance_from_uniform_decimal;
+        let recorded = &row.tv_distance_from_uniform_decimal;
         decimal(
             report,
             &case("tv_distance_from_uniform_decimal"),
-            said,
+            recorded,
             distance,
         );
-        let backwards = exact::first_two_counts(shuffle, row.n)
+        let reversed = exact::first_two_counts(shuffle, row.n)
             .expect("the size was fine")
             .expect("n is at most 7");
-        for (way, pairs) in [
+        for (variant, pairs) in [
             ("from orders", orders.first_two()),
-            ("traced back", backwards.counts),
+            ("traced back", reversed.counts),
         ] {
             let pairs: Vec<Vec<String>> = (0..row.n)
                 .map(|a| pairs.row(a).iter().map(u128::to_string).collect())
                 .collect();
             report.equal(
-                &case(&format!("first_two_positions_counts, {way}")),
+                &case(&format!("first_two_positions_counts, {variant}")),
                 &row.first_two_positions_counts,
                 &pairs,
             );
@@ -242,10 +242,10 @@ struct FailoverRow {
 }
 
 pub(super) fn failover(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<FailoverRow>(dir, "failover.jsonl") {
+    for (location, row) in report.json_lines::<FailoverRow>(dir, "failover.jsonl") {
         let case = |what: &str| {
             format!(
-                "{place} {} n = {} dead {}: {what}",
+                "{location} {} n = {} dead {}: {what}",
                 row.algorithm, row.n, row.dead_node
             )
         };
@@ -292,8 +292,8 @@ struct SwapsRow {
 }
 
 pub(super) fn more_swaps(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<SwapsRow>(dir, "more_swaps.jsonl") {
-        let case = |what: &str| format!("{place} {} swaps of {}: {what}", row.swaps, row.n);
+    for (location, row) in report.json_lines::<SwapsRow>(dir, "more_swaps.jsonl") {
+        let case = |what: &str| format!("{location} {} swaps of {}: {what}", row.swaps, row.n);
         let stay = exact::stay_probability(row.n, row.swaps);
         let other = exact::move_probability(row.n, row.swaps);
         decimal(

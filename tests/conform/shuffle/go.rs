@@ -113,8 +113,8 @@ struct CountsRow {
 }
 
 pub(super) fn go_counts(dir: &Path, report: &mut Report) {
-    for (place, row) in report.json_lines::<CountsRow>(dir, "go_counts_fixed_seed.jsonl") {
-        let case = |what: &str| format!("{place} {} seed {}: {what}", row.algorithm, row.seed);
+    for (location, row) in report.json_lines::<CountsRow>(dir, "go_counts_fixed_seed.jsonl") {
+        let case = |what: &str| format!("{location} {} seed {}: {what}", row.algorithm, row.seed);
         if let Err(refusal) = Shuffle::FisherYates.check(row.n) {
             report.fail(&case("n"), "a length that we shuffle", refusal);
             continue;
@@ -272,12 +272,12 @@ pub(super) fn go_runs(dir: &Path, report: &mut Report) {
                 continue;
             }
             let trials = counts.iter().sum();
-            for ((expected, &count), &chance) in expected.iter().zip(counts).zip(chances) {
+            for ((expected, &count), &probability) in expected.iter().zip(counts).zip(chances) {
                 rounded(
                     report,
                     &case(what),
                     *expected,
-                    stats::z(count, trials, chance),
+                    stats::z(count, trials, probability),
                 );
             }
         }

@@ -44,8 +44,8 @@ impl Operator {
 }
 
 pub fn run(dir: &Path, report: &mut Report) {
-    for (place, case) in report.json_lines::<Case>(dir, "plans.jsonl") {
-        let name = format!("{place} {}: {}", case.id, case.sql);
+    for (location, case) in report.json_lines::<Case>(dir, "plans.jsonl") {
+        let name = format!("{location} {}: {}", case.id, case.sql);
         let setting = Setting::of(&case);
         let got = match explain(&case, &setting) {
             Ok(got) => got,

@@ -67,12 +67,13 @@ pub fn run(dir: &Path, report: &mut Report) {
         }
     }
     let split = split_regions(whole.clone());
-    for (place, statement) in &statements {
+    for (location, statement) in &statements {
         for (layout, database) in [("one region", &whole), ("many regions", &split)] {
             match check(statement, &mut database.clone()) {
                 Ok(()) => report.pass(),
                 Err((expected, got)) => {
-                    let case = format!("{place} {} on {layout}: {}", statement.id, statement.sql);
+                    let case =
+                        format!("{location} {} on {layout}: {}", statement.id, statement.sql);
                     report.fail(&case, expected, got);
                 }
             }

@@ -60,7 +60,7 @@ pub fn decoded(recorded: &Value, placed: &LocatedRecord) -> Result<(), String> {
     let record = &placed.record;
     let kind = record.kind().map_err(|error| error.to_string())?;
     let name = format!("{kind:?}").to_lowercase();
-    let place = json!({
+    let location = json!({
         "file": recorded["file"], "at": placed.at, "length": placed.length, "pad": placed.padding,
         "type": name, "crc": record.crc,
     });
@@ -68,8 +68,8 @@ pub fn decoded(recorded: &Value, placed: &LocatedRecord) -> Result<(), String> {
         let part = part.as_object().into_iter().flatten();
         part.into_iter().all(|(key, value)| recorded[key] == *value)
     };
-    if !same(&place) {
-        return Err(place.to_string());
+    if !same(&location) {
+        return Err(location.to_string());
     }
     let data = record.data.as_deref().unwrap_or_default();
     let payload = match kind {

@@ -27,7 +27,7 @@ fn write(words: &str, close: &str) -> Result<(), wasm_bindgen::JsValue> {
     line.set_class_name("notice no-print");
     line.set_attribute("role", "status")?;
     gloo_utils::body().append_child(&line)?;
-    let said = document.create_element("span")?;
+    let message = document.create_element("span")?;
     let button = document.create_element("button")?;
     button.set_class_name("btn small");
     button.set_text_content(Some(close));
@@ -36,8 +36,8 @@ fn write(words: &str, close: &str) -> Result<(), wasm_bindgen::JsValue> {
         Closure::<dyn Fn()>::new(move || line.remove()).into_js_value()
     };
     button.add_event_listener_with_callback("click", away.unchecked_ref())?;
-    line.append_with_node_2(&said, &button)?;
+    line.append_with_node_2(&message, &button)?;
     // Set the text last: screen readers announce only changes to a live region that already exists.
-    said.set_text_content(Some(words));
+    message.set_text_content(Some(words));
     Ok(())
 }

@@ -30,7 +30,7 @@ pub struct SliderProps {
     pub reach: Option<u64>,
     /// The formatted value, shown beside the label and used as `aria-valuetext`.
     #[prop_or_default]
-    pub said: Option<AttrValue>,
+    pub value_text: Option<AttrValue>,
     /// Called with a new value.
     pub change: Callback<u64>,
 }
@@ -47,7 +47,7 @@ pub fn Slider(props: &SliderProps) -> Html {
         max,
         stops,
         reach,
-        said,
+        value_text,
         change,
     } = props;
     let (lang, id, value, min, max) = (*lang, *id, *value, *min, *max);
@@ -89,11 +89,11 @@ pub fn Slider(props: &SliderProps) -> Html {
         <div class="slider">
             <label class="lab" for={format!("{id}-number")}>
                 <span>{ label }</span>
-                if let Some(said) = said { <b aria-hidden="true">{ said }</b> }
+                if let Some(value_text) = value_text { <b aria-hidden="true">{ value_text }</b> }
             </label>
             <span class="pair">
                 <input type="range" id={id} min={low.to_string()} max={high.to_string()} step="1" value={at.to_string()} oninput={slide}
-                    aria-label={label.clone()} aria-valuetext={said.clone().unwrap_or_else(|| value.to_string().into())} />
+                    aria-label={label.clone()} aria-valuetext={value_text.clone().unwrap_or_else(|| value.to_string().into())} />
                 <input type="text" inputmode="numeric" id={format!("{id}-number")} class="number" autocomplete="off" spellcheck="false"
                     value={typed.as_ref().cloned().unwrap_or_else(|| value.to_string())} oninput={write}
                     aria-invalid={typed.is_some().then_some("true")} aria-describedby={typed.is_some().then(|| error.clone())} />

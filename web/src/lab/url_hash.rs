@@ -134,11 +134,11 @@ pub fn expected_range(lang: Lang, low: u64, high: u64) -> String {
     )
 }
 
-/// Assigns `value` to `place` if it is `Some`, and returns whether it was.
-pub fn set_if_some<T>(place: &mut T, value: Option<T>) -> bool {
+/// Assigns `value` to `target` if it is `Some`, and returns whether it was.
+pub fn set_if_some<T>(target: &mut T, value: Option<T>) -> bool {
     let is_there = value.is_some();
     if let Some(value) = value {
-        *place = value;
+        *target = value;
     }
     is_there
 }

@@ -63,17 +63,17 @@ impl Axis {
         let mut passed: Vec<u64> = steps.iter().copied().filter(|&step| step > 0).collect();
         passed.small_sort();
         let unit = passed.get(passed.len() / 2).copied().unwrap_or(1) as f64;
-        let (mut places, mut folds) = (vec![0.0], Vec::new());
+        let (mut positions, mut folds) = (vec![0.0], Vec::new());
         for (i, &step) in steps.iter().enumerate() {
             let wide = step as f64 / unit;
             if wide > MAX_STEP_WIDTH {
                 folds.push((i + 1, step));
             }
-            places.push(places[i] + wide.clamp(MIN_STEP_WIDTH, MAX_STEP_WIDTH));
+            positions.push(positions[i] + wide.clamp(MIN_STEP_WIDTH, MAX_STEP_WIDTH));
         }
         Axis {
             len: steps.len(),
-            places: Some(places),
+            places: Some(positions),
             folds,
         }
     }
@@ -90,23 +90,25 @@ impl Axis {
 
     /// The coordinate of a position, which may be fractional.
     pub fn place(&self, position: f64) -> f64 {
-        let Some(places) = &self.places else {
+        let Some(positions) = &self.places else {
             return position;
         };
         let before = (position.max(0.0) as usize).min(self.len);
         let after = (before + 1).min(self.len);
         let share = (position - before as f64).clamp(0.0, 1.0);
-        places[before] + share * (places[after] - places[before])
+        positions[before] + share * (positions[after] - positions[before])
     }
 
     /// The position nearest to a coordinate.
-    pub fn position_at(&self, place: f64) -> usize {
-        let Some(places) = &self.places else {
-            return place.round().clamp(0.0, self.len as f64) as usize;
+    pub fn position_at(&self, position: f64) -> usize {
+        let Some(positions) = &self.places else {
+            return position.round().clamp(0.0, self.len as f64) as usize;
         };
-        let after = places.partition_point(|&other| other < place).min(self.len);
+        let after = positions
+            .partition_point(|&other| other < position)
+            .min(self.len);
         let before = after.saturating_sub(1);
-        match place - places[before] < places[after] - place {
+        match position - positions[before] < positions[after] - position {
             true => before,
             false => after,
         }

@@ -75,11 +75,11 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
     use_scroll_to_subject((run.current, run.position));
     use_scroll_to_question(notebook_state.asking.clone());
     use_scroll_to_item(session.looks_at());
-    let news = notebook_state
+    let announcement = notebook_state
         .notice
         .as_ref()
         .filter(|it| **it != Notice::Opened);
-    use_scroll_to_notice(news.map(std::mem::discriminant));
+    use_scroll_to_notice(announcement.map(std::mem::discriminant));
     point_marks::use_marks(point_marks::Marks::of(&context), notebook_state.beside);
 
     let lang = page.lang;

@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_flag_that_takes_a_value_ends_where_the_value_begins() {
-        let offered = offers("get k --", EtcdWorld::verbs(), EtcdWorld::offers());
+        let offered = offers("get k --", EtcdWorld::verbs(), EtcdWorld::completions());
         for word in offered {
             assert_eq!(word.goes_on, !word.word.ends_with('='), "{}", word.word);
         }

@@ -268,7 +268,7 @@ fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
             spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
         })
     };
-    let said = match *copied {
+    let status = match *copied {
         None => "",
         Some(true) => lang.say("copied", "已复制"),
         Some(false) => lang.say(
@@ -279,7 +279,7 @@ fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
     html! {
         <span class="copy-link">
             { button("btn", lang.say("Copy table", "复制表格"), onclick) }
-            <span role="status">{ said }</span>
+            <span role="status">{ status }</span>
         </span>
     }
 }
@@ -305,9 +305,9 @@ pub struct CopyLinkProps {
 pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let lang = props.lang;
     // The result of the last click: copied, or the URL to copy manually.
-    let said = use_state(|| None::<Result<(), String>>);
+    let status = use_state(|| None::<Result<(), String>>);
     let onclick = {
-        let (shared, send, said) = (props.shared.clone(), props.send.clone(), said.clone());
+        let (shared, send, status) = (props.shared.clone(), props.send.clone(), status.clone());
         Callback::from(move |_: MouseEvent| {
             let link = shared.borrow().link();
             if super::files::overflows_link(&link, shared.borrow().language()) {
@@ -322,13 +322,13 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
                     let address = gloo_utils::window().location();
                     let here = address.href().unwrap_or_default();
                     let link = format!("{}{hash}", here.split('#').next().unwrap_or_default());
-                    let (said, send) = (said.clone(), send.clone());
+                    let (status, send) = (status.clone(), send.clone());
                     spawn_local(async move {
                         let copied = download::copy(&link).await;
                         if copied && link.len() > MAX_SAFE_LINK {
                             send.emit(Message::Notice(Some(Notice::LongLink(link.len()))));
                         }
-                        said.set(Some(if copied { Ok(()) } else { Err(link) }));
+                        status.set(Some(if copied { Ok(()) } else { Err(link) }));
                     });
                 }
             }
@@ -338,7 +338,7 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
         <span class="copy-link">
             <button type="button" class={if props.small { "btn text small" } else { "btn" }} {onclick}>{ lang.say("Copy link", "复制链接") }</button>
             <span role="status">
-                { match &*said {
+                { match &*status {
                     None => html! {},
                     Some(Ok(())) => html! { { lang.say("copied", "已复制") } },
                     Some(Err(link)) => html! { <a href={link.clone()}>{ lang.say("copy this link", "请复制此链接") }</a> },

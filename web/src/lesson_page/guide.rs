@@ -54,7 +54,7 @@ pub fn view(context: &Context) -> Html {
                 <p class="prepared no-print" role="status">{ setup_note(tab, context) }</p>
             </div>
             { earlier_work(context) }
-            <effects::GuideEffects chosen={guide.chosen} place={(context.run.current, context.run.position)} playing={guide.playing.clone()}
+            <effects::GuideEffects chosen={guide.chosen} position={(context.run.current, context.run.position)} playing={guide.playing.clone()}
                 answers={context.notebook_state.predictions.iter().count()} send={context.send.reform(Message::Guide)} />
         </div>
     }

@@ -37,7 +37,7 @@ pub fn NextLesson(NextLessonProps { page }: &NextLessonProps) -> Html {
         let href = page.link(&lesson_path(listed.id.as_deref().unwrap_or_default()));
         html! { <a class="btn solid" {href}>{ lang.say("Next: ", "下一课：") }{ lang.of(&listed.title) }</a> }
     };
-    let place = track.zip(at).map(|(track, at)| {
+    let position = track.zip(at).map(|(track, at)| {
         let (title, number, count) = (lang.of(&track.title), at + 1, route.len());
         match next {
             Some(_) => lang.say(
@@ -59,7 +59,7 @@ pub fn NextLesson(NextLessonProps { page }: &NextLessonProps) -> Html {
         <p class="do">
             { next.map(link) }
             <a class={home} href={page.link("")}>{ lang.say("All lessons", "全部课程") }</a>
-            if let Some(place) = place { <span class="on-track">{ place }</span> }
+            if let Some(position) = position { <span class="on-track">{ position }</span> }
         </p>
     }
 }

@@ -51,8 +51,8 @@ fn changed_results(context: &Context) -> Html {
                 send.emit(Message::Seek(position));
             })
         };
-        let place = lang.say(format!("Command {}", changed.position), format!("命令 {}", changed.position));
-        html! { <li>{ button("btn text small", place, on_go) }{ " " }<code>{ shortened(changed.command.clone()) }</code>{ lang.say(": ", "：") }{ changed.how.in_lang(lang) }</li> }
+        let location = lang.say(format!("Command {}", changed.position), format!("命令 {}", changed.position));
+        html! { <li>{ button("btn text small", location, on_go) }{ " " }<code>{ shortened(changed.command.clone()) }</code>{ lang.say(": ", "：") }{ changed.how.in_lang(lang) }</li> }
     });
     let answers = homeless.iter().map(|saved| html! {
         <li>{ lang.say("Your answer to a removed question, ", "这个问题已经没有了，你的回答是 ") }<code>{ &saved.id }</code>{ lang.say(": ", "：") }<code>{ &saved.answer }</code></li>
@@ -410,13 +410,17 @@ mod tests {
             let opened = Link::decode(hash, &[ShuffleWorld::NAME])
                 .and_then(|link| link.open::<ShuffleWorld>());
             let error = opened.map(|player| player.len()).unwrap_err();
-            let said = link_error(&error, Lang::Zh);
-            let outside = said.split('`').step_by(2);
+            let message = link_error(&error, Lang::Zh);
+            let outside = message.split('`').step_by(2);
             let is_english =
                 |word: &str| word.len() > 1 && word.is_ascii() && word.parse::<u32>().is_err();
             for text in outside {
                 let mut words = text.split(|c: char| !c.is_ascii_alphanumeric());
-                assert_eq!(words.find(|word| is_english(word)), None, "{hash}: {said}");
+                assert_eq!(
+                    words.find(|word| is_english(word)),
+                    None,
+                    "{hash}: {message}"
+                );
             }
         }
     }

@@ -46,7 +46,7 @@ pub fn view(props: &CellViewProps) -> Html {
         return html! {};
     }
     let recorded = AttrValue::from(cell.recorded().to_string());
-    let stretches = done
+    let segments = done
         .entries
         .chunks(OUTPUT_CHUNK)
         .enumerate()
@@ -66,7 +66,7 @@ pub fn view(props: &CellViewProps) -> Html {
                     format!("之前 {} 条命令的输出见运行记录。", done.before),
                 ) }</p>
             }
-            { for stretches }
+            { for segments }
             { full_output_button(props) }
         </div>
     }
@@ -88,7 +88,7 @@ fn full_output_button(props: &CellViewProps) -> Html {
         .entries
         .iter()
         .filter(|entry| entry.refusal().is_none());
-    let said: Vec<String> = entries
+    let text: Vec<String> = entries
         .take(MAX_COMPARED)
         .map(|entry| entry.told(*lang))
         .collect();
@@ -97,13 +97,13 @@ fn full_output_button(props: &CellViewProps) -> Html {
         .iter()
         .filter(|entry| entry.refusal().is_none());
     let same = done.entries.len() <= MAX_COMPARED
-        && moments.zip(&said).all(|(entry, said)| {
-            said.is_empty() || entry.is_help() || *said == entry.moment(*lang)
+        && moments.zip(&text).all(|(entry, text)| {
+            text.is_empty() || entry.is_help() || *text == entry.moment(*lang)
         });
     if same {
         return html! {};
     }
-    let lines: usize = said.iter().map(|said| said.lines().count()).sum();
+    let lines: usize = text.iter().map(|text| text.lines().count()).sum();
     let words = match (cell.whole, done.entries.len() <= MAX_COMPARED) {
         (true, _) => lang.say(
             "One line per command".to_string(),
@@ -166,8 +166,8 @@ fn OutputChunk(props: &OutputChunkProps) -> Html {
 /// A command's one-line summary, as the player shows it.
 fn summary_line(entry: &LogEntry, lang: Lang) -> Html {
     match entry.moment(lang) {
-        said if said.is_empty() => html! {},
-        said => html! { <p class="out told">{ said }</p> },
+        text if text.is_empty() => html! {},
+        text => html! { <p class="out told">{ text }</p> },
     }
 }
 
@@ -202,17 +202,17 @@ pub fn line_with_tables(printed: &CommandOutput, lang: Lang) -> Html {
 
 /// The output of one command.
 pub fn line(printed: &CommandOutput, lang: Lang, on_fix: Option<Callback<String>>) -> Html {
-    let said = |text: &Sentence| text.in_lang(lang).to_string();
+    let message = |text: &Sentence| text.in_lang(lang).to_string();
     match printed {
         CommandOutput::Events(text) if text.is_empty() => html! {},
         // Focusable, so that keyboard users can scroll it with the arrow keys.
         CommandOutput::Events(text) if has_columns(text.en()) => html! {
-            <pre class="out columns" tabindex="0" role="group" aria-label={lang.say("Table", "表格")}>{ said(text) }</pre>
+            <pre class="out columns" tabindex="0" role="group" aria-label={lang.say("Table", "表格")}>{ message(text) }</pre>
         },
-        CommandOutput::Events(text) => html! { <pre class="out">{ said(text) }</pre> },
+        CommandOutput::Events(text) => html! { <pre class="out">{ message(text) }</pre> },
         CommandOutput::Refused(refusal) => html! {
             <>
-                <pre class="out refused">{ as_error(&said(&refusal.message)) }</pre>
+                <pre class="out refused">{ as_error(&message(&refusal.message)) }</pre>
                 if !refusal.why.is_empty() || refusal.fix.is_some() {
                     <p class="why">
                         { reason(refusal, lang) }

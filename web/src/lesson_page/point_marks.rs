@@ -20,7 +20,7 @@ pub struct Marks {
 impl Marks {
     pub fn of(context: &Context) -> Option<Marks> {
         let state = context.notebook_state;
-        let (id, place) = state.marked.as_ref()?;
+        let (id, position) = state.marked.as_ref()?;
         let prediction = state.predictions.get(id)?;
         let Block::Predict(predict) = state.lesson.block(id)? else {
             return None;
@@ -28,7 +28,7 @@ impl Marks {
         let Answer::Point { thing } = &predict.answer else {
             return None;
         };
-        (*place == (context.run.current, context.run.position)).then(|| Marks {
+        (*position == (context.run.current, context.run.position)).then(|| Marks {
             right: thing.clone(),
             wrong: (!prediction.right).then(|| prediction.answer.clone()),
         })

@@ -75,16 +75,16 @@ pub fn use_scroll_to_item(looks_at: Option<(String, String)>) {
 
 /// Whenever the run moves, scrolls the element that the stage marks with the class `subject` into view: sideways within its
 /// figure, and up or down within the stage. The page itself stays where it is. The tab of the current run comes
-/// into view too. `place` is the branch and the position.
+/// into view too. `position` is the branch and the position.
 #[hook]
-pub fn use_scroll_to_subject(place: (usize, usize)) {
-    use_effect_with(place.0, |&branch| {
+pub fn use_scroll_to_subject(position: (usize, usize)) {
+    use_effect_with(position.0, |&branch| {
         let tab = gloo_utils::document().query_selector(".stage-head [aria-selected=true]");
         if let Some(tab) = tab.ok().flatten().filter(|_| branch > 0) {
             scroll_horizontally(&tab);
         }
     });
-    use_effect_with(place, |_| {
+    use_effect_with(position, |_| {
         let subject = gloo_utils::document().query_selector("#stage-panel .subject");
         if let Ok(Some(subject)) = subject {
             scroll_horizontally(&subject);

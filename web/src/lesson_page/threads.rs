@@ -211,12 +211,12 @@ fn draw_ticks(ticks: &[TickMark], kind: TickKind, scale: Scale) -> Html {
 
 /// Thins ascending coordinates to at least one unit apart. Twenty thousand marks on a thousand units would be a grey
 /// bar, and cost as much as the rest of the page.
-fn spaced(places: impl Iterator<Item = f64>) -> impl Iterator<Item = f64> {
+fn spaced(positions: impl Iterator<Item = f64>) -> impl Iterator<Item = f64> {
     let mut last = f64::MIN;
-    places.filter(move |&place| {
-        let apart = place - last >= 1.0;
+    positions.filter(move |&position| {
+        let apart = position - last >= 1.0;
         if apart {
-            last = place;
+            last = position;
         }
         apart
     })
@@ -235,13 +235,13 @@ const MIN_BAND_WIDTH: f64 = 2.0;
 
 /// The ruler's segments: one per band, with gaps between them, or merged where the bands are too narrow for gaps.
 fn ruler_segments(bands: &[Band], scale: Scale) -> impl Iterator<Item = RulerSegment> {
-    let mut stretches: Vec<RulerSegment> = Vec::new();
+    let mut segments: Vec<RulerSegment> = Vec::new();
     // Whether the last segment consists of narrow bands.
     let mut is_heap = false;
     for band in bands {
         let (from, to) = (scale.x(band.from), scale.x(band.to));
         let narrow = to - from < MIN_BAND_WIDTH;
-        match stretches.last_mut() {
+        match segments.last_mut() {
             Some(last)
                 if is_heap
                     && narrow
@@ -250,7 +250,7 @@ fn ruler_segments(bands: &[Band], scale: Scale) -> impl Iterator<Item = RulerSeg
             {
                 last.to = to;
             }
-            _ => stretches.push(RulerSegment {
+            _ => segments.push(RulerSegment {
                 from,
                 to: if narrow { to.max(from + 1.0) } else { to - 1.0 },
                 tone: band.tone,
@@ -258,7 +258,7 @@ fn ruler_segments(bands: &[Band], scale: Scale) -> impl Iterator<Item = RulerSeg
         }
         is_heap = narrow;
     }
-    stretches.into_iter()
+    segments.into_iter()
 }
 
 fn line(line: LineStyle) -> Option<&'static str> {

@@ -118,19 +118,19 @@ pub fn value_text(context: &Context, timeline: &Timeline) -> String {
     let (position, len) = (context.run.position, context.run.len);
     let (step, steps) = context.session.step();
     let time = time(context, timeline);
-    let mut place = lang.say(
+    let mut location = lang.say(
         format!("command {position} of {len}{time}"),
         format!("第 {position} 条命令，共 {len} 条{time}"),
     );
     if steps > 0 {
-        place += &lang.say(
+        location += &lang.say(
             format!(", step {step} of {steps}"),
             format!("；第 {step} 步，共 {steps} 步"),
         );
     }
     let mut text = match last_command_summary(context) {
-        moment if moment.is_empty() => place,
-        moment => format!("{place}{}{moment}", lang.say(": ", "：")),
+        moment if moment.is_empty() => location,
+        moment => format!("{location}{}{moment}", lang.say(": ", "：")),
     };
     if let Some(changed) = notebook_state
         .changed_in(context.run.current)

@@ -184,9 +184,9 @@ mod tests {
 
     #[test]
     fn a_share_of_seeds_that_misses_its_quota_does_not_round_to_it() {
-        let said = |wanted, passed| share(wanted, passed, 2_501, Lang::En);
-        assert!(said(SeedQuota::AtLeast(95.0), 2_375).contains("(94.9%)"));
-        assert!(said(SeedQuota::All, 2_500).contains("(99.9%)"));
-        assert!(said(SeedQuota::None, 1).contains("(0.1%)"));
+        let message = |wanted, passed| share(wanted, passed, 2_501, Lang::En);
+        assert!(message(SeedQuota::AtLeast(95.0), 2_375).contains("(94.9%)"));
+        assert!(message(SeedQuota::All, 2_500).contains("(99.9%)"));
+        assert!(message(SeedQuota::None, 1).contains("(0.1%)"));
     }
 }

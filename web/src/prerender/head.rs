@@ -89,8 +89,8 @@ impl Site {
 }
 
 /// The optional parts that a page needs from the start.
-fn initial_parts(place: &Route) -> Vec<&'static str> {
-    let (Route::Lesson { lesson } | Route::Playground { lesson, .. }) = place else {
+fn initial_parts(position: &Route) -> Vec<&'static str> {
+    let (Route::Lesson { lesson } | Route::Playground { lesson, .. }) = position else {
         return Vec::new();
     };
     let of_world = with_stage(&lesson.world, NeededPart(lesson)).flatten();

@@ -31,9 +31,9 @@ pub fn install_panic_hook(version: impl Fn() -> String + Send + Sync + 'static) 
 }
 
 fn report(info: &PanicHookInfo<'_>) {
-    let place = info.location().map(ToString::to_string).unwrap_or_default();
+    let location = info.location().map(ToString::to_string).unwrap_or_default();
     let message = info.payload_as_str().unwrap_or("(no message)");
-    let cause = JsValue::from_str(&format!("{message}\nat {place}"));
+    let cause = JsValue::from_str(&format!("{message}\nat {location}"));
     web_sys::console::error_1(&cause);
     // If this fails, the trap that follows the hook still shows the panel.
     if let Ok(event) = web_sys::Event::new("lockstep-panicked") {

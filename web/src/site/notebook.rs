@@ -272,10 +272,10 @@ pub fn MyNotebook(
     }: &MyNotebookProps,
 ) -> Html {
     let lang = page.lang;
-    let said = use_state_eq(|| StatusMessage::Nothing);
+    let status = use_state_eq(|| StatusMessage::Nothing);
     let name = use_node_ref();
     let export = {
-        let (said, curriculum, name) = (said.clone(), curriculum.clone(), name.clone());
+        let (status, curriculum, name) = (status.clone(), curriculum.clone(), name.clone());
         Callback::from(move |()| {
             let pages = pages(&curriculum, lang);
             let name = name.cast::<HtmlInputElement>().map(|it| it.value());
@@ -291,7 +291,7 @@ pub fn MyNotebook(
             let has_entry = |id: &str| {
                 storage::has(&aside::work_key(id)) || storage::has(&extra_key("aside", id))
             };
-            said.set(match whole.lessons.is_empty() || save().is_ok() {
+            status.set(match whole.lessons.is_empty() || save().is_ok() {
                 true => StatusMessage::Said(summary::of_export(&whole, &pages, has_entry, lang)),
                 false => StatusMessage::NotSaved,
             });
@@ -303,17 +303,18 @@ pub fn MyNotebook(
     });
     let onkeydown = Callback::from(move |event| onkeydown.emit(event).unwrap_or_default());
     let onchange = {
-        let (said, curriculum, changed) = (said.clone(), curriculum.clone(), changed.clone());
+        let (status, curriculum, changed) = (status.clone(), curriculum.clone(), changed.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let Some(file) = input.files().and_then(|files| files.get(0)) else {
                 return;
             };
-            let (said, curriculum, changed) = (said.clone(), curriculum.clone(), changed.clone());
+            let (status, curriculum, changed) =
+                (status.clone(), curriculum.clone(), changed.clone());
             spawn_local(async move {
                 let read = text_of(&file).await.map_err(ImportError::NoText);
                 let pages = pages(&curriculum, lang);
-                said.set(match read.and_then(|text| WholeNotebook::parse(&text)) {
+                status.set(match read.and_then(|text| WholeNotebook::parse(&text)) {
                     Ok(whole) => match identity::mismatch(whole.course.as_deref()) {
                         Some(why) => StatusMessage::Said(why.in_lang(lang).to_owned()),
                         None => StatusMessage::Opened(
@@ -344,14 +345,14 @@ pub fn MyNotebook(
                     { button("btn", lang.say("Export my notebook", "导出我的笔记本"), export.reform(|_| ())) }
                     <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
                 </p>
-                <p class="said" role="status">{ status_text(&said, curriculum, lang) }</p>
+                <p class="said" role="status">{ status_text(&status, curriculum, lang) }</p>
             </div>
         </section>
     }
 }
 
-fn status_text(said: &StatusMessage, curriculum: &Summary, lang: Lang) -> String {
-    match said {
+fn status_text(status: &StatusMessage, curriculum: &Summary, lang: Lang) -> String {
+    match status {
         StatusMessage::Nothing => String::new(),
         StatusMessage::Said(text) => text.clone(),
         StatusMessage::NotSaved => lang
@@ -390,39 +391,39 @@ fn import_report_text(opened: &ImportReport, curriculum: &Summary, lang: Lang) -
         let titles: Vec<String> = ids.iter().map(title).collect();
         titles.join(lang.say(", ", "、"))
     };
-    let mut said = Vec::new();
+    let mut status = Vec::new();
     if !opened.opened.is_empty() {
         let names = names(&opened.opened);
-        said.push(lang.say(format!("Opened: {names}."), format!("已打开：{names}。")));
+        status.push(lang.say(format!("Opened: {names}."), format!("已打开：{names}。")));
         if opened.aside {
             let words = lang.say(
                 "Where your work here differed, it was set aside; you can restore it on its page.",
                 "这里原有的不同内容已放在一边，可在对应页面取回。",
             );
-            said.push(words.to_owned());
+            status.push(words.to_owned());
         }
     }
     if !opened.unknown.is_empty() {
         let names = names(&opened.unknown);
-        said.push(lang.say(
+        status.push(lang.say(
             format!("Not in this version of the site: {names}."),
             format!("本站没有的课程：{names}。"),
         ));
     }
     if !opened.refused.is_empty() {
         let names = names(&opened.refused);
-        said.push(lang.say(
+        status.push(lang.say(
             format!("Browser storage is full. Not saved: {names}."),
             format!("浏览器存不下：{names}。"),
         ));
     }
-    if said.is_empty() {
-        said.push(lang.say(
+    if status.is_empty() {
+        status.push(lang.say(
             "The file contains no work.".to_owned(),
             "文件里没有内容。".to_owned(),
         ));
     }
-    said.join(lang.say(" ", ""))
+    status.join(lang.say(" ", ""))
 }
 
 // Former names, kept for compatibility.
@@ -475,13 +476,13 @@ mod tests {
         whole.lessons.insert("play-sql".to_owned(), sql);
         let pages = [("play-sql", "SQL"), ("mvcc", "MVCC"), ("wheel", "Wheel")];
         let pages = pages.map(|(id, title)| (id.to_owned(), title.to_owned()));
-        let said = summary::of_export(&whole, &pages, |id| id != "wheel", Lang::En);
+        let status = summary::of_export(&whole, &pages, |id| id != "wheel", Lang::En);
         assert!(
-            said.starts_with("Saved: one lesson and one playground. "),
-            "{said}"
+            status.starts_with("Saved: one lesson and one playground. "),
+            "{status}"
         );
-        assert!(said.contains(": sales, old (SQL). "), "{said}");
-        assert!(said.ends_with(": MVCC."), "{said}");
+        assert!(status.contains(": sales, old (SQL). "), "{status}");
+        assert!(status.ends_with(": MVCC."), "{status}");
     }
 
     #[test]

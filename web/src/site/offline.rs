@@ -38,13 +38,14 @@ enum UpdateState {
 /// Registers the worker; offers a newer version when there is one.
 #[component]
 pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html {
-    let news = use_state_eq(|| UpdateState::None);
+    let update_state = use_state_eq(|| UpdateState::None);
     let asked = use_mut_ref(|| false);
     let registration = use_mut_ref(|| None::<ServiceWorkerRegistration>);
     let lang = page.lang;
 
     use_effect_with((), {
-        let (news, asked, registration) = (news.clone(), asked.clone(), registration.clone());
+        let (update_state, asked, registration) =
+            (update_state.clone(), asked.clone(), registration.clone());
         let worker = (!assets.version.is_empty()).then(|| format!("{}sw.js", page.to_root()));
         move |()| {
             // The reader of an embedded run has not asked for the whole site.
@@ -53,7 +54,7 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
             }
             if let (Some(workers), Some(worker)) = (workers(), worker) {
                 let controlled = workers.controller().is_some();
-                listen(&workers, controlled, news.clone(), asked);
+                listen(&workers, controlled, update_state.clone(), asked);
                 spawn_local(async move {
                     // The first registration downloads the whole site.
                     if !controlled {
@@ -68,7 +69,7 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
                     };
                     let found: ServiceWorkerRegistration = found.unchecked_into();
                     if controlled && found.waiting().is_some() {
-                        news.set(UpdateState::Waiting);
+                        update_state.set(UpdateState::Waiting);
                     }
                     *registration.borrow_mut() = Some(found);
                 });
@@ -77,7 +78,7 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
     });
 
     let accept = {
-        let news = news.clone();
+        let update_state = update_state.clone();
         Callback::from(move |_: MouseEvent| {
             let waiting = registration
                 .borrow()
@@ -86,7 +87,7 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
             match waiting {
                 Some(worker) => {
                     *asked.borrow_mut() = true;
-                    news.set(UpdateState::Asked);
+                    update_state.set(UpdateState::Asked);
                     // If the worker is gone, a plain reload also gets the new version.
                     if worker.post_message(&message("lockstep-activate")).is_err() {
                         reload();
@@ -97,10 +98,10 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
         })
     };
     let later = {
-        let news = news.clone();
-        Callback::from(move |_: MouseEvent| news.set(UpdateState::None))
+        let update_state = update_state.clone();
+        Callback::from(move |_: MouseEvent| update_state.set(UpdateState::None))
     };
-    if *news == UpdateState::None {
+    if *update_state == UpdateState::None {
         return html! {};
     }
     notice(
@@ -108,7 +109,7 @@ pub fn UpdateOffer(UpdateOfferProps { page, assets }: &UpdateOfferProps) -> Html
         html! {
             <>
                 <span>{ lang.say("A new version is available. Your work is saved.", "有新版本了。你的进度会保留。") }</span>
-                <button class="btn small" type="button" onclick={accept} aria-disabled={(*news == UpdateState::Asked).to_string()}>{ lang.say("Reload", "重新载入") }</button>
+                <button class="btn small" type="button" onclick={accept} aria-disabled={(*update_state == UpdateState::Asked).to_string()}>{ lang.say("Reload", "重新载入") }</button>
                 { button("btn text small", lang.say("Later", "以后再说"), later) }
             </>
         },
@@ -145,22 +146,22 @@ fn workers() -> Option<ServiceWorkerContainer> {
 fn listen(
     workers: &ServiceWorkerContainer,
     controlled: bool,
-    news: UseStateHandle<UpdateState>,
+    update_state: UseStateHandle<UpdateState>,
     asked: std::rc::Rc<std::cell::RefCell<bool>>,
 ) {
     let on_message = Closure::<dyn Fn(MessageEvent)>::new({
-        let news = news.clone();
+        let update_state = update_state.clone();
         move |event: MessageEvent| {
             let kind = js_sys::Reflect::get(&event.data(), &"type".into()).unwrap_or_default();
             // A page loaded from the network is already up to date.
             if controlled && kind == "lockstep-update" {
-                news.set(UpdateState::Waiting);
+                update_state.set(UpdateState::Waiting);
             }
         }
     });
     let on_change = Closure::<dyn Fn()>::new(move || match (*asked.borrow(), controlled) {
         (true, _) => reload(),
-        (false, true) => news.set(UpdateState::TakenOver),
+        (false, true) => update_state.set(UpdateState::TakenOver),
         (false, false) => {}
     });
     workers.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));

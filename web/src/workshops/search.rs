@@ -34,8 +34,8 @@ pub(crate) fn draw(workshop: &WorkshopInput<SearchWorld>) -> Html {
 }
 
 /// Whether a lesson searches texts. The experiment is of no use in a lesson about lists of numbers.
-fn searches_texts(place: &Route) -> bool {
-    let Route::Lesson { lesson } = place else {
+fn searches_texts(position: &Route) -> bool {
+    let Route::Lesson { lesson } = position else {
         return false;
     };
     lesson.blocks.iter().any(|block| match block {
@@ -65,9 +65,9 @@ fn CustomText(
     let lang = *lang;
     let (text, words) = (use_node_ref(), use_node_ref());
     // The result of the last click: the size of the indexed text, or why it was rejected.
-    let said = use_state(|| None::<Result<TextSize, TextError>>);
+    let outcome = use_state(|| None::<Result<TextSize, TextError>>);
     let index = {
-        let (act, text, said) = (act.clone(), text.clone(), said.setter());
+        let (act, text, outcome) = (act.clone(), text.clone(), outcome.setter());
         Callback::from(move |_: MouseEvent| {
             let Some(area) = text.cast::<web_sys::HtmlTextAreaElement>() else {
                 return;
@@ -75,34 +75,34 @@ fn CustomText(
             let value = area.value();
             let size = TextSize::of(&value);
             if let Some(refused) = size.refused() {
-                said.set(Some(Err(refused)));
+                outcome.set(Some(Err(refused)));
                 return;
             }
             act.emit(format!("index {NAME}"));
             act.emit(index_command(value));
-            said.set(Some(Ok(size)));
+            outcome.set(Some(Ok(size)));
         })
     };
     let onchange = {
-        let (text, said) = (text.clone(), said.setter());
+        let (text, outcome) = (text.clone(), outcome.setter());
         Callback::from(move |event: Event| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
             let Some(file) = input.files().and_then(|files| files.get(0)) else {
                 return;
             };
-            let (text, said) = (text.clone(), said.clone());
+            let (text, outcome) = (text.clone(), outcome.clone());
             spawn_local(async move {
                 // Reject an oversized file without reading it.
                 let bytes = file.size() as usize;
                 if bytes > TEXT_MAX {
-                    said.set(Some(Err(TextError::TooLong(bytes))));
+                    outcome.set(Some(Err(TextError::TooLong(bytes))));
                 } else if let Some(area) = text.cast::<web_sys::HtmlTextAreaElement>() {
                     match text_of(&file).await {
                         Ok(read) => {
                             area.set_value(&read);
-                            said.set(None);
+                            outcome.set(None);
                         }
-                        Err(_) => said.set(Some(Err(TextError::NotUtf8))),
+                        Err(_) => outcome.set(Some(Err(TextError::NotUtf8))),
                     }
                 }
                 // So that the same file can be chosen again.
@@ -139,7 +139,7 @@ fn CustomText(
                 <label class="btn text file">{ lang.say("Open a file", "打开文件") }<input type="file" {onchange} /></label>
             </div>
             <div role="status">
-                { match &*said {
+                { match &*outcome {
                     None => html! {},
                     Some(Ok(size)) => html! { <p>{ indexed_message(*size, lang) }</p> },
                     Some(Err(why)) => html! { <p class="refusal">{ refused(*why, lang) }</p> },
@@ -259,10 +259,10 @@ mod tests {
             let path = format!("{}/../lessons/{id}/en.md", env!("CARGO_MANIFEST_DIR"));
             let text = std::fs::read_to_string(path).expect("the lesson is there");
             let lesson = lesson::Lesson::parse(&text, id).expect("the lesson's test reads it");
-            let place = Route::Lesson {
+            let position = Route::Lesson {
                 lesson: lesson.into(),
             };
-            assert_eq!(searches_texts(&place), is_offered, "{id}");
+            assert_eq!(searches_texts(&position), is_offered, "{id}");
         }
     }
 

@@ -167,11 +167,11 @@ mod tests {
                     .unwrap()
                     .expect("fits at n = 10");
                 let matrix = position_matrix(shuffle, n).unwrap();
-                for (&count, &chance) in counted.counts.cells().iter().zip(matrix.cells()) {
+                for (&count, &probability) in counted.counts.cells().iter().zip(matrix.cells()) {
                     let exact = count as f64 / counted.outcomes as f64;
                     assert!(
-                        (exact - chance).abs() < 1e-14,
-                        "{shuffle:?} {n}: {exact} {chance}"
+                        (exact - probability).abs() < 1e-14,
+                        "{shuffle:?} {n}: {exact} {probability}"
                     );
                 }
             }

@@ -160,8 +160,8 @@ fn cycles(order: &[u8]) -> Vec<usize> {
             length += 1;
         }
         if length > 0 {
-            let place = lengths.partition_point(|&other| other < length);
-            lengths.insert(place, length);
+            let position = lengths.partition_point(|&other| other < length);
+            lengths.insert(position, length);
         }
     }
     lengths

@@ -91,9 +91,9 @@ pub(crate) fn blocks<const BLOCKS: usize>(key: &[u32; 8], counter: u64) -> [Word
 }
 
 #[inline(always)]
-fn quarter_round<const BLOCKS: usize>(words: &mut [Word<BLOCKS>; 16], places: [usize; 4]) {
+fn quarter_round<const BLOCKS: usize>(words: &mut [Word<BLOCKS>; 16], indices: [usize; 4]) {
     let [a, b, c, d] = words
-        .get_disjoint_mut(places)
+        .get_disjoint_mut(indices)
         .expect("four different words");
     for block in 0..BLOCKS {
         let [mut x, mut y, mut z, mut w] = [a[block], b[block], c[block], d[block]];

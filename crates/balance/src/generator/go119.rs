@@ -136,11 +136,11 @@ fn constants() -> &'static [u64; LENGTH] {
         let ring = minimal_standard_words(1, [20, 10]);
         // The ring is traversed downwards from below `LENGTH - TAP`; `place(t)` is the index of `s[t]`. The sums below
         // need twice as many terms as the ring holds.
-        let place = |t: u64| {
+        let position = |t: u64| {
             let back = (t % LENGTH as u64) as usize;
             (LENGTH - TAP - 1 + LENGTH - back) % LENGTH
         };
-        let mut sequence: Vec<u64> = (0..LENGTH as u64).map(|t| ring[place(t)]).collect();
+        let mut sequence: Vec<u64> = (0..LENGTH as u64).map(|t| ring[position(t)]).collect();
         for t in LENGTH..2 * LENGTH {
             sequence.push(sequence[t - LENGTH].wrapping_add(sequence[t - TAP]));
         }
@@ -149,9 +149,10 @@ fn constants() -> &'static [u64; LENGTH] {
         for ahead in 0..LENGTH {
             // s[STEPS + ahead] = sum of jump[k] s[k + ahead]
             let terms = jump.iter().zip(&sequence[ahead..]);
-            constants[place(STEPS + ahead as u64)] = terms.fold(0, |sum: u64, (&factor, &word)| {
-                sum.wrapping_add(factor.wrapping_mul(word))
-            });
+            constants[position(STEPS + ahead as u64)] = terms
+                .fold(0, |sum: u64, (&factor, &word)| {
+                    sum.wrapping_add(factor.wrapping_mul(word))
+                });
         }
         constants
     })

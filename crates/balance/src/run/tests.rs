@@ -246,10 +246,12 @@ fn what_is_counted_is_what_the_mathematics_says() {
             ("value, position", &counts.positions, matrix),
             ("pair", &counts.pairs, pairs),
         ] {
-            for (at, (&count, &chance)) in counts.cells().iter().zip(chances.cells()).enumerate() {
-                let z = stats::z(count, trials, chance.min(1.0));
+            for (at, (&count, &probability)) in
+                counts.cells().iter().zip(chances.cells()).enumerate()
+            {
+                let z = stats::z(count, trials, probability.min(1.0));
                 // Counts with a small expected value are not normally distributed.
-                let fits = if chance * trials as f64 > 100.0 {
+                let fits = if probability * trials as f64 > 100.0 {
                     z.abs() < 5.0
                 } else {
                     count < 170

@@ -77,17 +77,17 @@ pub(super) fn positional_indices(argv: &[String], group: Option<&'static Command
         Some(long) => !long.contains('=') && !is_switch(&|flag| flag.name == long),
         None => word.len() == 2 && !is_switch(&|flag| flag.short == word.chars().nth(1)),
     };
-    let mut places = Vec::new();
+    let mut indices = Vec::new();
     let mut at = 0;
     while at < argv.len() && argv[at] != "--" {
         match argv[at].as_str() {
             "" => {}
             word if word.starts_with('-') => at += usize::from(takes_value(word)),
-            _ => places.push(at),
+            _ => indices.push(at),
         }
         at += 1;
     }
-    places
+    indices
 }
 
 /// Resolves a word within a group (empty for the top level) to a full name, by exact match or unique prefix.

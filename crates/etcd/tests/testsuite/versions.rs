@@ -30,7 +30,7 @@ fn the_default_version_is_3_4() {
 fn the_gateway_answers_as_its_version_does() {
     let header = r#""cluster_id":"14841639068965178418","member_id":"10276657743932975437","revision":"1","raft_term":"2""#;
     let exists = "etcdserver: lease already exists";
-    let said = [
+    let message = [
         [
             r#"200 {"health":"true"}"#.to_string(),
             r#"200 {"health":"true","reason":""}"#.to_string(),
@@ -63,8 +63,8 @@ fn the_gateway_answers_as_its_version_does() {
                 gateway.post("/v3/lease/grant", lease)
             },
         ];
-        for (said, Reply { status, body }) in said.iter().zip(answers) {
-            assert_eq!(format!("{status} {body}"), said[i]);
+        for (message, Reply { status, body }) in message.iter().zip(answers) {
+            assert_eq!(format!("{status} {body}"), message[i]);
         }
     }
 }

@@ -18,21 +18,21 @@ struct PreparedTarget {
 
 /// The name of a target: `_` unless it is a variable or a field.
 fn name_of(target: &Expression) -> Name {
-    match &target.form {
+    match &target.kind {
         ExpressionKind::Selector(_, name) => Name {
-            place: target.place,
+            position: target.position,
             ..name.clone()
         },
         _ => target.name().unwrap_or(Name {
             text: "_".into(),
-            place: target.place,
+            position: target.position,
         }),
     }
 }
 
 /// Whether a target is `*name`.
 fn is_simple_indirection(target: &Expression) -> bool {
-    matches!(&target.form, ExpressionKind::Unary("*", pointer) if pointer.name().is_some())
+    matches!(&target.kind, ExpressionKind::Unary("*", pointer) if pointer.name().is_some())
 }
 
 impl<'a> Compiler<'a> {
@@ -45,7 +45,7 @@ impl<'a> Compiler<'a> {
         let mut operands = Vec::new();
         if values.len() == names.len() {
             for (value, name) in values.iter().zip(names) {
-                self.naming = Some((value.place, name.text.clone()));
+                self.naming = Some((value.position, name.text.clone()));
                 operands.push(self.value(value)?);
             }
             return Ok(operands);
@@ -53,7 +53,7 @@ impl<'a> Compiler<'a> {
         operands = self.arguments(values)?;
         if let ([value], 1, 2) = (values, operands.len(), names.len()) {
             let code = self.code();
-            match (&value.form, &mut code[..]) {
+            match (&value.kind, &mut code[..]) {
                 (ExpressionKind::Unary("<-", _), _)
                 | (
                     ExpressionKind::Index(..),
@@ -66,13 +66,13 @@ impl<'a> Compiler<'a> {
                 (ExpressionKind::Assertion(..), [.., (Instruction::Assert(_, interface), _)]) => {
                     *interface = None
                 }
-                _ => return Err(mismatch(2, 1, names[0].place)),
+                _ => return Err(mismatch(2, 1, names[0].position)),
             }
             operands.push(Operand::value(Type::UNTYPED_BOOL));
         }
         match operands.len() == names.len() {
             true => Ok(operands),
-            false => Err(mismatch(names.len(), operands.len(), names[0].place)),
+            false => Err(mismatch(names.len(), operands.len(), names[0].position)),
         }
     }
 
@@ -115,12 +115,12 @@ impl<'a> Compiler<'a> {
             })
             .collect();
         self.coerce_all(&mut operands, &kinds, values, "assignment")?;
-        let mut slots: Vec<usize> = names.iter().map(|it| self.stash(it.place)).collect();
+        let mut slots: Vec<usize> = names.iter().map(|it| self.stash(it.position)).collect();
         for (prepared, name) in prepared.iter().zip(&names) {
             if let (Some(slot), Some(prepared)) = (slots.pop(), prepared) {
-                self.emit(Instruction::Local(slot), name.place);
-                self.restore(prepared, name.place);
-                self.store(&prepared.target, name.place)?;
+                self.emit(Instruction::Local(slot), name.position);
+                self.restore(prepared, name.position);
+                self.store(&prepared.target, name.position)?;
             }
         }
         Ok(())
@@ -147,7 +147,7 @@ impl<'a> Compiler<'a> {
             .collect();
         if *defines && !is_new.contains(&true) {
             return Err(targets[0]
-                .place
+                .position
                 .invalid("no new variables on left side of :="));
         }
         for (at, (target, mut operand)) in targets.iter().zip(operands).enumerate().rev() {
@@ -165,7 +165,7 @@ impl<'a> Compiler<'a> {
                     value,
                     "assignment",
                 )?;
-                self.store(&destination, target.place)?;
+                self.store(&destination, target.position)?;
             }
         }
         Ok(())
@@ -176,20 +176,20 @@ impl<'a> Compiler<'a> {
         if let Some(Entity::Variable(variable)) =
             target.name().and_then(|it| self.local_name(&it.text))
         {
-            return Ok(self.variable(variable, target.place));
+            return Ok(self.variable(variable, target.position));
         }
         let operand = self.operand(target)?;
-        match (&operand.mode, &target.form) {
+        match (&operand.mode, &target.kind) {
             (Mode::Slot { .. } | Mode::Memory(_) | Mode::Entry, _) => Ok(operand),
             (Mode::Value, ExpressionKind::Selector(of, _))
-                if matches!(of.form, ExpressionKind::Index(..)) =>
+                if matches!(of.kind, ExpressionKind::Index(..)) =>
             {
-                Err(target.place.invalid(format!(
+                Err(target.position.invalid(format!(
                     "cannot assign to struct field {} in map",
                     self.text(target)
                 )))
             }
-            _ => Err(target.place.invalid(format!(
+            _ => Err(target.position.invalid(format!(
                 "cannot assign to {} (neither addressable nor a map index expression)",
                 self.text(target)
             ))),
@@ -199,17 +199,17 @@ impl<'a> Compiler<'a> {
     fn prepare(&mut self, expression: &'a Expression) -> CompileResult<PreparedTarget> {
         let target = self.target(expression)?;
         let slots = (0..operand_count(&target))
-            .map(|_| self.stash(expression.place))
+            .map(|_| self.stash(expression.position))
             .collect();
         Ok(PreparedTarget { target, slots })
     }
 
-    fn restore(&mut self, prepared: &PreparedTarget, place: Position) {
+    fn restore(&mut self, prepared: &PreparedTarget, position: Position) {
         prepared
             .slots
             .iter()
             .rev()
-            .for_each(|slot| self.emit(Instruction::Local(*slot), place));
+            .for_each(|slot| self.emit(Instruction::Local(*slot), position));
     }
 
     /// `x += y` and `x++`.
@@ -219,7 +219,7 @@ impl<'a> Compiler<'a> {
         sign: &str,
         by: Option<&'a Expression>,
     ) -> CompileResult<()> {
-        let place = target.place;
+        let position = target.position;
         let is_simple = target.name().is_some() || is_simple_indirection(target);
         let prepared = if is_simple {
             None
@@ -230,24 +230,24 @@ impl<'a> Compiler<'a> {
             None => self.value(target)?,
             Some(prepared) => {
                 let mut left = prepared.target.clone();
-                self.restore(prepared, place);
-                self.load(&mut left, place)?;
+                self.restore(prepared, position);
+                self.load(&mut left, position)?;
                 left
             }
         };
         let right = match by {
             Some(by) => self.value(by)?,
-            None => self.constant(Type::UNTYPED_INT, Constant::Int(1), place),
+            None => self.constant(Type::UNTYPED_INT, Constant::Int(1), position),
         };
         self.combine(sign, (left, target), (right, by.unwrap_or(target)), target)?;
         let destination = match prepared {
             None => self.target(target)?,
             Some(prepared) => {
-                self.restore(&prepared, place);
+                self.restore(&prepared, position);
                 prepared.target
             }
         };
-        self.store(&destination, place)
+        self.store(&destination, position)
     }
 }
 
@@ -263,11 +263,11 @@ fn operand_count(target: &Operand) -> usize {
 pub(super) fn mismatch(
     variables: usize,
     values: usize,
-    place: Position,
+    position: Position,
 ) -> Box<crate::CompileError> {
     let plural =
         |count: usize, word| format!("{count} {word}{}", if count == 1 { "" } else { "s" });
-    place.invalid(format!(
+    position.invalid(format!(
         "assignment mismatch: {} but {}",
         plural(variables, "variable"),
         plural(values, "value")

@@ -18,15 +18,15 @@ impl<'a> Compiler<'a> {
         &mut self,
         tag: Option<&'a Statement>,
         cases: &'a [Case],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         match tag.map(|it| &*it.action) {
-            None => self.value_switch(None, cases, place),
+            None => self.value_switch(None, cases, position),
             Some(StatementKind::Expression(Expression {
-                form: ExpressionKind::Assertion(of, None),
+                kind: ExpressionKind::Assertion(of, None),
                 ..
             })) => self.type_switch(None, of, cases),
-            Some(StatementKind::Expression(tag)) => self.value_switch(Some(tag), cases, place),
+            Some(StatementKind::Expression(tag)) => self.value_switch(Some(tag), cases, position),
             Some(StatementKind::Assign(Assignment {
                 targets,
                 defines: true,
@@ -36,34 +36,34 @@ impl<'a> Compiler<'a> {
                     [name],
                     [
                         Expression {
-                            form: ExpressionKind::Assertion(of, None),
+                            kind: ExpressionKind::Assertion(of, None),
                             ..
                         },
                     ],
                 ) => self.type_switch(name.name(), of, cases),
-                _ => Err(place.invalid("syntax error: switch expression must be a value")),
+                _ => Err(position.invalid("syntax error: switch expression must be a value")),
             },
-            _ => Err(place.invalid("syntax error: switch expression must be a value")),
+            _ => Err(position.invalid("syntax error: switch expression must be a value")),
         }
     }
 
     /// Jumps if the condition on the stack is true.
-    fn jump_if(&mut self, place: Position) -> usize {
-        self.emit(Instruction::Not, place);
-        self.jump(Instruction::Unless, place)
+    fn jump_if(&mut self, position: Position) -> usize {
+        self.emit(Instruction::Not, position);
+        self.jump(Instruction::Unless, position)
     }
 
     /// Adds the jump for a switch in which no test succeeded to those of the default case, or to the breaks.
-    fn jump_to_default(&mut self, cases: &[Case], entries: &mut [Vec<usize>], place: Position) {
-        let jump = self.jump(Instruction::Jump, place);
+    fn jump_to_default(&mut self, cases: &[Case], entries: &mut [Vec<usize>], position: Position) {
+        let jump = self.jump(Instruction::Jump, position);
         match cases.iter().position(Case::is_default) {
             Some(default) => entries[default].push(jump),
             None => self.innermost().breaks.push(jump),
         }
     }
 
-    fn break_out(&mut self, place: Position) {
-        let jump = self.jump(Instruction::Jump, place);
+    fn break_out(&mut self, position: Position) {
+        let jump = self.jump(Instruction::Jump, position);
         self.innermost().breaks.push(jump);
     }
 
@@ -71,9 +71,9 @@ impl<'a> Compiler<'a> {
         &mut self,
         tag: Option<&'a Expression>,
         cases: &'a [Case],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        let entries = self.value_tests(tag, cases, place)?;
+        let entries = self.value_tests(tag, cases, position)?;
         for (at, (case, entries)) in cases.iter().zip(entries).enumerate() {
             entries.into_iter().for_each(|jump| self.patch_jump(jump));
             match case.body.split_last() {
@@ -85,7 +85,7 @@ impl<'a> Compiler<'a> {
                 }
                 _ => {
                     self.block(&case.body)?;
-                    self.break_out(case.place);
+                    self.break_out(case.position);
                 }
             }
         }
@@ -97,25 +97,25 @@ impl<'a> Compiler<'a> {
         &mut self,
         tag: Option<&'a Expression>,
         cases: &'a [Case],
-        place: Position,
+        position: Position,
     ) -> CompileResult<Vec<Vec<usize>>> {
         let mut operand = match tag {
             Some(tag) => self.value(tag)?,
-            None => self.constant(Type::BOOL, Constant::Bool(true), place),
+            None => self.constant(Type::BOOL, Constant::Bool(true), position),
         };
         let kind = operand.kind.or_default();
         if let Some(tag) = tag {
             self.coerce(&mut operand, kind, 0, tag, "switch expression")?;
         }
-        let (slot, mut seen) = (self.stash(place), BTreeSet::new());
+        let (slot, mut seen) = (self.stash(position), BTreeSet::new());
         let mut entries = vec![Vec::new(); cases.len()];
         for (case, entries) in cases.iter().zip(&mut entries) {
             for value in &case.values {
-                self.emit(Instruction::Local(slot), value.place);
+                self.emit(Instruction::Local(slot), value.position);
                 let right = self.value(value)?;
                 if matches!(&right.mode, Mode::Constant(constant) if !matches!(constant, Constant::Bool(_)) && !seen.insert((right.kind, constant.value())))
                 {
-                    return Err(value.place.invalid(format!(
+                    return Err(value.position.invalid(format!(
                         "duplicate case {} in expression switch",
                         self.text(value)
                     )));
@@ -126,10 +126,10 @@ impl<'a> Compiler<'a> {
                     (right, value),
                     value,
                 )?;
-                entries.push(self.jump_if(value.place));
+                entries.push(self.jump_if(value.position));
             }
         }
-        self.jump_to_default(cases, &mut entries, place);
+        self.jump_to_default(cases, &mut entries, position);
         Ok(entries)
     }
 
@@ -140,7 +140,7 @@ impl<'a> Compiler<'a> {
         cases: &'a [Case],
     ) -> CompileResult<()> {
         let interface = self.interface(of)?;
-        let slot = self.stash(of.place);
+        let slot = self.stash(of.position);
         let (mut entries, mut kinds) =
             (vec![Vec::new(); cases.len()], vec![interface; cases.len()]);
         for (at, case) in cases.iter().enumerate() {
@@ -151,23 +151,23 @@ impl<'a> Compiler<'a> {
                 } else {
                     interface
                 };
-                entries[at].push(self.jump_if(value.place));
+                entries[at].push(self.jump_if(value.position));
             }
         }
-        self.jump_to_default(cases, &mut entries, of.place);
+        self.jump_to_default(cases, &mut entries, of.position);
         let mut is_used = false;
         for ((case, entries), kind) in cases.iter().zip(entries).zip(kinds) {
             entries.into_iter().for_each(|jump| self.patch_jump(jump));
             self.open_scope();
             let variable = self.variables.len();
             if let Some(name) = &name {
-                self.emit(Instruction::Local(slot), case.place);
+                self.emit(Instruction::Local(slot), case.position);
                 if kind != interface {
-                    self.emit(Instruction::Assert(kind, Some(interface)), case.place);
+                    self.emit(Instruction::Assert(kind, Some(interface)), case.position);
                 }
                 self.declare(
                     &Name {
-                        place: case.place,
+                        position: case.position,
                         ..name.clone()
                     },
                     kind,
@@ -177,16 +177,16 @@ impl<'a> Compiler<'a> {
             if let Some(variable) = self
                 .variables
                 .get_mut(variable)
-                .filter(|it| it.place == case.place)
+                .filter(|it| it.position == case.position)
             {
                 is_used |= std::mem::replace(&mut variable.is_used, true);
             }
             self.close_scope()?;
-            self.break_out(case.place);
+            self.break_out(case.position);
         }
         match name {
             Some(name) if !is_used => Err(name
-                .place
+                .position
                 .invalid(format!("declared and not used: {}", name.text))),
             _ => Ok(()),
         }
@@ -199,20 +199,20 @@ impl<'a> Compiler<'a> {
         interface: Type,
         value: &'a Expression,
     ) -> CompileResult<Type> {
-        self.emit(Instruction::Local(slot), value.place);
+        self.emit(Instruction::Local(slot), value.position);
         if value.name().is_some_and(|it| &*it.text == "nil") {
-            self.emit(Instruction::Constant(Value::Nil), value.place);
-            self.emit(EQUAL, value.place);
+            self.emit(Instruction::Constant(Value::Nil), value.position);
+            self.emit(EQUAL, value.position);
             return Ok(interface);
         }
         let kind = self.kind(value)?;
-        self.check_assertion(interface, kind, value.place)?;
+        self.check_assertion(interface, kind, value.position)?;
         for instruction in [
             Instruction::Assert(kind, None),
             Instruction::Swap,
             Instruction::Drop,
         ] {
-            self.emit(instruction, value.place);
+            self.emit(instruction, value.position);
         }
         Ok(kind)
     }
@@ -220,7 +220,7 @@ impl<'a> Compiler<'a> {
     pub(super) fn select_statement(
         &mut self,
         cases: &'a [Case],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         let mut received = Vec::new();
         for communication in cases.iter().filter_map(|it| it.communication.as_ref()) {
@@ -232,27 +232,27 @@ impl<'a> Compiler<'a> {
                 sends,
                 default: received.len() < cases.len(),
             },
-            place,
+            position,
         );
         let mut number = 0;
         for case in cases {
-            self.emit(Instruction::Duplicate, case.place);
+            self.emit(Instruction::Duplicate, case.position);
             self.emit_int(
                 if case.is_default() {
                     received.len()
                 } else {
                     number
                 },
-                case.place,
+                case.position,
             );
-            self.emit(EQUAL, case.place);
-            let next = self.jump(Instruction::Unless, case.place);
+            self.emit(EQUAL, case.position);
+            let next = self.jump(Instruction::Unless, case.position);
             let assignment = match case.communication.as_ref().map(|it| &*it.action) {
                 Some(StatementKind::Assign(assignment)) => Some(assignment),
                 _ => None,
             };
             (assignment.map_or(0, |it| it.targets.len())..3)
-                .for_each(|_| self.emit(Instruction::Drop, case.place));
+                .for_each(|_| self.emit(Instruction::Drop, case.position));
             self.open_scope();
             if let (Some(assignment), Some(Some(element))) = (assignment, received.get(number)) {
                 self.take(
@@ -262,7 +262,7 @@ impl<'a> Compiler<'a> {
             }
             self.statements(&case.body)?;
             self.close_scope()?;
-            self.break_out(case.place);
+            self.break_out(case.position);
             self.patch_jump(next);
             number += usize::from(!case.is_default());
         }
@@ -272,14 +272,14 @@ impl<'a> Compiler<'a> {
     /// Compiles the operands of a case of a `select`. For a receive, it returns the type of the elements.
     fn communication(
         &mut self,
-        Statement { place, action }: &'a Statement,
+        Statement { position, action }: &'a Statement,
     ) -> CompileResult<Option<Type>> {
         let received = match &**action {
             StatementKind::Send(channel, value) => {
                 return self.send_operands(channel, value).map(|()| None);
             }
             StatementKind::Assign(it) if it.targets.len() > 2 => {
-                return Err(mismatch(it.targets.len(), 1, *place));
+                return Err(mismatch(it.targets.len(), 1, *position));
             }
             StatementKind::Assign(it) => &it.values[..],
             StatementKind::Expression(it) => std::slice::from_ref(it),
@@ -287,15 +287,15 @@ impl<'a> Compiler<'a> {
         };
         let [
             Expression {
-                form: ExpressionKind::Unary("<-", channel),
+                kind: ExpressionKind::Unary("<-", channel),
                 ..
             },
         ] = received
         else {
-            return Err(place.invalid("select case must be receive, send or assign recv"));
+            return Err(position.invalid("select case must be receive, send or assign recv"));
         };
         let element = self.channel(channel, Direction::Receive, "receive from")?;
-        self.emit(Instruction::Constant(Value::Empty), *place);
+        self.emit(Instruction::Constant(Value::Empty), *position);
         Ok(Some(element))
     }
 }

@@ -16,7 +16,8 @@ impl<'a> Compiler<'a> {
         call: &'a Expression,
         postponed: Postponed,
     ) -> CompileResult<Operand> {
-        let (ExpressionKind::Call(_, arguments, spreads), place) = (&call.form, call.place) else {
+        let (ExpressionKind::Call(_, arguments, spreads), position) = (&call.kind, call.position)
+        else {
             panic!("a built-in function is called");
         };
         let wanted = match name {
@@ -34,33 +35,37 @@ impl<'a> Compiler<'a> {
             } else {
                 "too many"
             };
-            return Err(place.invalid(format!(
+            return Err(position.invalid(format!(
                 "invalid operation: {amount} arguments for {}",
                 self.text(call)
             )));
         }
         if *spreads && name != "append" {
-            return Err(place.invalid(format!(
+            return Err(position.invalid(format!(
                 "invalid operation: invalid use of ... with built-in {name}"
             )));
         }
         match name {
             _ if postponed.is_some() && is_pure(name) => {
-                Err(place.invalid(format!("{} is not used", self.text(call))))
+                Err(position.invalid(format!("{} is not used", self.text(call))))
             }
             // `defer recover()` is not called by a deferred function, so it recovers nothing.
             "recover" if postponed.is_some() => self
-                .emit_builtin(Instruction::Constant(Value::Nil), 0, postponed, place)
+                .emit_builtin(Instruction::Constant(Value::Nil), 0, postponed, position)
                 .map(|()| no_value()),
-            "len" | "cap" => self.length(name, &arguments[0], place),
+            "len" | "cap" => self.length(name, &arguments[0], position),
             "min" | "max" => self.extreme(name, arguments, call),
-            "make" => self.make(arguments, place).map(Operand::value),
-            "new" => self.new_pointer(&arguments[0], place).map(Operand::value),
-            "append" => self.append(arguments, *spreads, place).map(Operand::value),
-            "print" | "println" => self.print(name, arguments, postponed, place),
+            "make" => self.make(arguments, position).map(Operand::value),
+            "new" => self
+                .new_pointer(&arguments[0], position)
+                .map(Operand::value),
+            "append" => self
+                .append(arguments, *spreads, position)
+                .map(Operand::value),
+            "print" | "println" => self.print(name, arguments, postponed, position),
             _ => {
-                let (instruction, result) = self.effect(name, arguments, place)?;
-                self.emit_builtin(instruction, arguments.len(), postponed, place)?;
+                let (instruction, result) = self.effect(name, arguments, position)?;
+                self.emit_builtin(instruction, arguments.len(), postponed, position)?;
                 Ok(result.map_or_else(no_value, Operand::value))
             }
         }
@@ -71,7 +76,7 @@ impl<'a> Compiler<'a> {
         &mut self,
         name: &str,
         arguments: &'a [Expression],
-        place: Position,
+        position: Position,
     ) -> CompileResult<(Instruction, Option<Type>)> {
         let first = match name {
             "recover" => return Ok((Instruction::Recover, Some(Type::ANY))),
@@ -93,11 +98,11 @@ impl<'a> Compiler<'a> {
                 .map(|_| Collection::Delete)?,
             ("clear", Kind::Map(..)) => Collection::ClearMap,
             ("clear", Kind::Slice(element)) => self
-                .change_elements(*element, place)
+                .change_elements(*element, position)
                 .map(|()| Collection::Clear(*element))?,
             ("copy", Kind::Slice(element)) => {
                 self.source_slice(&arguments[1], *element, "argument to copy")?;
-                self.change_elements(*element, place)?;
+                self.change_elements(*element, position)?;
                 Collection::Copy(*element)
             }
             _ => {
@@ -114,8 +119,8 @@ impl<'a> Compiler<'a> {
         ))
     }
 
-    fn change_elements(&mut self, element: Type, place: Position) -> CompileResult<()> {
-        self.cells(element, place)?;
+    fn change_elements(&mut self, element: Type, position: Position) -> CompileResult<()> {
+        self.cells(element, position)?;
         self.facts.insert(Fact::Element(element));
         self.overwrite(element);
         Ok(())
@@ -140,7 +145,7 @@ impl<'a> Compiler<'a> {
         &mut self,
         name: &str,
         argument: &'a Expression,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Operand> {
         let operand = self.sequence(argument)?;
         let known = match (name, &**self.types.kind(operand.kind), &operand.mode) {
@@ -164,14 +169,14 @@ impl<'a> Compiler<'a> {
         };
         match known {
             Ok(length) if argument.has_effects && !matches!(operand.mode, Mode::Constant(_)) => {
-                self.emit(Instruction::Drop, place);
-                self.emit_int(length, place);
+                self.emit(Instruction::Drop, position);
+                self.emit_int(length, position);
             }
             Ok(length) => {
                 self.code().truncate(operand.start);
-                return Ok(self.constant(Type::INT, Constant::Int(length as i128), place));
+                return Ok(self.constant(Type::INT, Constant::Int(length as i128), position));
             }
-            Err(instruction) => self.emit(instruction, place),
+            Err(instruction) => self.emit(instruction, position),
         }
         Ok(Operand::value(Type::INT))
     }
@@ -190,40 +195,40 @@ impl<'a> Compiler<'a> {
         Ok(result)
     }
 
-    fn make(&mut self, arguments: &'a [Expression], place: Position) -> CompileResult<Type> {
+    fn make(&mut self, arguments: &'a [Expression], position: Position) -> CompileResult<Type> {
         let (kind, sizes) = (self.kind(&arguments[0])?, &arguments[1..]);
-        let name = self.allocation_name(kind, place);
+        let name = self.allocation_name(kind, position);
         sizes.iter().try_for_each(|size| self.integer(size, None))?;
         match (&*self.types.kind(kind).clone(), sizes.len()) {
             (Kind::Slice(element), 1 | 2) => {
                 if sizes.len() == 1 {
-                    self.emit(Instruction::Duplicate, place);
+                    self.emit(Instruction::Duplicate, position);
                 }
                 let site = self.site(name, *element, Storage::Elements);
-                self.collection(Collection::MakeSlice(site), place);
+                self.collection(Collection::MakeSlice(site), position);
             }
             (Kind::Map(..), 0 | 1) => {
                 sizes
                     .iter()
-                    .for_each(|_| self.emit(Instruction::Drop, place));
+                    .for_each(|_| self.emit(Instruction::Drop, position));
                 let site = self.site(name, kind, Storage::Private);
-                self.collection(Collection::MakeMap(site), place);
+                self.collection(Collection::MakeMap(site), position);
             }
             (Kind::Channel(_, element), 0 | 1) => {
                 if sizes.is_empty() {
-                    self.emit_int(0, place);
+                    self.emit_int(0, position);
                 }
-                self.copied_cells(*element, place)?;
-                self.emit(Instruction::MakeChannel(*element), place);
+                self.copied_cells(*element, position)?;
+                self.emit(Instruction::MakeChannel(*element), position);
             }
             (Kind::Slice(_) | Kind::Map(..) | Kind::Channel(..), _) => {
-                return Err(place.invalid(format!(
+                return Err(position.invalid(format!(
                     "invalid operation: wrong number of arguments to make({})",
                     self.type_name(kind)
                 )));
             }
             _ => {
-                return Err(place.invalid(format!(
+                return Err(position.invalid(format!(
                     "invalid argument: cannot make {}: type must be slice, map, or channel",
                     self.type_name(kind)
                 )));
@@ -233,22 +238,22 @@ impl<'a> Compiler<'a> {
     }
 
     /// `new(T)`, or `new(value)`.
-    fn new_pointer(&mut self, argument: &'a Expression, place: Position) -> CompileResult<Type> {
+    fn new_pointer(&mut self, argument: &'a Expression, position: Position) -> CompileResult<Type> {
         let mut operand = self.operand(argument)?;
         let (kind, mut has_value) = (
             operand.kind.or_default(),
             !matches!(operand.mode, Mode::Type),
         );
-        let name = self.allocation_name(kind, place);
-        self.cells(kind, place)?;
+        let name = self.allocation_name(kind, position);
+        self.cells(kind, position)?;
         if has_value {
             self.evaluate(&mut operand, argument)?;
             self.coerce(&mut operand, kind, 0, argument, "argument to new")?;
-        } else if let Some(first) = self.offset_zero(&name, kind, place)? {
-            self.emit(Instruction::Constant(first), place);
+        } else if let Some(first) = self.offset_zero(&name, kind, position)? {
+            self.emit(Instruction::Constant(first), position);
             has_value = true;
         }
-        Ok(self.allocate(name, kind, has_value, place))
+        Ok(self.allocate(name, kind, has_value, position))
     }
 
     /// Allocates an object, and returns the type of its address.
@@ -257,7 +262,7 @@ impl<'a> Compiler<'a> {
         name: std::rc::Rc<str>,
         kind: Type,
         has_value: bool,
-        place: Position,
+        position: Position,
     ) -> Type {
         let storage = if self.package == 0 && self.is_synchronizer(kind) {
             Storage::Variable
@@ -265,7 +270,7 @@ impl<'a> Compiler<'a> {
             Storage::Private
         };
         let site = self.site(name, kind, storage);
-        self.emit(Instruction::Allocate(site, has_value), place);
+        self.emit(Instruction::Allocate(site, has_value), position);
         self.types.intern(Kind::Pointer(kind))
     }
 
@@ -273,20 +278,20 @@ impl<'a> Compiler<'a> {
         &mut self,
         arguments: &'a [Expression],
         spreads: bool,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Type> {
         let slice = self.value(&arguments[0])?;
         let Kind::Slice(element) = **self.types.kind(slice.kind) else {
             return Err(self.invalid("invalid argument: {} is not a slice", &slice, &arguments[0]));
         };
-        let name = match &arguments[0].form {
+        let name = match &arguments[0].kind {
             ExpressionKind::Name(name) | ExpressionKind::Selector(_, Name { text: name, .. }) => {
                 name.clone()
             }
-            _ => self.allocation_name(slice.kind, place),
+            _ => self.allocation_name(slice.kind, position),
         };
         let site = self.site(name, element, Storage::Elements);
-        self.change_elements(element, place)?;
+        self.change_elements(element, position)?;
         for argument in &arguments[1..] {
             match spreads {
                 true => self.source_slice(argument, element, "argument to append")?,
@@ -299,7 +304,7 @@ impl<'a> Compiler<'a> {
             } else {
                 Collection::Append(site, arguments.len() - 1)
             },
-            place,
+            position,
         );
         Ok(slice.kind)
     }
@@ -309,15 +314,15 @@ impl<'a> Compiler<'a> {
         name: &str,
         arguments: &'a [Expression],
         postponed: Postponed,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Operand> {
-        let package = self.import("fmt", place)?;
+        let package = self.import("fmt", position)?;
         let outer = std::mem::replace(&mut self.package, package);
         let function = self.qualified_name(
             package,
             &Name {
                 text: format!("{name}Builtin").into(),
-                place,
+                position,
             },
         );
         self.package = outer;
@@ -325,7 +330,7 @@ impl<'a> Compiler<'a> {
             panic!("package fmt does not implement {name}");
         };
         let function = Value::function(self.refer(callee));
-        self.emit(Instruction::Constant(function), place);
+        self.emit(Instruction::Constant(function), position);
         let mut operands = self.arguments(arguments)?;
         let kinds = vec![Type::ANY; operands.len()];
         self.coerce_all(
@@ -335,8 +340,8 @@ impl<'a> Compiler<'a> {
             &format!("argument to built-in {name}"),
         )?;
         let site = self.site(name.into(), Type::ANY, Storage::Elements);
-        self.collection(Collection::Literal(site, kinds.len()), place);
-        self.emit(postponed.unwrap_or(Instruction::Call)(1), place);
+        self.collection(Collection::Literal(site, kinds.len()), position);
+        self.emit(postponed.unwrap_or(Instruction::Call)(1), position);
         Ok(no_value())
     }
 }

@@ -17,7 +17,7 @@ impl<'a> Compiler<'a> {
         call: &'a Expression,
         postponed: Postponed,
     ) -> CompileResult<Operand> {
-        let ExpressionKind::Call(function, arguments, spreads) = &call.form else {
+        let ExpressionKind::Call(function, arguments, spreads) = &call.kind else {
             panic!("the parser lets only calls through");
         };
         let mut operand = self.operand(function)?;
@@ -27,7 +27,7 @@ impl<'a> Compiler<'a> {
             }
             (Mode::Type, _) => {
                 return Err(call
-                    .place
+                    .position
                     .invalid(format!("invalid use of conversion {}", self.text(call))));
             }
             (Mode::Builtin(name), _) => return self.builtin(name, call, postponed),
@@ -40,7 +40,7 @@ impl<'a> Compiler<'a> {
         let has_receiver = matches!(operand.mode, Mode::Method(_));
         match &operand.mode {
             _ if native.is_some() => {}
-            Mode::Method(target) => self.dispatch(target, call.place),
+            Mode::Method(target) => self.dispatch(target, call.position),
             _ => self.evaluate(&mut operand, function)?,
         }
         let structure = self.types.kind(operand.kind).clone();
@@ -63,8 +63,8 @@ impl<'a> Compiler<'a> {
         )?;
         let count = signature.parameters.len() + usize::from(has_receiver);
         match native {
-            Some(native) => self.emit_native(native, count, call.place),
-            None => self.emit(postponed.unwrap_or(Instruction::Call)(count), call.place),
+            Some(native) => self.emit_native(native, count, call.position),
+            None => self.emit(postponed.unwrap_or(Instruction::Call)(count), call.position),
         }
         Ok(match signature.results[..] {
             [only] => Operand::value(only),
@@ -100,9 +100,9 @@ impl<'a> Compiler<'a> {
         bundles: bool,
     ) -> CompileResult<()> {
         let (function, arguments, spreads) = call;
-        let (name, place) = (self.text(function), function.place);
+        let (name, position) = (self.text(function), function.position);
         if spreads && !signature.is_variadic {
-            return Err(place.invalid(format!("cannot use ... in call to non-variadic {name}")));
+            return Err(position.invalid(format!("cannot use ... in call to non-variadic {name}")));
         }
         let mut kinds = signature.parameters.clone();
         let mut rest = None;
@@ -119,7 +119,7 @@ impl<'a> Compiler<'a> {
             } else {
                 "too many"
             };
-            return Err(place.invalid(format!(
+            return Err(position.invalid(format!(
                 "{amount} arguments in call to {name}: have {}, want {}",
                 operands.len(),
                 kinds.len()
@@ -130,7 +130,7 @@ impl<'a> Compiler<'a> {
         });
         if let Some(at) = atomic.filter(|_| bundles) {
             let kind = self.type_name(operands[at].kind);
-            return Err(arguments[at.min(arguments.len() - 1)].place.unsupported(
+            return Err(arguments[at.min(arguments.len() - 1)].position.unsupported(
                 [
                     &format!("printing a copy of an {kind}"),
                     &format!("打印 {kind} 的副本"),
@@ -141,11 +141,11 @@ impl<'a> Compiler<'a> {
         self.coerce_all(operands, &kinds, arguments, &format!("argument to {name}"))?;
         match rest {
             None => {}
-            Some((.., count)) if bundles => self.emit(Instruction::Bundle(count), place),
-            Some((.., 0)) => self.emit(Instruction::Constant(Value::Nil), place),
+            Some((.., count)) if bundles => self.emit(Instruction::Bundle(count), position),
+            Some((.., 0)) => self.emit(Instruction::Constant(Value::Nil), position),
             Some((slice, element, count)) => {
                 let site = self.site(self.type_name(slice).into(), element, Storage::Elements);
-                self.collection(Collection::Literal(site, count), place);
+                self.collection(Collection::Literal(site, count), position);
             }
         }
         Ok(())
@@ -157,10 +157,10 @@ impl<'a> Compiler<'a> {
         instruction: Instruction,
         operands: usize,
         postponed: Postponed,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         let Some(postpone) = postponed else {
-            self.emit(instruction, place);
+            self.emit(instruction, position);
             return Ok(());
         };
         let code = self.wrapper(operands, |compiler| {
@@ -170,16 +170,16 @@ impl<'a> Compiler<'a> {
             Ok(())
         })?;
         let function = Value::function(self.new_function(code));
-        let slots: Vec<usize> = (1..operands).map(|_| self.stash(place)).collect();
-        self.emit(Instruction::Constant(function), place);
+        let slots: Vec<usize> = (1..operands).map(|_| self.stash(position)).collect();
+        self.emit(Instruction::Constant(function), position);
         if operands > 0 {
-            self.emit(Instruction::Swap, place);
+            self.emit(Instruction::Swap, position);
         }
         slots
             .into_iter()
             .rev()
-            .for_each(|slot| self.emit(Instruction::Local(slot), place));
-        self.emit(postpone(operands), place);
+            .for_each(|slot| self.emit(Instruction::Local(slot), position));
+        self.emit(postpone(operands), position);
         Ok(())
     }
 }

@@ -15,7 +15,7 @@ impl<'a> Compiler<'a> {
         operand: &mut Operand,
         kind: Type,
         depth: usize,
-        place: Position,
+        position: Position,
     ) -> Result<(), &'static str> {
         let structure = self.types.kind(kind).clone();
         match (&*structure, &operand.mode) {
@@ -52,7 +52,7 @@ impl<'a> Compiler<'a> {
                         to: *to,
                         depth,
                     },
-                    place,
+                    position,
                 );
             }
             (Kind::Bool | Kind::String, _) if *self.types.kind(operand.kind) == structure => {}
@@ -73,11 +73,11 @@ impl<'a> Compiler<'a> {
     ) -> CompileResult<()> {
         if kind == Type::NIL {
             return Err(expression
-                .place
+                .position
                 .invalid(format!("use of untyped nil in {usage}")));
         }
         let original = operand.clone();
-        match self.try_coerce(operand, kind, depth, expression.place)? {
+        match self.try_coerce(operand, kind, depth, expression.position)? {
             None => Ok(()),
             Some(reason) => {
                 let wanted = self.type_name(
@@ -102,7 +102,7 @@ impl<'a> Compiler<'a> {
         operand: &mut Operand,
         kind: Type,
         depth: usize,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<String>> {
         let is_interface = self.types.is_interface(kind);
         if operand.kind.is_untyped() {
@@ -111,17 +111,17 @@ impl<'a> Compiler<'a> {
             } else {
                 kind
             };
-            if let Err(reason) = self.convert_untyped(operand, settled, depth, place) {
+            if let Err(reason) = self.convert_untyped(operand, settled, depth, position) {
                 return Ok(Some(reason.to_string()));
             }
         }
         if is_interface && operand.kind != kind {
-            if let Some(reason) = self.unimplemented(operand.kind, kind, place)? {
+            if let Some(reason) = self.unimplemented(operand.kind, kind, position)? {
                 return Ok(Some(format!(": {reason}")));
             }
             if !self.types.is_interface(operand.kind) {
                 self.make_dynamic(operand.kind);
-                self.emit(Instruction::Box(operand.kind, depth), place);
+                self.emit(Instruction::Box(operand.kind, depth), position);
                 operand.mode = Mode::Value;
             }
         } else if !self.is_assignable(operand.kind, kind) {
@@ -169,7 +169,7 @@ impl<'a> Compiler<'a> {
         expression: &'a Expression,
     ) -> CompileResult<Operand> {
         let original = self.value(expression)?;
-        match self.convert(original.clone(), kind, expression.place)? {
+        match self.convert(original.clone(), kind, expression.position)? {
             Some(mode) => Ok(Operand::new(kind, mode)),
             None => Err(self.invalid(
                 &format!("cannot convert {{}} to type {}", self.type_name(kind)),
@@ -183,7 +183,7 @@ impl<'a> Compiler<'a> {
         &mut self,
         mut operand: Operand,
         kind: Type,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<Mode>> {
         let (from, to) = (
             self.types.kind(operand.kind).clone(),
@@ -198,7 +198,7 @@ impl<'a> Compiler<'a> {
         let instruction = match (&*from, &*to, &operand.mode) {
             (Kind::Number(_), Kind::Number(_), Mode::Constant(_)) => {
                 return Ok(self
-                    .convert_untyped(&mut operand, kind, 0, place)
+                    .convert_untyped(&mut operand, kind, 0, position)
                     .ok()
                     .map(|()| operand.mode));
             }
@@ -211,7 +211,7 @@ impl<'a> Compiler<'a> {
                 let text = value::rune(i64::try_from(*code).unwrap_or(-1)).to_string();
                 self.code().truncate(operand.start);
                 return Ok(Some(
-                    self.constant(kind, Constant::Text(text.as_bytes().into()), place)
+                    self.constant(kind, Constant::Text(text.as_bytes().into()), position)
                         .mode,
                 ));
             }
@@ -231,7 +231,7 @@ impl<'a> Compiler<'a> {
                     Kind::Array(..)
                 ) =>
             {
-                return Err(place.unsupported(
+                return Err(position.unsupported(
                     ["converting a slice to an array", "把切片转换为数组"],
                     ["use copy", "请改用 copy"],
                 ));
@@ -244,12 +244,12 @@ impl<'a> Compiler<'a> {
             _ if from == to => return Ok(Some(operand.mode)),
             _ => {
                 return Ok(self
-                    .try_coerce(&mut operand, kind, 0, place)?
+                    .try_coerce(&mut operand, kind, 0, position)?
                     .is_none()
                     .then_some(Mode::Value));
             }
         };
-        self.emit(instruction, place);
+        self.emit(instruction, position);
         Ok(Some(Mode::Value))
     }
 }

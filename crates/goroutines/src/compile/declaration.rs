@@ -27,9 +27,12 @@ impl<'a> Compiler<'a> {
             Entity::Variable(variable) => Some(&self.variables[*variable]),
             _ => None,
         });
-        match variables.filter(|it| !it.is_used).min_by_key(|it| it.place) {
+        match variables
+            .filter(|it| !it.is_used)
+            .min_by_key(|it| it.position)
+        {
             Some(unused) => Err(unused
-                .place
+                .position
                 .invalid(format!("declared and not used: {}", unused.name))),
             None => Ok(()),
         }
@@ -46,7 +49,7 @@ impl<'a> Compiler<'a> {
         match self.context().scopes.last_mut() {
             Some(scope) if scope.contains_key(&name.text) => {
                 return Err(name
-                    .place
+                    .position
                     .invalid(format!("{} redeclared in this block", name.text)));
             }
             Some(scope) => drop(scope.insert(name.text.clone(), entity)),
@@ -64,18 +67,18 @@ impl<'a> Compiler<'a> {
         scopes.find_map(|scope| scope.get(name)).cloned()
     }
 
-    pub(super) fn lookup(&mut self, name: &str, place: Position) -> CompileResult<Entity> {
+    pub(super) fn lookup(&mut self, name: &str, position: Position) -> CompileResult<Entity> {
         match self.local_name(name) {
             Some(entity) => Ok(entity),
-            None if name == "_" => Err(place.invalid("cannot use _ as value")),
-            None => self.outer_name(name, place),
+            None if name == "_" => Err(position.invalid("cannot use _ as value")),
+            None => self.outer_name(name, position),
         }
     }
 
     pub(super) fn predeclared(
         &mut self,
         name: &str,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<Entity>> {
         Ok(Some(match (name, self.context().iota) {
             ("true" | "false", _) => {
@@ -86,12 +89,12 @@ impl<'a> Compiler<'a> {
                 Entity::Constant(Type::UNTYPED_INT, Constant::Int(iota as i128))
             }
             ("iota", None) => {
-                return Err(place.invalid("cannot use iota outside constant declaration"));
+                return Err(position.invalid("cannot use iota outside constant declaration"));
             }
             ("complex" | "complex64" | "complex128" | "real" | "imag", _) => {
-                return Err(place.complex());
+                return Err(position.complex());
             }
-            ("comparable", _) => return Err(place.generics(name)),
+            ("comparable", _) => return Err(position.generics(name)),
             _ => {
                 let opaque = if self.package == 0 {
                     None
@@ -147,7 +150,7 @@ impl<'a> Compiler<'a> {
                 "missing"
             };
             return Err(names[0]
-                .place
+                .position
                 .invalid(format!("{problem} init expr for const declaration")));
         }
         let mut entities = Vec::new();
@@ -159,7 +162,7 @@ impl<'a> Compiler<'a> {
                 self.coerce(&mut operand, kind, 0, expression, "constant declaration")?;
             }
             let Mode::Constant(constant) = operand.mode else {
-                return Err(expression.place.invalid(format!(
+                return Err(expression.position.invalid(format!(
                     "{} is not constant",
                     self.describe(&operand, expression)
                 )));
@@ -186,7 +189,7 @@ impl<'a> Compiler<'a> {
         let underlying = self.types.underlying(definition);
         if underlying == defined {
             return Err(name
-                .place
+                .position
                 .invalid(format!("invalid recursive type {}", name.text)));
         }
         self.types.info(defined).definition = underlying;
@@ -230,9 +233,9 @@ impl<'a> Compiler<'a> {
         let mut order: Vec<_> = names.iter().zip(operands).collect();
         // The stage shows variables in the order of their allocation, which is that of the source if the type is given.
         if kind.is_some() && names.len() > 1 {
-            let slots: Vec<usize> = names.iter().map(|it| self.stash(it.place)).collect();
+            let slots: Vec<usize> = names.iter().map(|it| self.stash(it.position)).collect();
             for ((name, operand), slot) in order.into_iter().zip(slots.into_iter().rev()) {
-                self.emit(Instruction::Local(slot), name.place);
+                self.emit(Instruction::Local(slot), name.position);
                 self.define(name, &operand)?;
             }
             return Ok(());
@@ -275,8 +278,11 @@ impl<'a> Compiler<'a> {
             for (name, operand) in names.iter().zip(operands).rev() {
                 self.add_offset(name, &operand);
                 let address = self.global(name, operand.kind, Some(number))?;
-                self.emit(Instruction::Constant(Value::Address(address)), name.place);
-                self.emit(Instruction::Store(operand.kind), name.place);
+                self.emit(
+                    Instruction::Constant(Value::Address(address)),
+                    name.position,
+                );
+                self.emit(Instruction::Store(operand.kind), name.position);
             }
             self.emit(Instruction::Return(0), Position::default());
             self.output.functions[number] = std::mem::take(&mut self.context().code);
@@ -297,9 +303,9 @@ impl<'a> Compiler<'a> {
         kind: Type,
         initializer: Option<usize>,
     ) -> CompileResult<usize> {
-        let (cells, storage) = (self.cells(kind, name.place)?, self.shared_storage(kind));
+        let (cells, storage) = (self.cells(kind, name.position)?, self.shared_storage(kind));
         let site = self.site(name.text.clone(), kind, storage);
-        let first = self.offset_zero(&name.text, kind, name.place)?;
+        let first = self.offset_zero(&name.text, kind, name.position)?;
         self.output.globals.push((site, first));
         let (variables, heap) = &mut self.output.global_cells;
         let (used, base) = if storage == Storage::Variable {
@@ -311,7 +317,7 @@ impl<'a> Compiler<'a> {
         *used += cells;
         if *used > crate::machine::CELLS_MAX {
             return Err(name
-                .place
+                .position
                 .exceeds(MEMORY_MAX >> 20, ["MiB of memory", "MiB 内存"]));
         }
         self.new_variable(
@@ -349,14 +355,15 @@ impl<'a> Compiler<'a> {
 
     fn new_variable(&mut self, name: &Name, kind: Type, home: Location) -> CompileResult<()> {
         if self.file().written.contains(&name.text) {
-            self.facts.insert(Fact::Variable(self.package, name.place));
+            self.facts
+                .insert(Fact::Variable(self.package, name.position));
         }
         let level = self.contexts.len() - 1;
         self.variables.push(Variable {
             name: name.text.clone(),
             kind,
             package: self.package,
-            place: name.place,
+            position: name.position,
             home,
             level,
             is_used: false,
@@ -366,18 +373,18 @@ impl<'a> Compiler<'a> {
 
     /// The site of a local variable that needs an address. Which variables a closure shares is decided by name, conservatively.
     fn site_of_local(&mut self, name: &Name, kind: Type) -> CompileResult<Option<usize>> {
-        self.cells(kind, name.place)?;
+        self.cells(kind, name.position)?;
         let is_shared = self.context().shared.contains(&name.text)
             || self.offset_of(&name.text, kind).is_some()
             || self
                 .facts
-                .contains(&Fact::Synchronizes(self.package, name.place));
+                .contains(&Fact::Synchronizes(self.package, name.position));
         let storage = match is_shared {
             true if self.package == 0 => self.shared_storage(kind),
             false
                 if !self
                     .facts
-                    .contains(&Fact::Addressed(self.package, name.place))
+                    .contains(&Fact::Addressed(self.package, name.position))
                     && self.types.cells(kind) <= crate::VALUE_MAX =>
             {
                 return Ok(None);
@@ -390,14 +397,14 @@ impl<'a> Compiler<'a> {
     /// Declares a variable, initialized with the value on the stack.
     pub(super) fn declare(&mut self, name: &Name, kind: Type) -> CompileResult<()> {
         if &*name.text == "_" {
-            self.emit(Instruction::Drop, name.place);
+            self.emit(Instruction::Drop, name.position);
             return Ok(());
         }
         let site = self.site_of_local(name, kind)?;
         if let Some(site) = site {
-            self.emit(Instruction::Allocate(site, true), name.place);
+            self.emit(Instruction::Allocate(site, true), name.position);
         }
-        let slot = self.stash(name.place);
+        let slot = self.stash(name.position);
         self.new_variable(
             name,
             kind,
@@ -412,14 +419,14 @@ impl<'a> Compiler<'a> {
     }
 
     pub(super) fn declare_zero(&mut self, name: &Name, kind: Type) -> CompileResult<()> {
-        let first = self.offset_zero(&name.text, kind, name.place)?;
+        let first = self.offset_zero(&name.text, kind, name.position)?;
         if let (Some(site), None) = (self.site_of_local(name, kind)?, &first) {
-            self.emit(Instruction::Allocate(site, false), name.place);
-            let slot = self.stash(name.place);
+            self.emit(Instruction::Allocate(site, false), name.position);
+            let slot = self.stash(name.position);
             return self.new_variable(name, kind, Location::Boxed { slot, site });
         }
-        let first = first.map_or_else(|| self.zero(kind, name.place), Ok)?;
-        self.emit(Instruction::Constant(first), name.place);
+        let first = first.map_or_else(|| self.zero(kind, name.position), Ok)?;
+        self.emit(Instruction::Constant(first), name.position);
         self.declare(name, kind)
     }
 
@@ -435,9 +442,9 @@ impl<'a> Compiler<'a> {
         &mut self,
         name: &str,
         kind: Type,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<Value>> {
-        self.cells(kind, place)?;
+        self.cells(kind, position)?;
         let structure = self.types.kind(kind).clone();
         let (Kind::Struct(fields), None) = (&*structure, self.offset_of(name, kind)) else {
             return Ok(self.offset_of(name, kind));
@@ -449,7 +456,7 @@ impl<'a> Compiler<'a> {
         else {
             return Ok(None);
         };
-        let mut cells = self.zero(kind, place)?.cells().to_vec();
+        let mut cells = self.zero(kind, position)?.cells().to_vec();
         cells[self.types[kind].layout.offsets[at]] = offset;
         Ok(Some(Value::of_cells(&cells)))
     }
@@ -461,15 +468,15 @@ impl<'a> Compiler<'a> {
             &operand.mode,
             self.types.numeric(operand.kind),
         ) {
-            self.emit(Instruction::Constant(offset), name.place);
-            self.emit(Instruction::Binary(Operator::Add, numeric), name.place);
+            self.emit(Instruction::Constant(offset), name.position);
+            self.emit(Instruction::Binary(Operator::Add, numeric), name.position);
         }
     }
 
     /// The name for what the expression at a position allocates.
-    pub(super) fn allocation_name(&self, kind: Type, place: Position) -> Rc<str> {
+    pub(super) fn allocation_name(&self, kind: Type, position: Position) -> Rc<str> {
         match &self.naming {
-            Some((at, name)) if *at == place && &**name != "_" => name.clone(),
+            Some((at, name)) if *at == position && &**name != "_" => name.clone(),
             _ if self.types[kind].package.is_some() => self.types[kind]
                 .name
                 .rsplit('.')

@@ -11,16 +11,20 @@ use crate::{CompileError, Position, Value};
 impl<'a> Compiler<'a> {
     /// Compiles an expression as far as is possible without knowing its use.
     pub(super) fn operand(&mut self, expression: &'a Expression) -> CompileResult<Operand> {
-        let (place, start) = (expression.place, self.here());
-        self.descend(place)?;
-        let operand = match &expression.form {
-            ExpressionKind::Name(name) => self.lookup(name, place).map(|it| self.entity(it, place)),
-            ExpressionKind::Literal(constant) => Ok(self.literal(constant, place)),
+        let (position, start) = (expression.position, self.here());
+        self.descend(position)?;
+        let operand = match &expression.kind {
+            ExpressionKind::Name(name) => self
+                .lookup(name, position)
+                .map(|it| self.entity(it, position)),
+            ExpressionKind::Literal(constant) => Ok(self.literal(constant, position)),
             ExpressionKind::Rune(rune) => {
-                Ok(self.constant(Type::UNTYPED_RUNE, Constant::Int((*rune).into()), place))
+                Ok(self.constant(Type::UNTYPED_RUNE, Constant::Int((*rune).into()), position))
             }
             ExpressionKind::Composite(..) => self.composite(expression, None).map(Operand::value),
-            ExpressionKind::Function(function) => self.closure(function, place).map(Operand::value),
+            ExpressionKind::Function(function) => {
+                self.closure(function, position).map(Operand::value)
+            }
             ExpressionKind::Selector(of, name) => self.selector(of, name),
             ExpressionKind::Index(of, index) => self.index(of, index),
             ExpressionKind::Slice(of, bounds) => self.slice(of, bounds).map(Operand::value),
@@ -28,7 +32,7 @@ impl<'a> Compiler<'a> {
                 self.assertion(of, kind.as_deref()).map(Operand::value)
             }
             ExpressionKind::Call(..) => self.call(expression, None),
-            ExpressionKind::Unary(sign, of) => self.unary(sign, of, place),
+            ExpressionKind::Unary(sign, of) => self.unary(sign, of, position),
             ExpressionKind::Binary(sign, left, right) => self.binary(sign, left, right, expression),
             _ => self
                 .type_literal(expression)
@@ -69,34 +73,34 @@ impl<'a> Compiler<'a> {
             Mode::Type => "(type) is not an expression",
             Mode::Package(_) => "(package) used without selector",
             Mode::Builtin(_) => "(built-in) must be called",
-            _ => return self.load(operand, expression.place),
+            _ => return self.load(operand, expression.position),
         };
         Err(expression
-            .place
+            .position
             .invalid(format!("{} {problem}", self.text(expression))))
     }
 
-    pub(super) fn load(&mut self, operand: &mut Operand, place: Position) -> CompileResult<()> {
-        let cells = self.copied_cells(operand.kind, place)?;
+    pub(super) fn load(&mut self, operand: &mut Operand, position: Position) -> CompileResult<()> {
+        let cells = self.copied_cells(operand.kind, position)?;
         match &operand.mode {
             Mode::Slot { slot, part, .. } => {
-                self.emit(Instruction::Local(*slot), place);
+                self.emit(Instruction::Local(*slot), position);
                 part.iter()
-                    .for_each(|offset| self.emit(Instruction::Part(*offset, cells), place));
+                    .for_each(|offset| self.emit(Instruction::Part(*offset, cells), position));
             }
             Mode::Memory(facts) => self.emit(
                 Instruction::Load(operand.kind, facts.iter().all(|it| self.facts.contains(it))),
-                place,
+                position,
             ),
             Mode::Entry => {
-                self.collection(Collection::Get(operand.kind), place);
-                self.emit(Instruction::Drop, place);
+                self.collection(Collection::Get(operand.kind), position);
+                self.emit(Instruction::Drop, position);
             }
             Mode::Function(callee) => {
                 let function = Value::function(self.refer(*callee));
-                self.emit(Instruction::Constant(function), place);
+                self.emit(Instruction::Constant(function), position);
             }
-            Mode::Method(target) => self.bind_method(target, operand.kind, place)?,
+            Mode::Method(target) => self.bind_method(target, operand.kind, position)?,
             _ => return Ok(()),
         }
         operand.mode = Mode::Value;
@@ -104,12 +108,12 @@ impl<'a> Compiler<'a> {
     }
 
     /// Stores the value that is below the target's own operands on the stack.
-    pub(super) fn store(&mut self, target: &Operand, place: Position) -> CompileResult<()> {
-        self.cells(target.kind, place)?;
+    pub(super) fn store(&mut self, target: &Operand, position: Position) -> CompileResult<()> {
+        self.cells(target.kind, position)?;
         match &target.mode {
             Mode::Slot {
                 slot, part: None, ..
-            } => self.emit(Instruction::SetLocal(*slot), place),
+            } => self.emit(Instruction::SetLocal(*slot), position),
             Mode::Slot {
                 slot,
                 part: Some(offset),
@@ -121,11 +125,11 @@ impl<'a> Compiler<'a> {
                     Instruction::SetPart(*offset),
                     Instruction::SetLocal(*slot),
                 ] {
-                    self.emit(instruction, place);
+                    self.emit(instruction, position);
                 }
             }
-            Mode::Entry => self.collection(Collection::Set, place),
-            _ => self.emit(Instruction::Store(target.kind), place),
+            Mode::Entry => self.collection(Collection::Set, position),
+            _ => self.emit(Instruction::Store(target.kind), position),
         }
         if let Mode::Slot { facts, .. } | Mode::Memory(facts) = &target.mode {
             self.facts.extend(facts);
@@ -151,7 +155,7 @@ impl<'a> Compiler<'a> {
 
     /// Ensures that the address of an operand is on the stack, and returns false if it has none. The code for a
     /// variable in a slot is correct only in the second pass.
-    pub(super) fn locate(&mut self, operand: &mut Operand, place: Position) -> bool {
+    pub(super) fn locate(&mut self, operand: &mut Operand, position: Position) -> bool {
         if let Mode::Slot {
             variable,
             slot,
@@ -161,31 +165,36 @@ impl<'a> Compiler<'a> {
         {
             self.facts.insert(Fact::Addressed(
                 self.package,
-                self.variables[variable].place,
+                self.variables[variable].position,
             ));
-            self.emit(Instruction::Local(slot), place);
+            self.emit(Instruction::Local(slot), position);
             operand.mode = Mode::Memory(facts);
         }
         matches!(operand.mode, Mode::Memory(_))
     }
 
     /// Like `locate`, for an address that the program keeps and may write through.
-    pub(super) fn address(&mut self, operand: &mut Operand, place: Position) -> bool {
-        let is_addressable = self.locate(operand, place);
+    pub(super) fn address(&mut self, operand: &mut Operand, position: Position) -> bool {
+        let is_addressable = self.locate(operand, position);
         if let Mode::Memory(facts) = &operand.mode {
             self.facts.extend(facts);
         }
         is_addressable
     }
 
-    pub(super) fn collection(&mut self, instruction: Collection, place: Position) {
-        self.emit(Instruction::Collection(instruction), place);
+    pub(super) fn collection(&mut self, instruction: Collection, position: Position) {
+        self.emit(Instruction::Collection(instruction), position);
     }
 
-    pub(super) fn constant(&mut self, kind: Type, constant: Constant, place: Position) -> Operand {
+    pub(super) fn constant(
+        &mut self,
+        kind: Type,
+        constant: Constant,
+        position: Position,
+    ) -> Operand {
         let (start, value) = (self.here(), constant.value());
         self.effort += value.bytes().len() / 16;
-        self.emit(Instruction::Constant(value), place);
+        self.emit(Instruction::Constant(value), position);
         Operand {
             kind,
             mode: Mode::Constant(constant),
@@ -193,22 +202,22 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    fn literal(&mut self, constant: &Constant, place: Position) -> Operand {
+    fn literal(&mut self, constant: &Constant, position: Position) -> Operand {
         let kind = match constant {
             Constant::Int(_) => Type::UNTYPED_INT,
             Constant::Float(_) => Type::UNTYPED_FLOAT,
             _ => Type::UNTYPED_STRING,
         };
-        self.constant(kind, constant.clone(), place)
+        self.constant(kind, constant.clone(), position)
     }
 
-    pub(super) fn entity(&mut self, entity: Entity, place: Position) -> Operand {
+    pub(super) fn entity(&mut self, entity: Entity, position: Position) -> Operand {
         match entity {
             Entity::Variable(variable) => {
                 self.variables[variable].is_used = true;
-                self.variable(variable, place)
+                self.variable(variable, position)
             }
-            Entity::Constant(kind, constant) => self.constant(kind, constant, place),
+            Entity::Constant(kind, constant) => self.constant(kind, constant, position),
             Entity::Type(kind) => Operand::new(kind, Mode::Type),
             Entity::Function(callee) => {
                 Operand::new(self.callees[callee].signature, Mode::Function(callee))
@@ -216,7 +225,7 @@ impl<'a> Compiler<'a> {
             Entity::Package(package) => Operand::new(Type::NIL, Mode::Package(package)),
             Entity::Builtin(name) => Operand::new(Type::NIL, Mode::Builtin(name)),
             Entity::Nil => {
-                self.emit(Instruction::Constant(Value::Nil), place);
+                self.emit(Instruction::Constant(Value::Nil), position);
                 Operand::value(Type::NIL)
             }
         }
@@ -237,7 +246,7 @@ impl<'a> Compiler<'a> {
             }
             Mode::Constant(constant) => format!("{text} (constant {constant} of type {kind})"),
             _ if matches!(
-                expression.form,
+                expression.kind,
                 ExpressionKind::Name(_) | ExpressionKind::Selector(..)
             ) =>
             {
@@ -255,7 +264,7 @@ impl<'a> Compiler<'a> {
         expression: &Expression,
     ) -> Box<CompileError> {
         expression
-            .place
+            .position
             .invalid(message.replacen("{}", &self.describe(operand, expression), 1))
     }
 
@@ -281,7 +290,7 @@ impl<'a> Compiler<'a> {
                 expression,
             )),
             (Mode::Constant(Constant::Int(index)), Some(end)) if *index >= end as i128 => {
-                Err(expression.place.invalid(format!(
+                Err(expression.position.invalid(format!(
                     "invalid argument: index {index} out of bounds [0:{end}]"
                 )))
             }
@@ -316,7 +325,7 @@ impl<'a> Compiler<'a> {
     }
 
     fn index(&mut self, of: &'a Expression, index: &'a Expression) -> CompileResult<Operand> {
-        let (mut operand, place) = (self.sequence(of)?, of.place);
+        let (mut operand, position) = (self.sequence(of)?, of.position);
         match *self.types.kind(operand.kind).clone() {
             Kind::Map(key, element) => {
                 self.value_of_type(index, key, "map index")?;
@@ -324,13 +333,13 @@ impl<'a> Compiler<'a> {
             }
             Kind::String => {
                 self.integer(index, None)?;
-                self.collection(Collection::Index(1), place);
+                self.collection(Collection::Index(1), position);
                 Ok(Operand::value(Type::BYTE))
             }
             Kind::Slice(element) => {
                 self.integer(index, None)?;
-                let cells = self.cells(element, place)?;
-                self.collection(Collection::Index(cells), place);
+                let cells = self.cells(element, position)?;
+                self.collection(Collection::Index(cells), position);
                 Ok(Operand::new(
                     element,
                     Mode::Memory(vec![Fact::Element(element)]),
@@ -338,11 +347,11 @@ impl<'a> Compiler<'a> {
             }
             Kind::Array(length, element) => {
                 let (cells, is_addressable) = (
-                    self.cells(element, place)?,
-                    self.locate(&mut operand, place),
+                    self.cells(element, position)?,
+                    self.locate(&mut operand, position),
                 );
                 if is_addressable {
-                    self.emit(Instruction::View(length), place);
+                    self.emit(Instruction::View(length), position);
                 }
                 self.integer(index, Some(length))?;
                 self.emit(
@@ -351,7 +360,7 @@ impl<'a> Compiler<'a> {
                     } else {
                         Instruction::Element(length, cells)
                     },
-                    place,
+                    position,
                 );
                 Ok(Operand::new(element, operand.mode))
             }
@@ -364,13 +373,13 @@ impl<'a> Compiler<'a> {
         of: &'a Expression,
         bounds: &'a [Option<Expression>],
     ) -> CompileResult<Type> {
-        let (mut operand, place) = (self.sequence(of)?, of.place);
+        let (mut operand, position) = (self.sequence(of)?, of.position);
         let (kind, element) = match *self.types.kind(operand.kind).clone() {
             Kind::String if bounds.len() == 2 => (operand.kind.or_default(), Type::BYTE),
             Kind::Slice(element) => (operand.kind, element),
-            Kind::Array(length, element) if self.address(&mut operand, place) => {
+            Kind::Array(length, element) if self.address(&mut operand, position) => {
                 self.facts.insert(Fact::Element(element));
-                self.emit(Instruction::View(length), place);
+                self.emit(Instruction::View(length), position);
                 (self.types.intern(Kind::Slice(element)), element)
             }
             _ => return Err(self.invalid("cannot slice {}", &operand, of)),
@@ -378,11 +387,11 @@ impl<'a> Compiler<'a> {
         for at in 0..3 {
             match bounds.get(at) {
                 Some(Some(bound)) => self.integer(bound, None)?,
-                _ => self.emit(Instruction::Constant(Value::Nil), place),
+                _ => self.emit(Instruction::Constant(Value::Nil), position),
             }
         }
-        let cells = self.cells(element, place)?;
-        self.collection(Collection::Slice(cells), place);
+        let cells = self.cells(element, position)?;
+        self.collection(Collection::Slice(cells), position);
         Ok(kind)
     }
 
@@ -406,12 +415,12 @@ impl<'a> Compiler<'a> {
     ) -> CompileResult<Type> {
         let interface = self.interface(of)?;
         let kind = kind.ok_or_else(|| {
-            of.place
+            of.position
                 .invalid("invalid syntax tree: use of .(type) outside type switch")
         })?;
         let asserted = self.kind(kind)?;
-        self.check_assertion(interface, asserted, kind.place)?;
-        self.emit(Instruction::Assert(asserted, Some(interface)), of.place);
+        self.check_assertion(interface, asserted, kind.position)?;
+        self.emit(Instruction::Assert(asserted, Some(interface)), of.position);
         Ok(asserted)
     }
 
@@ -419,12 +428,12 @@ impl<'a> Compiler<'a> {
         &mut self,
         interface: Type,
         asserted: Type,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        self.copied_cells(asserted, place)?;
-        match self.unimplemented(asserted, interface, place)? {
+        self.copied_cells(asserted, position)?;
+        match self.unimplemented(asserted, interface, position)? {
             Some(reason) if !self.types.is_interface(asserted) => {
-                Err(place.invalid(format!("impossible type assertion: {reason}")))
+                Err(position.invalid(format!("impossible type assertion: {reason}")))
             }
             _ => Ok(()),
         }

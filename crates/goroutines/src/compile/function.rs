@@ -94,10 +94,10 @@ impl<'a> Compiler<'a> {
         Ok(())
     }
 
-    pub(super) fn emit_native(&mut self, native: Native, arguments: usize, place: Position) {
+    pub(super) fn emit_native(&mut self, native: Native, arguments: usize, position: Position) {
         self.output.reads_clock |=
             matches!(native, Native::Timing(Timing::Now | Timing::StartTimer));
-        self.emit(Instruction::Native(native, arguments), place);
+        self.emit(Instruction::Native(native, arguments), position);
     }
 
     /// Generates a function that has no source.
@@ -120,7 +120,7 @@ impl<'a> Compiler<'a> {
     pub(super) fn closure(
         &mut self,
         function: &'a Function,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Type> {
         let kind = self.signature(&function.signature)?;
         self.contexts.push(Context::new("func literal", 0));
@@ -129,7 +129,7 @@ impl<'a> Compiler<'a> {
         let number = self.new_function(context.code);
         self.emit(
             Instruction::Closure(number, context.captured.into_values().collect()),
-            place,
+            position,
         );
         Ok(kind)
     }
@@ -165,7 +165,7 @@ impl<'a> Compiler<'a> {
             .chain(&function.signature.parameters);
         for (slot, (field, kind)) in fields.zip(parameters).enumerate() {
             if let Some(name) = &field.name {
-                self.emit(Instruction::Local(slot), name.place);
+                self.emit(Instruction::Local(slot), name.position);
                 self.declare(name, kind)?;
             }
         }
@@ -174,14 +174,15 @@ impl<'a> Compiler<'a> {
             if field.name.is_some() || function.has_defer {
                 let hidden = || Name {
                     text: format!("result {at}").into(),
-                    place: field.kind.place,
+                    position: field.kind.position,
                 };
                 let name = field
                     .name
                     .clone()
                     .filter(|it| &*it.text != "_")
                     .unwrap_or_else(hidden);
-                self.facts.insert(Fact::Variable(self.package, name.place));
+                self.facts
+                    .insert(Fact::Variable(self.package, name.position));
                 self.declare_zero(&name, *kind)?;
                 let variable = self.variables.len() - 1;
                 self.context().result_variables.push(variable);
@@ -214,7 +215,7 @@ impl<'a> Compiler<'a> {
     pub(super) fn return_statement(
         &mut self,
         values: &'a [Expression],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         let (results, variables) = (
             self.context().results.clone(),
@@ -230,32 +231,32 @@ impl<'a> Compiler<'a> {
                 };
                 return Err(values
                     .first()
-                    .map_or(place, |it| it.place)
+                    .map_or(position, |it| it.position)
                     .invalid(format!("{amount} return values")));
             }
             self.coerce_all(&mut operands, &results, values, "return statement")?;
             if variables.len() < results.len() {
-                self.emit(Instruction::Return(results.len()), place);
+                self.emit(Instruction::Return(results.len()), position);
                 return Ok(());
             }
             for variable in variables.into_iter().rev() {
-                let target = self.variable(variable, place);
-                self.store(&target, place)?;
+                let target = self.variable(variable, position);
+                self.store(&target, position)?;
             }
         }
-        let jump = self.jump(Instruction::Jump, place);
+        let jump = self.jump(Instruction::Jump, position);
         self.context().returns.push(jump);
         Ok(())
     }
 
     /// A variable as an operand. One that belongs to an outer function is captured.
-    pub(super) fn variable(&mut self, variable: usize, place: Position) -> Operand {
+    pub(super) fn variable(&mut self, variable: usize, position: Position) -> Operand {
         let super::Variable {
             kind,
             home,
             level,
             package,
-            place: declared,
+            position: declared,
             ..
         } = self.variables[variable];
         let (start, facts) = (self.here(), vec![Fact::Variable(package, declared)]);
@@ -297,7 +298,7 @@ impl<'a> Compiler<'a> {
                 Instruction::Constant(Value::Address(address))
             }
         };
-        self.emit(address, place);
+        self.emit(address, position);
         Operand {
             kind,
             start,

@@ -18,13 +18,14 @@ impl<'a> Compiler<'a> {
         literal: &'a Expression,
         elided: Option<Type>,
     ) -> CompileResult<Type> {
-        let (ExpressionKind::Composite(written, elements), place) = (&literal.form, literal.place)
+        let (ExpressionKind::Composite(written, elements), position) =
+            (&literal.kind, literal.position)
         else {
             panic!("it is a composite literal");
         };
         let kind = match written.as_deref() {
             Some(Expression {
-                form: ExpressionKind::ArrayType(None, of),
+                kind: ExpressionKind::ArrayType(None, of),
                 ..
             }) => {
                 let length = self
@@ -37,17 +38,19 @@ impl<'a> Compiler<'a> {
             }
             Some(written) => self.kind(written)?,
             None => elided
-                .ok_or_else(|| place.invalid("invalid composite literal type: missing type"))?,
+                .ok_or_else(|| position.invalid("invalid composite literal type: missing type"))?,
         };
         match &*self.types.kind(kind).clone() {
-            Kind::Struct(fields) => self.struct_literal(kind, fields, elements, place)?,
+            Kind::Struct(fields) => self.struct_literal(kind, fields, elements, position)?,
             Kind::Array(length, element) => {
-                self.array_literal(*length, *element, elements, place)?
+                self.array_literal(*length, *element, elements, position)?
             }
-            Kind::Slice(element) => self.slice_literal(kind, *element, elements, place)?,
-            Kind::Map(key, element) => self.map_literal(kind, (*key, *element), elements, place)?,
+            Kind::Slice(element) => self.slice_literal(kind, *element, elements, position)?,
+            Kind::Map(key, element) => {
+                self.map_literal(kind, (*key, *element), elements, position)?
+            }
             _ => {
-                return Err(place.invalid(format!(
+                return Err(position.invalid(format!(
                     "invalid composite literal type {}",
                     self.type_name(kind)
                 )));
@@ -56,21 +59,25 @@ impl<'a> Compiler<'a> {
         Ok(kind)
     }
 
-    /// `&T{..}`, which starts at `place`.
+    /// `&T{..}`, which starts at `position`.
     pub(super) fn allocated_composite(
         &mut self,
         literal: &'a Expression,
         elided: Option<Type>,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Type> {
-        let name = self.naming.take().filter(|it| it.0 == place).map(|it| it.1);
-        self.naming = name.clone().map(|it| (literal.place, it));
+        let name = self
+            .naming
+            .take()
+            .filter(|it| it.0 == position)
+            .map(|it| it.1);
+        self.naming = name.clone().map(|it| (literal.position, it));
         let kind = self.composite(literal, elided)?;
-        self.cells(kind, place)?;
+        self.cells(kind, position)?;
         self.naming = name
             .filter(|_| !self.is_synchronizer(kind))
-            .map(|it| (place, it));
-        Ok(self.allocate(self.allocation_name(kind, place), kind, true, place))
+            .map(|it| (position, it));
+        Ok(self.allocate(self.allocation_name(kind, position), kind, true, position))
     }
 
     fn element(
@@ -79,12 +86,12 @@ impl<'a> Compiler<'a> {
         kind: Type,
         usage: &str,
     ) -> CompileResult<Operand> {
-        if !matches!(expression.form, ExpressionKind::Composite(None, _)) {
+        if !matches!(expression.kind, ExpressionKind::Composite(None, _)) {
             return self.value_of_type(expression, kind, usage);
         }
-        self.descend(expression.place)?;
+        self.descend(expression.position)?;
         let kind = match self.types.pointee(kind) {
-            Some(to) => self.allocated_composite(expression, Some(to), expression.place),
+            Some(to) => self.allocated_composite(expression, Some(to), expression.position),
             None => self.composite(expression, Some(kind)),
         };
         self.depth -= 1;
@@ -96,35 +103,35 @@ impl<'a> Compiler<'a> {
         kind: Type,
         fields: &[Field],
         elements: &'a Elements,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        self.cells(kind, place)?;
-        match self.offset_zero(&self.allocation_name(kind, place), kind, place)? {
-            Some(first) => self.emit(Instruction::Constant(first), place),
-            None => self.emit_zero(kind, place)?,
+        self.cells(kind, position)?;
+        match self.offset_zero(&self.allocation_name(kind, position), kind, position)? {
+            Some(first) => self.emit(Instruction::Constant(first), position),
+            None => self.emit_zero(kind, position)?,
         }
         let mut given = BTreeSet::new();
-        for position in 0..elements.len() {
+        for index in 0..elements.len() {
             let (at, value) = (
-                self.field_position(kind, fields, elements, position)?,
-                &elements[position].1,
+                self.field_position(kind, fields, elements, index)?,
+                &elements[index].1,
             );
             let name = Name {
                 text: fields[at].name.clone(),
-                place: value.place,
+                position: value.position,
             };
             if !given.insert(at) {
-                return Err(value.place.invalid(format!(
+                return Err(value.position.invalid(format!(
                     "duplicate field name {} in struct literal",
                     name.text
                 )));
             }
-            self.naming = Some((value.place, name.text.clone()));
+            self.naming = Some((value.position, name.text.clone()));
             let operand = self.value_of_type(value, fields[at].kind, "struct literal")?;
             self.add_offset(&name, &operand);
             self.emit(
                 Instruction::SetPart(self.types[kind].layout.offsets[at]),
-                value.place,
+                value.position,
             );
         }
         Ok(())
@@ -136,10 +143,10 @@ impl<'a> Compiler<'a> {
         kind: Type,
         fields: &[Field],
         elements: &Elements,
-        position: usize,
+        index: usize,
     ) -> CompileResult<usize> {
-        let (key, value) = &elements[position];
-        self.spend(fields.len() / 8, value.place)?;
+        let (key, value) = &elements[index];
+        self.spend(fields.len() / 8, value.position)?;
         let is_visible = |field: &Field| {
             self.package != 0 || is_exported(&field.name) || !self.types.is_library_struct(kind)
         };
@@ -160,7 +167,7 @@ impl<'a> Compiler<'a> {
             None if is_visible(&fields[position]) => return Ok(position),
             None => "implicit assignment to unexported field".to_string(),
         };
-        Err(key.as_ref().unwrap_or(value).place.invalid(format!(
+        Err(key.as_ref().unwrap_or(value).position.invalid(format!(
             "{problem} in struct literal of type {}",
             self.type_name(kind)
         )))
@@ -183,20 +190,20 @@ impl<'a> Compiler<'a> {
         length: usize,
         element: Type,
         elements: &'a Elements,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         let array = self.types.intern(Kind::Array(length, element));
-        self.emit_zero(array, place)?;
+        self.emit_zero(array, position)?;
         for (at, (_, value)) in self.positions(elements)?.into_iter().zip(elements) {
             if at >= length {
                 return Err(value
-                    .place
+                    .position
                     .invalid(format!("index {at} is out of bounds (>= {length})")));
             }
             self.element(value, element, "array or slice literal")?;
             self.emit(
                 Instruction::SetPart(at * self.types.cells(element)),
-                value.place,
+                value.position,
             );
         }
         Ok(())
@@ -207,26 +214,26 @@ impl<'a> Compiler<'a> {
         kind: Type,
         element: Type,
         elements: &'a Elements,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        let name = self.allocation_name(kind, place);
+        let name = self.allocation_name(kind, position);
         if elements.iter().any(|it| it.0.is_some()) {
             let length = self
                 .positions(elements)?
                 .into_iter()
                 .max()
                 .map_or(0, |it| it + 1);
-            self.array_literal(length, element, elements, place)?;
+            self.array_literal(length, element, elements, position)?;
             let array = self.types.intern(Kind::Array(length, element));
-            self.allocate(name, array, true, place);
-            self.emit(Instruction::View(length), place);
+            self.allocate(name, array, true, position);
+            self.emit(Instruction::View(length), position);
             return Ok(());
         }
         for (_, value) in elements {
             self.element(value, element, "array or slice literal")?;
         }
         let site = self.site(name, element, Storage::Elements);
-        self.collection(Collection::Literal(site, elements.len()), place);
+        self.collection(Collection::Literal(site, elements.len()), position);
         Ok(())
     }
 
@@ -235,26 +242,26 @@ impl<'a> Compiler<'a> {
         kind: Type,
         kinds: (Type, Type),
         elements: &'a Elements,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        let site = self.site(self.allocation_name(kind, place), kind, Storage::Private);
-        self.collection(Collection::MakeMap(site), place);
+        let site = self.site(self.allocation_name(kind, position), kind, Storage::Private);
+        self.collection(Collection::MakeMap(site), position);
         if elements.is_empty() {
             return Ok(());
         }
-        let (map, key_slot) = (self.stash(place), self.slot());
+        let (map, key_slot) = (self.stash(position), self.slot());
         for (key, value) in elements {
             let key = key
                 .as_ref()
-                .ok_or_else(|| value.place.invalid("missing key in map literal"))?;
+                .ok_or_else(|| value.position.invalid("missing key in map literal"))?;
             self.element(key, kinds.0, "map literal")?;
-            self.emit(Instruction::SetLocal(key_slot), key.place);
+            self.emit(Instruction::SetLocal(key_slot), key.position);
             self.element(value, kinds.1, "map literal")?;
-            self.emit(Instruction::Local(map), key.place);
-            self.emit(Instruction::Local(key_slot), key.place);
-            self.collection(Collection::Set, key.place);
+            self.emit(Instruction::Local(map), key.position);
+            self.emit(Instruction::Local(key_slot), key.position);
+            self.collection(Collection::Set, key.position);
         }
-        self.emit(Instruction::Local(map), place);
+        self.emit(Instruction::Local(map), position);
         Ok(())
     }
 }

@@ -26,7 +26,7 @@ impl<'a> Compiler<'a> {
         condition: Option<&'a Expression>,
         post: &'a [Statement],
         body: &'a [Statement],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         self.statements(init)?;
         let start = self.here();
@@ -49,11 +49,11 @@ impl<'a> Compiler<'a> {
         variables.small_sort();
         for variable in variables {
             if let Location::Boxed { slot, site } = self.variables[variable].home {
-                self.emit(Instruction::Renew(slot, site), place);
+                self.emit(Instruction::Renew(slot, site), position);
             }
         }
         self.statements(post)?;
-        self.emit(Instruction::Jump(start), place);
+        self.emit(Instruction::Jump(start), position);
         Ok(())
     }
 
@@ -69,30 +69,34 @@ impl<'a> Compiler<'a> {
         &mut self,
         clause: &'a Assignment,
         body: &'a [Statement],
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
-        let Iteration { start, exit, kinds } = self.iteration(clause, place)?;
+        let Iteration { start, exit, kinds } = self.iteration(clause, position)?;
         if clause.targets.len() > kinds.len() {
             let most = if kinds.len() == 1 {
                 "only one iteration variable"
             } else {
                 "at most two iteration variables"
             };
-            return Err(clause.targets[kinds.len()].place.invalid(format!(
+            return Err(clause.targets[kinds.len()].position.invalid(format!(
                 "range over {} permits {most}",
                 self.text(&clause.values[0])
             )));
         }
-        (clause.targets.len()..kinds.len()).for_each(|_| self.emit(Instruction::Drop, place));
+        (clause.targets.len()..kinds.len()).for_each(|_| self.emit(Instruction::Drop, position));
         self.take(clause, kinds.into_iter().map(Operand::value).collect())?;
         self.loop_body(body)?;
-        self.emit(Instruction::Jump(start), place);
+        self.emit(Instruction::Jump(start), position);
         self.patch_jump(exit.0);
-        (0..exit.1).for_each(|_| self.emit(Instruction::Drop, place));
+        (0..exit.1).for_each(|_| self.emit(Instruction::Drop, position));
         Ok(())
     }
 
-    fn iteration(&mut self, clause: &'a Assignment, place: Position) -> CompileResult<Iteration> {
+    fn iteration(
+        &mut self,
+        clause: &'a Assignment,
+        position: Position,
+    ) -> CompileResult<Iteration> {
         let over = &clause.values[0];
         let mut operand = self.sequence(over)?;
         let has_element = clause.targets.len() > 1;
@@ -110,31 +114,31 @@ impl<'a> Compiler<'a> {
                 Ok(self.count_up(
                     if is_untyped { Type::UNTYPED_INT } else { kind },
                     numeric,
-                    place,
+                    position,
                 ))
             }
             Kind::Array(length, _) if !has_element => {
                 if !matches!(operand.mode, Mode::Slot { .. }) {
-                    self.emit(Instruction::Drop, place);
+                    self.emit(Instruction::Drop, position);
                 }
-                self.emit_int(length, place);
-                Ok(self.count_up(Type::INT, Numeric::Signed(64), place))
+                self.emit_int(length, position);
+                Ok(self.count_up(Type::INT, Numeric::Signed(64), position))
             }
             Kind::Array(length, element) => {
                 // The loop sees a copy of an array, unless it has a pointer to it.
                 let is_pointer = matches!(&operand.mode, Mode::Memory(facts) if facts.is_empty());
-                if (is_pointer || self.cells(operand.kind, place)? > VALUE_MAX)
-                    && self.locate(&mut operand, place)
+                if (is_pointer || self.cells(operand.kind, position)? > VALUE_MAX)
+                    && self.locate(&mut operand, position)
                 {
-                    self.emit(Instruction::View(length), place);
-                    return self.range_slice(Some(Operand::new(element, operand.mode)), place);
+                    self.emit(Instruction::View(length), position);
+                    return self.range_slice(Some(Operand::new(element, operand.mode)), position);
                 }
-                self.load(&mut operand, place)?;
-                let array = self.stash(place);
-                self.emit_int(length, place);
-                let element_cells = self.cells(element, place)?;
-                let iteration = self.count_up(Type::INT, Numeric::Signed(64), place);
-                self.emit_element(array, Instruction::Element(length, element_cells), place);
+                self.load(&mut operand, position)?;
+                let array = self.stash(position);
+                self.emit_int(length, position);
+                let element_cells = self.cells(element, position)?;
+                let iteration = self.count_up(Type::INT, Numeric::Signed(64), position);
+                self.emit_element(array, Instruction::Element(length, element_cells), position);
                 Ok(Iteration {
                     kinds: vec![Type::INT, element],
                     ..iteration
@@ -143,21 +147,21 @@ impl<'a> Compiler<'a> {
             Kind::Slice(element) => self.range_slice(
                 has_element
                     .then(|| Operand::new(element, Mode::Memory(vec![Fact::Element(element)]))),
-                place,
+                position,
             ),
-            Kind::String => Ok(self.range_string(place)),
-            Kind::Map(key, element) => Ok(self.range_map(key, element, place)),
+            Kind::String => Ok(self.range_string(position)),
+            Kind::Map(key, element) => Ok(self.range_map(key, element, position)),
             Kind::Channel(Direction::Both | Direction::Receive, element) => {
-                let (channel, start) = (self.stash(place), self.here());
-                self.emit(Instruction::Local(channel), place);
-                self.emit(Instruction::Receive, place);
+                let (channel, start) = (self.stash(position), self.here());
+                self.emit(Instruction::Local(channel), position);
+                self.emit(Instruction::Receive, position);
                 Ok(Iteration {
                     start,
-                    exit: (self.jump(Instruction::Unless, place), 1),
+                    exit: (self.jump(Instruction::Unless, position), 1),
                     kinds: vec![element],
                 })
             }
-            Kind::Function(_) => Err(over.place.unsupported(
+            Kind::Function(_) => Err(over.position.unsupported(
                 ["ranging over a function", "对函数使用 range"],
                 ["call it with a callback", "请直接调用它并传入回调"],
             )),
@@ -165,23 +169,23 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    fn emit_all(&mut self, instructions: &[Instruction], place: Position) {
+    fn emit_all(&mut self, instructions: &[Instruction], position: Position) {
         instructions
             .iter()
-            .for_each(|it| self.emit(it.clone(), place));
+            .for_each(|it| self.emit(it.clone(), position));
     }
 
     /// Counts from 0 up to the bound on the stack.
-    fn count_up(&mut self, kind: Type, numeric: Numeric, place: Position) -> Iteration {
+    fn count_up(&mut self, kind: Type, numeric: Numeric, position: Position) -> Iteration {
         use Instruction::{Binary, Constant, Duplicate, Local, SetLocal};
-        let bound = self.stash(place);
-        self.emit_int(0, place);
-        let (next, start) = (self.stash(place), self.here());
+        let bound = self.stash(position);
+        self.emit_int(0, position);
+        let (next, start) = (self.stash(position), self.here());
         self.emit_all(
             &[Local(next), Local(bound), Binary(Operator::Less, numeric)],
-            place,
+            position,
         );
-        let exit = self.jump(Instruction::Unless, place);
+        let exit = self.jump(Instruction::Unless, position);
         self.emit_all(
             &[
                 Local(next),
@@ -190,7 +194,7 @@ impl<'a> Compiler<'a> {
                 ADD,
                 SetLocal(next),
             ],
-            place,
+            position,
         );
         Iteration {
             start,
@@ -200,7 +204,7 @@ impl<'a> Compiler<'a> {
     }
 
     /// Applies an instruction to a slot and a copy of the index on the stack.
-    fn emit_element(&mut self, slot: usize, instruction: Instruction, place: Position) {
+    fn emit_element(&mut self, slot: usize, instruction: Instruction, position: Position) {
         self.emit_all(
             &[
                 Instruction::Duplicate,
@@ -208,37 +212,37 @@ impl<'a> Compiler<'a> {
                 Instruction::Swap,
                 instruction,
             ],
-            place,
+            position,
         );
     }
 
     fn range_slice(
         &mut self,
         element: Option<Operand>,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Iteration> {
-        self.emit(Instruction::Duplicate, place);
-        let slice = self.stash(place);
-        self.collection(Collection::Length, place);
-        let mut iteration = self.count_up(Type::INT, Numeric::Signed(64), place);
+        self.emit(Instruction::Duplicate, position);
+        let slice = self.stash(position);
+        self.collection(Collection::Length, position);
+        let mut iteration = self.count_up(Type::INT, Numeric::Signed(64), position);
         if let Some(mut element) = element {
-            let cells = self.cells(element.kind, place)?;
+            let cells = self.cells(element.kind, position)?;
             self.emit_element(
                 slice,
                 Instruction::Collection(Collection::Index(cells)),
-                place,
+                position,
             );
-            self.load(&mut element, place)?;
+            self.load(&mut element, position)?;
             iteration.kinds.push(element.kind);
         }
         Ok(iteration)
     }
 
-    fn range_string(&mut self, place: Position) -> Iteration {
+    fn range_string(&mut self, position: Position) -> Iteration {
         use Instruction::{Binary, Local, SetLocal};
-        let text = self.stash(place);
-        self.emit_int(0, place);
-        let (next, start) = (self.stash(place), self.here());
+        let text = self.stash(position);
+        self.emit_int(0, position);
+        let (next, start) = (self.stash(position), self.here());
         self.emit_all(
             &[
                 Local(next),
@@ -246,9 +250,9 @@ impl<'a> Compiler<'a> {
                 Instruction::Collection(Collection::Length),
                 Binary(Operator::Less, Numeric::Signed(64)),
             ],
-            place,
+            position,
         );
-        let exit = self.jump(Instruction::Unless, place);
+        let exit = self.jump(Instruction::Unless, position);
         self.emit_all(
             &[
                 Local(next),
@@ -259,7 +263,7 @@ impl<'a> Compiler<'a> {
                 ADD,
                 SetLocal(next),
             ],
-            place,
+            position,
         );
         Iteration {
             start,
@@ -268,11 +272,11 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    fn range_map(&mut self, key: Type, element: Type, place: Position) -> Iteration {
+    fn range_map(&mut self, key: Type, element: Type, position: Position) -> Iteration {
         use Instruction::{Constant, Duplicate, Local, SetLocal, Swap};
-        let (map, previous) = (self.stash(place), self.slot());
-        self.emit(Constant(Value::Bool(false)), place);
-        let (has_begun, start) = (self.stash(place), self.here());
+        let (map, previous) = (self.stash(position), self.slot());
+        self.emit(Constant(Value::Bool(false)), position);
+        let (has_begun, start) = (self.stash(position), self.here());
         self.emit_all(
             &[
                 Local(map),
@@ -282,10 +286,10 @@ impl<'a> Compiler<'a> {
                 Duplicate,
                 SetLocal(has_begun),
             ],
-            place,
+            position,
         );
-        let exit = self.jump(Instruction::Unless, place);
-        self.emit_all(&[Swap, Duplicate, SetLocal(previous), Swap], place);
+        let exit = self.jump(Instruction::Unless, position);
+        self.emit_all(&[Swap, Duplicate, SetLocal(previous), Swap], position);
         Iteration {
             start,
             exit: (exit, 2),

@@ -51,29 +51,29 @@ impl<'a> Compiler<'a> {
             Mode::Package(package) => {
                 return self
                     .qualified_name(package, name)
-                    .map(|it| self.entity(it, of.place));
+                    .map(|it| self.entity(it, of.position));
             }
             Mode::Type => return self.method_expression(operand.kind, of, name),
             Mode::Slot { .. } | Mode::Memory(_) => {}
             _ => self.evaluate(&mut operand, of)?,
         }
-        let selection = self.selection(operand.kind, &name.text, name.place)?;
+        let selection = self.selection(operand.kind, &name.text, name.position)?;
         let selection = selection.ok_or_else(|| self.no_member(operand.kind, of, name))?;
         let base = self.types.pointee(operand.kind).unwrap_or(operand.kind);
-        self.cells(base, of.place)?;
+        self.cells(base, of.position)?;
         if let Some(variable) = of.name().filter(|_| self.is_synchronizer(base)) {
             if let Some(Entity::Variable(variable)) = self.local_name(&variable.text) {
                 self.facts.insert(Fact::Synchronizes(
                     self.package,
-                    self.variables[variable].place,
+                    self.variables[variable].position,
                 ));
             }
             // Calls to its methods are already steps, so loading the variable must not be another.
-            if base == operand.kind && self.locate(&mut operand, of.place) {
+            if base == operand.kind && self.locate(&mut operand, of.position) {
                 operand.mode = Mode::Memory(Vec::new());
             }
         }
-        self.follow(operand, selection, of.place)
+        self.follow(operand, selection, of.position)
     }
 
     fn no_member(&self, kind: Type, of: &Expression, name: &Name) -> Box<CompileError> {
@@ -99,7 +99,7 @@ impl<'a> Compiler<'a> {
                     name,
                 )
             }
-            None => name.place.invalid(format!(
+            None => name.position.invalid(format!(
                 "{0}.{1} undefined (type {2} has no field or method {1})",
                 self.text(of),
                 name.text,
@@ -135,7 +135,7 @@ impl<'a> Compiler<'a> {
         &mut self,
         kind: Type,
         name: &str,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<Selection>> {
         let (mut level, mut seen) = (vec![(kind, Vec::new(), false)], BTreeSet::new());
         while !level.is_empty() && name != "_" {
@@ -174,7 +174,7 @@ impl<'a> Compiler<'a> {
                                 next.push((field.kind, [&path[..], &[at]].concat(), is_indirect));
                             }
                         }
-                        self.spend(1 + fields.len() / 8, place)?;
+                        self.spend(1 + fields.len() / 8, position)?;
                     }
                     _ => {}
                 }
@@ -192,11 +192,11 @@ impl<'a> Compiler<'a> {
         &mut self,
         mut operand: Operand,
         selection: Selection,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Operand> {
         for index in selection.path {
-            self.dereference(&mut operand, place)?;
-            self.field(&mut operand, index, place)?;
+            self.dereference(&mut operand, position)?;
+            self.field(&mut operand, index, position)?;
         }
         let Some((target, signature)) = selection.method else {
             return Ok(operand);
@@ -206,32 +206,37 @@ impl<'a> Compiler<'a> {
             Target::Dynamic(_) => operand.kind,
         };
         if self.types.pointee(receiver) == Some(operand.kind) {
-            if !self.address(&mut operand, place) {
-                return Err(place.invalid(format!(
+            if !self.address(&mut operand, position) {
+                return Err(position.invalid(format!(
                     "cannot call pointer method on {}",
                     self.type_name(operand.kind)
                 )));
             }
         } else {
             if self.types.pointee(receiver).is_none() {
-                self.dereference(&mut operand, place)?;
+                self.dereference(&mut operand, position)?;
             }
-            self.load(&mut operand, place)?;
+            self.load(&mut operand, position)?;
         }
         Ok(Operand::new(signature, Mode::Method(target)))
     }
 
     /// Dereferences an operand if it is a pointer.
-    fn dereference(&mut self, operand: &mut Operand, place: Position) -> CompileResult<()> {
+    fn dereference(&mut self, operand: &mut Operand, position: Position) -> CompileResult<()> {
         if let Some(to) = self.types.pointee(operand.kind) {
-            self.load(operand, place)?;
+            self.load(operand, position)?;
             (operand.kind, operand.mode) = (to, Mode::Memory(Vec::new()));
         }
         Ok(())
     }
 
-    fn field(&mut self, operand: &mut Operand, index: usize, place: Position) -> CompileResult<()> {
-        self.cells(operand.kind, place)?;
+    fn field(
+        &mut self,
+        operand: &mut Operand,
+        index: usize,
+        position: Position,
+    ) -> CompileResult<()> {
+        self.cells(operand.kind, position)?;
         let Kind::Struct(fields) = &**self.types.kind(operand.kind) else {
             panic!("{} has no fields", self.types[operand.kind].name);
         };
@@ -249,23 +254,23 @@ impl<'a> Compiler<'a> {
                 facts.push(fact);
                 // A method of `sync/atomic` on nil fails in its step.
                 if offset > 0 || !self.context().code.is_quiet {
-                    self.emit(Instruction::Offset(offset), place);
+                    self.emit(Instruction::Offset(offset), position);
                 }
             }
-            _ => self.emit(Instruction::Part(offset, self.types.cells(kind)), place),
+            _ => self.emit(Instruction::Part(offset, self.types.cells(kind)), position),
         }
         operand.kind = kind;
         Ok(())
     }
 
     /// Turns the receiver on the stack into a function and its first argument.
-    pub(super) fn dispatch(&mut self, target: &Target, place: Position) {
+    pub(super) fn dispatch(&mut self, target: &Target, position: Position) {
         match target {
-            Target::Dynamic(name) => self.emit(Instruction::Method(name.clone()), place),
+            Target::Dynamic(name) => self.emit(Instruction::Method(name.clone()), position),
             Target::Declared(callee) => {
                 let function = Value::function(self.refer(*callee));
-                self.emit(Instruction::Constant(function), place);
-                self.emit(Instruction::Swap, place);
+                self.emit(Instruction::Constant(function), position);
+                self.emit(Instruction::Swap, position);
             }
         }
     }
@@ -275,7 +280,7 @@ impl<'a> Compiler<'a> {
         &mut self,
         target: &Target,
         signature: Type,
-        place: Position,
+        position: Position,
     ) -> CompileResult<()> {
         let (name, receiver) = match target {
             Target::Declared(callee) => (
@@ -297,9 +302,12 @@ impl<'a> Compiler<'a> {
             self.new_function(code),
             self.site(name, receiver, Storage::Private),
         );
-        self.emit(Instruction::Allocate(site, true), place);
-        let slot = self.stash(place);
-        self.emit(Instruction::Closure(function, vec![(slot, count)]), place);
+        self.emit(Instruction::Allocate(site, true), position);
+        let slot = self.stash(position);
+        self.emit(
+            Instruction::Closure(function, vec![(slot, count)]),
+            position,
+        );
         Ok(())
     }
 
@@ -308,9 +316,9 @@ impl<'a> Compiler<'a> {
         &mut self,
         kind: Type,
         name: &str,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Result<Selection, &'static str>> {
-        Ok(match self.selection(kind, name, place)? {
+        Ok(match self.selection(kind, name, position)? {
             Some(Selection {
                 method: Some((Target::Declared(callee), _)),
                 is_indirect: false,
@@ -358,12 +366,15 @@ impl<'a> Compiler<'a> {
         name: &Name,
     ) -> CompileResult<Operand> {
         let selection = self
-            .method_in_set(kind, &name.text, name.place)?
+            .method_in_set(kind, &name.text, name.position)?
             .map_err(|_| self.no_member(kind, of, name))?;
         let (function, signature) = self.method_function(kind, selection)?;
         let mut signature = self.signature_of(signature);
         signature.parameters.insert(0, kind);
-        self.emit(Instruction::Constant(Value::function(function)), of.place);
+        self.emit(
+            Instruction::Constant(Value::function(function)),
+            of.position,
+        );
         Ok(Operand::value(self.types.intern(Kind::Function(signature))))
     }
 
@@ -372,14 +383,14 @@ impl<'a> Compiler<'a> {
         &mut self,
         kind: Type,
         interface: Type,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<String>> {
         let Kind::Interface(methods) = &*self.types.kind(interface).clone() else {
             panic!("{} is not an interface", self.types[interface].name);
         };
         for (name, signature) in methods {
-            self.spend(1, place)?;
-            let problem = match self.method_in_set(kind, name, place)? {
+            self.spend(1, position)?;
+            let problem = match self.method_in_set(kind, name, position)? {
                 Ok(Selection {
                     method: Some((_, found)),
                     ..

@@ -17,15 +17,15 @@ impl<'a> Compiler<'a> {
         &mut self,
         sign: &str,
         of: &'a Expression,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Operand> {
         match sign {
-            "&" => self.reference(of, place).map(Operand::value),
+            "&" => self.reference(of, position).map(Operand::value),
             "*" => self.indirection(of),
             "<-" => {
                 let kind = self.channel(of, Direction::Receive, "receive from")?;
-                self.emit(Instruction::Receive, place);
-                self.emit(Instruction::Drop, place);
+                self.emit(Instruction::Receive, position);
+                self.emit(Instruction::Drop, position);
                 Ok(Operand::value(kind))
             }
             _ => {
@@ -35,12 +35,12 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    fn reference(&mut self, of: &'a Expression, place: Position) -> CompileResult<Type> {
-        if let ExpressionKind::Composite(..) = of.form {
-            return self.allocated_composite(of, None, place);
+    fn reference(&mut self, of: &'a Expression, position: Position) -> CompileResult<Type> {
+        if let ExpressionKind::Composite(..) = of.kind {
+            return self.allocated_composite(of, None, position);
         }
         let mut operand = self.operand(of)?;
-        if !self.address(&mut operand, place) {
+        if !self.address(&mut operand, position) {
             return Err(self.invalid("invalid operation: cannot take address of {}", &operand, of));
         }
         Ok(self.types.intern(Kind::Pointer(operand.kind)))
@@ -68,36 +68,36 @@ impl<'a> Compiler<'a> {
         operand: Operand,
         of: &Expression,
     ) -> CompileResult<Operand> {
-        let (structure, place) = (self.types.kind(operand.kind).clone(), of.place);
+        let (structure, position) = (self.types.kind(operand.kind).clone(), of.position);
         match (sign, &*structure, &operand.mode) {
             ("!", Kind::Bool, Mode::Constant(constant)) => {
                 return self.fold(
                     &operand,
                     Some(Constant::Bool(*constant == Constant::Bool(false))),
-                    place,
+                    position,
                 );
             }
-            ("!", Kind::Bool, _) => self.emit(Instruction::Not, place),
+            ("!", Kind::Bool, _) => self.emit(Instruction::Not, position),
             ("+", Kind::Number(_), _) => return Ok(operand),
             ("-", Kind::Number(_), Mode::Constant(constant)) => {
                 return self.fold(
                     &operand,
                     Constant::Int(0).apply(Operator::Subtract, constant),
-                    place,
+                    position,
                 );
             }
-            ("-", Kind::Number(numeric), _) => self.emit(Instruction::Negate(*numeric), place),
+            ("-", Kind::Number(numeric), _) => self.emit(Instruction::Negate(*numeric), position),
             ("^", Kind::Number(numeric), Mode::Constant(Constant::Int(number))) => {
                 let mask = if let Numeric::Unsigned(bits) = numeric {
                     (1 << bits) - 1
                 } else {
                     -1
                 };
-                return self.fold(&operand, Some(Constant::Int(number ^ mask)), place);
+                return self.fold(&operand, Some(Constant::Int(number ^ mask)), position);
             }
             ("^", Kind::Number(numeric), _) if self.types.is_integer(operand.kind) => {
-                self.emit(Instruction::Constant(Value::Int(-1)), place);
-                self.emit(Instruction::Binary(Operator::Xor, *numeric), place);
+                self.emit(Instruction::Constant(Value::Int(-1)), position);
+                self.emit(Instruction::Binary(Operator::Xor, *numeric), position);
             }
             _ => {
                 return Err(self.invalid(
@@ -118,24 +118,24 @@ impl<'a> Compiler<'a> {
         &mut self,
         operand: &Operand,
         result: Option<Constant>,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Operand> {
-        let mut result = result.ok_or_else(|| too_large(place))?;
+        let mut result = result.ok_or_else(|| too_large(position))?;
         if let Some(numeric) = self
             .types
             .numeric(operand.kind)
             .filter(|_| !operand.kind.is_untyped())
         {
             result = result.fit(numeric).ok_or_else(|| {
-                place.invalid(format!(
+                position.invalid(format!(
                     "constant {result} overflows {}",
                     self.type_name(operand.kind)
                 ))
             })?;
         }
         self.code().truncate(operand.start);
-        let folded = self.constant(operand.kind, result, place);
-        self.spend(0, place)?;
+        let folded = self.constant(operand.kind, result, position);
+        self.spend(0, position)?;
         Ok(folded)
     }
 
@@ -151,12 +151,12 @@ impl<'a> Compiler<'a> {
             let second = self.value(right)?;
             return self.combine(sign, (first, left), (second, right), whole);
         }
-        self.emit(Instruction::Duplicate, left.place);
+        self.emit(Instruction::Duplicate, left.position);
         if sign == "||" {
-            self.emit(Instruction::Not, left.place);
+            self.emit(Instruction::Not, left.position);
         }
-        let end = self.jump(Instruction::Unless, left.place);
-        self.emit(Instruction::Drop, left.place);
+        let end = self.jump(Instruction::Unless, left.position);
+        self.emit(Instruction::Drop, left.position);
         let second = self.value(right)?;
         self.patch_jump(end);
         self.logical(sign, (first, left), (second, right))
@@ -189,7 +189,7 @@ impl<'a> Compiler<'a> {
                     },
                     b,
                 ),
-                left.1.place,
+                left.1.position,
             ),
             _ => Ok(result),
         }
@@ -203,7 +203,7 @@ impl<'a> Compiler<'a> {
         mut right: Term<'e>,
         whole: &Expression,
     ) -> CompileResult<Operand> {
-        let (operator, place) = (Operator::of(sign), whole.place);
+        let (operator, position) = (Operator::of(sign), whole.position);
         let has_nil = left.0.kind == Type::NIL || right.0.kind == Type::NIL;
         if matches!(sign, "<<" | ">>") {
             self.shift_operands(&mut left, &mut right)?;
@@ -211,7 +211,7 @@ impl<'a> Compiler<'a> {
             self.unify(&mut left, &mut right, matches!(sign, "==" | "!="), whole)?;
         }
         let kind = left.0.kind;
-        self.cells(kind, place)?;
+        self.cells(kind, position)?;
         let is_defined = match sign {
             "==" | "!=" => kind != Type::NIL && (has_nil || self.types[kind].layout.is_comparable),
             "-" | "*" | "/" => self.types.numeric(kind).is_some(),
@@ -234,10 +234,13 @@ impl<'a> Compiler<'a> {
         if let Mode::Constant(second) = &right.0.mode {
             let is_exact = self.types.is_integer(kind) || matches!(left.0.mode, Mode::Constant(_));
             if matches!(sign, "/" | "%") && second.real() == Some(0.0) && is_exact {
-                return Err(right.1.place.invalid("invalid operation: division by zero"));
+                return Err(right
+                    .1
+                    .position
+                    .invalid("invalid operation: division by zero"));
             }
             if let Mode::Constant(first) = &left.0.mode {
-                return self.fold(&result, first.apply(operator, second), place);
+                return self.fold(&result, first.apply(operator, second), position);
             }
         }
         let is_huge = matches!(left.0.mode, Mode::Constant(Constant::Int(number)) if number > i64::MAX.into());
@@ -251,7 +254,7 @@ impl<'a> Compiler<'a> {
                     Numeric::Signed(64)
                 }),
             ),
-            place,
+            position,
         );
         Ok(result)
     }
@@ -282,8 +285,11 @@ impl<'a> Compiler<'a> {
         if let (Some(numeric @ Numeric::Unsigned(64)), Mode::Value) =
             (self.types.numeric(right.0.kind), &right.0.mode)
         {
-            self.emit_int(64, right.1.place);
-            self.emit(Instruction::Binary(Operator::Min, numeric), right.1.place);
+            self.emit_int(64, right.1.position);
+            self.emit(
+                Instruction::Binary(Operator::Min, numeric),
+                right.1.position,
+            );
         }
         Ok(())
     }
@@ -296,7 +302,7 @@ impl<'a> Compiler<'a> {
         is_equality: bool,
         whole: &Expression,
     ) -> CompileResult<()> {
-        let (kinds, place) = ((left.0.kind, right.0.kind), whole.place);
+        let (kinds, position) = ((left.0.kind, right.0.kind), whole.position);
         if kinds.0 == kinds.1 {
             return Ok(());
         }
@@ -321,7 +327,7 @@ impl<'a> Compiler<'a> {
                 continue;
             }
             let mut converted = term.0.clone();
-            match self.try_coerce(&mut converted, kind, depth, place)? {
+            match self.try_coerce(&mut converted, kind, depth, position)? {
                 None => {
                     term.0 = converted;
                     return Ok(());
@@ -342,7 +348,7 @@ impl<'a> Compiler<'a> {
             }
         }
         let (first, second) = (self.type_name(kinds.0), self.type_name(kinds.1));
-        Err(place.invalid(format!(
+        Err(position.invalid(format!(
             "invalid operation: {} (mismatched types {first} and {second})",
             self.text(whole)
         )))

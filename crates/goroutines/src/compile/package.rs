@@ -32,7 +32,7 @@ pub(super) enum Member<'a> {
 /// The name of a method's receiver type.
 fn receiver_name(function: &Function) -> Option<Name> {
     let kind = &function.receiver.as_ref()?.kind;
-    match &kind.form {
+    match &kind.kind {
         ExpressionKind::Unary("*", to) => to.name(),
         _ => kind.name(),
     }
@@ -64,9 +64,9 @@ impl<'a> Compiler<'a> {
         let unused = self.packages[0]
             .imports
             .values()
-            .filter_map(|(path, place)| Some(((*place)?, *path)));
-        if let Some((place, path)) = unused.min() {
-            return Err(place.invalid(format!("\"{path}\" imported and not used")));
+            .filter_map(|(path, position)| Some(((*position)?, *path)));
+        if let Some((position, path)) = unused.min() {
+            return Err(position.invalid(format!("\"{path}\" imported and not used")));
         }
         for function in self.initialization_order()?.into_iter().chain(entries) {
             self.emit(
@@ -98,7 +98,7 @@ impl<'a> Compiler<'a> {
     fn top_level(&mut self, declaration: &'a Declaration) -> CompileResult<Option<usize>> {
         let Declaration::Function(name, function) = declaration else {
             match declaration.names().iter().find(|it| &*it.text != "_") {
-                Some(name) => self.member(0, &name.text, name.place).map(drop)?,
+                Some(name) => self.member(0, &name.text, name.position).map(drop)?,
                 None => self.resolve(0, declaration)?,
             }
             return Ok(None);
@@ -106,7 +106,7 @@ impl<'a> Compiler<'a> {
         let known = match receiver_name(function) {
             Some(kind) => self.declared_method(0, &kind.text, &name.text)?,
             None if function.receiver.is_some() => None,
-            None => match self.member(0, &name.text, name.place)? {
+            None => match self.member(0, &name.text, name.position)? {
                 Some(Entity::Function(callee)) => Some(callee),
                 _ => None,
             },
@@ -121,7 +121,7 @@ impl<'a> Compiler<'a> {
             && **self.types.kind(self.callees[callee].signature)
                 != Kind::Function(Signature::default())
         {
-            return Err(name.place.invalid(format!(
+            return Err(name.position.invalid(format!(
                 "func {} must have no arguments and no return values",
                 name.text
             )));
@@ -153,10 +153,11 @@ impl<'a> Compiler<'a> {
             methods: BTreeMap::new(),
             imports: BTreeMap::new(),
         };
-        let redeclared =
-            |name: &str, place: Position| place.invalid(format!("{name} redeclared in this block"));
+        let redeclared = |name: &str, position: Position| {
+            position.invalid(format!("{name} redeclared in this block"))
+        };
         for import in &file.imports {
-            library::check(&import.path, import.place)?;
+            library::check(&import.path, import.position)?;
             let name = import
                 .alias
                 .as_deref()
@@ -164,10 +165,10 @@ impl<'a> Compiler<'a> {
             if name != "_"
                 && package
                     .imports
-                    .insert(name, (&import.path, Some(import.place)))
+                    .insert(name, (&import.path, Some(import.position)))
                     .is_some()
             {
-                return Err(redeclared(name, import.place));
+                return Err(redeclared(name, import.position));
             }
         }
         for declaration in &file.declarations {
@@ -186,7 +187,7 @@ impl<'a> Compiler<'a> {
                     .insert(name.text.clone(), Member::Unresolved(declaration))
                     .is_some()
                 {
-                    return Err(redeclared(&name.text, name.place));
+                    return Err(redeclared(&name.text, name.position));
                 }
             }
         }
@@ -194,29 +195,29 @@ impl<'a> Compiler<'a> {
         Ok(self.packages.len() - 1)
     }
 
-    pub(super) fn import(&mut self, path: &'a str, place: Position) -> CompileResult<usize> {
+    pub(super) fn import(&mut self, path: &'a str, position: Position) -> CompileResult<usize> {
         match self.packages.iter().position(|it| it.path == path) {
             Some(known) => Ok(known),
-            None => self.add_package(path, self.library.file(path, place)?),
+            None => self.add_package(path, self.library.file(path, position)?),
         }
     }
 
     /// Looks up a name that no function declares.
-    pub(super) fn outer_name(&mut self, name: &str, place: Position) -> CompileResult<Entity> {
-        if let Some(entity) = self.member(self.package, name, place)? {
+    pub(super) fn outer_name(&mut self, name: &str, position: Position) -> CompileResult<Entity> {
+        if let Some(entity) = self.member(self.package, name, position)? {
             return Ok(entity);
         }
         if let Some((path, unused)) = self.packages[self.package].imports.get_mut(name) {
             *unused = None;
             let path = *path;
-            return self.import(path, place).map(Entity::Package);
+            return self.import(path, position).map(Entity::Package);
         }
-        if let Some(entity) = self.predeclared(name, place)? {
+        if let Some(entity) = self.predeclared(name, position)? {
             return Ok(entity);
         }
         match library::path_of(name).filter(|_| self.assumes_imports || self.package != 0) {
-            Some(path) => self.import(path, place).map(Entity::Package),
-            None => Err(place.invalid(format!("undefined: {name}"))),
+            Some(path) => self.import(path, position).map(Entity::Package),
+            None => Err(position.invalid(format!("undefined: {name}"))),
         }
     }
 
@@ -237,8 +238,8 @@ impl<'a> Compiler<'a> {
         let Some(path @ ("sync" | "sync/atomic" | "time")) = library::path_of(&package.text) else {
             return Ok(None);
         };
-        let package = self.import(path, package.place)?;
-        Ok(match self.member(package, &name.text, name.place)? {
+        let package = self.import(path, package.position)?;
+        Ok(match self.member(package, &name.text, name.position)? {
             Some(Entity::Type(kind)) if is_exported(&name.text) => Some(kind),
             _ => None,
         })
@@ -252,9 +253,9 @@ impl<'a> Compiler<'a> {
             name.text
         );
         if !is_exported(&name.text) && self.package == 0 {
-            return Err(name.place.invalid(format!("undefined: {full}")));
+            return Err(name.position.invalid(format!("undefined: {full}")));
         }
-        match self.member(package, &name.text, name.place)? {
+        match self.member(package, &name.text, name.position)? {
             Some(entity) => Ok(entity),
             None => Err(library::missing(
                 &full,
@@ -268,19 +269,19 @@ impl<'a> Compiler<'a> {
         &mut self,
         package: usize,
         name: &str,
-        place: Position,
+        position: Position,
     ) -> CompileResult<Option<Entity>> {
         match self.packages[package].members.get(name).cloned() {
             None => Ok(None),
             Some(Member::Resolved(entity)) => Ok(Some(entity)),
             Some(Member::Resolving) => {
-                Err(place.invalid(format!("initialization cycle: {name} refers to itself")))
+                Err(position.invalid(format!("initialization cycle: {name} refers to itself")))
             }
             Some(Member::Unresolved(declaration)) => {
-                self.descend(place)?;
+                self.descend(position)?;
                 self.resolve(package, declaration)?;
                 self.depth -= 1;
-                self.member(package, name, place)
+                self.member(package, name, position)
             }
         }
     }
@@ -350,7 +351,7 @@ impl<'a> Compiler<'a> {
             let kind = self.kind(&field.kind)?;
             let base = self.types.pointee(kind).unwrap_or(kind);
             if self.types[base].package != Some(self.package) || self.types.is_interface(base) {
-                return Err(field.kind.place.invalid(format!(
+                return Err(field.kind.position.invalid(format!(
                     "cannot define new methods on non-local type {}",
                     self.type_name(base)
                 )));
@@ -360,7 +361,9 @@ impl<'a> Compiler<'a> {
         let signature = self.signature(&function.signature)?;
         let native = match function.body {
             Some(_) => None,
-            None if self.package == 0 => return Err(name.place.invalid("missing function body")),
+            None if self.package == 0 => {
+                return Err(name.position.invalid("missing function body"));
+            }
             None => Some(library::native(
                 &name.text,
                 receiver_name(function).as_ref().map_or("", |it| &it.text),
@@ -406,7 +409,7 @@ impl<'a> Compiler<'a> {
             .iter()
             .map(|it| (it.0, Vec::new()))
             .small_collect();
-        let key = |at: usize| (initializers[at].1 == 0, initializers[at].2.place, at);
+        let key = |at: usize| (initializers[at].1 == 0, initializers[at].2.position, at);
         let mut ready = BTreeSet::new();
         for (at, (function, _, name)) in initializers.iter().enumerate() {
             let (mut seen, mut pending, mut count) = (BTreeSet::new(), vec![*function], 0);
@@ -417,7 +420,7 @@ impl<'a> Compiler<'a> {
                     .get(&user)
                     .cloned()
                     .unwrap_or_default();
-                self.spend(references.len(), name.place)?;
+                self.spend(references.len(), name.position)?;
                 for used in references.into_iter().filter(|it| seen.insert(*it)) {
                     match dependents.get_mut(&used) {
                         Some(list) => {
@@ -443,7 +446,7 @@ impl<'a> Compiler<'a> {
         }
         match waiting.keys().next().map(|at| &initializers[*at].2) {
             Some(name) => Err(name
-                .place
+                .position
                 .invalid(format!("initialization cycle for {}", name.text))),
             None => Ok(order),
         }

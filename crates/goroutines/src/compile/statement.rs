@@ -30,7 +30,7 @@ fn is_terminating(statement: &Statement, label: Option<&str>) -> bool {
     match &*statement.action {
         StatementKind::Return(_) | StatementKind::Fallthrough => true,
         StatementKind::Expression(Expression {
-            form: ExpressionKind::Call(function, ..),
+            kind: ExpressionKind::Call(function, ..),
             ..
         }) => function.name().is_some_and(|it| &*it.text == "panic"),
         StatementKind::Block(body) => terminates(body),
@@ -88,8 +88,8 @@ impl<'a> Compiler<'a> {
     }
 
     fn statement(&mut self, statement: &'a Statement, label: Option<&Name>) -> CompileResult<()> {
-        let place = statement.place;
-        self.descend(place)?;
+        let position = statement.position;
+        self.descend(position)?;
         match (&*statement.action, label) {
             (
                 StatementKind::For { .. }
@@ -105,16 +105,16 @@ impl<'a> Compiler<'a> {
             (StatementKind::Expression(expression), _) => self.expression_statement(expression),
             (StatementKind::Send(channel, value), _) => self
                 .send_operands(channel, value)
-                .map(|()| self.emit(Instruction::Send, place)),
+                .map(|()| self.emit(Instruction::Send, position)),
             (StatementKind::Assign(assignment), _) => self.assignment(assignment),
             (StatementKind::Update(target, sign, by), _) => self.update(target, sign, by.as_ref()),
             (StatementKind::Go(call), _) => self.call(call, Some(Instruction::Go)).map(drop),
             (StatementKind::Defer(call), _) => self.call(call, Some(Instruction::Defer)).map(drop),
-            (StatementKind::Return(values), _) => self.return_statement(values, place),
-            (StatementKind::Break(label), _) => self.leave("break", label.as_ref(), place),
-            (StatementKind::Continue(label), _) => self.leave("continue", label.as_ref(), place),
+            (StatementKind::Return(values), _) => self.return_statement(values, position),
+            (StatementKind::Break(label), _) => self.leave("break", label.as_ref(), position),
+            (StatementKind::Continue(label), _) => self.leave("continue", label.as_ref(), position),
             (StatementKind::Fallthrough, _) => {
-                Err(place.invalid("fallthrough statement out of place"))
+                Err(position.invalid("fallthrough statement out of place"))
             }
             (StatementKind::Labeled(label, inner), _) => self.statement(inner, Some(label)),
             (StatementKind::Block(body), _) => self.block(body),
@@ -143,7 +143,7 @@ impl<'a> Compiler<'a> {
             ..Breakable::default()
         });
         self.open_scope();
-        let place = statement.place;
+        let position = statement.position;
         match &*statement.action {
             StatementKind::For {
                 init,
@@ -155,13 +155,13 @@ impl<'a> Compiler<'a> {
                 condition.as_ref(),
                 post.as_slice(),
                 body,
-                place,
+                position,
             ),
-            StatementKind::Range(clause, body) => self.range_loop(clause, body, place),
+            StatementKind::Range(clause, body) => self.range_loop(clause, body, position),
             StatementKind::Switch { init, tag, cases } => self
                 .statements(init.as_slice())
-                .and_then(|()| self.switch(tag.as_ref(), cases, place)),
-            StatementKind::Select(cases) => self.select_statement(cases, place),
+                .and_then(|()| self.switch(tag.as_ref(), cases, position)),
+            StatementKind::Select(cases) => self.select_statement(cases, position),
             _ => panic!("it cannot be left by break"),
         }?;
         let finished = self
@@ -186,8 +186,13 @@ impl<'a> Compiler<'a> {
             .expect("it is being compiled")
     }
 
-    fn leave(&mut self, keyword: &str, label: Option<&Name>, place: Position) -> CompileResult<()> {
-        let jump = self.jump(Instruction::Jump, place);
+    fn leave(
+        &mut self,
+        keyword: &str,
+        label: Option<&Name>,
+        position: Position,
+    ) -> CompileResult<()> {
+        let jump = self.jump(Instruction::Jump, position);
         let is_meant = |it: &&mut Breakable| {
             (it.is_loop || keyword == "break")
                 && label.is_none_or(|label| it.label.as_ref() == Some(&label.text))
@@ -195,9 +200,9 @@ impl<'a> Compiler<'a> {
         let Some(target) = self.context().breakables.iter_mut().rev().find(is_meant) else {
             return Err(match label {
                 Some(label) => label
-                    .place
+                    .position
                     .invalid(format!("invalid {keyword} label {}", label.text)),
-                None => place.invalid(format!(
+                None => position.invalid(format!(
                     "{keyword} is not in a loop{}",
                     if keyword == "break" {
                         ", switch, or select"
@@ -219,10 +224,10 @@ impl<'a> Compiler<'a> {
 
     fn expression_statement(&mut self, expression: &'a Expression) -> CompileResult<()> {
         let operand = self.operand(expression)?;
-        let can_stand_alone = match &expression.form {
+        let can_stand_alone = match &expression.kind {
             ExpressionKind::Call(function, ..) => match function
                 .name()
-                .map(|it| self.lookup(&it.text, it.place))
+                .map(|it| self.lookup(&it.text, it.position))
                 .transpose()?
             {
                 Some(Entity::Builtin(name)) => !is_pure(name),
@@ -237,7 +242,7 @@ impl<'a> Compiler<'a> {
             Mode::Results(results) => results.len(),
             _ => 1,
         };
-        (0..results).for_each(|_| self.emit(Instruction::Drop, expression.place));
+        (0..results).for_each(|_| self.emit(Instruction::Drop, expression.position));
         Ok(())
     }
 
@@ -259,10 +264,10 @@ impl<'a> Compiler<'a> {
         let operand = self.value(condition)?;
         if **self.types.kind(operand.kind) != Kind::Bool {
             return Err(condition
-                .place
+                .position
                 .invalid(format!("non-boolean condition in {keyword} statement")));
         }
-        Ok(self.jump(Instruction::Unless, condition.place))
+        Ok(self.jump(Instruction::Unless, condition.position))
     }
 
     fn if_statement(
@@ -278,7 +283,7 @@ impl<'a> Compiler<'a> {
         self.block(then)?;
         if !otherwise.is_empty() {
             let skipped =
-                std::mem::replace(&mut end, self.jump(Instruction::Jump, condition.place));
+                std::mem::replace(&mut end, self.jump(Instruction::Jump, condition.position));
             self.patch_jump(skipped);
             self.statements(otherwise)?;
         }
@@ -289,6 +294,6 @@ impl<'a> Compiler<'a> {
 
 fn unused(label: &Name) -> Box<crate::CompileError> {
     label
-        .place
+        .position
         .invalid(format!("label {} defined and not used", label.text))
 }

@@ -20,13 +20,13 @@ impl<'a> Compiler<'a> {
         match operand.mode {
             Mode::Type => Ok(operand.kind),
             _ => Err(expression
-                .place
+                .position
                 .invalid(format!("{} is not a type", self.text(expression)))),
         }
     }
 
     pub(super) fn type_literal(&mut self, expression: &'a Expression) -> CompileResult<Type> {
-        let kind = match &expression.form {
+        let kind = match &expression.kind {
             ExpressionKind::ArrayType(Some(length), of) => {
                 Kind::Array(self.size(length, "array length")?, self.kind(of)?)
             }
@@ -38,7 +38,7 @@ impl<'a> Compiler<'a> {
                     Kind::Slice(_) | Kind::Map(..) | Kind::Function(_)
                 ) {
                     return Err(key
-                        .place
+                        .position
                         .invalid(format!("invalid map key type {}", self.type_name(kind))));
                 }
                 Kind::Map(kind, self.kind(of)?)
@@ -49,7 +49,7 @@ impl<'a> Compiler<'a> {
             ExpressionKind::InterfaceType(methods) => self.interface_type(methods)?,
             _ => {
                 return Err(expression
-                    .place
+                    .position
                     .invalid("invalid use of [...] array (outside a composite literal)"));
             }
         };
@@ -62,13 +62,13 @@ impl<'a> Compiler<'a> {
         self.code().truncate(operand.start);
         match &operand.mode {
             Mode::Constant(constant) => match constant.integer() {
-                Some(size) if size > CELLS_MAX as i128 => Err(too_much_memory(expression.place)),
+                Some(size) if size > CELLS_MAX as i128 => Err(too_much_memory(expression.position)),
                 Some(size @ 0..) => Ok(size as usize),
                 _ => Err(expression
-                    .place
+                    .position
                     .invalid(format!("invalid {what} {}", self.text(expression)))),
             },
-            _ => Err(expression.place.invalid(format!(
+            _ => Err(expression.position.invalid(format!(
                 "{what} {} must be constant",
                 self.describe(&operand, expression)
             ))),
@@ -99,19 +99,19 @@ impl<'a> Compiler<'a> {
     fn struct_type(&mut self, declared: &'a [syntax::Field]) -> CompileResult<Kind> {
         let (mut fields, mut names) = (Vec::new(), BTreeSet::new());
         for field in declared {
-            let base = match &field.kind.form {
+            let base = match &field.kind.kind {
                 ExpressionKind::Unary("*", to) => to,
                 _ => &*field.kind,
             };
-            let name = match (&field.name, &base.form) {
+            let name = match (&field.name, &base.kind) {
                 (Some(name), _) | (None, ExpressionKind::Selector(_, name)) => name.clone(),
                 _ => base.name().ok_or_else(|| {
-                    base.place
+                    base.position
                         .invalid("syntax error: expected field name or embedded type")
                 })?,
             };
             if &*name.text != "_" && !names.insert(name.text.clone()) {
-                return Err(name.place.invalid(format!("{} redeclared", name.text)));
+                return Err(name.position.invalid(format!("{} redeclared", name.text)));
             }
             fields.push(Field {
                 name: name.text,
@@ -125,12 +125,12 @@ impl<'a> Compiler<'a> {
     fn interface_type(&mut self, declared: &'a [syntax::Field]) -> CompileResult<Kind> {
         let mut methods = BTreeMap::new();
         for field in declared {
-            let (kind, place) = (self.kind(&field.kind)?, field.kind.place);
+            let (kind, position) = (self.kind(&field.kind)?, field.kind.position);
             let added = match (&field.name, &**self.types.kind(kind)) {
                 (Some(name), _) => vec![(name.text.clone(), kind)],
                 (None, Kind::Interface(embedded)) => embedded.clone(),
                 (None, Kind::Nil) => {
-                    return Err(place.unsupported(
+                    return Err(position.unsupported(
                         [
                             "embedding an interface that refers back to this one",
                             "嵌入反过来引用本接口的接口",
@@ -138,15 +138,15 @@ impl<'a> Compiler<'a> {
                         ["list its methods instead", "请直接列出它的方法"],
                     ));
                 }
-                _ => return Err(place.generics(&self.text(&field.kind))),
+                _ => return Err(position.generics(&self.text(&field.kind))),
             };
-            self.spend(added.len(), place)?;
+            self.spend(added.len(), position)?;
             for (name, kind) in added {
                 if methods
                     .insert(name.clone(), kind)
                     .is_some_and(|other| other != kind)
                 {
-                    return Err(place.invalid(format!("duplicate method {name}")));
+                    return Err(position.invalid(format!("duplicate method {name}")));
                 }
             }
         }
@@ -154,28 +154,28 @@ impl<'a> Compiler<'a> {
     }
 
     /// Computes the layout of a type, and returns the number of its cells.
-    pub(super) fn cells(&mut self, kind: Type, place: Position) -> CompileResult<usize> {
+    pub(super) fn cells(&mut self, kind: Type, position: Position) -> CompileResult<usize> {
         match self.types[kind].layout.depth {
             0 if **self.types.kind(kind) != Kind::Nil || kind == Type::NIL => {}
             0 | IN_PROGRESS => {
                 return Err(
-                    place.invalid(format!("invalid recursive type {}", self.type_name(kind)))
+                    position.invalid(format!("invalid recursive type {}", self.type_name(kind)))
                 );
             }
             _ => return Ok(self.types.cells(kind)),
         }
-        self.descend(place)?;
+        self.descend(position)?;
         self.types.info(kind).layout.depth = IN_PROGRESS;
-        let layout = self.layout(kind, place)?;
+        let layout = self.layout(kind, position)?;
         self.depth -= 1;
         if layout.depth > NESTING_MAX {
-            return Err(place.too_deep());
+            return Err(position.too_deep());
         }
         self.types.info(kind).layout = layout;
         Ok(self.types.cells(kind))
     }
 
-    fn layout(&mut self, kind: Type, place: Position) -> CompileResult<Layout> {
+    fn layout(&mut self, kind: Type, position: Position) -> CompileResult<Layout> {
         let scalar = |bytes: usize, is_comparable| Layout {
             cells: 1,
             bytes,
@@ -200,7 +200,7 @@ impl<'a> Compiler<'a> {
                 ));
             }
         };
-        self.spend(parts.len(), place)?;
+        self.spend(parts.len(), position)?;
         let mut layout = Layout {
             alignment: 1,
             depth: 1,
@@ -208,8 +208,8 @@ impl<'a> Compiler<'a> {
             ..Layout::default()
         };
         for (part, count) in parts {
-            if self.cells(part, place)?.saturating_mul(count) > CELLS_MAX - layout.cells {
-                return Err(too_much_memory(place));
+            if self.cells(part, position)?.saturating_mul(count) > CELLS_MAX - layout.cells {
+                return Err(too_much_memory(position));
             }
             let part = &self.types[part].layout;
             layout.offsets.push(layout.cells);
@@ -227,10 +227,10 @@ impl<'a> Compiler<'a> {
     }
 
     /// Like `cells`, for a type whose values are copied onto the stack.
-    pub(super) fn copied_cells(&mut self, kind: Type, place: Position) -> CompileResult<usize> {
-        match self.cells(kind, place)? {
+    pub(super) fn copied_cells(&mut self, kind: Type, position: Position) -> CompileResult<usize> {
+        match self.cells(kind, position)? {
             cells @ ..=VALUE_MAX => Ok(cells),
-            _ => Err(place.exceeds(
+            _ => Err(position.exceeds(
                 VALUE_MAX,
                 [
                     "elements in an array that is copied by value; use a slice",
@@ -240,22 +240,22 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    pub(super) fn zero(&mut self, kind: Type, place: Position) -> CompileResult<Value> {
+    pub(super) fn zero(&mut self, kind: Type, position: Position) -> CompileResult<Value> {
         if !self.output.zeros.contains_key(&kind) {
-            let cells = self.copied_cells(kind, place)?;
-            self.spend(cells, place)?;
+            let cells = self.copied_cells(kind, position)?;
+            self.spend(cells, position)?;
             self.output.zeros.insert(kind, self.types.zero(kind));
         }
         Ok(self.output.zeros[&kind].clone())
     }
 
-    pub(super) fn emit_zero(&mut self, kind: Type, place: Position) -> CompileResult<()> {
-        let zero = self.zero(kind, place)?;
-        self.emit(Instruction::Constant(zero), place);
+    pub(super) fn emit_zero(&mut self, kind: Type, position: Position) -> CompileResult<()> {
+        let zero = self.zero(kind, position)?;
+        self.emit(Instruction::Constant(zero), position);
         Ok(())
     }
 }
 
-fn too_much_memory(place: Position) -> Box<crate::CompileError> {
-    place.exceeds(MEMORY_MAX >> 20, ["MiB of memory", "MiB 内存"])
+fn too_much_memory(position: Position) -> Box<crate::CompileError> {
+    position.exceeds(MEMORY_MAX >> 20, ["MiB of memory", "MiB 内存"])
 }

@@ -64,33 +64,37 @@ impl Machine<'_> {
         count: usize,
         first: &[Value],
     ) -> ExecResult<usize> {
-        let (types, place) = (&self.program.types, &self.program.sites[site]);
-        let size = types.cells(place.kind);
+        let (types, allocation) = (&self.program.types, &self.program.sites[site]);
+        let size = types.cells(allocation.kind);
         self.reserve(
             size.saturating_mul(count)
                 .saturating_add(1)
                 .saturating_mul(CELL_BYTES),
         )?;
-        let is_shared = matches!(place.storage, Storage::Variable | Storage::Shared);
+        let is_shared = matches!(allocation.storage, Storage::Variable | Storage::Shared);
         if is_shared {
             first.iter().for_each(|value| self.publish(value));
         }
         let memory = &mut self.state.memory;
-        if place.storage == Storage::Variable {
+        if allocation.storage == Storage::Variable {
             memory.variables.push((
-                place.name.clone(),
+                allocation.name.clone(),
                 first
                     .first()
                     .cloned()
-                    .unwrap_or_else(|| types.zero(place.kind)),
+                    .unwrap_or_else(|| types.zero(allocation.kind)),
             ));
-            memory.kinds.push(place.kind);
+            memory.kinds.push(allocation.kind);
             return Ok(memory.variables.len() - 1);
         }
         let start = memory.heap.len();
         if count > 0 {
             memory.heap.extend_from_slice(first);
-            types.fill_many(place.kind, count - first.len() / size, &mut memory.heap);
+            types.fill_many(
+                allocation.kind,
+                count - first.len() / size,
+                &mut memory.heap,
+            );
             memory
                 .owners
                 .resize(memory.heap.len(), memory.objects.len() as u32);

@@ -10,7 +10,7 @@ use crate::token::Token;
 impl Parser<'_> {
     /// A `const`, `var` or `type` declaration, or a group of them.
     pub(super) fn declarations(&mut self) -> CompileResult<Vec<Declaration>> {
-        let keyword = self.sign();
+        let keyword = self.symbol();
         self.advance();
         let mut group = Vec::new();
         if !self.accept("(") {
@@ -32,12 +32,12 @@ impl Parser<'_> {
         let names = self.names()?;
         let declaration = match group.last() {
             _ if keyword == "var" => Declaration::Variable(names, self.initializer()?),
-            Some(Declaration::Constant(_, above, _)) if matches!(self.sign(), ";" | ")") => {
+            Some(Declaration::Constant(_, above, _)) if matches!(self.symbol(), ";" | ")") => {
                 Declaration::Constant(names, above.clone(), group.len())
             }
-            _ if matches!(self.sign(), ";" | ")") => {
+            _ if matches!(self.symbol(), ";" | ")") => {
                 return Err(names[0]
-                    .place
+                    .position
                     .invalid("missing init expr for const declaration"));
             }
             _ => Declaration::Constant(names, Rc::new(self.initializer()?), group.len()),
@@ -47,10 +47,10 @@ impl Parser<'_> {
     }
 
     fn initializer(&mut self) -> CompileResult<Initializer> {
-        let kind = if self.sign() == "=" {
+        let kind = if self.symbol() == "=" {
             None
         } else {
-            Some(self.kind()?)
+            Some(self.parse_type()?)
         };
         let values = if self.accept("=") {
             self.expressions()?
@@ -67,41 +67,41 @@ impl Parser<'_> {
                 self.sign_ahead(2),
                 "," | "interface" | "~" | "[" | "func" | "map" | "chan"
             );
-        if self.sign() == "[" && matches!(self.ahead(1), Token::Name(_)) && has_constraint {
-            return Err(self.place().generics(&name.text));
+        if self.symbol() == "[" && matches!(self.ahead(1), Token::Name(_)) && has_constraint {
+            return Err(self.position().generics(&name.text));
         }
         let is_alias = self.accept("=");
         Ok(Declaration::Type {
             name,
             is_alias,
-            definition: self.kind()?,
+            definition: self.parse_type()?,
         })
     }
 
     pub(super) fn function_declaration(&mut self) -> CompileResult<Declaration> {
         self.advance();
         let mut receiver = None;
-        if self.sign() == "(" {
-            let place = self.place();
+        if self.symbol() == "(" {
+            let position = self.position();
             let (mut receivers, _) = self.parameters()?;
             receiver = receivers.pop().filter(|_| receivers.is_empty());
             if receiver.is_none() {
-                return Err(place.invalid("method must have exactly one receiver"));
+                return Err(position.invalid("method must have exactly one receiver"));
             }
         }
         let name = self.name()?;
-        if self.sign() == "[" {
-            return Err(self.place().generics(&name.text));
+        if self.symbol() == "[" {
+            return Err(self.position().generics(&name.text));
         }
         let outer = std::mem::take(&mut self.usage);
         let signature = self.signature()?;
-        if self.sign() == ";" && self.sign_ahead(1) == "{" {
+        if self.symbol() == ";" && self.sign_ahead(1) == "{" {
             self.advance();
             return Err(self
-                .place()
+                .position()
                 .invalid("syntax error: unexpected semicolon or newline before {"));
         }
-        let mut function = match self.sign() {
+        let mut function = match self.symbol() {
             "{" => self.function(signature)?,
             _ => Box::new(Function {
                 signature,
@@ -126,7 +126,7 @@ impl Parser<'_> {
             receiver: None,
             signature,
             body: Some(body),
-            end: self.lexemes[self.at - 1].place,
+            end: self.lexemes[self.at - 1].position,
             shared: usage.shared,
             has_defer: usage.has_defer,
         }))

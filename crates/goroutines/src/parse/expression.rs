@@ -5,8 +5,8 @@ use crate::error::CompileResult;
 use crate::syntax::{Expression, ExpressionKind};
 use crate::token::Token;
 
-fn precedence(sign: &str) -> u8 {
-    match sign {
+fn precedence(symbol: &str) -> u8 {
+    match symbol {
         "||" => 1,
         "&&" => 2,
         "==" | "!=" | "<" | "<=" | ">" | ">=" => 3,
@@ -18,13 +18,13 @@ fn precedence(sign: &str) -> u8 {
 
 impl Parser<'_> {
     /// The expression that began at the token `start` and has just ended.
-    pub(super) fn node(&self, start: usize, form: ExpressionKind) -> Expression {
+    pub(super) fn node(&self, start: usize, kind: ExpressionKind) -> Expression {
         let (first, last) = (&self.lexemes[start], &self.lexemes[self.at - 1]);
         Expression {
-            place: first.place,
+            position: first.position,
             span: (first.span.0, last.span.1),
             has_effects: self.last_effect > start,
-            form,
+            kind,
         }
     }
 
@@ -52,12 +52,12 @@ impl Parser<'_> {
     fn binary(&mut self, above: u8) -> CompileResult<Expression> {
         let (start, outer) = (self.at, std::mem::take(&mut self.deepest));
         let mut left = self.unary()?;
-        while precedence(self.sign()) > above {
-            let sign = self.sign();
+        while precedence(self.symbol()) > above {
+            let symbol = self.symbol();
             self.advance();
-            let right = Box::new(self.binary(precedence(sign))?);
+            let right = Box::new(self.binary(precedence(symbol))?);
             self.reach(self.deepest + 1)?;
-            left = self.node(start, ExpressionKind::Binary(sign, Box::new(left), right));
+            left = self.node(start, ExpressionKind::Binary(symbol, Box::new(left), right));
         }
         self.deepest = self.deepest.max(outer);
         Ok(left)
@@ -65,7 +65,7 @@ impl Parser<'_> {
 
     fn unary(&mut self) -> CompileResult<Expression> {
         self.descend()?;
-        let expression = match self.sign() {
+        let expression = match self.symbol() {
             "<-" if self.sign_ahead(1) == "chan" => self.primary(),
             "+" | "-" | "!" | "^" | "<-" | "&" | "*" => self.prefixed(),
             _ => self.primary(),
@@ -75,10 +75,10 @@ impl Parser<'_> {
     }
 
     fn prefixed(&mut self) -> CompileResult<Expression> {
-        let (start, sign) = (self.at, self.sign());
+        let (start, symbol) = (self.at, self.symbol());
         self.advance();
         let operand = Box::new(self.unary()?);
-        match (sign, &operand.form) {
+        match (symbol, &operand.kind) {
             ("&", ExpressionKind::Name(name)) => {
                 self.written.insert(name.clone());
                 self.usage.shared.insert(name.clone());
@@ -86,32 +86,31 @@ impl Parser<'_> {
             ("<-", _) => self.last_effect = self.at,
             _ => {}
         }
-        Ok(self.node(start, ExpressionKind::Unary(sign, operand)))
+        Ok(self.node(start, ExpressionKind::Unary(symbol, operand)))
     }
 
     fn primary(&mut self) -> CompileResult<Expression> {
         let start = self.at;
         let mut operand = self.operand()?;
         loop {
-            let suffix: fn(&mut Self, Box<Expression>) -> CompileResult<ExpressionKind> = match self
-                .sign()
-            {
-                "." => Self::selector,
-                "[" => Self::index,
-                "(" => Self::call,
-                "{" if self.starts_literal(&operand) => |parser, kind| parser.composite(Some(kind)),
-                _ => return Ok(operand),
-            };
+            let suffix: fn(&mut Self, Box<Expression>) -> CompileResult<ExpressionKind> =
+                match self.symbol() {
+                    "." => Self::selector,
+                    "[" => Self::index,
+                    "(" => Self::call,
+                    "{" if self.starts_literal(&operand) => |parser, of| parser.composite(Some(of)),
+                    _ => return Ok(operand),
+                };
             // The operand ends up one level deeper, beside whatever the suffix contains.
             self.reach(self.deepest + 1)?;
             self.advance();
-            let form = suffix(self, Box::new(operand))?;
-            operand = self.node(start, form);
+            let kind = suffix(self, Box::new(operand))?;
+            operand = self.node(start, kind);
         }
     }
 
     fn starts_literal(&self, kind: &Expression) -> bool {
-        match kind.form {
+        match kind.kind {
             ExpressionKind::Name(_) | ExpressionKind::Selector(..) | ExpressionKind::Index(..) => {
                 !self.is_in_header
             }
@@ -125,7 +124,7 @@ impl Parser<'_> {
 
     fn operand(&mut self) -> CompileResult<Expression> {
         let start = self.at;
-        let form = match self.ahead(0).clone() {
+        let kind = match self.ahead(0).clone() {
             Token::Literal(constant) => ExpressionKind::Literal(constant),
             Token::Rune(rune) => ExpressionKind::Rune(rune),
             Token::Name(name) => {
@@ -139,23 +138,23 @@ impl Parser<'_> {
             }
             Token::Sign("func") => return self.function_literal(),
             Token::Sign("[" | "<-" | "chan" | "map" | "struct" | "interface") => {
-                return self.kind();
+                return self.parse_type();
             }
             _ => return Err(self.expected("expression")),
         };
         self.advance();
-        Ok(self.node(start, form))
+        Ok(self.node(start, kind))
     }
 
     fn function_literal(&mut self) -> CompileResult<Expression> {
         let start = self.at;
         self.advance();
         let signature = self.signature()?;
-        let form = match self.sign() {
+        let kind = match self.symbol() {
             "{" => ExpressionKind::Function(self.function(signature)?),
             _ => ExpressionKind::FunctionType(Box::new(signature)),
         };
-        Ok(self.node(start, form))
+        Ok(self.node(start, kind))
     }
 
     fn selector(&mut self, operand: Box<Expression>) -> CompileResult<ExpressionKind> {
@@ -165,7 +164,7 @@ impl Parser<'_> {
         let kind = if self.accept("type") {
             None
         } else {
-            Some(Box::new(self.kind()?))
+            Some(Box::new(self.parse_type()?))
         };
         self.expect(")")?;
         Ok(ExpressionKind::Assertion(operand, kind))
@@ -174,16 +173,16 @@ impl Parser<'_> {
     fn index(&mut self, operand: Box<Expression>) -> CompileResult<ExpressionKind> {
         let mut bounds = Vec::new();
         while bounds.is_empty() || bounds.len() < 3 && self.accept(":") {
-            let is_omitted = self.sign() == ":" || self.sign() == "]" && !bounds.is_empty();
+            let is_omitted = self.symbol() == ":" || self.symbol() == "]" && !bounds.is_empty();
             bounds.push(if is_omitted {
                 None
             } else {
                 Some(self.enclosed()?)
             });
         }
-        if self.sign() == "," && bounds.len() == 1 && self.sign_ahead(1) != "]" {
+        if self.symbol() == "," && bounds.len() == 1 && self.sign_ahead(1) != "]" {
             return Err(operand
-                .place
+                .position
                 .generics(&self.source[operand.span.0..operand.span.1]));
         }
         self.accept(",");
@@ -194,7 +193,7 @@ impl Parser<'_> {
                 Box::new(index.take().expect("only a bound can be omitted")),
             )),
             [_, None, _] | [_, _, None] => Err(operand
-                .place
+                .position
                 .invalid("middle and final index required in 3-index slice")),
             _ => Ok(ExpressionKind::Slice(operand, bounds)),
         }
@@ -202,7 +201,7 @@ impl Parser<'_> {
 
     fn call(&mut self, function: Box<Expression>) -> CompileResult<ExpressionKind> {
         let (mut arguments, mut spreads) = (Vec::new(), false);
-        while !spreads && self.sign() != ")" {
+        while !spreads && self.symbol() != ")" {
             arguments.push(self.enclosed()?);
             spreads = self.accept("...");
             self.separator(")", "argument list")?;
@@ -233,8 +232,8 @@ impl Parser<'_> {
             return self.enclosed();
         }
         self.descend()?;
-        let form = self.composite(None)?;
+        let kind = self.composite(None)?;
         self.depth -= 1;
-        Ok(self.node(start, form))
+        Ok(self.node(start, kind))
     }
 }

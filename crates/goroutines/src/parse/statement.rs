@@ -28,9 +28,9 @@ impl Parser<'_> {
     }
 
     pub(super) fn statement(&mut self) -> CompileResult<Statement> {
-        let place = self.place();
+        let position = self.position();
         self.descend()?;
-        let parse: fn(&mut Self) -> CompileResult<Box<StatementKind>> = match self.sign() {
+        let parse: fn(&mut Self) -> CompileResult<Box<StatementKind>> = match self.symbol() {
             "var" | "const" | "type" => {
                 |parser| Ok(Box::new(StatementKind::Declare(parser.declarations()?)))
             }
@@ -49,15 +49,15 @@ impl Parser<'_> {
         };
         let action = parse(self)?;
         self.depth -= 1;
-        Ok(Statement { place, action })
+        Ok(Statement { position, action })
     }
 
     fn labeled(&mut self) -> CompileResult<Box<StatementKind>> {
         let label = self.name()?;
         self.advance();
-        let statement = match self.sign() {
+        let statement = match self.symbol() {
             "}" | ";" => Statement {
-                place: label.place,
+                position: label.position,
                 action: Box::new(StatementKind::Block(Vec::new())),
             },
             _ => self.statement()?,
@@ -66,12 +66,12 @@ impl Parser<'_> {
     }
 
     fn postponed(&mut self) -> CompileResult<Box<StatementKind>> {
-        let keyword = self.sign();
+        let keyword = self.symbol();
         self.advance();
         let call = self.expression()?;
-        if !matches!(call.form, ExpressionKind::Call(..)) {
+        if !matches!(call.kind, ExpressionKind::Call(..)) {
             return Err(call
-                .place
+                .position
                 .invalid(format!("expression in {keyword} must be function call")));
         }
         self.usage.has_defer |= keyword == "defer";
@@ -83,16 +83,16 @@ impl Parser<'_> {
     }
 
     fn jump(&mut self) -> CompileResult<Box<StatementKind>> {
-        let (keyword, place) = (self.sign(), self.place());
+        let (keyword, position) = (self.symbol(), self.position());
         self.advance();
         Ok(Box::new(match keyword {
-            "return" if matches!(self.sign(), ";" | "}") => StatementKind::Return(Vec::new()),
+            "return" if matches!(self.symbol(), ";" | "}") => StatementKind::Return(Vec::new()),
             "return" => StatementKind::Return(self.expressions()?),
             "break" => StatementKind::Break(self.name().ok()),
             "continue" => StatementKind::Continue(self.name().ok()),
             "fallthrough" => StatementKind::Fallthrough,
             _ => {
-                return Err(place.unsupported(
+                return Err(position.unsupported(
                     ["goto", "goto"],
                     [
                         "use a loop with a labeled break or continue",
@@ -105,15 +105,15 @@ impl Parser<'_> {
 
     /// A statement without a keyword. In the header of a loop, it may be a range clause, whose body is still empty.
     fn simple(&mut self, may_range: bool) -> CompileResult<Statement> {
-        let place = self.place();
-        let mut targets = if may_range && self.sign() == "range" {
+        let position = self.position();
+        let mut targets = if may_range && self.symbol() == "range" {
             Vec::new()
         } else {
             self.expressions()?
         };
-        let sign = self.sign();
+        let symbol = self.symbol();
         let action = if targets.is_empty() || self.accept("=") || self.accept(":=") {
-            let defines = sign == ":=";
+            let defines = symbol == ":=";
             self.note_targets(&targets, defines)?;
             match may_range && self.accept("range") {
                 true => StatementKind::Range(
@@ -134,27 +134,27 @@ impl Parser<'_> {
             return Err(self.expected(":= or = or comma"));
         } else if self.accept("<-") {
             StatementKind::Send(targets.remove(0), self.expression()?)
-        } else if matches!(sign, "++" | "--") || sign.ends_with('=') {
+        } else if matches!(symbol, "++" | "--") || symbol.ends_with('=') {
             self.advance();
             self.note_targets(&targets, false)?;
-            let operand = if sign.ends_with('=') {
+            let operand = if symbol.ends_with('=') {
                 Some(self.expression()?)
             } else {
                 None
             };
-            StatementKind::Update(targets.remove(0), &sign[..sign.len() - 1], operand)
+            StatementKind::Update(targets.remove(0), &symbol[..symbol.len() - 1], operand)
         } else {
             StatementKind::Expression(targets.remove(0))
         };
         Ok(Statement {
-            place,
+            position,
             action: Box::new(action),
         })
     }
 
     fn note_targets(&mut self, targets: &[Expression], defines: bool) -> CompileResult<()> {
         for target in targets {
-            match &target.form {
+            match &target.kind {
                 // Of several names left of `:=`, some may exist already.
                 ExpressionKind::Name(name)
                     if !defines || !self.defined.insert(name.clone()) && targets.len() > 1 =>
@@ -163,7 +163,7 @@ impl Parser<'_> {
                 }
                 ExpressionKind::Name(_) => {}
                 _ if defines => {
-                    return Err(target.place.invalid(format!(
+                    return Err(target.position.invalid(format!(
                         "non-name {} on left side of :=",
                         &self.source[target.span.0..target.span.1]
                     )));
@@ -176,12 +176,12 @@ impl Parser<'_> {
 
     /// The statements between a keyword and its block, separated by semicolons.
     fn header(&mut self, most: usize) -> CompileResult<Vec<Option<Statement>>> {
-        let may_range = self.sign() == "for";
+        let may_range = self.symbol() == "for";
         self.advance();
         let was_in_header = std::mem::replace(&mut self.is_in_header, true);
         let mut parts = Vec::new();
         while parts.is_empty() || parts.len() < most && self.accept(";") {
-            let is_omitted = matches!(self.sign(), ";" | "{");
+            let is_omitted = matches!(self.symbol(), ";" | "{");
             parts.push(if is_omitted {
                 None
             } else {
@@ -191,7 +191,7 @@ impl Parser<'_> {
         self.is_in_header = was_in_header;
         let is_range =
             matches!(&parts[0], Some(first) if matches!(*first.action, StatementKind::Range(..)));
-        if self.sign() != "{" || may_range && parts.len() == 2 || is_range && parts.len() > 1 {
+        if self.symbol() != "{" || may_range && parts.len() == 2 || is_range && parts.len() > 1 {
             return Err(self.expected("{ after the clause"));
         }
         Ok(parts)
@@ -201,15 +201,15 @@ impl Parser<'_> {
         let mut header = self.header(2)?;
         let condition = condition(header.pop().flatten())?;
         let condition = condition.ok_or_else(|| {
-            self.place()
+            self.position()
                 .invalid("syntax error: missing condition in if statement")
         })?;
         let then = self.block()?;
         let otherwise = match self.accept("else") {
-            true if matches!(self.sign(), "if" | "{") => Some(self.statement()?),
+            true if matches!(self.symbol(), "if" | "{") => Some(self.statement()?),
             true => {
                 return Err(self
-                    .place()
+                    .position()
                     .invalid("syntax error: else must be followed by if or statement block"));
             }
             false => None,
@@ -235,7 +235,7 @@ impl Parser<'_> {
             .filter(|it| matches!(&*it.action, StatementKind::Assign(it) if it.defines))
         {
             return Err(post
-                .place
+                .position
                 .invalid("syntax error: cannot declare in post statement of for loop"));
         }
         let mut middle = header.pop().flatten();
@@ -268,10 +268,10 @@ impl Parser<'_> {
         let (mut cases, mut has_default) = (Vec::new(), false);
         self.expect("{")?;
         while !self.accept("}") {
-            let (place, mut values, mut communication) = (self.place(), Vec::new(), None);
+            let (position, mut values, mut communication) = (self.position(), Vec::new(), None);
             if self.accept("default") {
                 if std::mem::replace(&mut has_default, true) {
-                    return Err(place.invalid(format!(
+                    return Err(position.invalid(format!(
                         "multiple defaults in {}",
                         if is_select { "select" } else { "switch" }
                     )));
@@ -285,7 +285,7 @@ impl Parser<'_> {
             }
             self.expect(":")?;
             cases.push(Case {
-                place,
+                position,
                 values,
                 communication,
                 body: self.statements()?,
@@ -297,11 +297,11 @@ impl Parser<'_> {
 
 /// Extracts the condition from a part of a header, which must be an expression.
 fn condition(statement: Option<Statement>) -> CompileResult<Option<Expression>> {
-    let Some(Statement { place, action }) = statement else {
+    let Some(Statement { position, action }) = statement else {
         return Ok(None);
     };
     match *action {
         StatementKind::Expression(expression) => Ok(Some(expression)),
-        _ => Err(place.invalid("syntax error: cannot use a statement as value")),
+        _ => Err(position.invalid("syntax error: cannot use a statement as value")),
     }
 }

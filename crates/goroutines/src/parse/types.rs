@@ -10,36 +10,36 @@ use crate::types::Direction;
 
 impl Parser<'_> {
     /// Parses a type.
-    pub(super) fn kind(&mut self) -> CompileResult<Expression> {
+    pub(super) fn parse_type(&mut self) -> CompileResult<Expression> {
         self.descend()?;
         let start = self.at;
-        let form = self.type_form()?;
+        let kind = self.type_kind()?;
         self.depth -= 1;
-        Ok(self.node(start, form))
+        Ok(self.node(start, kind))
     }
 
     fn inner_kind(&mut self) -> CompileResult<Box<Expression>> {
-        self.kind().map(Box::new)
+        self.parse_type().map(Box::new)
     }
 
     fn is_at_type(&self) -> bool {
         self.is_at_name()
             || matches!(
-                self.sign(),
+                self.symbol(),
                 "*" | "[" | "<-" | "chan" | "map" | "func" | "struct" | "interface"
             )
     }
 
-    fn type_form(&mut self) -> CompileResult<ExpressionKind> {
+    fn type_kind(&mut self) -> CompileResult<ExpressionKind> {
         if self.is_at_name() {
             return self.type_name();
         }
-        let sign = self.sign();
-        if !self.is_at_type() && sign != "(" {
+        let symbol = self.symbol();
+        if !self.is_at_type() && symbol != "(" {
             return Err(self.expected("type"));
         }
         self.advance();
-        Ok(match sign {
+        Ok(match symbol {
             "*" => ExpressionKind::Unary("*", self.inner_kind()?),
             "[" if self.accept("]") => ExpressionKind::SliceType(self.inner_kind()?),
             "[" => {
@@ -69,40 +69,42 @@ impl Parser<'_> {
             "struct" => ExpressionKind::StructType(self.fields()?),
             "interface" => ExpressionKind::InterfaceType(self.methods()?),
             _ => {
-                let inner = self.kind()?;
+                let inner = self.parse_type()?;
                 self.expect(")")?;
-                inner.form
+                inner.kind
             }
         })
     }
 
     fn type_name(&mut self) -> CompileResult<ExpressionKind> {
         let start = self.at;
-        let mut form = ExpressionKind::Name(self.name()?.text);
-        if self.sign() == "." {
-            let package = Box::new(self.node(start, form));
+        let mut kind = ExpressionKind::Name(self.name()?.text);
+        if self.symbol() == "." {
+            let package = Box::new(self.node(start, kind));
             self.advance();
-            form = ExpressionKind::Selector(package, self.name()?);
+            kind = ExpressionKind::Selector(package, self.name()?);
         }
-        if self.sign() == "[" {
-            let name = self.node(start, form);
-            return Err(name.place.generics(&self.source[name.span.0..name.span.1]));
+        if self.symbol() == "[" {
+            let name = self.node(start, kind);
+            return Err(name
+                .position
+                .generics(&self.source[name.span.0..name.span.1]));
         }
-        Ok(form)
+        Ok(kind)
     }
 
     fn fields(&mut self) -> CompileResult<Vec<Field>> {
         let mut fields = Vec::new();
         self.expect("{")?;
         while !self.accept("}") {
-            let is_embedded = self.sign() == "*"
+            let is_embedded = self.symbol() == "*"
                 || matches!(self.sign_ahead(1), "." | ";" | "}")
                 || matches!(self.ahead(1), Token::Literal(_));
             let names = match is_embedded {
                 true => vec![None],
                 false => self.names()?.into_iter().map(Some).collect(),
             };
-            let kind = Rc::new(self.kind()?);
+            let kind = Rc::new(self.parse_type()?);
             fields.extend(names.into_iter().map(|name| Field {
                 name,
                 kind: kind.clone(),
@@ -122,19 +124,19 @@ impl Parser<'_> {
         while !self.accept("}") {
             if self.is_at_name() && self.sign_ahead(1) == "(" {
                 let (name, start) = (Some(self.name()?), self.at);
-                let form = ExpressionKind::FunctionType(Box::new(self.signature()?));
+                let kind = ExpressionKind::FunctionType(Box::new(self.signature()?));
                 methods.push(Field {
                     name,
-                    kind: Rc::new(self.node(start, form)),
+                    kind: Rc::new(self.node(start, kind)),
                 });
-            } else if self.sign() != "~" {
+            } else if self.symbol() != "~" {
                 methods.push(Field {
                     name: None,
-                    kind: Rc::new(self.kind()?),
+                    kind: Rc::new(self.parse_type()?),
                 });
             }
-            if matches!(self.sign(), "~" | "|") {
-                return Err(self.place().generics(self.sign()));
+            if matches!(self.symbol(), "~" | "|") {
+                return Err(self.position().generics(self.symbol()));
             }
             self.terminator("}")?;
         }
@@ -143,15 +145,15 @@ impl Parser<'_> {
 
     pub(super) fn signature(&mut self) -> CompileResult<Signature> {
         let (parameters, is_variadic) = self.parameters()?;
-        let place = self.place();
-        let results = match self.sign() {
+        let position = self.position();
+        let results = match self.symbol() {
             "(" => match self.parameters()? {
-                (_, true) => return Err(place.invalid("invalid use of ...")),
+                (_, true) => return Err(position.invalid("invalid use of ...")),
                 (results, _) => results,
             },
             _ if self.is_at_type() => vec![Field {
                 name: None,
-                kind: Rc::new(self.kind()?),
+                kind: Rc::new(self.parse_type()?),
             }],
             _ => Vec::new(),
         };
@@ -170,18 +172,18 @@ impl Parser<'_> {
             let is_named =
                 self.is_at_name() && !matches!(self.sign_ahead(1), "." | "," | ")" | ";");
             let name = if is_named { Some(self.name()?) } else { None };
-            if self.sign() == "..." {
-                dots = dots.or(Some((fields.len(), self.place())));
+            if self.symbol() == "..." {
+                dots = dots.or(Some((fields.len(), self.position())));
                 self.advance();
             }
             fields.push(Field {
                 name,
-                kind: Rc::new(self.kind()?),
+                kind: Rc::new(self.parse_type()?),
             });
             self.separator(")", "parameter list")?;
         }
-        if let Some((_, place)) = dots.filter(|it| it.0 + 1 < fields.len()) {
-            return Err(place.invalid("can only use ... with final parameter"));
+        if let Some((_, position)) = dots.filter(|it| it.0 + 1 < fields.len()) {
+            return Err(position.invalid("can only use ... with final parameter"));
         }
         if fields.iter().any(|it| it.name.is_some()) {
             // In `a, b int`, `a` was read as a type.
@@ -193,7 +195,7 @@ impl Parser<'_> {
                     _ => {
                         return Err(field
                             .kind
-                            .place
+                            .position
                             .invalid("syntax error: mixed named and unnamed parameters"));
                     }
                 }

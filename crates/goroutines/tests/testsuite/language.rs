@@ -15,8 +15,8 @@ fn programs_print_what_go_prints() {
             |extension| fs::read_to_string(folder.join(name).with_extension(extension)).unwrap();
         let program = match Program::read(&read("go")) {
             Ok(program) => program,
-            Err(mistake) => {
-                problems.push(format!("{name}: {mistake}"));
+            Err(error) => {
+                problems.push(format!("{name}: {error}"));
                 continue;
             }
         };
@@ -75,15 +75,15 @@ fn valid_go_outside_the_subset_is_refused_by_name() {
             "ranging over a function",
         ),
     ] {
-        let mistake = Program::read_cell(source).expect_err(source);
+        let error = Program::read_cell(source).expect_err(source);
         assert_eq!(
-            mistake.kind,
+            error.kind,
             CompileErrorKind::Unsupported,
-            "{source}: {mistake}"
+            "{source}: {error}"
         );
         assert!(
-            mistake.message.contains(name) && mistake.chinese.is_some(),
-            "{source}: {mistake}"
+            error.message.contains(name) && error.chinese.is_some(),
+            "{source}: {error}"
         );
     }
 }
@@ -126,10 +126,10 @@ fn invalid_go_is_refused_in_the_compilers_words() {
             "assignment mismatch: 2 variables but 1 value",
         ),
     ] {
-        let mistake = Program::read_cell(source).expect_err(source);
+        let error = Program::read_cell(source).expect_err(source);
         assert!(
-            mistake.kind == CompileErrorKind::Invalid && mistake.message.contains(message),
-            "{source}: {mistake}"
+            error.kind == CompileErrorKind::Invalid && error.message.contains(message),
+            "{source}: {error}"
         );
     }
 }

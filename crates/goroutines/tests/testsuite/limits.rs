@@ -5,7 +5,7 @@ use goroutines::{
 };
 
 fn program(source: &str) -> Program {
-    Program::read_cell(source).unwrap_or_else(|mistake| panic!("{mistake}\n{source}"))
+    Program::read_cell(source).unwrap_or_else(|error| panic!("{error}\n{source}"))
 }
 
 fn run(source: &str) -> Outcome {
@@ -74,9 +74,9 @@ fn deep_nesting_fits_a_small_stack_or_is_refused() {
                         depth < NESTING_MAX && sample(&program, 0, 0).0.exit == 0,
                         "{open} {depth}"
                     ),
-                    Err(mistake) => assert!(
-                        depth > NESTING_MAX / 5 && mistake.kind == CompileErrorKind::Limit,
-                        "{open} {depth}: {mistake}"
+                    Err(error) => assert!(
+                        depth > NESTING_MAX / 5 && error.kind == CompileErrorKind::Limit,
+                        "{open} {depth}: {error}"
                     ),
                 }
             }

@@ -13,7 +13,7 @@ fn program(body: &str) -> Program {
         .map(|name| format!("import \"{name}\"\n"))
         .collect();
     let source = format!("package main\n{imports}func main() {{\n{body}\n}}\n");
-    Program::read(&source).unwrap_or_else(|mistake| panic!("{mistake}\n{source}"))
+    Program::read(&source).unwrap_or_else(|error| panic!("{error}\n{source}"))
 }
 
 fn ends(body: &str) -> Vec<(String, f64)> {
@@ -220,8 +220,8 @@ fn compile_errors_report_their_position() {
             "1:1: function main is undeclared in the main package",
         ),
     ] {
-        let mistake = Program::read(source).expect_err(source);
-        assert_eq!(mistake.to_string(), told, "{source}");
+        let error = Program::read(source).expect_err(source);
+        assert_eq!(error.to_string(), told, "{source}");
     }
 }
 
@@ -299,7 +299,7 @@ fn any_text_is_read_or_refused() {
 fn a_cell_needs_no_package_no_import_and_no_main() {
     let printed = |source: &str| {
         let program =
-            Program::read_cell(source).unwrap_or_else(|mistake| panic!("{mistake}\n{source}"));
+            Program::read_cell(source).unwrap_or_else(|error| panic!("{error}\n{source}"));
         let found = search(&program, 100_000);
         let ends = found.ends.into_iter().map(|end| end.outcome.stdout);
         ends.collect::<Vec<_>>()

@@ -60,7 +60,7 @@ fn check_all(problem: impl Fn(&Case, &Program) -> Option<String>) {
         };
         let problem = match Program::read(&case.source) {
             Ok(program) => problem(&case, &program)?,
-            Err(mistake) => mistake.to_string(),
+            Err(error) => error.to_string(),
         };
         Some(format!("{}: {problem}", case.name))
     });

@@ -20,7 +20,7 @@ fmt.Println({result})"
 }
 
 fn program(source: &str) -> Program {
-    Program::read_cell(source).unwrap_or_else(|mistake| panic!("{mistake}\n{source}"))
+    Program::read_cell(source).unwrap_or_else(|error| panic!("{error}\n{source}"))
 }
 
 fn report(source: &str) -> Report {

@@ -213,12 +213,12 @@ fn digest_of<W: World>(seeds: u64, lines: &[&str], length: usize) -> u64 {
     let mut digest = 0xcbf2_9ce4_8422_2325;
     for seed in 0..seeds {
         let mut world = W::new(seed);
-        let mut chance = seed;
+        let mut rng = seed;
         for _ in 0..length {
-            chance = chance
+            rng = rng
                 .wrapping_mul(6_364_136_223_846_793_005)
                 .wrapping_add(1_442_695_040_888_963_407);
-            let line = lines[(chance >> 33) as usize % lines.len()];
+            let line = lines[(rng >> 33) as usize % lines.len()];
             digest = match line.parse::<W::Command>() {
                 Err(error) => add(digest, &error.to_string()),
                 Ok(command) => match world.apply(&command) {

@@ -95,7 +95,7 @@ fn trials_that_are_counted_in_parts_are_the_same_trials() {
                         let last = lines.map(|line| world.apply(&line.parse().unwrap()).unwrap());
                         let event = last.last().unwrap().remove(0);
                         let parts = (0..)
-                            .take_while(|_| in_parts && ShuffleWorld::work_out(&event))
+                            .take_while(|_| in_parts && ShuffleWorld::precompute(&event))
                             .count();
                         (parts, event.to_string())
                     };

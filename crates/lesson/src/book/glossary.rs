@@ -88,36 +88,36 @@ impl Glossary {
     }
 
     fn read(text: &str, file: &str, is_bilingual: bool) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file);
+        let mut diagnostics = Diagnostics::in_file(file);
         let mut glossary = Self::default();
         let mut group: Option<[String; 2]> = (!is_bilingual).then(Default::default);
-        let names = |text: &[Inline], line, mistakes: &mut Diagnostics| match is_bilingual {
-            true => split_bilingual(&plain(text), line, mistakes),
+        let names = |text: &[Inline], line, diagnostics: &mut Diagnostics| match is_bilingual {
+            true => split_bilingual(&plain(text), line, diagnostics),
             false => [plain(text), plain(text)],
         };
         let (paragraphs, heading) = match is_bilingual {
             true => ("two paragraphs, English and Chinese", "English / 中文"),
             false => ("one paragraph", "name"),
         };
-        for part in read_document(text, 1, &mut mistakes) {
+        for part in read_document(text, 1, &mut diagnostics) {
             let line = part.line;
             match part.what {
                 ElementKind::Title(_) => {}
                 ElementKind::Prose(Prose::Heading { level: 2, text, .. }) => {
-                    group = Some(names(&text, line, &mut mistakes))
+                    group = Some(names(&text, line, &mut diagnostics))
                 }
                 ElementKind::Prose(Prose::Heading { text, .. }) => match &group {
                     Some(group) => {
-                        let name = names(&text, line, &mut mistakes);
-                        glossary.begin(name, group, line, &mut mistakes);
+                        let name = names(&text, line, &mut diagnostics);
+                        glossary.begin(name, group, line, &mut diagnostics);
                     }
-                    None => mistakes.add(
+                    None => diagnostics.add(
                         line,
                         "expected a group, `## English / 中文`, before the first term",
                     ),
                 },
                 ElementKind::Prose(Prose::Paragraph(text)) => match glossary.terms.last_mut() {
-                    Some(term) => match term.meaning.iter_mut().find(|said| said.is_empty()) {
+                    Some(term) => match term.meaning.iter_mut().find(|prose| prose.is_empty()) {
                         Some(empty) => {
                             empty.push(Prose::Paragraph(text));
                             if !is_bilingual {
@@ -126,19 +126,19 @@ impl Glossary {
                         }
                         None => {
                             if !term.read_field(&plain(&text)) {
-                                mistakes.add(
+                                diagnostics.add(
                                     line,
                                     format!("expected {paragraphs}, then at most `Also: other, names`, `Lesson: id` and `Formerly: id`"),
                                 );
                             }
                         }
                     },
-                    None => mistakes.add(
+                    None => diagnostics.add(
                         line,
                         format!("expected a term, `### {heading}`, before any paragraph"),
                     ),
                 },
-                _ => mistakes.add(line, "expected a paragraph, a term or a group"),
+                _ => diagnostics.add(line, "expected a paragraph, a term or a group"),
             }
         }
         for term in glossary
@@ -146,12 +146,12 @@ impl Glossary {
             .iter()
             .filter(|term| term.meaning[1].is_empty())
         {
-            mistakes.add(term.line, format!("`{}` needs {paragraphs}", term.id));
+            diagnostics.add(term.line, format!("`{}` needs {paragraphs}", term.id));
         }
-        if mistakes.is_empty() {
+        if diagnostics.is_empty() {
             Ok(glossary)
         } else {
-            Err(mistakes.into_vec())
+            Err(diagnostics.into_vec())
         }
     }
 
@@ -167,11 +167,11 @@ impl Glossary {
         name: [String; 2],
         group: &[String; 2],
         line: usize,
-        mistakes: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) {
         let id = anchor(&name[0]);
         if self.term(&id).is_some() {
-            mistakes.add(line, format!("the term `{id}` appears twice"));
+            diagnostics.add(line, format!("the term `{id}` appears twice"));
         }
         self.terms.push(Term {
             id,

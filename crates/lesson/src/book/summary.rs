@@ -111,7 +111,7 @@ impl Summary {
     /// # Errors
     /// All diagnostics, with line numbers.
     pub fn parse(text: &str, file: &str) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file);
+        let mut diagnostics = Diagnostics::in_file(file);
         let mut summary = Self::default();
         for (i, source) in text.lines().enumerate() {
             let (number, line) = (i + 1, source.trim());
@@ -119,7 +119,7 @@ impl Summary {
                 continue;
             }
             if let Some(title) = line.strip_prefix("## ") {
-                let title = split_bilingual(title, number, &mut mistakes);
+                let title = split_bilingual(title, number, &mut diagnostics);
                 summary.parts.push(Part {
                     title,
                     ..Part::default()
@@ -128,18 +128,20 @@ impl Summary {
             }
             let next = summary.lessons().count() + 1;
             let Some(part) = summary.parts.last_mut() else {
-                mistakes.add(
+                diagnostics.add(
                     number,
                     "expected a part, `## English / 中文`, before anything else",
                 );
                 continue;
             };
             match line.strip_prefix("- ") {
-                Some(item) => part.lessons.push(listed(next, item, number, &mut mistakes)),
+                Some(item) => part
+                    .lessons
+                    .push(listed(next, item, number, &mut diagnostics)),
                 None if part.lessons.is_empty() && part.about[0].is_empty() => {
-                    part.about = split_bilingual(line, number, &mut mistakes);
+                    part.about = split_bilingual(line, number, &mut diagnostics);
                 }
-                None => mistakes.add(
+                None => diagnostics.add(
                     number,
                     format!(
                         "expected `- Title / 标题` or `- [Title / 标题](id/en.md)`, got `{line}`"
@@ -156,15 +158,15 @@ impl Summary {
             .enumerate()
             .find(|(i, id)| ids[..*i].contains(id))
         {
-            mistakes.add(1, format!("the lesson `{}` is listed twice", twice.1));
+            diagnostics.add(1, format!("the lesson `{}` is listed twice", twice.1));
         }
         if summary.parts.is_empty() {
-            mistakes.add(1, "expected parts, `## English / 中文`");
+            diagnostics.add(1, "expected parts, `## English / 中文`");
         }
-        if mistakes.is_empty() {
+        if diagnostics.is_empty() {
             Ok(summary)
         } else {
-            Err(mistakes.into_vec())
+            Err(diagnostics.into_vec())
         }
     }
 
@@ -265,7 +267,7 @@ impl Summary {
 }
 
 /// Parses `[English / 中文](id/en.md)`, or the same without the link.
-fn listed(number: usize, text: &str, line: usize, mistakes: &mut Diagnostics) -> SummaryEntry {
+fn listed(number: usize, text: &str, line: usize, diagnostics: &mut Diagnostics) -> SummaryEntry {
     let (title, id) = match text.strip_prefix('[') {
         None => (text, None),
         Some(rest) => match rest
@@ -274,7 +276,7 @@ fn listed(number: usize, text: &str, line: usize, mistakes: &mut Diagnostics) ->
         {
             Some((title, id)) => (title, Some(id.to_owned())),
             None => {
-                mistakes.add(
+                diagnostics.add(
                     line,
                     format!("expected `[Title / 标题](id/en.md)`, got `{text}`"),
                 );
@@ -287,14 +289,18 @@ fn listed(number: usize, text: &str, line: usize, mistakes: &mut Diagnostics) ->
     };
     SummaryEntry {
         number,
-        title: split_bilingual(title, line, mistakes),
+        title: split_bilingual(title, line, diagnostics),
         id,
         ..SummaryEntry::default()
     }
 }
 
 /// Splits `English / 中文`.
-pub(super) fn split_bilingual(text: &str, line: usize, mistakes: &mut Diagnostics) -> [String; 2] {
+pub(super) fn split_bilingual(
+    text: &str,
+    line: usize,
+    diagnostics: &mut Diagnostics,
+) -> [String; 2] {
     let halves = text
         .split_once(" / ")
         .map(|(english, chinese)| [english.trim(), chinese.trim()]);
@@ -303,7 +309,7 @@ pub(super) fn split_bilingual(text: &str, line: usize, mistakes: &mut Diagnostic
             [english, chinese].map(str::to_owned)
         }
         _ => {
-            mistakes.add(line, format!("expected `English / 中文`, got `{text}`"));
+            diagnostics.add(line, format!("expected `English / 中文`, got `{text}`"));
             [String::new(), String::new()]
         }
     }

@@ -36,7 +36,7 @@ pub struct Track {
 
 /// Parses the tracks and validates them against `summary`, whose prerequisites must be filled in.
 pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Vec<Diagnostic>) {
-    let mut mistakes = Diagnostics::in_file(file);
+    let mut diagnostics = Diagnostics::in_file(file);
     let mut tracks: Vec<Track> = Vec::new();
     for (i, source) in text.lines().enumerate() {
         let (number, line) = (i + 1, source.trim());
@@ -44,10 +44,10 @@ pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Ve
             continue;
         }
         if let Some(title) = line.strip_prefix("## ") {
-            let title = split_bilingual(title, number, &mut mistakes);
+            let title = split_bilingual(title, number, &mut diagnostics);
             let id = anchor(&title[0]);
             if tracks.iter().any(|track| track.id == id) {
-                mistakes.add(number, format!("the track `{id}` is listed twice"));
+                diagnostics.add(number, format!("the track `{id}` is listed twice"));
             }
             tracks.push(Track {
                 id,
@@ -57,7 +57,7 @@ pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Ve
             continue;
         }
         let Some(track) = tracks.last_mut() else {
-            mistakes.add(
+            diagnostics.add(
                 number,
                 "expected a track, `## English / 中文`, before anything else",
             );
@@ -66,23 +66,23 @@ pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Ve
         match line.strip_prefix("- ") {
             Some(id) => {
                 if let Some(problem) = track.problem_with(id, summary) {
-                    mistakes.add(number, problem);
+                    diagnostics.add(number, problem);
                 }
                 track.lessons.push(id.to_owned());
             }
             None if track.about[0].is_empty() => {
-                track.about = split_bilingual(line, number, &mut mistakes)
+                track.about = split_bilingual(line, number, &mut diagnostics)
             }
             None if track.omits[0].is_empty() => {
-                track.omits = split_bilingual(line, number, &mut mistakes)
+                track.omits = split_bilingual(line, number, &mut diagnostics)
             }
-            None => mistakes.add(number, format!("expected `- lesson-id`, got `{line}`")),
+            None => diagnostics.add(number, format!("expected `- lesson-id`, got `{line}`")),
         }
     }
     for track in tracks.iter().filter(|track| track.lessons.is_empty()) {
-        mistakes.add(1, format!("the track `{}` has no lessons", track.id));
+        diagnostics.add(1, format!("the track `{}` has no lessons", track.id));
     }
-    (tracks, mistakes.into_vec())
+    (tracks, diagnostics.into_vec())
 }
 
 impl Track {

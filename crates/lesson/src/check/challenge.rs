@@ -30,13 +30,13 @@ impl<W: World> Checker<'_, W> {
         };
         let verdict = self.answer(challenge, "the program", untouched, line + 1);
         if verdict.is_some_and(|verdict| verdict.solved) {
-            self.mistakes
+            self.diagnostics
                 .add(line, format!("`#{id}` is solved before anything is done"));
         }
         let verdict = self.answer(challenge, "the solution", solution, solution_line);
         if let Some(verdict) = verdict.filter(|verdict| !verdict.solved) {
             let why = describe(challenge, &verdict);
-            self.mistakes.add(
+            self.diagnostics.add(
                 line,
                 format!("the solution of `#{id}` doesn't solve it:\n{why}"),
             );
@@ -48,21 +48,21 @@ impl<W: World> Checker<'_, W> {
             let message = format!(
                 "the solution of `#{id}` takes too long to judge: use a shorter run or fewer seeds"
             );
-            self.mistakes.add(solution_line, message);
+            self.diagnostics.add(solution_line, message);
         }
         for example in &challenge.accepts {
             let verdict = self.answer(challenge, "an example", &example.text, example.line);
             if let Some(verdict) = verdict.filter(|verdict| !verdict.solved) {
                 let why = describe(challenge, &verdict);
                 let message = format!("`#{id}` should accept this answer, but rejects it:\n{why}");
-                self.mistakes.add(example.line, message);
+                self.diagnostics.add(example.line, message);
             }
         }
         for example in &challenge.rejects {
             let verdict = self.answer(challenge, "an example", &example.text, example.line);
             if verdict.is_some_and(|verdict| verdict.solved) {
                 let message = format!("`#{id}` should reject this answer, but accepts it");
-                self.mistakes.add(example.line, message);
+                self.diagnostics.add(example.line, message);
             }
         }
     }
@@ -107,7 +107,7 @@ impl<W: World> Checker<'_, W> {
             }
             _ => return true,
         };
-        self.mistakes.add(goal.line, message);
+        self.diagnostics.add(goal.line, message);
         false
     }
 
@@ -133,7 +133,7 @@ impl<W: World> Checker<'_, W> {
                     "`#{}` doesn't say what it starts with: expected `given: ..`",
                     challenge.id
                 );
-                self.mistakes.add(challenge.line, message);
+                self.diagnostics.add(challenge.line, message);
             }
         }
     }
@@ -144,7 +144,7 @@ impl<W: World> Checker<'_, W> {
         for name in &verbs.names {
             if !known.contains(&current_verb::<W>(name)) {
                 let known = known.join(", ");
-                self.mistakes.add(
+                self.diagnostics.add(
                     verbs.line,
                     format!("the world {} has no verb `{name}`; it has {known}", W::NAME),
                 );
@@ -156,7 +156,7 @@ impl<W: World> Checker<'_, W> {
         match challenge.attempt::<W>(self.lesson, commands) {
             Ok(verdict) => Some(verdict),
             Err(error) => {
-                self.mistakes.add(
+                self.diagnostics.add(
                     challenge.line,
                     format!("a probe is not a valid command: {}", error.error),
                 );
@@ -169,7 +169,7 @@ impl<W: World> Checker<'_, W> {
         match (self.judge)(program) {
             Ok(lines) => Some(challenge.judged(&lines)),
             Err(error) => {
-                self.mistakes.add(
+                self.diagnostics.add(
                     challenge.line,
                     format!("{what} of `#{}` can't be judged: {error}", challenge.id),
                 );

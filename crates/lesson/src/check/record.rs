@@ -18,7 +18,7 @@ pub fn record<W: World>(
     lesson: &Lesson,
     judge: Judge,
 ) -> Result<String, Vec<Diagnostic>> {
-    let mut mistakes = Diagnostics::in_file(&lesson.file);
+    let mut diagnostics = Diagnostics::in_file(&lesson.file);
     let mut world = W::new(lesson.seed);
     let mut lines: Vec<String> = source.split_inclusive('\n').map(str::to_owned).collect();
     let mut edits = Vec::new();
@@ -36,7 +36,7 @@ pub fn record<W: World>(
                         join_outputs(&printed),
                     ));
                 }
-                Err(error) => mistakes.add(cell.line + error.line, error.error.message.en()),
+                Err(error) => diagnostics.add(cell.line + error.line, error.error.message.en()),
             },
             Block::Program(program) => match judge(&program.text) {
                 Ok(verdict) => edits.push((
@@ -44,7 +44,7 @@ pub fn record<W: World>(
                     program.text.lines().count(),
                     join_outputs(&verdict),
                 )),
-                Err(error) => mistakes.add(program.line + error.line, error.message),
+                Err(error) => diagnostics.add(program.line + error.line, error.message),
             },
             _ => {}
         }
@@ -63,7 +63,7 @@ pub fn record<W: World>(
             .find(|i| fence.closes(&lines[*i]))
             .unwrap_or(lines.len());
         if printed.lines().any(|printed| fence.closes(printed)) {
-            mistakes.add(
+            diagnostics.add(
                 line,
                 format!(
                     "the output has a line `{fence}` of its own: give the block a longer fence"
@@ -74,9 +74,9 @@ pub fn record<W: World>(
         let printed = std::iter::once("---").chain(printed.lines());
         lines.splice(start..end, printed.map(|line| format!("{line}{line_end}")));
     }
-    if mistakes.is_empty() {
+    if diagnostics.is_empty() {
         Ok(lines.concat())
     } else {
-        Err(mistakes.into_vec())
+        Err(diagnostics.into_vec())
     }
 }

@@ -14,7 +14,7 @@ use crate::prose::Prose;
 pub(super) fn challenge(
     fence: &Fence,
     mut fields: Fields,
-    mistakes: &mut Diagnostics,
+    diagnostics: &mut Diagnostics,
 ) -> Challenge {
     let line = fence.line;
     let ChallengeProse {
@@ -22,36 +22,36 @@ pub(super) fn challenge(
         given,
         hints,
         why,
-    } = challenge_prose(&mut fields, mistakes);
-    let start = fields.one("program", mistakes);
-    let draft = fields.one("draft", mistakes);
-    let solution = fields.require("solution", mistakes);
+    } = challenge_prose(&mut fields, diagnostics);
+    let start = fields.one("program", diagnostics);
+    let draft = fields.one("draft", diagnostics);
+    let solution = fields.require("solution", diagnostics);
     let (solution, solution_line) = solution.map_or((String::new(), line), |field| {
         (field.value + "\n", field.line)
     });
-    let accepts = examples(&mut fields, "accepts", mistakes);
-    let rejects = examples(&mut fields, "rejects", mistakes);
-    let from = match fields.one("from", mistakes) {
+    let accepts = examples(&mut fields, "accepts", diagnostics);
+    let rejects = examples(&mut fields, "rejects", diagnostics);
+    let from = match fields.one("from", diagnostics) {
         None => StartingPoint::Here,
         Some(field) if field.value == "start" => StartingPoint::Start,
         Some(field) => StartingPoint::Cell(field.value),
     };
     let mut count = |key: &str, unit: &str| {
-        let field = fields.one(key, mistakes)?;
+        let field = fields.one(key, diagnostics)?;
         let digits = field
             .value
             .trim_end_matches('s')
             .trim_end_matches(unit)
             .trim_end();
-        let count = number(digits, key, field.line, mistakes);
+        let count = number(digits, key, field.line, diagnostics);
         if count == 0 {
-            mistakes.add(field.line, format!("expected at least 1 as `{key}`"));
+            diagnostics.add(field.line, format!("expected at least 1 as `{key}`"));
         }
         Some((count, field.line))
     };
     let limit = count("limit", "command").map(|(limit, _)| limit as usize);
     let over = count("over", "seed");
-    let conditions = conditions(&mut fields, over.is_some(), line, mistakes);
+    let conditions = conditions(&mut fields, over.is_some(), line, diagnostics);
     let work = match start {
         None => ChallengeKind::Commands {
             draft: draft.map_or(String::new(), |draft| draft.value + "\n"),
@@ -63,14 +63,14 @@ pub(super) fn challenge(
                 .iter()
                 .any(|condition| !matches!(condition.test, Test::Trace(_) | Test::Never(_)));
             if let Some(draft) = draft {
-                mistakes.add(
+                diagnostics.add(
                     draft.line,
                     "`program:` is the initial text; `draft:` is for commands",
                 );
             }
             if of_a_world || over.is_some() || limit.is_some() || from != StartingPoint::Here {
                 let message = "a program is judged by its verdict: only `trace:` and `never:` go with `program:`";
-                mistakes.add(start.line, message);
+                diagnostics.add(start.line, message);
             }
             ChallengeKind::Program {
                 start: start.value + "\n",
@@ -79,7 +79,7 @@ pub(super) fn challenge(
         }
     };
     let known = "given, from, limit, allow, forbid, expect, ever, always, then, probe, prints, trace, never, over, holds, miss, hint, program, draft, solution, accepts, rejects or why";
-    fields.reject_unknown("challenge", known, &[], mistakes);
+    fields.reject_unknown("challenge", known, &[], diagnostics);
     let (id, seeds) = (fence.id.clone(), over.map_or(1, |(seeds, _)| seeds));
     Challenge {
         id,
@@ -98,11 +98,11 @@ pub(super) fn challenge(
     }
 }
 
-fn examples(fields: &mut Fields, key: &str, mistakes: &mut Diagnostics) -> Vec<Example> {
-    let fields = fields.unnamed(key, mistakes);
+fn examples(fields: &mut Fields, key: &str, diagnostics: &mut Diagnostics) -> Vec<Example> {
+    let fields = fields.unnamed(key, diagnostics);
     let example = |field: Field| {
         if field.value.is_empty() {
-            mistakes.add(field.line, format!("expected an answer after `{key}:`"));
+            diagnostics.add(field.line, format!("expected an answer after `{key}:`"));
         }
         Example {
             line: field.line,
@@ -118,7 +118,7 @@ fn conditions(
     fields: &mut Fields,
     over: bool,
     line: usize,
-    mistakes: &mut Diagnostics,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<Condition> {
     let mut conditions: Vec<Condition> = Vec::new();
     let mut held = false;
@@ -128,9 +128,9 @@ fn conditions(
     ];
     for field in fields.in_order(&keys) {
         let test = match field.key.as_str() {
-            "expect" => Test::Expect(expectation(&field, When::Afterwards, mistakes)),
-            "ever" => Test::Expect(expectation(&field, When::Ever, mistakes)),
-            "always" => Test::Expect(expectation(&field, When::Always, mistakes)),
+            "expect" => Test::Expect(expectation(&field, When::Afterwards, diagnostics)),
+            "ever" => Test::Expect(expectation(&field, When::Ever, diagnostics)),
+            "always" => Test::Expect(expectation(&field, When::Always, diagnostics)),
             "probe" | "then" => Test::Probe(Probe {
                 line: field.line,
                 command: field.value,
@@ -138,32 +138,34 @@ fn conditions(
             }),
             "trace" => Test::Trace(Pattern(field.value)),
             "never" => Test::Never(Pattern(field.value)),
-            "allow" => Test::Allow(verbs(&field, mistakes)),
-            "forbid" => Test::Forbid(verbs(&field, mistakes)),
+            "allow" => Test::Allow(verbs(&field, diagnostics)),
+            "forbid" => Test::Forbid(verbs(&field, diagnostics)),
             "prints" => {
                 match conditions.last_mut().map(|condition| &mut condition.test) {
                     Some(Test::Probe(probe)) if probe.prints.is_none() => {
                         probe.prints = Some(Pattern(field.value))
                     }
-                    _ => mistakes.add(field.line, "expected `probe: ..` before `prints:`"),
+                    _ => diagnostics.add(field.line, "expected `probe: ..` before `prints:`"),
                 }
                 continue;
             }
             "miss" => {
                 match conditions.last_mut() {
                     Some(condition) if condition.miss.is_empty() => {
-                        condition.miss = field.prose(mistakes);
+                        condition.miss = field.prose(diagnostics);
                     }
-                    _ => mistakes.add(field.line, "expected a condition before `miss:`"),
+                    _ => diagnostics.add(field.line, "expected a condition before `miss:`"),
                 }
                 continue;
             }
             _ => {
-                let wanted = holds(&field, mistakes);
+                let wanted = holds(&field, diagnostics);
                 match conditions.last_mut() {
                     Some(condition) if over && !held => condition.holds = wanted,
-                    Some(_) if !over => mistakes.add(field.line, "`holds:` needs `over: .. seeds`"),
-                    _ => mistakes.add(field.line, "expected a condition before `holds:`"),
+                    Some(_) if !over => {
+                        diagnostics.add(field.line, "`holds:` needs `over: .. seeds`")
+                    }
+                    _ => diagnostics.add(field.line, "expected a condition before `holds:`"),
                 }
                 held = true;
                 continue;
@@ -180,7 +182,7 @@ fn conditions(
         .iter()
         .all(|condition| inspects_commands(&condition.test))
     {
-        mistakes.add(
+        diagnostics.add(
             line,
             "expected a condition: `expect:`, `ever:`, `always:`, `probe:` with `prints:`, `trace:` or `never:`",
         );
@@ -190,7 +192,7 @@ fn conditions(
         line, prints: None, ..
     })) = conditions.last().map(|last| &last.test)
     {
-        mistakes.add(*line, "expected `prints: ..` after this probe");
+        diagnostics.add(*line, "expected `prints: ..` after this probe");
     }
     conditions
 }
@@ -202,7 +204,7 @@ fn inspects_commands(test: &Test) -> bool {
 }
 
 /// Parses `b.p99 <= 200 ms` or `value c = "3"`. The lesson check verifies that the world has the metric.
-fn expectation(field: &Field, when: When, mistakes: &mut Diagnostics) -> Expectation {
+fn expectation(field: &Field, when: When, diagnostics: &mut Diagnostics) -> Expectation {
     let split = split_comparison(&field.value);
     let (metric, comparison, goal) = split.unwrap_or(("", Comparison::Equal, ""));
     let digits = goal.trim_end_matches(|c: char| !c.is_ascii_digit());
@@ -213,9 +215,9 @@ fn expectation(field: &Field, when: When, mistakes: &mut Diagnostics) -> Expecta
             "expected a metric, one of = != < <= > >= and a value, such as `{}: lost = 0`; got `{}`",
             field.key, field.value
         );
-        mistakes.add(field.line, message);
+        diagnostics.add(field.line, message);
     } else if comparison.is_order() && number.is_none() {
-        mistakes.add(field.line, format!("expected a number, got `{goal}`"));
+        diagnostics.add(field.line, format!("expected a number, got `{goal}`"));
     }
     let unquoted = goal.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
     Expectation {
@@ -256,7 +258,7 @@ pub(crate) fn query_of(metric: &str) -> Option<&str> {
 }
 
 /// Parses `crash, campaign`. The lesson check verifies that the world has these verbs.
-fn verbs(field: &Field, mistakes: &mut Diagnostics) -> Verbs {
+fn verbs(field: &Field, diagnostics: &mut Diagnostics) -> Verbs {
     let names: Vec<String> = field
         .value
         .split(',')
@@ -270,7 +272,7 @@ fn verbs(field: &Field, mistakes: &mut Diagnostics) -> Verbs {
             "expected comma-separated verbs as `{}`, got `{}`",
             field.key, field.value
         );
-        mistakes.add(field.line, message);
+        diagnostics.add(field.line, message);
     }
     Verbs {
         line: field.line,
@@ -278,7 +280,7 @@ fn verbs(field: &Field, mistakes: &mut Diagnostics) -> Verbs {
     }
 }
 
-fn holds(field: &Field, mistakes: &mut Diagnostics) -> SeedQuota {
+fn holds(field: &Field, diagnostics: &mut Diagnostics) -> SeedQuota {
     let per_cent = |prefix: &str| {
         let number = field
             .value
@@ -301,7 +303,7 @@ fn holds(field: &Field, mistakes: &mut Diagnostics) -> SeedQuota {
             "expected all, none, `at most 5 %` or `at least 95 %`, got `{}`",
             field.value
         );
-        mistakes.add(field.line, message);
+        diagnostics.add(field.line, message);
         SeedQuota::All
     })
 }
@@ -314,19 +316,22 @@ pub(super) struct ChallengeProse {
     pub(super) why: Vec<Prose>,
 }
 
-pub(super) fn challenge_prose(fields: &mut Fields, mistakes: &mut Diagnostics) -> ChallengeProse {
-    let goal = fields.text("the goal", mistakes);
+pub(super) fn challenge_prose(
+    fields: &mut Fields,
+    diagnostics: &mut Diagnostics,
+) -> ChallengeProse {
+    let goal = fields.text("the goal", diagnostics);
     let given = fields
-        .one("given", mistakes)
-        .map_or(Vec::new(), |field| field.prose(mistakes));
+        .one("given", diagnostics)
+        .map_or(Vec::new(), |field| field.prose(diagnostics));
     let hints = fields
-        .unnamed("hint", mistakes)
+        .unnamed("hint", diagnostics)
         .iter()
-        .map(|field| field.prose(mistakes))
+        .map(|field| field.prose(diagnostics))
         .collect();
     let why = fields
-        .require("why", mistakes)
-        .map_or(Vec::new(), |field| field.prose(mistakes));
+        .require("why", diagnostics)
+        .map_or(Vec::new(), |field| field.prose(diagnostics));
     ChallengeProse {
         goal,
         given,

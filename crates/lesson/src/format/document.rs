@@ -62,30 +62,30 @@ pub(super) struct Fence {
 }
 
 impl Document {
-    pub(super) fn read(text: &str, mistakes: &mut Diagnostics) -> Self {
+    pub(super) fn read(text: &str, diagnostics: &mut Diagnostics) -> Self {
         let mut document = Self {
             lines: text.lines().count().max(1),
             ..Self::default()
         };
         let text = normalize_markers(&normalize(text));
-        let (body, first_line) = document.read_front(&text, mistakes);
+        let (body, first_line) = document.read_front(&text, diagnostics);
         let mut titles = 0;
-        for Element { line, what } in read_document(body, first_line, mistakes) {
+        for Element { line, what } in read_document(body, first_line, diagnostics) {
             match what {
                 ElementKind::Title(title) => {
                     titles += 1;
                     if titles > 1 {
-                        mistakes.add(
+                        diagnostics.add(
                             line,
                             "a lesson has one title; expected a heading of level 2 or 3",
                         );
                     } else if !document.items.is_empty() {
-                        mistakes.add(line, "expected the title before everything else");
+                        diagnostics.add(line, "expected the title before everything else");
                     }
                     document.title = title;
                 }
                 ElementKind::Prose(prose) => document.items.push(Item::Prose(prose, line)),
-                ElementKind::Fence { info, body } => document.fence(line, &info, body, mistakes),
+                ElementKind::Fence { info, body } => document.fence(line, &info, body, diagnostics),
             }
         }
         if let Some(title) = document.take_front("title") {
@@ -94,14 +94,14 @@ impl Document {
                 false => "remove this line".to_owned(),
             };
             let message = format!("a lesson's title is its first heading: {advice}");
-            mistakes.add(title.line, message);
+            diagnostics.add(title.line, message);
         } else if document.title.is_empty() {
-            mistakes.add(
+            diagnostics.add(
                 first_line,
                 "expected a title, `# ..`, after the front matter",
             );
         }
-        document.unique_ids(mistakes);
+        document.unique_ids(diagnostics);
         document
     }
 
@@ -110,7 +110,7 @@ impl Document {
     pub(super) fn read_front<'a>(
         &mut self,
         text: &'a str,
-        mistakes: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) -> (&'a str, usize) {
         let is_above = |line: &&str| trim_invisible(line).is_empty() || line.starts_with("# ");
         let above: Vec<&str> = text.split_inclusive('\n').take_while(is_above).collect();
@@ -118,7 +118,7 @@ impl Document {
         let mut at: usize = above.iter().map(|line| line.len()).sum();
         let mut lines = text[at..].split_inclusive('\n');
         let Some(opening) = lines.next().filter(|line| trim_invisible(line) == "---") else {
-            mistakes.add(
+            diagnostics.add(
                 above.len().min(text.lines().count().saturating_sub(1)) + 1,
                 Sentence::new(
                     "expected front matter: `---`, lines `key: value`, `---`",
@@ -137,7 +137,7 @@ impl Document {
             match line {
                 "---" => return (&text[at + source.len()..], number + 1),
                 title if title.starts_with('#') => {
-                    mistakes.add(
+                    diagnostics.add(
                         number,
                         Sentence::new(
                             "expected `---`, the end of the front matter, before this",
@@ -160,11 +160,11 @@ impl Document {
                             line: number,
                         };
                         if self.front.iter().any(|earlier| earlier.key == front.key) {
-                            mistakes.add(number, duplicate_key(&front.key));
+                            diagnostics.add(number, duplicate_key(&front.key));
                         }
                         self.front.push(front);
                     }
-                    _ => mistakes.add(
+                    _ => diagnostics.add(
                         number,
                         Sentence::new(
                             format!("expected `key: value` in the front matter, got `{line}`"),
@@ -175,7 +175,7 @@ impl Document {
             }
             at += source.len();
         }
-        mistakes.add(
+        diagnostics.add(
             above.len() + 1,
             Sentence::new(
                 "the front matter is not closed: expected a line `---`",
@@ -185,7 +185,7 @@ impl Document {
         ("", self.lines)
     }
 
-    fn fence(&mut self, line: usize, info: &str, body: String, mistakes: &mut Diagnostics) {
+    fn fence(&mut self, line: usize, info: &str, body: String, diagnostics: &mut Diagnostics) {
         let typed = normalize_spaces(info);
         let mut words = typed.as_deref().unwrap_or(info).split_whitespace();
         let kind = words.next().unwrap_or_default();
@@ -196,7 +196,7 @@ impl Document {
                     let message = format!(
                         "`#{id}` is not a valid id: expected lower-case letters, digits and `-`"
                     );
-                    mistakes.add(line, message);
+                    diagnostics.add(line, message);
                 }
                 let attributes = words.map(str::to_owned).collect();
                 let (kind, id) = (kind.to_owned(), id.to_owned());
@@ -209,11 +209,11 @@ impl Document {
                 }));
             }
             None if KINDS.contains(&kind) => {
-                mistakes.add(line, format!("expected an id: `{kind} #name`"));
+                diagnostics.add(line, format!("expected an id: `{kind} #name`"));
             }
             None => {
                 if kind.starts_with('#') || marked.is_some() {
-                    mistakes.add(
+                    diagnostics.add(
                         line,
                         format!("expected `language` or `language #id` on a fence, got `{info}`"),
                     );
@@ -229,11 +229,11 @@ impl Document {
         }
     }
 
-    fn unique_ids(&self, mistakes: &mut Diagnostics) {
+    fn unique_ids(&self, diagnostics: &mut Diagnostics) {
         let fences: Vec<&Fence> = self.fences().collect();
         for (i, fence) in fences.iter().enumerate() {
             if let Some(first) = fences[..i].iter().find(|earlier| earlier.id == fence.id) {
-                mistakes.add(
+                diagnostics.add(
                     fence.line,
                     format!(
                         "`#{}` is taken by the block of line {}",
@@ -246,10 +246,10 @@ impl Document {
 
     /// Parses only the front matter and the fenced blocks, line by line, and skips all prose. This lets a page open
     /// saved work without a Markdown parser.
-    pub(super) fn read_blocks(text: &str, mistakes: &mut Diagnostics) -> Self {
+    pub(super) fn read_blocks(text: &str, diagnostics: &mut Diagnostics) -> Self {
         let mut document = Self::default();
         let text = normalize(text);
-        let (body, first_line) = document.read_front(&text, mistakes);
+        let (body, first_line) = document.read_front(&text, diagnostics);
         let mut lines = body.lines().enumerate();
         while let Some((i, line)) = lines.next() {
             let Some((mark, info)) = FenceDelimiter::opens(line) else {
@@ -287,11 +287,11 @@ impl Document {
     pub(super) fn require_front(
         &mut self,
         key: &str,
-        mistakes: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) -> FrontMatterEntry {
         let front = self.take_front(key);
         if front.as_ref().is_none_or(|front| front.value.is_empty()) {
-            mistakes.add(
+            diagnostics.add(
                 front.as_ref().map_or(1, |front| front.line),
                 Sentence::new(
                     format!("the front matter needs `{key}: ..`"),
@@ -308,9 +308,9 @@ impl Document {
     }
 
     /// Reports unknown keys in the front matter.
-    pub(super) fn reject_unknown_front(&self, expected: &str, mistakes: &mut Diagnostics) {
+    pub(super) fn reject_unknown_front(&self, expected: &str, diagnostics: &mut Diagnostics) {
         for front in &self.front {
-            mistakes.add(
+            diagnostics.add(
                 front.line,
                 format!(
                     "unknown key `{}` in the front matter; expected {expected}",

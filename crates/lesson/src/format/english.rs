@@ -25,9 +25,9 @@ impl Lesson {
     /// # Errors
     /// All diagnostics, not only the first, each with its line and what was expected.
     pub fn parse(text: &str, file: &str) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file);
-        let document = Document::read(text, &mut mistakes);
-        Self::from_document(document, file, mistakes)
+        let mut diagnostics = Diagnostics::in_file(file);
+        let document = Document::read(text, &mut diagnostics);
+        Self::from_document(document, file, diagnostics)
     }
 
     /// Parses the file of a course's lesson that holds the cells, in either language. `file` ends with `<id>/<name>`.
@@ -36,21 +36,21 @@ impl Lesson {
     /// # Errors
     /// As for [`Lesson::parse`].
     pub fn parse_in_course(text: &str, file: &str) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file).allowing_images(true);
-        let mut document = Document::read(text, &mut mistakes);
+        let mut diagnostics = Diagnostics::in_file(file).allowing_images(true);
+        let mut document = Document::read(text, &mut diagnostics);
         document.default_id_and_summary(file);
         document.default_minutes();
-        Self::from_document(document, file, mistakes)
+        Self::from_document(document, file, diagnostics)
     }
 
     fn from_document(
         mut document: Document,
         file: &str,
-        mut mistakes: Diagnostics,
+        mut diagnostics: Diagnostics,
     ) -> Result<Self, Vec<Diagnostic>> {
-        let id = document.require_front("id", &mut mistakes);
+        let id = document.require_front("id", &mut diagnostics);
         if !id.value.is_empty() && !is_id(&id.value) {
-            mistakes.add(
+            diagnostics.add(
                 id.line,
                 format!(
                     "`{}` is not a valid id: expected lower-case letters, digits and `-`",
@@ -58,29 +58,29 @@ impl Lesson {
                 ),
             );
         }
-        let world = document.require_front("world", &mut mistakes).value;
-        let minutes = document.require_front("minutes", &mut mistakes);
+        let world = document.require_front("world", &mut diagnostics).value;
+        let minutes = document.require_front("minutes", &mut diagnostics);
         let minutes = match minutes.value.as_str() {
             // The missing value was already reported.
             "" => 0,
-            text => number(text, "minutes", minutes.line, &mut mistakes),
+            text => number(text, "minutes", minutes.line, &mut diagnostics),
         };
         let seed = document
             .take_front("seed")
-            .map(|f| number(&f.value, "seed", f.line, &mut mistakes));
-        let summary = document.require_front("summary", &mut mistakes).value;
+            .map(|f| number(&f.value, "seed", f.line, &mut diagnostics));
+        let summary = document.require_front("summary", &mut diagnostics).value;
         let mut list = |key| {
-            document
-                .take_front(key)
-                .map_or(Vec::new(), |f| parse_list(&f.value, f.line, &mut mistakes))
+            document.take_front(key).map_or(Vec::new(), |f| {
+                parse_list(&f.value, f.line, &mut diagnostics)
+            })
         };
         let (needs, became) = (list("needs"), list("became"));
         let sources = document
             .take_front("sources")
-            .map_or(Vec::new(), |front| sources(&front, &mut mistakes));
+            .map_or(Vec::new(), |front| sources(&front, &mut diagnostics));
         let laboratory = document.take_front("laboratory");
         if let Some(front) = laboratory.as_ref().filter(|front| front.value != "yes") {
-            mistakes.add(front.line, "expected `laboratory: yes`, or no such line");
+            diagnostics.add(front.line, "expected `laboratory: yes`, or no such line");
         }
         let learned = document
             .take_front("learned")
@@ -90,13 +90,13 @@ impl Lesson {
             .map_or(String::new(), |front| front.value);
         document.reject_unknown_front(
             "id, world, seed, minutes, needs, sources, became, laboratory, subtitle, learned or summary",
-            &mut mistakes,
+            &mut diagnostics,
         );
 
         let blocks = document
             .items
             .iter()
-            .map(|item| block(item, &mut mistakes))
+            .map(|item| block(item, &mut diagnostics))
             .collect();
         let mut lesson = Self {
             file: file.to_owned(),
@@ -116,16 +116,16 @@ impl Lesson {
             version: String::new(),
         };
         lesson.version = fingerprint(&lesson);
-        references(&lesson, &document, &mut mistakes);
-        if mistakes.is_empty() {
+        references(&lesson, &document, &mut diagnostics);
+        if diagnostics.is_empty() {
             Ok(lesson)
         } else {
-            Err(mistakes.into_vec())
+            Err(diagnostics.into_vec())
         }
     }
 }
 
-fn block(item: &Item, mistakes: &mut Diagnostics) -> Block {
+fn block(item: &Item, diagnostics: &mut Diagnostics) -> Block {
     let fence = match item {
         Item::Prose(prose, _) => return Block::Prose(prose.clone()),
         Item::Fence(fence) => fence,
@@ -135,15 +135,15 @@ fn block(item: &Item, mistakes: &mut Diagnostics) -> Block {
     let is_cell = !KINDS.contains(&fence.kind.as_str());
     let whole = fence.attributes.iter().any(|it| it == WHOLE);
     if is_cell {
-        cell_attributes(fence, mistakes);
+        cell_attributes(fence, diagnostics);
     } else if fence.kind != "predict"
         && !(fence.kind == "challenge" && fence.attributes == [EXPECT_ERROR])
     {
-        no_attributes(fence, mistakes);
+        no_attributes(fence, diagnostics);
     }
     match fence.kind.as_str() {
-        "predict" => Block::Predict(predict(fence, fields, mistakes)),
-        "challenge" => Block::Challenge(challenge(fence, fields, mistakes)),
+        "predict" => Block::Predict(predict(fence, fields, diagnostics)),
+        "challenge" => Block::Challenge(challenge(fence, fields, diagnostics)),
         "program" => {
             let (text, verdict) = split_recorded(&fence.body);
             Block::Program(Program {
@@ -154,11 +154,11 @@ fn block(item: &Item, mistakes: &mut Diagnostics) -> Block {
             })
         }
         "figure" => {
-            let caption = fields.text("the caption", mistakes);
+            let caption = fields.text("the caption", diagnostics);
             let draw = fields
-                .require("draw", mistakes)
+                .require("draw", diagnostics)
                 .map_or(String::new(), |field| field.value);
-            fields.reject_unknown("figure", "draw", &[], mistakes);
+            fields.reject_unknown("figure", "draw", &[], diagnostics);
             Block::Figure(Figure {
                 id,
                 line,
@@ -171,7 +171,7 @@ fn block(item: &Item, mistakes: &mut Diagnostics) -> Block {
                 id,
                 line,
                 kind,
-                text: callout_text(fence, mistakes),
+                text: callout_text(fence, diagnostics),
             }),
             None => {
                 let (input, output) = split_recorded(&fence.body);
@@ -208,38 +208,38 @@ pub(super) fn callout(kind: &str) -> Option<CalloutKind> {
         .map(|(_, kind)| *kind)
 }
 
-pub(super) fn callout_text(fence: &Fence, mistakes: &mut Diagnostics) -> Vec<Prose> {
+pub(super) fn callout_text(fence: &Fence, diagnostics: &mut Diagnostics) -> Vec<Prose> {
     if fence.body.trim().is_empty() {
-        mistakes.add(fence.line, format!("the {} is empty", fence.kind));
+        diagnostics.add(fence.line, format!("the {} is empty", fence.kind));
     }
-    crate::prose::read(&fence.body, fence.line + 1, mistakes)
+    crate::prose::read(&fence.body, fence.line + 1, diagnostics)
 }
 
-fn cell_attributes(fence: &Fence, mistakes: &mut Diagnostics) {
+fn cell_attributes(fence: &Fence, diagnostics: &mut Diagnostics) {
     let mut words = fence.attributes.iter();
     if let Some(word) = words.find(|word| ![WHOLE, EXPECT_ERROR].contains(&word.as_str())) {
         let message = format!(
             "expected `{WHOLE}`, `{EXPECT_ERROR}` or nothing after `{} #{}`, got `{word}`",
             fence.kind, fence.id
         );
-        mistakes.add(fence.line, message);
+        diagnostics.add(fence.line, message);
     }
 }
 
-pub(super) fn no_attributes(fence: &Fence, mistakes: &mut Diagnostics) {
+pub(super) fn no_attributes(fence: &Fence, diagnostics: &mut Diagnostics) {
     if let Some(word) = fence.attributes.first() {
         let message = format!(
             "expected nothing after `{} #{}`, got `{word}`",
             fence.kind, fence.id
         );
-        mistakes.add(fence.line, message);
+        diagnostics.add(fence.line, message);
     }
 }
 
 /// Parses an integer. On failure, reports it and returns 1 to avoid follow-on errors.
-pub(super) fn number(text: &str, key: &str, line: usize, mistakes: &mut Diagnostics) -> u64 {
+pub(super) fn number(text: &str, key: &str, line: usize, diagnostics: &mut Diagnostics) -> u64 {
     text.parse().unwrap_or_else(|_| {
-        mistakes.add(
+        diagnostics.add(
             line,
             format!("expected a whole number as `{key}`, got `{text}`"),
         );
@@ -248,12 +248,12 @@ pub(super) fn number(text: &str, key: &str, line: usize, mistakes: &mut Diagnost
 }
 
 /// Parses `[a, b]`.
-fn parse_list(text: &str, line: usize, mistakes: &mut Diagnostics) -> Vec<String> {
+fn parse_list(text: &str, line: usize, diagnostics: &mut Diagnostics) -> Vec<String> {
     let Some(inside) = text
         .strip_prefix('[')
         .and_then(|text| text.strip_suffix(']'))
     else {
-        mistakes.add(line, format!("expected a list `[a, b]`, got `{text}`"));
+        diagnostics.add(line, format!("expected a list `[a, b]`, got `{text}`"));
         return Vec::new();
     };
     inside
@@ -264,10 +264,10 @@ fn parse_list(text: &str, line: usize, mistakes: &mut Diagnostics) -> Vec<String
 }
 
 /// Parses one `[Title](https://..), author and more` per line. An inline list in brackets has titles only.
-fn sources(front: &FrontMatterEntry, mistakes: &mut Diagnostics) -> Vec<Source> {
+fn sources(front: &FrontMatterEntry, diagnostics: &mut Diagnostics) -> Vec<Source> {
     let titles = match front.value.as_str() {
         "" => Vec::new(),
-        value => parse_list(value, front.line, mistakes),
+        value => parse_list(value, front.line, diagnostics),
     };
     let titles = titles.into_iter().map(|title| Source {
         title,
@@ -279,7 +279,7 @@ fn sources(front: &FrontMatterEntry, mistakes: &mut Diagnostics) -> Vec<Source> 
         source(item, *line).unwrap_or_else(|| {
             let message =
                 format!("expected `[Title](https://..), author` as a source, got `{item}`");
-            mistakes.add(*line, message);
+            diagnostics.add(*line, message);
             Source {
                 title: item.clone(),
                 address: String::new(),
@@ -306,10 +306,10 @@ fn source(item: &str, line: usize) -> Option<Source> {
 }
 
 /// Checks that referenced cells and blocks exist.
-fn references(lesson: &Lesson, document: &Document, mistakes: &mut Diagnostics) {
+fn references(lesson: &Lesson, document: &Document, diagnostics: &mut Diagnostics) {
     let mut cell = |id: &str, line: usize| {
         if !lesson.cells().any(|cell| cell.id == id) {
-            mistakes.add(line, format!("there is no cell `#{id}`"));
+            diagnostics.add(line, format!("there is no cell `#{id}`"));
         }
     };
     for block in &lesson.blocks {
@@ -335,7 +335,7 @@ fn references(lesson: &Lesson, document: &Document, mistakes: &mut Diagnostics) 
             && !in_production
             && lesson.cells().any(|cell| cell.language == *language)
         {
-            mistakes.add(
+            diagnostics.add(
                 *line,
                 format!(
                     "a `{language}` fence without an id doesn't run: expected `{language} #name`"
@@ -343,13 +343,13 @@ fn references(lesson: &Lesson, document: &Document, mistakes: &mut Diagnostics) 
             );
         }
     }
-    one_language(lesson, mistakes);
-    link_targets(&lesson.blocks, document, mistakes);
+    one_language(lesson, diagnostics);
+    link_targets(&lesson.blocks, document, diagnostics);
 }
 
 /// Any unknown fence kind parses as a cell, but a lesson has one world with one language, so a minority language is a
 /// typo.
-fn one_language(lesson: &Lesson, mistakes: &mut Diagnostics) {
+fn one_language(lesson: &Lesson, diagnostics: &mut Diagnostics) {
     let languages: Vec<&str> = lesson.cells().map(|cell| cell.language.as_str()).collect();
     let uses = |language: &str| languages.iter().filter(|other| **other == language).count();
     // Most languages are named after their world. On a tie, take the first.
@@ -357,13 +357,13 @@ fn one_language(lesson: &Lesson, mistakes: &mut Diagnostics) {
     let usual = languages.iter().rev().max_by_key(|language| rank(language));
     for cell in lesson.cells() {
         if let Some(usual) = usual.filter(|usual| **usual != cell.language) {
-            mistakes.add(cell.line, unknown_block(&cell.language, usual));
+            diagnostics.add(cell.line, unknown_block(&cell.language, usual));
         }
     }
 }
 
 /// Checks that links within the lesson have a target.
-pub(super) fn link_targets(blocks: &[Block], document: &Document, mistakes: &mut Diagnostics) {
+pub(super) fn link_targets(blocks: &[Block], document: &Document, diagnostics: &mut Diagnostics) {
     let section =
         |prose: &Prose, target: &str| matches!(prose, Prose::Heading { id, .. } if id == target);
     let is_there = |target: &str| {
@@ -381,7 +381,7 @@ pub(super) fn link_targets(blocks: &[Block], document: &Document, mistakes: &mut
             if let Target::Here(id) = target
                 && !is_there(id)
             {
-                mistakes.add(
+                diagnostics.add(
                     line,
                     format!("a link goes to `#{id}`, and there is no such block or section"),
                 );

@@ -59,11 +59,11 @@ impl Fields {
     }
 
     /// The required text before the first field.
-    pub(super) fn text(&self, what: &str, mistakes: &mut Diagnostics) -> Vec<Prose> {
+    pub(super) fn text(&self, what: &str, diagnostics: &mut Diagnostics) -> Vec<Prose> {
         if self.text.value.is_empty() {
-            mistakes.add(self.line, format!("expected {what} first"));
+            diagnostics.add(self.line, format!("expected {what} first"));
         }
-        self.text.prose(mistakes)
+        self.text.prose(diagnostics)
     }
 
     /// Removes and returns all fields with this key.
@@ -76,11 +76,11 @@ impl Fields {
     }
 
     /// Removes and returns all fields with this key, and reports any that has a name.
-    pub(super) fn unnamed(&mut self, key: &str, mistakes: &mut Diagnostics) -> Vec<Field> {
+    pub(super) fn unnamed(&mut self, key: &str, diagnostics: &mut Diagnostics) -> Vec<Field> {
         let fields = self.all(key);
         for Field { name, line, .. } in &fields {
             if let Some(name) = name {
-                mistakes.add(
+                diagnostics.add(
                     *line,
                     Sentence::new(
                         format!("`{key}` takes no name: expected `{key}: ..`, got `{key} {name}:`"),
@@ -93,19 +93,19 @@ impl Fields {
     }
 
     /// Removes and returns the field with this key, and reports a duplicate.
-    pub(super) fn one(&mut self, key: &str, mistakes: &mut Diagnostics) -> Option<Field> {
-        let mut fields = self.unnamed(key, mistakes);
+    pub(super) fn one(&mut self, key: &str, diagnostics: &mut Diagnostics) -> Option<Field> {
+        let mut fields = self.unnamed(key, diagnostics);
         if let Some(second) = fields.get(1) {
-            mistakes.add(second.line, duplicate_key(&format!("{key}:")));
+            diagnostics.add(second.line, duplicate_key(&format!("{key}:")));
         }
         (!fields.is_empty()).then(|| fields.remove(0))
     }
 
     /// Removes and returns a required field. Reports an error if it is missing or empty.
-    pub(super) fn require(&mut self, key: &str, mistakes: &mut Diagnostics) -> Option<Field> {
-        let field = self.one(key, mistakes);
+    pub(super) fn require(&mut self, key: &str, diagnostics: &mut Diagnostics) -> Option<Field> {
+        let field = self.one(key, diagnostics);
         if field.as_ref().is_none_or(|field| field.value.is_empty()) {
-            mistakes.add(
+            diagnostics.add(
                 field.as_ref().map_or(self.line, |field| field.line),
                 Sentence::new(format!("expected `{key}: ..`"), format!("缺少 `{key}: ..`")),
             );
@@ -129,17 +129,17 @@ impl Fields {
         kind: &str,
         expected: &str,
         elsewhere: &[&str],
-        mistakes: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) {
         for field in &self.fields {
             let key = &field.key;
             if elsewhere.contains(&key.as_str()) {
-                mistakes.add(
+                diagnostics.add(
                     field.line,
                     format!("`{key}:` is behaviour: it belongs in en.md only"),
                 );
             } else {
-                mistakes.add(
+                diagnostics.add(
                     field.line,
                     Sentence::new(
                         format!("unknown key `{key}` in `{kind}`; expected {expected}"),
@@ -152,8 +152,8 @@ impl Fields {
 }
 
 impl Field {
-    pub(super) fn prose(&self, mistakes: &mut Diagnostics) -> Vec<Prose> {
-        read(&self.value, self.line, mistakes)
+    pub(super) fn prose(&self, diagnostics: &mut Diagnostics) -> Vec<Prose> {
+        read(&self.value, self.line, diagnostics)
     }
 
     fn trim(&mut self) {

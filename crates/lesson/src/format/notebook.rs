@@ -370,17 +370,17 @@ impl Notebook {
     /// All diagnostics, with line numbers: the file is not a notebook, a marked block is invalid, or the file is
     /// truncated.
     pub fn parse(text: &str, file: &str) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file);
+        let mut diagnostics = Diagnostics::in_file(file);
         let text = &normalize(text);
-        let mut document = Document::read_blocks(text, &mut mistakes);
-        let lesson = document.require_front("lesson", &mut mistakes).value;
-        let version = document.require_front("version", &mut mistakes).value;
+        let mut document = Document::read_blocks(text, &mut diagnostics);
+        let lesson = document.require_front("lesson", &mut diagnostics).value;
+        let version = document.require_front("version", &mut diagnostics).value;
         let mut count = |key| {
             let Some(front) = document.take_front(key) else {
                 return 0;
             };
             front.value.parse().unwrap_or_else(|_| {
-                mistakes.add(
+                diagnostics.add(
                     front.line,
                     Sentence::new(
                         format!("expected a whole number as `{key}`, got `{}`", front.value),
@@ -404,39 +404,39 @@ impl Notebook {
         };
         let mut before = String::new();
         for fence in document.fences() {
-            notebook.read_fence(fence, &before, &mut mistakes);
+            notebook.read_fence(fence, &before, &mut diagnostics);
             if fence.attributes.first().is_none_or(|mark| mark != "added") {
                 before.clone_from(&fence.id);
             }
         }
-        if mistakes.is_empty() && !text.lines().any(|line| trim_invisible(line) == END) {
+        if diagnostics.is_empty() && !text.lines().any(|line| trim_invisible(line) == END) {
             let message = Sentence::new(
                 format!("the file is truncated: its last line, `{END}`, is missing"),
                 format!("文件不完整：缺少最后一行 `{END}`"),
             );
-            mistakes.add(text.lines().count(), message);
+            diagnostics.add(text.lines().count(), message);
         }
-        if mistakes.is_empty() {
+        if diagnostics.is_empty() {
             Ok(notebook)
         } else {
-            Err(mistakes.into_vec())
+            Err(diagnostics.into_vec())
         }
     }
 
-    fn read_fence(&mut self, fence: &Fence, before: &str, mistakes: &mut Diagnostics) {
+    fn read_fence(&mut self, fence: &Fence, before: &str, diagnostics: &mut Diagnostics) {
         let mut fields = Fields::read(&fence.body, fence.line);
         let id = fence.id.clone();
         let mark = fence.attributes.first().map_or("", String::as_str);
         if fence.kind == "branch" {
             self.branches
-                .extend(read_branch(fence, &mut fields, mistakes));
+                .extend(read_branch(fence, &mut fields, diagnostics));
             return;
         }
         if !["edited", "added", "answered", "tried"].contains(&mark) {
             return;
         }
-        let Some(mine) = fields.one("mine", mistakes) else {
-            mistakes.add(
+        let Some(mine) = fields.one("mine", diagnostics) else {
+            diagnostics.add(
                 fence.line,
                 Sentence::new(
                     format!("expected `mine: ..`: the block `#{id}` is marked as {mark}"),
@@ -447,7 +447,7 @@ impl Notebook {
         };
         let mut one = |key| {
             fields
-                .one(key, mistakes)
+                .one(key, diagnostics)
                 .map_or(String::new(), |field| field.value)
         };
         match mark {
@@ -458,10 +458,10 @@ impl Notebook {
             "tried" => {
                 let (hints, tries) = (one("hints"), one("tries"));
                 let solved = one("solved") == "yes";
-                let accepted = fields.one("accepted", mistakes);
+                let accepted = fields.one("accepted", diagnostics);
                 let mut count = |text: &str| {
                     text.parse().unwrap_or_else(|_| {
-                        mistakes.add(
+                        diagnostics.add(
                             fence.line,
                             Sentence::new(
                                 format!("expected a whole number of hints and tries, got `{text}`"),
@@ -575,10 +575,10 @@ fn branch_body(branch: &SavedBranch) -> String {
 fn read_branch(
     fence: &Fence,
     fields: &mut Fields,
-    mistakes: &mut Diagnostics,
+    diagnostics: &mut Diagnostics,
 ) -> Option<SavedBranch> {
-    let name = fields.require("name", mistakes)?.value;
-    let from = match fields.one("from", mistakes) {
+    let name = fields.require("name", diagnostics)?.value;
+    let from = match fields.one("from", diagnostics) {
         None => None,
         Some(field) => {
             let numbers = field
@@ -586,7 +586,7 @@ fn read_branch(
                 .split_once(' ')
                 .and_then(|(a, b)| Some((a.parse().ok()?, b.parse().ok()?)));
             let Some((branch, position)) = numbers else {
-                mistakes.add(
+                diagnostics.add(
                     field.line,
                     Sentence::new(
                         format!("expected a branch and a position, got `{}`", field.value),
@@ -607,7 +607,7 @@ fn read_branch(
             script: text_of(field),
         });
     let steps = steps.collect();
-    fields.reject_unknown(&fence.kind, "name, from, step or more", &[], mistakes);
+    fields.reject_unknown(&fence.kind, "name, from, step or more", &[], diagnostics);
     Some(SavedBranch { name, from, steps })
 }
 

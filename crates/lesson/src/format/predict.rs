@@ -7,19 +7,19 @@ use crate::lesson::{Answer, Choice, Predict, Probe};
 use crate::pattern::Pattern;
 use crate::prose::Prose;
 
-pub(super) fn predict(fence: &Fence, mut fields: Fields, mistakes: &mut Diagnostics) -> Predict {
+pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagnostics) -> Predict {
     let line = fence.line;
-    let prose = predict_prose(&mut fields, mistakes);
-    let answer = fields.require("answer", mistakes);
+    let prose = predict_prose(&mut fields, diagnostics);
+    let answer = fields.require("answer", diagnostics);
     let right = answer
         .as_ref()
         .map_or(String::new(), |field| field.value.clone());
     let at_answer = answer.map_or(line, |field| field.line);
-    let tolerance = fields.one("tolerance", mistakes);
-    let way = fence.attributes.first().map_or("", String::as_str);
-    let is_known = ["choice", "number", "point"].contains(&way);
+    let tolerance = fields.one("tolerance", diagnostics);
+    let mode = fence.attributes.first().map_or("", String::as_str);
+    let is_known = ["choice", "number", "point"].contains(&mode);
     if fence.attributes.len() != 1 || !is_known {
-        mistakes.add(
+        diagnostics.add(
             line,
             format!(
                 "expected `predict #{} choice`, `.. number` or `.. point`",
@@ -27,24 +27,24 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, mistakes: &mut Diagnost
             ),
         );
     }
-    if is_known && way != "number" && (tolerance.is_some() || !prose.unit.is_empty()) {
-        mistakes.add(
+    if is_known && mode != "number" && (tolerance.is_some() || !prose.unit.is_empty()) {
+        diagnostics.add(
             line,
-            format!("`tolerance` and `unit` belong to a number, and this is a {way}"),
+            format!("`tolerance` and `unit` belong to a number, and this is a {mode}"),
         );
     }
-    if is_known && way != "choice" && !prose.choices.is_empty() {
-        mistakes.add(
+    if is_known && mode != "choice" && !prose.choices.is_empty() {
+        diagnostics.add(
             line,
-            format!("`choice` fields belong to a choice, and this is a {way}"),
+            format!("`choice` fields belong to a choice, and this is a {mode}"),
         );
     }
-    let answer = match way {
+    let answer = match mode {
         "number" => {
             let mut read = |text: &str, line, what| {
                 let value = text.parse().ok().filter(|value: &f64| value.is_finite());
                 value.unwrap_or_else(|| {
-                    mistakes.add(line, format!("expected a number as {what}, got `{text}`"));
+                    diagnostics.add(line, format!("expected a number as {what}, got `{text}`"));
                     0.0
                 })
             };
@@ -59,21 +59,21 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, mistakes: &mut Diagnost
         }
         "point" => Answer::Point { thing: right },
         _ => {
-            if way == "choice" && !prose.choices.iter().any(|choice| choice.id == right) {
+            if mode == "choice" && !prose.choices.iter().any(|choice| choice.id == right) {
                 let names: Vec<&str> = prose
                     .choices
                     .iter()
                     .map(|choice| choice.id.as_str())
                     .collect();
-                mistakes.add(
+                diagnostics.add(
                     at_answer,
                     format!(
                         "the answer is not one of the choices: expected one of {}, got `{right}`",
                         quoted_list(&names)
                     ),
                 );
-            } else if way == "choice" {
-                check_feedback(&prose.choices, &right, at_answer, mistakes);
+            } else if mode == "choice" {
+                check_feedback(&prose.choices, &right, at_answer, diagnostics);
             }
             Answer::Choice {
                 choices: prose.choices,
@@ -81,26 +81,26 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, mistakes: &mut Diagnost
             }
         }
     };
-    let probes = probes(fields.in_order(&["probe", "prints"]), mistakes);
+    let probes = probes(fields.in_order(&["probe", "prints"]), diagnostics);
     match probes.last() {
-        None => mistakes.add(
+        None => diagnostics.add(
             line,
             "expected `probe: ..`: the world must show that the answer is right",
         ),
         Some(Probe {
             prints: None, line, ..
-        }) if way != "number" => {
-            mistakes.add(*line, "expected `prints: ..` after this probe");
+        }) if mode != "number" => {
+            diagnostics.add(*line, "expected `prints: ..` after this probe");
         }
         Some(_) => {}
     }
-    let at = fields.one("at", mistakes).map(|field| field.value);
-    let look = fields.one("look", mistakes).map(|field| field.value);
+    let at = fields.one("at", diagnostics).map(|field| field.value);
+    let look = fields.one("look", diagnostics).map(|field| field.value);
     fields.reject_unknown(
         "predict",
         "choice, feedback, answer, tolerance, unit, probe, prints, at, look or why",
         &[],
-        mistakes,
+        diagnostics,
     );
     Predict {
         id: fence.id.clone(),
@@ -116,7 +116,7 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, mistakes: &mut Diagnost
 
 /// Checks that exactly the wrong choices have feedback; the right one has `why:`. This redundancy catches a mistyped
 /// `answer:`, which probes cannot: they show what the world does, not which choice describes it.
-fn check_feedback(choices: &[Choice], right: &str, line: usize, mistakes: &mut Diagnostics) {
+fn check_feedback(choices: &[Choice], right: &str, line: usize, diagnostics: &mut Diagnostics) {
     for Choice { id, feedback, .. } in choices {
         let message = match (id == right, feedback.is_empty()) {
             (true, false) => format!(
@@ -127,7 +127,7 @@ fn check_feedback(choices: &[Choice], right: &str, line: usize, mistakes: &mut D
             ),
             _ => continue,
         };
-        mistakes.add(line, message);
+        diagnostics.add(line, message);
     }
 }
 
@@ -139,39 +139,39 @@ pub(super) struct PredictProse {
     pub(super) why: Vec<Prose>,
 }
 
-pub(super) fn predict_prose(fields: &mut Fields, mistakes: &mut Diagnostics) -> PredictProse {
-    let question = fields.text("the question", mistakes);
+pub(super) fn predict_prose(fields: &mut Fields, diagnostics: &mut Diagnostics) -> PredictProse {
+    let question = fields.text("the question", diagnostics);
     let mut choices: Vec<Choice> = Vec::new();
     for field in fields.all("choice") {
         let Some(id) = field.name.clone() else {
-            mistakes.add(field.line, "expected a name: `choice name: ..`");
+            diagnostics.add(field.line, "expected a name: `choice name: ..`");
             continue;
         };
         if choices.iter().any(|choice| choice.id == id) {
-            mistakes.add(field.line, format!("the choice `{id}` appears twice"));
+            diagnostics.add(field.line, format!("the choice `{id}` appears twice"));
         }
         choices.push(Choice {
             id,
-            text: choice_text(&field, mistakes),
+            text: choice_text(&field, diagnostics),
             feedback: Vec::new(),
         });
     }
     for field in fields.all("feedback") {
         let name = field.name.clone().unwrap_or_default();
         match choices.iter_mut().find(|choice| choice.id == name) {
-            Some(choice) => choice.feedback = field.prose(mistakes),
-            None => mistakes.add(
+            Some(choice) => choice.feedback = field.prose(diagnostics),
+            None => diagnostics.add(
                 field.line,
                 format!("feedback for an unknown choice: there is no `choice {name}:`"),
             ),
         }
     }
     let unit = fields
-        .one("unit", mistakes)
+        .one("unit", diagnostics)
         .map_or(String::new(), |field| field.value);
     let why = fields
-        .require("why", mistakes)
-        .map_or(Vec::new(), |field| field.prose(mistakes));
+        .require("why", diagnostics)
+        .map_or(Vec::new(), |field| field.prose(diagnostics));
     PredictProse {
         question,
         choices,
@@ -182,12 +182,12 @@ pub(super) fn predict_prose(fields: &mut Fields, mistakes: &mut Diagnostics) -> 
 
 /// Parses a choice's label, which must start with a paragraph. Markdown reads a number with a full stop, `40.`, as a
 /// list, which would leave the button without a label.
-fn choice_text(field: &Field, mistakes: &mut Diagnostics) -> Vec<Prose> {
-    let text = field.prose(mistakes);
+fn choice_text(field: &Field, diagnostics: &mut Diagnostics) -> Vec<Prose> {
+    let text = field.prose(diagnostics);
     let read_as = match text.first() {
         Some(Prose::Paragraph(_)) => return text,
         None => {
-            mistakes.add(field.line, "expected the text of the choice");
+            diagnostics.add(field.line, "expected the text of the choice");
             return text;
         }
         Some(Prose::List { start: Some(_), .. }) => "a numbered list; for a number write `40\\.`",
@@ -198,7 +198,7 @@ fn choice_text(field: &Field, mistakes: &mut Diagnostics) -> Vec<Prose> {
         Some(Prose::Table { .. }) => "a table",
         Some(Prose::Rule) => "a horizontal rule",
     };
-    mistakes.add(
+    diagnostics.add(
         field.line,
         format!("expected a choice to begin with plain words: Markdown reads this as {read_as}"),
     );
@@ -206,7 +206,7 @@ fn choice_text(field: &Field, mistakes: &mut Diagnostics) -> Vec<Prose> {
 }
 
 /// Pairs each `probe:` with its optional `prints:`.
-fn probes(fields: Vec<Field>, mistakes: &mut Diagnostics) -> Vec<Probe> {
+fn probes(fields: Vec<Field>, diagnostics: &mut Diagnostics) -> Vec<Probe> {
     let mut probes: Vec<Probe> = Vec::new();
     for field in fields {
         if field.key == "probe" {
@@ -218,7 +218,7 @@ fn probes(fields: Vec<Field>, mistakes: &mut Diagnostics) -> Vec<Probe> {
         } else if let Some(probe) = probes.last_mut().filter(|probe| probe.prints.is_none()) {
             probe.prints = Some(Pattern(field.value));
         } else {
-            mistakes.add(field.line, "expected `probe: ..` before `prints:`");
+            diagnostics.add(field.line, "expected `probe: ..` before `prints:`");
         }
     }
     probes

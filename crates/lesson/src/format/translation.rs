@@ -37,16 +37,16 @@ impl Translation {
     }
 
     fn read(text: &str, file: &str, is_in_course: bool) -> Result<Self, Vec<Diagnostic>> {
-        let mut mistakes = Diagnostics::in_file(file).allowing_images(is_in_course);
-        let document = Document::read(text, &mut mistakes);
-        if mistakes.is_empty() {
+        let mut diagnostics = Diagnostics::in_file(file).allowing_images(is_in_course);
+        let document = Document::read(text, &mut diagnostics);
+        if diagnostics.is_empty() {
             Ok(Self {
                 file: file.to_owned(),
                 document,
                 is_in_course,
             })
         } else {
-            Err(mistakes.into_vec())
+            Err(diagnostics.into_vec())
         }
     }
 }
@@ -62,10 +62,10 @@ impl Lesson {
             mut document,
             is_in_course,
         } = translation;
-        let mut mistakes = Diagnostics::in_file(&file).allowing_images(is_in_course);
-        let id = document.require_front("id", &mut mistakes);
+        let mut diagnostics = Diagnostics::in_file(&file).allowing_images(is_in_course);
+        let id = document.require_front("id", &mut diagnostics);
         if id.value != self.id && !id.value.is_empty() {
-            mistakes.add(
+            diagnostics.add(
                 id.line,
                 format!(
                     "expected the id of {}, `{}`; got `{}`",
@@ -73,30 +73,30 @@ impl Lesson {
                 ),
             );
         }
-        let summary = document.require_front("summary", &mut mistakes).value;
+        let summary = document.require_front("summary", &mut diagnostics).value;
         let subtitle = match self.subtitle.is_empty() {
             true => String::new(),
-            false => document.require_front("subtitle", &mut mistakes).value,
+            false => document.require_front("subtitle", &mut diagnostics).value,
         };
         let learned = match self.learned.is_empty() {
             true => String::new(),
-            false => document.require_front("learned", &mut mistakes).value,
+            false => document.require_front("learned", &mut diagnostics).value,
         };
         document.reject_unknown_front(
             "id, subtitle, summary or learned: everything else belongs in en.md",
-            &mut mistakes,
+            &mut diagnostics,
         );
 
         let pairing = Pairing {
             lesson: self,
-            mistakes: &mut mistakes,
+            diagnostics: &mut diagnostics,
         };
         let blocks = pairing.blocks(&document);
-        if mistakes.is_empty() {
-            link_targets(&blocks, &document, &mut mistakes);
+        if diagnostics.is_empty() {
+            link_targets(&blocks, &document, &mut diagnostics);
         }
-        if !mistakes.is_empty() {
-            return Err(mistakes.into_vec());
+        if !diagnostics.is_empty() {
+            return Err(diagnostics.into_vec());
         }
         Ok(Lesson {
             title: document.title,
@@ -111,7 +111,7 @@ impl Lesson {
 
 struct Pairing<'a> {
     lesson: &'a Lesson,
-    mistakes: &'a mut Diagnostics,
+    diagnostics: &'a mut Diagnostics,
 }
 
 impl Pairing<'_> {
@@ -140,11 +140,11 @@ impl Pairing<'_> {
             .filter(|fence| !theirs.contains(&fence.id.as_str()))
         {
             let message = format!("`#{}` is not in {}", fence.id, self.lesson.file);
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
         for id in theirs.iter().filter(|id| !ours.contains(id)) {
             let message = format!("`#{id}` of {} is missing here", self.lesson.file);
-            self.mistakes.add(document.lines, message);
+            self.diagnostics.add(document.lines, message);
         }
         let theirs_here: Vec<&str> = theirs.into_iter().filter(|id| ours.contains(id)).collect();
         let known = document
@@ -157,7 +157,7 @@ impl Pairing<'_> {
                 "expected the order of {}: `#{expected}` here, not `#{}`",
                 self.lesson.file, fence.id
             );
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
     }
 
@@ -182,7 +182,7 @@ impl Pairing<'_> {
                 "{} has a heading of level {theirs} here, not of level {level}",
                 self.lesson.file
             );
-            self.mistakes.add(*line, message);
+            self.diagnostics.add(*line, message);
         } else if ours.len() != theirs.len() {
             let message = format!(
                 "expected the {} headings of {}, got {}",
@@ -190,7 +190,7 @@ impl Pairing<'_> {
                 self.lesson.file,
                 ours.len()
             );
-            self.mistakes.add(
+            self.diagnostics.add(
                 ours.last().map_or(document.lines, |(_, line)| *line),
                 message,
             );
@@ -201,7 +201,7 @@ impl Pairing<'_> {
     fn block(&mut self, block: &Block, fence: &Fence) -> Block {
         let mut block = block.clone();
         let mut fields = Fields::read(&fence.body, fence.line);
-        no_attributes(fence, self.mistakes);
+        no_attributes(fence, self.diagnostics);
         match &mut block {
             Block::Prose(_) => unreachable!("prose has no id"),
             Block::Cell(cell) => self.empty(fence, &cell.language),
@@ -213,7 +213,7 @@ impl Pairing<'_> {
                     choices,
                     unit,
                     why,
-                } = predict_prose(&mut fields, self.mistakes);
+                } = predict_prose(&mut fields, self.diagnostics);
                 predict.question = question;
                 predict.why = why;
                 match &mut predict.answer {
@@ -228,7 +228,7 @@ impl Pairing<'_> {
                     "predict",
                     "choice, feedback, unit or why",
                     &behaviour,
-                    self.mistakes,
+                    self.diagnostics,
                 );
             }
             Block::Challenge(challenge) => {
@@ -238,14 +238,14 @@ impl Pairing<'_> {
                     given,
                     hints,
                     why,
-                } = challenge_prose(&mut fields, self.mistakes);
+                } = challenge_prose(&mut fields, self.diagnostics);
                 self.misses(fence, challenge, &mut fields);
                 if given.is_empty() != challenge.given.is_empty() {
                     let message = format!(
                         "`given:` must be in both this file and {}, or in neither",
                         self.lesson.file
                     );
-                    self.mistakes.add(fence.line, message);
+                    self.diagnostics.add(fence.line, message);
                 }
                 challenge.given = given;
                 if hints.len() != challenge.hints.len() {
@@ -255,7 +255,7 @@ impl Pairing<'_> {
                         self.lesson.file,
                         hints.len()
                     );
-                    self.mistakes.add(fence.line, message);
+                    self.diagnostics.add(fence.line, message);
                 }
                 (challenge.goal, challenge.hints, challenge.why) = (goal, hints, why);
                 let behaviour = [
@@ -267,17 +267,17 @@ impl Pairing<'_> {
                     "challenge",
                     "given, miss, hint or why",
                     &behaviour,
-                    self.mistakes,
+                    self.diagnostics,
                 );
             }
             Block::Figure(figure) => {
                 self.kind(fence, "figure");
-                figure.caption = fields.text("the caption", self.mistakes);
+                figure.caption = fields.text("the caption", self.diagnostics);
                 fields.reject_unknown(
                     "figure",
                     "nothing but the caption",
                     &["draw"],
-                    self.mistakes,
+                    self.diagnostics,
                 );
             }
             Block::Callout(theirs) => {
@@ -286,9 +286,9 @@ impl Pairing<'_> {
                         "`#{}` is another kind of block in {}",
                         fence.id, self.lesson.file
                     );
-                    self.mistakes.add(fence.line, message);
+                    self.diagnostics.add(fence.line, message);
                 }
-                theirs.text = callout_text(fence, self.mistakes);
+                theirs.text = callout_text(fence, self.diagnostics);
             }
         }
         block
@@ -296,9 +296,13 @@ impl Pairing<'_> {
 
     /// Translates the `miss:` hints of the conditions, in order.
     fn misses(&mut self, fence: &Fence, challenge: &mut Challenge, fields: &mut Fields) {
-        let ours = fields.unnamed("miss", self.mistakes);
-        let said = |condition: &&mut Condition| !condition.miss.is_empty();
-        let theirs: Vec<_> = challenge.conditions.iter_mut().filter(said).collect();
+        let ours = fields.unnamed("miss", self.diagnostics);
+        let has_feedback = |condition: &&mut Condition| !condition.miss.is_empty();
+        let theirs: Vec<_> = challenge
+            .conditions
+            .iter_mut()
+            .filter(has_feedback)
+            .collect();
         if ours.len() != theirs.len() {
             let message = format!(
                 "expected {} `miss:` as in {}, got {}",
@@ -306,10 +310,10 @@ impl Pairing<'_> {
                 self.lesson.file,
                 ours.len()
             );
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
         for (condition, field) in theirs.into_iter().zip(&ours) {
-            condition.miss = field.prose(self.mistakes);
+            condition.miss = field.prose(self.diagnostics);
         }
     }
 
@@ -328,7 +332,7 @@ impl Pairing<'_> {
                 names(theirs),
                 names(&ours)
             );
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
         for (theirs, ours) in theirs.iter().zip(&ours) {
             if theirs.feedback.is_empty() != ours.feedback.is_empty() {
@@ -341,7 +345,7 @@ impl Pairing<'_> {
                     "the feedback of `{}` {which} here, compared with {}",
                     ours.id, self.lesson.file
                 );
-                self.mistakes.add(fence.line, message);
+                self.diagnostics.add(fence.line, message);
             }
         }
         *theirs = ours;
@@ -353,7 +357,7 @@ impl Pairing<'_> {
                 "`#{}` is a `{expected}` in {}, not a `{}`",
                 fence.id, self.lesson.file, fence.kind
             );
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
     }
 
@@ -364,7 +368,7 @@ impl Pairing<'_> {
                 "expected an empty block: what `#{}` does belongs in en.md only",
                 fence.id
             );
-            self.mistakes.add(fence.line, message);
+            self.diagnostics.add(fence.line, message);
         }
     }
 }

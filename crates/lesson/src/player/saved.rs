@@ -97,7 +97,7 @@ impl<W: World> PartialRestore<W> {
 
 /// The number of skipped commands before a position.
 fn skipped_before(gone: &[usize], position: usize) -> usize {
-    gone.partition_point(|place| *place < position)
+    gone.partition_point(|location| *location < position)
 }
 
 impl<W: World> Player<W> {

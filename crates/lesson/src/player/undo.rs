@@ -74,9 +74,11 @@ impl<W: World> UndoHistory<W> {
     }
 
     /// Whether the last edit extended a branch up to this location.
-    pub(super) fn has_extended_to(&self, place: Location) -> bool {
+    pub(super) fn has_extended_to(&self, location: Location) -> bool {
         let last = self.done.last();
-        last.is_some_and(|edit| edit.after == place && matches!(edit.change, Change::Extended(_)))
+        last.is_some_and(|edit| {
+            edit.after == location && matches!(edit.change, Change::Extended(_))
+        })
     }
 
     pub(super) fn can_undo(&self) -> bool {

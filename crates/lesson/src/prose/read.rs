@@ -30,9 +30,9 @@ pub(crate) enum ElementKind {
 pub(crate) fn read_document(
     text: &str,
     first_line: usize,
-    mistakes: &mut Diagnostics,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<Element> {
-    let mut reader = Reader::new(text, first_line, mistakes);
+    let mut reader = Reader::new(text, first_line, diagnostics);
     let mut parts = Vec::new();
     let mut sections = 0;
     while let Some((event, at)) = reader.events.next() {
@@ -68,8 +68,8 @@ pub(crate) fn read_document(
 }
 
 /// Parses the prose of a field or a callout that starts at `first_line` of its file.
-pub(crate) fn read(text: &str, first_line: usize, mistakes: &mut Diagnostics) -> Vec<Prose> {
-    let mut reader = Reader::new(text, first_line, mistakes);
+pub(crate) fn read(text: &str, first_line: usize, diagnostics: &mut Diagnostics) -> Vec<Prose> {
+    let mut reader = Reader::new(text, first_line, diagnostics);
     let mut blocks = Vec::new();
     while let Some((event, at)) = reader.events.next() {
         blocks.extend(reader.block(event, &at));
@@ -82,7 +82,7 @@ struct Reader<'a> {
     /// The byte offset of each line.
     lines: Vec<usize>,
     first_line: usize,
-    mistakes: &'a mut Diagnostics,
+    diagnostics: &'a mut Diagnostics,
 }
 
 /// CommonMark with tables and smart punctuation (quotes, `--` and `...`).
@@ -107,7 +107,7 @@ fn too_deep(text: &str) -> Option<Range<usize>> {
 }
 
 impl<'a> Reader<'a> {
-    fn new(text: &'a str, first_line: usize, mistakes: &'a mut Diagnostics) -> Self {
+    fn new(text: &'a str, first_line: usize, diagnostics: &'a mut Diagnostics) -> Self {
         let lines = std::iter::once(0)
             .chain(text.match_indices('\n').map(|(i, _)| i + 1))
             .collect();
@@ -117,7 +117,7 @@ impl<'a> Reader<'a> {
             events: Parser::new_ext(readable, MARKDOWN).into_offset_iter(),
             lines,
             first_line,
-            mistakes,
+            diagnostics,
         };
         if let Some(at) = deep {
             let message = format!(
@@ -135,13 +135,13 @@ impl<'a> Reader<'a> {
         let ends =
             |line: &str| line.trim().starts_with(&fence) && line.trim().chars().all(|c| c == mark);
         let mut lines = source.lines().zip(first_line..).skip(1);
-        let place = match lines.find(|(line, _)| ends(line) || line.starts_with(&fence)) {
+        let position = match lines.find(|(line, _)| ends(line) || line.starts_with(&fence)) {
             Some((line, _)) if ends(line) => return,
             Some((_, next)) => format!("before line {next}"),
             None => "after it".to_owned(),
         };
-        let message = format!("this block is not closed: expected a line {fence} {place}");
-        self.mistakes.add(first_line, message);
+        let message = format!("this block is not closed: expected a line {fence} {position}");
+        self.diagnostics.add(first_line, message);
     }
 
     fn line(&self, at: &Range<usize>) -> usize {
@@ -150,7 +150,7 @@ impl<'a> Reader<'a> {
 
     fn report(&mut self, at: &Range<usize>, message: &str) {
         let line = self.line(at);
-        self.mistakes.add(line, message);
+        self.diagnostics.add(line, message);
     }
 
     /// The block that this event opens.
@@ -346,7 +346,7 @@ impl<'a> Reader<'a> {
                     ),
                 }
             }
-            Event::Start(Tag::Image { dest_url, .. }) if self.mistakes.allows_images => {
+            Event::Start(Tag::Image { dest_url, .. }) if self.diagnostics.allows_images => {
                 let text = self.nested(TagEnd::Image);
                 if plain(&text).trim().is_empty() {
                     let message = format!(

@@ -20,11 +20,11 @@ fn files() -> BTreeMap<String, String> {
 }
 
 fn book() -> Book {
-    Book::read(&files()).unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)))
+    Book::read(&files()).unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)))
 }
 
-fn lines(mistakes: &[Diagnostic]) -> String {
-    mistakes
+fn lines(diagnostics: &[Diagnostic]) -> String {
+    diagnostics
         .iter()
         .map(ToString::to_string)
         .collect::<Vec<_>>()
@@ -212,11 +212,11 @@ fn every_broken_reference_is_reported() {
         let text = files.get_mut(*file).unwrap();
         assert!(text.contains(from), "`{from}` is not in {file}");
         *text = text.replacen(from, to, 1);
-        let mistakes = Book::read(&files).expect_err(&format!("`{to}` in {file} is not seen"));
+        let diagnostics = Book::read(&files).expect_err(&format!("`{to}` in {file} is not seen"));
         assert!(
-            lines(&mistakes).contains(message),
+            lines(&diagnostics).contains(message),
             "`{to}` in {file}: expected `{message}`; got\n{}",
-            lines(&mistakes)
+            lines(&diagnostics)
         );
     }
 }
@@ -230,8 +230,8 @@ fn an_error_in_the_summary_or_glossary_does_not_cascade() {
         let mut files = files();
         let text = files.get_mut(file).unwrap();
         *text = text.replacen(from, to, 1);
-        let mistakes = Book::read(&files).expect_err(file);
-        assert_eq!(mistakes.len(), 1, "{}", lines(&mistakes));
+        let diagnostics = Book::read(&files).expect_err(file);
+        assert_eq!(diagnostics.len(), 1, "{}", lines(&diagnostics));
     }
 }
 
@@ -240,11 +240,11 @@ fn a_file_that_belongs_to_no_lesson_is_found() {
     for path in ["adding/de.md", "notes.txt", "old/en.md"] {
         let mut files = files();
         files.insert(path.to_owned(), String::new());
-        let mistakes = Book::read(&files).unwrap_err();
+        let diagnostics = Book::read(&files).unwrap_err();
         assert!(
-            lines(&mistakes).starts_with(&format!("{path}:1: no lesson")),
+            lines(&diagnostics).starts_with(&format!("{path}:1: no lesson")),
             "{}",
-            lines(&mistakes)
+            lines(&diagnostics)
         );
     }
     assert!(Book::read(&BTreeMap::new()).is_err());
@@ -272,8 +272,8 @@ fn a_term_may_have_other_names() {
     let glossary = Glossary::parse(text, "glossary.md").unwrap();
     assert_eq!(glossary.terms[0].also, ["keepalive", "续约"]);
     let twice = format!("{text}\nAlso: renew\n");
-    let mistakes = Glossary::parse(&twice, "glossary.md").unwrap_err();
-    assert!(lines(&mistakes).contains("glossary.md:11: expected two"));
+    let diagnostics = Glossary::parse(&twice, "glossary.md").unwrap_err();
+    assert!(lines(&diagnostics).contains("glossary.md:11: expected two"));
 }
 
 /// Saved work in it is preserved, and its readers are pointed to the successor.
@@ -299,7 +299,7 @@ fn a_lesson_that_became_another_is_kept_beside_the_list() {
         assert!(text.contains(from), "`{from}` is not in {file}");
         *text = text.replace(from, to);
     }
-    let book = Book::read(&files).unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)));
+    let book = Book::read(&files).unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)));
     let [retired] = &book.summary.retired[..] else {
         panic!("{:?}", book.summary.retired);
     };
@@ -324,7 +324,7 @@ fn a_track_lists_known_lessons_after_their_prerequisites() {
         let mut files = files();
         let track = format!("## Quick start / 入门\n\nBasics. / 基础。\n\n{lessons}");
         files.insert("tracks.md".to_owned(), track);
-        Book::read(&files).map_err(|mistakes| lines(&mistakes))
+        Book::read(&files).map_err(|diagnostics| lines(&diagnostics))
     };
     let summary = with_track("- adding\n- counting\n").unwrap().summary;
     let track = summary.track(Some("quick-start")).unwrap();

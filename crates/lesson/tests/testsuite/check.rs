@@ -22,11 +22,11 @@ fn vowels(program: &str) -> Result<Vec<String>, ProgramError> {
 }
 
 fn parse(text: &str) -> Lesson {
-    Lesson::parse(text, "en.md").unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)))
+    Lesson::parse(text, "en.md").unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)))
 }
 
-fn lines(mistakes: &[Diagnostic]) -> String {
-    mistakes
+fn lines(diagnostics: &[Diagnostic]) -> String {
+    diagnostics
         .iter()
         .map(ToString::to_string)
         .collect::<Vec<_>>()
@@ -226,28 +226,31 @@ fn everything_that_does_not_hold_is_found_with_its_line() {
             "no line matches `2 vowels`",
         ),
     ];
-    for (from, to, place, message) in cases {
+    for (from, to, location, message) in cases {
         let text = with(EN, from, to);
-        let mistakes = check::<Counter>(&parse(&text), &vowels);
-        let line = text[..text.find(place).expect(place)].matches('\n').count() + 1;
-        let found = mistakes
+        let diagnostics = check::<Counter>(&parse(&text), &vowels);
+        let line = text[..text.find(location).expect(location)]
+            .matches('\n')
+            .count()
+            + 1;
+        let found = diagnostics
             .iter()
-            .any(|mistake| mistake.line == line && mistake.message.en().contains(message));
+            .any(|diagnostic| diagnostic.line == line && diagnostic.message.en().contains(message));
         assert!(
             found,
             "`{to}` for `{from}`: expected line {line}, `{message}`; got\n{}",
-            lines(&mistakes)
+            lines(&diagnostics)
         );
     }
 }
 
 #[test]
 fn cells_in_another_language_than_the_world_s_are_unknown_blocks() {
-    let mistakes = check::<Counter>(&parse(&EN.replace("```counter", "```conter")), &vowels);
+    let diagnostics = check::<Counter>(&parse(&EN.replace("```counter", "```conter")), &vowels);
     assert!(
-        lines(&mistakes).contains("en.md:15: unknown block `conter`; expected predict, "),
+        lines(&diagnostics).contains("en.md:15: unknown block `conter`; expected predict, "),
         "{}",
-        lines(&mistakes)
+        lines(&diagnostics)
     );
 }
 
@@ -290,9 +293,9 @@ fn a_number_stands_in_what_its_probe_must_print() {
 #[test]
 fn a_wrong_output_shows_only_the_lines_that_differ() {
     let text = with(EN, "  with a blank one\n```", "  without a blank one\n```");
-    let mistakes = check::<Counter>(&parse(&complete(&text)), &vowels);
+    let diagnostics = check::<Counter>(&parse(&complete(&text)), &vowels);
     let expected = "en.md:58: the cell prints something other than its recorded output:\n  -   without a blank one\n  +   with a blank one";
-    assert_eq!(lines(&mistakes), expected);
+    assert_eq!(lines(&diagnostics), expected);
 }
 
 #[test]

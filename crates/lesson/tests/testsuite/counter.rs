@@ -9,7 +9,7 @@ use lesson::{JudgedRun, Measurement, ParseError, Refusal, Value, Verb, World};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Counter {
     pub value: i64,
-    chance: u64,
+    rng: u64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -40,7 +40,7 @@ impl World for Counter {
     fn new(seed: u64) -> Self {
         Self {
             value: 0,
-            chance: seed,
+            rng: seed,
         }
     }
 
@@ -167,8 +167,8 @@ impl Counter {
     }
 
     fn draw(&mut self) -> u64 {
-        self.chance = self.chance.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (self.chance ^ (self.chance >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        self.rng = self.rng.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.rng ^ (self.rng >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         mixed ^ (mixed >> 27)
     }
 }

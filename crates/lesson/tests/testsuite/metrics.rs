@@ -25,7 +25,7 @@ fn judge(fields: &str, answer: &str) -> Verdict {
     challenge.attempt::<Counter>(&lesson, &commands).unwrap()
 }
 
-fn mistakes(fields: &str) -> Vec<String> {
+fn diagnostics(fields: &str) -> Vec<String> {
     let lesson = Lesson::parse(&source(fields), "en.md");
     let found = lesson.map_or_else(|found| found, |it| check::<Counter>(&it, &no_judge));
     found.iter().map(ToString::to_string).collect()
@@ -130,8 +130,8 @@ fn the_stage_gets_the_judge_s_commands_up_to_the_first_miss() {
 #[test]
 fn examples_that_are_judged_wrongly_are_reported_by_line() {
     let fair = "expect: value = 4\naccepts:\n  add 8\n  halve\nrejects: add 5\nrejects: show";
-    assert_eq!(mistakes(fair), [""; 0]);
-    let unfair = mistakes(
+    assert_eq!(diagnostics(fair), [""; 0]);
+    let unfair = diagnostics(
         "expect: value >= 4\naccepts: add 2\nrejects:\n  # too much\n  add 5\nrejects: ad 1",
     );
     let expected = [
@@ -157,7 +157,7 @@ fn a_malformed_or_unknown_metric_is_the_author_s_mistake() {
             "expected an answer after `accepts:`",
         ),
     ] {
-        let found = mistakes(fields);
+        let found = diagnostics(fields);
         assert!(
             found.iter().any(|it| it.contains(expected)),
             "{fields}: {found:?}"
@@ -167,7 +167,7 @@ fn a_malformed_or_unknown_metric_is_the_author_s_mistake() {
 
 #[test]
 fn a_renamed_verb_is_still_allowed_and_forbidden_by_its_former_name() {
-    assert_eq!(mistakes("allow: plus\nexpect: value = 4"), [""; 0]);
+    assert_eq!(diagnostics("allow: plus\nexpect: value = 4"), [""; 0]);
     assert!(!judge("forbid: plus\nexpect: value = 4", "add 4").solved);
 }
 

@@ -80,7 +80,7 @@ fn work(lesson: &Lesson) -> Notebook {
 fn assert_round_trips(notebook: &Notebook, lesson: &Lesson, context: &str) -> String {
     let markdown = notebook.to_markdown(lesson);
     let again = Notebook::parse(&markdown, "mine.md")
-        .unwrap_or_else(|mistakes| panic!("{context}: {mistakes:?}\n{markdown}"));
+        .unwrap_or_else(|diagnostics| panic!("{context}: {diagnostics:?}\n{markdown}"));
     assert_eq!(&again, notebook, "{context}:\n{markdown}");
     markdown
 }
@@ -279,12 +279,12 @@ fn a_notebook_opens_however_it_was_saved() {
     work.cells.retain(|cell| cell.id != "mine-2");
     let text = work.to_markdown(&lesson);
     let read = Notebook::parse(&text, "a.md").unwrap();
-    for (way, changed) in saved_variants(&text) {
-        assert_ne!(text, changed, "{way}");
+    for (variant, changed) in saved_variants(&text) {
+        assert_ne!(text, changed, "{variant}");
         assert_eq!(
             Notebook::parse(&changed, "a.md").as_ref(),
             Ok(&read),
-            "{way}:\n{changed}"
+            "{variant}:\n{changed}"
         );
     }
 }
@@ -304,10 +304,10 @@ fn a_lesson_is_read_however_it_was_saved() {
             .collect::<Vec<_>>()
     };
     let text = EN.replace("id: counting", "id: \"counting\"");
-    for (way, changed) in saved_variants(&text) {
+    for (variant, changed) in saved_variants(&text) {
         // These variants also change the content of its blocks and its prose.
-        if !way.starts_with("blanks") && !way.starts_with("a tab") {
-            assert_eq!(same(&changed), same(EN), "{way}:\n{changed}");
+        if !variant.starts_with("blanks") && !variant.starts_with("a tab") {
+            assert_eq!(same(&changed), same(EN), "{variant}:\n{changed}");
         }
     }
     let untitled = EN.replacen("\n# ", "\n", 1);
@@ -356,11 +356,11 @@ fn a_file_that_is_no_notebook_says_where() {
         ),
     ];
     for (text, message) in cases {
-        let mistakes = Notebook::parse(text, "mine.md").expect_err(text);
-        let said: Vec<String> = mistakes.iter().map(ToString::to_string).collect();
+        let diagnostics = Notebook::parse(text, "mine.md").expect_err(text);
+        let wording: Vec<String> = diagnostics.iter().map(ToString::to_string).collect();
         assert!(
-            said.iter().any(|said| said.contains(message)),
-            "expected `{message}`; got {said:?} for\n{text}"
+            wording.iter().any(|wording| wording.contains(message)),
+            "expected `{message}`; got {wording:?} for\n{text}"
         );
     }
 }
@@ -371,17 +371,17 @@ fn a_file_that_was_cut_off_is_not_opened() {
     let whole = work(&lesson).to_markdown(&lesson);
     let cut = whole.len() - "notebook -->\n".len();
     for end in (0..=cut).filter(|&end| whole.is_char_boundary(end)) {
-        let mistakes = Notebook::parse(&whole[..end], "mine.md").expect_err("it is not whole");
-        assert!(!mistakes.is_empty());
+        let diagnostics = Notebook::parse(&whole[..end], "mine.md").expect_err("it is not whole");
+        assert!(!diagnostics.is_empty());
     }
     let front = whole.find("\n---\n").expect("it has front matter") + 5;
-    let mistakes = Notebook::parse(&whole[..front], "mine.md").unwrap_err();
+    let diagnostics = Notebook::parse(&whole[..front], "mine.md").unwrap_err();
     assert!(
-        mistakes[0]
+        diagnostics[0]
             .to_string()
             .starts_with("mine.md:7: the file is truncated"),
         "{}",
-        mistakes[0]
+        diagnostics[0]
     );
 }
 

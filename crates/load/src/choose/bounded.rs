@@ -54,7 +54,7 @@ impl BoundedLoads {
     /// bound.
     pub fn choose_among(&mut self, key: u64, is_up: &dyn Fn(usize) -> bool) -> usize {
         let capacity = self.capacity();
-        let start = self.ring.partition_point(|(place, _)| *place < key);
+        let start = self.ring.partition_point(|(position, _)| *position < key);
         let (before, after) = self.ring.split_at(start);
         let clockwise = after.iter().chain(before).map(|(_, server)| *server);
         let has_room = |server: usize| self.open[server] < capacity && is_up(server);

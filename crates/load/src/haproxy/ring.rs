@@ -22,7 +22,7 @@ impl Ring {
                 points.extend(own.map(|number| (avalanche(number), server as u32)));
             }
         }
-        points.sort_by_key(|(place, _)| *place);
+        points.sort_by_key(|(position, _)| *position);
         Ring { points, last: None }
     }
 
@@ -52,7 +52,10 @@ impl Ring {
         if length == 0 {
             return None;
         }
-        let after = self.points.partition_point(|(place, _)| *place < hash) % length;
+        let after = self
+            .points
+            .partition_point(|(position, _)| *position < hash)
+            % length;
         let before = (after + length - 1) % length;
         let behind = hash.wrapping_sub(self.points[before].0);
         let ahead = self.points[after].0.wrapping_sub(hash);

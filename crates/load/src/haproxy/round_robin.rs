@@ -28,7 +28,7 @@ struct Entry {
     /// The sort key within the list: priority, then arrival order.
     key: (u64, u64),
     /// The position at which the server is due, and the remainder of the division.
-    place: u32,
+    position: u32,
     rest: u32,
 }
 
@@ -56,7 +56,7 @@ impl RoundRobin {
                 weight: member.weight,
                 list: List::Out,
                 key: (0, 0),
-                place: 0,
+                position: 0,
                 rest: 0,
             });
         let mut all = RoundRobin {
@@ -136,27 +136,27 @@ impl RoundRobin {
 
     fn due(&mut self) -> Option<usize> {
         let current = self.first(List::Current);
-        if current.is_some_and(|at| self.turns[at].place <= self.position) {
+        if current.is_some_and(|at| self.turns[at].position <= self.position) {
             return current;
         }
         let Some(at) = self.first(List::Waiting(self.start)) else {
             return current;
         };
-        (self.turns[at].place, self.turns[at].rest) = (0, 0);
+        (self.turns[at].position, self.turns[at].rest) = (0, 0);
         Some(at)
     }
 
     /// Removes a server from its list, and advances its due position.
     fn advance(&mut self, at: usize) {
         let turn = &mut self.turns[at];
-        if turn.place == 0 {
-            turn.place = self.position;
+        if turn.position == 0 {
+            turn.position = self.position;
         }
-        turn.place += self.weight / turn.weight;
+        turn.position += self.weight / turn.weight;
         turn.rest += self.weight % turn.weight;
         if turn.rest >= turn.weight {
             turn.rest -= turn.weight;
-            turn.place += 1;
+            turn.position += 1;
         }
         turn.list = List::Out;
         self.position += 1;
@@ -164,11 +164,14 @@ impl RoundRobin {
 
     fn queue(&mut self, at: usize) {
         let turn = &mut self.turns[at];
-        if turn.place >= self.round_weight + self.weight.min(self.round_weight) {
+        if turn.position >= self.round_weight + self.weight.min(self.round_weight) {
             return self.wait(at, !self.start);
         }
         let fine = (MAX_WEIGHT + turn.rest - turn.weight) / SCALE;
-        turn.key = (256 * u64::from(turn.place) + u64::from(fine), self.arrivals);
+        turn.key = (
+            256 * u64::from(turn.position) + u64::from(fine),
+            self.arrivals,
+        );
         turn.list = List::Current;
         self.arrivals += 1;
     }

@@ -175,14 +175,15 @@ impl HashRing {
             ring.points
                 .extend(positions.map(|position| (position, name as u32)));
         }
-        ring.points.sort_by_key(|(place, _)| *place);
-        ring.points.dedup_by_key(|(place, _)| *place);
+        ring.points.sort_by_key(|(location, _)| *location);
+        ring.points.dedup_by_key(|(location, _)| *location);
         ring
     }
 
     /// The first point at or after a hash.
     fn find(&self, hash: u32) -> u32 {
-        self.points.partition_point(|(place, _)| *place < hash) as u32
+        self.points
+            .partition_point(|(position, _)| *position < hash) as u32
     }
 
     /// The servers of a point. The index wraps around the ring.

@@ -251,8 +251,8 @@ impl BoundedLoadsBalancer {
     #[must_use]
     pub fn new(servers: usize, percent: u64) -> BoundedLoadsBalancer {
         let points = (0..servers).flat_map(|server| {
-            let place = move |point: u64| (mixed((server as u64) << 32 | point), server);
-            (0..160).map(place)
+            let position = move |point: u64| (mixed((server as u64) << 32 | point), server);
+            (0..160).map(position)
         });
         BoundedLoadsBalancer {
             ring: BoundedLoads::new(points.collect(), (percent.max(100), 100)),

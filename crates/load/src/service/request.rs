@@ -17,7 +17,7 @@ pub(super) struct Request {
     pub(super) is_special: bool,
     pub(super) retries: u32,
     /// The index of this attempt among all that the layers may make together.
-    pub(super) place: u64,
+    pub(super) position: u64,
     pub(super) wait: DoublingBackoff,
     /// The call to report to the breaker.
     pub(super) promised: Option<gobreaker::Call>,

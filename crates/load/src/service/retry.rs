@@ -15,7 +15,7 @@ impl Simulation {
     pub(super) fn next_retry_delay(&mut self, request: &mut Request) -> Option<u64> {
         let (now, client) = (self.now, self.settings.client);
         let tries = u64::from(client.retries) + 1;
-        let (mut next, mut one) = (request.place + 1, 1);
+        let (mut next, mut one) = (request.position + 1, 1);
         for layer in 0..self.settings.layers as usize {
             let all = one * tries;
             if !next.is_multiple_of(all) {
@@ -24,7 +24,7 @@ impl Simulation {
                     for below in self.budgets.iter_mut().take(layer) {
                         below.request(now);
                     }
-                    request.place = next;
+                    request.position = next;
                     self.tally.retries_by_layer[layer] += 1;
                     let times = (next / one % tries) as u32;
                     let draw = self.random.f64();

@@ -314,7 +314,7 @@ impl Simulation {
             work,
             is_special,
             retries: 0,
-            place: 0,
+            position: 0,
             wait: doubling(settings),
             promised: None,
             open: None,

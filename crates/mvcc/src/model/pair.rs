@@ -33,11 +33,11 @@ impl Pair {
     }
 
     /// Applies one random operation to both.
-    pub(super) fn step(&mut self, dice: &mut Rng) {
+    pub(super) fn step(&mut self, rng: &mut Rng) {
         let seed = self.seed;
-        match dice.u32(..40) {
+        match rng.u32(..40) {
             0..=11 => {
-                let request = put(dice, &self.model.leases);
+                let request = put(rng, &self.model.leases);
                 self.server.put(request.clone()).expect("a good put");
                 let mut sub = 0;
                 self.model
@@ -45,7 +45,7 @@ impl Pair {
                 self.model.end(sub);
             }
             12..=17 => {
-                let request = delete(dice);
+                let request = delete(rng);
                 let response = self
                     .server
                     .delete_range(request.clone())
@@ -58,7 +58,7 @@ impl Pair {
                 assert_eq!(response.prev_kvs, deleted, "seed {seed}");
             }
             18..=27 => {
-                let request = txn(dice, &self.model.leases, 2);
+                let request = txn(rng, &self.model.leases, 2);
                 let before = self.server.store().clone();
                 match self.server.txn(request.clone()) {
                     Ok(_) => self.model.txn(&request),
@@ -69,8 +69,8 @@ impl Pair {
                 }
             }
             28 => {
-                let revision = self.model.revision - i64::from(dice.u32(..20));
-                let physical = dice.u32(..2) == 0;
+                let revision = self.model.revision - i64::from(rng.u32(..20));
+                let physical = rng.u32(..2) == 0;
                 let done = self
                     .server
                     .compact(CompactionRequest { revision, physical });
@@ -82,7 +82,7 @@ impl Pair {
                 self.model.compact_revision = self.model.compact_revision.max(revision);
             }
             29 => {
-                let id = i64::from(dice.u32(..4)) + 1;
+                let id = i64::from(rng.u32(..4)) + 1;
                 if self.model.leases.insert(id) {
                     self.server
                         .lease_grant(LeaseGrantRequest { id, ttl: 1_000_000 })
@@ -105,9 +105,9 @@ impl Pair {
                     self.model.end(sub);
                 }
             }
-            31..=32 => self.watch(dice),
-            33..=36 => self.server.advance(u64::from(dice.u32(..120))),
-            _ => self.read(dice),
+            31..=32 => self.watch(rng),
+            33..=36 => self.server.advance(u64::from(rng.u32(..120))),
+            _ => self.read(rng),
         }
         self.server.store().check();
         assert_eq!(
@@ -118,17 +118,17 @@ impl Pair {
         self.take_events();
     }
 
-    pub(super) fn watch(&mut self, dice: &mut Rng) {
-        let (key, range_end) = span(dice);
+    pub(super) fn watch(&mut self, rng: &mut Rng) {
+        let (key, range_end) = span(rng);
         let current = self.model.revision;
         let oldest = self.model.compact_revision.max(1);
-        let from = current + 2 - i64::from(dice.u32(..((current + 2 - oldest) as u32 + 1)));
+        let from = current + 2 - i64::from(rng.u32(..((current + 2 - oldest) as u32 + 1)));
         let request = WatchRequest {
             key,
             range_end,
             start_revision: from,
-            no_put: dice.u32(..5) == 0,
-            no_delete: dice.u32(..5) == 0,
+            no_put: rng.u32(..5) == 0,
+            no_delete: rng.u32(..5) == 0,
             ..WatchRequest::default()
         };
         let store = self.server.store_mut();
@@ -171,9 +171,9 @@ impl Pair {
         }
     }
 
-    pub(super) fn read(&mut self, dice: &mut Rng) {
-        let (key, range_end) = span(dice);
-        let revision = i64::from(dice.u32(..(self.model.revision as u32 + 2)));
+    pub(super) fn read(&mut self, rng: &mut Rng) {
+        let (key, range_end) = span(rng);
+        let revision = i64::from(rng.u32(..(self.model.revision as u32 + 2)));
         let request = RangeRequest {
             key,
             range_end,

@@ -124,7 +124,7 @@ fn options(mem_queue_size: u64, sync_every: u64) -> Options {
 fn script(seed: u64, server_crashes: bool) -> Vec<Step> {
     let mut random = fastrand::Rng::with_seed(seed);
     let step = |_| {
-        let (consumer, place) = (random.usize(..2), ["topic", "channel"][random.usize(..2)]);
+        let (consumer, position) = (random.usize(..2), ["topic", "channel"][random.usize(..2)]);
         match random.u32(..29) {
             0..6 => Publish,
             6 => PublishDeferred,
@@ -134,8 +134,8 @@ fn script(seed: u64, server_crashes: bool) -> Vec<Step> {
             18 => Touch(consumer),
             19 => CrashConsumer(consumer),
             20..23 => Wait(random.u64(..250) * 10),
-            23 => Pause(place),
-            24..27 => Unpause(place),
+            23 => Pause(position),
+            24..27 => Unpause(position),
             27 if server_crashes => CrashServer,
             _ => Restart,
         }
@@ -265,13 +265,13 @@ impl Run {
                 }
             }
             Wait(time) => nsqd.advance_to(nsqd.now() + time),
-            Pause(place) | Unpause(place) => {
-                let action = if step == Pause(place) {
+            Pause(position) | Unpause(position) => {
+                let action = if step == Pause(position) {
                     "pause"
                 } else {
                     "unpause"
                 };
-                let target = format!("/{place}/{action}?topic=orders&channel=billing");
+                let target = format!("/{position}/{action}?topic=orders&channel=billing");
                 assert_eq!(nsqd.http("POST", &target, "").unwrap().status, 200);
             }
             Restart => nsqd.stop().and_then(|()| nsqd.start()).unwrap(),

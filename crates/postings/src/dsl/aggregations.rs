@@ -72,11 +72,11 @@ fn aggregation_kind(member: &Member) -> Result<AggregationKind, SpannedError> {
             known.extend(Interval::NAMES.map(|(name, _)| name));
             deny_unknown_keys(body, &known)?;
             let units = Interval::NAMES.into_iter();
-            let mut said =
+            let mut options =
                 units.filter_map(|(name, unit)| Some((super::helpers::member(body, name)?, unit)));
-            let interval = said.next();
+            let interval = options.next();
             let (interval, unit) = interval.ok_or_else(|| missing(body, "fixed_interval"))?;
-            if let Some((second, _)) = said.next() {
+            if let Some((second, _)) = options.next() {
                 let message = [
                     format!("`{}` is a second interval", second.key),
                     format!("`{}`：已有另一个间隔", second.key),

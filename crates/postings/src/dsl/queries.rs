@@ -183,7 +183,7 @@ fn range(body: &Json) -> Result<Range, SpannedError> {
 fn bool_query(body: &Json) -> Result<Bool, SpannedError> {
     let mut combination = Bool::default();
     for member in members(body, ["the clauses of a bool", "bool 的各子句"])? {
-        let place = match member.key.as_str() {
+        let position = match member.key.as_str() {
             "must" => &mut combination.must,
             "filter" => &mut combination.filter,
             "should" => &mut combination.should,
@@ -203,7 +203,7 @@ fn bool_query(body: &Json) -> Result<Bool, SpannedError> {
                 return Err(unknown(member, &known));
             }
         };
-        *place = match &member.value.value {
+        *position = match &member.value.value {
             JsonValue::List(list) => Clauses {
                 queries: list.iter().map(query).collect::<Result<_, _>>()?,
                 is_bare: false,

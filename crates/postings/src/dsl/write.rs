@@ -100,14 +100,14 @@ pub fn write_query(query: &Query) -> Json {
             of("wildcard", field, body)
         }
         Query::Bool(combination) => {
-            let places = [
+            let positions = [
                 ("must", &combination.must),
                 ("filter", &combination.filter),
                 ("should", &combination.should),
                 ("must_not", &combination.must_not),
             ];
             let mut body = Vec::new();
-            for (name, clauses) in places {
+            for (name, clauses) in positions {
                 match clauses.queries.as_slice() {
                     [] => {}
                     [query] if clauses.is_bare => body.push((name, write_query(query))),
@@ -166,14 +166,14 @@ fn write_aggregation(kind: &AggregationKind) -> (&'static str, Json) {
     let ranges = |ranges: &[BucketBounds]| {
         let each = ranges.iter().map(|(from, to)| {
             let ends = [("from", from), ("to", to)].into_iter();
-            let said = ends.filter_map(|(name, end)| Some((name, Json::text(end.as_ref()?))));
-            Json::object(said.collect())
+            let members = ends.filter_map(|(name, end)| Some((name, Json::text(end.as_ref()?))));
+            Json::object(members.collect())
         });
         Json::list(each.collect())
     };
     let format = |format: &Option<String>| -> Vec<(&str, Json)> {
-        let said = format.iter().map(|format| ("format", Json::text(format)));
-        said.collect()
+        let members = format.iter().map(|format| ("format", Json::text(format)));
+        members.collect()
     };
     match kind {
         AggregationKind::Metric { metric, field } => (metric.name(), of_field(field, vec![])),

@@ -82,8 +82,8 @@ impl Table {
 
     /// The selected row, if it exists. A lookup by key is linear in the rows.
     #[must_use]
-    pub fn row(&self, place: &RowSelector) -> Option<&Row> {
-        match place {
+    pub fn row(&self, selector: &RowSelector) -> Option<&Row> {
+        match selector {
             RowSelector::Row(number) => self.rows.get(number),
             RowSelector::Key(key) => self.rows().find(|row| row.key.as_ref() == Some(key)),
             RowSelector::NoKey => None,
@@ -93,22 +93,22 @@ impl Table {
     /// Inserts or updates a row, and returns its number; `None` if the selected row number does not exist.
     pub fn put(
         &mut self,
-        place: &RowSelector,
+        selector: &RowSelector,
         document: Document,
         stamp: TimestampPolicy,
     ) -> Option<u64> {
         let document = Rc::new(document);
-        let row = match (self.row(place), place) {
+        let row = match (self.row(selector), selector) {
             (Some(row), _) => Row {
                 document,
                 ..row.clone()
             },
             (None, RowSelector::Row(_)) => return None,
-            (None, place) => {
+            (None, selector) => {
                 self.made += 1;
                 Row {
                     number: self.made,
-                    key: match place {
+                    key: match selector {
                         RowSelector::Key(key) => Some(key.clone()),
                         _ => None,
                     },
@@ -133,8 +133,8 @@ impl Table {
     }
 
     /// Deletes a row and returns its number; `None` if there is none.
-    pub fn delete(&mut self, place: &RowSelector) -> Option<u64> {
-        let number = self.row(place)?.number;
+    pub fn delete(&mut self, selector: &RowSelector) -> Option<u64> {
+        let number = self.row(selector)?.number;
         let row = self.rows.remove(&number)?;
         self.changes.push(Change {
             row: number,

@@ -31,16 +31,16 @@ impl Fixture {
         Fixture::new(FeedMode::Log { position: 0 })
     }
 
-    fn new(way: FeedMode) -> Fixture {
+    fn new(mode: FeedMode) -> Fixture {
         Fixture {
             table: Table::default(),
-            feed: Feed::new(way),
+            feed: Feed::new(mode),
             index: Index::default(),
         }
     }
 
-    fn put(&mut self, place: &RowSelector, text: &str, stamp: TimestampPolicy) {
-        let put = self.table.put(place, document(text), stamp);
+    fn put(&mut self, selector: &RowSelector, text: &str, stamp: TimestampPolicy) {
+        let put = self.table.put(selector, document(text), stamp);
         put.expect("the row is there or new");
     }
 
@@ -186,23 +186,23 @@ fn what_was_read_is_searchable_after_the_next_refresh() {
 }
 
 /// Makes a random change to the table. Its update time may be up to 4 ticks in the past.
-fn change(dice: &mut Rng, table: &mut Table, now: u64, keys_only: bool) {
-    let text = format!("text {}", dice.u32(..6));
-    let any_row = 1 + u64::from(dice.u32(..8));
-    let place = match dice.u32(..if keys_only { 3 } else { 5 }) {
-        0..3 => key(["a", "b", "c", "d", "e"][dice.u32(..5) as usize]),
+fn change(rng: &mut Rng, table: &mut Table, now: u64, keys_only: bool) {
+    let text = format!("text {}", rng.u32(..6));
+    let any_row = 1 + u64::from(rng.u32(..8));
+    let selector = match rng.u32(..if keys_only { 3 } else { 5 }) {
+        0..3 => key(["a", "b", "c", "d", "e"][rng.u32(..5) as usize]),
         3 => RowSelector::NoKey,
         _ => RowSelector::Row(any_row),
     };
-    let stamp = match dice.u32(..4) {
+    let stamp = match rng.u32(..4) {
         0 => TimestampPolicy::Kept,
-        1 => TimestampPolicy::At(now.saturating_sub(u64::from(dice.u32(..5)))),
+        1 => TimestampPolicy::At(now.saturating_sub(u64::from(rng.u32(..5)))),
         _ => TimestampPolicy::At(now),
     };
-    if dice.u32(..4) == 0 {
-        table.delete(&place);
+    if rng.u32(..4) == 0 {
+        table.delete(&selector);
     } else {
-        table.put(&place, document(&text), stamp);
+        table.put(&selector, document(&text), stamp);
     }
 }
 
@@ -219,11 +219,11 @@ fn documents(index: &Index) -> BTreeMap<String, String> {
 #[test]
 fn after_a_feed_by_log_the_index_is_the_table() {
     for seed in 0..300 {
-        let mut dice = Rng::with_seed(seed);
+        let mut rng = Rng::with_seed(seed);
         let mut fixture = Fixture::by_log();
         for now in 0..40 {
-            change(&mut dice, &mut fixture.table, now, true);
-            if dice.u32(..3) == 0 {
+            change(&mut rng, &mut fixture.table, now, true);
+            if rng.u32(..3) == 0 {
                 fixture.poll(now);
             }
         }
@@ -241,14 +241,14 @@ fn after_a_feed_by_log_the_index_is_the_table() {
 #[test]
 fn after_a_feed_by_time_the_index_is_what_the_polls_were_told() {
     for seed in 0..300 {
-        let mut dice = Rng::with_seed(seed);
-        let overlap = u64::from(dice.u32(..4));
+        let mut rng = Rng::with_seed(seed);
+        let overlap = u64::from(rng.u32(..4));
         let mut fixture = Fixture::by_time(overlap);
         let mut expected: BTreeMap<String, String> = BTreeMap::new();
         let mut last: Option<u64> = None;
         for now in 0..40 {
-            change(&mut dice, &mut fixture.table, now, true);
-            if dice.u32(..3) > 0 {
+            change(&mut rng, &mut fixture.table, now, true);
+            if rng.u32(..3) > 0 {
                 continue;
             }
             for row in fixture.table.rows() {
@@ -276,18 +276,18 @@ fn after_a_feed_by_time_the_index_is_what_the_polls_were_told() {
 #[test]
 fn a_difference_names_every_row_and_document_that_is_off_and_no_other() {
     for seed in 0..300 {
-        let mut dice = Rng::with_seed(seed);
-        let way = match dice.u32(..2) {
+        let mut rng = Rng::with_seed(seed);
+        let mode = match rng.u32(..2) {
             0 => FeedMode::Log { position: 0 },
             _ => FeedMode::Time {
-                overlap: u64::from(dice.u32(..4)),
+                overlap: u64::from(rng.u32(..4)),
                 last: None,
             },
         };
-        let mut fixture = Fixture::new(way);
+        let mut fixture = Fixture::new(mode);
         for now in 0..30 {
-            change(&mut dice, &mut fixture.table, now, false);
-            if dice.u32(..3) == 0 {
+            change(&mut rng, &mut fixture.table, now, false);
+            if rng.u32(..3) == 0 {
                 fixture.poll(now);
             }
             let difference = fixture.difference();

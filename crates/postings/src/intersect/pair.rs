@@ -80,17 +80,17 @@ impl InstructionSet {
 /// Like [`pair_at`], with a given strategy. The processor must support `machine`.
 pub(super) fn pair_with(
     machine: InstructionSet,
-    way: Strategy,
+    strategy: Strategy,
     short: &[u32],
     long: &[u32],
     shift: u32,
     hits: &mut Vec<u32>,
 ) {
-    match (machine, way) {
+    match (machine, strategy) {
         (InstructionSet::Scalar, Strategy::Blocks) => scalar::walk(short, long, shift, hits),
         (InstructionSet::Scalar, Strategy::Gallop) => scalar::gallop(short, long, shift, hits),
         #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
-        (InstructionSet::Simd, way) => simd::pair(way, short, long, shift, hits),
+        (InstructionSet::Simd, strategy) => simd::pair(strategy, short, long, shift, hits),
     }
 }
 

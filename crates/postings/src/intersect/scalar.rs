@@ -61,10 +61,10 @@ pub(super) fn look(entries: &[u32], words: &[u64], first: u32, hits: &mut Vec<u3
     let mut at = hits.len();
     hits.resize(at + entries.len() + 1, 0);
     for &entry in entries {
-        let place = entry - first;
+        let position = entry - first;
         // Always write, and advance only on a hit: this avoids a branch misprediction.
         hits[at] = entry;
-        at += (words[(place / 64) as usize] >> (place % 64) & 1) as usize;
+        at += (words[(position / 64) as usize] >> (position % 64) & 1) as usize;
     }
     hits.truncate(at);
 }

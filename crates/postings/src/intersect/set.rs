@@ -69,7 +69,7 @@ const LARGE_BITMAP_WORDS: usize = 1 << 16;
 #[derive(Clone, Debug, Default)]
 pub struct Set {
     /// Ascending and disjoint; the gaps between them hold no documents.
-    stretches: Vec<Container>,
+    containers: Vec<Container>,
     /// Zero padding that aligns the first entry to a cache line, then the entries of all sparse containers, strictly
     /// ascending.
     entries: Vec<u32>,
@@ -128,8 +128,8 @@ impl Set {
         let from = self.words.len();
         self.words.resize(from + chunks.len() * CHUNK_WORDS, 0);
         for &entry in entries {
-            let place = entry as usize - chunks.start * CHUNK;
-            self.words[from + place / 64] |= 1 << (place % 64);
+            let position = entry as usize - chunks.start * CHUNK;
+            self.words[from + position / 64] |= 1 << (position % 64);
         }
         self.add_bits(chunks, entries.len());
     }
@@ -164,13 +164,13 @@ impl Set {
         }
         let (mut a, mut b) = (Cursor::new(self), Cursor::new(other));
         // Terminates because at least one cursor advances in every round.
-        while let (Some(left), Some(right)) = (a.stretch(), b.stretch()) {
+        while let (Some(left), Some(right)) = (a.container(), b.container()) {
             let chunks = left.start.max(right.start)..left.end.min(right.end);
             if !chunks.is_empty() {
                 both.add(&chunks, &mut a, &mut b, is_thin);
             }
-            a.stretch += usize::from(left.end <= right.end);
-            b.stretch += usize::from(right.end <= left.end);
+            a.container += usize::from(left.end <= right.end);
+            b.container += usize::from(right.end <= left.end);
         }
         both
     }
@@ -198,12 +198,12 @@ impl Set {
     pub fn to_list(&self) -> Vec<u32> {
         let mut list = Vec::with_capacity(self.length);
         let mut cursor = Cursor::new(self);
-        while let Some(chunks) = cursor.stretch() {
+        while let Some(chunks) = cursor.container() {
             match cursor.part(&chunks) {
                 ContainerSlice::Entries(entries) => list.extend_from_slice(entries),
                 ContainerSlice::Bits(words) => decode(words, chunks.start, &mut list),
             }
-            cursor.stretch += 1;
+            cursor.container += 1;
         }
         list
     }
@@ -231,13 +231,13 @@ impl Set {
                     true => (left, right, b.set),
                     false => (right, left, a.set),
                 };
-                let way = plan(short.len(), long.len());
-                if way == Strategy::Gallop && !of_long.skips.is_empty() {
+                let strategy = plan(short.len(), long.len());
+                if strategy == Strategy::Gallop && !of_long.skips.is_empty() {
                     return self.add_by_seeking(chunks, short, of_long);
                 }
                 pair_with(
                     InstructionSet::detect(),
-                    way,
+                    strategy,
                     short,
                     long,
                     0,
@@ -310,7 +310,7 @@ impl Set {
         }
         self.length += count;
         let end = self.entries.len();
-        match self.stretches.last_mut() {
+        match self.containers.last_mut() {
             Some(Container {
                 chunks: before,
                 form: Form::Entries(range),
@@ -318,7 +318,7 @@ impl Set {
                 before.end = chunks.end;
                 range.end = end;
             }
-            _ => self.stretches.push(Container {
+            _ => self.containers.push(Container {
                 chunks,
                 form: Form::Entries(end - count..end),
             }),
@@ -328,7 +328,7 @@ impl Set {
     /// Registers the last words, which cover `chunks` and have `count` bits set.
     fn add_bits(&mut self, chunks: Range<usize>, count: usize) {
         self.length += count;
-        match self.stretches.last_mut() {
+        match self.containers.last_mut() {
             Some(Container {
                 chunks: before,
                 form: Form::Bits(_),
@@ -337,7 +337,7 @@ impl Set {
             }
             _ => {
                 let start = self.words.len() - chunks.len() * CHUNK_WORDS;
-                self.stretches.push(Container {
+                self.containers.push(Container {
                     chunks,
                     form: Form::Bits(start),
                 });
@@ -355,22 +355,22 @@ impl PartialEq for Set {
 
 /// The chunk ranges to store as bitmaps: dense chunks, and short gaps between them.
 fn dense_ranges(list: &[u32]) -> Vec<Range<usize>> {
-    let mut stretches: Vec<Range<usize>> = Vec::new();
+    let mut containers: Vec<Range<usize>> = Vec::new();
     for part in list.chunk_by(|&a, &b| chunk_of(a) == chunk_of(b)) {
         let chunk = chunk_of(part[0]);
-        let is_next = stretches.last().is_some_and(|last| last.end == chunk);
+        let is_next = containers.last().is_some_and(|last| last.end == chunk);
         if part.len() < CHUNK / if is_next { STAY_DENSE } else { DENSE } {
             continue;
         }
-        match stretches.last_mut() {
+        match containers.last_mut() {
             Some(last) if chunk - last.end <= MAX_GAP => last.end = chunk + 1,
-            _ => stretches.push(chunk..chunk + 1),
+            _ => containers.push(chunk..chunk + 1),
         }
     }
     let first = |chunk: usize| list.partition_point(|&entry| chunk_of(entry) < chunk);
-    stretches
+    containers
         .retain(|chunks| first(chunks.end) - first(chunks.start) >= list.len().min(LONG_LIST) / 8);
-    stretches
+    containers
 }
 
 fn chunk_of(entry: u32) -> usize {

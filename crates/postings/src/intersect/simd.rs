@@ -49,7 +49,13 @@ pub(super) use lanes::is_there;
 const FEW: usize = 4;
 
 /// Appends to `hits` each entry of `short` for which `entry + shift` is in `long`.
-pub(super) fn pair(way: Strategy, short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32>) {
+pub(super) fn pair(
+    strategy: Strategy,
+    short: &[u32],
+    long: &[u32],
+    shift: u32,
+    hits: &mut Vec<u32>,
+) {
     assert!(is_there(), "no such instructions");
     // SAFETY: the assertion above checks that the instructions are supported.
     #[cfg_attr(
@@ -60,7 +66,7 @@ pub(super) fn pair(way: Strategy, short: &[u32], long: &[u32], shift: u32, hits:
         )
     )]
     unsafe {
-        match way {
+        match strategy {
             Strategy::Blocks => blocks::pair(short, long, shift, hits),
             Strategy::Gallop if long.len() < BLOCK => blocks::pair(short, long, shift, hits),
             Strategy::Gallop if short.len() < FEW => scalar::gallop(short, long, shift, hits),

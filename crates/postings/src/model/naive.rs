@@ -179,12 +179,12 @@ pub(super) fn wanted(parts: &Bool) -> i64 {
         }
     }
     let clauses = parts.should.queries.len() as i64;
-    let said = parts.minimum_should_match.as_ref();
-    let said = said.map_or(0, |minimum| of(minimum, clauses));
+    let written = parts.minimum_should_match.as_ref();
+    let written = written.map_or(0, |minimum| of(minimum, clauses));
     let is_alone = parts.must.queries.is_empty() && parts.filter.queries.is_empty();
-    match said {
+    match written {
         ..=0 if is_alone && clauses > 0 => 1,
-        said => said,
+        written => written,
     }
 }
 

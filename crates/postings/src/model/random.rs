@@ -13,18 +13,18 @@ use crate::value::Value;
 
 pub(super) const LETTERS: [&str; 10] = ["天", "气", "很", "好", "，", " ", "a", "b", "ab", "1"];
 
-pub(super) fn text(dice: &mut Rng, most: u32) -> String {
-    (0..dice.u32(..(most + 1)))
-        .map(|_| *dice.choice(&LETTERS).expect("there is one"))
+pub(super) fn text(rng: &mut Rng, most: u32) -> String {
+    (0..rng.u32(..(most + 1)))
+        .map(|_| *rng.choice(&LETTERS).expect("there is one"))
         .collect()
 }
 
-pub(super) fn value(dice: &mut Rng) -> Value {
-    match dice.u32(..3) {
-        0 => Value::from(text(dice, 4).as_str()),
-        1 => Value::from(i64::from(dice.u32(..5))),
+pub(super) fn value(rng: &mut Rng) -> Value {
+    match rng.u32(..3) {
+        0 => Value::from(text(rng, 4).as_str()),
+        1 => Value::from(i64::from(rng.u32(..5))),
         _ => Value::from(
-            dice.choice(&["1", "2.0", "-1", "0.5"])
+            rng.choice(&["1", "2.0", "-1", "0.5"])
                 .expect("there is one")
                 .to_string()
                 .as_str(),
@@ -32,15 +32,15 @@ pub(super) fn value(dice: &mut Rng) -> Value {
     }
 }
 
-pub(super) fn document(dice: &mut Rng) -> Document {
+pub(super) fn document(rng: &mut Rng) -> Document {
     let mut document = Document::new();
     for field in ["zh", "en", "mixed", "key"] {
-        if dice.u32(..4) > 0 {
-            document.insert(field.to_string(), Value::from(text(dice, 14).as_str()));
+        if rng.u32(..4) > 0 {
+            document.insert(field.to_string(), Value::from(text(rng, 14).as_str()));
         }
     }
-    if dice.u32(..3) > 0 {
-        document.insert("n".to_string(), Value::from(i64::from(dice.u32(..6)) - 1));
+    if rng.u32(..3) > 0 {
+        document.insert("n".to_string(), Value::from(i64::from(rng.u32(..6)) - 1));
     }
     document
 }
@@ -57,93 +57,90 @@ pub(super) const FIELDS: [&str; 9] = [
     "mixed.standard",
 ];
 
-pub(super) fn query(dice: &mut Rng, depth: u32) -> Query {
-    let field = dice.choice(&FIELDS).expect("there is one").to_string();
-    match dice.u32(..if depth == 0 { 10 } else { 14 }) {
+pub(super) fn query(rng: &mut Rng, depth: u32) -> Query {
+    let field = rng.choice(&FIELDS).expect("there is one").to_string();
+    match rng.u32(..if depth == 0 { 10 } else { 14 }) {
         0 => Query::MatchAll,
         1 => Query::Exists { field },
         2 => Query::Term {
             field,
-            value: value(dice),
+            value: value(rng),
         },
         3 => Query::Terms {
             field,
-            values: (0..dice.u32(..4)).map(|_| value(dice)).collect(),
+            values: (0..rng.u32(..4)).map(|_| value(rng)).collect(),
         },
         4 => Query::Match {
             field,
-            query: value(dice),
-            all: dice.u32(..2) == 0,
-            lenient: dice.u32(..2) == 0,
+            query: value(rng),
+            all: rng.u32(..2) == 0,
+            lenient: rng.u32(..2) == 0,
         },
         5 | 6 => Query::MatchPhrase {
             field,
-            query: value(dice),
+            query: value(rng),
         },
         7 => Query::MultiMatch {
-            fields: (0..dice.u32(..3))
-                .map(|_| dice.choice(&FIELDS).expect("there is one").to_string())
+            fields: (0..rng.u32(..3))
+                .map(|_| rng.choice(&FIELDS).expect("there is one").to_string())
                 .collect(),
-            query: value(dice),
-            kind: *dice
+            query: value(rng),
+            kind: *rng
                 .choice(&[
                     None,
                     Some(MultiMatchType::Phrase),
                     Some(MultiMatchType::MostFields),
                 ])
                 .expect("there is one"),
-            lenient: dice.u32(..2) == 0,
+            lenient: rng.u32(..2) == 0,
         },
         8 => {
             let is_number = field == "n";
-            let bound = |dice: &mut Rng| {
+            let bound = |rng: &mut Rng| {
                 let value = match is_number {
-                    true => Value::from(i64::from(dice.u32(..6)) - 1),
-                    false => value(dice),
+                    true => Value::from(i64::from(rng.u32(..6)) - 1),
+                    false => value(rng),
                 };
-                (dice.u32(..3) > 0).then(|| (value, dice.u32(..2) == 0))
+                (rng.u32(..3) > 0).then(|| (value, rng.u32(..2) == 0))
             };
-            let (from, to) = (bound(dice), bound(dice));
+            let (from, to) = (bound(rng), bound(rng));
             let is_inclusive = from.iter().chain(&to).any(|(_, with)| *with);
             Query::Range(Range {
                 field,
                 from,
                 to,
-                is_legacy: is_inclusive && dice.u32(..2) == 0,
+                is_legacy: is_inclusive && rng.u32(..2) == 0,
             })
         }
         9 => Query::Wildcard {
             field,
-            pattern: (0..dice.u32(..4))
+            pattern: (0..rng.u32(..4))
                 .map(|_| {
-                    *dice
-                        .choice(&["*", "?", "a", "b", "天"])
+                    *rng.choice(&["*", "?", "a", "b", "天"])
                         .expect("there is one")
                 })
                 .collect(),
         },
         _ => {
-            let some = |dice: &mut Rng, most: u32| -> Vec<Query> {
-                (0..dice.u32(..(most + 1)))
-                    .map(|_| query(dice, depth - 1))
+            let some = |rng: &mut Rng, most: u32| -> Vec<Query> {
+                (0..rng.u32(..(most + 1)))
+                    .map(|_| query(rng, depth - 1))
                     .collect()
             };
             Query::Bool(Bool {
-                must: some(dice, 2).into(),
-                filter: some(dice, 1).into(),
-                should: some(dice, 3).into(),
-                must_not: some(dice, 1).into(),
-                minimum_should_match: match dice.u32(..6) {
-                    0 => Some(MinimumShouldMatch::Count(i64::from(dice.u32(..6)) - 2)),
-                    1 => Some(MinimumShouldMatch::Percent(
-                        i64::from(dice.u32(..200)) - 100,
-                    )),
+                must: some(rng, 2).into(),
+                filter: some(rng, 1).into(),
+                should: some(rng, 3).into(),
+                must_not: some(rng, 1).into(),
+                minimum_should_match: match rng.u32(..6) {
+                    0 => Some(MinimumShouldMatch::Count(i64::from(rng.u32(..6)) - 2)),
+                    1 => Some(MinimumShouldMatch::Percent(i64::from(rng.u32(..200)) - 100)),
                     2 => Some(MinimumShouldMatch::Steps(vec![
                         (
                             1,
-                            MinimumShouldMatch::Percent(i64::from(dice.u32(..200)) - 100),
+                            MinimumShouldMatch::Percent(i64::from(rng.u32(..200)) - 100),
                         ),
-                        (2, MinimumShouldMatch::Count(i64::from(dice.u32(..4)) - 2)),
+                        (2, MinimumShouldMatch::Count(i64::from(rng.u32(..4)) - 2)),
                     ])),
                     _ => None,
                 },
@@ -167,13 +164,13 @@ pub(super) fn mapping() -> Mapping {
 }
 
 /// Applies random operations to an index and its model. The model sees only refreshed writes.
-pub(super) fn random_index(dice: &mut Rng) -> (Index, Model) {
+pub(super) fn random_index(rng: &mut Rng) -> (Index, Model) {
     let mut index = Index::new(mapping());
     let mut model = Model::default();
     let mut waiting: Vec<(String, Option<Document>)> = Vec::new();
-    for _ in 0..dice.u32(..60) {
-        let id = dice.u32(..20).to_string();
-        match dice.u32(..10) {
+    for _ in 0..rng.u32(..60) {
+        let id = rng.u32(..20).to_string();
+        match rng.u32(..10) {
             0 => {
                 index.delete(&id);
                 waiting.push((id, None));
@@ -193,7 +190,7 @@ pub(super) fn random_index(dice: &mut Rng) -> (Index, Model) {
                 }
             }
             _ => {
-                let document = document(dice);
+                let document = document(rng);
                 index.put(&id, document.clone()).expect("it fits");
                 assert_eq!(index.get(&id).map(|found| &**found), Some(&document));
                 waiting.push((id, Some(document)));
@@ -206,11 +203,11 @@ pub(super) fn random_index(dice: &mut Rng) -> (Index, Model) {
 }
 
 /// An index with enough documents that frequent terms get a `Set` beside their list.
-pub(super) fn large_index(dice: &mut Rng) -> (Index, Model) {
+pub(super) fn large_index(rng: &mut Rng) -> (Index, Model) {
     let mut index = Index::new(mapping());
     let mut model = Model::default();
-    for id in 0..dice.u32(150..700) {
-        let document = document(dice);
+    for id in 0..rng.u32(150..700) {
+        let document = document(rng);
         index
             .put(&id.to_string(), document.clone())
             .expect("it fits");

@@ -143,7 +143,7 @@ impl Searcher<'_> {
             n => format!("{n} times"),
         };
         let mean = weight.mean_length;
-        let said = [
+        let message = [
             format!("tf: {stands} in {length} terms, average length {mean:.2}"),
             format!("tf：{length} 个词项里出现 {frequency} 次，平均长度 {mean:.2}"),
         ];
@@ -158,7 +158,7 @@ impl Searcher<'_> {
                     weight.idf,
                     ["idf: inverse document frequency", "idf：逆文档频率"],
                 ),
-                Explanation::of(tf, said),
+                Explanation::of(tf, message),
             ],
         }
     }

@@ -126,9 +126,9 @@ impl Translator<'_> {
             );
         };
         if let Some(partition) = partitions.first() {
-            let place = self.places.of_ident(partition);
+            let position = self.places.of_ident(partition);
             return Err(SpannedError::at(
-                place,
+                position,
                 ["an index has no partitions", "索引没有分区"],
             ));
         }

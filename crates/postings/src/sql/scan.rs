@@ -28,12 +28,12 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
     let dialect = SearchDialect::new();
     let mut tokens = Vec::new();
     let read = Tokenizer::new(&dialect, sql).tokenize_with_location_into_buf(&mut tokens);
-    let places = SourceMap::new(sql, &tokens);
-    if let Some(mistake) = lookalike_error(sql, &places, &tokens) {
-        return Err(mistake);
+    let source_map = SourceMap::new(sql, &tokens);
+    if let Some(failure) = lookalike_error(sql, &source_map, &tokens) {
+        return Err(failure);
     }
     if let Err(error) = read {
-        let start = places.at(error.location.line, error.location.column);
+        let start = source_map.at(error.location.line, error.location.column);
         return Err(SpannedError::at(
             start..sql.len(),
             by_parser(&error.message),
@@ -44,7 +44,7 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
             format!("a statement can have at most {MAX_TOKENS} tokens"),
             format!("一条语句最多 {MAX_TOKENS} 个记号，这条超过了"),
         ];
-        return Err(SpannedError::at(places.of_token(MAX_TOKENS), message));
+        return Err(SpannedError::at(source_map.of_token(MAX_TOKENS), message));
     }
     for token in &mut tokens {
         // `||` is OR, as in MySQL; as string concatenation it could not join conditions.
@@ -66,12 +66,12 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
         .enumerate()
         .find_map(|(number, token)| Some((number, why_not(token)?)));
     if let Some((number, message)) = found {
-        return Err(SpannedError::at(places.of_token(number), message));
+        return Err(SpannedError::at(source_map.of_token(number), message));
     }
     let mut parser = Parser::new(&dialect)
         .with_recursion_limit(MAX_DEPTH)
         .with_tokens_with_locations(tokens);
-    let end = places.end();
+    let end = source_map.end();
     while parser.consume_token(&Token::SemiColon) {}
     if parser.peek_token_ref().token == Token::EOF {
         let message = [
@@ -85,7 +85,7 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
             "only a `select` can be translated: you cannot write to an index with SQL",
             "只有 `select` 能变成搜索：不能用 SQL 写索引",
         ];
-        return Err(SpannedError::at(places.first_word(), message));
+        return Err(SpannedError::at(source_map.first_word(), message));
     }
     match query(&mut parser) {
         Ok(_) if parser.peek_token_ref().token != Token::EOF => Err(SpannedError::at(
@@ -95,8 +95,8 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
                 "这里应为一条语句，却有几条",
             ],
         )),
-        Ok(query) => Ok((query, places)),
-        Err(error) => Err(convert_error(&error, &places)),
+        Ok(query) => Ok((query, source_map)),
+        Err(error) => Err(convert_error(&error, &source_map)),
     }
 }
 
@@ -104,7 +104,7 @@ pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
 /// read it as part of a name.
 fn lookalike_error(
     sql: &str,
-    places: &SourceMap,
+    source_map: &SourceMap,
     tokens: &[TokenWithSpan],
 ) -> Option<SpannedError> {
     let shown = tokens
@@ -117,7 +117,7 @@ fn lookalike_error(
     };
     let mut bare = shown.enumerate().filter(|(_, token)| is_bare(&token.token));
     bare.find_map(|(number, _)| {
-        let span = places.of_token(number);
+        let span = source_map.of_token(number);
         let mut signs = sql[span.clone()].char_indices();
         signs.find_map(|(at, c)| {
             let start = span.start + at;
@@ -212,26 +212,27 @@ fn by_parser(text: &str) -> [String; 2] {
 
 /// Converts a parser error. Its position appears only in its text (` at Line: 1, Column: 16`); without one, it is at
 /// the end.
-fn convert_error(error: &ParserError, places: &SourceMap) -> SpannedError {
+fn convert_error(error: &ParserError, source_map: &SourceMap) -> SpannedError {
     let text = match error {
         ParserError::ParserError(text) | ParserError::TokenizerError(text) => text.as_str(),
         ParserError::RecursionLimitExceeded => {
             let message = ["the conditions are nested too deeply", "条件嵌套得太深"];
-            return SpannedError::at(places.first_word(), message);
+            return SpannedError::at(source_map.first_word(), message);
         }
     };
-    let Some((message, place)) = text.rsplit_once(" at Line: ") else {
-        let end = places.end();
+    let Some((message, position)) = text.rsplit_once(" at Line: ") else {
+        let end = source_map.end();
         return SpannedError::at(end..end, by_parser(text));
     };
-    let numbers = place.split_once(", Column: ");
-    let place = numbers.and_then(|(line, column)| Some((line.parse().ok()?, column.parse().ok()?)));
-    match place {
+    let numbers = position.split_once(", Column: ");
+    let position =
+        numbers.and_then(|(line, column)| Some((line.parse().ok()?, column.parse().ok()?)));
+    match position {
         Some((line, column)) => {
-            let start = places.at(line, column);
-            SpannedError::at(places.token_at(start), by_parser(message))
+            let start = source_map.at(line, column);
+            SpannedError::at(source_map.token_at(start), by_parser(message))
         }
-        None => SpannedError::at(places.end()..places.end(), by_parser(text)),
+        None => SpannedError::at(source_map.end()..source_map.end(), by_parser(text)),
     }
 }
 
@@ -241,7 +242,7 @@ mod tests {
 
     fn refusal(sql: &str) -> (String, String) {
         match parse(sql) {
-            Err(mistake) => (sql[mistake.span].to_string(), mistake.message.en),
+            Err(error) => (sql[error.span].to_string(), error.message.en),
             Ok((query, _)) => panic!("{sql}: read as {query}"),
         }
     }
@@ -302,13 +303,13 @@ mod tests {
 
     #[test]
     fn two_bars_are_or() {
-        let (query, places) =
+        let (query, source_map) =
             parse("select a from t where a = 1 || b = 2 and c = 3").expect("good");
         assert!(
             query.to_string().ends_with("a = 1 OR b = 2 AND c = 3"),
             "{query}"
         );
-        assert_eq!(places.of_token(8), 28..30);
+        assert_eq!(source_map.of_token(8), 28..30);
     }
 
     #[test]

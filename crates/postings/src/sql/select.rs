@@ -132,9 +132,9 @@ impl Translator<'_> {
             || select.qualify.is_some()
             || select.value_table_mode.is_some();
         if has_more {
-            let place = self.places.first_word();
+            let position = self.places.first_word();
             return Err(SpannedError::at(
-                place,
+                position,
                 [
                     "this SELECT has a clause that cannot be translated",
                     "这条 SELECT 里有搜索没有的子句",

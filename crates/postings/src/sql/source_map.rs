@@ -20,7 +20,7 @@ impl<'a> SourceMap<'a> {
             .into_iter()
             .chain(breaks.map(|(at, _)| at + 1))
             .collect();
-        let mut places = SourceMap {
+        let mut source_map = SourceMap {
             sql,
             lines,
             tokens: Vec::new(),
@@ -28,8 +28,10 @@ impl<'a> SourceMap<'a> {
         let shown = tokens
             .iter()
             .filter(|token| !matches!(token.token, Token::Whitespace(_)));
-        places.tokens = shown.filter_map(|token| places.range(token.span)).collect();
-        places
+        source_map.tokens = shown
+            .filter_map(|token| source_map.range(token.span))
+            .collect();
+        source_map
     }
 
     /// The byte offset of a 1-based line and column; the end of the text if they are out of range.
@@ -196,8 +198,8 @@ mod tests {
     #[test]
     fn blanks_of_a_web_page_are_blanks_and_move_no_place() {
         let sql = "select\u{a0}*\u{3000}from t where a\u{a0}= '\u{a0}' and b is null";
-        let mistake = translate(sql).expect_err("an index has no NULL");
-        assert_eq!(&sql[mistake.span], "b is null");
+        let error = translate(sql).expect_err("an index has no NULL");
+        assert_eq!(&sql[error.span], "b is null");
         let made = translate("select * from t where a\u{a0}= 'x\u{a0}y'").expect("good");
         assert!(
             format!("{:?}", made.search).contains("x\\u{a0}y"),
@@ -237,13 +239,8 @@ mod tests {
             ("select a from t where x.limit = 1 limit all", "limit all"),
             ("select a from t offset 5", "offset"),
         ] {
-            let mistake = translate(sql).expect_err(sql);
-            assert_eq!(
-                &sql[mistake.span.clone()],
-                wrong,
-                "{sql}: {}",
-                mistake.message
-            );
+            let error = translate(sql).expect_err(sql);
+            assert_eq!(&sql[error.span.clone()], wrong, "{sql}: {}", error.message);
         }
         assert!(translate("select `key` from t where t.order = 1").is_ok());
     }

@@ -77,12 +77,12 @@ impl Translator<'_> {
             }
             _ => {
                 let (query, mut node) = self.condition(expr)?;
-                let place = if *operator == BinaryOperator::And {
+                let position = if *operator == BinaryOperator::And {
                     "must"
                 } else {
                     "should"
                 };
-                node.prefix_pointers(&format!("/bool/{place}/{}", operands.len()));
+                node.prefix_pointers(&format!("/bool/{position}/{}", operands.len()));
                 operands.push(query);
                 Ok(node)
             }

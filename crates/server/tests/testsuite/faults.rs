@@ -135,8 +135,8 @@ fn positions(cluster: &Cluster) -> BTreeMap<(u64, u64), [u64; 3]> {
         let server = member.server()?;
         let (log, machine) = (server.node().log(), server.machine());
         let revision = machine.store().revision() as u64;
-        let place = [machine.applied(), log.committed(), revision];
-        Some(((member.id(), member.starts()), place))
+        let position = [machine.applied(), log.committed(), revision];
+        Some(((member.id(), member.starts()), position))
     };
     cluster.members().values().filter_map(of).collect()
 }

@@ -42,11 +42,11 @@ fn a_tie_rounds_to_even_unless_a_distant_digit_breaks_it() {
     for _ in 0..500 {
         // An odd 54-bit number times a power of two lies midway between two floats.
         let odd = u128::from(random.u64(1 << 53..1 << 54) | 1);
-        let places = random.u32(..30);
+        let decimals = random.u32(..30);
         let zeros = "0".repeat(random.usize(..1200));
-        for (digits, places) in [(odd * 5_u128.pow(places), places), (odd << places, 0)] {
-            check(&format!("{digits}.{zeros}e-{places}"));
-            check(&format!("{digits}.{zeros}1e-{places}"));
+        for (digits, decimals) in [(odd * 5_u128.pow(decimals), decimals), (odd << decimals, 0)] {
+            check(&format!("{digits}.{zeros}e-{decimals}"));
+            check(&format!("{digits}.{zeros}1e-{decimals}"));
         }
     }
 }

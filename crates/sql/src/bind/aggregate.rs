@@ -40,7 +40,7 @@ impl<'a> Binder<'a> {
     ) -> Result<Expr> {
         if self.block.in_aggregate
             || !matches!(
-                self.block.place,
+                self.block.clause,
                 Place::SelectList | Place::Having | Place::OrderBy
             )
         {

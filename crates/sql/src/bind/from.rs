@@ -228,7 +228,7 @@ impl<'a> Binder<'a> {
         match &join.matching {
             Matching::All => {}
             Matching::On(term) => {
-                (self.block.scope, self.block.place) = (scope, Place::On);
+                (self.block.scope, self.block.clause) = (scope, Place::On);
                 on = self.condition(term)?.fold().conjuncts();
                 scope = std::mem::take(&mut self.block.scope);
                 if !self.block.subqueries.is_empty() && join.keeps != Keeps::Neither {

@@ -127,9 +127,9 @@ impl Scope {
 impl Binder<'_> {
     /// Resolves a name that stands in an expression.
     pub(super) fn column(&mut self, path: &[String], span: Span) -> Result<Expr> {
-        let (database, place) = (self.catalog.database(), self.block.place);
-        let own = self.block.scope.find(path, database, place.name());
-        let found = match place {
+        let (database, clause) = (self.catalog.database(), self.block.clause);
+        let own = self.block.scope.find(path, database, clause.name());
+        let found = match clause {
             // Outside an aggregate, HAVING sees only the groups' keys and the select list.
             Place::Having if !self.block.in_aggregate => {
                 let own = own.map(|field| field.map(|field| field.expr()));
@@ -158,7 +158,7 @@ impl Binder<'_> {
             return Ok(expr.at(span));
         }
         for block in self.enclosing.iter().rev() {
-            if let Some(field) = block.scope.find(path, database, place.name())? {
+            if let Some(field) = block.scope.find(path, database, clause.name())? {
                 return Ok(Expr {
                     ty: field.ty,
                     kind: ExprKind::Outer(field),
@@ -171,7 +171,7 @@ impl Binder<'_> {
         if ["CURRENT_ROLE", "UTC_DATE", "UTC_TIME", "UTC_TIMESTAMP"].contains(&name.as_str()) {
             return Err(Error::unsupported(&format!("the function {name}")));
         }
-        Err(unknown_column(&path.join("."), place.name()))
+        Err(unknown_column(&path.join("."), clause.name()))
     }
 
     /// The select item with this heading.
@@ -184,7 +184,7 @@ impl Binder<'_> {
             return Ok(None);
         };
         if found.any(|other| outputs[other].1 != outputs[first].1) {
-            return Err(ambiguous(name, self.block.place.name()));
+            return Err(ambiguous(name, self.block.clause.name()));
         }
         self.output_at(first).map(Some)
     }
@@ -198,7 +198,7 @@ impl Binder<'_> {
             .iter()
             .any(|(field, _)| expr.any(&|part| part.as_column() == Some(field)))
         {
-            if self.block.place == Place::GroupBy {
+            if self.block.clause == Place::GroupBy {
                 return Err(Error::new(1056, format!("Can't group on '{name}'")));
             } else if self.block.in_aggregate {
                 return Err(super::aggregate::misplaced());

@@ -86,7 +86,7 @@ impl<'a> Binder<'a> {
         let mut plan = self.from(select)?;
         let mut fixed = Vec::new();
         if let Some(Clause { body, span }) = &select.filter {
-            self.block.place = Place::Where;
+            self.block.clause = Place::Where;
             let conditions = self.condition(body)?.fold().conjuncts();
             self.note_equalities(&conditions);
             fixed = super::aggregate::fixed_columns(&conditions);
@@ -94,13 +94,13 @@ impl<'a> Binder<'a> {
         }
         self.block.has_group_by = select.group_by.is_some();
         self.select_list(&select.items)?;
-        self.block.place = Place::GroupBy;
+        self.block.clause = Place::GroupBy;
         for term in select.group_by.iter().flat_map(|clause| &clause.body) {
             check_count(self.block.keys.len(), term.span)?;
             let key = self.key(term)?;
             self.block.keys.push(key);
         }
-        self.block.place = Place::Having;
+        self.block.clause = Place::Having;
         let mut having = select
             .having
             .as_ref()
@@ -197,7 +197,7 @@ impl<'a> Binder<'a> {
     }
 
     fn select_list(&mut self, items: &'a Clause<Vec<Item>>) -> Result<()> {
-        self.block.place = Place::SelectList;
+        self.block.clause = Place::SelectList;
         for item in &items.body {
             match item {
                 Item::Term(term, heading) => {
@@ -242,11 +242,11 @@ impl<'a> Binder<'a> {
                     true => self.output_at(*position as usize - 1),
                     false => Err(unknown_column(
                         &position.to_string(),
-                        self.block.place.name(),
+                        self.block.clause.name(),
                     )),
                 }
             }
-            Form::Column(path) if self.block.place == Place::OrderBy => self
+            Form::Column(path) if self.block.clause == Place::OrderBy => self
                 .output(path)
                 .transpose()
                 .unwrap_or_else(|| self.term(term)),
@@ -257,7 +257,7 @@ impl<'a> Binder<'a> {
     }
 
     fn order_keys(&mut self, order_by: &'a OrderBy) -> Result<Vec<SortKey>> {
-        self.block.place = Place::OrderBy;
+        self.block.clause = Place::OrderBy;
         let mut keys = Vec::new();
         for OrderKey { term, descending } in order_by.iter().flat_map(|clause| &clause.body) {
             check_count(keys.len(), term.span)?;

@@ -61,7 +61,7 @@ impl<'a> Binder<'a> {
                 .terms(items(&args[0]))
                 .and_then(|needles| self.subquery(query, Question::In, needles, span)),
             // WHERE evaluates its conditions with subqueries last anyway.
-            Form::And if self.block.place == Place::Where => self
+            Form::And if self.block.clause == Place::Where => self
                 .terms(args)
                 .and_then(|args| self.operator(&term.form, args)),
             Form::And | Form::Or | Form::Case { .. } => self
@@ -218,7 +218,7 @@ impl<'a> Binder<'a> {
         };
         let (last, mut ties, mut ways) = (pairs.len() - 1, Vec::new(), Vec::new());
         for (position, (a, b)) in pairs.enumerate() {
-            let mut way = ties
+            let mut path = ties
                 .iter()
                 .map(|tie| self.copy(tie))
                 .collect::<Result<Vec<_>>>()?;
@@ -226,7 +226,7 @@ impl<'a> Binder<'a> {
                 let (a, b) = (self.copy(&a)?, self.copy(&b)?);
                 ties.push(self.compare(EQUAL, a, b)?);
             }
-            way.push(self.compare(
+            path.push(self.compare(
                 if position < last {
                     Func::Compare(strict)
                 } else {
@@ -235,7 +235,7 @@ impl<'a> Binder<'a> {
                 a,
                 b,
             )?);
-            ways.push(connect(Func::And, way));
+            ways.push(connect(Func::And, path));
         }
         Ok(connect(Func::Or, ways))
     }

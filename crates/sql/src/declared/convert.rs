@@ -134,15 +134,16 @@ impl Declared {
         row: usize,
         mode: Mode,
     ) -> Result<Value> {
-        let place = || format!("for column '{}' at row {row}", column.name);
+        let location = || format!("for column '{}' at row {row}", column.name);
         let value = match self.kind {
             Kind::Binary { .. } | Kind::Blob => return Ok(Value::Text(self.bytes_as_text(bytes))),
             _ if column.ty.value_type().is_number() => {
                 let append =
                     |number: u64, &byte: &u8| Some(number.checked_mul(256)? + u64::from(byte));
                 let number = bytes.iter().try_fold(0, append);
-                let number = number
-                    .ok_or_else(|| Error::new(1264, format!("Out of range value {}", place())))?;
+                let number = number.ok_or_else(|| {
+                    Error::new(1264, format!("Out of range value {}", location()))
+                })?;
                 Value::Decimal(Decimal::new(number.into(), 0))
             }
             _ => std::str::from_utf8(bytes)
@@ -151,7 +152,7 @@ impl Declared {
                     let byte = bytes[error.valid_up_to()];
                     Error::new(
                         1366,
-                        format!("Incorrect string value '\\x{byte:02X}' {}", place()),
+                        format!("Incorrect string value '\\x{byte:02X}' {}", location()),
                     )
                 })?,
         };

@@ -90,8 +90,8 @@ fn substitute(plan: &mut LogicalPlan, output: &Field, constant: &Expr) -> bool {
             *expr = replaced.fold();
         }
     });
-    for (place, input) in inputs(plan).into_iter().zip(detached) {
-        *place = input;
+    for (position, input) in inputs(plan).into_iter().zip(detached) {
+        *position = input;
     }
     !matches!(
         plan.node,

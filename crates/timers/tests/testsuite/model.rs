@@ -94,12 +94,12 @@ fn a_timer_that_is_put_off_for_ever_does_not_fill_the_memory() {
     for _ in 0..100_000 {
         timers.reset(1, 1_000_000).unwrap();
     }
-    let places = timers.queue().shape();
-    let filed: usize = (1..=places.len())
+    let positions = timers.queue().shape();
+    let filed: usize = (1..=positions.len())
         .flat_map(|level| {
-            (0..places[level - 1]).map(move |slot| timers::wheel::SlotPosition { level, slot })
+            (0..positions[level - 1]).map(move |slot| timers::wheel::SlotPosition { level, slot })
         })
-        .map(|place| timers.queue().slot(place).len())
+        .map(|position| timers.queue().slot(position).len())
         .sum();
     assert!(filed < 10_000, "{filed} entries for one timer");
 }

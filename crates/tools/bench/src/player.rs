@@ -12,18 +12,18 @@ pub fn run(report: &mut Report) {
         let commands = random(len);
         let mut player = Player::<Ledger>::new(1);
         player.run("", commands.clone());
-        let places = positions(len);
+        let locations = positions(len);
         let mut seeking = player.clone();
         let seek = || {
-            places.iter().fold(0, |sum, place| {
-                seeking.seek(*place);
+            locations.iter().fold(0, |sum, position| {
+                seeking.seek(*position);
                 sum + seeking.world().numbers[0]
             })
         };
         let replay = || {
-            places.iter().fold(0, |sum, place| {
+            locations.iter().fold(0, |sum, position| {
                 let mut world = Ledger::new(1);
-                for command in &commands[..*place] {
+                for command in &commands[..*position] {
                     world.apply(command).expect("the ledger refuses nothing");
                 }
                 sum + world.numbers[0]
@@ -35,7 +35,7 @@ pub fn run(report: &mut Report) {
         ];
         report.compare(
             &format!("{len} commands, a seek anywhere"),
-            places.len() as u64,
+            locations.len() as u64,
             Some(8.0),
             peers,
         );

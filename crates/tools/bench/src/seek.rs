@@ -60,15 +60,15 @@ fn measure<W: World>(report: &mut Report, name: &str, make: impl FnOnce() -> Pla
     let mut player = made.expect("it was just made");
     let len = player.len();
     let mut rng = fastrand::Rng::with_seed(1);
-    let places: Vec<usize> = (0..SEEKS)
+    let positions: Vec<usize> = (0..SEEKS)
         .map(|_| rng.u32(..=len as u32) as usize)
         .collect();
     let mut times = vec![f64::MAX; SEEKS];
     for _ in 0..ROUNDS {
         player.seek(len);
-        for (&place, time) in places.iter().zip(&mut times) {
+        for (&position, time) in positions.iter().zip(&mut times) {
             let took = seconds(&mut || {
-                player.seek(place);
+                player.seek(position);
                 player.position() as u64
             });
             *time = time.min(took * 1e9);

@@ -93,13 +93,13 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
     let mut elements = ElementSection::new();
     let mut code = CodeSection::new();
     let mut data = DataSection::new();
-    let mut places = Vec::new();
+    let mut positions = Vec::new();
     for (module, piece) in modules.iter().enumerate() {
         ensure!(
             piece.types == modules[0].types,
             "two parts of a program differ in their types"
         );
-        let mut place = IndexMap {
+        let mut indices = IndexMap {
             functions: &numbers.functions[module],
             data: data.len(),
             globals: Vec::new(),
@@ -110,20 +110,20 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
             .into_iter()
             .flat_map(|section| section.into_imports())
         {
-            imports.add(import?, &mut place)?;
+            imports.add(import?, &mut indices)?;
         }
         for element in piece.elements.clone().into_iter().flatten() {
-            place.parse_element(&mut elements, element?)?;
+            indices.parse_element(&mut elements, element?)?;
         }
         if let Some(section) = piece.data.clone() {
-            place.parse_data_section(&mut data, section)?;
+            indices.parse_data_section(&mut data, section)?;
         }
-        places.push(place);
+        positions.push(indices);
     }
     for &(module, index) in &numbers.order {
         let function = &modules[module].functions[index];
         functions.function(function.type_index);
-        places[module].parse_function_body(&mut code, function.body.clone())?;
+        positions[module].parse_function_body(&mut code, function.body.clone())?;
     }
     let types = RawSection {
         id: SectionId::Type as u8,
@@ -300,7 +300,7 @@ struct Imports {
 }
 
 impl Imports {
-    fn add(&mut self, import: wasmparser::Import<'_>, place: &mut IndexMap) -> Result<()> {
+    fn add(&mut self, import: wasmparser::Import<'_>, indices: &mut IndexMap) -> Result<()> {
         if import.name.starts_with("__canary") {
             // In a quick build the canary detects parts from another build, as `integrity` does. No function uses it.
             return Ok(());
@@ -322,7 +322,7 @@ impl Imports {
         };
         if is_global {
             let before = self.known[..at].iter().filter(|(_, is_global)| *is_global);
-            place.globals.push(before.count() as u32);
+            indices.globals.push(before.count() as u32);
         }
         Ok(())
     }

@@ -236,7 +236,7 @@ fn map(view: View) -> Map {
     let mut calls: Vec<MapCall> = graph.calls.iter().filter_map(call).collect();
     calls.sort_by_key(|call| std::cmp::Reverse(call.count));
     calls.truncate(MAPPED_CALLS);
-    let places = layout::place(
+    let positions = layout::place(
         kept.len(),
         &calls
             .iter()
@@ -247,10 +247,10 @@ fn map(view: View) -> Map {
     let services = kept
         .iter()
         .map(|&index| &graph.services[index])
-        .zip(places)
-        .map(|(service, place)| MapService {
+        .zip(positions)
+        .map(|(service, location)| MapService {
             name: text::service(lang, &service.name),
-            place: (place.layer, place.slot),
+            place: (location.layer, location.slot),
             spans: service.spans,
             own: text::duration(service.self_ns),
             critical: (service.critical_ns > 0).then(|| text::duration(service.critical_ns)),

@@ -151,16 +151,16 @@ fn a_service_is_in_a_cycle_if_it_reaches_itself_and_other_calls_lead_to_later_la
             }
             assert_eq!(service.in_cycle, reached.contains(&index), "seed {seed}");
         }
-        let places = layout::place(count, &edges).places;
+        let positions = layout::place(count, &edges).places;
         assert!(
             graph
                 .calls
                 .iter()
-                .all(|call| call.in_cycle || places[call.from].layer < places[call.to].layer),
+                .all(|call| call.in_cycle || positions[call.from].layer < positions[call.to].layer),
             "seed {seed}"
         );
         assert!(
-            (0..count).all(|index| !places[..index].contains(&places[index])),
+            (0..count).all(|index| !positions[..index].contains(&positions[index])),
             "seed {seed}"
         );
     }

@@ -312,8 +312,8 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
 
 /// A suite's index in `SUITES`.
 fn suite_index(name: &str) -> usize {
-    let place = SUITES.iter().position(|suite| suite.name == name);
-    place.expect("the name is a known suite")
+    let position = SUITES.iter().position(|suite| suite.name == name);
+    position.expect("the name is a known suite")
 }
 
 /// The index of a suite's parallel group, if it has one.

@@ -164,12 +164,12 @@ mod tests {
                 if thread.name.starts_with('@') {
                     let id = format!("watcher {}", thread.name);
                     let it = watching.iter().find(|it| watcher_id(it) == id);
-                    let place = it.map(|it| it.place == mvcc::watch::WatcherState::Synced);
+                    let position = it.map(|it| it.place == mvcc::watch::WatcherState::Synced);
                     let ends = last.points.last().expect("a piece has points").0;
-                    if place.is_some() {
+                    if position.is_some() {
                         assert_eq!(ends, player.position() as f64, "seed {seed}, {id}");
                         assert_eq!(
-                            place,
+                            position,
                             Some(last.line == stage_kit::LineStyle::Double),
                             "seed {seed}, {id}"
                         );

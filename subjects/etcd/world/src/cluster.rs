@@ -167,7 +167,7 @@ impl World for ClusterWorld {
         Ok(false)
     }
 
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Activity(_))
     }
 
@@ -192,7 +192,7 @@ impl World for ClusterWorld {
         }
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command.0, Action::Help(_) | Action::Status | Action::Log(_))
     }
 
@@ -225,7 +225,7 @@ impl World for ClusterWorld {
         verbs::VERBS
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         offers::all()
     }
 

@@ -188,7 +188,7 @@ impl World for EtcdWorld {
         EtcdWorld::with_version(version::of_stored(first))
     }
 
-    fn signed(&self, first: String) -> String {
+    fn tag_variant(&self, first: String) -> String {
         version::with_version_comment(first, self.server().version())
     }
 
@@ -277,7 +277,7 @@ impl World for EtcdWorld {
         metrics::measure(metric, run)
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         offers::OFFERS
     }
 

@@ -170,7 +170,7 @@ impl World for WalWorld {
         self.perform(&command.0)
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command.0, Action::Help(_) | Action::Status | Action::Get(_))
     }
 
@@ -178,7 +178,7 @@ impl World for WalWorld {
         command::VERBS
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         command::OFFERS
     }
 

@@ -161,7 +161,7 @@ impl World for GoWorld {
         split::is_unfinished(text).then_some("...")
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 
@@ -169,12 +169,12 @@ impl World for GoWorld {
         reference::reference()
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command, Command::Help(_) | Command::Output)
     }
 
     /// Hides the steps of a full run: its output is enough.
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Steps { each: false, .. })
     }
 

@@ -86,9 +86,9 @@ impl Stage for IdStage {
             id: process_id(name),
             label: strings::process_label(world, name, lang),
         }));
-        points.extend(view.columns.iter().map(|&place| Selectable {
-            id: issued_id(place),
-            label: strings::issued_label(world, place, lang),
+        points.extend(view.columns.iter().map(|&position| Selectable {
+            id: issued_id(position),
+            label: strings::issued_label(world, position, lang),
         }));
         points
     }
@@ -114,8 +114,8 @@ fn process_id(name: &str) -> String {
 }
 
 /// The element ID of a generated ID: `id 1` is the first.
-fn issued_id(place: usize) -> String {
-    format!("id {}", place + 1)
+fn issued_id(position: usize) -> String {
+    format!("id {}", position + 1)
 }
 
 #[cfg(test)]
@@ -177,8 +177,8 @@ mod tests {
         let mut duplicates = 0;
         for seed in 0..100_u64 {
             let player = played(seed);
-            for (place, issued) in player.world().issued().iter().enumerate() {
-                let id = issued_id(place);
+            for (position, issued) in player.world().issued().iter().enumerate() {
+                let id = issued_id(position);
                 let why = IdStage::explain(player.branch(), player.position(), &id, Lang::En)
                     .expect("it was made");
                 let made = format!("{} generates timestamp {}", issued.by, issued.parts.time);
@@ -237,8 +237,8 @@ mod tests {
             assert!(view.columns.len() <= view::COLUMNS && view.rows.len() <= view::ROWS);
             assert!(view.columns.is_sorted(), "seed {seed}: {:?}", view.columns);
             let ids = player.world().issued();
-            let drawn = |place: &usize| {
-                view.columns.contains(place) || !view.rows.contains(&ids[*place].by.as_str())
+            let drawn = |position: &usize| {
+                view.columns.contains(position) || !view.rows.contains(&ids[*position].by.as_str())
             };
             if let Some(latest) = ids.iter().rposition(|issued| issued.earlier.is_some()) {
                 let earlier = ids[latest]

@@ -198,10 +198,10 @@ impl World for IdWorld {
                 self.reset();
                 Ok(vec![Event::Layout(self.layout)])
             }
-            Command::Policy(backwards) => {
-                self.backwards = *backwards;
+            Command::Policy(rollback_policy) => {
+                self.backwards = *rollback_policy;
                 self.reset();
-                Ok(vec![Event::Policy(*backwards)])
+                Ok(vec![Event::Policy(*rollback_policy)])
             }
             Command::Source(source) => {
                 self.source = *source;
@@ -257,7 +257,7 @@ impl World for IdWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 

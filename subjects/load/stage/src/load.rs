@@ -227,9 +227,12 @@ fn time(us: u64, lang: Lang) -> String {
 }
 
 /// A side with its algorithm: `A: random`.
-fn side_title(side: usize, way: Policy, lang: Lang) -> String {
-    let (side, way) = (SIDES[side], way.about());
-    lang.say(format!("{side}: {way}"), format!("{side}：{}", way.zh()))
+fn side_title(side: usize, policy: Policy, lang: Lang) -> String {
+    let (side, policy) = (SIDES[side], policy.about());
+    lang.say(
+        format!("{side}: {policy}"),
+        format!("{side}：{}", policy.zh()),
+    )
 }
 
 fn id(side: usize, server: usize) -> String {
@@ -297,7 +300,7 @@ fn latency_table(world: &LoadWorld, lang: Lang) -> Html {
     let is_bounded = world
         .ways()
         .iter()
-        .any(|way| matches!(way, Policy::Bounded(_)));
+        .any(|policy| matches!(policy, Policy::Bounded(_)));
     let cells = |us: [u64; 3]| us.map(|us| html! { <td>{ ms(us) }</td> });
     let row = |side: usize| {
         let times = world.times(side);

@@ -130,7 +130,7 @@ impl LoadWorld {
         let is_used = self
             .ways()
             .iter()
-            .any(|way| matches!(way, Policy::Ring | Policy::Bounded(_)));
+            .any(|policy| matches!(policy, Policy::Ring | Policy::Bounded(_)));
         let mut plans = self.plans.iter().flatten();
         match plans.find(|plan| plan.settings().method == Method::HashConsistent) {
             Some(plan) if !is_used => Ring::of_upstream(plan.servers()),
@@ -361,8 +361,8 @@ impl World for LoadWorld {
     }
 
     /// `next` is read-only too, but is not listed, so that a challenge can end on its picture.
-    fn only_looks(command: &Command) -> bool {
-        matches!(command, Command::Nginx(it) if it.only_looks())
+    fn is_read_only(command: &Command) -> bool {
+        matches!(command, Command::Nginx(it) if it.is_read_only())
             || matches!(
                 command,
                 Command::Status
@@ -395,7 +395,7 @@ impl World for LoadWorld {
 
     const RENAMED_VERBS: &'static [(&'static str, &'static str)] = command::RENAMED_VERBS;
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         nginx::OFFERS
     }
 

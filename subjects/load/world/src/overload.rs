@@ -433,8 +433,8 @@ impl World for OverloadWorld {
         Ok(false)
     }
 
-    fn only_looks(command: &Command) -> bool {
-        matches!(command, Command::Nginx(it) if it.only_looks())
+    fn is_read_only(command: &Command) -> bool {
+        matches!(command, Command::Nginx(it) if it.is_read_only())
             || matches!(
                 command,
                 Command::Status | Command::Slo(_) | Command::Help(_)
@@ -463,7 +463,7 @@ impl World for OverloadWorld {
         line.split(' ').next().unwrap_or_default().to_string()
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         nginx::OFFERS
     }
 

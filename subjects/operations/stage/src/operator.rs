@@ -87,7 +87,7 @@ impl Stage for OperatorStage {
         let mut told = entry
             .events()
             .iter()
-            .filter(|it| OperatorWorld::is_told(it));
+            .filter(|it| OperatorWorld::is_printed(it));
         match told.next_back() {
             Some(Event::Help(_)) => lang.say("help", "帮助").to_owned(),
             Some(Event::Status(status)) => status.summary(lang),

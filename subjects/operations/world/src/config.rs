@@ -125,7 +125,7 @@ impl World for ConfigWorld {
         EtcdWorld::continuation(text)
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(
             command,
             Command::Help(_) | Command::Status | Command::History
@@ -166,7 +166,7 @@ impl World for ConfigWorld {
         metrics::measure(metric, run)
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 

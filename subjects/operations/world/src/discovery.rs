@@ -77,7 +77,7 @@ impl World for DiscoveryWorld {
         EtcdWorld::commands(text)
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command, Command::Help(_) | Command::Status)
     }
 
@@ -113,7 +113,7 @@ impl World for DiscoveryWorld {
         metrics::measure(metric, run)
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 

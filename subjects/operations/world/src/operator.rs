@@ -163,11 +163,11 @@ impl World for OperatorWorld {
         Ok(events)
     }
 
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Sample(..))
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command, Command::Status | Command::Help(_))
     }
 
@@ -182,7 +182,7 @@ impl World for OperatorWorld {
         command::VERBS
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         command::OFFERS
     }
 

@@ -99,11 +99,11 @@ impl World for NsqWorld {
         Ok(false)
     }
 
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Connected(_))
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(
             command.action,
             Action::Help(_) | Action::Audit | Action::Stats
@@ -138,7 +138,7 @@ impl World for NsqWorld {
         metrics::measure(metric, run.world)
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 

@@ -218,7 +218,7 @@ impl World for PipelineWorld {
         verbs::VERBS
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         verbs::OFFERS
     }
 

@@ -53,11 +53,11 @@ impl World for StreamWorld {
         Ok(events)
     }
 
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::State { .. })
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(
             command,
             Command::Status | Command::Info(_) | Command::Help(_)
@@ -75,7 +75,7 @@ impl World for StreamWorld {
         verbs::VERBS
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 

@@ -95,11 +95,11 @@ impl Stage for RaftStage {
         for node in &view.nodes {
             add(label::node_id(node.seen.id), label::node(node, lang));
         }
-        for way in view.link_queues() {
+        for link in view.link_queues() {
             // Only the messages that are drawn are selectable.
-            let drawn = way.messages.iter().take(view::WAITING_MAX);
+            let drawn = link.messages.iter().take(view::WAITING_MAX);
             for (behind, message) in drawn.enumerate() {
-                let id = label::message_id(way.from, way.to, behind);
+                let id = label::message_id(link.from, link.to, behind);
                 add(id, label::message(message, lang));
             }
         }

@@ -329,7 +329,7 @@ impl World for RaftWorld {
         }
     }
 
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Passed(_))
     }
 
@@ -344,7 +344,7 @@ impl World for RaftWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 

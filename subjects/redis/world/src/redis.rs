@@ -227,7 +227,7 @@ impl World for RedisWorld {
     }
 
     /// The output of `redis-cli` is printed verbatim; its effect on locks is shown only on the stage.
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         match event {
             Event::Lock(_) | Event::Over(_) => false,
             Event::Printed { stdout, .. } => !stdout.is_empty(),
@@ -235,7 +235,7 @@ impl World for RedisWorld {
         }
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command.action, Action::Help(_) | Action::Cat(_))
     }
 
@@ -248,7 +248,7 @@ impl World for RedisWorld {
         verbs::VERBS
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 

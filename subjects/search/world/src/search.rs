@@ -247,11 +247,14 @@ impl World for SearchWorld {
                 }])
             }
             Command::Intersect {
-                ways,
+                ways: strategies,
                 names,
                 within,
-            } => self.intersect(ways, names, *within),
-            Command::Walk { ways, names } => self.begin_walk(ways, names),
+            } => self.intersect(strategies, names, *within),
+            Command::Walk {
+                ways: strategies,
+                names,
+            } => self.begin_walk(strategies, names),
             Command::Step(count) => self.step(*count),
             Command::Table(command) => self.apply_to_table(command),
             Command::Feed(command) => self.apply_to_feed(*command),
@@ -278,7 +281,7 @@ impl World for SearchWorld {
         command::is_unfinished(text).then_some(">")
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(
             command,
             Command::Help(_)
@@ -312,7 +315,7 @@ impl World for SearchWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 

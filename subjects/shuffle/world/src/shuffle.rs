@@ -199,7 +199,7 @@ impl World for ShuffleWorld {
         }
     }
 
-    fn work_out(event: &Event) -> bool {
+    fn precompute(event: &Event) -> bool {
         matches!(event, Event::Answer(reply) if reply.work())
     }
 
@@ -217,7 +217,7 @@ impl World for ShuffleWorld {
         command::VERBS
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 

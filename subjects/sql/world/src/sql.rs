@@ -230,7 +230,7 @@ impl World for SqlWorld {
         unsaved::line(line)
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command, Command::Help(_))
     }
 
@@ -255,7 +255,7 @@ impl World for SqlWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         verbs::OFFERS
     }
 

@@ -69,11 +69,11 @@ impl Stage for TimerStage {
     }
 
     fn selectables(world: &TimerWorld, lang: Lang) -> Vec<Selectable> {
-        let places = location::drawn(world).into_iter();
-        places
-            .map(|place| Selectable {
-                id: place.to_string(),
-                label: strings::place(world, place, lang),
+        let locations = location::drawn(world).into_iter();
+        locations
+            .map(|location| Selectable {
+                id: location.to_string(),
+                label: strings::place(world, location, lang),
             })
             .collect()
     }
@@ -113,10 +113,10 @@ mod tests {
             for Selectable { id, .. } in points {
                 let why = TimerStage::explain(player.branch(), player.position(), &id, Lang::En)
                     .unwrap_or_else(|| panic!("seed {seed}: nothing is known of `{id}`"));
-                let place: location::Location = id.parse().expect("the id of a place");
-                assert_eq!(place.to_string(), id);
-                let held = place.timers(world).expect("there is such a place");
-                let name = strings::place_name(place, Lang::En).to_ascii_lowercase();
+                let location: location::Location = id.parse().expect("the id of a place");
+                assert_eq!(location.to_string(), id);
+                let held = location.timers(world).expect("there is such a place");
+                let name = strings::place_name(location, Lang::En).to_ascii_lowercase();
                 let last = why.chain.last().expect("a chain has an end");
                 let lies = held.iter().any(|timer| world.is_live(timer));
                 // For a range of slots, the chain names a single slot.

@@ -125,7 +125,7 @@ impl World for TaskWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 

@@ -45,7 +45,7 @@ const FIRINGS_SHOWN: usize = 12;
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimerWorld {
     seed: u64,
-    chance: u64,
+    rng: u64,
     loaded: u32,
     added: u64,
     fired: u64,
@@ -179,7 +179,7 @@ impl World for TimerWorld {
         }
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         offers::OFFERS
     }
 
@@ -292,7 +292,7 @@ impl TimerWorld {
     fn empty(seed: u64, slots: usize, bits: Vec<u32>) -> Self {
         TimerWorld {
             seed,
-            chance: seed,
+            rng: seed,
             loaded: 0,
             added: 0,
             fired: 0,
@@ -340,12 +340,12 @@ impl TimerWorld {
         }
         let before = self.cancelled;
         for id in IDS + self.loaded..IDS + self.loaded + count {
-            let delay = 1 + balance::generator::splitmix64(&mut self.chance) % delay;
+            let delay = 1 + balance::generator::splitmix64(&mut self.rng) % delay;
             self.add(id, delay as i64, None)
                 .expect("the numbers of a load are fresh");
         }
         for id in IDS + self.loaded..IDS + self.loaded + count {
-            if balance::generator::splitmix64(&mut self.chance) % 100 < cancel {
+            if balance::generator::splitmix64(&mut self.rng) % 100 < cancel {
                 self.cancel(id);
             }
         }

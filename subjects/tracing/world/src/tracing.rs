@@ -149,7 +149,7 @@ impl World for TracingWorld {
         Ok(vec![event])
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command, Command::Help(_) | Command::Export)
     }
 
@@ -165,7 +165,7 @@ impl World for TracingWorld {
         verbs::VERBS
     }
 
-    fn offers() -> &'static [lesson::Offer] {
+    fn completions() -> &'static [lesson::Offer] {
         verbs::OFFERS
     }
 

@@ -38,12 +38,12 @@ impl Stage for ZooKeeperStage {
         let queues = queues.map(|it| (strings::queue_title(it, lang), queues::of_queue(it, lang)));
         let by_hand = by_hand
             .into_iter()
-            .map(|(parent, places)| (strings::manual_queue_title(&parent, lang), places));
+            .map(|(parent, entries)| (strings::manual_queue_title(&parent, lang), entries));
         let queues: Vec<_> = queues.chain(by_hand).collect();
         html! {
             <div class="room zoo-room">
                 <div class="subject">
-                    { for queues.iter().map(|(title, places)| queue(scene, title, places)) }
+                    { for queues.iter().map(|(title, entries)| queue(scene, title, entries)) }
                     if queues.is_empty() { { totals::draw(scene) } } else { <p class="key">{ strings::legend(world, lang) }</p> }
                     { for strings::paused_or_expired(world, lang).into_iter().map(|it| html! { <p class="trouble">{ it }</p> }) }
                 </div>
@@ -70,10 +70,10 @@ impl Stage for ZooKeeperStage {
             label: strings::client(world, name, lang),
         });
         let queues = world.queues().into_iter().flatten();
-        let places = queues.flat_map(|queue| queues::of_queue(queue, lang));
-        let waiters = places.map(|place| Selectable {
-            id: place.id,
-            label: place.label,
+        let entries = queues.flat_map(|queue| queues::of_queue(queue, lang));
+        let waiters = entries.map(|entry| Selectable {
+            id: entry.id,
+            label: entry.label,
         });
         clients.chain(waiters).collect()
     }

@@ -164,7 +164,7 @@ impl World for ZooKeeperWorld {
         }
     }
 
-    fn offers() -> &'static [Offer] {
+    fn completions() -> &'static [Offer] {
         verbs::OFFERS
     }
 
@@ -199,11 +199,11 @@ impl World for ZooKeeperWorld {
     }
 
     /// Hides empty output, which many commands produce.
-    fn is_told(event: &Event) -> bool {
+    fn is_printed(event: &Event) -> bool {
         !matches!(event, Event::Printed { text, .. } if text.trim().is_empty())
     }
 
-    fn only_looks(command: &Command) -> bool {
+    fn is_read_only(command: &Command) -> bool {
         matches!(command.action, Action::Help(_) | Action::WakeUps)
     }
 

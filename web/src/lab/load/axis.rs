@@ -36,14 +36,14 @@ mod tests {
 
     #[test]
     fn grid_lines_are_few_and_at_round_times() {
-        let said = |highest, most| {
+        let value_text = |highest, most| {
             let lines = grid_lines(highest, most).into_iter();
-            let said = lines.map(|us| time_label(us as u64, Lang::En));
-            said.collect::<Vec<_>>().join(", ")
+            let value_text = lines.map(|us| time_label(us as u64, Lang::En));
+            value_text.collect::<Vec<_>>().join(", ")
         };
-        assert_eq!(said(1_400_000.0, 4), "500 ms, 1 s");
-        assert_eq!(said(4_700_000.0, 6), "1 s, 2 s, 3 s, 4 s");
-        assert_eq!(said(9_000.0, 4), "5 ms");
-        assert_eq!(said(0.0, 4), "");
+        assert_eq!(value_text(1_400_000.0, 4), "500 ms, 1 s");
+        assert_eq!(value_text(4_700_000.0, 6), "1 s, 2 s, 3 s, 4 s");
+        assert_eq!(value_text(9_000.0, 4), "5 ms");
+        assert_eq!(value_text(0.0, 4), "");
     }
 }

@@ -119,11 +119,11 @@ pub fn Panel(
         let options: Vec<(&str, Sentence, bool)> = match is_storm {
             false => POLICIES
                 .iter()
-                .map(|way| {
+                .map(|policy| {
                     (
-                        name_of(&Policy::NAMES, way),
-                        way.about(),
-                        *way == tail.ways[side],
+                        name_of(&Policy::NAMES, policy),
+                        policy.about(),
+                        *policy == tail.ways[side],
                     )
                 })
                 .collect(),
@@ -160,7 +160,7 @@ pub fn Panel(
                     { slider("servers", ["Servers", "服务器"], tail.servers as u64, SERVERS, set(|it, value| it.tail.servers = value as usize)) }
                     { stepped("work", ["Mean service time, ms", "平均处理时间（毫秒）"], tail.work_ms, SERVICE_TIME, &DURATION_STOPS[..12], set(|it, value| it.tail.work_ms = value)) }
                     <Slider {lang} id="requests" label={lang.say("Requests", "请求数")} value={tail.requests} min={REQUESTS.0} max={REQUESTS.1} stops={&REQUEST_STOPS[..]}
-                        said={charts::count(tail.requests, lang)} change={set(|it, value| it.tail.requests = value)} />
+                        value_text={charts::count(tail.requests, lang)} change={set(|it, value| it.tail.requests = value)} />
                     { seed_slider(lang, "seed", tail.seed, set(|it, value| it.tail.seed = value)) }
                 }
             </div>

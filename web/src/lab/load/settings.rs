@@ -167,11 +167,11 @@ impl HashSettings for Settings {
         let numbers = |(low, high): Bounds| expected_range(lang, low, high);
         match key {
             "a" | "b" => {
-                let ways = Policy::NAMES.map(|(name, _)| name).join(", ");
+                let policies = Policy::NAMES.map(|(name, _)| name).join(", ");
                 let clients = RetryPolicy::NAMES.map(|(name, _)| name).join(", ");
                 lang.say(
-                    format!("expected one of {ways}; with storm, one of {clients}"),
-                    format!("应为 {ways} 之一；带 storm 时，应为 {clients} 之一"),
+                    format!("expected one of {policies}; with storm, one of {clients}"),
+                    format!("应为 {policies} 之一；带 storm 时，应为 {clients} 之一"),
                 )
             }
             "load" => numbers(LOAD),

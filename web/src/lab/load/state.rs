@@ -196,8 +196,8 @@ mod tests {
     #[test]
     fn updates_from_an_older_run_are_ignored() {
         let told = |run| {
-            let news = Update::Luck(vec![[1, 2]]);
-            LabAction::Told(Response { run, news })
+            let update = Update::Luck(vec![[1, 2]]);
+            LabAction::Told(Response { run, news: update })
         };
         let lab = lab().reduce(LabAction::Start(2)).reduce(told(1));
         assert!(lab.known.luck.is_empty());
@@ -213,8 +213,11 @@ mod tests {
             .reduce(LabAction::Set(settings))
             .reduce(LabAction::Start(1));
         assert_eq!(lab.shown.tail.percent, 95);
-        let news = Update::Tails(Box::new((*lab.known.tails).clone()));
-        let lab = lab.reduce(LabAction::Told(Response { run: 1, news }));
+        let update = Update::Tails(Box::new((*lab.known.tails).clone()));
+        let lab = lab.reduce(LabAction::Told(Response {
+            run: 1,
+            news: update,
+        }));
         assert_eq!(lab.shown, settings);
     }
 
@@ -226,8 +229,11 @@ mod tests {
                 requests,
                 ..(*lab.known.tails).clone()
             };
-            let news = Update::Tails(Box::new(tails));
-            LabAction::Told(Response { run: 1, news })
+            let update = Update::Tails(Box::new(tails));
+            LabAction::Told(Response {
+                run: 1,
+                news: update,
+            })
         };
         let whole = lab.known.tails.requests;
         let same = lab.clone().reduce(told(whole / 10));
@@ -267,8 +273,11 @@ mod tests {
             .reduce(LabAction::Start(1));
         assert!(loads(&lab));
         let told = |count| {
-            let news = Update::Loads(vec![[1, 2]; count]);
-            LabAction::Told(Response { run: 1, news })
+            let update = Update::Loads(vec![[1, 2]; count]);
+            LabAction::Told(Response {
+                run: 1,
+                news: update,
+            })
         };
         let lab = lab.reduce(told(3));
         assert!(loads(&lab), "only some are known");

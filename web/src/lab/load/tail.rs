@@ -65,7 +65,7 @@ pub fn TailPane(props: &TailPaneProps) -> Html {
     } = props;
     let (lang, side) = (*lang, *side);
     let letter = ["A", "B"][side];
-    let way = services.ways[side].about();
+    let policy = services.ways[side].about();
     let empty = Frame::default();
     let moment = tails.yours.frames.get(*frame).unwrap_or(&empty);
     let draw = TailChart {
@@ -79,7 +79,7 @@ pub fn TailPane(props: &TailPaneProps) -> Html {
     let id = format!("pane-{letter}");
     html! {
         <section class="pane" aria-labelledby={id.clone()}>
-            <h2 {id}><span class="l">{ letter }</span>{ " " }{ capitalise(way.in_lang(lang)) }</h2>
+            <h2 {id}><span class="l">{ letter }</span>{ " " }{ capitalise(policy.in_lang(lang)) }</h2>
             <p class="sub">{ queues_summary(&moment.queues[side], lang) }</p>
             <div class="picture">{ draw.html(pick) }</div>
             { table(services, tails, side, lang) }
@@ -179,10 +179,10 @@ impl TailChart<'_> {
         (wide, (self.column() - 4.0) / wide as f64, high)
     }
 
-    /// The coordinates of the request at position `place` (1-based) in a server's queue.
-    fn request_position(&self, server: usize, place: u32) -> (f64, f64) {
+    /// The coordinates of the request at position `position` (1-based) in a server's queue.
+    fn request_position(&self, server: usize, position: u32) -> (f64, f64) {
         let (wide, width, high) = self.square();
-        let at = place.max(1) as usize - 1;
+        let at = position.max(1) as usize - 1;
         let x = server as f64 * self.column() + 2.0 + (at % wide) as f64 * width;
         (x, BASELINE - (at / wide + 1) as f64 * high)
     }
@@ -201,8 +201,8 @@ impl TailChart<'_> {
                         vec![format!("M{:.1} {y:.1}h{all:.1}V{BASELINE}h-{all:.1}z", server as f64 * column + 2.0)]
                     }
                     false => (1..=queue)
-                        .map(|place| {
-                            let (x, y) = self.request_position(server, place);
+                        .map(|position| {
+                            let (x, y) = self.request_position(server, position);
                             format!("M{x:.1} {y:.1}h{width:.1}v{high:.1}h-{width:.1}z")
                         })
                         .collect(),
@@ -315,19 +315,19 @@ impl TailChart<'_> {
             .position(|&other| other >= us)
             .unwrap_or(RARITIES - 1);
         let (dot_x, dot_y) = (x(at), self.y(us as f64));
-        let place = self.moment.place[side];
-        let words = match place {
+        let position = self.moment.place[side];
+        let words = match position {
             0 => String::new(),
             _ => self.lang.say(
                 format!("yours: {} ms", ms(us)),
                 format!("你的：{} 毫秒", ms(us)),
             ),
         };
-        let (place_x, place_y) = self.request_position(yours.servers[side], place);
+        let (place_x, place_y) = self.request_position(yours.servers[side], position);
         let end = place_x > 150.0;
         html! {
             <>
-                if place > 0 {
+                if position > 0 {
                     <path class="follow" d={format!("M{:.1} {:.1}L{dot_x:.1} {dot_y:.1}", place_x + 7.0, place_y + 3.0)} />
                     <rect class="mine" x={format!("{:.1}", place_x - 1.0)} y={format!("{:.1}", place_y - 1.0)} width="8" height="8" />
                     <text class={classes!("me", "halo", end.then_some("end"))} x={format!("{:.1}", if end { place_x + 100.0 } else { place_x + 1.0 })} y={format!("{:.1}", (place_y - 8.0).max(12.0))}>{ words }</text>

@@ -45,7 +45,7 @@ pub fn UtilisationChart(props: &UtilisationChartProps) -> Html {
         (input.value_as_number() as u64).clamp(LOAD.0, LOAD.1)
     });
     let [a, b] = now.map(ms);
-    let said = lang.say(
+    let value_text = lang.say(
         format!("{percent}%: p99 latency {a} ms at A, {b} ms at B"),
         format!("{percent}%：P99 延迟，A 为 {a} 毫秒，B 为 {b} 毫秒"),
     );
@@ -68,7 +68,7 @@ pub fn UtilisationChart(props: &UtilisationChartProps) -> Html {
             }) }</div>
             <div class="slider needs-script">
                 <input type="range" id="load" min={LOAD.0.to_string()} max={LOAD.1.to_string()} step="1" value={percent.to_string()} oninput={slide}
-                    aria-label={lang.say("Utilisation in percent", "利用率（百分比）")} aria-valuetext={said} />
+                    aria-label={lang.say("Utilisation in percent", "利用率（百分比）")} aria-valuetext={value_text} />
             </div>
             <p class="ends">
                 <b>{ "50%" }</b><span>{ key }</span><b>{ "99%" }</b>
@@ -111,16 +111,16 @@ fn curves(props: &UtilisationChartProps, width: f64) -> Html {
     let top = highest.max(theory(LOAD.1).unwrap_or(0.0)) * 1.04;
     let x = |load: f64| (load - LOAD.0 as f64) / (LOAD.1 - LOAD.0) as f64 * width;
     let y = |us: f64| BASELINE - us / top * (BASELINE - 8.0);
-    let place = |load: u64, us: f64| format!("{:.1},{:.1} ", x(load as f64), y(us));
+    let position = |load: u64, us: f64| format!("{:.1},{:.1} ", x(load as f64), y(us));
     let curve = |side: usize| {
         let points: String = points
             .iter()
-            .map(|(load, us)| place(*load, us[side] as f64))
+            .map(|(load, us)| position(*load, us[side] as f64))
             .collect();
         html! { <polyline class="seen" {points} /> }
     };
     let dashed: String = (LOAD.0..=LOAD.1)
-        .filter_map(|load| Some(place(load, theory(load)?)))
+        .filter_map(|load| Some(position(load, theory(load)?)))
         .collect();
     let lines = grid_lines(top, 6).into_iter();
     let needle = x(percent as f64);

@@ -253,31 +253,31 @@ fn CustomProgram(
         })
     };
     let lines = text.lines().count().max(1) + usize::from(text.ends_with('\n'));
-    let bad = pane.mistake.as_ref().map(|mistake| mistake.line);
+    let bad = pane.mistake.as_ref().map(|error| error.line);
     let mend = Fix::of(text);
     let wrong = bad
         .map(|line| (line, line))
         .or(mend.map(|mend| (mend.first, mend.last)));
-    let said = format!("said-{letter}");
+    let value_text = format!("said-{letter}");
     html! {
         <>
             <div class={classes!("editor", bad.map(|_| "bad"))}>
                 <LineNumbers {lines} {wrong} />
                 <textarea ref={area.clone()} rows={lines.to_string()} value={text.clone()} {oninput} {onkeydown} spellcheck="false" autocapitalize="off" autocomplete="off"
                     wrap="off" maxlength={labs::script::LENGTH.to_string()} aria-label={lang.say(format!("Program {letter}"), format!("程序 {letter}"))}
-                    aria-invalid={bad.map(|_| "true")} aria-describedby={said.clone()} />
+                    aria-invalid={bad.map(|_| "true")} aria-describedby={value_text.clone()} />
             </div>
             <p class="exports">
                 <button class="btn small" type="button" onclick={start.reform(|_: MouseEvent| ())}>{ lang.say("Run", "运行") }</button>
                 if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={edit.clone()} /> }
                 <RestoreButton {lang} text={text.clone()} original={original.clone()} {edit} />
             </p>
-            <div class="why" id={said}>
+            <div class="why" id={value_text}>
                 if text.encode_utf16().count() >= labs::script::LENGTH {
                     <p class="refusal">{ lang.say("Programs are limited to 4,000 characters. The rest was cut off.", "程序最多 4,000 个字符，超出的部分已被截断。") }</p>
                 }
                 { custom_verdict(lang, pane) }
-                if let Some(mistake) = &pane.mistake { <ErrorMessage {lang} mistake={mistake.clone()} text={text.clone()} area={area.clone()} /> }
+                if let Some(error) = &pane.mistake { <ErrorMessage {lang} mistake={error.clone()} text={text.clone()} area={area.clone()} /> }
                 if !pane.ruling.is_empty() { <pre class="ruling">{ in_lines(&pane.ruling, lang) }</pre> }
             </div>
             <details class="language">
@@ -362,16 +362,13 @@ struct ErrorMessageProps {
 fn ErrorMessage(
     ErrorMessageProps {
         lang,
-        mistake,
+        mistake: error,
         text,
         area,
     }: &ErrorMessageProps,
 ) -> Html {
     let go = {
-        let (area, at) = (
-            area.clone(),
-            utf16_offset(text, mistake.line, mistake.column),
-        );
+        let (area, at) = (area.clone(), utf16_offset(text, error.line, error.column));
         Callback::from(move |_: MouseEvent| {
             if let Some(area) = area.cast::<HtmlTextAreaElement>() {
                 // If focusing or selecting fails, the editor is left unchanged.
@@ -385,7 +382,7 @@ fn ErrorMessage(
         column,
         en,
         zh,
-    } = mistake;
+    } = error;
     html! {
         <p class="error" role="alert">
             <button class="where" type="button" onclick={go}>{ lang.say(format!("Line {line}, column {column}"), format!("第 {line} 行第 {column} 列")) }</button>

@@ -43,10 +43,15 @@ impl Exact {
 fn fraction(shuffle: Shuffle, n: usize) -> Option<String> {
     let counted = position_counts(shuffle, n).ok()??;
     let highest = counted.counts.column(0).into_iter().max()?;
-    let chance = balance::rational::Rational::new(highest, counted.outcomes);
+    let probability = balance::rational::Rational::new(highest, counted.outcomes);
     // A longer fraction is unreadable and would not fit beside its bar.
-    (chance.denominator() < 100_000_000)
-        .then(|| format!("{} / {}", chance.numerator(), chance.denominator()))
+    (probability.denominator() < 100_000_000).then(|| {
+        format!(
+            "{} / {}",
+            probability.numerator(),
+            probability.denominator()
+        )
+    })
 }
 
 /// The swaps of the first trial of the run.

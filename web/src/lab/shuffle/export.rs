@@ -91,7 +91,7 @@ pub fn Export(ExportProps { lang, views, hash }: &ExportProps) -> Html {
         <section class="carry needs-script">
             <h2>{ lang.say("Export", "导出") }</h2>
             <select onchange={choose} aria-label={lang.say("Chart to export", "要导出的图表")}>
-                { for CHARTS.iter().enumerate().map(|(index, (name, said))| html! { <option value={*name} selected={index == *choice}>{ said[lang as usize] }</option> }) }
+                { for CHARTS.iter().enumerate().map(|(index, (name, value_text))| html! { <option value={*name} selected={index == *choice}>{ value_text[lang as usize] }</option> }) }
             </select>
             <p class="exports">
                 <button class="btn small" type="button" onclick={give(Format::Csv)}>{ "CSV" }</button>

@@ -172,7 +172,7 @@ pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html
             <Panel page={page.clone()} settings={lab.settings.clone()} panes={lab.judged()} {theirs} views={views.clone()} change={change.clone()}
                 start={start.clone()} {start_seed} />
             <section class="board" id="results" aria-label={lang.say("Results", "结果")}>
-                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} mistakes={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} pace={lab.pace()} {doing} earlier={!lab.earlier.is_empty()}
+                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} pace={lab.pace()} {doing} earlier={!lab.earlier.is_empty()}
                     {start} {stop} back={act(|| LabAction::Back)} />
                 if lab.panes.iter().any(|pane| pane.lost) {
                     <div class="misread" role="alert">

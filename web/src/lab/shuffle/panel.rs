@@ -122,7 +122,7 @@ pub fn Panel(props: &PanelProps) -> Html {
             <Slider {lang} id="k" label={lang.say("Swaps, k", "交换次数 k")} value={u64::from(settings.k)} min={0} max={u64::from(MAX_K)} stops={&SWAPS[..]}
                 change={with(|settings, k| Settings { k: k as u32, ..settings.clone() })} />
             <Slider {lang} id="trials" label={lang.say("Trials", "试验次数")} value={settings.trials} min={1} max={MAX_TRIALS} stops={&TRIALS[..]}
-                said={charts::count(settings.trials, lang)} change={with(|settings, trials| Settings { trials, ..settings.clone() })} />
+                value_text={charts::count(settings.trials, lang)} change={with(|settings, trials| Settings { trials, ..settings.clone() })} />
             <Slider {lang} id="seed" label={lang.say("Seed", "种子")} value={settings.seed} min={0} max={MAX_SEED} reach={127}
                 change={with(|settings, seed| Settings { seed, ..settings.clone() })} />
             <label class="choice"><span>{ lang.say("Generator", "随机数生成器") }</span>

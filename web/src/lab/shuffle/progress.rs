@@ -18,7 +18,7 @@ pub struct ProgressBarProps {
     /// The trials that each side has completed; `None` for a failed side.
     pub counted: [Option<u64>; 2],
     /// The error in each side's program.
-    pub mistakes: [Option<ScriptError>; 2],
+    pub errors: [Option<ScriptError>; 2],
     /// The number of trials requested per side.
     pub trials: u64,
     /// For A and B, the number of trials after which the verdict was clear.
@@ -92,7 +92,7 @@ pub fn ProgressBar(props: &ProgressBarProps) -> Html {
         lang,
         done,
         counted,
-        mistakes,
+        errors,
         trials,
         enough,
         open,
@@ -127,7 +127,7 @@ pub fn ProgressBar(props: &ProgressBarProps) -> Html {
                     } else if doing == RunStatus::Nothing {
                         <span>{ lang.say("No trials yet: exact values.", "还没有试验：图中是精确值。") }</span>
                     } else {
-                        { for (0..2).filter(|&side| counted[side].is_none()).map(|side| failure(side, mistakes[side].as_ref(), lang)) }
+                        { for (0..2).filter(|&side| counted[side].is_none()).map(|side| failure(side, errors[side].as_ref(), lang)) }
                         if let Some(alone) = remaining_side(*counted) { <b>{ lang.say(format!("{alone}:"), format!("{alone}：")) }</b> }
                         if counted.iter().any(Option::is_some) {
                             <span class="big">{ format!("{percent}%") }</span>
@@ -212,9 +212,9 @@ pub fn percent(done: u64, trials: u64) -> u64 {
 }
 
 /// Reports that a side failed. For an error in its program, gives the line and message and links to the editor.
-fn failure(side: usize, mistake: Option<&ScriptError>, lang: Lang) -> Html {
+fn failure(side: usize, error: Option<&ScriptError>, lang: Lang) -> Html {
     let letter = ["A", "B"][side];
-    match mistake {
+    match error {
         Some(ScriptError { line, en, zh, .. }) => html! {
             <a class="failed" href={format!("#said-{letter}")}>{ lang.say(
                 format!("{letter} failed in line {line}: {en}"),
@@ -268,12 +268,12 @@ fn early_verdict_text(enough: [Option<u64>; 2], lang: Lang) -> Option<String> {
             format!("{letter} 试了 {}，结论已经明确", times(&trials)),
         )
     };
-    let said: Vec<String> = ["A", "B"]
+    let value_text: Vec<String> = ["A", "B"]
         .into_iter()
         .zip(enough)
         .filter_map(|(letter, trials)| Some(clear(letter, trials?)))
         .collect();
-    (!said.is_empty()).then(|| said.join(lang.say(", ", "；")))
+    (!value_text.is_empty()).then(|| value_text.join(lang.say(", ", "；")))
 }
 
 /// Explains why a program's trials continue.
@@ -331,18 +331,21 @@ mod tests {
 
     #[test]
     fn what_the_bar_says_of_both_is_true_of_both() {
-        let said = |a, b| {
+        let value_text = |a, b| {
             let counted = [a, b];
             let whose = remaining_side(counted).unwrap_or("both");
             format!("{whose}: {}", trials_text(counted, 50_000_000, Lang::En))
         };
         let (some, all) = (Some(7_300_000), Some(50_000_000));
         assert_eq!(
-            said(some, all),
+            value_text(some, all),
             "both: A 7.3\u{a0}M, B 50\u{a0}M of 50\u{a0}M trials each"
         );
-        assert_eq!(said(all, all), "both: 50\u{a0}M of 50\u{a0}M trials each");
-        assert_eq!(said(None, all), "B: 50\u{a0}M of 50\u{a0}M trials");
+        assert_eq!(
+            value_text(all, all),
+            "both: 50\u{a0}M of 50\u{a0}M trials each"
+        );
+        assert_eq!(value_text(None, all), "B: 50\u{a0}M of 50\u{a0}M trials");
         assert_eq!(
             trials_text([some, all], 50_000_000, Lang::Zh),
             "A 730\u{a0}万，B 5,000\u{a0}万 / 每边 5,000\u{a0}万次试验"

@@ -151,7 +151,9 @@ impl View {
         let exact = &self.exact_first;
         let highest = exact.iter().copied().reduce(f64::max)?;
         // Break ties by taking the first; equal probabilities may differ by rounding.
-        let element = exact.iter().position(|&chance| chance > highest - 1e-12)?;
+        let element = exact
+            .iter()
+            .position(|&probability| probability > highest - 1e-12)?;
         let counted = (self.trials > 0).then(|| {
             let count = self.first[element];
             let share = count as f64 / self.trials as f64;

@@ -15,7 +15,7 @@ const JUDGE_AFTER_MS: u32 = 100;
 pub(super) struct GuideEffectsProps {
     pub chosen: Option<usize>,
     /// The branch and the position of the run.
-    pub place: (usize, usize),
+    pub position: (usize, usize),
     pub playing: Option<TourStep>,
     /// The number of answered predictions.
     pub answers: usize,
@@ -50,7 +50,7 @@ pub(super) fn GuideEffects(props: &GuideEffectsProps) -> Html {
         move || drop(timer)
     });
     let judge = later(JUDGE_AFTER_MS, GuideMessage::Judge);
-    use_effect_with(props.place, move |_| {
+    use_effect_with(props.position, move |_| {
         let timer = judge();
         move || drop(timer)
     });

@@ -45,7 +45,7 @@ pub struct TourStep {
     /// The frames since the last command.
     frames: usize,
     /// The branch and position after its last frame. If the learner has moved away from there, the step is abandoned.
-    place: (usize, usize),
+    position: (usize, usize),
 }
 
 /// The verdict on the exercise in progress.
@@ -118,7 +118,7 @@ impl<W: World> State<W> {
         }
     }
 
-    fn place(&self) -> (usize, usize) {
+    fn position(&self) -> (usize, usize) {
         (self.player.current(), self.player.position())
     }
 
@@ -159,7 +159,7 @@ impl<W: World> State<W> {
             delay_ms: HOLD_MS,
             left: range.skip(1).collect(),
             frames: 0,
-            place: self.place(),
+            position: self.position(),
         });
     }
 
@@ -167,7 +167,8 @@ impl<W: World> State<W> {
     fn advance_step(&mut self) {
         let playing = self.sheet.guide.playing.take();
         let is_disturbed = self.errand.is_some() || matches!(self.sheet.clock, Clock::Running(_));
-        let Some(mut playing) = playing.filter(|it| it.place == self.place() && !is_disturbed)
+        let Some(mut playing) =
+            playing.filter(|it| it.position == self.position() && !is_disturbed)
         else {
             return;
         };
@@ -196,7 +197,7 @@ impl<W: World> State<W> {
             }
             return;
         }
-        playing.place = self.place();
+        playing.position = self.position();
         self.sheet.guide.playing = Some(playing);
     }
 

@@ -392,8 +392,8 @@ impl<W: World> State<W> {
             Message::Add(after) => self.add_cell(after),
             Message::Remove(cell) => self.remove_cell(cell),
             Message::Answer(id, answer) => {
-                let place = (self.player.current(), self.player.position());
-                self.sheet.marked = Some((id.clone(), place));
+                let location = (self.player.current(), self.player.position());
+                self.sheet.marked = Some((id.clone(), location));
                 self.sheet.answer(id, answer);
             }
             Message::WorkOn(id) => {

@@ -12,12 +12,12 @@ use super::cells::CommandOutput;
 pub(super) fn differing(now: &[CommandOutput], saved: &str) -> Vec<usize> {
     let saved = lines(saved);
     let texts: Vec<String> = now.iter().map(CommandOutput::text).collect();
-    let said: Vec<Vec<&str>> = texts.iter().map(|text| lines(text)).collect();
+    let message: Vec<Vec<&str>> = texts.iter().map(|text| lines(text)).collect();
     let errors = |lines: &[&str]| lines.iter().filter(|line| line.contains("Error: ")).count();
-    let (errors_then, errors_now) = (errors(&saved), errors(&said.concat()));
-    let unmatched = unmatched(&said, &saved);
+    let (errors_then, errors_now) = (errors(&saved), errors(&message.concat()));
+    let unmatched = unmatched(&message, &saved);
     let differs = |&i: &usize| {
-        let status_differs = match errors(&said[i]) {
+        let status_differs = match errors(&message[i]) {
             0 => errors_now < errors_then,
             _ => errors_now > errors_then,
         };
@@ -27,7 +27,7 @@ pub(super) fn differing(now: &[CommandOutput], saved: &str) -> Vec<usize> {
                 .any(|old| without_whitespace(old).eq(without_whitespace(line)))
         };
         let has_other_numbers = |line: &&str| saved.iter().any(|old| wording(old) == wording(line));
-        let mut new = said[i].iter().copied().filter(is_new);
+        let mut new = message[i].iter().copied().filter(is_new);
         let content_differs = match &now[i] {
             CommandOutput::Events(text) if is_verbatim(text) => new.next().is_some(),
             _ => new.any(|line| has_other_numbers(&line)),
@@ -35,7 +35,7 @@ pub(super) fn differing(now: &[CommandOutput], saved: &str) -> Vec<usize> {
         status_differs || content_differs
     };
     // Leftover lines are blamed on a command that is silent now, unless rewording explains them.
-    let is_silent = |i: &usize| said[*i].is_empty();
+    let is_silent = |i: &usize| message[*i].is_empty();
     let is_reworded = unmatched.iter().any(|i| !is_silent(i) && !differs(i));
     let changed = |i: &usize| {
         if is_silent(i) {
@@ -48,16 +48,16 @@ pub(super) fn differing(now: &[CommandOutput], saved: &str) -> Vec<usize> {
 }
 
 /// The commands whose lines are not in the saved text, in order; and a silent command where saved lines are left over.
-fn unmatched(said: &[Vec<&str>], saved: &[&str]) -> Vec<usize> {
+fn unmatched(text: &[Vec<&str>], saved: &[&str]) -> Vec<usize> {
     let mut rest = saved;
     let mut unmatched = Vec::new();
     let mut silent = None;
-    for (i, said) in said.iter().enumerate() {
-        if said.is_empty() {
+    for (i, text) in text.iter().enumerate() {
+        if text.is_empty() {
             silent = Some(i);
             continue;
         }
-        let Some(at) = rest.windows(said.len()).position(|lines| lines == said) else {
+        let Some(at) = rest.windows(text.len()).position(|lines| lines == text) else {
             unmatched.push(i);
             continue;
         };
@@ -65,7 +65,7 @@ fn unmatched(said: &[Vec<&str>], saved: &[&str]) -> Vec<usize> {
             unmatched.extend(silent);
         }
         silent = None;
-        rest = &rest[at + said.len()..];
+        rest = &rest[at + text.len()..];
     }
     if !rest.is_empty() {
         unmatched.extend(silent);

@@ -107,14 +107,19 @@ fn in_tab<'a>(line: &'a str, client: Option<&str>) -> &'a str {
 
 fn announcement(entry: &LogEntry, client: Option<&str>, is_idle: bool, lang: Lang) -> String {
     // Include the command, so that a repeated `OK` is announced too.
-    let said = format!("{}\n", entry.line());
-    let said = said.lines().next().filter(|_| !is_idle).unwrap_or_default();
+    let message = format!("{}\n", entry.line());
+    let message = message
+        .lines()
+        .next()
+        .filter(|_| !is_idle)
+        .unwrap_or_default();
     let output = match entry.refusal() {
         Some(refusal) => refusal.printed(lang),
         None => entry.output_for(client, is_idle, lang),
     };
-    let said = said.chars().take(MAX_ANNOUNCED_CHARS / 4).chain(['\n']);
-    said.chain(output.chars().take(MAX_ANNOUNCED_CHARS))
+    let message = message.chars().take(MAX_ANNOUNCED_CHARS / 4).chain(['\n']);
+    message
+        .chain(output.chars().take(MAX_ANNOUNCED_CHARS))
         .collect()
 }
 

@@ -71,8 +71,8 @@ mod tests {
     #[test]
     fn only_a_file_of_the_same_course_opens() {
         assert_eq!([refusal("", ""), refusal("a", "a")], [None, None]);
-        let said = |course, here| refusal(course, here).unwrap().to_string();
-        assert!(said("caching", "").contains("another course, “caching”"));
-        assert!(said("", "caching").contains("Lockstep’s own site"));
+        let message = |course, here| refusal(course, here).unwrap().to_string();
+        assert!(message("caching", "").contains("another course, “caching”"));
+        assert!(message("", "caching").contains("Lockstep’s own site"));
     }
 }

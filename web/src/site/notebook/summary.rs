@@ -27,20 +27,20 @@ pub(super) fn of_export(
         }
     }
     let (tables, left_out) = (tables.join(comma), left_out.join(comma));
-    let mut said = vec![contents(whole, lang)];
+    let mut message = vec![contents(whole, lang)];
     if !tables.is_empty() {
-        said.push(lang.say(
+        message.push(lang.say(
             format!("The file lacks the data of these imports, which this browser could not store: {tables}. Keep their original files."),
             format!("文件里缺少以下导入的数据，因为浏览器存不下：{tables}。请保留它们的原始文件。"),
         ));
     }
     if !left_out.is_empty() {
-        said.push(lang.say(
+        message.push(lang.say(
             format!("Not exported, because the work is set aside or cannot be read: {left_out}."),
             format!("以下进度已放在一边或无法读取，没有导出：{left_out}。"),
         ));
     }
-    said.join(lang.say(" ", ""))
+    message.join(lang.say(" ", ""))
 }
 
 fn contents(whole: &WholeNotebook, lang: Lang) -> String {

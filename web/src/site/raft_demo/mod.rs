@@ -130,22 +130,22 @@ impl Component for RaftDemo {
             ways,
         } = ctx.props();
         let (lang, link) = (page.lang, ctx.link());
-        let said = self.status_text(lang);
+        let message = self.status_text(lang);
         let toggle = link.callback(DemoMessage::Toggle);
         html! {
             <>
                 <div class="hero">
                     <div class="promised">{ children.clone() }</div>
                     <div class="sheet">
-                        { ring(lang, &self.run, self.at, said.clone(), self.alive.then_some(&toggle)) }
-                        <p class="description-line" role="status">{ said.clone() }</p>
+                        { ring(lang, &self.run, self.at, message.clone(), self.alive.then_some(&toggle)) }
+                        <p class="description-line" role="status">{ message.clone() }</p>
                     </div>
                     <div class="cta">
                         { self.button(lang, &toggle) }
                         { ways.clone() }
                     </div>
                 </div>
-                { self.timeline(lang, link, said) }
+                { self.timeline(lang, link, message) }
                 <div class="act">
                     <button class="btn needs-script" type="button" onclick={link.callback(|_| DemoMessage::Play)}>
                         if self.clock.is_some() {

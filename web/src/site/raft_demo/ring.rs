@@ -55,12 +55,12 @@ fn visible_messages(flights: &[SentMessage], at: usize) -> impl Iterator<Item = 
     let from = flights.partition_point(|flight| flight.sent + LATENCY + LOST_MARK_TICKS <= at);
     let to = flights.partition_point(|flight| flight.sent <= at);
     let there = &flights[from..to];
-    there.iter().enumerate().filter_map(|(place, flight)| {
+    there.iter().enumerate().filter_map(|(position, flight)| {
         let follows = |later: &SentMessage| {
             let same = (later.from, later.to, later.kind) == (flight.from, flight.to, flight.kind);
             same && later.sent < flight.sent + OVERLAP_TICKS
         };
-        (!there[place + 1..].iter().any(follows)).then_some(flight)
+        (!there[position + 1..].iter().any(follows)).then_some(flight)
     })
 }
 
@@ -80,12 +80,12 @@ fn message(flight: &SentMessage, at: usize) -> Html {
     let (along_x, along_y) = ((to_x - x) / length, (to_y - y) / length);
     // Keep a lost message's cross clear of the node.
     let gap = if gone >= LATENCY { 10.0 } else { 0.0 };
-    let way = OUTER_RADIUS
+    let distance = OUTER_RADIUS
         + (length - 2.0 * OUTER_RADIUS) * gone.min(LATENCY) as f64 / LATENCY as f64
         - gap;
     let (x, y) = (
-        x + along_x * way - along_y * LANE_OFFSET,
-        y + along_y * way + along_x * LANE_OFFSET,
+        x + along_x * distance - along_y * LANE_OFFSET,
+        y + along_y * distance + along_x * LANE_OFFSET,
     );
     let (class, d) = match flight.kind {
         _ if gone >= LATENCY => ("line", "M-5-5L5 5M5-5L-5 5"),

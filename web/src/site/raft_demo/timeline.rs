@@ -152,10 +152,10 @@ fn thread(run: &Run, id: NodeId) -> Html {
             0 => "quiet".to_string(),
             term => format!("t{}", (term - 1) % 6 + 1),
         };
-        let way = |y: f64| format!("M{} {y}H{}", piece.from, piece.to);
+        let trail = |y: f64| format!("M{} {y}H{}", piece.from, piece.to);
         let d = match role {
-            Some(Role::Leader) => [way(y - 2.0), way(y + 2.0)].concat(),
-            _ => way(y),
+            Some(Role::Leader) => [trail(y - 2.0), trail(y + 2.0)].concat(),
+            _ => trail(y),
         };
         html! { <path class={format!("th {line} {colour}")} {d} /> }
     };

@@ -108,7 +108,7 @@ pub fn manual(world: &str, lang: Lang) -> Manual {
         type Output = Manual;
         fn run<W: World>(self) -> Manual {
             let (lang, reference) = (self.0, W::reference());
-            let said = |sentences: &[lesson::Sentence]| {
+            let text = |sentences: &[lesson::Sentence]| {
                 let sentences = sentences.iter();
                 sentences.map(|it| it.in_lang(lang).to_owned()).collect()
             };
@@ -120,9 +120,9 @@ pub fn manual(world: &str, lang: Lang) -> Manual {
                 commands: verbs
                     .map(|verb| command::<W>(verb, &reference, lang))
                     .collect(),
-                notes: said(&reference.notes),
-                limits: said(&reference.limits),
-                missing: said(&reference.missing),
+                notes: text(&reference.notes),
+                limits: text(&reference.limits),
+                missing: text(&reference.missing),
             }
         }
     }

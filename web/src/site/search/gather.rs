@@ -123,8 +123,8 @@ fn sections(lesson: &Lesson) -> Vec<Section> {
             }),
             block => {
                 let section = sections.last_mut().expect("there is always the first");
-                for said in block.prose() {
-                    for word in plain_all(said).split_whitespace() {
+                for prose in block.prose() {
+                    for word in plain_all(prose).split_whitespace() {
                         section.words.push_str(word);
                         section.words.push(' ');
                     }
@@ -236,7 +236,7 @@ mod tests {
         let files = files
             .map(|(name, text)| (name.to_string(), text.to_string()))
             .into();
-        Book::read(&files).unwrap_or_else(|mistakes| panic!("{mistakes:?}"))
+        Book::read(&files).unwrap_or_else(|diagnostics| panic!("{diagnostics:?}"))
     }
 
     #[test]

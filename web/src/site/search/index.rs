@@ -105,11 +105,14 @@ impl Index {
 
     fn matching(&self, question: &str, lang: Lang) -> Vec<SearchResult<'_>> {
         let question = question.to_ascii_lowercase();
-        let ways: Vec<Vec<String>> = question
+        let variants: Vec<Vec<String>> = question
             .split_whitespace()
             .map(|word| self.with_synonyms(word))
             .collect();
-        let words: Vec<QueryWord<'_>> = ways.iter().map(|ways| QueryWord::of(ways)).collect();
+        let words: Vec<QueryWord<'_>> = variants
+            .iter()
+            .map(|variants| QueryWord::of(variants))
+            .collect();
         let question = normalised(&question);
         if question.is_empty() {
             return Vec::new();
@@ -214,13 +217,13 @@ fn normalised(text: &str) -> String {
 struct QueryWord<'a>(Vec<Pieces<'a>>);
 
 impl<'a> QueryWord<'a> {
-    fn of(ways: &'a [String]) -> QueryWord<'a> {
-        QueryWord(ways.iter().map(|way| Pieces::of(way)).collect())
+    fn of(variants: &'a [String]) -> QueryWord<'a> {
+        QueryWord(variants.iter().map(|variant| Pieces::of(variant)).collect())
     }
 
     /// The byte range of a match in `text`.
     fn position(&self, text: &str) -> Option<Range<usize>> {
-        self.0.iter().find_map(|way| way.position(text))
+        self.0.iter().find_map(|variant| variant.position(text))
     }
 
     /// How often it occurs, up to [`MENTIONS_MAX`].
@@ -277,17 +280,17 @@ const EXCERPT_AFTER: usize = 60;
 fn with_excerpt<'a>(entry: &'a Entry, words: &[QueryWord<'_>], lang: Lang) -> SearchResult<'a> {
     let text = entry.text(lang);
     let lower = text.to_ascii_lowercase();
-    let place = words.iter().find_map(|word| word.position(&lower));
-    let place = place.unwrap_or_default();
-    let before: String = last_chars(&text[..place.start], EXCERPT_BEFORE);
-    let rest = &text[place.end..];
+    let position = words.iter().find_map(|word| word.position(&lower));
+    let position = position.unwrap_or_default();
+    let before: String = last_chars(&text[..position.start], EXCERPT_BEFORE);
+    let rest = &text[position.end..];
     let mut after: String = rest.chars().take(EXCERPT_AFTER).collect();
     if after.len() < rest.len() {
         after.push('…');
     }
     SearchResult {
         entry,
-        around: [before, text[place].to_string(), after],
+        around: [before, text[position].to_string(), after],
         lang,
     }
 }

@@ -8,8 +8,8 @@ use crate::stages::RunScript;
 use crate::strings::Lang;
 
 /// The cases of a page's lesson and of the lessons that replaced it.
-pub(super) fn of(place: &Route) -> Vec<&'static Case> {
-    let Route::Lesson { lesson } = place else {
+pub(super) fn of(route: &Route) -> Vec<&'static Case> {
+    let Route::Lesson { lesson } = route else {
         return Vec::new();
     };
     let is_here =

@@ -64,12 +64,14 @@ impl Reducible for Experiment {
                     refused: None,
                 }
             }
-            ExperimentAction::Response(Response { run, news }) if run == self.run => match news {
-                Update::Elections(outcomes) => next.outcomes = outcomes,
-                Update::Refused(why) => next.refused = Some(why),
-                Update::Over => next.at_work = false,
-                _ => {}
-            },
+            ExperimentAction::Response(Response { run, news: update }) if run == self.run => {
+                match update {
+                    Update::Elections(outcomes) => next.outcomes = outcomes,
+                    Update::Refused(why) => next.refused = Some(why),
+                    Update::Over => next.at_work = false,
+                    _ => {}
+                }
+            }
             // Ignore updates from an earlier run.
             ExperimentAction::Response(_) => {}
             ExperimentAction::Failed => next.at_work = false,
@@ -215,7 +217,7 @@ fn picture(
         event.prevent_default();
         choose.set(to);
     });
-    let said = seed_label(chosen, &outcomes.elections[chosen as usize], lang);
+    let message = seed_label(chosen, &outcomes.elections[chosen as usize], lang);
     let (x, y) = (
         (chosen % COLUMNS) as f64 * CELL,
         (chosen / COLUMNS) as f64 * CELL,
@@ -223,7 +225,7 @@ fn picture(
     html! {
         <>
             <div class="thousand" role="slider" tabindex="0" {onclick} {onkeydown} aria-label={lang.say("Seed; Enter opens its run", "种子；按 Enter 打开它的运行")}
-                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={chosen.to_string()} aria-valuetext={said.clone()}>
+                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={chosen.to_string()} aria-valuetext={message.clone()}>
                 <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true" focusable="false">
                     { for bars(outcomes).into_iter().enumerate().map(|(class, d)| html! { <path class={CLASSES[class]} {d} /> }) }
                     { draw::rect("chosen", (x, y), (CELL, CELL)) }
@@ -238,7 +240,7 @@ fn picture(
                     </span>
                 }) }
             </p>
-            <p class="small">{ said }{ lang.say(". A bar’s height is the time to elect a leader, in ticks. Click or Enter opens the run.", "。条的高度是刻度数，点击或按 Enter 打开这次运行。") }</p>
+            <p class="small">{ message }{ lang.say(". A bar’s height is the time to elect a leader, in ticks. Click or Enter opens the run.", "。条的高度是刻度数，点击或按 Enter 打开这次运行。") }</p>
         </>
     }
 }

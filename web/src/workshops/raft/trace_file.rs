@@ -25,15 +25,15 @@ pub(super) struct TraceOpenerProps {
 #[component]
 pub(super) fn TraceOpener(TraceOpenerProps { lang, open }: &TraceOpenerProps) -> Html {
     let lang = *lang;
-    let said = use_state(|| None::<(String, Result<TraceFile, TraceError>)>);
+    let opened = use_state(|| None::<(String, Result<TraceFile, TraceError>)>);
     let onchange = {
-        let (open, said) = (open.clone(), said.setter());
+        let (open, opened) = (open.clone(), opened.setter());
         Callback::from(move |event: Event| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
             let Some(file) = input.files().and_then(|files| files.get(0)) else {
                 return;
             };
-            let (open, said) = (open.clone(), said.clone());
+            let (open, opened) = (open.clone(), opened.clone());
             spawn_local(async move {
                 // So that the same file can be chosen again.
                 input.set_value("");
@@ -48,7 +48,7 @@ pub(super) fn TraceOpener(TraceOpenerProps { lang, open }: &TraceOpenerProps) ->
                 if let Ok(trace) = &read {
                     open.emit(run_of(&name, trace));
                 }
-                said.set(Some((name, read)));
+                opened.set(Some((name, read)));
             });
         })
     };
@@ -63,7 +63,7 @@ pub(super) fn TraceOpener(TraceOpenerProps { lang, open }: &TraceOpenerProps) ->
                 <label class="btn file">{ lang.say("Open a test file", "打开测试文件") }<input type="file" {onchange} /></label>
             </div>
             <div role="status">
-                if let Some((name, read)) = &*said { { outcome(name, read, lang) } }
+                if let Some((name, read)) = &*opened { { outcome(name, read, lang) } }
             </div>
         </section>
     }

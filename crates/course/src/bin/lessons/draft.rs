@@ -16,8 +16,8 @@ pub fn create_draft(id: &str, number: &str, world: &str) -> io::Result<bool> {
     let source = fs::read_to_string(&path)?;
     let summary = match Summary::parse(&source, "SUMMARY.md") {
         Ok(summary) => summary,
-        Err(mistakes) => {
-            print_diagnostics(&mistakes);
+        Err(diagnostics) => {
+            print_diagnostics(&diagnostics);
             return Ok(false);
         }
     };
@@ -125,14 +125,15 @@ mod tests {
             let draft = english_draft("begun", world, language, "Begun");
             let draft = draft.replace("# commands, one a line", "no such command");
             let lesson = Lesson::parse(&draft, "begun/en.md").expect("the draft is a lesson");
-            let mistakes = worlds::check(&lesson);
+            let diagnostics = worlds::check(&lesson);
             assert!(
-                !mistakes.is_empty() && mistakes.iter().all(|mistake| mistake.line > 12),
-                "{world}: {mistakes:?}"
+                !diagnostics.is_empty()
+                    && diagnostics.iter().all(|diagnostic| diagnostic.line > 12),
+                "{world}: {diagnostics:?}"
             );
             assert!(
-                !format!("{mistakes:?}").contains("unknown block"),
-                "{world}: {mistakes:?}"
+                !format!("{diagnostics:?}").contains("unknown block"),
+                "{world}: {diagnostics:?}"
             );
         }
     }

@@ -65,8 +65,8 @@ fn check(ids: &[&str]) -> io::Result<bool> {
     let files = read_files(&folder()?)?;
     all_exist(ids, &files)?;
     let wanted = |id: &str| ids.is_empty() || ids.contains(&id);
-    let mistakes = find_diagnostics(&files, wanted);
-    print_diagnostics(&mistakes);
+    let diagnostics = find_diagnostics(&files, wanted);
+    print_diagnostics(&diagnostics);
 
     let mut lessons: Vec<&str> = files
         .keys()
@@ -75,23 +75,23 @@ fn check(ids: &[&str]) -> io::Result<bool> {
         .collect();
     lessons.dedup();
     let failed = |id: &&str| {
-        mistakes
+        diagnostics
             .iter()
-            .any(|mistake| id_of(&mistake.file) == Some(id))
+            .any(|diagnostic| id_of(&diagnostic.file) == Some(id))
     };
     let failures = lessons.iter().filter(|id| failed(id)).count();
     // The book itself (lesson order and glossary) counts as one item.
     let book = usize::from(
-        mistakes
+        diagnostics
             .iter()
-            .any(|mistake| id_of(&mistake.file).is_none()),
+            .any(|diagnostic| id_of(&diagnostic.file).is_none()),
     );
     println!(
         "{} passed, {} failed",
         lessons.len() + 1 - failures - book,
         failures + book
     );
-    Ok(mistakes.is_empty())
+    Ok(diagnostics.is_empty())
 }
 
 /// The diagnostics for the book and the wanted lessons. Plays each lesson that parses.
@@ -99,20 +99,20 @@ fn find_diagnostics(
     files: &BTreeMap<String, String>,
     wanted: impl Fn(&str) -> bool,
 ) -> Vec<Diagnostic> {
-    let mut mistakes = Book::read(files).err().unwrap_or_default();
-    mistakes.retain(|mistake| id_of(&mistake.file).is_none_or(&wanted));
+    let mut diagnostics = Book::read(files).err().unwrap_or_default();
+    diagnostics.retain(|diagnostic| id_of(&diagnostic.file).is_none_or(&wanted));
     for (file, source) in files {
         if file.strip_suffix("/en.md").is_some_and(&wanted) {
             let lesson = Lesson::parse(source, file);
-            mistakes.extend(
+            diagnostics.extend(
                 lesson.map_or_else(|found| found, |lesson| course::check::check([&lesson])),
             );
         }
     }
     // A lesson's parse errors were collected twice.
-    mistakes.sort();
-    mistakes.dedup();
-    mistakes
+    diagnostics.sort();
+    diagnostics.dedup();
+    diagnostics
 }
 
 /// The lesson that a file belongs to.
@@ -149,8 +149,8 @@ fn record(ids: &[&str]) -> io::Result<bool> {
         match lesson.and_then(|lesson| course::record::record(&folder, &lesson)) {
             Ok(false) => println!("{file}: nothing changed"),
             Ok(true) => println!("{file}: recorded"),
-            Err(mistakes) => {
-                print_diagnostics(&mistakes);
+            Err(diagnostics) => {
+                print_diagnostics(&diagnostics);
                 all = false;
             }
         }
@@ -158,9 +158,9 @@ fn record(ids: &[&str]) -> io::Result<bool> {
     Ok(all)
 }
 
-fn print_diagnostics(mistakes: &[Diagnostic]) {
-    for mistake in mistakes {
-        println!("lessons/{mistake}");
+fn print_diagnostics(diagnostics: &[Diagnostic]) {
+    for diagnostic in diagnostics {
+        println!("lessons/{diagnostic}");
     }
 }
 
@@ -249,10 +249,10 @@ mod tests {
             ("b/en.md".to_owned(), draft("b")),
             ("c/en.md".to_owned(), draft("c")),
         ]);
-        let mistakes = find_diagnostics(&files, |id| id == "b");
-        let files: Vec<&str> = mistakes.iter().map(|it| it.file.as_str()).collect();
-        assert_eq!(files, ["SUMMARY.md", "b/en.md"], "{mistakes:?}");
-        let message = mistakes[1].message.en();
+        let diagnostics = find_diagnostics(&files, |id| id == "b");
+        let files: Vec<&str> = diagnostics.iter().map(|it| it.file.as_str()).collect();
+        assert_eq!(files, ["SUMMARY.md", "b/en.md"], "{diagnostics:?}");
+        let message = diagnostics[1].message.en();
         assert!(message.contains("`nonsense` is not a command"), "{message}");
     }
 }

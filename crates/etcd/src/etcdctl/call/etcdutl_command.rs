@@ -48,8 +48,8 @@ const COMMANDS: &[Command] = &[
 
 /// Finds the command that the words after `etcdutl` name.
 pub(super) fn find(argv: &[String]) -> Lookup {
-    let places = find::positional_indices(argv, None);
-    let word = |at: usize| places.get(at).map(|&place| argv[place].as_str());
+    let indices = find::positional_indices(argv, None);
+    let word = |at: usize| indices.get(at).map(|&position| argv[position].as_str());
     let name = match (word(0), word(1)) {
         (None, _) => return Lookup::Group(None, argv.to_vec()),
         (Some("backup"), _) => return Lookup::Unsupported("backup"),

@@ -82,7 +82,7 @@ fn fuzz(source: fn(&mut Generator) -> String) -> u64 {
             }));
             match tried.unwrap_or_else(|_| panic!("seed {seed}:\n{text}")) {
                 Ok(()) => compiled += 1,
-                Err(mistake) => assert!(!mistake.message.is_empty(), "seed {seed}"),
+                Err(error) => assert!(!error.message.is_empty(), "seed {seed}"),
             }
         }
         compiled * 100 / count

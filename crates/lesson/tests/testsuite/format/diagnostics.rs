@@ -405,18 +405,19 @@ fn every_mistake_in_english_is_found_with_its_line() {
             "expected `---`, the end",
         ),
     ];
-    for (from, to, place, message) in cases {
+    for (from, to, location, message) in cases {
         let text = with(EN, from, to);
-        let mistakes =
+        let diagnostics =
             Lesson::parse(&text, "en.md").expect_err(&format!("`{to}` for `{from}` is not seen"));
-        let line = line_of(&text, place) + place.len() - place.trim_start_matches('\n').len();
-        let found = mistakes
+        let line =
+            line_of(&text, location) + location.len() - location.trim_start_matches('\n').len();
+        let found = diagnostics
             .iter()
-            .any(|mistake| mistake.line == line && mistake.message.en().contains(message));
+            .any(|diagnostic| diagnostic.line == line && diagnostic.message.en().contains(message));
         assert!(
             found,
             "`{to}` for `{from}`: expected line {line}, `{message}`; got\n{}",
-            lines(&mistakes)
+            lines(&diagnostics)
         );
     }
 }
@@ -514,25 +515,25 @@ fn every_mistake_in_a_translation_is_found_with_its_line() {
         ("](#first)", "](#last)", 7, "no such block or section"),
     ];
     for (from, to, line, message) in cases {
-        let mistakes =
+        let diagnostics =
             chinese(&with(ZH, from, to)).expect_err(&format!("`{to}` for `{from}` is not seen"));
-        let found = mistakes
-            .iter()
-            .any(|mistake| mistake.line == *line && mistake.message.en().contains(message));
+        let found = diagnostics.iter().any(|diagnostic| {
+            diagnostic.line == *line && diagnostic.message.en().contains(message)
+        });
         assert!(
             found,
             "`{to}` for `{from}`: expected line {line}, `{message}`; got\n{}",
-            lines(&mistakes)
+            lines(&diagnostics)
         );
     }
     let swapped = with(ZH, "#n1", "#x")
         .replacen("note #x", "note #i1", 1)
         .replacen("invariant #i1", "invariant #n1", 1);
-    let mistakes = chinese(&swapped).unwrap_err();
+    let diagnostics = chinese(&swapped).unwrap_err();
     assert!(
-        lines(&mistakes).contains("expected the order of en.md: `#n1` here, not `#i1`"),
+        lines(&diagnostics).contains("expected the order of en.md: `#n1` here, not `#i1`"),
         "{}",
-        lines(&mistakes)
+        lines(&diagnostics)
     );
 }
 
@@ -543,11 +544,15 @@ fn all_mistakes_are_reported_in_the_order_of_their_lines() {
         "limit: 2",
         "limit: y",
     );
-    let mistakes = Lesson::parse(&text, "en.md").unwrap_err();
-    assert_eq!(mistakes.len(), 3, "{}", lines(&mistakes));
-    assert!(mistakes.windows(2).all(|pair| pair[0].line < pair[1].line));
+    let diagnostics = Lesson::parse(&text, "en.md").unwrap_err();
+    assert_eq!(diagnostics.len(), 3, "{}", lines(&diagnostics));
     assert!(
-        mistakes[0]
+        diagnostics
+            .windows(2)
+            .all(|pair| pair[0].line < pair[1].line)
+    );
+    assert!(
+        diagnostics[0]
             .to_string()
             .starts_with("en.md:4: expected a whole number")
     );
@@ -577,12 +582,12 @@ fn random_damage_to_a_file_never_panics() {
             }
             let text = text.join("\n");
             let parsed = Lesson::parse(&text, "en.md");
-            if let Err(mistakes) = &parsed {
+            if let Err(diagnostics) = &parsed {
                 let last = text.lines().count().max(1);
                 assert!(
-                    mistakes.iter().all(|m| (1..=last + 1).contains(&m.line)),
+                    diagnostics.iter().all(|m| (1..=last + 1).contains(&m.line)),
                     "{}",
-                    self::lines(mistakes)
+                    self::lines(diagnostics)
                 );
             }
             let _ = chinese(&text);

@@ -8,15 +8,15 @@ const EN: &str = include_str!("../../lessons/counting/en.md");
 const ZH: &str = include_str!("../../lessons/counting/zh.md");
 
 fn english() -> Lesson {
-    Lesson::parse(EN, "en.md").unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)))
+    Lesson::parse(EN, "en.md").unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)))
 }
 
 fn chinese(text: &str) -> Result<Lesson, Vec<Diagnostic>> {
     english().translated(Translation::parse(text, "zh.md")?)
 }
 
-fn lines(mistakes: &[Diagnostic]) -> String {
-    mistakes
+fn lines(diagnostics: &[Diagnostic]) -> String {
+    diagnostics
         .iter()
         .map(ToString::to_string)
         .collect::<Vec<_>>()
@@ -89,7 +89,7 @@ fn links_have_meanings_and_line_breaks_are_spaces() {
 #[test]
 fn a_translation_has_its_words_and_the_lessons_behaviour() {
     let english = english();
-    let lesson = chinese(ZH).unwrap_or_else(|mistakes| panic!("{}", lines(&mistakes)));
+    let lesson = chinese(ZH).unwrap_or_else(|diagnostics| panic!("{}", lines(&diagnostics)));
     assert_eq!(lesson.title, "一步一步地数");
     assert_eq!(
         (&lesson.version, lesson.block("first")),
@@ -126,8 +126,8 @@ fn a_line_break_beside_a_chinese_character_and_a_latin_one_is_a_space() {
 #[test]
 fn prose_prints_as_markdown_that_reads_as_the_same_prose() {
     for lesson in [english(), chinese(ZH).unwrap()] {
-        for said in lesson.blocks.iter().flat_map(Block::prose) {
-            let markdown = prose::to_markdown(said);
+        for text in lesson.blocks.iter().flat_map(Block::prose) {
+            let markdown = prose::to_markdown(text);
             let source =
                 format!("---\nid: a\nworld: w\nminutes: 1\nsummary: s\n---\n# T\n\n{markdown}\n");
             // Link targets are validated per lesson, and this paragraph is parsed alone.
@@ -146,7 +146,7 @@ fn prose_prints_as_markdown_that_reads_as_the_same_prose() {
                 prose::to_markdown(&printed),
                 markdown.replace("](#first)", "](https://example.org)")
             );
-            assert_eq!(prose::plain_all(&printed), prose::plain_all(said));
+            assert_eq!(prose::plain_all(&printed), prose::plain_all(text));
         }
     }
 }
@@ -261,13 +261,13 @@ fn a_challenge_says_its_start_and_what_is_missing_in_both_languages() {
     );
     let lesson = Lesson::parse(&en, "en.md").unwrap_or_else(|found| panic!("{}", lines(&found)));
     let missed = |lesson: &Lesson| {
-        let said = lesson.blocks.iter().filter_map(|block| match block {
+        let prose = lesson.blocks.iter().filter_map(|block| match block {
             Block::Challenge(challenge) => {
                 Some(challenge.conditions.iter().map(|test| test.miss.len()))
             }
             _ => None,
         });
-        said.flatten().sum::<usize>()
+        prose.flatten().sum::<usize>()
     };
     assert_eq!(missed(&lesson), 1);
     let translation = Translation::parse(ZH, "zh.md").unwrap();

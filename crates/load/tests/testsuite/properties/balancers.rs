@@ -190,8 +190,8 @@ fn nginx_tries_each_server_once() {
             let mut request = upstream.begin(true);
             let mut tried = Vec::new();
             let key = [random.below(200) as u8];
-            let mut dice = Random(random.below(1 << 40));
-            let mut draw = || dice.below(1 << 31) as u32;
+            let mut rng = Random(random.below(1 << 40));
+            let mut draw = || rng.below(1 << 31) as u32;
             while let Some(server) = upstream.choose(now, &mut request, Key::Text(&key), &mut draw)
             {
                 assert!(

@@ -16,7 +16,7 @@ const FEW: usize = 128;
 /// Iterates over the containers of a set.
 pub(super) struct Cursor<'a> {
     pub(super) set: &'a Set,
-    pub(super) stretch: usize,
+    pub(super) container: usize,
     /// The index of the current entry; all earlier ones are consumed.
     entry: usize,
 }
@@ -25,14 +25,14 @@ impl<'a> Cursor<'a> {
     pub(super) fn new(set: &'a Set) -> Cursor<'a> {
         Cursor {
             set,
-            stretch: 0,
+            container: 0,
             entry: 0,
         }
     }
 
     /// The chunks of the current container, from its first unconsumed entry on.
-    pub(super) fn stretch(&self) -> Option<Range<usize>> {
-        let Container { chunks, form } = self.set.stretches.get(self.stretch)?;
+    pub(super) fn container(&self) -> Option<Range<usize>> {
+        let Container { chunks, form } = self.set.containers.get(self.container)?;
         let start = match form {
             Form::Entries(range) => match self.entry.max(range.start) {
                 entry if entry < range.end => chunk_of(self.set.entries()[entry]),
@@ -45,11 +45,11 @@ impl<'a> Cursor<'a> {
 
     /// The current container's contents within `chunks`, which must come after those of earlier calls.
     pub(super) fn part(&mut self, chunks: &Range<usize>) -> ContainerSlice<'a> {
-        let stretch = &self.set.stretches[self.stretch];
-        match &stretch.form {
+        let container = &self.set.containers[self.container];
+        match &container.form {
             Form::Entries(range) => ContainerSlice::Entries(self.entries(range, chunks)),
             Form::Bits(start) => {
-                let from = start + (chunks.start - stretch.chunks.start) * CHUNK_WORDS;
+                let from = start + (chunks.start - container.chunks.start) * CHUNK_WORDS;
                 ContainerSlice::Bits(&self.set.words[from..from + chunks.len() * CHUNK_WORDS])
             }
         }
@@ -59,8 +59,8 @@ impl<'a> Cursor<'a> {
     /// which is faster than narrowing those first.
     pub(super) fn few(&mut self, chunks: &Range<usize>, other: &Cursor) -> Option<&'a [u32]> {
         let set = self.set;
-        let few = &set.stretches[self.stretch].form;
-        let many = &other.set.stretches[other.stretch].form;
+        let few = &set.containers[self.container].form;
+        let many = &other.set.containers[other.container].form;
         let (Form::Entries(few), Form::Entries(many)) = (few, many) else {
             return None;
         };

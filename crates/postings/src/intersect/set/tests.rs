@@ -6,7 +6,7 @@ impl Set {
     fn check(&self) {
         let mut before = 0;
         let (mut entries, mut words) = (0, 0);
-        for Container { chunks, form } in &self.stretches {
+        for Container { chunks, form } in &self.containers {
             assert!(before <= chunks.start && !chunks.is_empty(), "{self:?}");
             before = chunks.end;
             match form {
@@ -33,20 +33,20 @@ impl Set {
 }
 
 /// Alternating sparse and dense runs, up to the largest document number.
-fn list(dice: &mut Rng) -> Vec<u32> {
+fn list(rng: &mut Rng) -> Vec<u32> {
     let mut list = Vec::new();
-    for _ in 0..dice.u32(..6) {
-        let width = 1 << (6 + dice.u32(..11));
-        let from = *dice
+    for _ in 0..rng.u32(..6) {
+        let width = 1 << (6 + rng.u32(..11));
+        let from = *rng
             .choice(&[0, 4000, 8192, 30_000, u32::MAX - 70_000])
             .expect("there is one");
         let count = width
-            / dice
+            / rng
                 .choice(&[1, 3, 60, 70, 250, 1000])
                 .expect("there is one");
-        list.extend((0..count).map(|_| from + dice.u32(..width)));
+        list.extend((0..count).map(|_| from + rng.u32(..width)));
     }
-    list.extend_from_slice(&[u32::MAX, 0][..dice.u32(..3) as usize]);
+    list.extend_from_slice(&[u32::MAX, 0][..rng.u32(..3) as usize]);
     list.sort_unstable();
     list.dedup();
     list
@@ -56,8 +56,8 @@ fn list(dice: &mut Rng) -> Vec<u32> {
 fn a_set_has_what_its_list_has_and_shares_what_the_lists_share() {
     let (mut with_bits, mut mixed) = (0, 0);
     for seed in 0..600 {
-        let mut dice = Rng::with_seed(seed);
-        let lists = [list(&mut dice), list(&mut dice), list(&mut dice)];
+        let mut rng = Rng::with_seed(seed);
+        let lists = [list(&mut rng), list(&mut rng), list(&mut rng)];
         let sets = lists.each_ref().map(|list| Set::new(list));
         for (list, set) in lists.iter().zip(&sets) {
             set.check();
@@ -91,22 +91,22 @@ fn no_sets_share_nothing_and_one_is_itself() {
 #[test]
 fn a_list_about_as_thick_as_the_limit_stays_in_one_piece() {
     // One in 64 on average, so some chunks have slightly fewer.
-    let mut dice = Rng::with_seed(1);
-    let list: Vec<u32> = (0..1_000_000).filter(|_| dice.u32(..64) == 0).collect();
-    assert!(Set::new(&list).stretches.len() <= 4);
+    let mut rng = Rng::with_seed(1);
+    let list: Vec<u32> = (0..1_000_000).filter(|_| rng.u32(..64) == 0).collect();
+    assert!(Set::new(&list).containers.len() <= 4);
 }
 
 #[test]
 fn a_thin_list_is_one_stretch_however_far_its_entries_lie_apart() {
     let list: Vec<u32> = (0..1000).map(|n| n * 4_000_000).collect();
     let set = Set::new(&list);
-    assert_eq!((set.stretches.len(), set.has_bits()), (1, false));
+    assert_eq!((set.containers.len(), set.has_bits()), (1, false));
 }
 
 #[test]
 fn of_large_sets_that_share_little_the_little_is_held_as_entries() {
-    let mut dice = Rng::with_seed(2);
-    let mut list = || -> Vec<u32> { (0..6_000_000).filter(|_| dice.u32(..50) == 0).collect() };
+    let mut rng = Rng::with_seed(2);
+    let mut list = || -> Vec<u32> { (0..6_000_000).filter(|_| rng.u32(..50) == 0).collect() };
     let lists = [list(), list()];
     let [a, b] = lists.each_ref().map(|list| Set::new(list));
     let both = a.and(&b);
@@ -128,5 +128,5 @@ fn what_lies_between_near_clusters_is_held_with_them() {
         .collect();
     let set = Set::new(&list);
     set.check();
-    assert_eq!((set.stretches.len(), set.to_list()), (2, list));
+    assert_eq!((set.containers.len(), set.to_list()), (2, list));
 }

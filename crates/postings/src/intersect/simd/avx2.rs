@@ -79,8 +79,8 @@ pub fn bits(numbers: Vector) -> u32 {
 #[target_feature(enable = "avx2")]
 #[inline]
 pub fn front(numbers: Vector, bits: u32) -> [u32; 8] {
-    let places = _mm_cvtsi64_si128(PLACES[bits as usize & 255].cast_signed());
-    let front = _mm256_permutevar8x32_epi32(numbers, _mm256_cvtepu8_epi32(places));
+    let positions = _mm_cvtsi64_si128(PLACES[bits as usize & 255].cast_signed());
+    let front = _mm256_permutevar8x32_epi32(numbers, _mm256_cvtepu8_epi32(positions));
     let mut out = [0; 8];
     // SAFETY: the array has 32 bytes, and this store needs no alignment.
     unsafe { _mm256_storeu_si256(out.as_mut_ptr().cast(), front) }
@@ -121,14 +121,14 @@ pub fn below(block: &[u32; 16], number: u32) -> usize {
 #[target_feature(enable = "avx2")]
 #[inline]
 pub fn look(words: &[u64], first: u32, numbers: Vector) -> u32 {
-    let places = _mm256_sub_epi32(numbers, splat(first));
+    let positions = _mm256_sub_epi32(numbers, splat(first));
     let last = words.len() * 2 - 1;
-    let at = _mm256_srli_epi32::<5>(places);
+    let at = _mm256_srli_epi32::<5>(positions);
     let at = _mm256_min_epu32(at, splat(last as u32));
     // SAFETY: each index is clamped to the 32-bit halves of `words`.
     let halves = unsafe { _mm256_i32gather_epi32::<4>(words.as_ptr().cast(), at) };
     // Shift the wanted bit into the sign position.
-    let back = _mm256_andnot_si256(places, splat(31));
+    let back = _mm256_andnot_si256(positions, splat(31));
     bits(_mm256_sllv_epi32(halves, back))
 }
 
@@ -139,13 +139,13 @@ const fn places() -> [u64; 256] {
     let mut table = [0; 256];
     let mut bits = 0;
     while bits < 256 {
-        let (mut place, mut count) = (0, 0);
-        while place < 8 {
-            if bits >> place & 1 == 1 {
-                table[bits] |= (place as u64) << (8 * count);
+        let (mut position, mut count) = (0, 0);
+        while position < 8 {
+            if bits >> position & 1 == 1 {
+                table[bits] |= (position as u64) << (8 * count);
                 count += 1;
             }
-            place += 1;
+            position += 1;
         }
         bits += 1;
     }

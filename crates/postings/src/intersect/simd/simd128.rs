@@ -104,15 +104,15 @@ const fn places() -> [[u64; 2]; 16] {
     let mut table = [[0; 2]; 16];
     let mut bits = 0;
     while bits < 16 {
-        let (mut place, mut count) = (0, 0);
-        while place < 4 {
-            if bits >> place & 1 == 1 {
+        let (mut position, mut count) = (0, 0);
+        while position < 4 {
+            if bits >> position & 1 == 1 {
                 // Lane n consists of the bytes 4n .. 4n + 3.
-                let bytes = 0x0302_0100 + 0x0404_0404 * place as u64;
+                let bytes = 0x0302_0100 + 0x0404_0404 * position as u64;
                 table[bits][count / 2] |= bytes << (32 * (count % 2));
                 count += 1;
             }
-            place += 1;
+            position += 1;
         }
         bits += 1;
     }

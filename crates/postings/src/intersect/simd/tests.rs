@@ -18,11 +18,11 @@ fn both_agree(short: &[u32], long: &[u32], shift: u32, what: &str) {
         .collect();
     let skips = Skips::new(long);
     for machine in [InstructionSet::Scalar, InstructionSet::detect()] {
-        for way in [Strategy::Gallop, Strategy::Blocks] {
+        for strategy in [Strategy::Gallop, Strategy::Blocks] {
             let mut hits = vec![7];
-            pair_with(machine, way, short, long, shift, &mut hits);
+            pair_with(machine, strategy, short, long, shift, &mut hits);
             assert_eq!(hits.remove(0), 7, "what was there stays");
-            assert_eq!(hits, expected, "{machine:?}, {way:?}, {what}");
+            assert_eq!(hits, expected, "{machine:?}, {strategy:?}, {what}");
         }
         if !skips.is_empty() {
             let mut hits = vec![7];
@@ -37,15 +37,15 @@ fn both_agree(short: &[u32], long: &[u32], shift: u32, what: &str) {
 #[test]
 fn vectors_find_what_the_plain_way_finds() {
     for seed in 0..3000 {
-        let mut dice = Rng::with_seed(seed);
-        let up_to = [20, 300, 5_000, 1 << 31][dice.u32(..4) as usize];
+        let mut rng = Rng::with_seed(seed);
+        let up_to = [20, 300, 5_000, 1 << 31][rng.u32(..4) as usize];
         let mut list = || {
-            let most = [1, 9, 40, 200, 2_000][dice.u32(..5) as usize];
-            let length = dice.u32(..(most + 1));
-            sorted((0..length).map(|_| dice.u32(..up_to)).collect())
+            let most = [1, 9, 40, 200, 2_000][rng.u32(..5) as usize];
+            let length = rng.u32(..(most + 1));
+            sorted((0..length).map(|_| rng.u32(..up_to)).collect())
         };
         let (short, long) = (list(), list());
-        let shift = [0, 0, 1, 13][dice.u32(..4) as usize];
+        let shift = [0, 0, 1, 13][rng.u32(..4) as usize];
         both_agree(&short, &long, shift, &format!("seed {seed}"));
     }
 }
@@ -89,10 +89,10 @@ fn vectors_agree_at_every_length_about_their_own_and_on_lists_made_to_trip_them(
 
 #[test]
 fn words_are_shared_bit_by_bit_and_counted() {
-    let mut dice = Rng::with_seed(3);
+    let mut rng = Rng::with_seed(3);
     for length in [0, 1, 63, 64, 65, 200] {
         let mut words = || -> Vec<u64> {
-            let mut half = || u64::from(dice.u32(..u32::MAX));
+            let mut half = || u64::from(rng.u32(..u32::MAX));
             (0..length).map(|_| half() << 32 | half()).collect()
         };
         let (a, b) = (words(), words());
@@ -114,12 +114,12 @@ fn words_are_shared_bit_by_bit_and_counted() {
 #[test]
 fn a_look_at_the_bit_of_each_finds_what_the_plain_way_finds() {
     for seed in 0..200 {
-        let mut dice = Rng::with_seed(seed);
-        let words: Vec<u64> = (0..1 + dice.usize(..70)).map(|_| dice.u64(..)).collect();
-        let first = [0, 4096, u32::MAX - 64 * 70][dice.usize(..3)];
+        let mut rng = Rng::with_seed(seed);
+        let words: Vec<u64> = (0..1 + rng.usize(..70)).map(|_| rng.u64(..)).collect();
+        let first = [0, 4096, u32::MAX - 64 * 70][rng.usize(..3)];
         let most = 64 * words.len() as u32;
-        let count = [3, 40, 300][dice.usize(..3)];
-        let entries = sorted((0..count).map(|_| first + dice.u32(..most)).collect());
+        let count = [3, 40, 300][rng.usize(..3)];
+        let entries = sorted((0..count).map(|_| first + rng.u32(..most)).collect());
         let is_set = |entry: &&u32| {
             words[(*entry - first) as usize / 64] >> ((*entry - first) % 64) & 1 == 1
         };

@@ -3,7 +3,9 @@
 use super::*;
 
 fn holds(cluster: &Cluster, command: Command) -> bool {
-    cluster.place(command).is_some_and(|place| place.holds)
+    cluster
+        .place(command)
+        .is_some_and(|position| position.holds)
 }
 
 fn interrupt(cluster: &mut Cluster, command: Command) -> CommandState {

@@ -70,9 +70,9 @@ fn damage(rng: &mut Rng, statement: &str, words: &[&str]) -> String {
                 .copied()
                 .filter(|token| is_operand(token) || *token == "NULL");
             let operand = pick(rng, &operands.collect::<Vec<_>>());
-            let place = (at..tokens.len())
+            let position = (at..tokens.len())
                 .find(|&at| is_operand(tokens[at]) && tokens[at - at.min(1)] != "AS");
-            tokens[place.unwrap_or(at)] = operand;
+            tokens[position.unwrap_or(at)] = operand;
         }
     }
     tokens.join(" ")

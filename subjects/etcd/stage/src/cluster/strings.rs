@@ -78,7 +78,7 @@ pub(super) fn member(
     if is_full(member) {
         text += lang.say(", backend at its quota", "，后端文件已达配额");
     }
-    let places = [
+    let positions = [
         (&values.pending, lang.say("awaiting fsync", "等待落盘")),
         (&values.memory, lang.say("in memory", "内存中")),
         (&values.wal, lang.say("in the WAL", "WAL 中")),
@@ -87,13 +87,16 @@ pub(super) fn member(
             lang.say("in the backend file", "后端文件中"),
         ),
     ];
-    let places = places.into_iter().filter_map(|(value, place)| {
+    let positions = positions.into_iter().filter_map(|(value, position)| {
         let value = value.as_ref()?;
-        Some(lang.say(format!("{value} {place}"), format!("{place}：{value}")))
+        Some(lang.say(
+            format!("{value} {position}"),
+            format!("{position}：{value}"),
+        ))
     });
-    match places.collect::<Vec<String>>().join(comma) {
-        places if places.is_empty() => text,
-        places => format!("{text}{stop}{places}"),
+    match positions.collect::<Vec<String>>().join(comma) {
+        positions if positions.is_empty() => text,
+        positions => format!("{text}{stop}{positions}"),
     }
 }
 
@@ -127,10 +130,10 @@ pub(super) fn question(name: &str, lang: Lang) -> String {
 
 /// The summary of the last command, in a few words.
 pub(super) fn summary(last: &[Event], lang: Lang) -> String {
-    let said = last
+    let message = last
         .iter()
-        .filter(|event| ClusterWorld::is_told(event) && !matches!(event, Event::Remark(_)));
-    let told = said.map(|event| match event {
+        .filter(|event| ClusterWorld::is_printed(event) && !matches!(event, Event::Remark(_)));
+    let told = message.map(|event| match event {
         Event::Help(_) => lang.say("commands", "命令列表").to_string(),
         Event::Log(_) => lang.say("server log", "运行日志").to_string(),
         Event::Printed(text, _) if text.is_empty() => lang.say("no output", "没有输出").to_string(),

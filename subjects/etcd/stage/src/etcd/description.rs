@@ -101,10 +101,12 @@ fn finding(view: &View, lang: Lang) -> String {
 /// Describes lock holders, then waiters. Empty if there is no lock.
 fn queues(etcd: &EtcdWorld, lang: Lang) -> String {
     let mut queued: Vec<_> = etcd.queued().collect();
-    queued.small_sort_by_key(|(_, place)| (!place.holds, place.create_revision));
+    queued.small_sort_by_key(|(_, position)| (!position.holds, position.create_revision));
     let shown = queued.iter().take(QUEUED_MAX);
     shown
-        .map(|(terminal, place)| in_queue(*terminal, place, etcd, lang) + lang.say(". ", "。"))
+        .map(|(terminal, position)| {
+            in_queue(*terminal, position, etcd, lang) + lang.say(". ", "。")
+        })
         .collect()
 }
 

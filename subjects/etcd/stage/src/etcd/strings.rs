@@ -356,17 +356,17 @@ pub(super) fn client(terminal: Option<&str>) -> String {
 /// Says whether a client holds a lock or waits for it.
 pub(super) fn in_queue(
     terminal: Option<&str>,
-    place: &QueuePosition,
+    position: &QueuePosition,
     etcd: &EtcdWorld,
     lang: Lang,
 ) -> String {
-    let (who, name) = (client(terminal), &place.name);
-    if is_stale(place, etcd) {
+    let (who, name) = (client(terminal), &position.name);
+    if is_stale(position, etcd) {
         lang.say(
             format!("{who} still believes it holds {name}, but its key is gone"),
             format!("{who} 仍以为自己持有 {name}，但它的键已被删除"),
         )
-    } else if place.holds {
+    } else if position.holds {
         lang.say(format!("{who} holds {name}"), format!("{who} 持有 {name}"))
     } else {
         lang.say(

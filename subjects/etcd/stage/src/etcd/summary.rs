@@ -24,11 +24,11 @@ fn summarize_refusal(refusal: &Refusal, lang: Lang) -> String {
     let message = refusal.message.in_lang(lang);
     let mut lines = message.lines();
     let error = lines.find_map(|line| line.strip_prefix("Error: "));
-    let said = error.or(message.lines().next()).unwrap_or_default();
+    let text = error.or(message.lines().next()).unwrap_or_default();
     let why = refusal.why.in_lang(lang);
-    let whole = lang.say(format!("{said} ({why})"), format!("{said}（{why}）"));
+    let whole = lang.say(format!("{text} ({why})"), format!("{text}（{why}）"));
     match why.is_empty() || width(&whole) > WIDTH_MAX {
-        true => said.to_string(),
+        true => text.to_string(),
         false => whole,
     }
 }

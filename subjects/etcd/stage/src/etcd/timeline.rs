@@ -83,7 +83,7 @@ pub(super) fn timeline(branch: &Branch<EtcdWorld>, lang: Lang) -> Timeline {
     let of_keys = keys.iter().take(shown);
     let of_keys = of_keys.map(|(key, lines)| (strings::escaped(key), lines.clone()));
     let of_watchers = watchers.iter().map(|(id, stays)| {
-        let lines = stays.iter().map(|&(at, place)| (at, place.map(line)));
+        let lines = stays.iter().map(|&(at, group)| (at, group.map(line)));
         let name = id.trim_start_matches("watcher ");
         (name.to_string(), lines.collect())
     });
@@ -102,27 +102,27 @@ fn record_groups(watchers: &mut BTreeMap<String, GroupHistory>, etcd: &EtcdWorld
         .iter()
         .map(|it| (watcher_id(it), it.place))
         .small_collect();
-    for (id, &place) in &now {
+    for (id, &group) in &now {
         if watchers.contains_key(id) || watchers.len() < WATCHERS_MAX {
             let stays = watchers.entry(id.clone()).or_default();
             if stays
                 .last()
-                .is_none_or(|(_, before)| *before != Some(place))
+                .is_none_or(|(_, before)| *before != Some(group))
             {
-                stays.push((at, Some(place)));
+                stays.push((at, Some(group)));
             }
         }
     }
     for (id, stays) in watchers {
-        let ended = !now.contains_key(id) && stays.last().is_some_and(|(_, place)| place.is_some());
+        let ended = !now.contains_key(id) && stays.last().is_some_and(|(_, group)| group.is_some());
         if ended {
             stays.push((at, None));
         }
     }
 }
 
-fn line(place: WatcherState) -> LineStyle {
-    match place {
+fn line(group: WatcherState) -> LineStyle {
+    match group {
         WatcherState::Synced => LineStyle::Double,
         WatcherState::Unsynced | WatcherState::Victim => LineStyle::Dashed,
     }

@@ -99,9 +99,9 @@ pub(super) fn draw(subject: Subject<'_>, scene: &Scene<EtcdWorld>) -> Html {
     let rail = RevisionScale::of(&watching, store.revision(), compacted);
     let mut y = TOP;
     let mut rows = Vec::new();
-    for place in GROUPS {
-        let members: Vec<&WatcherView> = watching.iter().filter(|it| it.place == place).collect();
-        let crowded = place == WatcherState::Synced && members.len() > SYNCED_ROWS_MAX;
+    for group in GROUPS {
+        let members: Vec<&WatcherView> = watching.iter().filter(|it| it.place == group).collect();
+        let crowded = group == WatcherState::Synced && members.len() > SYNCED_ROWS_MAX;
         let (chips, rails): (Vec<&WatcherView>, Vec<&WatcherView>) = members
             .iter()
             .partition(|it| crowded && it.unread.is_empty());
@@ -113,7 +113,7 @@ pub(super) fn draw(subject: Subject<'_>, scene: &Scene<EtcdWorld>) -> Html {
             0 => strings::next(store.revision() + 1, scene.lang),
             more => strings::more_watchers(more, scene.lang),
         };
-        rows.push(heading(y, place, note, scene));
+        rows.push(heading(y, group, note, scene));
         y += HEADING;
         if !chips.is_empty() {
             let drawn = &chips[..chips.len().min(CHIPS_MAX)];
@@ -185,8 +185,8 @@ fn axis(rail: &RevisionScale, compacted: i64, scene: &Scene<EtcdWorld>) -> Html 
     }
 }
 
-fn heading(y: f64, place: WatcherState, note: String, scene: &Scene<EtcdWorld>) -> Html {
-    let (name, about) = strings::group(place, scene.lang);
+fn heading(y: f64, group: WatcherState, note: String, scene: &Scene<EtcdWorld>) -> Html {
+    let (name, about) = strings::group(group, scene.lang);
     html! {
         <g aria-hidden="true">
             { draw::text("t13 group", (8, y + 16.0), name) }

@@ -100,6 +100,7 @@ const OFFERS: &[Offer] = &[
 ];
 
 pub(super) fn all() -> &'static [Offer] {
-    static ALL: LazyLock<Vec<Offer>> = LazyLock::new(|| [EtcdWorld::offers(), OFFERS].concat());
+    static ALL: LazyLock<Vec<Offer>> =
+        LazyLock::new(|| [EtcdWorld::completions(), OFFERS].concat());
     &ALL
 }

@@ -75,14 +75,14 @@ pub(super) fn on_refusal(server: &Server, argv: &[String], stdin: &str, refusal:
     }
     let mut later = Console::new(server.clone().behaving(Switches::MODERN));
     let number = later.start(argv, Stdin::ended(stdin));
-    let said = output_text(&later.command(number).output);
-    if said == refusal.message.en() {
+    let message = output_text(&later.command(number).output);
+    if message == refusal.message.en() {
         return;
     }
-    let said = said.trim_start_matches("Error: ");
+    let message = message.trim_start_matches("Error: ");
     let (en, zh) = (refusal.why.en(), refusal.why.zh());
     refusal.why = Sentence::new(
-        format!("{en}. etcd 3.6 checks the operations in order, and reports `{said}`"),
-        format!("{zh}。etcd 3.6 会逐行检查，给出的是 `{said}`"),
+        format!("{en}. etcd 3.6 checks the operations in order, and reports `{message}`"),
+        format!("{zh}。etcd 3.6 会逐行检查，给出的是 `{message}`"),
     );
 }

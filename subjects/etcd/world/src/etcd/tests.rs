@@ -594,7 +594,7 @@ fn a_stored_run_is_played_with_the_etcd_that_it_was_made_with() {
         let old = EtcdWorld::stored(0, line);
         assert_eq!(old.server().version(), Version::V3_4);
         for world in [old, EtcdWorld::new(0)] {
-            let first = world.signed(line.to_string());
+            let first = world.tag_variant(line.to_string());
             assert!(EtcdWorld::stored(0, &first) == world, "{first}");
             assert_eq!(first.parse::<Command>(), line.parse(), "a comment");
         }
@@ -685,8 +685,8 @@ fn differences_in_newer_releases_get_a_remark() {
         let remarks: Vec<_> = remarks.collect();
         match remark {
             "" => assert_eq!(remarks.len(), 0, "{line}: {remarks:?}"),
-            said => assert!(
-                remarks.len() == 1 && remarks[0].en().contains(said),
+            message => assert!(
+                remarks.len() == 1 && remarks[0].en().contains(message),
                 "{line}: {remarks:?}"
             ),
         }
@@ -710,8 +710,8 @@ fn of_two_mistakes_in_a_transaction_etcd_3_6_names_the_other() {
     let both = "get a --rev=9\nput none --ignore-value";
     let Refusal { message, why, .. } = refusal(&mut EtcdWorld::new(0), both);
     assert_eq!(message.en(), "Error: etcdserver: key not found");
-    let said = "reports `etcdserver: mvcc: required revision is a future revision`";
-    assert!(why.en().contains("no value or lease to keep. etcd 3.6") && why.en().ends_with(said));
+    let text = "reports `etcdserver: mvcc: required revision is a future revision`";
+    assert!(why.en().contains("no value or lease to keep. etcd 3.6") && why.en().ends_with(text));
     assert!(why.zh().contains("3.6 会逐行检查"));
     for (mut world, then) in [
         (EtcdWorld::with_version(Version::V3_4), both),

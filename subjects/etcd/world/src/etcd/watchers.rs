@@ -34,8 +34,8 @@ impl WatcherView<'_> {
 }
 
 /// etcd's own name for a group of watchers.
-pub(super) fn group_name(place: WatcherState) -> &'static str {
-    match place {
+pub(super) fn group_name(group: WatcherState) -> &'static str {
+    match group {
         WatcherState::Synced => "synced",
         WatcherState::Unsynced => "unsynced",
         WatcherState::Victim => "victim",

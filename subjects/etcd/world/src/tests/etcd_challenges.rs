@@ -97,7 +97,7 @@ fn first_miss(challenge: &str, commands: &str) -> Option<String> {
     let file = format!("../../../lessons/{id}/en.md");
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&file));
     let lesson = Lesson::parse(&text.expect("the lesson exists"), &file);
-    let lesson = lesson.unwrap_or_else(|mistakes| panic!("{mistakes:?}"));
+    let lesson = lesson.unwrap_or_else(|diagnostics| panic!("{diagnostics:?}"));
     let challenge = lesson.blocks.iter().find_map(|block| match block {
         Block::Challenge(challenge) if challenge.id == name => Some(challenge),
         _ => None,

@@ -21,7 +21,7 @@ fn paste(world: &mut ClusterWorld, text: &str) -> Vec<(String, String, bool)> {
                         Event::Printed(_, false) | Event::Refused(_) | Event::Failed(..)
                     )
                 };
-                let told = events.iter().filter(|it| ClusterWorld::is_told(it));
+                let told = events.iter().filter(|it| ClusterWorld::is_printed(it));
                 let lines: Vec<String> = told.map(Event::to_string).collect();
                 (lines.join("\n"), !events.iter().any(fails))
             }

@@ -11,7 +11,7 @@ fn last_output(world: &mut ClusterWorld, text: &str) -> String {
     for at in ClusterWorld::commands(text) {
         output = match text[at].parse().map(|command| world.apply(&command)) {
             Ok(Ok(events)) => {
-                let told = events.iter().filter(|it| ClusterWorld::is_told(it));
+                let told = events.iter().filter(|it| ClusterWorld::is_printed(it));
                 told.map(Event::to_string).collect::<Vec<_>>().join("\n")
             }
             Ok(Err(refusal)) => format!("{refusal} {:?}", refusal.fix),

@@ -120,7 +120,7 @@ pub(super) fn looks_like_go(line: &str) -> bool {
 }
 
 fn program(text: &str) -> Result<Command, ParseError> {
-    let program = Program::read_cell(text).map_err(|mistake| to_parse_error(text, &mistake))?;
+    let program = Program::read_cell(text).map_err(|error| to_parse_error(text, &error))?;
     Ok(Command::Program(Source {
         text: text.into(),
         program: Rc::new(program),
@@ -129,21 +129,21 @@ fn program(text: &str) -> Result<Command, ParseError> {
 
 /// Converts a compile error into a `ParseError` that spans the offending word. The message keeps the Go compiler's
 /// wording.
-fn to_parse_error(text: &str, mistake: &CompileError) -> ParseError {
-    let chinese = mistake.chinese.as_ref().unwrap_or(&mistake.message);
-    let (line, column) = (mistake.place.line, mistake.place.column);
-    let message = Sentence::new(mistake.to_string(), format!("{line}:{column}: {chinese}"));
+fn to_parse_error(text: &str, error: &CompileError) -> ParseError {
+    let chinese = error.chinese.as_ref().unwrap_or(&error.message);
+    let (line, column) = (error.place.line, error.place.column);
+    let message = Sentence::new(error.to_string(), format!("{line}:{column}: {chinese}"));
     let lines = text.split_inclusive('\n');
     let (mut start, mut found) = (0, "");
     for (number, line) in (1..).zip(lines) {
         found = line;
-        if number == mistake.place.line {
+        if number == error.place.line {
             break;
         }
         start += line.len();
     }
     let found = found.trim_end();
-    let column = (mistake.place.column as usize).saturating_sub(1);
+    let column = (error.place.column as usize).saturating_sub(1);
     let offset = found
         .char_indices()
         .nth(column)

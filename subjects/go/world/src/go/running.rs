@@ -147,9 +147,9 @@ impl RunningProgram {
                     lines: failure(machine, outcome),
                     exit: outcome.exit,
                 });
-                let place = machine.failed_at().filter(|_| !outcome.is_deadlock());
+                let position = machine.failed_at().filter(|_| !outcome.is_deadlock());
                 events
-                    .extend(place.map(|(goroutine, line)| {
+                    .extend(position.map(|(goroutine, line)| {
                         Event::Note(findings::failed_at(goroutine, line))
                     }));
             }

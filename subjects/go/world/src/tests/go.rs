@@ -11,7 +11,7 @@ fn printed(script: &str) -> Vec<String> {
         lesson::parse_script::<GoWorld>(script).unwrap_or_else(|error| panic!("{error}"));
     let answers = commands.iter().map(|command| match world.apply(command) {
         Ok(events) => {
-            let told = events.iter().filter(|it| GoWorld::is_told(it));
+            let told = events.iter().filter(|it| GoWorld::is_printed(it));
             told.map(|it| it.told(Lang::En))
                 .collect::<Vec<_>>()
                 .join("\n")

@@ -66,10 +66,10 @@ fn state(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
         .columns
         .iter()
         .rev()
-        .find(|&&place| world.issued()[place].earlier.is_some());
+        .find(|&&position| world.issued()[position].earlier.is_some());
     let mut finding = blocked_call_notes(world, last, lang);
-    if let Some(&place) = latest_twice {
-        finding.push(duplicate_cause(world, place, lang));
+    if let Some(&position) = latest_twice {
+        finding.push(duplicate_cause(world, position, lang));
     }
     let ids = world.issued().iter();
     let early = ids.filter(|issued| issued.overtakes.is_some()).count();
@@ -150,8 +150,8 @@ fn fields(world: &IdWorld, lang: Lang) -> Table {
 /// A table of the IDs that are drawn.
 fn latest(view: &View, lang: Lang) -> Table {
     let order = view.sorted();
-    let rows = view.columns.iter().enumerate().map(|(column, &place)| {
-        let issued = &view.world.issued()[place];
+    let rows = view.columns.iter().enumerate().map(|(column, &position)| {
+        let issued = &view.world.issued()[position];
         let rank = order.iter().position(|&other| other == column);
         let same = match &issued.earlier {
             Some(earlier) => lang.say(
@@ -161,7 +161,7 @@ fn latest(view: &View, lang: Lang) -> Table {
             None => "–".to_string(),
         };
         vec![
-            (place + 1).to_string(),
+            (position + 1).to_string(),
             issued.by.clone(),
             issued.at.to_string(),
             issued.id.to_string(),

@@ -89,7 +89,7 @@ fn of_process(
 fn of_id(
     branch: &Branch<IdWorld>,
     position: usize,
-    place: usize,
+    location: usize,
     lang: Lang,
 ) -> Option<Explanation> {
     let told = events_since_reset(branch, position);
@@ -101,7 +101,7 @@ fn of_id(
             _ => None,
         })
         .collect();
-    let &(end, issued) = made.get(place)?;
+    let &(end, issued) = made.get(location)?;
     let first = issued.earlier.as_ref().map(|earlier| made[earlier.place].0);
     let makers = [
         Some(issued.by.as_str()),
@@ -116,7 +116,7 @@ fn of_id(
         about && !other_id
     });
     Some(Explanation {
-        question: strings::question_id(issued, place, lang),
+        question: strings::question_id(issued, location, lang),
         chain: chain.map(|(_, told)| reason(branch, told, lang)).collect(),
     })
 }

@@ -28,8 +28,8 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>, is_subject: bool) -> Htm
     let fits = needed <= FITTING_COLUMNS;
     let columns = if fits { needed.max(5) } else { COLUMNS };
     let width = LEFT + COLUMN * columns as f64 + 6.0;
-    let mut places = view.columns.iter().copied();
-    let duplicate = places.rfind(|&place| scene.world.issued()[place].earlier.is_some());
+    let mut positions = view.columns.iter().copied();
+    let duplicate = positions.rfind(|&position| scene.world.issued()[position].earlier.is_some());
     let latest = duplicate.or(view.columns.last().copied());
     let subject = latest.filter(|_| is_subject && !fits);
     let bottom = TOP + ROW_HEIGHT * view.rows.len().max(1) as f64;
@@ -61,15 +61,15 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>, is_subject: bool) -> Htm
                     let label = strings::process_label(scene.world, name, lang);
                     selectable(scene, process_id(name), label, draw::rect("reach", (2, y(row) - 20.0), (LEFT - 8.0, 40)))
                 }) }
-                { for view.columns.iter().enumerate().map(|(column, &place)| {
-                    let issued = &scene.world.issued()[place];
-                    let label = strings::issued_label(scene.world, place, lang);
-                    selectable(scene, issued_id(place), label, id_box(view, column, issued, subject == Some(place)))
+                { for view.columns.iter().enumerate().map(|(column, &position)| {
+                    let issued = &scene.world.issued()[position];
+                    let label = strings::issued_label(scene.world, position, lang);
+                    selectable(scene, issued_id(position), label, id_box(view, column, issued, subject == Some(position)))
                 }) }
                 <g class="letters" aria-hidden="true">
                     { for view.rows.iter().enumerate().map(|(row, name)| row_label(view, row, name, scene)) }
-                    { for view.columns.iter().enumerate().map(|(column, &place)| {
-                        let issued = &scene.world.issued()[place];
+                    { for view.columns.iter().enumerate().map(|(column, &position)| {
+                        let issued = &scene.world.issued()[position];
                         let (x, y) = (x(column), y(row_of(view, issued)));
                         html! {
                             <>
@@ -107,16 +107,16 @@ fn times(view: &View, bottom: f64) -> Html {
     let columns = view.columns.iter().enumerate();
     html! {
         <>
-            { for columns.map(|(column, &place)| {
+            { for columns.map(|(column, &position)| {
                 let before = column.checked_sub(1).map(|before| view.columns[before]);
                 let left = x(column) - COLUMN / 2.0;
-                let later = before.is_none_or(|before| ids[before].at != ids[place].at);
-                let gap = before.map_or(place > 0, |before| before + 1 != place);
+                let later = before.is_none_or(|before| ids[before].at != ids[position].at);
+                let gap = before.map_or(position > 0, |before| before + 1 != position);
                 html! {
                     <>
                         if later {
                             <path class="thin" d={format!("M{left} 24V{bottom}")} />
-                            { draw::text("m", (left + 4.0, 20), ids[place].at) }
+                            { draw::text("m", (left + 4.0, 20), ids[position].at) }
                         }
                         if gap { { draw::text("mid t14", (left, TOP + 2.0), "⋯") } }
                     </>
@@ -144,11 +144,11 @@ fn id_box(view: &View, column: usize, issued: &IssuedId, is_subject: bool) -> Ht
 /// Renders an arc from each duplicate to its original.
 fn duplicate_arcs(view: &View) -> Html {
     let ids = view.world.issued();
-    let arcs = view.columns.iter().enumerate().filter_map(|(column, &place)| {
-        let earlier = ids[place].earlier.as_ref()?;
-        let other = view.columns.iter().position(|&place| place == earlier.place)?;
+    let arcs = view.columns.iter().enumerate().filter_map(|(column, &position)| {
+        let earlier = ids[position].earlier.as_ref()?;
+        let other = view.columns.iter().position(|&position| position == earlier.place)?;
         let (x0, x1) = (x(other), x(column));
-        let (y0, y1) = (y(row_of(view, &ids[earlier.place])), y(row_of(view, &ids[place])));
+        let (y0, y1) = (y(row_of(view, &ids[earlier.place])), y(row_of(view, &ids[position])));
         let (y0, y1) = (y0 - BOX.1 / 2.0, y1 - BOX.1 / 2.0);
         let lift = y0.min(y1) - 16.0;
         Some(html! { <path class="repeat" d={format!("M{x0} {y0}C{x0} {lift} {x1} {lift} {x1} {y1}")} /> })
@@ -277,14 +277,14 @@ fn reasons(view: &View, scene: &Scene<IdWorld>) -> Html {
         .columns
         .iter()
         .copied()
-        .filter(|&place| ids[place].earlier.is_some())
+        .filter(|&position| ids[position].earlier.is_some())
         .collect();
     if twice.is_empty() {
         return html! {};
     }
     html! {
         <ul class="reasons">
-            { for twice.iter().rev().take(3).map(|&place| html! { <li>{ strings::duplicate_cause(scene.world, place, scene.lang) }</li> }) }
+            { for twice.iter().rev().take(3).map(|&position| html! { <li>{ strings::duplicate_cause(scene.world, position, scene.lang) }</li> }) }
         </ul>
     }
 }

@@ -31,7 +31,7 @@ impl<'a> View<'a> {
         let last_twice = ids
             .iter()
             .rposition(|issued| issued.earlier.is_some())
-            .map_or(0, |place| place + 1);
+            .map_or(0, |position| position + 1);
         let end = if last_twice + COLUMNS <= ids.len() && last_twice > 0 {
             last_twice
         } else {
@@ -40,25 +40,28 @@ impl<'a> View<'a> {
         let window = end.saturating_sub(COLUMNS)..end;
         let mut columns: BTreeSet<usize> = window.clone().small_collect();
         let mut kept: BTreeSet<usize> = BTreeSet::new();
-        for place in window.rev() {
-            let Some(earlier) = &ids[place].earlier else {
+        for position in window.rev() {
+            let Some(earlier) = &ids[position].earlier else {
                 continue;
             };
             // Drop an ID to make space for each original. A window full of duplicates shows only the latest of them.
             let full = kept.len() + 2 > COLUMNS;
-            if full || !columns.contains(&place) {
+            if full || !columns.contains(&position) {
                 break;
             }
-            kept.extend([place, earlier.place]);
+            kept.extend([position, earlier.place]);
             columns.insert(earlier.place);
             if columns.len() > COLUMNS {
-                let gone = columns.iter().find(|place| !kept.contains(place)).copied();
+                let gone = columns
+                    .iter()
+                    .find(|position| !kept.contains(position))
+                    .copied();
                 columns.remove(&gone.expect("fewer are kept than there are columns"));
             }
         }
         let columns: Vec<usize> = columns.into_iter().collect();
         let running = world.processes().keys().map(String::as_str);
-        let makers = columns.iter().map(|&place| ids[place].by.as_str());
+        let makers = columns.iter().map(|&position| ids[position].by.as_str());
         let makers: BTreeSet<&str> = makers.small_collect();
         let all: BTreeSet<&str> = makers.iter().copied().chain(running).small_collect();
         // Processes with a drawn ID get their rows first.
@@ -69,7 +72,7 @@ impl<'a> View<'a> {
         chosen.small_sort();
         let columns = columns
             .into_iter()
-            .filter(|&place| chosen.contains(&ids[place].by.as_str()))
+            .filter(|&position| chosen.contains(&ids[position].by.as_str()))
             .collect();
         View {
             world,
@@ -83,9 +86,9 @@ impl<'a> View<'a> {
     pub(crate) fn shown(&self, pointed: Option<&str>, last: &[Event]) -> Option<i64> {
         let ids = self.world.issued();
         let pointed = pointed.and_then(|point| point.strip_prefix("id ")?.parse::<usize>().ok());
-        let place = pointed.and_then(|number| number.checked_sub(1));
-        let pointed = place
-            .and_then(|place| ids.get(place))
+        let position = pointed.and_then(|number| number.checked_sub(1));
+        let pointed = position
+            .and_then(|position| ids.get(position))
             .map(|issued| issued.id);
         let asked = last.iter().find_map(|event| match event {
             Event::About(id, _) => Some(*id),

@@ -136,9 +136,9 @@ impl IdWorld {
     }
 
     fn random_action(&mut self, storm: &mut ChaosReport) {
-        let chance = splitmix64(&mut self.random) % 100;
+        let roll = splitmix64(&mut self.random) % 100;
         let name = self.random_process();
-        match chance {
+        match roll {
             0..60 => match self.try_next(&name) {
                 Ok(events) => storm.note(events),
                 Err(_) => storm.held += 1,
@@ -181,8 +181,8 @@ impl IdWorld {
     }
 
     fn random_process(&mut self) -> String {
-        let place = (splitmix64(&mut self.random) % self.processes.len() as u64) as usize;
-        let name = self.processes.keys().nth(place);
+        let position = (splitmix64(&mut self.random) % self.processes.len() as u64) as usize;
+        let name = self.processes.keys().nth(position);
         name.expect("the place is below the length").clone()
     }
 }

@@ -167,8 +167,13 @@ impl Localized for Event {
     fn tell(&self, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Event::Layout(layout) => write_layout(*layout, lang, f),
-            Event::Policy(backwards) => {
-                write!(f, "{} {}", lang.say("policy", "策略"), backwards.name())
+            Event::Policy(rollback_policy) => {
+                write!(
+                    f,
+                    "{} {}",
+                    lang.say("policy", "策略"),
+                    rollback_policy.name()
+                )
             }
             Event::Source(source) => write!(
                 f,

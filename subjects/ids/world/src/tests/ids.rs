@@ -173,12 +173,12 @@ fn calls_wait_as_if_somebody_looked_at_each_clock_in_every_millisecond() {
         let mut model = Vec::new();
         for node in 0..2 {
             act(format!("start p{node}"));
-            let backwards = ids::generator::RollbackPolicy::ALL
+            let rollback_policy = ids::generator::RollbackPolicy::ALL
                 .into_iter()
-                .find(|way| way.name() == policy)
+                .find(|candidate| candidate.name() == policy)
                 .expect("a policy");
             let layout = ids::Layout::new(0, 3, 1).expect("they fit");
-            let generator = Generator::new(layout, node, backwards).expect("it fits");
+            let generator = Generator::new(layout, node, rollback_policy).expect("it fits");
             model.push(Model {
                 generator,
                 skew: 0,
@@ -269,16 +269,16 @@ fn out_of_order_is_what_stands_before_an_earlier_id() {
             world.apply(&command).expect("it is done");
         }
         let issued = world.issued();
-        for (place, this) in issued.iter().enumerate() {
+        for (position, this) in issued.iter().enumerate() {
             let greater = |other: &&Rc<IssuedId>| other.id > this.id;
-            let before = issued[..place].iter().filter(greater);
-            let is_new = issued[..place].iter().all(|other| other.id != this.id);
+            let before = issued[..position].iter().filter(greater);
+            let is_new = issued[..position].iter().all(|other| other.id != this.id);
             let expected = match before.map(|other| other.at).min() {
                 Some(at) if is_new && at < this.at => Some(Inversion::FromLater),
                 Some(_) if is_new => Some(Inversion::InItsMillisecond),
                 _ => None,
             };
-            assert_eq!(this.overtakes, expected, "seed {seed}, {place}");
+            assert_eq!(this.overtakes, expected, "seed {seed}, {position}");
             found[expected.map_or(0, |how| 1 + how as usize)] += 1;
         }
         let overtaking = issued.iter().filter(|issued| issued.overtakes.is_some());

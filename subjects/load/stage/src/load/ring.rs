@@ -45,15 +45,15 @@ pub(super) fn shares(scene: &Scene<LoadWorld>, shares: &[f64]) -> Html {
 
 /// The clients that removing a server remaps, beside that server's arcs if a side uses the ring.
 pub(super) fn remapped(scene: &Scene<LoadWorld>, server: usize, moved: [Option<usize>; 2]) -> Html {
-    let (ways, lang) = (scene.world.ways(), scene.lang);
-    let has_ring = ways
+    let (policies, lang) = (scene.world.ways(), scene.lang);
+    let has_ring = policies
         .iter()
-        .any(|way| matches!(way, Policy::Ring | Policy::Bounded(_)));
+        .any(|policy| matches!(policy, Policy::Ring | Policy::Bounded(_)));
     let left = if has_ring { BARS - 12.0 } else { 0.0 };
     let full = SIZE.0 - left - 2.0;
     let bar = |side: usize| {
         let y = 34.0 + side as f64 * 84.0;
-        let title = side_title(side, ways[side], lang);
+        let title = side_title(side, policies[side], lang);
         let count = moved[side].map_or_else(
             || lang.say("does not hash", "不按哈希").to_string(),
             |moved| format!("{moved} / {SAMPLED_CLIENTS}"),

@@ -10,9 +10,9 @@ use super::side_title;
 pub(super) fn order(scene: &Scene<LoadWorld>, next: &[Vec<usize>; 2]) -> Html {
     let lang = scene.lang;
     let row = |side: usize| {
-        let way = scene.world.ways()[side];
+        let policy = scene.world.ways()[side];
         html! { <>
-            <p>{ side_title(side, way, lang) }</p>
+            <p>{ side_title(side, policy, lang) }</p>
             <ol>{ for next[side].iter().map(|server| html! {
                 <li class={classes!((*server == 0).then_some("first"))}>{ server + 1 }</li>
             }) }</ol>

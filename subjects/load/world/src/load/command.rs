@@ -141,14 +141,14 @@ fn parse(text: &str) -> Result<Command, ParseError> {
 
 fn algorithm(line: &mut Line) -> Result<Policy, ParseError> {
     let mut aliases = Policy::NAMES.iter().chain(&FOREIGN_NAMES);
-    let way = match aliases.find(|(name, _)| line.takes(name)) {
-        Some((_, way)) => *way,
+    let policy = match aliases.find(|(name, _)| line.takes(name)) {
+        Some((_, policy)) => *policy,
         None => line.choice(
             ["a load balancing algorithm", "负载均衡算法"],
             &Policy::COMMAND_NAMES,
         )?,
     };
-    Ok(match way {
+    Ok(match policy {
         // nginx's `random two` and `hash .. consistent`.
         Policy::Any if line.takes("two") => Policy::Two,
         Policy::Hash if line.takes("consistent") => Policy::Ring,
@@ -156,7 +156,7 @@ fn algorithm(line: &mut Line) -> Result<Policy, ParseError> {
             let what = ["a load bound in percent", "负载上限（百分比）"];
             Policy::Bounded(percent(line, what, 100, 1000)?)
         }
-        way => way,
+        policy => policy,
     })
 }
 
@@ -181,8 +181,8 @@ impl Command {
         if let Command::Nginx(command) = self {
             return command.to_string();
         }
-        if let Command::Choose(side, way) = self
-            && let Some((name, _)) = Policy::NAMES.iter().find(|(_, other)| other == way)
+        if let Command::Choose(side, policy) = self
+            && let Some((name, _)) = Policy::NAMES.iter().find(|(_, other)| other == policy)
         {
             return format!("{} {name}", ["a", "b"][*side]);
         }
@@ -206,8 +206,10 @@ impl fmt::Display for Command {
             Command::Choose(side, Policy::Bounded(percent)) => {
                 write!(f, "{} bounded-hash {percent}%", ["a", "b"][*side])
             }
-            Command::Choose(side, way) => {
-                let found = Policy::COMMAND_NAMES.iter().find(|(_, other)| other == way);
+            Command::Choose(side, policy) => {
+                let found = Policy::COMMAND_NAMES
+                    .iter()
+                    .find(|(_, other)| other == policy);
                 let name = found.map_or("", |(name, _)| *name);
                 write!(f, "{} {name}", ["a", "b"][*side])
             }

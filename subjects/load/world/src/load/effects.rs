@@ -31,8 +31,8 @@ impl LoadWorld {
                 }
                 self.now_ms += ms;
                 // The latencies are filled in once the time has been simulated.
-                let times = self.ways.map(|way| LatencyStats {
-                    way,
+                let times = self.ways.map(|policy| LatencyStats {
+                    way: policy,
                     requests: 0,
                     us: [0; 3],
                     longest: 0,
@@ -40,11 +40,11 @@ impl LoadWorld {
                 });
                 events.push(Event::Passed(ms, Box::new(times)));
             }
-            Command::Choose(side, way) => {
-                self.ways[side] = way;
+            Command::Choose(side, policy) => {
+                self.ways[side] = policy;
                 self.remove_upstream(side, events);
                 self.reset();
-                events.push(Event::Begins(side, way));
+                events.push(Event::Begins(side, policy));
             }
             Command::Load(percent) => {
                 self.percent = percent;

@@ -79,14 +79,14 @@ fn ratio(numbers: &[u64]) -> String {
 
 impl LatencyStats {
     fn tell(&self, side: char, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (way, [half, most, nearly_all]) = (self.way.about(), self.us.map(ms));
-        let (way, longest) = (way.in_lang(lang), self.longest);
+        let (policy, [half, most, nearly_all]) = (self.way.about(), self.us.map(ms));
+        let (policy, longest) = (policy.in_lang(lang), self.longest);
         f.write_fmt(lang.say(
             format_args!(
-                "{side}, {way}: p50 {half} ms, p99 {most} ms, p99.9 {nearly_all} ms; longest queue {longest}"
+                "{side}, {policy}: p50 {half} ms, p99 {most} ms, p99.9 {nearly_all} ms; longest queue {longest}"
             ),
             format_args!(
-                "{side}，{way}：P50 {half} 毫秒，P99 {most} 毫秒，P99.9 {nearly_all} 毫秒；最长队列 {longest}"
+                "{side}，{policy}：P50 {half} 毫秒，P99 {most} 毫秒，P99.9 {nearly_all} 毫秒；最长队列 {longest}"
             ),
         ))?;
         let Some(dropped) = self.dropped else {
@@ -115,18 +115,18 @@ impl Localized for Event {
                 f.write_str("\n")?;
                 times[1].tell('B', lang, f)
             }
-            Event::Begins(side, way) => {
-                let bound = match way {
+            Event::Begins(side, policy) => {
+                let bound = match policy {
                     Policy::Bounded(percent) => lang.say(
                         format!(", at most {percent}% of the mean load"),
                         format!("，上限为平均负载的 {percent}%"),
                     ),
                     _ => String::new(),
                 };
-                let (side, way) = (['A', 'B'][*side], way.about());
+                let (side, policy) = (['A', 'B'][*side], policy.about());
                 f.write_fmt(lang.say(
-                    format_args!("{side}: {way}{bound}; simulation reset"),
-                    format_args!("{side}：{}{bound}；模拟已重置", way.zh()),
+                    format_args!("{side}: {policy}{bound}; simulation reset"),
+                    format_args!("{side}：{}{bound}；模拟已重置", policy.zh()),
                 ))
             }
             Event::Busy(percent) => f.write_fmt(lang.say(

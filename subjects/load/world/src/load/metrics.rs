@@ -54,7 +54,9 @@ pub(super) fn measure(metric: &str, world: &LoadWorld) -> Option<Measurement> {
         "algorithm" => {
             let typed = match world.ways()[side] {
                 Policy::Nginx => "nginx".to_string(),
-                way => Command::Choose(side, way).to_string().split_off("a ".len()),
+                policy => Command::Choose(side, policy)
+                    .to_string()
+                    .split_off("a ".len()),
             };
             of_side("algorithm", "算法", Value::Text(typed))
         }

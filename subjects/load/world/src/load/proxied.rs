@@ -44,7 +44,7 @@ impl LoadWorld {
         self.plans = plans;
         events.push(Event::Nginx(headline));
         events.extend(details.map(Event::Note));
-        if !command.only_looks() {
+        if !command.is_read_only() {
             if let Some(servers) =
                 nginx::servers_needed(&self.plans).filter(|it| *it != self.servers)
             {
@@ -65,7 +65,7 @@ impl LoadWorld {
                 .describe_traffic(&traffic, &self.plans)
                 .map(Event::Note),
         );
-        if !command.only_looks() {
+        if !command.is_read_only() {
             events.push(Event::Reset);
         }
         Ok(())

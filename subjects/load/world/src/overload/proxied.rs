@@ -31,7 +31,7 @@ impl OverloadWorld {
         } = command.run(&self.plans)?;
         events.push(Event::Nginx(headline));
         events.extend(details.map(Event::Note));
-        if !command.only_looks() {
+        if !command.is_read_only() {
             let mut sides = [0, 1].map(|side| command.concerns(side));
             if let Some(servers) = nginx::servers_needed(&plans).filter(|it| *it != self.servers())
             {

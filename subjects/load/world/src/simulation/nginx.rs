@@ -120,7 +120,7 @@ impl fmt::Display for Command {
 
 impl Command {
     /// Whether the command is read-only.
-    pub(crate) fn only_looks(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         self.action == Action::Show
     }
 

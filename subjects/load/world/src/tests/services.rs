@@ -51,13 +51,13 @@ fn one_request_is_seen_on_its_way_through_both_queues() {
     let comes = &yours.frames[yours.comes];
     let server = yours.servers[0];
     assert_eq!(comes.place[0], comes.queues[0][server], "it stands last");
-    let places = yours.frames[yours.comes..]
+    let positions = yours.frames[yours.comes..]
         .iter()
         .map(|frame| frame.place[0]);
-    let places: Vec<u32> = places.collect();
+    let positions: Vec<u32> = positions.collect();
     assert!(
-        places.is_sorted_by(|a, b| a >= b) && places[places.len() - 1] == 0,
-        "{places:?}"
+        positions.is_sorted_by(|a, b| a >= b) && positions[positions.len() - 1] == 0,
+        "{positions:?}"
     );
     assert!(
         yours.frames[..yours.comes]

@@ -166,17 +166,21 @@ impl Audit {
     pub(super) fn take_effect(&mut self, index: usize) {
         let record = &mut self.records[index];
         record.effects += 1;
-        let Some(place) = &record.place else { return };
+        let Some(position) = &record.place else {
+            return;
+        };
         let is_its = |it: &Sequence| {
-            it.key == place.key && it.producer == place.producer && it.channel == record.channel
+            it.key == position.key
+                && it.producer == position.producer
+                && it.channel == record.channel
         };
         let at = self.sequences.iter().position(is_its).unwrap_or_else(|| {
             let at = self
                 .sequences
                 .iter()
-                .take_while(|it| it.key <= place.key)
+                .take_while(|it| it.key <= position.key)
                 .count();
-            let (producer, channel) = (place.producer.clone(), record.channel.clone());
+            let (producer, channel) = (position.producer.clone(), record.channel.clone());
             self.sequences.insert(
                 at,
                 Sequence {
@@ -184,20 +188,20 @@ impl Audit {
                     channel,
                     highest: 0,
                     reordered: 0,
-                    key: place.key,
+                    key: position.key,
                     applied: Vec::new(),
                 },
             );
             at
         });
         let sequence = &mut self.sequences[at];
-        let is_late = place.number < sequence.highest;
-        sequence.highest = sequence.highest.max(place.number);
+        let is_late = position.number < sequence.highest;
+        sequence.highest = sequence.highest.max(position.number);
         sequence.reordered += u64::from(is_late);
         if sequence.applied.len() == APPLIED_MAX {
             sequence.applied.remove(0);
         }
-        sequence.applied.push((place.number, is_late));
+        sequence.applied.push((position.number, is_late));
     }
 
     /// Marks the records that are not among `held`, the copies that still exist. An empty channel stands for the topic.

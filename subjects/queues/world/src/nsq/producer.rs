@@ -99,22 +99,22 @@ impl Producer {
     fn next_message(&self) -> Record {
         let ordinal = self.sent + 1;
         let is_hit = |every: Option<u32>| every.is_some_and(|every| ordinal.is_multiple_of(every));
-        let place = self.keys.map(|keys| Place {
+        let position = self.keys.map(|keys| Place {
             producer: self.name.clone(),
             key: char::from(b'a' + (self.sent % keys) as u8),
             number: self.sent / keys + 1,
         });
         Record {
-            body: place.as_ref().map_or_else(
+            body: position.as_ref().map_or_else(
                 || format!("m{ordinal}"),
-                |place| format!("{}{}", place.key, place.number),
+                |position| format!("{}{}", position.key, position.number),
             ),
             failures: if is_hit(self.poison) {
                 u32::MAX
             } else {
                 is_hit(self.flaky).into()
             },
-            place,
+            place: position,
             ..Record::default()
         }
     }

@@ -59,13 +59,13 @@ impl Ring {
 
     /// The angle of a position, in degrees. Node 1 is at the top and the rest follow clockwise; two nodes are side by
     /// side.
-    pub(super) fn degrees(&self, place: f64) -> f64 {
+    pub(super) fn degrees(&self, position: f64) -> f64 {
         let first = if self.nodes == 2 { 180.0 } else { -90.0 };
-        first + 360.0 * place / self.nodes as f64
+        first + 360.0 * position / self.nodes as f64
     }
 
-    pub(super) fn at(&self, place: f64, radius: f64) -> Coord {
-        let angle = self.degrees(place) * PI / 180.0;
+    pub(super) fn at(&self, position: f64, radius: f64) -> Coord {
+        let angle = self.degrees(position) * PI / 180.0;
         Coord::new(radius * angle.cos(), radius * angle.sin())
     }
 

@@ -32,8 +32,8 @@ pub(super) fn why(
     if let Some((node, index)) = point.split_once(" entry ") {
         return entry::why(&told, node_number(node)?, index.parse().ok()?);
     }
-    if let Some((way, behind)) = parse_message_id(point) {
-        return message::why(&told, way, behind);
+    if let Some((link, behind)) = parse_message_id(point) {
+        return message::why(&told, link, behind);
     }
     if let Some((client, number)) = point.split_once('#') {
         return operation::why(&told, client, number.parse().ok()?);

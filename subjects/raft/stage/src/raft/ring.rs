@@ -25,13 +25,13 @@ const STEP: f64 = 23.0;
 pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> Html {
     let lang = scene.lang;
     let ring = Ring::of(view.nodes.len() as u64);
-    let places: Vec<Coord> = view
+    let positions: Vec<Coord> = view
         .nodes
         .iter()
         .map(|node| ring.node(node.seen.id))
         .collect();
     let bound = |of: fn(&Coord) -> f64, least: bool| {
-        let values = places.iter().map(of);
+        let values = positions.iter().map(of);
         if least {
             values.fold(f64::MAX, f64::min)
         } else {
@@ -50,15 +50,15 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> H
     let (width, height) = ((right - left).round(), (bottom - top).round());
     let hatch = format!("{}-down", scene.id);
     let longest = view.longest_timeout();
-    let ways = view.link_queues();
-    let here = |id: NodeId| places[id as usize - 1];
+    let edges = view.link_queues();
+    let here = |id: NodeId| positions[id as usize - 1];
     html! {
         <figure class={classes!("ring-figure", is_subject.then_some("subject"))}>
             <svg class="st" viewBox={format!("{} {width} {height}", at.path())} width={width.to_string()} height={height.to_string()}
                 role="group" aria-label={label::ring(view, lang)}>
                 { draw::hatch(&hatch) }
                 <g aria-hidden="true">
-                    { for links(&places) }
+                    { for links(&positions) }
                     { for delivered_paths(scene.last, &ring) }
                     { partitions::draw(view.world, &ring) }
                     { for lost(scene.last, &ring) }
@@ -70,16 +70,16 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> H
                 <g class="letters" aria-hidden="true">
                     { for view.nodes.iter().map(|node| node_text(node, here(node.seen.id), lang)) }
                 </g>
-                { for ways.iter().map(|way| queue(way, here(way.from), here(way.to), view, scene)) }
+                { for edges.iter().map(|link| queue(link, here(link.from), here(link.to), view, scene)) }
             </svg>
         </figure>
     }
 }
 
-fn links(places: &[Coord]) -> impl Iterator<Item = Html> + '_ {
-    let pairs = (0..places.len()).flat_map(|a| (a + 1..places.len()).map(move |b| (a, b)));
+fn links(positions: &[Coord]) -> impl Iterator<Item = Html> + '_ {
+    let pairs = (0..positions.len()).flat_map(|a| (a + 1..positions.len()).map(move |b| (a, b)));
     pairs.map(|(a, b)| {
-        let d = format!("M{}L{}", places[a].path(), places[b].path());
+        let d = format!("M{}L{}", positions[a].path(), positions[b].path());
         html! { <path class="link" {d} /> }
     })
 }
@@ -88,7 +88,7 @@ fn links(places: &[Coord]) -> impl Iterator<Item = Html> + '_ {
 /// of its own.
 fn shown(last: &[Event]) -> impl Iterator<Item = &SimEvent> {
     let is_traced = matches!(last.first(), Some(Event::Traced { .. }));
-    let is_shown = move |event: &&Event| is_traced || RaftWorld::is_told(event);
+    let is_shown = move |event: &&Event| is_traced || RaftWorld::is_printed(event);
     last.iter().filter(is_shown).filter_map(Event::happening)
 }
 
@@ -134,10 +134,10 @@ fn lost<'a>(last: &'a [Event], ring: &'a Ring) -> impl Iterator<Item = Html> + '
 }
 
 fn is_new(drawn: &mut Vec<(NodeId, NodeId)>, message: &Message) -> bool {
-    let way = (message.from, message.to);
-    let new = !drawn.contains(&way);
+    let link = (message.from, message.to);
+    let new = !drawn.contains(&link);
     if new {
-        drawn.push(way);
+        drawn.push(link);
     }
     new
 }
@@ -270,29 +270,29 @@ fn node_text(node: &NodeView, at: Coord, lang: Lang) -> Html {
 }
 
 /// Renders the messages in flight on one link, the oldest nearest to the receiver.
-fn queue(way: &LinkQueue, from: Coord, to: Coord, view: &View, scene: &Scene<RaftWorld>) -> Html {
+fn queue(edge: &LinkQueue, from: Coord, to: Coord, view: &View, scene: &Scene<RaftWorld>) -> Html {
     let link = sim::Link {
-        from: way.from,
-        to: way.to,
+        from: edge.from,
+        to: edge.to,
     };
     let is_cut = view.world.cuts().any(|cut| cut == link);
     // The front of the queue is before the wall of a cut link, and otherwise past the middle.
     let front = from.distance(to) * if is_cut { 0.36 } else { 0.62 };
-    let place = |behind: usize| from.towards(to, front - STEP * behind as f64, MESSAGE_OFFSET);
+    let position = |behind: usize| from.towards(to, front - STEP * behind as f64, MESSAGE_OFFSET);
     let room = (((front - OUTER - 6.0) / STEP).max(0.0) as usize + 1).min(WAITING_MAX);
     // If not all messages fit, the last position shows how many more there are.
-    let drawn = match way.messages.len() {
+    let drawn = match edge.messages.len() {
         few if few <= room => few,
         _ => room.saturating_sub(1).max(1),
     };
-    let tail = place(drawn);
+    let tail = position(drawn);
     html! {
         <g class="queue">
             <path class="path" aria-hidden="true" d={format!("M{}L{}", from.towards(to, OUTER, MESSAGE_OFFSET).path(), to.towards(from, OUTER, -MESSAGE_OFFSET).path())} />
             // Draw the oldest last, so that it is on top.
-            { for way.messages.iter().take(drawn).enumerate().rev().map(|(behind, message)| {
-                let at = place(behind);
-                let id = label::message_id(way.from, way.to, behind);
+            { for edge.messages.iter().take(drawn).enumerate().rev().map(|(behind, message)| {
+                let at = position(behind);
+                let id = label::message_id(edge.from, edge.to, behind);
                 html! {
                     <>
                         { selectable(scene, id, label::message(message, scene.lang), symbols::symbol(message, at)) }
@@ -300,9 +300,9 @@ fn queue(way: &LinkQueue, from: Coord, to: Coord, view: &View, scene: &Scene<Raf
                     </>
                 }
             }) }
-            if way.messages.len() > drawn {
+            if edge.messages.len() > drawn {
                 <text class="mid halo letters" aria-hidden="true" x={tail.x.to_string()} y={(tail.y + 4.0).to_string()}>
-                    { format!("+{}", way.messages.len() - drawn) }
+                    { format!("+{}", edge.messages.len() - drawn) }
                 </text>
             }
         </g>

@@ -194,9 +194,9 @@ impl Recorder {
     }
 
     fn sent(&mut self, message: &Message, at: f64) {
-        let way = (message.from, message.to);
+        let link = (message.from, message.to);
         self.flying
-            .entry(way)
+            .entry(link)
             .or_default()
             .push((at, message.clone()));
     }

@@ -123,14 +123,15 @@ impl<'a> View<'a> {
 
     /// The messages in flight, by link.
     pub(super) fn link_queues(&self) -> Vec<LinkQueue<'a>> {
-        let mut ways: BTreeMap<(NodeId, NodeId), Vec<&Message>> = BTreeMap::new();
+        let mut links: BTreeMap<(NodeId, NodeId), Vec<&Message>> = BTreeMap::new();
         for (_, message) in self.world.in_flight() {
-            ways.entry((message.from, message.to))
+            links
+                .entry((message.from, message.to))
                 .or_default()
                 .push(message);
         }
-        let way = |((from, to), messages)| LinkQueue { from, to, messages };
-        ways.into_iter().map(way).collect()
+        let link = |((from, to), messages)| LinkQueue { from, to, messages };
+        links.into_iter().map(link).collect()
     }
 }
 

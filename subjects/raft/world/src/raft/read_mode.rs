@@ -24,7 +24,7 @@ pub(super) const READ_MODES: [(&str, ReadMode); 4] = [
 
 impl fmt::Display for ReadMode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = READ_MODES.iter().find(|(_, way)| way == self);
+        let name = READ_MODES.iter().find(|(_, mode)| mode == self);
         f.write_str(name.expect("every way has a name").0)
     }
 }

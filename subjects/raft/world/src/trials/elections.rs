@@ -123,13 +123,13 @@ impl Election {
         for ticks in 1..=ELECTION_TICKS_MAX {
             let passed = world.apply(&Command::Run(1));
             for event in passed.expect("time always passes") {
-                let Event::Happened(SimEvent::Node(said)) = event else {
+                let Event::Happened(SimEvent::Node(node_event)) = event else {
                     continue;
                 };
-                match said.kind {
-                    EventKind::BecameCandidate => *stood.entry(said.term).or_default() += 1,
+                match node_event.kind {
+                    EventKind::BecameCandidate => *stood.entry(node_event.term).or_default() += 1,
                     EventKind::BecameLeader => {
-                        return Election::ended(said.node, ticks, said.term, &stood);
+                        return Election::ended(node_event.node, ticks, node_event.term, &stood);
                     }
                     _ => {}
                 }

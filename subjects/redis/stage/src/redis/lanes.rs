@@ -122,14 +122,14 @@ fn server(scene: &Scene<RedisWorld>, scale: &Scale) -> Html {
             { for seen.into_iter().map(|(at, grant)| {
                 let end = grant.ended.unwrap_or(world.now());
                 let ends = grant.limits.iter().skip(1).map(|limit| limit.0).chain([end]);
-                let mut way = format!("M{} {base}", scale.x(grant.from));
+                let mut trail = format!("M{} {base}", scale.x(grant.from));
                 for (&(from, until), to) in grant.limits.iter().zip(ends) {
                     // Without a TTL, the height stays constant.
                     let left = |at: i64| until.map_or(SERVER - 4.0, |until| height(until - at));
-                    way += &format!("L{} {}L{} {}", scale.x(from), base - left(from), scale.x(to), base - left(to));
+                    trail += &format!("L{} {}L{} {}", scale.x(from), base - left(from), scale.x(to), base - left(to));
                 }
-                way += &format!("L{} {base}Z", scale.x(end));
-                html! { <path class={classes!("tf", colour(at))} d={way} /> }
+                trail += &format!("L{} {base}Z", scale.x(end));
+                html! { <path class={classes!("tf", colour(at))} d={trail} /> }
             }) }
             <path class="line" d={format!("M{LEFT} {base}H{RIGHT}")} />
             if world.network().server(world.port()).is_none() {

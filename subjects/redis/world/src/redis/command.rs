@@ -227,13 +227,13 @@ fn action(text: &str, from: usize) -> Result<Action, ParseError> {
     if rest.len() > LINE_BYTES_MAX {
         return Err(too_long());
     }
-    if let Some((place, sign)) = misplaced_punctuation(rest) {
+    if let Some((position, sign)) = misplaced_punctuation(rest) {
         let message = Sentence::new(
             format!("`{sign}` is not ASCII punctuation; if it is data, put it inside ASCII quotes"),
             format!("`{sign}` 是全角符号；如果它是数据，请放在半角引号里"),
         );
         return Err(ParseError::new(
-            at + place..at + place + sign.len_utf8(),
+            at + position..at + position + sign.len_utf8(),
             message,
         ));
     }

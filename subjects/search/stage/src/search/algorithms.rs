@@ -67,11 +67,11 @@ pub(super) fn draw(
 
 /// The command that steps through the same intersection.
 fn walk_command(names: &[String], runs: &[AlgorithmRun]) -> String {
-    let way = match runs {
+    let strategy = match runs {
         [run] => seek_name(run.way),
         _ => "all",
     };
-    format!("walk {way} {}", names.join(" "))
+    format!("walk {strategy} {}", names.join(" "))
 }
 
 /// An algorithm's comparisons, as a bar relative to the most expensive algorithm.
@@ -152,13 +152,16 @@ fn steps(axis: Axis, lists: &[Vec<u32>], run: &AlgorithmRun, top: f64, lang: Lan
         return draw::text("q", (axis.left, top + 13.0), strings::too_many(lang));
     }
     let mut y = top + 4.0;
-    let mut way = String::new();
+    let mut strategy = String::new();
     let mut marks = Vec::new();
     for step in &run.trace.steps {
         match *step {
             Step::Compare { list, at, .. } => {
                 let x = axis.x(lists[list][at]);
-                way += &format!("{}{x:.1} {y:.1}", if way.is_empty() { "M" } else { "L" });
+                strategy += &format!(
+                    "{}{x:.1} {y:.1}",
+                    if strategy.is_empty() { "M" } else { "L" }
+                );
                 let class = if list == 0 { "lead" } else { "look" };
                 marks.push(draw::circle(
                     class,
@@ -176,5 +179,5 @@ fn steps(axis: Axis, lists: &[Vec<u32>], run: &AlgorithmRun, top: f64, lang: Lan
             Step::Go { .. } => {}
         }
     }
-    html! { <><path class="thin" d={way} />{ for marks }</> }
+    html! { <><path class="thin" d={strategy} />{ for marks }</> }
 }

@@ -104,7 +104,7 @@ fn scroll(pieces: &mut [Piece], row: &PositionedHit) -> bool {
         .starts
         .first()
         .or_else(|| row.places.iter().flatten().min());
-    let Some(first) = first.map(|place| *place as usize) else {
+    let Some(first) = first.map(|position| *position as usize) else {
         return false;
     };
     let ends = pieces.get(first).map_or(0.0, |piece| piece.to);
@@ -126,16 +126,16 @@ fn scroll(pieces: &mut [Piece], row: &PositionedHit) -> bool {
 fn rung(row: &PositionedHit, terms: &[(String, u32)], at: usize, pieces: &[Piece]) -> Html {
     let y = 20.0 + RUNG * at as f64;
     let offset = terms[at].1;
-    let places = row.places[at].iter().filter_map(|&place| {
-        let (from, to) = (pieces.get(place as usize)?, term_right_edge(pieces, place, &terms[at].0)?);
+    let positions = row.places[at].iter().filter_map(|&position| {
+        let (from, to) = (pieces.get(position as usize)?, term_right_edge(pieces, position, &terms[at].0)?);
         if to > WIDTH || from.from < 0.0 {
             return None;
         }
-        let in_phrase = row.starts.iter().any(|start| start + offset == place);
+        let in_phrase = row.starts.iter().any(|start| start + offset == position);
         let class = if in_phrase { "rung whole" } else { "rung" };
         let tied = at > 0 && {
             let distance = offset - terms[at - 1].1;
-            row.places[at - 1].iter().any(|before| before + distance == place)
+            row.places[at - 1].iter().any(|before| before + distance == position)
         };
         let x = from.from;
         Some(html! {
@@ -145,17 +145,17 @@ fn rung(row: &PositionedHit, terms: &[(String, u32)], at: usize, pieces: &[Piece
             </>
         })
     });
-    html! { <>{ for places }</> }
+    html! { <>{ for positions }</> }
 }
 
-/// The right edge of the term that starts at position `place`.
-fn term_right_edge(pieces: &[Piece], place: u32, term: &str) -> Option<f64> {
-    let piece = pieces.get(place as usize)?;
+/// The right edge of the term that starts at position `position`.
+fn term_right_edge(pieces: &[Piece], position: u32, term: &str) -> Option<f64> {
+    let piece = pieces.get(position as usize)?;
     let single = piece.letters.chars().count() == 1 && !term.is_ascii();
     let last = if single {
-        place as usize + term.chars().count() - 1
+        position as usize + term.chars().count() - 1
     } else {
-        place as usize
+        position as usize
     };
     pieces.get(last).map(|piece| piece.to)
 }

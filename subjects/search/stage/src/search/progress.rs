@@ -57,12 +57,12 @@ fn times(
     // `updated + overlap > last`: the first second that the next poll reads.
     let from = last.map_or(0, |last| (last + 1).saturating_sub(overlap));
     let mut at_time: BTreeMap<u64, usize> = BTreeMap::new();
-    let said = strings::next_poll(overlap, last, lang);
+    let message = strings::next_poll(overlap, last, lang);
     let asked = x(from as f64 - 0.4).clamp(1.0, STRIP - 6.0);
     html! {
         <figure class="progress">
-            <figcaption><b>{ lang.say("Sync by update time", "按更新时间同步") }</b><span class="kinds">{ said.clone() }</span></figcaption>
-            { draw::image("", (STRIP, base + 18.0), said, html! { <>
+            <figcaption><b>{ lang.say("Sync by update time", "按更新时间同步") }</b><span class="kinds">{ message.clone() }</span></figcaption>
+            { draw::image("", (STRIP, base + 18.0), message, html! { <>
                 { draw::rect("asked-for", (format!("{asked:.1}"), 15), (format!("{:.1}", STRIP - 1.0 - asked), base - 15.0)) }
                 <path class="line" d={format!("M1 {base}H{}", STRIP - 1.0)} />
                 if let Some(last) = last {
@@ -111,11 +111,11 @@ fn log(world: &SearchWorld, position: usize, lang: Lang) -> Html {
     let first = changes.len().saturating_sub(CHANGES);
     let step = (STRIP - 8.0) / CHANGES as f64;
     let x = |at: usize| 4.0 + step * (at - first) as f64;
-    let said = strings::log_position(position, changes.len(), lang);
+    let message = strings::log_position(position, changes.len(), lang);
     html! {
         <figure class="progress">
-            <figcaption><b>{ lang.say("Sync by binlog", "按 binlog 同步") }</b><span class="kinds">{ said.clone() }</span></figcaption>
-            { draw::image("", (STRIP, 66), said, html! { <>
+            <figcaption><b>{ lang.say("Sync by binlog", "按 binlog 同步") }</b><span class="kinds">{ message.clone() }</span></figcaption>
+            { draw::image("", (STRIP, 66), message, html! { <>
                 { for changes.iter().enumerate().skip(first).map(|(at, change)| {
                     let name = change.key.clone().unwrap_or_else(|| format!("-{}", change.row));
                     let class = if at < position { "doc" } else { "doc waits" };

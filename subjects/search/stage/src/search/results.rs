@@ -68,9 +68,9 @@ pub(super) fn postings(term: &str, entries: &[(String, Vec<u32>)], lang: Lang) -
         <section class="wide subject">
             <p class="what">{ strings::postings(term, entries.len(), lang) }</p>
             <p class="terms-of">
-                { for entries.iter().take(ENTRIES_MAX).map(|(id, places)| {
-                    let places: Vec<String> = places.iter().map(u32::to_string).collect();
-                    html! { <span>{ id }<small>{ format!("@{}", places.join(",")) }</small></span> }
+                { for entries.iter().take(ENTRIES_MAX).map(|(id, positions)| {
+                    let positions: Vec<String> = positions.iter().map(u32::to_string).collect();
+                    html! { <span>{ id }<small>{ format!("@{}", positions.join(",")) }</small></span> }
                 }) }
                 if entries.len() > ENTRIES_MAX { <span>{ "…" }</span> }
             </p>

@@ -145,8 +145,8 @@ pub(super) fn list(kind: &str, name: &str, length: usize, lang: Lang) -> String 
     }
 }
 
-pub(super) fn algorithm_name(way: Seek, lang: Lang) -> &'static str {
-    match way {
+pub(super) fn algorithm_name(strategy: Seek, lang: Lang) -> &'static str {
+    match strategy {
         Seek::Merge => lang.say("Merge", "归并"),
         Seek::Linear => lang.say("Linear scan", "线性扫描"),
         Seek::Binary => lang.say("Binary search", "二分查找"),
@@ -263,11 +263,11 @@ pub(super) fn ladder_label(row: &PositionedHit, terms: &[(String, u32)], lang: L
 }
 
 fn places(row: &PositionedHit, terms: &[(String, u32)]) -> String {
-    let told = terms.iter().zip(&row.places).map(|((term, _), places)| {
-        let places: Vec<String> = places.iter().map(u32::to_string).collect();
-        match places.is_empty() {
+    let told = terms.iter().zip(&row.places).map(|((term, _), positions)| {
+        let positions: Vec<String> = positions.iter().map(u32::to_string).collect();
+        match positions.is_empty() {
             true => format!("{term} -"),
-            false => format!("{term} {}", places.join(",")),
+            false => format!("{term} {}", positions.join(",")),
         }
     });
     told.collect::<Vec<_>>().join("  ")

@@ -34,7 +34,7 @@ const HITS: usize = 12;
 pub(super) fn draw(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
     let (course, lang) = (&*walk.course, scene.lang);
     let standings: Vec<AlgorithmState> = (0..course.runs.len())
-        .map(|way| walk.standing(way))
+        .map(|strategy| walk.standing(strategy))
         .collect();
     let most = course
         .runs
@@ -47,7 +47,7 @@ pub(super) fn draw(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
             <div class="subject">
                 { buttons(scene, walk) }
                 <div class="panels">
-                    { for standings.iter().enumerate().map(|(way, now)| panel(scene, course, way, now, most.unwrap_or(0))) }
+                    { for standings.iter().enumerate().map(|(strategy, now)| panel(scene, course, strategy, now, most.unwrap_or(0))) }
                 </div>
             </div>
             <p class="kinds">{ strings::legend::walk(lang) }</p>
@@ -79,11 +79,11 @@ fn buttons(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
 fn panel(
     scene: &Scene<SearchWorld>,
     course: &WalkTrace,
-    way: usize,
+    strategy: usize,
     now: &AlgorithmState,
     most: u64,
 ) -> Html {
-    let (run, lang) = (&course.runs[way], scene.lang);
+    let (run, lang) = (&course.runs[strategy], scene.lang);
     let all = run.trace.counts.comparisons;
     let share = |count: u64| format!("{:.1}%", 100.0 * count as f64 / most.max(1) as f64);
     let lanes = course.lists.len().min(LANES);

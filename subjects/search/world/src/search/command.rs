@@ -382,14 +382,14 @@ fn read_sql(text: &str, sql: &str) -> Result<(), ParseError> {
     let translate = translate.map_err(|message| ParseError::new(at..at + sql.len(), message))?;
     match translate(sql) {
         Ok(_) => Ok(()),
-        Err(mistake) => Err(offset_error(mistake, at)),
+        Err(error) => Err(offset_error(error, at)),
     }
 }
 
 /// Converts an error in the substring that starts at byte `at` to one for the whole line.
-fn offset_error(mistake: SpannedError, at: usize) -> ParseError {
-    let span = at + mistake.span.start..at + mistake.span.end;
-    ParseError::new(span, sentence(mistake.message))
+fn offset_error(error: SpannedError, at: usize) -> ParseError {
+    let span = at + error.span.start..at + error.span.end;
+    ParseError::new(span, sentence(error.message))
 }
 
 /// The rest of a text after its first word, trimmed.

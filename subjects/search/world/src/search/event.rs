@@ -294,9 +294,9 @@ impl Localized for Event {
             Event::Postings { term, entries } => {
                 let colon = lang.say(": ", "：");
                 write!(f, "{term}{colon}{}", documents(entries.len(), lang))?;
-                let shown = entries.iter().map(|(id, places)| {
-                    let places: Vec<String> = places.iter().map(u32::to_string).collect();
-                    format!("{id}@{}", places.join(","))
+                let shown = entries.iter().map(|(id, positions)| {
+                    let positions: Vec<String> = positions.iter().map(u32::to_string).collect();
+                    format!("{id}@{}", positions.join(","))
                 });
                 match entries.is_empty() {
                     true => Ok(()),
@@ -390,11 +390,11 @@ fn write_run(
     lang: Lang,
     f: &mut fmt::Formatter<'_>,
 ) -> fmt::Result {
-    let (way, counts) = (seek_name(run.way), run.trace.counts);
+    let (strategy, counts) = (seek_name(run.way), run.trace.counts);
     let (compared, skipped) = (counts.comparisons, counts.skipped);
     f.write_fmt(lang.say(
-        format_args!("\n{way:7} {compared} comparisons, {skipped} skipped"),
-        format_args!("\n{way:7} 比较 {compared} 次，跳过 {skipped} 个"),
+        format_args!("\n{strategy:7} {compared} comparisons, {skipped} skipped"),
+        format_args!("\n{strategy:7} 比较 {compared} 次，跳过 {skipped} 个"),
     ))?;
     let Some(most) = within else { return Ok(()) };
     let is_within = compared <= u64::from(most);
@@ -468,8 +468,8 @@ fn write_walk(walk: &Walk, f: &mut fmt::Formatter<'_>) -> fmt::Result {
 
 /// The name of an intersection algorithm.
 #[must_use]
-pub fn seek_name(way: Seek) -> &'static str {
-    match way {
+pub fn seek_name(strategy: Seek) -> &'static str {
+    match strategy {
         Seek::Linear => "linear",
         Seek::Binary => "binary",
         Seek::Gallop => "gallop",

@@ -30,26 +30,26 @@ impl SearchWorld {
             FindMode::Phrase | FindMode::Pairs => phrase.clone(),
             FindMode::Any | FindMode::All => any,
         };
-        let places: Vec<(u64, u32)> = if how == FindMode::Pairs {
-            let places = index.parts().iter().flat_map(|part| {
+        let positions: Vec<(u64, u32)> = if how == FindMode::Pairs {
+            let positions = index.parts().iter().flat_map(|part| {
                 let docs = phrase::any_pair(&part.segment, &field, &terms).into_iter();
                 let alive = docs.filter(|doc| !part.deleted[*doc as usize]);
                 alive.map(|doc| (part.number, doc)).collect::<Vec<_>>()
             });
-            places.collect()
+            positions.collect()
         } else {
             matches(&query)?
         };
         let whole = if how == FindMode::Phrase {
-            places.len()
+            positions.len()
         } else {
             let whole = matches(&phrase)?;
-            places
+            positions
                 .iter()
                 .filter(|at| whole.binary_search(at).is_ok())
                 .count()
         };
-        let shown = places.iter().take(ROWS_MAX);
+        let shown = positions.iter().take(ROWS_MAX);
         let rows = shown
             .map(|at| self.row(hit_at(index, *at), &field, &terms))
             .collect();
@@ -57,7 +57,7 @@ impl SearchWorld {
             how,
             text: text.to_string(),
             terms,
-            found: places.len(),
+            found: positions.len(),
             whole,
             rows,
         }];
@@ -106,20 +106,20 @@ impl SearchWorld {
             .iter()
             .find(|part| part.number == hit.at.0);
         let field = part.and_then(|part| part.segment.field(field));
-        let places = terms.iter().map(|(term, _)| {
+        let positions = terms.iter().map(|(term, _)| {
             let Some(list) = field.and_then(|field| field.postings(term)) else {
                 return Vec::new();
             };
             let start = field.map_or(0, |field| field.stretch(hit.at.1).start);
             list.places_in(hit.at.1)
                 .iter()
-                .map(|place| place - start)
+                .map(|position| position - start)
                 .collect()
         });
-        let places: Vec<Vec<u32>> = places.collect();
+        let positions: Vec<Vec<u32>> = positions.collect();
         PositionedHit {
-            starts: starts(&places, terms),
-            places,
+            starts: starts(&positions, terms),
+            places: positions,
             id: hit.id,
             text: hit
                 .document
@@ -146,13 +146,13 @@ pub(super) fn unmapped(index: &Index, search: &Search) -> Option<Event> {
 }
 
 /// The positions at which a phrase starts, given each term's ascending positions in one document.
-fn starts(places: &[Vec<u32>], terms: &[(String, u32)]) -> Vec<u32> {
-    let Some((first, rest)) = places.split_first() else {
+fn starts(positions: &[Vec<u32>], terms: &[(String, u32)]) -> Vec<u32> {
+    let Some((first, rest)) = positions.split_first() else {
         return Vec::new();
     };
     let is_start = |start: &&u32| {
         let mut others = rest.iter().zip(&terms[1..]);
-        others.all(|(places, (_, offset))| places.binary_search(&(*start + offset)).is_ok())
+        others.all(|(positions, (_, offset))| positions.binary_search(&(*start + offset)).is_ok())
     };
     first.iter().filter(is_start).copied().collect()
 }

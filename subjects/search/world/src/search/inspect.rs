@@ -31,8 +31,11 @@ impl SearchWorld {
             };
             for &doc in list.docs() {
                 let start = field.stretch(doc).start;
-                let places = list.places_in(doc).iter().map(|place| place - start);
-                entries.push((part.segment.ids()[doc as usize].clone(), places.collect()));
+                let positions = list.places_in(doc).iter().map(|position| position - start);
+                entries.push((
+                    part.segment.ids()[doc as usize].clone(),
+                    positions.collect(),
+                ));
             }
         }
         let single = (name != TEXT).then(|| term.chars().next()).flatten();

@@ -63,12 +63,12 @@ impl SearchWorld {
 
     pub(super) fn intersect(
         &self,
-        ways: &[Seek],
+        strategies: &[Seek],
         names: &[String],
         within: Option<u32>,
     ) -> Result<Vec<Event>, Refusal> {
         let lists = self.lists_named(names)?;
-        let (mut hits, runs) = runs(ways, &lists);
+        let (mut hits, runs) = runs(strategies, &lists);
         Ok(vec![Event::Intersected {
             names: names.to_vec(),
             lists,
@@ -80,11 +80,11 @@ impl SearchWorld {
 
     pub(super) fn begin_walk(
         &mut self,
-        ways: &[Seek],
+        strategies: &[Seek],
         names: &[String],
     ) -> Result<Vec<Event>, Refusal> {
         let lists = self.lists_named(names)?;
-        let (_, runs) = runs(ways, &lists);
+        let (_, runs) = runs(strategies, &lists);
         let names = names.to_vec();
         let course = Rc::new(WalkTrace { names, lists, runs });
         Ok(self.set_walk(Walk { course, at: 0 }))
@@ -145,11 +145,17 @@ impl SearchWorld {
 }
 
 /// The result and the steps of each algorithm.
-fn runs(ways: &[Seek], lists: &[Vec<u32>]) -> (Vec<Vec<u32>>, Vec<AlgorithmRun>) {
+fn runs(strategies: &[Seek], lists: &[Vec<u32>]) -> (Vec<Vec<u32>>, Vec<AlgorithmRun>) {
     let lists: Vec<&[u32]> = lists.iter().map(Vec::as_slice).collect();
-    let each = ways.iter().map(|way| {
-        let (hits, trace) = intersect::traced(*way, &lists, STEPS_MAX);
-        (hits, AlgorithmRun { way: *way, trace })
+    let each = strategies.iter().map(|strategy| {
+        let (hits, trace) = intersect::traced(*strategy, &lists, STEPS_MAX);
+        (
+            hits,
+            AlgorithmRun {
+                way: *strategy,
+                trace,
+            },
+        )
     });
     each.unzip()
 }

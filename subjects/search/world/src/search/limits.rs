@@ -55,7 +55,9 @@ impl SearchWorld {
                     ["IDs in all lists together", "所有列表的 ID 总数"],
                 )
             }
-            Command::Table(TableCommand::Put { place, .. }) if self.table.row(place).is_none() => (
+            Command::Table(TableCommand::Put {
+                place: selector, ..
+            }) if self.table.row(selector).is_none() => (
                 self.table.len() + 1,
                 ROWS_MAX,
                 ["rows in the table", "表的行数"],

@@ -122,8 +122,8 @@ fn as_json(index: &Index, query: &Query, document: &Document) -> (String, Vec<Ra
             let start = json.len() + member.len() - quoted(text);
             let found = highlight::spans(index, query, name, value).into_iter();
             spans.extend(found.map(|span| {
-                let place = |at: usize| start + quoted(&text[..at]) - 1;
-                place(span.start)..place(span.end)
+                let position = |at: usize| start + quoted(&text[..at]) - 1;
+                position(span.start)..position(span.end)
             }));
         }
         json += member;

@@ -14,8 +14,8 @@ pub(super) fn sentence(message: Message) -> Sentence {
     Sentence::new(message.en, message.zh)
 }
 
-pub(super) fn parse_refusal(mistake: SpannedError) -> Refusal {
-    Refusal::new(sentence(mistake.message))
+pub(super) fn parse_refusal(error: SpannedError) -> Refusal {
+    Refusal::new(sentence(error.message))
 }
 
 pub(super) fn mapping_refusal(unfit: MappingError) -> Refusal {

@@ -43,7 +43,11 @@ impl SearchWorld {
     pub(super) fn apply_to_table(&mut self, command: &TableCommand) -> Result<Vec<Event>, Refusal> {
         let event = match command {
             TableCommand::Show => SyncEvent::Rows(self.table.rows().cloned().collect()),
-            TableCommand::Put { place, when, text } => {
+            TableCommand::Put {
+                place: selector,
+                when,
+                text,
+            } => {
                 let stamp = match when {
                     UpdateTime::Now => TimestampPolicy::At(self.now_s()),
                     UpdateTime::Late(seconds) => {
@@ -51,19 +55,19 @@ impl SearchWorld {
                     }
                     UpdateTime::Unstamped => TimestampPolicy::Kept,
                 };
-                let is_new = self.table.row(place).is_none();
+                let is_new = self.table.row(selector).is_none();
                 let document = Document::from([(TEXT.to_string(), Value::from(text.as_str()))]);
-                let put = self.table.put(place, document, stamp);
-                let number = put.ok_or_else(|| no_row(place))?;
+                let put = self.table.put(selector, document, stamp);
+                let number = put.ok_or_else(|| no_row(selector))?;
                 SyncEvent::Written {
                     row: self.row_numbered(number),
                     is_new,
                 }
             }
-            TableCommand::Delete(place) => {
-                let row = self.table.row(place).cloned();
-                let row = row.ok_or_else(|| no_row(place))?;
-                self.table.delete(place);
+            TableCommand::Delete(selector) => {
+                let row = self.table.row(selector).cloned();
+                let row = row.ok_or_else(|| no_row(selector))?;
+                self.table.delete(selector);
                 SyncEvent::Gone(row)
             }
         };
@@ -76,7 +80,7 @@ impl SearchWorld {
     }
 
     pub(super) fn apply_to_feed(&mut self, command: SyncCommand) -> Result<Vec<Event>, Refusal> {
-        let way = match command {
+        let mode = match command {
             SyncCommand::Compare => return self.sync_report().map(|event| vec![event]),
             SyncCommand::ByTime { overlap } => FeedMode::Time {
                 overlap,
@@ -98,11 +102,11 @@ impl SearchWorld {
         let index = Index::new(mapping.unwrap_or_default());
         self.indexes.insert(SYNC_INDEX.to_string(), index);
         self.current = SYNC_INDEX.to_string();
-        self.feed = Some(Feed::new(way.clone()));
+        self.feed = Some(Feed::new(mode.clone()));
         let name = SYNC_INDEX.to_string();
         Ok(vec![
             Event::Made { name },
-            Event::Feed(SyncEvent::Begun(way)),
+            Event::Feed(SyncEvent::Begun(mode)),
         ])
     }
 
@@ -162,8 +166,8 @@ fn no_feed() -> Refusal {
     )
 }
 
-fn no_row(place: &RowSelector) -> Refusal {
-    let message = match place {
+fn no_row(selector: &RowSelector) -> Refusal {
+    let message = match selector {
         RowSelector::Key(key) => Sentence::new(
             format!("there is no row with the key {key}"),
             format!("没有主键为 {key} 的行"),

@@ -84,8 +84,8 @@ impl Walk {
     /// # Panics
     /// If there is no such algorithm.
     #[must_use]
-    pub fn standing(&self, way: usize) -> AlgorithmState {
-        let trace = &self.course.runs[way].trace;
+    pub fn standing(&self, strategy: usize) -> AlgorithmState {
+        let trace = &self.course.runs[strategy].trace;
         let lists = &self.course.lists;
         let mut now = AlgorithmState {
             cursors: vec![0; lists.len()],
@@ -150,12 +150,10 @@ mod tests {
 
     /// Lists of several shapes, from a seed.
     fn lists(seed: u64) -> Vec<Vec<u32>> {
-        let mut chance = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
+        let mut rng = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
         let mut below = |n: u64| {
-            chance = chance
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
-            (chance >> 33) % n
+            rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+            (rng >> 33) % n
         };
         let count = 1 + below(4);
         let mut list = || {
@@ -173,13 +171,16 @@ mod tests {
         for seed in 0..400 {
             let lists = lists(seed);
             let slices: Vec<&[u32]> = lists.iter().map(Vec::as_slice).collect();
-            for way in Seek::ALL.into_iter().chain([Seek::Merge]) {
-                let (hits, trace) = intersect::traced(way, &slices, usize::MAX);
+            for strategy in Seek::ALL.into_iter().chain([Seek::Merge]) {
+                let (hits, trace) = intersect::traced(strategy, &slices, usize::MAX);
                 let counts = trace.counts;
                 let course = Rc::new(WalkTrace {
                     names: vec![String::new(); lists.len()],
                     lists: lists.clone(),
-                    runs: vec![AlgorithmRun { way, trace }],
+                    runs: vec![AlgorithmRun {
+                        way: strategy,
+                        trace,
+                    }],
                 });
                 assert_eq!(course.length(), counts.comparisons);
                 let mut before = None::<AlgorithmState>;
@@ -189,25 +190,25 @@ mod tests {
                         at,
                     };
                     let now = walk.standing(0);
-                    let said = format!("seed {seed}, {way:?}, {at}: {now:?}");
-                    assert_eq!(now.comparisons, at, "{said}");
-                    assert_eq!(now.is_over, at == counts.comparisons, "{said}");
+                    let message = format!("seed {seed}, {strategy:?}, {at}: {now:?}");
+                    assert_eq!(now.comparisons, at, "{message}");
+                    assert_eq!(now.is_over, at == counts.comparisons, "{message}");
                     if let Some(pair) = now.pair {
                         let entry = lists[pair.list][pair.at];
                         let sought = lists[pair.holder][pair.holder_at];
-                        assert_eq!(entry.cmp(&sought), pair.found, "{said}");
-                        assert!(pair.at >= pair.from, "no cursor goes back: {said}");
+                        assert_eq!(entry.cmp(&sought), pair.found, "{message}");
+                        assert!(pair.at >= pair.from, "no cursor goes back: {message}");
                     }
                     if let Some(before) = before {
                         let pairs = before.cursors.iter().zip(&now.cursors);
-                        assert!(pairs.clone().all(|(a, b)| a <= b), "{said}");
-                        assert!(before.skipped <= now.skipped, "{said}");
+                        assert!(pairs.clone().all(|(a, b)| a <= b), "{message}");
+                        assert!(before.skipped <= now.skipped, "{message}");
                     }
                     before = Some(now);
                 }
                 let last = before.expect("there is a position 0");
-                assert_eq!(last.hits, hits, "seed {seed}, {way:?}");
-                assert_eq!(last.skipped, counts.skipped, "seed {seed}, {way:?}");
+                assert_eq!(last.hits, hits, "seed {seed}, {strategy:?}");
+                assert_eq!(last.skipped, counts.skipped, "seed {seed}, {strategy:?}");
             }
         }
     }

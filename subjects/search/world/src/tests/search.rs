@@ -49,7 +49,7 @@ fn played(script: &str) -> String {
                 assert_eq!(SearchWorld::commands(&line), whole, "{line}");
                 let before = world.clone();
                 let outcome = world.apply(&command);
-                if SearchWorld::only_looks(&command) {
+                if SearchWorld::is_read_only(&command) {
                     assert_eq!(world, before, "`{line}` only looks");
                 }
                 match outcome {

@@ -35,8 +35,8 @@ pub(super) fn draw(answer: &Answer, scene: &Scene<ShuffleWorld>) -> Html {
             MATRIX_WIDTH + 60,
             lang,
         ),
-        Answer::P0(settings, chance) => {
-            let bar = exact::Bar::of_element(0, chance, lang);
+        Answer::P0(settings, probability) => {
+            let bar = exact::Bar::of_element(0, probability, lang);
             exact::bars(
                 lang.say("Exact probability of coming first", "排第一的精确概率"),
                 &[bar],
@@ -48,7 +48,7 @@ pub(super) fn draw(answer: &Answer, scene: &Scene<ShuffleWorld>) -> Html {
             let bars: Vec<_> = chances
                 .iter()
                 .enumerate()
-                .map(|(element, chance)| exact::Bar::of_element(element, chance, lang))
+                .map(|(element, probability)| exact::Bar::of_element(element, probability, lang))
                 .collect();
             exact::bars(
                 lang.say("Exact probability of coming first", "排第一的精确概率"),

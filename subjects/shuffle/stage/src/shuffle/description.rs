@@ -29,10 +29,10 @@ pub(super) fn description(answer: &Answer, lang: Lang) -> Description {
             table: Table::default(),
         },
         Answer::Servers(_, load) => servers(load, lang),
-        Answer::P0(_, chance) => Description {
+        Answer::P0(_, probability) => Description {
             verdict: lang.say(
-                format!("{name}: element 0 is first with probability {chance}."),
-                format!("{name}：元素 0 排第一的概率是 {chance}。"),
+                format!("{name}: element 0 is first with probability {probability}."),
+                format!("{name}：元素 0 排第一的概率是 {probability}。"),
             ),
             finding: lang.say(
                 format!("Fair would be {fair:.12}."),
@@ -49,7 +49,7 @@ pub(super) fn description(answer: &Answer, lang: Lang) -> Description {
 }
 
 fn first(name: &str, chances: &[Probability], fair: f64, lang: Lang) -> Description {
-    let (least, most) = bounds(chances.iter().map(|chance| chance.decimal));
+    let (least, most) = bounds(chances.iter().map(|probability| probability.decimal));
     Description {
         verdict: between(name, least, most, fair, lang),
         finding: lang.say(
@@ -61,7 +61,7 @@ fn first(name: &str, chances: &[Probability], fair: f64, lang: Lang) -> Descript
             chances
                 .iter()
                 .enumerate()
-                .map(|(element, chance)| [element.to_string(), chance.to_string()]),
+                .map(|(element, probability)| [element.to_string(), probability.to_string()]),
         ),
     }
 }
@@ -128,7 +128,7 @@ fn permutations(name: &str, spread: &PermutationStats, lang: Lang) -> Descriptio
         table: table(
             [lang.say("order", "顺序"), lang.say("outcomes", "结果数")],
             [&spread.most, &spread.least]
-                .map(|(ways, _, example)| [row(example), ways.to_string()]),
+                .map(|(paths, _, example)| [row(example), paths.to_string()]),
         ),
     }
 }

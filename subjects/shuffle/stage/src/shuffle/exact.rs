@@ -14,17 +14,17 @@ pub(super) struct Bar {
 }
 
 impl Bar {
-    pub(super) fn of_element(element: usize, chance: &Probability, lang: Lang) -> Bar {
+    pub(super) fn of_element(element: usize, probability: &Probability, lang: Lang) -> Bar {
         /// The longest fraction that fits beside a bar, in characters.
         const FRACTION_MAX: usize = 15;
-        let fraction = chance.fraction.map(|it| it.to_string());
+        let fraction = probability.fraction.map(|it| it.to_string());
         let words = match fraction.filter(|it| it.len() <= FRACTION_MAX) {
-            Some(fraction) => format!("{:.6} = {fraction}", chance.decimal),
-            None => format!("{:.6}", chance.decimal),
+            Some(fraction) => format!("{:.6} = {fraction}", probability.decimal),
+            None => format!("{:.6}", probability.decimal),
         };
         Bar {
             name: lang.say(format!("element {element}"), format!("元素 {element}")),
-            share: chance.decimal,
+            share: probability.decimal,
             words,
         }
     }
@@ -32,8 +32,8 @@ impl Bar {
 
 /// The bars of the most and the least likely permutation.
 pub(super) fn spread_bars(spread: &PermutationStats, lang: Lang) -> Vec<Bar> {
-    let bar = |name: &str, (ways, alike, _): &(u128, usize, Vec<u8>)| {
-        let share = *ways as f64 / spread.outcomes as f64;
+    let bar = |name: &str, (paths, alike, _): &(u128, usize, Vec<u8>)| {
+        let share = *paths as f64 / spread.outcomes as f64;
         let words = lang.say(
             format!("{share:.6}, {alike} of them"),
             format!("{share:.6}，共 {alike} 种"),

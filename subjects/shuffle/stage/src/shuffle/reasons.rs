@@ -13,14 +13,14 @@ pub(super) fn why(
     point: &str,
     lang: Lang,
 ) -> Option<Explanation> {
-    let place: usize = point.strip_prefix("position ")?.parse().ok()?;
+    let location: usize = point.strip_prefix("position ")?.parse().ok()?;
     let log = &branch.log()[..position];
     let mut order: Vec<u8> = (0..7).collect();
     for event in log.iter().flat_map(|entry| entry.events()) {
         order = row_after(event, order.len()).unwrap_or(order);
     }
     let n = order.len();
-    let element = *order.get(place)?;
+    let element = *order.get(location)?;
 
     let mut at = usize::from(element);
     let laid = |at: usize| {
@@ -76,8 +76,8 @@ pub(super) fn why(
     }
     Some(Explanation {
         question: lang.say(
-            format!("Why is element {element} at position {place}?"),
-            format!("元素 {element} 为什么在位置 {place}？"),
+            format!("Why is element {element} at position {location}?"),
+            format!("元素 {element} 为什么在位置 {location}？"),
         ),
         chain,
     })

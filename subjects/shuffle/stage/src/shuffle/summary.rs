@@ -72,20 +72,23 @@ fn summarize_answer(answer: &Answer, lang: Lang) -> String {
     let fair = 1.0 / settings.n as f64;
     match answer {
         Answer::Counted(counts, _) => format!("{name}{}{}", colon(lang), counted(counts, lang)),
-        Answer::P0(_, chance) => lang.say(
+        Answer::P0(_, probability) => lang.say(
             format!(
                 "exact: s0 comes first {} of the time; fair is {}",
-                precise_percent(chance.decimal),
+                precise_percent(probability.decimal),
                 precise_percent(fair)
             ),
             format!(
                 "精确值：s0 排第一的占 {}，公平应为 {}",
-                precise_percent(chance.decimal),
+                precise_percent(probability.decimal),
                 precise_percent(fair)
             ),
         ),
         Answer::First(_, chances) => {
-            let shares: Vec<f64> = chances.iter().map(|chance| chance.decimal).collect();
+            let shares: Vec<f64> = chances
+                .iter()
+                .map(|probability| probability.decimal)
+                .collect();
             let [least, most] = min_max_indexes(&shares);
             if is_fair(&shares, fair) {
                 return everywhere(
@@ -227,7 +230,7 @@ fn orders(spread: &PermutationStats, lang: Lang) -> String {
             format!("{orders} 种排列中有 {never} 种从不出现"),
         );
     }
-    let share = |ways: u128| ways as f64 / spread.outcomes as f64;
+    let share = |paths: u128| paths as f64 / spread.outcomes as f64;
     let [most, least] = [share(spread.most.0), share(spread.least.0)]
         .map(|share| charts::times(share * orders as f64, lang));
     lang.say(

@@ -24,8 +24,9 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
     let columns = expected_moves(world).max(rows.len() - 1);
     let step = (WIDTH / columns as f64).min(60.0);
     let height = TOP * 2.0 + gap * (n - 1) as f64;
-    let at = |moves: usize, place: usize| (LEFT + step * moves as f64, TOP + gap * place as f64);
-    let ways: Vec<_> = (0..n as u8).map(|element| places(&rows, element)).collect();
+    let at =
+        |moves: usize, position: usize| (LEFT + step * moves as f64, TOP + gap * position as f64);
+    let paths: Vec<_> = (0..n as u8).map(|element| places(&rows, element)).collect();
     let end = LEFT + step * (rows.len() - 1) as f64;
     let labels = gap >= 12.0;
     html! {
@@ -34,14 +35,14 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
             <svg class="st" viewBox={format!("0 0 {} {height}", LEFT * 2.0 + WIDTH)} width={((LEFT * 2.0 + WIDTH) * ENLARGED).to_string()}
                 height={(height * ENLARGED).to_string()} role="img" aria-label={strings::threads_label(world, &row(world.order()), scene.lang)}>
                 // Draw element 0 last, so that it is on top.
-                { for ways.iter().rev().enumerate().map(|(i, way)| {
-                    let zero = i + 1 == ways.len();
-                    let d = path(way, at);
+                { for paths.iter().rev().enumerate().map(|(i, trail)| {
+                    let zero = i + 1 == paths.len();
+                    let d = path(trail, at);
                     html! { <><path class="under" d={d.clone()} /><path class={if zero { "way zero" } else { "way" }} {d} /></> }
                 }) }
                 if labels {
-                    { for ways.iter().enumerate().map(|(element, way)| {
-                        let (first, last) = (at(0, way[0]), at(0, way[way.len() - 1]));
+                    { for paths.iter().enumerate().map(|(element, trail)| {
+                        let (first, last) = (at(0, trail[0]), at(0, trail[trail.len() - 1]));
                         let class = if element == 0 { "acct" } else { "q" };
                         html! {
                             <>
@@ -105,10 +106,10 @@ fn expected_moves(world: &ShuffleWorld) -> usize {
     }
 }
 
-fn path(way: &[usize], at: impl Fn(usize, usize) -> (f64, f64)) -> String {
-    let (x, y) = at(0, way[0]);
+fn path(trail: &[usize], at: impl Fn(usize, usize) -> (f64, f64)) -> String {
+    let (x, y) = at(0, trail[0]);
     let mut path = format!("M{x:.1} {y:.1}");
-    for (moves, pair) in way.windows(2).enumerate() {
+    for (moves, pair) in trail.windows(2).enumerate() {
         let ((x0, y0), (x1, y1)) = (at(moves, pair[0]), at(moves + 1, pair[1]));
         if pair[0] == pair[1] {
             path += &format!("H{x1:.1}");

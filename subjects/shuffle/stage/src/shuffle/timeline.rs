@@ -96,10 +96,10 @@ struct ElementPaths {
 
 impl ElementPaths {
     fn new(n: usize) -> Self {
-        let ways = (0..n).map(|row| vec![(0.0, row as f64)]).collect();
+        let paths = (0..n).map(|row| vec![(0.0, row as f64)]).collect();
         ElementPaths {
             order: (0..n as u8).collect(),
-            ways,
+            ways: paths,
             before: Vec::new(),
             rows: n,
         }
@@ -112,10 +112,10 @@ impl ElementPaths {
             return;
         }
         for (row, &element) in order.iter().enumerate() {
-            let way = &mut self.ways[usize::from(element)];
-            let before = way.last().expect("a way begins somewhere").1;
+            let path = &mut self.ways[usize::from(element)];
+            let before = path.last().expect("a way begins somewhere").1;
             if before != row as f64 {
-                way.extend([(from, before), (to, row as f64)]);
+                path.extend([(from, before), (to, row as f64)]);
             }
         }
         self.order = order.to_vec();
@@ -154,8 +154,8 @@ impl ElementPaths {
 }
 
 /// Converts the elements' paths to threads that end at `end`.
-fn threads(ways: Vec<Vec<(f64, f64)>>, end: f64) -> Vec<Thread> {
-    let every = ways.len().div_ceil(THREADS_MAX);
+fn threads(paths: Vec<Vec<(f64, f64)>>, end: f64) -> Vec<Thread> {
+    let every = paths.len().div_ceil(THREADS_MAX);
     let thread = |(element, mut points): (usize, Vec<(f64, f64)>)| {
         let (start, last) = *points.last().expect("a way begins somewhere");
         points.push((end.max(start), last));
@@ -171,7 +171,7 @@ fn threads(ways: Vec<Vec<(f64, f64)>>, end: f64) -> Vec<Thread> {
             pieces: vec![piece],
         }
     };
-    let mut threads: Vec<Thread> = ways
+    let mut threads: Vec<Thread> = paths
         .into_iter()
         .enumerate()
         .filter(|(element, _)| element % every == 0)

@@ -28,11 +28,11 @@ impl std::error::Error for ScriptError {}
 
 /// Keeps the English message, which a lesson's check reports.
 impl From<ScriptError> for ProgramError {
-    fn from(mistake: ScriptError) -> ProgramError {
+    fn from(error: ScriptError) -> ProgramError {
         ProgramError {
-            line: mistake.line,
-            column: mistake.column,
-            message: mistake.en,
+            line: error.line,
+            column: error.column,
+            message: error.en,
         }
     }
 }

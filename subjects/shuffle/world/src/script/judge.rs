@@ -139,7 +139,7 @@ impl Judging {
                 };
                 self.stage = search(self.n);
             }
-            RunResult::Failed(mistake) => self.mistake = Some(*mistake),
+            RunResult::Failed(error) => self.mistake = Some(*error),
         }
     }
 
@@ -186,9 +186,12 @@ impl Job for Judging {
 pub fn judge(text: &str) -> Result<Vec<String>, ProgramError> {
     let mut judging = Judging::new(text)?;
     while !judging.advance(1_000).is_complete() {}
-    let Ruling { lines, mistake } = judging.partial();
-    match mistake {
-        Some(mistake) => Err(mistake.into()),
+    let Ruling {
+        lines,
+        mistake: error,
+    } = judging.partial();
+    match error {
+        Some(error) => Err(error.into()),
         None => Ok(lines.iter().map(Sentence::to_string).collect()),
     }
 }
@@ -286,7 +289,7 @@ fn draw_next(
 ) -> RunResult {
     match program.run(n, n as u32, generator) {
         Ok(list) => counts[order::rank(&list)] += 1,
-        Err(mistake) => return RunResult::Failed(Box::new(mistake)),
+        Err(error) => return RunResult::Failed(Box::new(error)),
     }
     *trials += 1;
     if *trials < TRIALS {
@@ -407,8 +410,8 @@ mod tests {
 
     #[test]
     fn a_program_that_fails_on_one_path_only_is_found_out() {
-        let mistake = judge("if rand(100) == 37 {\n  a[0] = a[1];\n}").unwrap_err();
-        assert!(mistake.message.ends_with("(after drawing 37)"), "{mistake}");
+        let error = judge("if rand(100) == 37 {\n  a[0] = a[1];\n}").unwrap_err();
+        assert!(error.message.ends_with("(after drawing 37)"), "{error}");
         assert_eq!(judge("loop { rand(2); }").unwrap_err().line, 1);
     }
 
@@ -419,9 +422,9 @@ mod tests {
         // Pretend that judging has already run for a few seconds.
         judging.steps = JUDGED_OPERATIONS - 100_000;
         let progress = judging.advance(100);
-        let mistake = judging.partial().mistake.expect("it is refused");
+        let error = judging.partial().mistake.expect("it is refused");
         assert!(progress.is_complete() && judging.runs() < 5, "{progress:?}");
-        assert!(mistake.en.contains("takes too long to judge"), "{mistake}");
+        assert!(error.en.contains("takes too long to judge"), "{error}");
     }
 
     #[test]

@@ -214,8 +214,8 @@ fn insertion_sort(
     for from in 1..list.len() {
         for at in (1..=from).rev() {
             let pair = (list[at].clone(), list[at - 1].clone());
-            let said: Dynamic = less.call_within_context(context, pair)?;
-            let is_less = match (said.as_int(), said.as_bool()) {
+            let result: Dynamic = less.call_within_context(context, pair)?;
+            let is_less = match (result.as_int(), result.as_bool()) {
                 (Ok(number), _) => number < 0,
                 (_, Ok(is_less)) => is_less,
                 _ => return fail(BuiltinError::Comparator),

@@ -181,9 +181,9 @@ mod tests {
 
     /// The line, column and message of the program's error.
     fn wrong(text: &str) -> (usize, usize, String) {
-        let mistake = run(text).unwrap_err();
-        assert!(!mistake.zh.is_empty());
-        (mistake.line, mistake.column, mistake.en)
+        let error = run(text).unwrap_err();
+        assert!(!error.zh.is_empty());
+        (error.line, error.column, error.en)
     }
 
     #[test]
@@ -239,16 +239,16 @@ mod tests {
                 "there is no variable `m`; there are `a`, `n` and `k`".into()
             )
         );
-        let (line, column, said) = wrong("let x = 1;\nswp(a, 0, 1);");
+        let (line, column, message) = wrong("let x = 1;\nswp(a, 0, 1);");
         assert_eq!((line, column), (2, 1));
         assert!(
-            said.contains("swp") && said.contains("swap(a, i, j)"),
-            "{said}"
+            message.contains("swp") && message.contains("swap(a, i, j)"),
+            "{message}"
         );
-        let (line, column, said) = wrong("for i in 0..n {\n  swap(a, i, i + 1);\n}");
+        let (line, column, message) = wrong("for i in 0..n {\n  swap(a, i, i + 1);\n}");
         assert_eq!((line, column), (2, 3));
         assert_eq!(
-            said,
+            message,
             "position 4 is out of range: the list has 4 elements, 0 to 3"
         );
         assert_eq!(wrong("swap(a, 0, 1").0, 1);
@@ -279,9 +279,12 @@ mod tests {
             "// swap(a, 0, 1);",
             "/* a /* b */ */\n// c\n",
         ] {
-            let (line, _, said) = wrong(text);
+            let (line, _, message) = wrong(text);
             assert_eq!(line, text.lines().count().max(1), "{text:?}");
-            assert!(said.starts_with("nothing here runs"), "{text:?}: {said}");
+            assert!(
+                message.starts_with("nothing here runs"),
+                "{text:?}: {message}"
+            );
         }
         for text in [
             "a",
@@ -298,9 +301,9 @@ mod tests {
 
     #[test]
     fn a_program_without_an_end_is_stopped() {
-        let (line, _, said) = wrong("let x = 0;\nloop { x += 1; }");
+        let (line, _, message) = wrong("let x = 0;\nloop { x += 1; }");
         assert_eq!(line, 2);
-        assert!(said.contains("did not terminate"), "{said}");
+        assert!(message.contains("did not terminate"), "{message}");
         assert!(
             wrong("while rand(2) < 2 { }")
                 .2
@@ -351,8 +354,8 @@ mod tests {
             "a.shuffle();",
             "sleep(1);",
         ] {
-            let mistake = run(text).unwrap_err();
-            assert_eq!(mistake.line, 1, "{text}: {mistake}");
+            let error = run(text).unwrap_err();
+            assert_eq!(error.line, 1, "{text}: {error}");
         }
     }
 }

@@ -256,7 +256,7 @@ fn runtime_message(error: &EvalAltResult) -> Message {
             format!("there is no `{name}` here"),
             format!("这里没有 `{name}`"),
         ),
-        E::ErrorArithmetic(said, _) => both(lower(said), format!("算术错误（{said}）")),
+        E::ErrorArithmetic(text, _) => both(lower(text), format!("算术错误（{text}）")),
         other => untranslated(&without_position(other)),
     }
 }
@@ -344,16 +344,16 @@ fn too_large() -> Message {
 }
 
 /// Falls back to Rhai's own message, which is in English.
-fn untranslated(said: &str) -> Message {
-    both(lower(said), format!("脚本引擎：{said}"))
+fn untranslated(text: &str) -> Message {
+    both(lower(text), format!("脚本引擎：{text}"))
 }
 
 /// Rhai's message without its position suffix.
 fn without_position(error: &EvalAltResult) -> String {
-    let said = error.to_string();
-    match said.rfind(" (line ") {
-        Some(at) => said[..at].to_owned(),
-        None => said,
+    let text = error.to_string();
+    match text.rfind(" (line ") {
+        Some(at) => text[..at].to_owned(),
+        None => text,
     }
 }
 

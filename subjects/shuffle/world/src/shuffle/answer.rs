@@ -179,11 +179,11 @@ impl Localized for Answer {
     fn tell(&self, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Answer::Counted(counts, _) => counted(lang, f, counts),
-            Answer::P0(settings, chance) => {
+            Answer::P0(settings, probability) => {
                 let (n, fair) = (settings.n, 1.0 / settings.n as f64);
                 f.write_fmt(lang.say(
-                    format_args!("fair: 1/{n} = {fair:.12}\nP(element 0 first) = {chance}"),
-                    format_args!("公平：1/{n} = {fair:.12}\nP(元素 0 排第一) = {chance}"),
+                    format_args!("fair: 1/{n} = {fair:.12}\nP(element 0 first) = {probability}"),
+                    format_args!("公平：1/{n} = {fair:.12}\nP(元素 0 排第一) = {probability}"),
                 ))
             }
             Answer::First(settings, chances) => {
@@ -195,7 +195,9 @@ impl Localized for Answer {
                 chances
                     .iter()
                     .enumerate()
-                    .try_for_each(|(element, chance)| write!(f, "\n{element:>7}  {chance}"))
+                    .try_for_each(|(element, probability)| {
+                        write!(f, "\n{element:>7}  {probability}")
+                    })
             }
             Answer::Matrix(settings, matrix) => exact_matrix(lang, f, settings, matrix),
             Answer::Permutations(settings, spread) => permutations(lang, f, settings, spread),
@@ -209,7 +211,9 @@ impl Localized for Answer {
                     .iter()
                     .enumerate()
                     .filter(|(server, _)| server != dead)
-                    .try_for_each(|(server, chance)| write!(f, "\n{server:>6}  {chance:.12}"))
+                    .try_for_each(|(server, probability)| {
+                        write!(f, "\n{server:>6}  {probability:.12}")
+                    })
             }
             Answer::ChiSquared(_, verdict) => chi_squared(lang, f, verdict),
             Answer::Servers(settings, load) => servers(lang, f, settings, load),

@@ -136,11 +136,11 @@ fn first(settings: Settings) -> Result<Vec<Probability>, Refusal> {
         None
     };
     let decimals = mathematics::position_matrix(shuffle, n).map_err(refused)?;
-    let chance = |element| Probability {
+    let probability = |element| Probability {
         fraction: fractions.as_ref().map(|counted| counted.chance(element, 0)),
         decimal: decimals.at(element, 0),
     };
-    Ok((0..n).map(chance).collect())
+    Ok((0..n).map(probability).collect())
 }
 
 /// Refuses settings whose permutations cannot be tracked individually.
@@ -173,7 +173,9 @@ pub(super) fn permutations(settings: Settings) -> Answer {
         Err(_) => {
             let chances =
                 mathematics::order_chances(shuffle, n).expect("a shuffle that was checked");
-            let parts = chances.iter().map(|chance| chance * DENOMINATOR as f64);
+            let parts = chances
+                .iter()
+                .map(|probability| probability * DENOMINATOR as f64);
             let parts = parts.map(|part| part.round() as u128).collect();
             (parts, DENOMINATOR, chances, false)
         }
@@ -188,7 +190,10 @@ pub(super) fn permutations(settings: Settings) -> Answer {
         outcomes,
         counted,
         orders: chances.len(),
-        reachable: chances.iter().filter(|&&chance| chance > 0.0).count(),
+        reachable: chances
+            .iter()
+            .filter(|&&probability| probability > 0.0)
+            .count(),
         most: described(ways.iter().max()),
         least: described(ways.iter().min()),
         distance: mathematics::distance_from_fair(&chances),

@@ -347,12 +347,12 @@ fn has_english(text: &str) -> bool {
 #[test]
 fn whatever_it_says_it_says_in_both_languages() {
     let mut world = ShuffleWorld::new(42);
-    let mut said = 0;
+    let mut checked = 0;
     let mut look = |line: &str, it: &dyn Localized| {
         let [en, zh] = Lang::ALL.map(|lang| it.told(lang));
         assert_eq!(en.lines().count(), zh.lines().count(), "{line}: {zh}");
         assert!(!has_english(&zh), "{line}: {zh}");
-        said += usize::from(en != zh);
+        checked += usize::from(en != zh);
     };
     for line in SAMPLES.lines() {
         match world.apply(&line.parse::<Command>().unwrap()) {
@@ -369,7 +369,7 @@ fn whatever_it_says_it_says_in_both_languages() {
         assert_ne!(message.en(), message.zh(), "{line}");
         look(line, &message);
     }
-    assert!(said > 50, "only {said} sentences differ");
+    assert!(checked > 50, "only {checked} sentences differ");
 }
 
 /// Compares where a table's first column ends and its last begins, counting a Chinese character as two columns.

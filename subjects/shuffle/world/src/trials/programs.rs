@@ -105,7 +105,7 @@ impl ProgramJob {
         }
         match self.program.run(self.n, self.k, &mut self.generator) {
             Ok(list) => count(&mut self.counts, &list),
-            Err(mistake) => self.mistake = Some(mistake),
+            Err(error) => self.mistake = Some(error),
         }
         if is_point(self.counts.trials) && self.mistake.is_none() {
             self.points.push(Point::of(&self.counts));

@@ -205,14 +205,14 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
         false => (room - 1, room),
     };
     let first = lane.middle() - CALL_STEP * (rows as f64 - 1.0) / 2.0;
-    let way = CONSUMER - CALLS_LEFT - CALL.0;
+    let distance = CONSUMER - CALLS_LEFT - CALL.0;
     html! {
         <>
             { for calls[..shown].iter().enumerate().map(|(i, call)| {
                 let y = first + CALL_STEP * i as f64;
                 let takes = call.done_at.saturating_sub(call.sent_at).max(1);
                 let gone = cluster.now().saturating_sub(call.sent_at).min(takes);
-                let x = if call.reached { CALLS_LEFT + way / 2.0 } else { CALLS_LEFT + way * gone as f64 / takes as f64 };
+                let x = if call.reached { CALLS_LEFT + distance / 2.0 } else { CALLS_LEFT + distance * gone as f64 / takes as f64 };
                 let class = if call.reached { "reply" } else { "msg" };
                 let text = if call.reached { "mid m" } else { "mid m inv" };
                 html! {

@@ -123,10 +123,10 @@ fn draw(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
     html! {
         <>
             { for (0..ring.slots).map(|slot| {
-                let place = (dial.place)(dial.level, slot);
+                let location = (dial.place)(dial.level, slot);
                 let class = classes!("sector", (slot == dial.hand).then_some("now"));
-                let label = strings::place(scene.world, place, scene.lang);
-                selectable(scene, place.to_string(), label, html! { <path {class} d={ring.sector(slot)} /> })
+                let label = strings::place(scene.world, location, scene.lang);
+                selectable(scene, location.to_string(), label, html! { <path {class} d={ring.sector(slot)} /> })
             }) }
             <g class="letters" aria-hidden="true">
                 { for (0..ring.slots).map(|slot| {
@@ -204,11 +204,11 @@ fn bars(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
     html! {
         <>
             { for runs.iter().map(|&run| {
-                let place = (dial.run)(dial.level, run);
+                let location = (dial.run)(dial.level, run);
                 let now = (run.from..=run.to).contains(&dial.hand);
                 let class = classes!("sector", now.then_some("now"));
-                let label = strings::place(scene.world, place, scene.lang);
-                selectable(scene, place.to_string(), label, html! { <path {class} d={ring.arc(run.from, run.to)} /> })
+                let label = strings::place(scene.world, location, scene.lang);
+                selectable(scene, location.to_string(), label, html! { <path {class} d={ring.arc(run.from, run.to)} /> })
             }) }
             <g class="letters" aria-hidden="true">
                 { for numbered.map(|slot| {

@@ -62,7 +62,9 @@ impl fmt::Display for Location {
             Location::Four(at) => write!(f, "four {at}"),
             Location::Hashed(slot) => write!(f, "slot {slot}"),
             Location::HashedRun(SlotRange { from, to }) => write!(f, "slots {from}-{to}"),
-            Location::Wheel(place) => write!(f, "level {} slot {}", place.level, place.slot),
+            Location::Wheel(location) => {
+                write!(f, "level {} slot {}", location.level, location.slot)
+            }
             Location::WheelRun(level, SlotRange { from, to }) => {
                 write!(f, "level {level} slots {from}-{to}")
             }
@@ -124,7 +126,7 @@ impl Location {
 
     /// The location of timer `id` in the same structure as `self`. `None` if the timer is not pending.
     pub(crate) fn of_timer(self, world: &TimerWorld, id: u32) -> Option<Location> {
-        let mut places = match self {
+        let mut locations = match self {
             Location::Binary(_) => (0..world.binary().pending())
                 .map(Location::Binary)
                 .collect::<Vec<_>>(),
@@ -135,8 +137,8 @@ impl Location {
             Location::Wheel(_) | Location::WheelRun(..) => every_slot(world),
         }
         .into_iter();
-        places.find(|place| {
-            let held = place.timers(world).unwrap_or_default();
+        locations.find(|location| {
+            let held = location.timers(world).unwrap_or_default();
             held.iter()
                 .any(|timer| timer.id == id && world.is_live(timer))
         })
@@ -146,24 +148,24 @@ impl Location {
 /// Every selectable location on the stage, in reading order.
 pub(crate) fn drawn(world: &TimerWorld) -> Vec<Location> {
     let heap = |len: usize, most: usize| 0..len.min(most);
-    let mut places: Vec<Location> = heap(world.binary().pending(), BINARY_MAX)
+    let mut locations: Vec<Location> = heap(world.binary().pending(), BINARY_MAX)
         .map(Location::Binary)
         .chain(heap(world.four().pending(), FOUR_MAX).map(Location::Four))
         .collect();
-    places.extend(of_dial(
+    locations.extend(of_dial(
         world.hashed().queue().slots().len(),
         Location::Hashed,
         Location::HashedRun,
     ));
     for (at, slots) in levels(world).into_iter().enumerate() {
         let level = at + 1;
-        places.extend(of_dial(
+        locations.extend(of_dial(
             slots,
             |slot| wheel(level, slot),
             |run| Location::WheelRun(level, run),
         ));
     }
-    places
+    locations
 }
 
 /// The selectable locations of a dial: its slots, or ranges of them.
@@ -218,6 +220,6 @@ fn every_slot(world: &TimerWorld) -> Vec<Location> {
         .collect()
 }
 
-fn slots(count: usize, place: impl Fn(usize) -> Location) -> Vec<Location> {
-    (0..count).map(place).collect()
+fn slots(count: usize, location: impl Fn(usize) -> Location) -> Vec<Location> {
+    (0..count).map(location).collect()
 }

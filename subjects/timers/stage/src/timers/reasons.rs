@@ -19,15 +19,15 @@ pub(super) fn why(
     point: &str,
     lang: Lang,
 ) -> Option<Explanation> {
-    let place: Location = point.parse().ok()?;
+    let location: Location = point.parse().ok()?;
     let world = branch.world_at(position);
-    let held = place.timers(&world)?.into_iter();
+    let held = location.timers(&world)?.into_iter();
     let live = held.filter(|timer| world.is_live(timer)).take(TRACED_MAX);
     let followed: Vec<u32> = live.map(|timer| timer.id).collect();
-    let places = |world: &TimerWorld| -> Vec<Option<Location>> {
+    let locations = |world: &TimerWorld| -> Vec<Option<Location>> {
         followed
             .iter()
-            .map(|&id| place.of_timer(world, id))
+            .map(|&id| location.of_timer(world, id))
             .collect()
     };
     let came = |before: &Vec<Option<Location>>, now: &Vec<Option<Location>>, world: &TimerWorld| {
@@ -47,10 +47,10 @@ pub(super) fn why(
             what: strings::nothing_here(lang),
             how: String::new(),
         }],
-        false => history_of((branch, position), COST_MAX, lang, places, came),
+        false => history_of((branch, position), COST_MAX, lang, locations, came),
     };
     Some(Explanation {
-        question: strings::question(place, lang),
+        question: strings::question(location, lang),
         chain,
     })
 }

@@ -36,12 +36,12 @@ pub(super) fn draw(scene: &Scene<TimerWorld>, early: &RoundingErrors) -> Html {
                             <path class={if off == 0 { "acc" } else { "thin" }} d={format!("M{} 22V{bottom}", x(off))} />
                         </>
                     }) }
-                    { for early.off.iter().enumerate().map(|(way, off)| {
-                        let y = TOP + ROW * (way as f64 + 0.5);
+                    { for early.off.iter().enumerate().map(|(mode, off)| {
+                        let y = TOP + ROW * (mode as f64 + 0.5);
                         let [least, most] = off.range;
                         html! {
                             <>
-                                { draw::text("t13", (2, y + 4.0), timers_world::timers::rounding(way, lang)) }
+                                { draw::text("t13", (2, y + 4.0), timers_world::timers::rounding(mode, lang)) }
                                 if least < 0 { <path class="too-early" d={format!("M{} {y}H{}", x(least), x(most.min(0)))} /> }
                                 if most > 0 { <path class="late" d={format!("M{} {y}H{}", x(least.max(0)), x(most))} /> }
                                 if least < 0 { { draw::text("m end", (x(least) - 8.0, y + 4.0), signed(least)) } }

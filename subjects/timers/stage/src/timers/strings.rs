@@ -143,17 +143,17 @@ pub(super) fn wheel_label(world: &TimerWorld, lang: Lang) -> String {
 }
 
 /// Describes a location and its timers.
-pub(super) fn place(world: &TimerWorld, place: Location, lang: Lang) -> String {
+pub(super) fn place(world: &TimerWorld, location: Location, lang: Lang) -> String {
     format!(
         "{}{}{}",
-        place_name(place, lang),
+        place_name(location, lang),
         lang.say(": ", "："),
-        held(world, &place.timers(world).unwrap_or_default(), lang)
+        held(world, &location.timers(world).unwrap_or_default(), lang)
     )
 }
 
-pub(super) fn place_name(place: Location, lang: Lang) -> String {
-    match place {
+pub(super) fn place_name(location: Location, lang: Lang) -> String {
+    match location {
         Location::Binary(at) => lang.say(
             format!("Index {at} of the binary heap"),
             format!("二叉堆的下标 {at}"),
@@ -170,9 +170,9 @@ pub(super) fn place_name(place: Location, lang: Lang) -> String {
             format!("Slots {from} to {to} of the hashed wheel"),
             format!("单级时间轮的 {from} 到 {to} 号槽"),
         ),
-        Location::Wheel(place) => lang.say(
-            format!("Slot {} of level {}", place.slot, place.level),
-            format!("第 {} 级的 {} 号槽", place.level, place.slot),
+        Location::Wheel(location) => lang.say(
+            format!("Slot {} of level {}", location.slot, location.level),
+            format!("第 {} 级的 {} 号槽", location.level, location.slot),
         ),
         Location::WheelRun(level, SlotRange { from, to }) => lang.say(
             format!("Slots {from} to {to} of level {level}"),
@@ -336,16 +336,16 @@ fn summarize_event(event: &Event, last: &[Event], lang: Lang) -> String {
 
 /// Summarizes the error of each rounding mode: `delay 20: truncate +1 to +10`.
 pub(super) fn rounding_errors(early: &RoundingErrors, lang: Lang) -> String {
-    let ways = early.off.iter().enumerate().map(|(way, off)| {
-        let name = timers_world::timers::rounding(way, lang);
+    let modes = early.off.iter().enumerate().map(|(mode, off)| {
+        let name = timers_world::timers::rounding(mode, lang);
         let [least, most] = off.range.map(signed);
         format!("{name} {least}{}{most}", lang.say(" to ", " 到 "))
     });
-    let ways: Vec<String> = ways.collect();
+    let modes: Vec<String> = modes.collect();
     let delay = early.delay;
     lang.say(
-        format!("delay {delay}: {}", ways.join(", ")),
-        format!("延时 {delay}：{}", ways.join("，")),
+        format!("delay {delay}: {}", modes.join(", ")),
+        format!("延时 {delay}：{}", modes.join("，")),
     )
 }
 
@@ -410,8 +410,8 @@ fn short(text: &str, lang: Lang) -> String {
 }
 
 /// The inspector's question.
-pub(super) fn question(place: Location, lang: Lang) -> String {
-    let name = place_name(place, lang);
+pub(super) fn question(location: Location, lang: Lang) -> String {
+    let name = place_name(location, lang);
     lang.say(
         format!("{name}: how did it get its contents?"),
         format!("{name}：为什么是这样？"),
@@ -425,8 +425,8 @@ pub(super) fn nothing_here(lang: Lang) -> String {
 
 /// Describes a timer's insertion or move.
 pub(super) fn timer_moved(id: u32, from: Option<Location>, to: Location, lang: Lang) -> String {
-    let name = |place| {
-        let mut name = place_name(place, lang);
+    let name = |location| {
+        let mut name = place_name(location, lang);
         // Lowercase the name for use inside a sentence. Chinese is unaffected.
         if let Some(first) = name.get_mut(..1) {
             first.make_ascii_lowercase();
@@ -446,9 +446,14 @@ pub(super) fn timer_moved(id: u32, from: Option<Location>, to: Location, lang: L
 }
 
 /// Explains the rule that placed a timer, with its numbers.
-pub(super) fn rule(world: &TimerWorld, place: Location, timer: &TimerEntry, lang: Lang) -> String {
+pub(super) fn rule(
+    world: &TimerWorld,
+    location: Location,
+    timer: &TimerEntry,
+    lang: Lang,
+) -> String {
     let due = timer.deadline;
-    match place {
+    match location {
         Location::Binary(at) => parent(world.binary().queue().array(), 2, at, due, lang),
         Location::Four(at) => parent(world.four().queue().array(), 4, at, due, lang),
         Location::Hashed(slot) => {
@@ -457,12 +462,12 @@ pub(super) fn rule(world: &TimerWorld, place: Location, timer: &TimerEntry, lang
         }
         // A timer is always placed in a single slot, so a range has no rule.
         Location::HashedRun(_) | Location::WheelRun(..) => String::new(),
-        Location::Wheel(place) => {
+        Location::Wheel(location) => {
             let shape = world.wheel().queue().shape();
-            let span: usize = shape[..place.level - 1].iter().product();
-            let slots = shape[place.level - 1];
+            let span: usize = shape[..location.level - 1].iter().product();
+            let slots = shape[location.level - 1];
             match span {
-                1 => format!("{due} mod {slots} = {}", place.slot),
+                1 => format!("{due} mod {slots} = {}", location.slot),
                 _ => format!(
                     "{due} div {span} mod {slots} = {}",
                     due / span as u64 % slots as u64

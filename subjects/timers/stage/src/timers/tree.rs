@@ -65,7 +65,7 @@ pub(super) fn draw(
     let strip = bottom + 22.0;
     let cells = CellLayout::of(&array[..shown]);
     let height = strip + CELL_LINE * shown.div_ceil(cells.in_line).max(1) as f64 + 2.0;
-    let place = |at: usize| match arity {
+    let location = |at: usize| match arity {
         2 => Location::Binary(at),
         _ => Location::Four(at),
     };
@@ -81,8 +81,8 @@ pub(super) fn draw(
                 }
             </g>
             { for (0..shown).map(|at| {
-                let label = strings::place(scene.world, place(at), lang);
-                selectable(scene, place(at).to_string(), label, node_box(corner(arity, at), moved(at)))
+                let label = strings::place(scene.world, location(at), lang);
+                selectable(scene, location(at).to_string(), label, node_box(corner(arity, at), moved(at)))
             }) }
             <g class="letters" aria-hidden="true">
                 { for array[..shown].iter().enumerate().map(|(at, timer)| {

@@ -216,8 +216,8 @@ pub(super) fn coarse(now: u64, tick: u64, delay: u64) -> Event {
 
 /// The name of a rounding rule, by its index in [`Rounding::ALL`].
 #[must_use]
-pub fn rounding(way: usize, lang: Lang) -> &'static str {
-    let (en, zh) = match Rounding::ALL[way] {
+pub fn rounding(mode: usize, lang: Lang) -> &'static str {
+    let (en, zh) = match Rounding::ALL[mode] {
         Rounding::SlotStart => ("round down", "向下取整"),
         Rounding::WholeTicks => ("truncate", "截断延时"),
         Rounding::SlotEnd => ("round up", "向上取整"),
@@ -240,9 +240,9 @@ impl RoundingErrors {
                 "{delay} 毫秒的定时器在 {now} 启动，应在 {deadline} 到期；刻度为 {tick} 毫秒时："
             ),
         ))?;
-        for (way, off) in self.off.iter().enumerate() {
+        for (mode, off) in self.off.iter().enumerate() {
             f.write_str("\n")?;
-            left(f, rounding(way, lang), 10)?;
+            left(f, rounding(mode, lang), 10)?;
             let at = deadline as i64 + off.here;
             let (here, range) = (late(off.here, lang), off.between(lang));
             f.write_fmt(lang.say(

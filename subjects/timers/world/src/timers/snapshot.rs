@@ -41,7 +41,7 @@ impl Snapshot {
     #[must_use]
     pub fn place(&self, timer: &TimerEntry) -> Option<SlotPosition> {
         let found = self.places.iter().find(|(other, _)| other == timer);
-        found.map(|(_, place)| *place)
+        found.map(|(_, position)| *position)
     }
 }
 
@@ -54,15 +54,15 @@ fn places(world: &TimerWorld) -> Vec<(TimerEntry, SlotPosition)> {
         return Vec::new();
     }
     let wheel = world.wheel.queue();
-    let mut places = Vec::new();
+    let mut positions = Vec::new();
     for (at, slots) in wheel.shape().into_iter().enumerate() {
         for slot in 0..slots {
-            let place = SlotPosition {
+            let position = SlotPosition {
                 level: at + 1,
                 slot,
             };
-            places.extend(wheel.slot(place).iter().map(|timer| (*timer, place)));
+            positions.extend(wheel.slot(position).iter().map(|timer| (*timer, position)));
         }
     }
-    places
+    positions
 }

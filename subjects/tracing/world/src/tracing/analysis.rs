@@ -173,12 +173,15 @@ impl ServiceMap {
         });
         let edges: Vec<Edge> = edges.collect();
         let pairs: Vec<_> = edges.iter().map(|it| (it.from, it.to)).collect();
-        let places = layout::place(system.services.len(), &pairs).places;
-        let nodes = places.iter().enumerate().map(|(service, place)| Node {
-            layer: place.layer,
-            slot: place.slot,
-            in_cycle: edges.iter().any(|it| it.from == service && it.in_cycle),
-        });
+        let positions = layout::place(system.services.len(), &pairs).places;
+        let nodes = positions
+            .iter()
+            .enumerate()
+            .map(|(service, position)| Node {
+                layer: position.layer,
+                slot: position.slot,
+                in_cycle: edges.iter().any(|it| it.from == service && it.in_cycle),
+            });
         ServiceMap {
             nodes: nodes.collect(),
             edges,

@@ -294,12 +294,12 @@ fn name(line: &mut Line) -> Result<String, ParseError> {
     Err(ParseError::new(word.span, message))
 }
 
-/// Parses a decimal number with at most `places` decimals, scaled by 10 to the power of `places`.
-fn decimal(text: &str, places: usize) -> Option<u32> {
+/// Parses a decimal number with at most `decimals` decimals, scaled by 10 to the power of `decimals`.
+fn decimal(text: &str, decimals: usize) -> Option<u32> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
-    let digits = format!("{whole}{part:0<places$}");
+    let digits = format!("{whole}{part:0<decimals$}");
     let is_plain =
-        !whole.is_empty() && part.len() <= places && digits.bytes().all(|it| it.is_ascii_digit());
+        !whole.is_empty() && part.len() <= decimals && digits.bytes().all(|it| it.is_ascii_digit());
     digits.parse().ok().filter(|_| is_plain)
 }
 

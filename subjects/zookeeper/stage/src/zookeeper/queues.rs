@@ -29,7 +29,7 @@ fn number(name: &str) -> String {
 
 pub(super) fn of_queue(queue: &LockQueue, lang: Lang) -> Vec<QueueEntry> {
     let form = queue.recipe.form;
-    let places = queue.waiters().into_iter().map(|name| {
+    let entries = queue.waiters().into_iter().map(|name| {
         let waiter = &queue.recipe.waiters[name];
         let is_woken = queue.just_woken.iter().any(|woken| woken == name);
         QueueEntry {
@@ -46,7 +46,7 @@ pub(super) fn of_queue(queue: &LockQueue, lang: Lang) -> Vec<QueueEntry> {
             label: strings::waiter(name, waiter, is_woken, lang),
         }
     });
-    places.collect()
+    entries.collect()
 }
 
 /// The queue of each node that has ephemeral, numbered children, with the clients that own them.
@@ -73,7 +73,7 @@ pub(super) fn manual_queues(world: &ZooKeeperWorld, lang: Lang) -> Vec<(String, 
         if queued.is_empty() || parent == "/" {
             return None;
         }
-        let places = queued.iter().enumerate().map(|(at, (path, session))| {
+        let entries = queued.iter().enumerate().map(|(at, (path, session))| {
             let name = world.owner(*session).unwrap_or("?");
             let watches_before =
                 at > 0 && server.watchers(queued[at - 1].0).any(|it| it == *session);
@@ -92,7 +92,7 @@ pub(super) fn manual_queues(world: &ZooKeeperWorld, lang: Lang) -> Vec<(String, 
                 label: strings::client(world, name, lang),
             }
         });
-        Some((parent.to_string(), places.collect()))
+        Some((parent.to_string(), entries.collect()))
     });
     parents.collect()
 }

@@ -83,9 +83,9 @@ impl Pane {
         (over && trials < settings.trials).then_some(trials)
     }
 
-    pub(super) fn on_update(&mut self, news: Update, at: f64) {
+    pub(super) fn on_update(&mut self, update: Update, at: f64) {
         let pane = self;
-        match news {
+        match update {
             Update::Ruling(lines, _) => {
                 pane.ruling = lines
                     .into_iter()
@@ -119,12 +119,12 @@ impl Pane {
             | Update::Storms(_)
             | Update::Recoveries(_) => {}
             Update::Seeds(verdicts) => pane.verdicts = Some(Rc::new(verdicts)),
-            Update::Wrong(mistake) => {
-                pane.mistake = Some(mistake);
+            Update::Wrong(error) => {
+                pane.mistake = Some(error);
                 pane.phase = Phase::Failed;
             }
-            Update::Refused(said) => {
-                pane.refused = Some(said);
+            Update::Refused(value_text) => {
+                pane.refused = Some(value_text);
                 pane.phase = Phase::Failed;
             }
             Update::Over => match pane.phase {

@@ -35,8 +35,8 @@ fn start() -> LabAction {
     LabAction::Start(1, Settings::default())
 }
 
-fn response(side: usize, run: u32, news: Update, at: f64) -> LabAction {
-    LabAction::Told(side, Response { run, news }, at)
+fn response(side: usize, run: u32, update: Update, at: f64) -> LabAction {
+    LabAction::Told(side, Response { run, news: update }, at)
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn the_verdicts_of_the_seeds_outlive_a_change_of_the_seed_alone() {
 
 #[test]
 fn a_wrong_program_fails_alone() {
-    let mistake = ScriptError {
+    let error = ScriptError {
         line: 2,
         column: 5,
         en: "no".into(),
@@ -226,7 +226,7 @@ fn a_wrong_program_fails_alone() {
         LabState::new(),
         [
             start(),
-            response(0, 1, Update::Wrong(mistake), 1.0),
+            response(0, 1, Update::Wrong(error), 1.0),
             response(0, 1, Update::Over, 1.0),
             response(1, 1, partial(50), 2.0),
         ],

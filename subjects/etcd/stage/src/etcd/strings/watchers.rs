@@ -8,8 +8,8 @@ use super::{escaped, short_key, terminal};
 use crate::etcd::view::count_search_results;
 
 /// A group's name and explanation.
-pub(crate) fn group(place: WatcherState, lang: Lang) -> (&'static str, &'static str) {
-    match place {
+pub(crate) fn group(group: WatcherState, lang: Lang) -> (&'static str, &'static str) {
+    match group {
         WatcherState::Synced => (
             "synced",
             lang.say("notified on every write", "每次写入都即时通知"),
@@ -86,7 +86,7 @@ pub(crate) fn watcher_label(it: &WatcherView, revision: i64, lang: Lang) -> Stri
 }
 
 pub(crate) fn watchers_label(watching: &[WatcherView], lang: Lang) -> String {
-    let of = |place| watching.iter().filter(|it| it.place == place).count();
+    let of = |group| watching.iter().filter(|it| it.place == group).count();
     let [synced, unsynced, victims] = [
         WatcherState::Synced,
         WatcherState::Unsynced,

@@ -110,10 +110,10 @@ fn is_unguarded(world: &EtcdWorld, command: &Command, key: &str) -> bool {
 /// The terminal that holds a lock, and its lease. A suspended client whose key has expired no longer counts.
 fn holder(world: &EtcdWorld, lock: &str) -> Option<(String, i64)> {
     let mut queue = world.queued();
-    queue.find_map(|(terminal, place)| {
-        let kv = world.store().get(&place.key, 0).ok()??;
+    queue.find_map(|(terminal, position)| {
+        let kv = world.store().get(&position.key, 0).ok()??;
         let terminal = terminal.map_or("$".into(), |name| format!("@{name}"));
-        (place.name == lock && place.holds).then_some((terminal, kv.lease))
+        (position.name == lock && position.holds).then_some((terminal, kv.lease))
     })
 }
 

@@ -12,11 +12,11 @@ use crate::raft::view::View;
 pub(super) fn why(told: &RunContext, link: Link, behind: usize) -> Option<Explanation> {
     let lang = told.lang;
     let view = View::whole(told.world);
-    let ways = view.link_queues();
-    let way = ways
+    let links = view.link_queues();
+    let edge = links
         .iter()
-        .find(|way| way.from == link.from && way.to == link.to)?;
-    let message = *way.messages.get(behind)?;
+        .find(|edge| edge.from == link.from && edge.to == link.to)?;
+    let message = *edge.messages.get(behind)?;
     let what = label::kind(message, lang);
     let mut chain = sent(told, message);
     chain.push(waits(told, link, behind));

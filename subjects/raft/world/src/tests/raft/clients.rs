@@ -18,8 +18,8 @@ fn a_write_is_answered_when_the_node_that_was_asked_has_applied_it() {
     for how in ["local", "log", "index"] {
         run_accepted(&mut world, &[&format!("read b 2 {how}")]);
         let printed = run_accepted(&mut world, &["deliver all"]);
-        let said = how == "local" || printed.contains("response from 2: read 5");
-        assert!(said, "{how}: {printed}");
+        let has_answer = how == "local" || printed.contains("response from 2: read 5");
+        assert!(has_answer, "{how}: {printed}");
     }
     assert_eq!(world.history().verdict(), Verdict::Linearizable);
     assert_eq!(world.register(1), "5");

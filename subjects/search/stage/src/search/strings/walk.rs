@@ -102,8 +102,8 @@ pub(super) fn summary(at: &Walk, lang: Lang) -> String {
         );
         return format!("{compared}{}{pair}", lang.say(": ", "："));
     }
-    let ways = at.course.runs.iter().enumerate().map(|(way, run)| {
-        let now = at.standing(way);
+    let strategies = at.course.runs.iter().enumerate().map(|(strategy, run)| {
+        let now = at.standing(strategy);
         let over = if now.is_over {
             lang.say(" (done)", "（完成）")
         } else {
@@ -111,18 +111,18 @@ pub(super) fn summary(at: &Walk, lang: Lang) -> String {
         };
         format!("{} {}{over}", seek_name(run.way), now.hits.len())
     });
-    let ways = ways.collect::<Vec<_>>().join(lang.say(", ", "，"));
+    let strategies = strategies.collect::<Vec<_>>().join(lang.say(", ", "，"));
     let compared = comparisons(at.at, lang);
     lang.say(
-        format!("{compared} each; hits so far: {ways}"),
-        format!("各{compared}；已命中：{ways}"),
+        format!("{compared} each; hits so far: {strategies}"),
+        format!("各{compared}；已命中：{strategies}"),
     )
 }
 
 /// A table with a row per algorithm.
 pub(super) fn table(at: &Walk, lang: Lang) -> Table {
-    let rows = at.course.runs.iter().enumerate().map(|(way, run)| {
-        let now = at.standing(way);
+    let rows = at.course.runs.iter().enumerate().map(|(strategy, run)| {
+        let now = at.standing(strategy);
         let cursors: Vec<String> = now.cursors.iter().map(usize::to_string).collect();
         vec![
             seek_name(run.way).to_string(),

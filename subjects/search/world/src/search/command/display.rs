@@ -53,20 +53,28 @@ impl fmt::Display for Command {
                 parts.try_for_each(|part| write!(f, " {part}"))
             }
             Command::Intersect {
-                ways,
+                ways: strategies,
                 names,
                 within,
             } => {
                 write!(
                     f,
                     "intersect {} {}",
-                    algorithm_keyword(ways),
+                    algorithm_keyword(strategies),
                     names.join(" ")
                 )?;
                 within.map_or(Ok(()), |most| write!(f, " within {most}"))
             }
-            Command::Walk { ways, names } => {
-                write!(f, "walk {} {}", algorithm_keyword(ways), names.join(" "))
+            Command::Walk {
+                ways: strategies,
+                names,
+            } => {
+                write!(
+                    f,
+                    "walk {} {}",
+                    algorithm_keyword(strategies),
+                    names.join(" ")
+                )
             }
             Command::Step(Some(1)) => write!(f, "step"),
             Command::Step(Some(count)) => write!(f, "step {count}"),
@@ -89,7 +97,7 @@ impl fmt::Display for Command {
     }
 }
 
-fn algorithm_keyword(ways: &[Seek]) -> &'static str {
-    let found = ALGORITHMS.iter().find(|(_, all)| *all == ways);
+fn algorithm_keyword(strategies: &[Seek]) -> &'static str {
+    let found = ALGORITHMS.iter().find(|(_, all)| *all == strategies);
     found.expect("the ways have a name").0
 }

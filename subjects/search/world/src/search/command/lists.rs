@@ -19,7 +19,7 @@ pub(super) const ALGORITHMS: [(&str, &[Seek]); 6] = [
 
 /// Parses the arguments of `intersect`.
 pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
-    let ways = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
+    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
     let mut names = vec![name(line, ["a list or a term", "列表或词项"])?];
     let mut within = None;
     while let Some(word) = line.take() {
@@ -30,7 +30,7 @@ pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
         names.push(word.text.to_string());
     }
     Ok(Command::Intersect {
-        ways,
+        ways: strategies,
         names,
         within,
     })
@@ -38,12 +38,15 @@ pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
 
 /// Parses the arguments of `walk`.
 pub(super) fn walk(line: &mut Line) -> Result<Command, ParseError> {
-    let ways = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
+    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
     let mut names = vec![name(line, ["a list or a term", "列表或词项"])?];
     while let Some(word) = line.take() {
         names.push(word.text.to_string());
     }
-    Ok(Command::Walk { ways, names })
+    Ok(Command::Walk {
+        ways: strategies,
+        names,
+    })
 }
 
 /// Parses the argument of `step`: a number of comparisons (default 1), or `end`.

@@ -20,15 +20,15 @@ pub(super) fn request(text: &str) -> Result<Command, ParseError> {
     let body_start = path_span.end;
     let body = text[body_start..].trim();
     let body_at = body_start + text[body_start..].len() - text[body_start..].trim_start().len();
-    let (place, parameters) = match text[path_span.clone()].split_once('?') {
-        Some((place, parameters)) => (place, parameters),
+    let (position, parameters) = match text[path_span.clone()].split_once('?') {
+        Some((position, parameters)) => (position, parameters),
         None => (&text[path_span.clone()], ""),
     };
-    if let Some(why) = unsupported_parameter(place, parameters) {
-        let span = path_span.start + place.len()..path_span.end;
+    if let Some(why) = unsupported_parameter(position, parameters) {
+        let span = path_span.start + position.len()..path_span.end;
         return Err(ParseError::new(span, why));
     }
-    let path: Vec<&str> = place.trim_start_matches('/').split('/').collect();
+    let path: Vec<&str> = position.trim_start_matches('/').split('/').collect();
     let usage = match (method, path.as_slice()) {
         ("PUT" | "POST", [index, "_doc"]) => {
             let message = Sentence::new(
@@ -60,7 +60,7 @@ pub(super) fn request(text: &str) -> Result<Command, ParseError> {
         let message = Sentence::new(format!("expected {en}"), format!("这里应为 {zh}"));
         ParseError::new(span, message)
     };
-    let placed = |mistake| offset_error(mistake, body_at);
+    let placed = |error| offset_error(error, body_at);
     let search_body = || -> Result<String, ParseError> {
         let body = if body.is_empty() { "{}" } else { body };
         dsl::read(body).map_err(placed)?;
@@ -127,13 +127,13 @@ pub(super) fn request(text: &str) -> Result<Command, ParseError> {
 }
 
 /// Why a URL parameter is not supported, and what to write instead. `None` if all parameters can be ignored.
-fn unsupported_parameter(place: &str, parameters: &str) -> Option<Sentence> {
+fn unsupported_parameter(position: &str, parameters: &str) -> Option<Sentence> {
     // Formatting parameters have no effect here. Any other would change the result, so it is rejected, not ignored.
     let is_layout = |one: &&str| ["", "pretty", "human"].contains(&one.trim_end_matches("=true"));
     let other = parameters.split('&').find(|one| !is_layout(one))?;
     let (name, value) = other.split_once('=').unwrap_or((other, ""));
     let is_number = !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_digit());
-    let index = place
+    let index = position
         .trim_start_matches('/')
         .split('/')
         .next()

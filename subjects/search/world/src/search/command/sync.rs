@@ -175,22 +175,26 @@ impl fmt::Display for TableCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             TableCommand::Show => write!(f, "table"),
-            TableCommand::Put { place, when, text } => {
+            TableCommand::Put {
+                place: selector,
+                when,
+                text,
+            } => {
                 write!(f, "table put ")?;
                 match when {
                     UpdateTime::Now => {}
                     UpdateTime::Late(seconds) => write!(f, "{LATE}{seconds}s ")?,
                     UpdateTime::Unstamped => write!(f, "{UNSTAMPED} ")?,
                 }
-                write!(f, "{} {text}", written(place))
+                write!(f, "{} {text}", written(selector))
             }
-            TableCommand::Delete(place) => write!(f, "table delete {}", written(place)),
+            TableCommand::Delete(selector) => write!(f, "table delete {}", written(selector)),
         }
     }
 }
 
-fn written(place: &RowSelector) -> String {
-    match place {
+fn written(selector: &RowSelector) -> String {
+    match selector {
         RowSelector::Key(key) => key.clone(),
         RowSelector::Row(number) => format!("{ROW}{number}"),
         RowSelector::NoKey => NO_KEY.to_string(),
