@@ -218,7 +218,7 @@ test('two runs are shown side by side, with the first difference marked', () =>
 test('an element on the stage explains its history, by keyboard too', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(0), 'new 4\nswap 0 3');
-    const thing = page.locator('.stage .thing').first();
+    const thing = page.locator('.stage .selectable').first();
     await thing.focus();
     await page.keyboard.press('Enter');
     assert.match(await page.locator('.drawer h2').innerText(), /Why is element 3 at position 0\?/);
@@ -245,7 +245,7 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
       await assertAccessible(page, 'the words, open');
       await whole.tap();
 
-      await page.locator('.stage .thing').first().focus();
+      await page.locator('.stage .selectable').first().focus();
       await page.keyboard.press('Enter');
       const drawer = await box('.drawer');
       assert.ok(drawer.y >= before.y + before.height, 'the inspector lies below the picture');
@@ -392,7 +392,7 @@ test('a shared link opens the run at the same position', async () => {
   await visit(LESSON.zh + hash, {}, async (page) => {
     await page.locator('.about-work').waitFor();
     assert.equal(await now(page), 2);
-    assert.equal(await page.locator('.stage .thing').first().getAttribute('aria-label'), '位置 0：元素 4');
+    assert.equal(await page.locator('.stage .selectable').first().getAttribute('aria-label'), '位置 0：元素 4');
   });
 });
 
@@ -492,7 +492,7 @@ test('a Chinese page shows output and refusals in Chinese', () =>
     assert.match(await cell.locator('.why').innerText(), /第 1 次试验还在移动元素/);
     await run(cell, 'swep 1 2');
     assert.match(await cell.locator('[role=alert]').innerText(), /第 1 行：`swep` 不是命令；是不是想用 `swap`？/);
-    await page.locator('.stage .thing').first().focus();
+    await page.locator('.stage .selectable').first().focus();
     await page.keyboard.press('Enter');
     assert.match(await page.locator('.chain').innerText(), /第 \d 次试验：two_random_n_swaps，\d 个元素|列表 0 1 2/);
   }));

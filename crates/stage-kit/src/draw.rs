@@ -44,7 +44,7 @@ pub fn image(
 /// A legend symbol. It is hidden from screen readers, because its meaning is written beside it.
 pub fn symbol(size: (u32, u32), body: Html) -> Html {
     let [width, height] = pair(size);
-    html! { <svg class="st" viewBox={format!("0 0 {width} {height}")} {width} {height} aria-hidden="true">{ body }</svg> }
+    html! { <svg class="drawing" viewBox={format!("0 0 {width} {height}")} {width} {height} aria-hidden="true">{ body }</svg> }
 }
 
 /// A line of text, with `at` on its baseline.
@@ -118,7 +118,7 @@ fn svg(
     body: Html,
 ) -> Html {
     html! {
-        <svg class={classes!("st", class.to_string())} viewBox={format!("0 0 {width} {height}")} {width} {height} {role} aria-label={label}>
+        <svg class={classes!("drawing", class.to_string())} viewBox={format!("0 0 {width} {height}")} {width} {height} {role} aria-label={label}>
             { body }
         </svg>
     }

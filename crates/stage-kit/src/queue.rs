@@ -82,9 +82,9 @@ pub fn queue<W: World>(scene: &Scene<W>, title: &str, entries: &[QueueEntry]) ->
                     };
                     html! {
                         <>
-                            <path class="acc" d={arrow} />
+                            <path class="accent-line" d={arrow} />
                             { draw::text("t13 mid", (middle, y + 17.0), entry.name.clone()) }
-                            { draw::text("q mid m", (middle, y + 31.0), entry.number.clone()) }
+                            { draw::text("muted mid mono", (middle, y + 31.0), entry.number.clone()) }
                         </>
                     }
                 }) }

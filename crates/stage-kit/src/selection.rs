@@ -60,7 +60,7 @@ pub fn selectable_with(
         }
     });
     html! {
-        <g class={classes!("thing", pointed.then_some("pointed"))} role="button" tabindex="0" aria-label={label}
+        <g class={classes!("selectable", pointed.then_some("pointed"))} role="button" tabindex="0" aria-label={label}
             aria-pressed={pointed.to_string()} data-point={id} {onclick} {onkeydown}>
             { drawing }
         </g>

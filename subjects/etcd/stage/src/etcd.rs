@@ -52,7 +52,7 @@ impl Stage for EtcdStage {
             false => (html! {}, read_path),
         };
         html! {
-            <div class="room etcd-room">
+            <div class="stage-picture etcd-picture">
                 { first }
                 { queues::draw(subject, scene) }
                 { tree::draw(key, subject, scene) }

@@ -27,7 +27,7 @@ impl Stage for WalStage {
         let (world, lang) = (scene.world, scene.lang);
         let rows = strings::rows(world, lang);
         html! {
-            <div class="room wal-room">
+            <div class="stage-picture wal-picture">
                 { record_list::draw(scene) }
                 if let Some(lost) = strings::lost(world, lang) { <p class="wal-lost subject">{ lost }</p> }
                 <p>{ strings::member(world, lang) }</p>

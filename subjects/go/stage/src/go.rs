@@ -38,7 +38,7 @@ impl Stage for GoStage {
 
     fn draw(scene: &Scene<GoWorld>) -> Html {
         let Some(machine) = scene.world.machine() else {
-            return html! { <div class="room go-room"><p class="empty">{ strings::empty(scene.lang) }</p></div> };
+            return html! { <div class="stage-picture go-picture"><p class="empty">{ strings::empty(scene.lang) }</p></div> };
         };
         // The result of the last query comes first.
         let is_asked = scene
@@ -46,7 +46,7 @@ impl Stage for GoStage {
             .iter()
             .any(|event| matches!(event, Event::Found(_) | Event::Sampled(_)));
         html! {
-            <div class="room go-room">
+            <div class="stage-picture go-picture">
                 if is_asked { <div class="subject">{ results::draw(scene) }</div> }
                 { variables::draw(scene, &machine) }
                 { grid::draw(scene, &machine, !is_asked) }

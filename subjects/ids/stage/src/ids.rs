@@ -50,7 +50,7 @@ impl Stage for IdStage {
         let answer = answers::draw(scene);
         let is_subject = !leads && answer.is_none();
         html! {
-            <div class={classes!("room", "id-room", leads.then_some("streams-first"))}>
+            <div class={classes!("stage-picture", "id-picture", leads.then_some("streams-first"))}>
                 { answer.unwrap_or_default() }
                 <Ribbon layout={scene.world.layout()} id={shown} {is_subject} lang={scene.lang}
                     pointed={scene.pointed.map(|point| AttrValue::from(point.to_string()))}

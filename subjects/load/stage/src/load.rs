@@ -38,7 +38,7 @@ impl Stage for LoadStage {
             _ => towers::queues(scene),
         };
         html! {
-            <div class="room load-room">
+            <div class="stage-picture load-picture">
                 { action_buttons(scene) }
                 { picture }
                 { latency_table(scene.world, scene.lang) }

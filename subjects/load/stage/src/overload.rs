@@ -39,8 +39,8 @@ impl Stage for OverloadStage {
         let view = View::new(world, lang, format!("{}-hatch", scene.id));
         let panels = view.panels();
         let class = classes!(
-            "room",
-            "overload-room",
+            "stage-picture",
+            "overload-picture",
             (panels.len() == 1).then_some("single"),
             shows_servers(world).then_some("shares")
         );
@@ -285,9 +285,9 @@ fn panel(scene: &Scene<OverloadWorld>, view: &View, panel: Panel, is_first: bool
             lang.say(": ", "："),
             panel.title
         );
-        let reach = draw::rect("reach", (0, 0), ("100%", "100%"));
+        let reach = draw::rect("hit-area", (0, 0), ("100%", "100%"));
         html! {
-            <svg class="st plot" role={if is_first { "group" } else { "img" }} aria-label={title}>
+            <svg class="drawing plot" role={if is_first { "group" } else { "img" }} aria-label={title}>
                 if is_first && side == 0 { { draw::hatch(&view.hatch) } }
                 <g aria-hidden="true">{ body }</g>
                 if is_first { { selectable(scene, id(side), label(world, side, lang), reach) } }

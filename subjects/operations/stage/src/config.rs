@@ -29,7 +29,7 @@ impl Stage for ConfigStage {
     fn draw(scene: &Scene<ConfigWorld>) -> Html {
         let fleet = scene.world.fleet();
         html! {
-            <div class="room config-room">
+            <div class="stage-picture config-picture">
                 { lanes::draw(scene) }
                 <p class="config-totals">
                     <b>{ scene.lang.say("Since the start: ", "累计：") }{ words::counts(fleet.counts(), scene.lang) }</b>

@@ -37,7 +37,7 @@ impl Stage for DiscoveryStage {
     fn draw(scene: &Scene<DiscoveryWorld>) -> Html {
         let has_slept = (scene.last.iter()).any(|event| matches!(event, Event::Slept { .. }));
         html! {
-            <div class="room discovery-room">
+            <div class="stage-picture discovery-picture">
                 { requests::draw(scene, has_slept) }
                 { members::draw(scene, !has_slept) }
                 { actions::draw(scene) }

@@ -34,7 +34,7 @@ impl Stage for OperatorStage {
         let status = world.status();
         let is_wrong = !status.has_quorum() || world.failing() > 0;
         html! {
-            <div class="room operator-room">
+            <div class="stage-picture operator-picture">
                 <div class="op-state subject">
                     <dl class="op-sides">
                         <div><dt>{ lang.say("Spec", "期望状态") }</dt><dd>{ spec(world) }</dd></div>

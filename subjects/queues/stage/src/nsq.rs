@@ -36,7 +36,7 @@ impl Stage for NsqStage {
         // After `audit` the outcome is the point; otherwise it is where the messages are.
         let is_audited = matches!(scene.last.last(), Some(Event::Audit(_)));
         html! {
-            <div class="room nsq-room">
+            <div class="stage-picture nsq-picture">
                 { flow::draw(scene, !is_audited) }
                 { audit::draw(scene, is_audited) }
             </div>

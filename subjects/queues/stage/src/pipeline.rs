@@ -38,7 +38,7 @@ impl Stage for PipelineStage {
             _ => Html::default(),
         };
         html! {
-            <div class="room pipe-room">
+            <div class="stage-picture pipe-picture">
                 <div class="pipe-views">
                     { map::draw(scene, map_leads) }
                     <div class={classes!("pipe-run", (!map_leads).then_some("subject"))}>

@@ -26,11 +26,11 @@ impl Stage for StreamStage {
         let mut painter = rows::Painter::new(world.system(), lang);
         let rows: Html = parts(world).into_iter().map(|(part, line)| {
             let (label, (height, body)) = (line.in_lang(lang).to_string(), painter.row(&part));
-            let reach = draw::rect("reach", (0, 0), ("100%", "100%"));
+            let reach = draw::rect("hit-area", (0, 0), ("100%", "100%"));
             html! {
                 <div>
                     <p>{ &label }</p>
-                    <svg class="st" width="100%" height={height.to_string()} role="group" aria-label={part.to_string()}>
+                    <svg class="drawing" width="100%" height={height.to_string()} role="group" aria-label={part.to_string()}>
                         <g aria-hidden="true">{ body }</g>
                         { selectable(scene, part.to_string(), label.clone(), reach) }
                     </svg>
@@ -38,7 +38,7 @@ impl Stage for StreamStage {
             }
         }).collect();
         html! {
-            <div class="room stream-room">
+            <div class="stage-picture stream-picture">
                 <div class="subject">
                     <p><b>{ report::progress(world.system()).in_lang(lang) }</b></p>
                     { rows }

@@ -57,7 +57,7 @@ impl Stage for RaftStage {
         let view = view::View::of(scene.world);
         let subject = Subject::of(&view, scene.last);
         html! {
-            <div class="room raft-room">
+            <div class="stage-picture raft-picture">
                 <div class="ring-row">
                     { ring::draw(&view, scene, subject == Subject::Ring) }
                     // Placed beside the ring, so that the logs below do not move when the number of buttons changes.

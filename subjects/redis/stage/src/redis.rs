@@ -39,7 +39,7 @@ impl Stage for RedisStage {
 
     fn draw(scene: &Scene<RedisWorld>) -> Html {
         html! {
-            <div class="room redis-room">
+            <div class="stage-picture redis-picture">
                 { servers::draw(scene) }
                 if let Some(limiter) = scene.world.limiter() { { requests::draw(scene, limiter) } }
                 if view::has_lanes(scene.world) { { lanes::draw(scene) } }

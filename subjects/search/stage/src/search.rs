@@ -53,7 +53,7 @@ impl Stage for SearchStage {
             false => [segments, terms],
         };
         html! {
-            <div class="room search-room">
+            <div class="stage-picture search-picture">
                 { for scene.last.iter().map(|event| event_result(scene, event)) }
                 { table_sync::draw(scene) }
                 { for index }

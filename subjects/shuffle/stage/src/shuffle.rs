@@ -30,7 +30,7 @@ impl Stage for ShuffleStage {
     fn draw(scene: &Scene<ShuffleWorld>) -> Html {
         let answer = scene.world.answer();
         html! {
-            <div class={classes!("room", "shuffle-room", answer.is_some().then_some("answered"))}>
+            <div class={classes!("stage-picture", "shuffle-picture", answer.is_some().then_some("answered"))}>
                 { row::draw(scene) }
                 if let Some(answer) = answer {
                     { answers::draw(answer, scene) }

@@ -70,7 +70,7 @@ impl Stage for SqlStage {
             View::Writes(workload) => writes::draw(scene, workload),
             View::Tables(table) => cluster::draw(scene, table),
         };
-        html! { <div class="room sql-room">{ picture }{ actions::draw(scene, selected) }</div> }
+        html! { <div class="stage-picture sql-picture">{ picture }{ actions::draw(scene, selected) }</div> }
     }
 
     fn description(world: &SqlWorld, _last: &[Event], lang: Lang) -> Description {

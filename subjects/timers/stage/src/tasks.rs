@@ -43,7 +43,7 @@ impl Stage for TaskStage {
         let went_wrong = score.lost + score.doubled > 0;
         let has_lead = lead.is_some();
         html! {
-            <div class="room task-room">
+            <div class="stage-picture task-picture">
                 { lead.unwrap_or_default() }
                 { score::draw(scene) }
                 { cluster::draw(scene, !has_lead && !went_wrong) }

@@ -42,7 +42,7 @@ impl Stage for TimerStage {
         let world = scene.world;
         let before = world.before();
         html! {
-            <div class="room timer-room">
+            <div class="stage-picture timer-picture">
                 { for scene.last.iter().map(|event| match event {
                     Event::Coarse(early) => rounding::draw(scene, early),
                     Event::Counts(counts) => costs::draw(counts, scene.lang),

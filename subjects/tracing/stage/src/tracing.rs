@@ -40,7 +40,7 @@ impl Stage for TracingStage {
             (_, Some((batch, inspected))) => waterfall::draw(scene, &batch.system, inspected),
         };
         html! {
-            <div class="room tracing-room">
+            <div class="stage-picture tracing-picture">
                 { results }
                 { map::draw(scene) }
                 { actions::draw(scene) }

@@ -41,7 +41,7 @@ impl Stage for ZooKeeperStage {
             .map(|(parent, entries)| (strings::manual_queue_title(&parent, lang), entries));
         let queues: Vec<_> = queues.chain(by_hand).collect();
         html! {
-            <div class="room zoo-room">
+            <div class="stage-picture zookeeper-picture">
                 <div class="subject">
                     { for queues.iter().map(|(title, entries)| queue(scene, title, entries)) }
                     if queues.is_empty() { { totals::draw(scene) } } else { <p class="key">{ strings::legend(world, lang) }</p> }

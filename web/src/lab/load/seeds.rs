@@ -95,8 +95,8 @@ pub fn SeedStrip(
     html! {
         <section class="seeds">
             <h2>{ lang.say("The same experiment with 64 seeds", "用 64 个种子重复实验") }</h2>
-            <svg class="st luck" viewBox={format!("0 0 {WIDTH} {high}")} role="img" aria-label={words.clone()} {onclick}>
-                <rect class="reach" width={WIDTH.to_string()} height={high.to_string()} />
+            <svg class="drawing luck" viewBox={format!("0 0 {WIDTH} {high}")} role="img" aria-label={words.clone()} {onclick}>
+                <rect class="hit-area" width={WIDTH.to_string()} height={high.to_string()} />
                 { dots }
                 <path class="follow" d={format!("M{current:.1} 0V{high}")} />
             </svg>

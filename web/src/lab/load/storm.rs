@@ -76,7 +76,7 @@ pub fn StormPane(props: &StormPaneProps) -> Html {
             <h2 {id}><span class="l">{ letter }</span>{ " " }{ capitalise(about.in_lang(lang)) }</h2>
             <p class="sub">{ description(storms, side, seconds, lang) }</p>
             <div class="picture">
-                <svg class="st rates" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={description(storms, side, seconds, lang)}>
+                <svg class="drawing rates" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={description(storms, side, seconds, lang)}>
                     { rates.draw(lang) }
                     if is_whole && surge.answered < 20 {
                         <text class="big mid halo" x="255" y="170">{ lang.say("goodput is zero", "有效吞吐量为零") }</text>
@@ -172,13 +172,13 @@ fn attempts_chart(storms: &StormResults, side: usize, lang: Lang) -> Html {
         html! {
             <>
                 <path class="link" d={format!("M{at} 4V{}", ground + 4)} />
-                <text class={classes!("q", "tick", (us > 0.0).then_some("mid"))} x={at} y={(ground + 18).to_string()}>{ time_label(us as u64, lang) }</text>
+                <text class={classes!("muted", "tick", (us > 0.0).then_some("mid"))} x={at} y={(ground + 18).to_string()}>{ time_label(us as u64, lang) }</text>
             </>
         }
     };
     let ticks = std::iter::once(0.0).chain(grid_lines(wide * 950.0, 5));
     html! {
-        <svg class="st tries" viewBox={format!("0 0 {WIDTH} {high}")} role="img" aria-label={lang.say(format!("{} attempts", tries.len()), format!("{} 次尝试", tries.len()))}>
+        <svg class="drawing tries" viewBox={format!("0 0 {WIDTH} {high}")} role="img" aria-label={lang.say(format!("{} attempts", tries.len()), format!("{} 次尝试", tries.len()))}>
             { for ticks.map(tick) }
             <path class="floor" d={format!("M10 {ground}H{}", WIDTH - 10.0)} />
             { for tries.iter().enumerate().map(|(row, one)| {
@@ -209,7 +209,7 @@ fn attempts_chart(storms: &StormResults, side: usize, lang: Lang) -> Html {
                             if let Some(done) = done { <path class="exactly" d={format!("M{until:.1} {y}H{done:.1}")} /> }
                             <path class="bad" d={format!("M{0:.1} {1}l8 8m0 -8l-8 8", done.unwrap_or(until).max(until) - 4.0, y - 4)} />
                         }
-                        <text class={classes!("q", "halo", anchor)} x={format!("{words_x:.1}")} y={(y + if anchor == "end" { 16 } else { 4 }).to_string()}>{ words }</text>
+                        <text class={classes!("muted", "halo", anchor)} x={format!("{words_x:.1}")} y={(y + if anchor == "end" { 16 } else { 4 }).to_string()}>{ words }</text>
                     </>
                 }
             }) }

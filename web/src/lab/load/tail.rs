@@ -141,12 +141,12 @@ impl TailChart<'_> {
             format!("各台服务器的队列。P50 延迟为 {half} 毫秒，P99 延迟为 {most} 毫秒。"),
         );
         html! {
-            <svg class="st queues" viewBox="0 0 431 282" preserveAspectRatio="xMidYMax slice" role="group" aria-label={label}>
+            <svg class="drawing queues" viewBox="0 0 431 282" preserveAspectRatio="xMidYMax slice" role="group" aria-label={label}>
                 { self.grid() }
                 { self.queue_stacks() }
                 { self.distribution(pick) }
                 { self.followed_request() }
-                <text class="q3" x="0" y="279">{ lang.say("queues now", "当前队列") }</text>
+                <text class="faint" x="0" y="279">{ lang.say("queues now", "当前队列") }</text>
             </svg>
         }
     }
@@ -161,7 +161,7 @@ impl TailChart<'_> {
                 html! {
                     <>
                         <path class="link" d={format!("M0 {y:.1}H{WIDTH}")} />
-                        <text class="q halo" x="0" y={format!("{:.1}", y - 5.0)}>{ time_label(us as u64, self.lang) }</text>
+                        <text class="muted halo" x="0" y={format!("{:.1}", y - 5.0)}>{ time_label(us as u64, self.lang) }</text>
                     </>
                 }
             }) }
@@ -212,7 +212,7 @@ impl TailChart<'_> {
                     <>
                         <path class="req" d={squares.concat()} />
                         <path class="floor" d={format!("M{x:.1} {BASELINE}h{:.1}", column - 2.0)} />
-                        if column > 15.0 { <text class="q mid" x={format!("{:.1}", x + column / 2.0 - 1.0)} y="259">{ server + 1 }</text> }
+                        if column > 15.0 { <text class="muted mid" x={format!("{:.1}", x + column / 2.0 - 1.0)} y="259">{ server + 1 }</text> }
                     </>
                 }
             }) }
@@ -282,7 +282,7 @@ impl TailChart<'_> {
                     aria-label={lang.say("The request to follow: the slowest of this many", "要跟踪的请求：这么多个请求中最慢的一个")}
                     aria-valuemin="1" aria-valuemax="1000" aria-valuenow={one.to_string()}
                     aria-valuetext={lang.say(format!("the slowest of {one}"), format!("{one} 个里最慢的"))}>
-                    <rect class="reach" x={CURVE_LEFT.to_string()} y="0" width={(CURVE_RIGHT - CURVE_LEFT).to_string()} height={BASELINE.to_string()} />
+                    <rect class="hit-area" x={CURVE_LEFT.to_string()} y="0" width={(CURVE_RIGHT - CURVE_LEFT).to_string()} height={BASELINE.to_string()} />
                     <polygon class="tail" points={format!("{CURVE_LEFT},{BASELINE} {seen} {CURVE_RIGHT},{BASELINE}")} />
                 </g>
                 if let Some(exact) = exact { <polyline class="exactly" points={exact} /> }
@@ -294,12 +294,12 @@ impl TailChart<'_> {
                     html! {
                         <>
                             <circle class="msg" cx={format!("{:.1}", x(at))} cy={format!("{:.1}", self.y(us[at] as f64))} r="3.5" />
-                            <text class={classes!("q", anchor)} x={format!("{name_x:.1}")} y="259">{ name }</text>
+                            <text class={classes!("muted", anchor)} x={format!("{name_x:.1}")} y="259">{ name }</text>
                         </>
                     }
                 }) }
                 <text class="big end halo" x="373" y={format!("{words_y:.1}")}>{ lang.say(format!("{} ms", ms(slow)), format!("{} 毫秒", ms(slow))) }</text>
-                <text class="end q halo" x="372" y={format!("{:.1}", words_y - 22.0)}>{ lang.say("p99 latency", "P99 延迟") }</text>
+                <text class="end muted halo" x="372" y={format!("{:.1}", words_y - 22.0)}>{ lang.say("p99 latency", "P99 延迟") }</text>
                 <text class="pick" x={CURVE_LEFT.to_string()} y="279">{ lang.say(format!("pick one of {count}"), format!("{count}个中选一个")) }</text>
             </>
         }

@@ -146,11 +146,11 @@ fn curves(props: &UtilisationChartProps, width: f64) -> Html {
         html! { <text class={classes!("b", "halo", anchor)} x={format!("{x:.1}")} y={format!("{words_y:.1}")}>{ text }</text> }
     };
     html! {
-        <svg class="st" viewBox={format!("0 0 {width} {HEIGHT}")} aria-hidden="true">
+        <svg class="drawing" viewBox={format!("0 0 {width} {HEIGHT}")} aria-hidden="true">
             { for lines.map(|us| html! {
                 <>
                     <path class="link" d={format!("M0 {:.1}H{width}", y(us))} />
-                    <text class="q halo" x="0" y={format!("{:.1}", y(us) + 4.0)}>{ time_label(us as u64, lang) }</text>
+                    <text class="muted halo" x="0" y={format!("{:.1}", y(us) + 4.0)}>{ time_label(us as u64, lang) }</text>
                 </>
             }) }
             <path class="floor" d={format!("M0 {BASELINE}H{width}")} />

@@ -35,7 +35,7 @@ pub fn ring(
 ) -> Html {
     let nodes = run.nodes(at);
     html! {
-        <svg class="st" viewBox="0 0 430 336" role="group" aria-label={label}>
+        <svg class="drawing" viewBox="0 0 430 336" role="group" aria-label={label}>
             { draw::hatch("dead") }
             <g aria-hidden="true">
                 { for (1..=NODES as NodeId).flat_map(|a| (a + 1..=NODES as NodeId).map(move |b| (a, b))).map(|(a, b)| {
@@ -130,7 +130,7 @@ fn node(lang: Lang, seen: &NodeSnapshot, id: NodeId, press: Option<&Callback<Nod
         <g {class} transform={format!("translate({x:.1} {y:.1})")} {onclick} {onkeydown}
             role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
             aria-label={is_button.then(|| button_label(lang, seen, id))}>
-            <circle class="reach" r={OUTER_RADIUS.to_string()} />
+            <circle class="hit-area" r={OUTER_RADIUS.to_string()} />
             if leads { <circle class="edge" r={OUTER_RADIUS.to_string()} /> }
             <circle class="edge" r={NODE_RADIUS.to_string()} />
             if seen.role.is_none() {

@@ -235,7 +235,7 @@ fn picture(
                 { for [(0, lang.say("no split vote", "没有瓜分")), (1, lang.say("one", "一次")), (2, lang.say("two", "两次")),
                     (3, lang.say("more", "更多")), (4, lang.say("no leader", "没有领导者"))].map(|(class, words)| html! {
                     <span>
-                        <svg class="st thousand-key" viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path class={CLASSES[class]} d="M1 11V1H11V11Z" /></svg>
+                        <svg class="drawing thousand-key" viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path class={CLASSES[class]} d="M1 11V1H11V11Z" /></svg>
                         { words }
                     </span>
                 }) }

@@ -50,7 +50,7 @@ pub(super) fn Board(props: &BoardProps) -> Html {
     let is_off = view.columns.iter().all(|it| it.state.role.is_none());
     let (first, more) = &view.caption;
     html! {
-        <div class="room cluster-room">
+        <div class="stage-picture cluster-picture">
             if let Some((column, on_act)) = chosen.zip(props.on_act.as_ref()) { { fault_bar(props, column, on_act, &choice) } }
             { picture(&WIDE).draw() }
             { picture(&COMPACT).draw() }

@@ -116,7 +116,7 @@ pub(super) fn draw(
                 <path class="path" d={arc.path()} />
                 <g transform={format!("translate({x:.1} {y:.1})")}>
                     <path class={if flight.is_response { "reply" } else { "msg" }} d={outline} />
-                    if flight.shape == Shape::Counted { { draw::text("q halo", (10, 4), lang.say("voted", "已投票")) } }
+                    if flight.shape == Shape::Counted { { draw::text("muted halo", (10, 4), lang.say("voted", "已投票")) } }
                 </g>
             </>
         }

@@ -81,8 +81,8 @@ impl Picture<'_> {
                 { draw::text("strong-text", (0, memory), lang.say("Memory", "内存")) }
                 { draw::text("strong-text", (0, disk), lang.say("Disk", "磁盘")) }
                 if layout.is_wide {
-                    { draw::text("q", (0, memory + 16.0), lang.say("lost in a crash", "崩溃即丢失")) }
-                    { draw::text("q", (0, disk + 16.0), lang.say("durable", "持久保存")) }
+                    { draw::text("muted", (0, memory + 16.0), lang.say("lost in a crash", "崩溃即丢失")) }
+                    { draw::text("muted", (0, disk + 16.0), lang.say("durable", "持久保存")) }
                     if self.view.columns.iter().any(|it| it.is_durable.is_some()) {
                         { draw::text("strong-text", (0, self.durability_baseline()), lang.say("If power fails", "如果断电")) }
                     }
@@ -107,7 +107,7 @@ impl Picture<'_> {
         if !column.has_started {
             return html! { <g role="img" aria-label={label}>{ drawing }</g> };
         }
-        let (name, area) = (state.name.clone().into(), self.area("reach", span));
+        let (name, area) = (state.name.clone().into(), self.area("hit-area", span));
         html! { <>{ selectable_with(self.on_choose, self.is_chosen(column), name, label, area) }{ drawing }</> }
     }
 
@@ -148,9 +148,9 @@ impl Picture<'_> {
                 if state.role != Some(Role::Follower) {
                     { draw::text("mid strong-text", (x, below), column.role) }
                 } else if span.width >= 56.0 {
-                    { draw::text("mid q", (x, below), column.role) }
+                    { draw::text("mid muted", (x, below), column.role) }
                 }
-                if let Some(detail) = self.detail(column, span) { { draw::text("mid q", (x, below + 15.0), detail) } }
+                if let Some(detail) = self.detail(column, span) { { draw::text("mid muted", (x, below + 15.0), detail) } }
             </>
         }
     }
@@ -184,7 +184,7 @@ impl Picture<'_> {
             html! {
                 <g {class}>
                     { draw::rect("", (x, y), (span.file, layout.row)) }
-                    if room > 2 || text.len() <= room { { draw::text("mid m", (centre(x), y + layout.row / 2.0 + 4.0), truncate_to_width(text, room)) } }
+                    if room > 2 || text.len() <= room { { draw::text("mid mono", (centre(x), y + layout.row / 2.0 + 4.0), truncate_to_width(text, room)) } }
                 </g>
             }
         };
@@ -206,8 +206,8 @@ impl Picture<'_> {
         let (filled, bottom) = ((used * layout.file).round(), top + layout.file);
         let file_name = match (used >= 1.0, span.file >= 54.0) {
             (true, _) => ("mid wrong", lang.say("full", "已满")),
-            (_, true) => ("mid q", lang.say("backend", "后端")),
-            (_, false) => ("mid q", lang.say("db", "后端")),
+            (_, true) => ("mid muted", lang.say("backend", "后端")),
+            (_, false) => ("mid muted", lang.say("db", "后端")),
         };
         html! {
             <>
@@ -218,12 +218,12 @@ impl Picture<'_> {
                 if let Some(value) = &values.memory { { boxed("slip", (backend, layout.memory()), value) } }
                 if let Some(value) = &values.pending { { boxed("sinking", (wal, layout.edge - layout.row * 0.75), value) } }
                 if let Some((size, _)) = column.backend.as_ref().filter(|_| layout.is_wide && span.file >= 44.0) {
-                    { draw::text("mid q", (centre(backend), bottom - 9.0), size.clone()) }
+                    { draw::text("mid muted", (centre(backend), bottom - 9.0), size.clone()) }
                 }
                 if column.is_slow {
                     { draw::text("mid wrong", (centre(wal), bottom + 15.0), if span.file >= 70.0 { lang.say("slow WAL", "WAL 很慢") } else { lang.say("slow", "很慢") }) }
                 } else if span.file >= 24.0 {
-                    { draw::text("mid q", (centre(wal), bottom + 15.0), "WAL") }
+                    { draw::text("mid muted", (centre(wal), bottom + 15.0), "WAL") }
                 }
                 if span.file >= 24.0 || used >= 1.0 { { draw::text(file_name.0, (centre(backend), bottom + 15.0), file_name.1) } }
                 if let Some(is_durable) = column.is_durable { { self.durability_mark(is_durable, span) } }

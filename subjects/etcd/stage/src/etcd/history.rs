@@ -48,7 +48,7 @@ pub(super) fn draw(view: &View, subject: Subject<'_>, scene: &Scene<EtcdWorld>) 
                 <g aria-hidden="true">
                     { draw::rect(classes!("focus", subject.class(Subject::History)), (from, 0), (to.min(width) - from, height)) }
                     { compacted(view, &hatch, bottom, scene) }
-                    { draw::text("q", (8, 30), lang.say("revision", "版本号")) }
+                    { draw::text("muted", (8, 30), lang.say("revision", "版本号")) }
                     { for (view.first..=view.last).map(|main| column(view, main, bottom)) }
                     { transactions(view) }
                     { for view.keys.iter().enumerate().map(|(line, key)| generation_lines(view, line, key)) }
@@ -56,10 +56,10 @@ pub(super) fn draw(view: &View, subject: Subject<'_>, scene: &Scene<EtcdWorld>) 
                         { for view.keys.iter().enumerate().map(|(line, key)| name(right + 6.0, line, key)) }
                     }
                     if view.keys.is_empty() {
-                        { draw::text("q", (8, TOP + 22.0), strings::empty(lang)) }
+                        { draw::text("muted", (8, TOP + 22.0), strings::empty(lang)) }
                     }
                     if view.more_keys > 0 {
-                        { draw::text("q", (8, bottom + 16.0), strings::more_keys(view.more_keys, lang)) }
+                        { draw::text("muted", (8, bottom + 16.0), strings::more_keys(view.more_keys, lang)) }
                     }
                 </g>
                 <g aria-hidden="true">
@@ -113,7 +113,11 @@ fn y(line: usize) -> f64 {
 
 fn column(view: &View, main: i64, bottom: f64) -> Html {
     let at = x(view, main);
-    let class = if main == view.last { "acct" } else { "q" };
+    let class = if main == view.last {
+        "accent-text"
+    } else {
+        "muted"
+    };
     html! {
         <>
             { draw::text(classes!("mid", class), (at, 30), main) }
@@ -150,14 +154,14 @@ fn compacted(view: &View, hatch: &str, bottom: f64, scene: &Scene<EtcdWorld>) ->
         <>
             <rect class="gone" x={LEFT.to_string()} y="16" width={(columns * COLUMN).to_string()} height={(bottom - 16.0).to_string()}
                 fill={format!("url(#{hatch})")} />
-            { draw::text("q", (if view.more_keys > 0 { LEFT + 30.0 } else { LEFT }, bottom + 16.0), strings::compacted(at, scene.lang)) }
+            { draw::text("muted", (if view.more_keys > 0 { LEFT + 30.0 } else { LEFT }, bottom + 16.0), strings::compacted(at, scene.lang)) }
         </>
     }
 }
 
 fn name(x: f64, line: usize, key: &KeyIndex) -> Html {
     draw::text(
-        "m t13",
+        "mono t13",
         (x, y(line) + 4.0),
         strings::short_key(key.key(), 9),
     )
@@ -197,7 +201,11 @@ fn recovery(view: &View, scene: &Scene<EtcdWorld>) -> Html {
     let backend = view.store.backend();
     let recent = backend.rows_at(backend.next_row().saturating_sub(backend.pending() as u64));
     let replayed = recent.filter(|(id, _)| !backend.is_committed(*id)).count();
-    draw::text("acct", (8, 12), strings::replayed(replayed, scene.lang))
+    draw::text(
+        "accent-text",
+        (8, 12),
+        strings::replayed(replayed, scene.lang),
+    )
 }
 
 /// Marks the past revision that the last command read.
@@ -213,7 +221,7 @@ fn read_marker(view: &View, scene: &Scene<EtcdWorld>, (width, bottom): (f64, f64
             <path class="needle" d={format!("M{at} 34V{bottom}")} />
             { draw::rect("needle-head", (at - 15.0, 16), (30, 19)) }
             { draw::text("mid needle-number", (at, 30), main) }
-            { draw::text("mid acct", (label, 12), strings::reading(main, scene.lang)) }
+            { draw::text("mid accent-text", (label, 12), strings::reading(main, scene.lang)) }
         </>
     }
 }
@@ -242,7 +250,7 @@ fn change(view: &View, line: usize, row: &Row, committed: bool) -> Html {
             if tombstone {
                 <path class="line" d={format!("M{} {}l14 14m0-14l-14 14", x - 7.0, y + 6.0)} />
             } else {
-                { draw::text("mid m", (x, y + 17.0), strings::short_value(&row.kv.value, 5)) }
+                { draw::text("mid mono", (x, y + 17.0), strings::short_value(&row.kv.value, 5)) }
             }
         </g>
     }

@@ -59,7 +59,7 @@ pub(super) fn draw(scene: &Scene<EtcdWorld>) -> Html {
                 }
             }) }
             if more > 0 {
-                <text class="q" aria-hidden="true" x="8" y={(bottom + 14.0).to_string()}>{ strings::more_leases(more, lang) }</text>
+                <text class="muted" aria-hidden="true" x="8" y={(bottom + 14.0).to_string()}>{ strings::more_leases(more, lang) }</text>
             }
         </>
     };
@@ -83,7 +83,7 @@ fn alive_row(y: f64, id: i64, lease: &Lease, scene: &Scene<EtcdWorld>) -> Html {
     let (mid, end) = (y + 15.0, TTL_BAR.0 + share * (TTL_BAR.1 - TTL_BAR.0));
     let drawing = html! {
         <g class="lease">
-            { draw::rect("reach", (2, y), (WIDTH - 4.0, ROW - 4.0)) }
+            { draw::rect("hit-area", (2, y), (WIDTH - 4.0, ROW - 4.0)) }
             <path class="spent" d={format!("M{end} {mid}H{}", TTL_BAR.1)} />
             if share > 0.0 { <path class="time" d={format!("M{} {mid}H{end}", TTL_BAR.0)} /> }
             <path class="line" d={format!("M{end} {}v18", mid - 9.0)} />
@@ -94,8 +94,8 @@ fn alive_row(y: f64, id: i64, lease: &Lease, scene: &Scene<EtcdWorld>) -> Html {
         <>
             { selectable(scene, lease_id(id), strings::lease_label(id, lease, now, lang), drawing) }
             <g class="letters" aria-hidden="true">
-                { draw::text("m", (8, y + 19.0), strings::lease(id)) }
-                { draw::text("q", (TIME, y + 19.0), strings::remaining_ttl(lease, now, lang)) }
+                { draw::text("mono", (8, y + 19.0), strings::lease(id)) }
+                { draw::text("muted", (TIME, y + 19.0), strings::remaining_ttl(lease, now, lang)) }
                 { keys_of(y, &keys, false, scene) }
             </g>
         </>
@@ -110,7 +110,7 @@ fn ended_row(y: f64, ended: &EndedLease, scene: &Scene<EtcdWorld>) -> Html {
             <path class="spent" d={format!("M{} {mid}H{}", TTL_BAR.0, TTL_BAR.1)} />
             <path class="line" d={format!("M{} {}l12 12m0-12l-12 12", TTL_BAR.1 - 6.0, mid - 6.0)} />
             <g aria-hidden="true">
-                { draw::text("m", (8, y + 19.0), strings::lease(ended.id)) }
+                { draw::text("mono", (8, y + 19.0), strings::lease(ended.id)) }
                 { draw::text("t13 group", (TIME, y + 19.0), strings::how_ended(ended, scene.lang)) }
                 { keys_of(y, &keys, true, scene) }
             </g>
@@ -124,19 +124,19 @@ fn keys_of(y: f64, keys: &[&Bytes], gone: bool, scene: &Scene<EtcdWorld>) -> Htm
     let more = keys.len().saturating_sub(KEYS_MAX);
     let at = |i: usize| KEYS + i as f64 * (w + 6.0);
     if keys.is_empty() {
-        return draw::text("q", (KEYS, y + 19.0), strings::no_keys(scene.lang));
+        return draw::text("muted", (KEYS, y + 19.0), strings::no_keys(scene.lang));
     }
     html! {
         <>
             { for keys.iter().take(KEYS_MAX).enumerate().map(|(i, key)| html! {
                 <g class={classes!("version", gone.then_some("buffered"))}>
                     { draw::rect("", (at(i), y + 4.0), (w, h)) }
-                    { draw::text("mid m", (at(i) + w / 2.0, y + 19.0), strings::short_key(key, 8)) }
+                    { draw::text("mid mono", (at(i) + w / 2.0, y + 19.0), strings::short_key(key, 8)) }
                     if gone { <path class="thin" d={format!("M{} {}l{w} {}", at(i), y + 4.0 + h, -h)} /> }
                 </g>
             }) }
             if more > 0 {
-                { draw::text("q", (at(KEYS_MAX) - 2.0, y + 19.0), format!("+{more}")) }
+                { draw::text("muted", (at(KEYS_MAX) - 2.0, y + 19.0), format!("+{more}")) }
             }
         </>
     }

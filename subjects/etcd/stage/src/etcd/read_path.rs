@@ -76,11 +76,11 @@ pub(super) fn draw(view: &View, subject: Subject<'_>, scene: &Scene<EtcdWorld>) 
     let body = html! {
         <>
             <g aria-hidden="true">
-                <text class="q" x="8" y="18">
+                <text class="muted" x="8" y="18">
                     <tspan class="t14">{ lang.say("Key index", "键索引") }</tspan>
                     <tspan dx="8">{ if is_compact { lang.say("by key", "按键排序") } else { lang.say("in memory, a B-tree", "在内存里，B 树") } }</tspan>
                 </text>
-                <text class="q" x={left.to_string()} y="18">
+                <text class="muted" x={left.to_string()} y="18">
                     <tspan class="t14">{ lang.say("Backend", "后端") }</tspan>
                     <tspan dx="8">{ if is_compact { lang.say("revision, key, value", "版本号、键、值") } else { lang.say("revision, key, value, metadata", "版本号、键、值、元数据") } }</tspan>
                 </text>
@@ -90,7 +90,7 @@ pub(super) fn draw(view: &View, subject: Subject<'_>, scene: &Scene<EtcdWorld>) 
                 }) }
                 { buffer_line(view, columns, lang) }
                 if view.earlier > 0 {
-                    { draw::text("q", (left, height - 6.0), strings::earlier_rows(view.earlier, lang)) }
+                    { draw::text("muted", (left, height - 6.0), strings::earlier_rows(view.earlier, lang)) }
                 }
                 if let Some(key) = followed { { arrows(view, key, left) } }
             </g>
@@ -165,13 +165,13 @@ fn backend_row(
     html! {
         <g class={classes!("backend-row", marked.then_some("marked"), (!committed).then_some("buffered"))}>
             { draw::rect("", (left, y), (width - left, ROW - 2.0)) }
-            { draw::text("m", (left + 8.0, text.clone()), strings::revision_bytes(row.revision(), tombstone)) }
-            { draw::text("m", (key_x, text.clone()), strings::short_key(&row.kv.key, 8)) }
+            { draw::text("mono", (left + 8.0, text.clone()), strings::revision_bytes(row.revision(), tombstone)) }
+            { draw::text("mono", (key_x, text.clone()), strings::short_key(&row.kv.key, 8)) }
             if tombstone {
-                { draw::text("q", (value_x, text), lang.say(if is_compact { "tomb." } else { "tombstone" }, "墓碑")) }
+                { draw::text("muted", (value_x, text), lang.say(if is_compact { "tomb." } else { "tombstone" }, "墓碑")) }
             } else {
-                { draw::text("m", (value_x, text.clone()), strings::short_value(&row.kv.value, 5)) }
-                if !is_compact { { draw::text("q", (left + 246.0, text), strings::created(&row.kv, lang)) } }
+                { draw::text("mono", (value_x, text.clone()), strings::short_value(&row.kv.value, 5)) }
+                if !is_compact { { draw::text("muted", (left + 246.0, text), strings::created(&row.kv, lang)) } }
             }
             <path class="rule" d={format!("M{left} {below}H{width}")} />
         </g>
@@ -200,7 +200,7 @@ fn buffer_line(view: &View, columns: Columns, lang: Lang) -> Html {
     html! {
         <>
             <path class="line" d={format!("M{left} {y}H{width}M{left} {}H{width}", y + 3.0)} />
-            { draw::text("q", (left + 8.0, y + 18.0), label) }
+            { draw::text("muted", (left + 8.0, y + 18.0), label) }
         </>
     }
 }
@@ -221,7 +221,7 @@ fn boxes(line: usize, key: &KeyIndex) -> Vec<(f64, f64, &IndexEntry)> {
 /// The selectable area of an index line. A button's visible text must be part of its accessible name, and long keys are
 /// truncated, so the text is drawn outside the button.
 fn index_line(line: usize, left: f64) -> Html {
-    html! { <g class="index-line">{ hit_area(line, left, "reach") }</g> }
+    html! { <g class="index-line">{ hit_area(line, left, "hit-area") }</g> }
 }
 
 fn versions(view: &View, line: usize, key: &KeyIndex) -> Html {
@@ -229,16 +229,16 @@ fn versions(view: &View, line: usize, key: &KeyIndex) -> Html {
     let boxes = boxes(line, key);
     html! {
         <g class="index-line letters">
-            { draw::text("m t13", (8, y + 16.0), strings::key_end(key.key(), 7)) }
+            { draw::text("mono t13", (8, y + 16.0), strings::key_end(key.key(), 7)) }
             if boxes.len() < key.entries().len() {
-                { draw::text("q", (NAME - 2.0, y + 16.0), "…") }
+                { draw::text("muted", (NAME - 2.0, y + 16.0), "…") }
             }
             { for boxes.iter().map(|(x, y, entry)| {
                 let committed = view.store.backend().is_committed(entry.row());
                 html! {
                     <g class={classes!("version", (!committed).then_some("buffered"))}>
                         { draw::rect("", (x, y), (BOX.0, BOX.1)) }
-                        { draw::text("mid m", (x + BOX.0 / 2.0, y + 16.0), strings::version(entry)) }
+                        { draw::text("mid mono", (x + BOX.0 / 2.0, y + 16.0), strings::version(entry)) }
                         if entry.is_tombstone() {
                             // The separator after a generation.
                             <path class="line" d={format!("M{} {}v{}", x + BOX.0 + GAPS.1 / 2.0, y - 2.0, BOX.1 + 4.0)} />
@@ -273,8 +273,8 @@ fn arrows(view: &View, key: &KeyIndex, left: f64) -> Html {
                 let end = left - 8.0;
                 Some(html! {
                     <>
-                        <path class="acc" d={format!("M{x} {y}V{lane}H{turn}C{} {lane} {turn} {to} {end} {to}", end - 4.0)} />
-                        <path class="accf" d={format!("M{left} {to}l-9 -4v8z")} />
+                        <path class="accent-line" d={format!("M{x} {y}V{lane}H{turn}C{} {lane} {turn} {to} {end} {to}", end - 4.0)} />
+                        <path class="accent-fill" d={format!("M{left} {to}l-9 -4v8z")} />
                     </>
                 })
             }) }

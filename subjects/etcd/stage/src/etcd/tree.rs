@@ -202,9 +202,9 @@ fn range(x: f64, it: &PlacedNode, watching: &[WatcherView], scene: &Scene<EtcdWo
     html! {
         <g class={classes!("range", class)}>
             { draw::rect("", (x - BOX.0 / 2.0, y), (BOX.0, BOX.1)) }
-            { draw::text("mid m", (x, y + 14.0), format!("[{}, {})", strings::short(&node.start, 6), end(&node.end))) }
+            { draw::text("mid mono", (x, y + 14.0), format!("[{}, {})", strings::short(&node.start, 6), end(&node.end))) }
             { draw::text("mid", (x, y + 27.0), strings::short(names.as_bytes(), 15)) }
-            { draw::text("mid q", (x, y + 40.0), format!("max {}", end(&node.max_end))) }
+            { draw::text("mid muted", (x, y + 40.0), format!("max {}", end(&node.max_end))) }
         </g>
     }
 }
@@ -220,13 +220,13 @@ fn keys(
     let more = group.keys().len().saturating_sub(KEYS_MAX);
     html! {
         <text x="8" y="18">
-            <tspan class="q">{ strings::single_keys(group.keys().len(), lang) }</tspan>
+            <tspan class="muted">{ strings::single_keys(group.keys().len(), lang) }</tspan>
             { for group.keys().iter().take(KEYS_MAX).map(|(watched, watchers)| {
                 let names = names(watchers.iter(), watching, scene);
-                let class = (key == Some(&**watched)).then_some("acct");
-                html! { <tspan class={classes!("m", class)} dx="12">{ format!("{} → {names}", strings::short(watched, 8)) }</tspan> }
+                let class = (key == Some(&**watched)).then_some("accent-text");
+                html! { <tspan class={classes!("mono", class)} dx="12">{ format!("{} → {names}", strings::short(watched, 8)) }</tspan> }
             }) }
-            if more > 0 { <tspan class="q" dx="12">{ format!("+{more}") }</tspan> }
+            if more > 0 { <tspan class="muted" dx="12">{ format!("+{more}") }</tspan> }
         </text>
     }
 }

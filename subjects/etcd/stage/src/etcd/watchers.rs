@@ -140,7 +140,7 @@ pub(super) fn draw(subject: Subject<'_>, scene: &Scene<EtcdWorld>) -> Html {
                         height={(bottom - TOP).to_string()} fill={format!("url(#{hatch})")} />
                 }
                 { axis(&rail, compacted, scene) }
-                <path class="acc" d={format!("M{} {TOP}V{bottom}", BAR.1)} />
+                <path class="accent-line" d={format!("M{} {TOP}V{bottom}", BAR.1)} />
             </g>
             { for rows }
         </>
@@ -163,23 +163,23 @@ fn axis(rail: &RevisionScale, compacted: i64, scene: &Scene<EtcdWorld>) -> Html 
     let lang = scene.lang;
     let number = |revision: i64| {
         let class = if revision == rail.high {
-            "mid acct"
+            "mid accent-text"
         } else {
-            "mid q"
+            "mid muted"
         };
         draw::text(class, (rail.middle(revision), 16), revision)
     };
     html! {
         <>
-            { draw::text("q", (8, 16), lang.say("revision", "版本号")) }
+            { draw::text("muted", (8, 16), lang.say("revision", "版本号")) }
             if rail.is_detailed() {
                 { for (rail.low + 1..=rail.high).map(number) }
             } else {
-                { draw::text("q mid", (BAR.0, 16), rail.low.max(1)) }
+                { draw::text("muted mid", (BAR.0, 16), rail.low.max(1)) }
                 if compacted > rail.low {
-                    { draw::text("q mid", (BAR.0 + 100.0, 16), strings::compacted_here(compacted, lang)) }
+                    { draw::text("muted mid", (BAR.0 + 100.0, 16), strings::compacted_here(compacted, lang)) }
                 }
-                { draw::text("end acct", (WIDTH, 16), strings::store_at(rail.high, lang)) }
+                { draw::text("end accent-text", (WIDTH, 16), strings::store_at(rail.high, lang)) }
             }
         </>
     }
@@ -190,8 +190,8 @@ fn heading(y: f64, group: WatcherState, note: String, scene: &Scene<EtcdWorld>) 
     html! {
         <g aria-hidden="true">
             { draw::text("t13 group", (8, y + 16.0), name) }
-            { draw::text("q", (BAR.0, y + 16.0), about) }
-            { draw::text("q end", (BAR.1 - 4.0, y + 16.0), note) }
+            { draw::text("muted", (BAR.0, y + 16.0), about) }
+            { draw::text("muted end", (BAR.1 - 4.0, y + 16.0), note) }
             <path class="link" d={format!("M8 {}H{WIDTH}", y + 1.0)} />
         </g>
     }
@@ -208,14 +208,14 @@ fn caught_up_chips(y: f64, watching: &[&WatcherView], scene: &Scene<EtcdWorld>) 
         let letters = 20 - name.chars().count();
         let drawing = html! {
             <g class="watcher">
-                { draw::rect("reach", (x, y), (CHIP.0 - 6.0, CHIP.1 - 2.0)) }
+                { draw::rect("hit-area", (x, y), (CHIP.0 - 6.0, CHIP.1 - 2.0)) }
                 <path class="told" d={format!("M{} {}h10", x + 4.0, y + 10.0)} />
             </g>
         };
         html! {
             <>
                 { selectable(scene, watcher_id(it), strings::watcher_label(it, revision, lang), drawing) }
-                <text class="m letters" aria-hidden="true" x={(x + 20.0).to_string()} y={(y + 14.0).to_string()}>
+                <text class="mono letters" aria-hidden="true" x={(x + 20.0).to_string()} y={(y + 14.0).to_string()}>
                     <tspan class="group">{ name }</tspan>{ " " }{ strings::short(range(it.watcher).as_bytes(), letters) }
                 </text>
             </>
@@ -234,14 +234,14 @@ fn watcher(y: f64, it: &WatcherView, rail: &RevisionScale, scene: &Scene<EtcdWor
         <>
             { selectable(scene, watcher_id(it), label, progress(y, it, rail, scene.world.store())) }
             <g class="letters" aria-hidden="true">
-                <text class="m" x="12" y={(y + 13.0).to_string()}>
+                <text class="mono" x="12" y={(y + 13.0).to_string()}>
                     <tspan class="group">{ name }</tspan>{ " " }{ range }
                 </text>
-                { draw::text("q", (204, y + 13.0), strings::next(it.next, lang)) }
+                { draw::text("muted", (204, y + 13.0), strings::next(it.next, lang)) }
                 if !it.unread.is_empty() {
-                    { draw::text("q end", (BAR.1 - 4.0, y + 13.0), unread) }
+                    { draw::text("muted end", (BAR.1 - 4.0, y + 13.0), unread) }
                 }
-                { draw::text("q", (12, y + 30.0), strings::start(it.watcher.began, lang)) }
+                { draw::text("muted", (12, y + 30.0), strings::start(it.watcher.began, lang)) }
             </g>
         </>
     }
@@ -270,7 +270,7 @@ fn progress(y: f64, it: &WatcherView, rail: &RevisionScale, store: &Store) -> Ht
     let given = rail.x(it.next.min(rail.high + 1) - 1);
     html! {
         <g class="watcher">
-            { draw::rect("reach", (8, y - 1.0), (WIDTH - 10.0, ROW - 2.0)) }
+            { draw::rect("hit-area", (8, y - 1.0), (WIDTH - 10.0, ROW - 2.0)) }
             if given < BAR.1 { <path class="untold" d={format!("M{given} {mid}H{}", BAR.1)} /> }
             if read > began { <path class="told" d={format!("M{began} {mid}H{read}")} /> }
             if !it.unread.is_empty() {

@@ -31,7 +31,7 @@ pub(super) fn draw(scene: &Scene<WalWorld>) -> Html {
     let subject = damaged.or(world.just_lost().is_empty().then(|| world.tape().len()));
     let zeros = html! { <>
         { draw::rect("", (1, 1), (MEDIUM - 2, HEIGHT - 2)) }
-        { draw::text("mid q", (MEDIUM / 2, 25), lang.say("zeros", "全是零")) }
+        { draw::text("mid muted", (MEDIUM / 2, 25), lang.say("zeros", "全是零")) }
     </> };
     let about = lang.say("The rest of the file is zeros", "文件的其余部分全是零");
     let body = html! { <>
@@ -90,8 +90,8 @@ fn chip(scene: &Scene<WalWorld>, number: usize, is_subject: bool) -> Html {
     let letters = html! {
         <g class={classes!(classes, "letters")} aria-hidden="true">
             { draw::text("wal-number", (5, 15), number) }
-            if !corner.is_empty() { { draw::text(if harm.is_some() { "end wrong" } else { "end q" }, (width - 5, 15), corner) } }
-            if !detail.is_empty() { { draw::text(if width == WIDE { "m" } else { "q" }, (5, 31), detail) } }
+            if !corner.is_empty() { { draw::text(if harm.is_some() { "end wrong" } else { "end muted" }, (width - 5, 15), corner) } }
+            if !detail.is_empty() { { draw::text(if width == WIDE { "mono" } else { "muted" }, (5, 31), detail) } }
         </g>
     };
     let label = strings::record(world, number, lang);

@@ -113,12 +113,12 @@ fn head(scene: &Scene<GoWorld>, machine: &Machine<'_>, at: usize) -> Html {
     let drawing = html! { <g class={classes!("goroutine", class)}>{ draw::rect("", ("1%", 1), ("98%", 36)) }</g> };
     html! {
         <th scope="col">
-            <svg class="st" width="100%" height="38" role="group" aria-label={format!("g{}", at + 1)}>
+            <svg class="drawing" width="100%" height="38" role="group" aria-label={format!("g{}", at + 1)}>
                 { selectable(scene, format!("g{}", at + 1), strings::goroutine(scene.world, machine, at, scene.lang), drawing) }
                 <g class="letters" aria-hidden="true">
                     { draw::text("t14", (7, 16), format!("g{}", at + 1)) }
-                    if at < 99 { { draw::text("q m", (34, 16), function.to_string()) } }
-                    { draw::text("q", (7, 31), state) }
+                    if at < 99 { { draw::text("muted mono", (34, 16), function.to_string()) } }
+                    { draw::text("muted", (7, 31), state) }
                 </g>
             </svg>
         </th>

@@ -21,7 +21,7 @@ pub(super) fn draw(scene: &Scene<GoWorld>) -> Html {
 
 fn bar(share: f64) -> Html {
     html! {
-        <svg class="st bar" viewBox={format!("0 0 {BAR} 14")} width={BAR.to_string()} height="14" aria-hidden="true">
+        <svg class="drawing bar" viewBox={format!("0 0 {BAR} 14")} width={BAR.to_string()} height="14" aria-hidden="true">
             <rect class="all" width={BAR.to_string()} height="14" />
             <rect class="taken" width={(BAR * share).max(2.0).to_string()} height="14" />
         </svg>

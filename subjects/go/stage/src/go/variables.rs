@@ -26,7 +26,7 @@ pub(super) fn draw(scene: &Scene<GoWorld>, machine: &Machine<'_>) -> Html {
             <>
                 { selectable(scene, variable_id(name), strings::variable(name, value, machine, lang), drawing) }
                 <g class="letters" aria-hidden="true">
-                    { draw::text("q m", (10, 16), strings::fit(name, width - 14.0)) }
+                    { draw::text("muted mono", (10, 16), strings::fit(name, width - 14.0)) }
                     { draw::text("t14", (10, 34), strings::fit(&text, width - 14.0)) }
                 </g>
             </>

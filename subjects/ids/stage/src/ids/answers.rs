@@ -72,8 +72,8 @@ fn layout(top: f64, row: &LayoutRow, order: [usize; 3], lang: Lang) -> Html {
         let name_x = middle - if at == order[1] { 10.0 } else { 0.0 };
         html! { <>
             { draw::rect(classes!("field", field), (from, top + 22.0), (width, 24)) }
-            { draw::text("m mid", (middle, top + 39.0), bits) }
-            { draw::text("q mid", (name_x, top + 61.0), strings::field_name(field, lang)) }
+            { draw::text("mono mid", (middle, top + 39.0), bits) }
+            { draw::text("muted mid", (name_x, top + 61.0), strings::field_name(field, lang)) }
         </> }
     });
     html! { <>{ draw::text("t13", (1, top + 14.0), title) }{ for fields }</> }

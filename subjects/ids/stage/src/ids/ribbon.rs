@@ -148,7 +148,7 @@ pub(super) fn Ribbon(props: &RibbonProps) -> Html {
         <>
             <figure class={classes!("ribbon", props.is_subject.then_some("subject"))}>
                 <figcaption>{ strings::ribbon_title(props.id, lang) }</figcaption>
-                <svg ref={node} class="st" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} width={WIDTH.to_string()} height={HEIGHT.to_string()}
+                <svg ref={node} class="drawing" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} width={WIDTH.to_string()} height={HEIGHT.to_string()}
                     role="group" aria-label={strings::ribbon_label(layout, lang)}
                     {onpointermove} {onpointerup} {onpointercancel}>
                     { draw::rect("sign", (LEFT, TOP), (CELL, RIBBON_HEIGHT)) }
@@ -252,7 +252,7 @@ fn draw_bits(id: Option<i64>) -> Html {
     };
     html! {
         <>
-            { for (0..64).map(|i| draw::text("m mid bit", (x(i) + CELL / 2.0, TOP + 21.5), bit(i))) }
+            { for (0..64).map(|i| draw::text("mono mid bit", (x(i) + CELL / 2.0, TOP + 21.5), bit(i))) }
             { for (0..=8).map(|byte| html! {
                 <path class="thin" d={format!("M{} {BOTTOM}v4", x(8 * byte))} />
             }) }
@@ -288,14 +288,14 @@ fn draw_labels(layout: Layout, id: Option<i64>, lang: Lang) -> Html {
             { draw::text("mid t14", (node_middle, first), strings::field_name("node", lang)) }
             { draw::text("end t14", (right, first), strings::field_name("step", lang)) }
             { for FIELDS.iter().map(|field| bit_range(field, layout)).filter(|(from, to)| to - from >= LABELLED_BITS).map(|(from, to)| {
-                draw::text("q mid", ((x(from) + x(to)) / 2.0, TOP - 7.0), format!("{} {}", to - from, lang.say("bits", "位")))
+                draw::text("muted mid", ((x(from) + x(to)) / 2.0, TOP - 7.0), format!("{} {}", to - from, lang.say("bits", "位")))
             }) }
             if let (Some(parts), Some(id)) = (parts, id) {
-                <text class="q" x={x(from).to_string()} y={second.to_string()}>
+                <text class="muted" x={x(from).to_string()} y={second.to_string()}>
                     <tspan class="long">{ format!("{} = ", parts.time) }</tspan>{ calendar::iso(layout.time_ms(id)) }
                 </text>
-                { draw::text("q mid", (node_middle, second), parts.node) }
-                { draw::text("q end", (right, second), parts.step) }
+                { draw::text("muted mid", (node_middle, second), parts.node) }
+                { draw::text("muted end", (right, second), parts.step) }
             }
         </>
     }
@@ -340,7 +340,7 @@ fn draw_handle(
         <g class="handle" role="slider" tabindex="0" aria-label={label} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
             aria-valuenow={at.to_string()} aria-valuetext={strings::split(layout, lang)} {onpointerdown} {onkeydown}>
             { draw::rect("grip", (x(at) - 22.0, reach.0), (44, reach.1)) }
-            <path class="acc" d={format!("M{} {}V{}", x(at), TOP.min(knob), BOTTOM.max(knob))} />
+            <path class="accent-line" d={format!("M{} {}V{}", x(at), TOP.min(knob), BOTTOM.max(knob))} />
             { draw::circle("knob", (x(at), knob), 8) }
             <path class="arrows" d={format!("M{} {knob}l6 -5v10zM{} {knob}l-6 -5v10z", x(at) - 16.0, x(at) + 16.0)} />
         </g>

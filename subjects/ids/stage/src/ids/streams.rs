@@ -45,11 +45,11 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>, is_subject: bool) -> Htm
             <figcaption>{ lang.say("IDs in order of generation, and sorted", "ID 的生成顺序与排序结果") }</figcaption>
             { draw::picture("", (width, height), strings::streams_label(view, lang), html! { <>
                 <g aria-hidden="true">
-                    { draw::text("q", (4, 20), lang.say("true time, ms", "真实时间 ms")) }
+                    { draw::text("muted", (4, 20), lang.say("true time, ms", "真实时间 ms")) }
                     { times(view, bottom) }
                     if made {
                         { sorted(view, bottom) }
-                        { draw::text("q", (4, bottom + SORTED_OFFSET + 15.0), lang.say("sorted by ID", "按 ID 排序")) }
+                        { draw::text("muted", (4, bottom + SORTED_OFFSET + 15.0), lang.say("sorted by ID", "按 ID 排序")) }
                     }
                     { for view.rows.iter().enumerate().map(|(row, _)| html! {
                         <path class="link" d={format!("M{LEFT} {}H{}", y(row), width - 4.0)} />
@@ -59,7 +59,7 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>, is_subject: bool) -> Htm
                 </g>
                 { for view.rows.iter().enumerate().map(|(row, name)| {
                     let label = strings::process_label(scene.world, name, lang);
-                    selectable(scene, process_id(name), label, draw::rect("reach", (2, y(row) - 20.0), (LEFT - 8.0, 40)))
+                    selectable(scene, process_id(name), label, draw::rect("hit-area", (2, y(row) - 20.0), (LEFT - 8.0, 40)))
                 }) }
                 { for view.columns.iter().enumerate().map(|(column, &position)| {
                     let issued = &scene.world.issued()[position];
@@ -73,8 +73,8 @@ pub(super) fn draw(view: &View, scene: &Scene<IdWorld>, is_subject: bool) -> Htm
                         let (x, y) = (x(column), y(row_of(view, issued)));
                         html! {
                             <>
-                                { draw::text("m mid", (x, y - 3.0), strings::tail(issued.parts.time)) }
-                                { draw::text("m mid q", (x, y + 12.0), issued.parts.step) }
+                                { draw::text("mono mid", (x, y - 3.0), strings::tail(issued.parts.time)) }
+                                { draw::text("mono mid muted", (x, y + 12.0), issued.parts.step) }
                             </>
                         }
                     }) }
@@ -116,7 +116,7 @@ fn times(view: &View, bottom: f64) -> Html {
                     <>
                         if later {
                             <path class="thin" d={format!("M{left} 24V{bottom}")} />
-                            { draw::text("m", (left + 4.0, 20), ids[position].at) }
+                            { draw::text("mono", (left + 4.0, 20), ids[position].at) }
                         }
                         if gap { { draw::text("mid t14", (left, TOP + 2.0), "⋯") } }
                     </>
@@ -178,7 +178,7 @@ fn sorted(view: &View, bottom: f64) -> Html {
                         <path {class} d={format!("M{x0} {y0}V{bottom}C{x0} {} {x1} {} {x1} {top}", bottom + SORTED_OFFSET / 2.0, bottom + SORTED_OFFSET / 2.0)} />
                         { draw::rect("slot", (x1 - 18.0, top), (36, SORTED)) }
                         if same { <path class="same" d={format!("M{} {}h12m-12 4h12", x1 - COLUMN / 2.0 - 6.0, top + 8.0)} /> }
-                        { draw::text("mid q", (x1, top + 14.5), draw::truncated(&issued.by, 5)) }
+                        { draw::text("mid muted", (x1, top + 14.5), draw::truncated(&issued.by, 5)) }
                     </>
                 }
             }) }
@@ -195,15 +195,15 @@ fn row_label(view: &View, row: usize, name: &str, scene: &Scene<IdWorld>) -> Htm
             <text class="t14" x="8" y={first.to_string()}>
                 { draw::truncated(name, 12) }
                 if let Some(own) = strings::own_policy(view.world, name).filter(|_| name.len() < 4) {
-                    <tspan class="q" dx="6">{ own }</tspan>
+                    <tspan class="muted" dx="6">{ own }</tspan>
                 }
             </text>
             { match view.world.processes().get(name) {
-                None => draw::text("q", (8, second), lang.say("crashed", "已宕机")),
+                None => draw::text("muted", (8, second), lang.say("crashed", "已宕机")),
                 Some(process) => html! {
-                    <text class="q" x="8" y={second}>
+                    <text class="muted" x="8" y={second}>
                         { strings::node_of(process.generator.node(), lang) }
-                        if process.skew != 0 { <tspan class="acct" dx="6">{ strings::skew_label(process.skew) }</tspan> }
+                        if process.skew != 0 { <tspan class="accent-text" dx="6">{ strings::skew_label(process.skew) }</tspan> }
                     </text>
                 },
             } }
@@ -236,8 +236,8 @@ fn blocked_calls(view: &View, scene: &Scene<IdWorld>) -> Html {
         Some(html! {
             <g class="made held">
                 { draw::rect("", (x - BOX.0 / 2.0, y - BOX.1 / 2.0), (BOX.0, BOX.1)) }
-                { draw::text("m mid", (x, y - 3.0), needs) }
-                { draw::text("m mid q", (x, y + 12.0), sign) }
+                { draw::text("mono mid", (x, y - 3.0), needs) }
+                { draw::text("mono mid muted", (x, y + 12.0), sign) }
             </g>
         })
     });

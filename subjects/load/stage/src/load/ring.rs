@@ -27,9 +27,9 @@ pub(super) fn shares(scene: &Scene<LoadWorld>, shares: &[f64]) -> Html {
         let (y, width) = (4.0 + server as f64 * pitch, share / most.max(35.0) * 88.0);
         let baseline = format!("{:.1}", y + pitch * 0.35 + 5.0);
         html! { <>
-            { draw::rect(if server == largest { "accf" } else { "bar" }, (BARS + 18.0, format!("{y:.1}")), (format!("{width:.1}"), format!("{:.1}", pitch * 0.7))) }
+            { draw::rect(if server == largest { "accent-fill" } else { "bar" }, (BARS + 18.0, format!("{y:.1}")), (format!("{width:.1}"), format!("{:.1}", pitch * 0.7))) }
             if pitch >= 14.0 {
-                { draw::text("q end", (BARS + 12.0, &baseline), (server + 1).to_string()) }
+                { draw::text("muted end", (BARS + 12.0, &baseline), (server + 1).to_string()) }
                 { draw::text("", (format!("{:.1}", BARS + 22.0 + width), &baseline), format!("{share:.1}%")) }
             }
         </> }
@@ -61,9 +61,9 @@ pub(super) fn remapped(scene: &Scene<LoadWorld>, server: usize, moved: [Option<u
         let width = moved[side].unwrap_or(0) as f64 / SAMPLED_CLIENTS as f64 * full;
         html! { <>
             { draw::text("", (left, y), title) }
-            { draw::rect("accf", (left, y + 8.0), (format!("{width:.1}"), 18)) }
+            { draw::rect("accent-fill", (left, y + 8.0), (format!("{width:.1}"), 18)) }
             { draw::rect("thin", (left, y + 8.0), (full, 18)) }
-            { draw::text("q", (left, y + 44.0), count) }
+            { draw::text("muted", (left, y + 44.0), count) }
         </> }
     };
     let number = server + 1;
@@ -116,6 +116,6 @@ fn ring(scene: &Scene<LoadWorld>, highlighted: usize) -> Html {
         <path class="owned" d={path.collect::<String>()} />
         if arcs.len() <= NUMBERED_MAX { { for arcs.iter().map(node) } }
         { draw::text("mid t14", (CENTRE, CENTRE - 2.0), arcs.len().to_string()) }
-        { draw::text("mid q", (CENTRE, CENTRE + 16.0), scene.lang.say("virtual nodes", "个虚拟节点")) }
+        { draw::text("mid muted", (CENTRE, CENTRE + 16.0), scene.lang.say("virtual nodes", "个虚拟节点")) }
     </> }
 }

@@ -98,7 +98,7 @@ fn columns(
         let is_stopped = world.is_stopped(server);
         let drawing = html! {
             <g class={classes!("tower", is_stopped.then_some("stopped"))}>
-                { draw::rect("reach", (format!("{:.1}", centre - pitch / 2.0), 40), (format!("{pitch:.1}"), BASELINE - 40.0)) }
+                { draw::rect("hit-area", (format!("{:.1}", centre - pitch / 2.0), 40), (format!("{pitch:.1}"), BASELINE - 40.0)) }
                 <path d={column.path} />
             </g>
         };
@@ -108,7 +108,7 @@ fn columns(
             if pitch >= LABELLED_MIN {
                 <g class="letters" aria-hidden="true">
                     { draw::text("mid halo", (&x, format!("{:.1}", BASELINE - column.height - 7.0)), column.value) }
-                    { draw::text(if is_stopped { "mid wrong" } else { "mid q" }, (&x, HEIGHT - 6.0), name(world, server)) }
+                    { draw::text(if is_stopped { "mid wrong" } else { "mid muted" }, (&x, HEIGHT - 6.0), name(world, server)) }
                 </g>
             }
         </> }

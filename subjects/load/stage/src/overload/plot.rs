@@ -74,7 +74,7 @@ impl TimeAxis {
             };
             html! { <>
                 { draw::rect("tick", (&x, "100%"), (1, 3)) }
-                { draw::text(classes!("q", "below", anchor), (&x, "100%"), format!("{seconds}{unit}")) }
+                { draw::text(classes!("muted", "below", anchor), (&x, "100%"), format!("{seconds}{unit}")) }
             </> }
         };
         let ticks = (0..=self.end_ms).step_by(self.tick_ms as usize);
@@ -148,12 +148,12 @@ pub(super) fn rule(class: &'static str, y: f64) -> Html {
 
 /// A label of the vertical axis. Only the leftmost plot shows it.
 pub(super) fn row_label(y: f64, words: impl Into<Html>) -> Html {
-    draw::text("q end left", (-5, pc(y)), words)
+    draw::text("muted end left", (-5, pc(y)), words)
 }
 
 /// A note in the middle of a plot that has nothing to show.
 pub(super) fn note(words: &'static str) -> Html {
-    draw::text("q mid halo", ("50%", "45%"), words)
+    draw::text("muted mid halo", ("50%", "45%"), words)
 }
 
 /// Paths whose coordinates are percentages of the plot.

@@ -97,14 +97,14 @@ impl RateChart<'_> {
                     <path class="called" d={format!("M{calls}")} />
                 }
                 <path class="most" d={format!("M{LEFT} {capacity:.1}H{:.1}", WIDTH - LEFT)} />
-                { draw::text("q end halo", (WIDTH - LEFT, format!("{:.1}", capacity - 5.0)), lang.say(format!("capacity {most}/s"), format!("容量：每秒 {most} 个"))) }
+                { draw::text("muted end halo", (WIDTH - LEFT, format!("{:.1}", capacity - 5.0)), lang.say(format!("capacity {most}/s"), format!("容量：每秒 {most} 个"))) }
                 <path class="ground" d={format!("M{LEFT} {ground}H{:.1}", WIDTH - LEFT)} />
                 { self.breaker(lang) }
                 { for ticks.map(|second| {
                     let (x, end) = (self.x(second as f64), second == self.wide);
                     let anchor = match second { 0 => "", _ if end => "end", _ => "mid" };
                     let text = if end { lang.say(format!("{second} s"), format!("{second} 秒")) } else { second.to_string() };
-                    draw::text(classes!("q", anchor), (format!("{x:.1}"), base), text)
+                    draw::text(classes!("muted", anchor), (format!("{x:.1}"), base), text)
                 }) }
             </>
         }
@@ -137,7 +137,7 @@ impl RateChart<'_> {
                     <path {class} d={format!("M{from:.1} {line}H{:.1}", to.max(from + 1.0))} />
                 }) }
                 if is_open {
-                    { draw::text("q3 end", (WIDTH - LEFT, line + 11.0), lang.say("the breaker is open", "熔断器打开")) }
+                    { draw::text("faint end", (WIDTH - LEFT, line + 11.0), lang.say("the breaker is open", "熔断器打开")) }
                 }
             </g>
         }

@@ -48,7 +48,7 @@ pub(super) fn draw(scene: &Scene<ConfigWorld>) -> Html {
             scene,
             super::instance_id(it.number),
             label,
-            draw::rect("reach", (0, top(index)), ("100%", INSTANCE_HEIGHT - 1)),
+            draw::rect("hit-area", (0, top(index)), ("100%", INSTANCE_HEIGHT - 1)),
             instance(it, axis, top(index), lang),
         )
     });
@@ -58,7 +58,7 @@ pub(super) fn draw(scene: &Scene<ConfigWorld>) -> Html {
     );
     html! {
         <figure class="subject">
-            <svg class="st config-lanes" width="100%" height={(bottom + 18).to_string()} role="group" aria-label={label}>
+            <svg class="drawing config-lanes" width="100%" height={(bottom + 18).to_string()} role="group" aria-label={label}>
                 { store(scene.world, axis, lang) }
                 { for instances }
                 { ticks(axis, bottom, lang) }
@@ -187,7 +187,7 @@ fn heading(name: String, state: String, is_wrong: bool, top: u32) -> Html {
     html! {
         <text x="2" y={(top + 12).to_string()}>
             <tspan class="config-name">{ name }</tspan>
-            <tspan dx="8" class={if is_wrong { "wrong" } else { "q" }}>{ state }</tspan>
+            <tspan dx="8" class={if is_wrong { "wrong" } else { "muted" }}>{ state }</tspan>
         </text>
     }
 }
@@ -263,7 +263,7 @@ fn ticks(axis: Axis, y: u32, lang: Lang) -> Html {
         html! {
             <svg class="config-end" aria-hidden="true" x={percent(x)} y={y.to_string()}>
                 <path class="thin" d="M0 0v8" />
-                { draw::text("q", (3, 14), label) }
+                { draw::text("muted", (3, 14), label) }
             </svg>
         }
     };

@@ -49,7 +49,7 @@ pub(super) fn draw(scene: &Scene<DiscoveryWorld>, is_subject: bool) -> Html {
                 { for view.members.iter().map(entry) }
             </>
         };
-        let area = draw::rect("reach", (left + 1, 1), (COLUMN - 2, height - 2));
+        let area = draw::rect("hit-area", (left + 1, 1), (COLUMN - 2, height - 2));
         selectable_over(scene, view.id.clone(), view.label.clone(), area, drawing)
     };
     let body = html! {
@@ -60,7 +60,7 @@ pub(super) fn draw(scene: &Scene<DiscoveryWorld>, is_subject: bool) -> Html {
             { for (0..).zip(&views).map(column) }
             { for instances.iter().map(|instance| row(scene, instance)) }
             if has_foreign {
-                { draw::text("q", (4, HEADER + ROW * rows + 17), lang.say("? unknown address", "? 未知地址")) }
+                { draw::text("muted", (4, HEADER + ROW * rows + 17), lang.say("? unknown address", "? 未知地址")) }
             }
         </>
     };
@@ -123,7 +123,7 @@ fn row(scene: &Scene<DiscoveryWorld>, instance: &Instance) -> Html {
     let top = HEADER + ROW * (u64::from(instance.id) - 1);
     let (name, y) = (words::name(instance.id), top + 17);
     let class = if instance.phase.accepts() {
-        "q"
+        "muted"
     } else {
         "wrong"
     };
@@ -132,11 +132,11 @@ fn row(scene: &Scene<DiscoveryWorld>, instance: &Instance) -> Html {
         Some((left_ms, ttl_ms)) => html! {
             <>
                 { draw::rect("spent", (LEASE.0, top + 9), (LEASE.1, 8)) }
-                { draw::rect("accf", (LEASE.0, top + 9), (LEASE.1 * left_ms.min(ttl_ms) / ttl_ms, 8)) }
-                { draw::text("q", (LEASE.0 + LEASE.1 + 4, y), format!("{}s", left_ms.div_ceil(1000))) }
+                { draw::rect("accent-fill", (LEASE.0, top + 9), (LEASE.1 * left_ms.min(ttl_ms) / ttl_ms, 8)) }
+                { draw::text("muted", (LEASE.0 + LEASE.1 + 4, y), format!("{}s", left_ms.div_ceil(1000))) }
             </>
         },
-        None => draw::text("q", (LEASE.0, y), lang.say("none", "无")),
+        None => draw::text("muted", (LEASE.0, y), lang.say("none", "无")),
     };
     let drawing = html! {
         <>
@@ -150,7 +150,7 @@ fn row(scene: &Scene<DiscoveryWorld>, instance: &Instance) -> Html {
             { lease }
         </>
     };
-    let area = draw::rect("reach", (1, top), (LISTS_LEFT - 2, ROW));
+    let area = draw::rect("hit-area", (1, top), (LISTS_LEFT - 2, ROW));
     let label = words::instance(world, instance, lang);
     selectable_over(scene, name, label, area, drawing)
 }

@@ -176,7 +176,7 @@ fn axis(window: &Window, y: u64) -> Html {
     let ticks = (first_ms..=window.from_ms + window.length_ms).step_by(step_ms as usize);
     let tick = |ms| {
         let x = window.x(ms);
-        html! { <><path class="thin" d={format!("M{x} {y}v4")} />{ draw::text("q mid", (x, y + 16), words::time(ms)) }</> }
+        html! { <><path class="thin" d={format!("M{x} {y}v4")} />{ draw::text("muted mid", (x, y + 16), words::time(ms)) }</> }
     };
     html! { <g><path class="thin" d={format!("M{LEFT} {y}H{RIGHT}")} />{ for ticks.map(tick) }</g> }
 }

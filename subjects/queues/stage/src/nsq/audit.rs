@@ -57,7 +57,7 @@ fn boxes(scene: &Scene<NsqWorld>) -> Html {
             Outcome::Duplicated => format!("×{}", record.effects),
             _ => truncated(&record.body, 4),
         };
-        let drawing = html! { <>{ tile(outcome, (x, y), (30, 24), words) }{ rect("reach", (x - 1, y - 1), (32, 26)) }</> };
+        let drawing = html! { <>{ tile(outcome, (x, y), (30, 24), words) }{ rect("hit-area", (x - 1, y - 1), (32, 26)) }</> };
         selectable(scene, message_id(index), label(record, lang), drawing)
     });
     let legend = OUTCOMES.into_iter().filter(|outcome| shown(world).any(|(_, it)| it.outcome() == *outcome)).map(|outcome| html! {
@@ -121,7 +121,7 @@ fn order(sequences: &[Sequence], lang: Lang) -> Html {
             "",
             (340, 26),
             format!("{name}: {}", order_text(sequence)),
-            html! { <>{ text("q", (0, 17), name.clone()) }{ for updates }</> },
+            html! { <>{ text("muted", (0, 17), name.clone()) }{ for updates }</> },
         )
     };
     html! {

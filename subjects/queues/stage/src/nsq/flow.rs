@@ -150,10 +150,10 @@ fn flight(flight: &FlightView, lang: Lang) -> Html {
         format!("{route}, {deadline}"),
         html! {
             <>
-                { text("m", (0, 13), route.clone()) }
-                { text("q end", (250, 13), deadline.clone()) }
+                { text("mono", (0, 13), route.clone()) }
+                { text("muted end", (250, 13), deadline.clone()) }
                 { rect("nsq-track", (0, 17), (250, 4)) }
-                { rect("accf", (0, 17), (width, 4)) }
+                { rect("accent-fill", (0, 17), (width, 4)) }
             </>
         },
     )
@@ -180,7 +180,7 @@ fn squares(working: u64, waiting: u64) -> Html {
     symbol(
         (count * 10 + 12, 11),
         html! {
-            <>{ for (0..count).map(square) } if has_more { { text("q", (count * 10, 9), "…") } }</>
+            <>{ for (0..count).map(square) } if has_more { { text("muted", (count * 10, 9), "…") } }</>
         },
     )
 }

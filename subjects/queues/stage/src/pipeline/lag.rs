@@ -26,11 +26,11 @@ pub(super) fn draw(cluster: &Cluster, lang: Lang) -> Html {
     let body = html! {
         <>
             <path class="thin" d={format!("M{LEFT} {}V{BASE}h{WIDTH}", BASE - HEIGHT)} />
-            <polyline class="acc" points={points.join(" ")} />
-            { draw::text("q end", (LEFT - 5, BASE - HEIGHT + 4), top.to_string()) }
-            { draw::text("q end", (LEFT - 5, BASE), "0") }
-            { draw::text("q", (LEFT, BASE + 15), format!("{from} s")) }
-            { draw::text("q end", (LEFT + WIDTH, BASE + 15), format!("{} s", from + span)) }
+            <polyline class="accent-line" points={points.join(" ")} />
+            { draw::text("muted end", (LEFT - 5, BASE - HEIGHT + 4), top.to_string()) }
+            { draw::text("muted end", (LEFT - 5, BASE), "0") }
+            { draw::text("muted", (LEFT, BASE + 15), format!("{from} s")) }
+            { draw::text("muted end", (LEFT + WIDTH, BASE + 15), format!("{} s", from + span)) }
         </>
     };
     let caption = lang.say("Lag, in events", "积压的事件数");

@@ -45,7 +45,7 @@ fn lane(scene: &Scene<PipelineWorld>, lane: &Lane, columns: usize) -> Html {
     let empty = lane
         .cells
         .is_empty()
-        .then(|| draw::text("q", (MARGIN + 6, 22), scene.lang.say("empty", "空")));
+        .then(|| draw::text("muted", (MARGIN + 6, 22), scene.lang.say("empty", "空")));
     let height = lane.cells.len().div_ceil(columns).max(1) * ROW + 2;
     let body = cells.chain(offset).chain(empty).collect();
     draw::figure(

@@ -33,14 +33,14 @@ pub(super) fn draw(scene: &Scene<PipelineWorld>, is_subject: bool) -> Html {
         let at = (x(i % COLUMNS), TOP + i / COLUMNS * ROW);
         if i < COLUMNS {
             body.push(draw::text(
-                "q mid pipe-step",
+                "muted mid pipe-step",
                 (at.0 + COLUMN / 2 - 2, TOP - 6),
                 name_of_point(crash.point),
             ));
         }
         if i % COLUMNS == 0 {
             body.push(draw::text(
-                "q end",
+                "muted end",
                 (LEFT - 4, at.1 + 17),
                 crash.batch.to_string(),
             ));

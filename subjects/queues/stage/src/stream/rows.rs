@@ -111,9 +111,9 @@ impl<'a> Painter<'a> {
         html! { <>
             { bars }
             { draw::rect("baseline", (0, BAR_HEIGHT + 1), ("100%", 1)) }
-            { draw::text("q", (0, BAR_HEIGHT + 14), self.lang.say("order 1", "订单 1")) }
-            { draw::text("q mid", ("50%", BAR_HEIGHT + 14), self.lang.say(format!("full height: {max} ms"), format!("满高为 {max} ms"))) }
-            { draw::text("q end", ("100%", BAR_HEIGHT + 14), self.extent.to_string()) }
+            { draw::text("muted", (0, BAR_HEIGHT + 14), self.lang.say("order 1", "订单 1")) }
+            { draw::text("muted mid", ("50%", BAR_HEIGHT + 14), self.lang.say(format!("full height: {max} ms"), format!("满高为 {max} ms"))) }
+            { draw::text("muted end", ("100%", BAR_HEIGHT + 14), self.extent.to_string()) }
         </> }
     }
 

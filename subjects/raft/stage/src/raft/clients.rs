@@ -119,7 +119,7 @@ fn bar(operation: &Operation, row: usize, (first, width): (u64, f64), offends: b
     let is_write = matches!(operation.asked, Request::Write(_));
     html! {
         <g class={classes!("operation", class, is_write.then_some("write"), offends.then_some("offends"))}>
-            { draw::rect("reach", (from - 4.0, y - 22.0), (to - from + 8.0, 30)) }
+            { draw::rect("hit-area", (from - 4.0, y - 22.0), (to - from + 8.0, 30)) }
             <path class="span" d={format!("M{from} {y}H{to}")} />
             <path class="end" d={format!("M{from} {}v12", y - 6.0)} />
             if class == "answered" { <path class="end" d={format!("M{to} {}v12", y - 6.0)} /> }

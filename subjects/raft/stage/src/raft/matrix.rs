@@ -33,13 +33,13 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>) -> Html {
             { draw::picture("", (width, bottom + 6.0), label::matrix(view, lang), html! { <>
                 { draw::hatch(&hatch) }
                 <g aria-hidden="true">
-                    { draw::text("q", (2, 14), lang.say("index", "索引")) }
-                    { for (view.first..=view.last).map(|index| draw::text("mid q", (x(view, index) + BOX.0 / 2.0, 14), index)) }
+                    { draw::text("muted", (2, 14), lang.say("index", "索引")) }
+                    { for (view.first..=view.last).map(|index| draw::text("mid muted", (x(view, index) + BOX.0 / 2.0, 14), index)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| name(node, row)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| compacted_entries(view, node, row, &hatch)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| commit_line(view, node, row)) }
                     if view.has_data() {
-                        { draw::text("q", (right, 14), lang.say("register", "寄存器")) }
+                        { draw::text("muted", (right, 14), lang.say("register", "寄存器")) }
                         { for view.nodes.iter().enumerate().map(|(row, node)| register(node, (right, y(row) + 20.0))) }
                     }
                 </g>
@@ -74,7 +74,7 @@ fn name(node: &NodeView, row: usize) -> Html {
         classes!(
             "t13",
             node.leads().then_some("strong-letter"),
-            node.seen.role.is_none().then_some("q3")
+            node.seen.role.is_none().then_some("faint")
         ),
         (2, y(row) + 20.0),
         text,

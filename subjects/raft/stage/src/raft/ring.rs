@@ -54,7 +54,7 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> H
     let here = |id: NodeId| positions[id as usize - 1];
     html! {
         <figure class={classes!("ring-figure", is_subject.then_some("subject"))}>
-            <svg class="st" viewBox={format!("{} {width} {height}", at.path())} width={width.to_string()} height={height.to_string()}
+            <svg class="drawing" viewBox={format!("{} {width} {height}", at.path())} width={width.to_string()} height={height.to_string()}
                 role="group" aria-label={label::ring(view, lang)}>
                 { draw::hatch(&hatch) }
                 <g aria-hidden="true">
@@ -147,7 +147,7 @@ fn body(node: &NodeView, at: Coord, hatch: &str, longest: u64) -> Html {
     let class = classes!("node", term_class(node.seen.term), shape(node));
     html! {
         <g {class} transform={format!("translate({})", at.path())}>
-            <circle class="reach" r={OUTER.to_string()} />
+            <circle class="hit-area" r={OUTER.to_string()} />
             { outline(node) }
             if node.seen.role.is_none() {
                 { ring_or_square(node, NODE, Some(hatch)) }
@@ -315,7 +315,7 @@ pub(super) fn legend(lang: Lang) -> Html {
         <p class="legend narrow-hide">
             { for symbols::legend(lang).into_iter().map(|(sign, words)| html! {
                 <span>
-                    <svg class="st" viewBox="-11 -11 22 22" width="18" height="18" aria-hidden="true">{ sign }</svg>
+                    <svg class="drawing" viewBox="-11 -11 22 22" width="18" height="18" aria-hidden="true">{ sign }</svg>
                     { words }
                 </span>
             }) }

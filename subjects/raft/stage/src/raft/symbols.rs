@@ -40,7 +40,7 @@ pub(super) fn symbol(message: &Message, at: Coord) -> Html {
     };
     html! {
         <g class={classes!("message", (message.kind == MessageKind::Snap).then_some("box"))} transform={format!("translate({})", at.path())}>
-            <circle class="reach" r="12" />
+            <circle class="hit-area" r="12" />
             <path {class} d={outline(message.kind)} />
         </g>
     }

@@ -53,14 +53,14 @@ pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
                 { for scale.marks().into_iter().map(|mark| html! {
                     <>
                         <path class="link" d={format!("M{} {TOP}V{height}", scale.x(mark))} />
-                        { draw::text("q mid", (scale.x(mark), 11), strings::clock(mark)) }
+                        { draw::text("muted mid", (scale.x(mark), 11), strings::clock(mark)) }
                     </>
                 }) }
                 { server(scene, &scale) }
             </g>
             { for clients.iter().enumerate().map(|(at, name)| client(scene, &scale, name, lane(at), &hatch)) }
             { stores::draw(scene, &scale, guarded) }
-            <path class="acc" d={format!("M{now} {}V{guarded}", TOP - 2.0)} />
+            <path class="accent-line" d={format!("M{now} {}V{guarded}", TOP - 2.0)} />
         </>
     };
     let picture = draw::picture(

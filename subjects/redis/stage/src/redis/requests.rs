@@ -143,13 +143,13 @@ pub(super) fn draw(scene: &Scene<RedisWorld>, limiter: &Limiter) -> Html {
         <>
             if !bursts.is_empty() {
                 { draw::rect("window", (start, 2), (round(x(last) + width / 2.0 + 3.0 - start), round(bottom - 2.0))) }
-                { draw::text("q mid", (x(first), bottom + 14.0), strings::clock(first)) }
-                if x(last) - x(first) > 44.0 { { draw::text("q mid", (x(last), bottom + 14.0), strings::clock(last)) } }
+                { draw::text("muted mid", (x(first), bottom + 14.0), strings::clock(first)) }
+                if x(last) - x(first) > 44.0 { { draw::text("muted mid", (x(last), bottom + 14.0), strings::clock(last)) } }
             }
             <path class="line" d={format!("M{LEFT} {axis}H{WIDTH}")} />
-            <path class="acc limit" d={format!("M{LEFT} {}H{WIDTH}", y(limit) - 0.5)} />
-            { draw::text("acct", (0, y(limit) + 4.0), lang.say(format!("limit {limit}"), format!("上限 {limit}"))) }
-            { draw::text("q", (0, axis + 16.0), lang.say("rejected", "拒绝")) }
+            <path class="accent-line limit" d={format!("M{LEFT} {}H{WIDTH}", y(limit) - 0.5)} />
+            { draw::text("accent-text", (0, y(limit) + 4.0), lang.say(format!("limit {limit}"), format!("上限 {limit}"))) }
+            { draw::text("muted", (0, axis + 16.0), lang.say("rejected", "拒绝")) }
             { for bursts.iter().map(column) }
         </>
     };

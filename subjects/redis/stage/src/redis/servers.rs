@@ -93,7 +93,7 @@ pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
             <>
                 { draw::rect(if is_down { "cut-off" } else { "reply" }, (x, 1), BOX) }
                 { draw::text(if is_down { "wrong" } else { "t13" }, (x + 7.0, 16), role(world, port, lang)) }
-                { for keys(world, port).into_iter().zip([32, 47]).map(|(key, y)| draw::text("m", (x + 7.0, y), key)) }
+                { for keys(world, port).into_iter().zip([32, 47]).map(|(key, y)| draw::text("mono", (x + 7.0, y), key)) }
             </>
         }
     };
@@ -106,7 +106,7 @@ pub(super) fn draw(scene: &Scene<RedisWorld>) -> Html {
                 <path class="path" d={format!("M{left} 32H{right}")} />
                 <path class="cross" d={format!("M{0} 26l12 12M{0} 38l12 -12", middle - 6.0)} />
             }
-            { draw::text("q mid", (middle, 19), link(world, lang)) }
+            { draw::text("muted mid", (middle, 19), link(world, lang)) }
         </>
     };
     let is_write = scene

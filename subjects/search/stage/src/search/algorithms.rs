@@ -132,14 +132,14 @@ fn panel(
                 { for hits.iter().step_by(hits.len().div_ceil(HITS).max(1)).map(|hit| draw::circle("hit", (format!("{:.1}", axis.x(*hit)), 6), 3)) }
                 { for (0..lanes).map(|at| html! {
                     <>
-                        { draw::text("q", (axis.left, 21.0 + LANE * at as f64), strings::truncate_to_width(&names[at], 150.0)) }
+                        { draw::text("muted", (axis.left, 21.0 + LANE * at as f64), strings::truncate_to_width(&names[at], 150.0)) }
                         <path class="link" d={format!("M{} {}h{}", axis.left, 39.5 + LANE * at as f64, axis.width)} />
                         { lane::draw(axis, &lists[at], Some(&looked(at)), (25.0 + LANE * at as f64, 14.0)) }
                     </>
                 }) }
-                { draw::text("q3", (axis.left, below - 5.0), axis.from) }
-                { draw::text("q mid", (WIDTH / 2.0, below - 5.0), strings::legend::document_id(lang)) }
-                { draw::text("q3 end", (axis.left + axis.width, below - 5.0), axis.to) }
+                { draw::text("faint", (axis.left, below - 5.0), axis.from) }
+                { draw::text("muted mid", (WIDTH / 2.0, below - 5.0), strings::legend::document_id(lang)) }
+                { draw::text("faint end", (axis.left + axis.width, below - 5.0), axis.to) }
                 { steps(axis, lists, run, below, lang) }
             </> }) }
         </figure>
@@ -149,7 +149,7 @@ fn panel(
 /// Renders the comparisons from top to bottom, or a message if there are too many.
 fn steps(axis: Axis, lists: &[Vec<u32>], run: &AlgorithmRun, top: f64, lang: Lang) -> Html {
     if run.trace.counts.comparisons > PLOTTED_COMPARISONS_MAX {
-        return draw::text("q", (axis.left, top + 13.0), strings::too_many(lang));
+        return draw::text("muted", (axis.left, top + 13.0), strings::too_many(lang));
     }
     let mut y = top + 4.0;
     let mut strategy = String::new();

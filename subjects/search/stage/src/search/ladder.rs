@@ -140,7 +140,7 @@ fn rung(row: &PositionedHit, terms: &[(String, u32)], at: usize, pieces: &[Piece
         let x = from.from;
         Some(html! {
             <>
-                if tied { <path class={if in_phrase { "acc" } else { "thin" }} d={format!("M{} {}v-{}", x + 4.0, y + 1.0, RUNG - 3.0)} /> }
+                if tied { <path class={if in_phrase { "accent-line" } else { "thin" }} d={format!("M{} {}v-{}", x + 4.0, y + 1.0, RUNG - 3.0)} /> }
                 { draw::rect(class, (x, y), (format!("{:.1}", to - x - 2.0), 6)) }
             </>
         })

@@ -67,7 +67,7 @@ fn times(
                 <path class="line" d={format!("M1 {base}H{}", STRIP - 1.0)} />
                 if let Some(last) = last {
                     <path class="needle" d={format!("M{0:.1} 14V{1}", x(last as f64), base + 3.0)} />
-                    <text class="q halo" text-anchor={if last * 2 > most { "end" } else { "start" }} x={format!("{:.1}", x(last as f64))} y="10">{ strings::last_poll(last, lang) }</text>
+                    <text class="muted halo" text-anchor={if last * 2 > most { "end" } else { "start" }} x={format!("{:.1}", x(last as f64))} y="10">{ strings::last_poll(last, lang) }</text>
                 }
                 { for stamped.iter().map(|(row, time)| {
                     let above = at_time.entry(*time).or_insert(0);
@@ -86,9 +86,9 @@ fn times(
                         </>
                     }
                 }) }
-                { draw::text("q", (2, base + 14.0), "0 s") }
-                { draw::text("q mid", (STRIP / 2.0, base + 14.0), strings::legend::update_time(lang)) }
-                { draw::text("q end", (STRIP - 2.0, base + 14.0), format!("{most} s")) }
+                { draw::text("muted", (2, base + 14.0), "0 s") }
+                { draw::text("muted mid", (STRIP / 2.0, base + 14.0), strings::legend::update_time(lang)) }
+                { draw::text("muted end", (STRIP - 2.0, base + 14.0), format!("{most} s")) }
             </> }) }
             <p class="kinds">{ strings::legend::polling(lang) }</p>
             if rows.iter().any(|row| row.updated.is_none()) {
@@ -129,7 +129,7 @@ fn log(world: &SearchWorld, position: usize, lang: Lang) -> Html {
                 }) }
                 if position >= first {
                     <path class="needle" d={format!("M{0:.1} 8V44", x(position))} />
-                    <text class="q" text-anchor={if position - first > CHANGES / 2 { "end" } else { "start" }} x={format!("{:.1}", x(position))} y="60">{ strings::read_to(position, lang) }</text>
+                    <text class="muted" text-anchor={if position - first > CHANGES / 2 { "end" } else { "start" }} x={format!("{:.1}", x(position))} y="60">{ strings::read_to(position, lang) }</text>
                 }
             </> }) }
             <p class="kinds">{ strings::legend::binlog(lang) }</p>

@@ -84,8 +84,8 @@ fn side_by_side(scene: &Scene<SearchWorld>, difference: Option<&Difference>) -> 
     html! {
         <figure class="fed">
             { draw::picture("", (WIDTH, height), title, html! { <>
-                { draw::text("q", (2, 12), lang.say("database table", "数据库表")) }
-                if difference.is_some() { { draw::text("q", (RIGHT.0, 12), lang.say("search index", "搜索索引")) } }
+                { draw::text("muted", (2, 12), lang.say("database table", "数据库表")) }
+                if difference.is_some() { { draw::text("muted", (RIGHT.0, 12), lang.say("search index", "搜索索引")) } }
                 { for rows.iter().enumerate().map(|(at, row)| {
                     let y = 20.0 + ROW * at as f64;
                     html! { <>{ row_box(scene, row, y, difference) }{ document_box(scene, row, y, difference) }</> }
@@ -107,7 +107,7 @@ fn row_box(scene: &Scene<SearchWorld>, row: &Row, y: f64, difference: Option<&Di
             { selectable(scene, format!("row {}", row.number), label, body) }
             <g class="letters" aria-hidden="true">
                 { draw::text("t13", (7, y + 14.0), strings::truncate_to_width(&format!("{}  {}", key(row), text(&row.document)), 144.0)) }
-                { draw::text("q", (7, y + 27.0), strings::updated(row.updated, lang)) }
+                { draw::text("muted", (7, y + 27.0), strings::updated(row.updated, lang)) }
             </g>
         </>
     }
@@ -155,7 +155,7 @@ fn document_box(
                 { draw::text("t13", (x + 7.0, middle + 4.5), strings::status_label(state, scene.lang)) }
             } else {
                 { draw::text("t13", (x + 7.0, y + 14.0), strings::truncate_to_width(&format!("{id}  {document}"), 126.0)) }
-                { draw::text("q", (x + 7.0, y + 27.0), strings::status_label(state, scene.lang)) }
+                { draw::text("muted", (x + 7.0, y + 27.0), strings::status_label(state, scene.lang)) }
             }
         </g>
     }
@@ -182,7 +182,7 @@ fn extra_document_box(scene: &Scene<SearchWorld>, id: &str, is_ghost: bool, y: f
             { selectable(scene, format!("document {id}"), label, body) }
             <g class="letters" aria-hidden="true">
                 { draw::text("t13", (x + 7.0, y + 14.0), strings::truncate_to_width(&format!("{id}  {document}"), 126.0)) }
-                { draw::text("q", (x + 7.0, y + 27.0), strings::kind(is_ghost, scene.lang)) }
+                { draw::text("muted", (x + 7.0, y + 27.0), strings::kind(is_ghost, scene.lang)) }
             </g>
         </>
     }

@@ -91,14 +91,14 @@ fn panel(scene: &Scene<SearchWorld>, kind: &str, title: String, rows: &[Row]) ->
                         html! {
                             <>
                                 { draw::text("t13", (6, y + 16.5), strings::truncate_to_width(row.name, 66.0)) }
-                                { draw::text("q end", (LEFT - 6.0, y + 16.5), row.list.len()) }
+                                { draw::text("muted end", (LEFT - 6.0, y + 16.5), row.list.len()) }
                                 { lane::draw(axis, &row.list, None, (y + 6.0, 12.0)) }
                             </>
                         }
                     }) }
-                    { draw::text("q3", (LEFT, height - 4.0), axis.from) }
-                    { draw::text("q mid", (LEFT + axis.width / 2.0, height - 4.0), axis_title) }
-                    { draw::text("q3 end", (WIDTH - 4.0, height - 4.0), axis.to) }
+                    { draw::text("faint", (LEFT, height - 4.0), axis.from) }
+                    { draw::text("muted mid", (LEFT + axis.width / 2.0, height - 4.0), axis_title) }
+                    { draw::text("faint end", (WIDTH - 4.0, height - 4.0), axis.to) }
                 </g>
             </> }) }
             <p class="kinds">{ strings::legend::lists(scene.lang) }</p>

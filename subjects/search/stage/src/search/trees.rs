@@ -80,8 +80,8 @@ fn column(
                         let room = TEXT_WIDTH - x;
                         html! {
                             <>
-                                { draw::text("m tag", (x + 6.0, y + 15.5), letter(at)) }
-                                { draw::text("m", (x + 22.0, y + 15.5), strings::truncate_to_width(&labels[at], room)) }
+                                { draw::text("mono tag", (x + 6.0, y + 15.5), letter(at)) }
+                                { draw::text("mono", (x + 22.0, y + 15.5), strings::truncate_to_width(&labels[at], room)) }
                             </>
                         }
                     }) }

@@ -158,8 +158,8 @@ fn lane(course: &WalkTrace, now: &AlgorithmState, list: usize, lang: Lang) -> Ht
         .map(|pair| pair.holder_at);
     html! {
         <>
-            { draw::text("q", (2, top + 11.0), strings::truncate_to_width(&course.names[list], 150.0)) }
-            { draw::text("q end", (WIDTH - 2.0, top + 11.0), strings::passed(cursor, numbers.len(), lang)) }
+            { draw::text("muted", (2, top + 11.0), strings::truncate_to_width(&course.names[list], 150.0)) }
+            { draw::text("muted end", (WIDTH - 2.0, top + 11.0), strings::passed(cursor, numbers.len(), lang)) }
             { for placed.iter().map(|&(at, x)| {
                 let looked = pair.is_some_and(|pair| pair.at == at);
                 let class = classes!(
@@ -175,7 +175,7 @@ fn lane(course: &WalkTrace, now: &AlgorithmState, list: usize, lang: Lang) -> Ht
                     </>
                 }
             }) }
-            { for gaps.iter().map(|x| draw::text("q mid", (x + step / 2.0, y + 15.5), "…")) }
+            { for gaps.iter().map(|x| draw::text("muted mid", (x + step / 2.0, y + 15.5), "…")) }
             if let Some(x) = middle(cursor) {
                 <path class="cursor" d={format!("M{x:.1} {:.1}l-4 -6h8z", y - 2.0)} />
             }

@@ -71,14 +71,14 @@ pub(super) fn bars(caption: &str, bars: &[Bar], of: usize, lang: Lang) -> Html {
                 let fill = if off.abs() < 1e-9 { "var(--power-3)" } else if off > 0.0 { "var(--high)" } else { "var(--low-bar)" };
                 html! {
                     <g>
-                        { draw::text("end q", (LEFT - 8.0, y + 16.0), &bar.name) }
+                        { draw::text("end muted", (LEFT - 8.0, y + 16.0), &bar.name) }
                         <rect x={LEFT.to_string()} y={(y + 4.0).to_string()} width={format!("{:.1}", bar.share * scale)} height="16" {fill} />
                         { draw::text("", (format!("{:.1}", LEFT + (bar.share * scale).max(fair * scale) + 8.0), y + 16.0), &bar.words) }
                     </g>
                 }
             }) }
             <path class="line" d={format!("M{:.1} {}V{}M{:.1} {}V{}", line - 1.5, TOP - 4.0, height - 4.0, line + 1.5, TOP - 4.0, height - 4.0)} />
-            { draw::text("mid q", (format!("{line:.1}"), 14), lang.say(format!("fair: 1/{of}"), format!("公平：1/{of}"))) }
+            { draw::text("mid muted", (format!("{line:.1}"), 14), lang.say(format!("fair: 1/{of}"), format!("公平：1/{of}"))) }
         </>
     };
     let picture = draw::image(
@@ -107,13 +107,13 @@ pub(super) fn matrix(matrix: &Square<f64>, lang: Lang) -> Html {
     let caption = lang.say("Position matrix, exact", "位置矩阵（精确值）");
     let body = html! {
         <>
-            { draw::text("q", (left, 12), lang.say("final position →", "最终位置 →")) }
-            <text class="end q" transform={format!("translate(12 {top}) rotate(-90)")}>{ lang.say("← element", "← 元素") }</text>
+            { draw::text("muted", (left, 12), lang.say("final position →", "最终位置 →")) }
+            <text class="end muted" transform={format!("translate(12 {top}) rotate(-90)")}>{ lang.say("← element", "← 元素") }</text>
             if cell >= 14.0 {
                 { for (0..n).map(|i| html! {
                     <>
-                        { draw::text("mid q", (left + at(i) + cell / 2.0, top - 8.0), i) }
-                        { draw::text("end q", (left - 8.0, top + at(i) + cell / 2.0 + 4.0), i) }
+                        { draw::text("mid muted", (left + at(i) + cell / 2.0, top - 8.0), i) }
+                        { draw::text("end muted", (left - 8.0, top + at(i) + cell / 2.0 + 4.0), i) }
                     </>
                 }) }
             }

@@ -35,7 +35,7 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
         1.0
     };
     html! {
-        <svg class="st row" viewBox={format!("0 0 {width} {height}")} width={(width * enlarged).to_string()}
+        <svg class="drawing row" viewBox={format!("0 0 {width} {height}")} width={(width * enlarged).to_string()}
             height={(height * enlarged).to_string()} role="group" aria-label={strings::row_label(order, scene.lang)}>
             { for order.iter().enumerate().map(|(position, &element)| {
                 let label = strings::place(position, element, scene.lang);
@@ -66,7 +66,7 @@ fn draw_numbers(boxes: &BoxLayout, position: usize, element: u8) -> Html {
     let (x, y) = boxes.top(position);
     html! {
         <>
-            { draw::text("mid q", (x, y - 8.0), position) }
+            { draw::text("mid muted", (x, y - 8.0), position) }
             { draw::text(classes!("mid", "el", (element == 0).then_some("zero")), (x, y + boxes.size / 2.0 + 6.0), element) }
         </>
     }
@@ -91,11 +91,12 @@ fn draw_arc(boxes: &BoxLayout, how: Move) -> Html {
         format!("M{x0} {y}C{x0} {lift} {x1} {lift} {x1} {y}")
     };
     let both = matches!(how, Move::Swap(..) | Move::Reverse(..));
-    let head = |x: f64| html! { <path class="accf" d={format!("M{x} {}l-4 -7h8z", y + 4.0)} /> };
+    let head =
+        |x: f64| html! { <path class="accent-fill" d={format!("M{x} {}l-4 -7h8z", y + 4.0)} /> };
     let goal = boxes.top(b).0;
     html! {
         <g class="arc">
-            <path class="acc" d={arc} />
+            <path class="accent-line" d={arc} />
             if both && left != right { { head(x0) }{ head(x1) } } else { { head(if left == right { x0 + 7.0 } else { goal }) } }
         </g>
     }
@@ -112,8 +113,8 @@ fn draw_draws(boxes: &BoxLayout, width: f64, scene: &Scene<ShuffleWorld>) -> Htm
                 let close = i == 1 && draws[0].1.abs_diff(*value) <= 1;
                 html! {
                     <g>
-                        <path class="accf" d={format!("M{x} {}l-5 8h10z", y + 4.0)} />
-                        { draw::text("mid acct", (x.clamp(LABEL_HALF, width - LABEL_HALF), y + if close { 40.0 } else { 25.0 }), format!("rand({bound}) = {value}")) }
+                        <path class="accent-fill" d={format!("M{x} {}l-5 8h10z", y + 4.0)} />
+                        { draw::text("mid accent-text", (x.clamp(LABEL_HALF, width - LABEL_HALF), y + if close { 40.0 } else { 25.0 }), format!("rand({bound}) = {value}")) }
                     </g>
                 }
             }) }

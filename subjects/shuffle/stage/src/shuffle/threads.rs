@@ -32,7 +32,7 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
     html! {
         <figure class="threads">
             <figcaption>{ strings::threads_caption(world, scene.lang) }</figcaption>
-            <svg class="st" viewBox={format!("0 0 {} {height}", LEFT * 2.0 + WIDTH)} width={((LEFT * 2.0 + WIDTH) * ENLARGED).to_string()}
+            <svg class="drawing" viewBox={format!("0 0 {} {height}", LEFT * 2.0 + WIDTH)} width={((LEFT * 2.0 + WIDTH) * ENLARGED).to_string()}
                 height={(height * ENLARGED).to_string()} role="img" aria-label={strings::threads_label(world, &row(world.order()), scene.lang)}>
                 // Draw element 0 last, so that it is on top.
                 { for paths.iter().rev().enumerate().map(|(i, trail)| {
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
                 if labels {
                     { for paths.iter().enumerate().map(|(element, trail)| {
                         let (first, last) = (at(0, trail[0]), at(0, trail[trail.len() - 1]));
-                        let class = if element == 0 { "acct" } else { "q" };
+                        let class = if element == 0 { "accent-text" } else { "muted" };
                         html! {
                             <>
                                 { draw::text(classes!("end", class), (LEFT - 8.0, first.1 + 4.0), element) }

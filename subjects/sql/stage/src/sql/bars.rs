@@ -52,7 +52,7 @@ pub(super) fn draw(
             _ => "sql-bar",
         };
         let value = format!("{}% · {}", percent(bar.value, total), grouped(bar.value));
-        let value = html! { <>{ value }if !bar.note.is_empty() { <tspan class="q">{ format!(" {}", bar.note) }</tspan> }</> };
+        let value = html! { <>{ value }if !bar.note.is_empty() { <tspan class="muted">{ format!(" {}", bar.note) }</tspan> }</> };
         let drawing = html! {
             <>
                 { text("end", (LEFT - 6, y + 16), bar.name) }
@@ -60,7 +60,7 @@ pub(super) fn draw(
                 { text("halo", (LEFT + length + 5, y + 16), value) }
             </>
         };
-        let area = rect("reach", (1, y), (width - 2, ROW));
+        let area = rect("hit-area", (1, y), (width - 2, ROW));
         selectable_over(scene, bar.point.to_string(), bar.label, area, drawing)
     });
     let even = LEFT + FULL / among.max(1) as u32;
@@ -68,7 +68,7 @@ pub(super) fn draw(
         <>
             <path class="thin" d={format!("M{LEFT} 0V{height}")} />
             <path class="thin sql-even" d={format!("M{even} 0V{}", height + FOOT - 2)} />
-            { text("q", (even + 4, height + FOOT - 4), scene.lang.say("even share", "均分线")) }
+            { text("muted", (even + 4, height + FOOT - 4), scene.lang.say("even share", "均分线")) }
             { for rows }
         </>
     };

@@ -100,7 +100,7 @@ pub(super) fn lanes(scene: &Scene<SqlWorld>) -> Html {
             </>
         };
         let id = Point::of_cluster(Item::Node(at)).to_string();
-        let area = rect("reach", (1, y + 1), (LEFT - 3, LANE - 3));
+        let area = rect("hit-area", (1, y + 1), (LEFT - 3, LANE - 3));
         selectable_over(scene, id, strings::node(&node, scene.lang), area, drawing)
     });
     lanes.collect()
@@ -108,7 +108,7 @@ pub(super) fn lanes(scene: &Scene<SqlWorld>) -> Html {
 
 /// The label below the lanes.
 pub(super) fn axis(words: &'static str) -> Html {
-    text("q", (LEFT, NODES as u32 * LANE + 14), words)
+    text("muted", (LEFT, NODES as u32 * LANE + 14), words)
 }
 
 fn blocks(scene: &Scene<SqlWorld>, regions: &[Region]) -> Html {
@@ -135,7 +135,7 @@ fn blocks(scene: &Scene<SqlWorld>, regions: &[Region]) -> Html {
             return drawing;
         }
         let id = Point::of_cluster(Item::Region(region.id)).to_string();
-        let area = rect("reach", (x - 1, y + 2), (pitch, LANE - 5));
+        let area = rect("hit-area", (x - 1, y + 2), (pitch, LANE - 5));
         selectable_over(scene, id, strings::region(region, scene.lang), area, drawing)
     });
     blocks.collect()

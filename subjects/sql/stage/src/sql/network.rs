@@ -137,10 +137,10 @@ fn flows(scene: &Scene<SqlWorld>, side: &Side, links: &Links, most: u64) -> Html
                 { rect(strings::node_class(health), (x + 1, NODES_TOP), (node_width - 2, node_height)) }
                 { text("sql-strong", (x + 6, NODES_TOP + 16), node_name(at)) }
                 { text("wrong end", (x + node_width - 5, NODES_TOP + 16), strings::health(health, lang)) }
-                { text("q", (x + 6, NODES_TOP + 32), lang.say(format!("read {scanned}"), format!("读取 {scanned}"))) }
+                { text("muted", (x + 6, NODES_TOP + 32), lang.say(format!("read {scanned}"), format!("读取 {scanned}"))) }
             </>
         };
-        let area = rect("reach", (x + 1, NODES_TOP), (node_width - 2, NODE_HEAD - 3));
+        let area = rect("hit-area", (x + 1, NODES_TOP), (node_width - 2, NODE_HEAD - 3));
         let (id, label) = (side.point(Item::Node(at)), strings::node_traffic(at, traffic, lang));
         html! {
             <g class={classes!(is_linked.then_some("linked"))}>
@@ -169,7 +169,7 @@ fn flow(x: u32, traffic: Traffic, most: u64, lang: Lang) -> Html {
     let (top, middle) = (SERVER_HEIGHT, (SERVER_HEIGHT + NODES_TOP) / 2);
     let label = |class, words| text(class, (x + FLOW_WIDTH_MAX / 2 + 4, middle + 5), words);
     if traffic.tasks == 0 {
-        return label("q3", lang.say("no task", "无任务").to_owned());
+        return label("faint", lang.say("no task", "无任务").to_owned());
     }
     let [read, sent] =
         [traffic.scanned, traffic.sent].map(|rows| scaled(rows, most, FLOW_WIDTH_MAX));
@@ -216,13 +216,13 @@ fn regions(
         let traffic = Traffic::of(side, |task| task.region == visit.region);
         let label = strings::region_traffic(visit.region, traffic, scene.lang);
         let id = side.point(Item::Region(visit.region)).to_string();
-        selectable_over(scene, id, label, rect("reach", (x, y), CELL), cell)
+        selectable_over(scene, id, label, rect("hit-area", (x, y), CELL), cell)
     });
     let rest = counted(*more as u64, "more region", "个其他 Region", scene.lang);
     html! {
         <>
             { for cells }
-            if *more > 0 { <g role="img" aria-label={rest}>{ text("q mid", centre(corner(visits.len())), format!("+{more}")) }</g> }
+            if *more > 0 { <g role="img" aria-label={rest}>{ text("muted mid", centre(corner(visits.len())), format!("+{more}")) }</g> }
         </>
     }
 }

@@ -200,7 +200,7 @@ pub(super) fn selectable_text(
         }
     });
     html! {
-        <span class={classes!("thing", class, is_pointed.then_some("pointed"))} role="button" tabindex="0"
+        <span class={classes!("selectable", class, is_pointed.then_some("pointed"))} role="button" tabindex="0"
             aria-pressed={is_pointed.to_string()} data-point={id} {onclick} {onkeydown}>{ content }</span>
     }
 }

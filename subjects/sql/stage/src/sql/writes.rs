@@ -105,7 +105,7 @@ fn nodes(scene: &Scene<SqlWorld>, workload: &Workload) -> Html {
             { for columns }
             { for totals }
             { cluster::axis(lang.say("time →", "时间 →")) }
-            { text("q end", (WIDTH - 6, NODES as u32 * LANE + 14), lang.say("overall", "总计")) }
+            { text("muted end", (WIDTH - 6, NODES as u32 * LANE + 14), lang.say("overall", "总计")) }
         </>
     };
     let caption = lang.say("Each node’s share of the writes", "各节点的写入占比");

@@ -140,9 +140,9 @@ fn lane_labels(scene: &Scene<TaskWorld>, lane: &Lane) -> Html {
         <>
             { draw::rect("ground", (13, middle - 17.0), (56, 34)) }
             { draw::text("t14 mid", (41, middle - 3.0), strings::node_name(lane.node, lang)) }
-            { draw::text("q mid", (41, middle + 13.0), strings::node_state(cluster, lane.node, lang)) }
+            { draw::text("muted mid", (41, middle + 13.0), strings::node_state(cluster, lane.node, lang)) }
             if lane.copies.is_empty() {
-                { draw::text("q", (COPIES_LEFT, middle + 4.0), strings::no_copies(cluster.is_dead(lane.node), lang)) }
+                { draw::text("muted", (COPIES_LEFT, middle + 4.0), strings::no_copies(cluster.is_dead(lane.node), lang)) }
             }
             { for lane.copies.iter().enumerate().map(|(i, copy)| {
                 let (x, y) = lane.corner(i);
@@ -150,7 +150,7 @@ fn lane_labels(scene: &Scene<TaskWorld>, lane: &Lane) -> Html {
                     <>
                         { draw::text("shard", (x + 6.0, y + 17.0), copy.shard) }
                         if let Some(epoch) = copy.leads {
-                            { draw::text("q end", (x + CHIP.0 - 5.0, y + 17.0), format!("e{epoch}")) }
+                            { draw::text("muted end", (x + CHIP.0 - 5.0, y + 17.0), format!("e{epoch}")) }
                         }
                         { draw::text("mid", (x + CHIP.0 / 2.0, y + 31.0), strings::pending(copy.pending)) }
                     </>
@@ -189,7 +189,7 @@ fn consumer(scene: &Scene<TaskWorld>, bottom: f64) -> Html {
         <>
             { draw::rect("ring", (CONSUMER, TOP + 4.0), (WIDTH - CONSUMER - 2.0, bottom - TOP - 8.0)) }
             { draw::text("t14 mid", (middle, TOP + 26.0), lang.say("consumer", "消费者")) }
-            { for lines.iter().enumerate().map(|(i, line)| draw::text("q mid", (middle, TOP + 48.0 + 17.0 * i as f64), line.clone())) }
+            { for lines.iter().enumerate().map(|(i, line)| draw::text("muted mid", (middle, TOP + 48.0 + 17.0 * i as f64), line.clone())) }
         </>
     }
 }
@@ -214,7 +214,7 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
                 let gone = cluster.now().saturating_sub(call.sent_at).min(takes);
                 let x = if call.reached { CALLS_LEFT + distance / 2.0 } else { CALLS_LEFT + distance * gone as f64 / takes as f64 };
                 let class = if call.reached { "reply" } else { "msg" };
-                let text = if call.reached { "mid m" } else { "mid m inv" };
+                let text = if call.reached { "mid mono" } else { "mid mono inv" };
                 html! {
                     <>
                         <path class="path" d={format!("M{CALLS_LEFT} {y}H{}", CONSUMER - 4.0)} />
@@ -224,7 +224,7 @@ fn calls(cluster: &Cluster, lane: &Lane) -> Html {
                 }
             }) }
             if shown < calls.len() {
-                { draw::text("q mid", (CALLS_LEFT + (CONSUMER - CALLS_LEFT) / 2.0, first + CALL_STEP * shown as f64 + 4.5), format!("+{}", calls.len() - shown)) }
+                { draw::text("muted mid", (CALLS_LEFT + (CONSUMER - CALLS_LEFT) / 2.0, first + CALL_STEP * shown as f64 + 4.5), format!("+{}", calls.len() - shown)) }
             }
         </>
     }
@@ -246,12 +246,12 @@ fn arrows(scene: &Scene<TaskWorld>, lanes: &[Lane]) -> Html {
                 let start = from
                     .chip(shard)
                     .unwrap_or((COPIES_LEFT - 12.0, from.middle()));
-                Some(("acc", start, lane(to)?.chip(shard)?))
+                Some(("accent-line", start, lane(to)?.chip(shard)?))
             }
             tasks::Event::Copied { shard, to, .. } => {
                 let from = cluster.shards()[shard as usize].primary?;
                 Some((
-                    "acc copied",
+                    "accent-line copied",
                     lane(from)?.chip(shard)?,
                     lane(to)?.chip(shard)?,
                 ))
@@ -268,7 +268,7 @@ fn arrows(scene: &Scene<TaskWorld>, lanes: &[Lane]) -> Html {
             html! {
                 <>
                     <path {class} d={format!("M{ax} {ay}C{ax} {} {bx} {} {bx} {head}", ay + bend, by - bend)} />
-                    <path class="accf" d={format!("M{bx} {by}L{} {head}H{}Z", bx - 4.5, bx + 4.5)} />
+                    <path class="accent-fill" d={format!("M{bx} {by}L{} {head}H{}Z", bx - 4.5, bx + 4.5)} />
                 </>
             }
         }) }

@@ -77,7 +77,7 @@ pub(super) fn cell_text((x, y): (f64, f64), task: u64, fate: TaskOutcome) -> Htm
     let filled = matches!(fate, TaskOutcome::Done | TaskOutcome::Duplicated(_));
     html! {
         <>
-            { draw::text(classes!("m", "mid", filled.then_some("inv")), (middle, base), strings::short(task)) }
+            { draw::text(classes!("mono", "mid", filled.then_some("inv")), (middle, base), strings::short(task)) }
             if let TaskOutcome::Duplicated(times) = fate {
                 { draw::text("mid wrong", (middle + 2.0, y + CELL.1 + 16.0), format!("×{times}")) }
             }
@@ -97,7 +97,7 @@ pub(super) fn legend(scene: &Scene<TaskWorld>, tasks: &[u64]) -> Html {
         }
         html! {
             <span>
-                <svg class="st" viewBox="0 0 34 32" width="26" height="24" aria-hidden="true">
+                <svg class="drawing" viewBox="0 0 34 32" width="26" height="24" aria-hidden="true">
                     { cell_box((1.0, 1.0), fate) }
                     if fate == TaskOutcome::Lost { <path class="cross" d="M1 1l26 24m0 -24l-26 24" /> }
                 </svg>

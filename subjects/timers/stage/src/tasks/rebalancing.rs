@@ -45,14 +45,14 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Option<Html> {
 fn row(y: f64, name: &str, node: impl Fn(u64) -> (u64, bool)) -> Html {
     html! {
         <>
-            { draw::text("q", (2, y), name.to_string()) }
+            { draw::text("muted", (2, y), name.to_string()) }
             { for (0..TASKS).map(|i| {
                 let (node, moved) = node(i);
                 let x = LEFT + STEP * i as f64;
                 html! {
                     <>
                         if moved { { draw::rect("moved", (x, y - 16.0), (STEP - 3.0, 22)) } }
-                        { draw::text(classes!("m", "mid", moved.then_some("acct")), (x + (STEP - 3.0) / 2.0, y), strings::short(node)) }
+                        { draw::text(classes!("mono", "mid", moved.then_some("accent-text")), (x + (STEP - 3.0) / 2.0, y), strings::short(node)) }
                     </>
                 }
             }) }

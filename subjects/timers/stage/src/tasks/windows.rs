@@ -41,13 +41,13 @@ pub(super) fn draw(scene: &Scene<TaskWorld>) -> Option<Html> {
                 };
                 html! { <>
                     { draw::rect(class, (x(from) + 1.0, TOP), (WINDOW - 2.0, AXIS - TOP)) }
-                    { draw::text("q mid", (x(from) + WINDOW / 2.0, TOP + 15.0), state) }
+                    { draw::text("muted mid", (x(from) + WINDOW / 2.0, TOP + 15.0), state) }
                 </> }
             }) }
-            { for edges.map(|tick| draw::text("m mid", (x(tick), AXIS + 15.0), tick)) }
+            { for edges.map(|tick| draw::text("mono mid", (x(tick), AXIS + 15.0), tick)) }
             if now <= start + WINDOWS * length {
-                <path class="acc" d={format!("M{} {}V{AXIS}", x(now), TOP + 20.0)} />
-                { draw::text("mid acct", (x(now), 12), lang.say("now", "现在")) }
+                <path class="accent-line" d={format!("M{} {}V{AXIS}", x(now), TOP + 20.0)} />
+                { draw::text("mid accent-text", (x(now), 12), lang.say("now", "现在")) }
             }
             { for tasks.iter().enumerate().map(|(i, &(task, due))| {
                 let corner = (x(due) - CELL.0 / 2.0, TOP + 24.0 + 30.0 * (i % 2) as f64);

@@ -76,10 +76,10 @@ pub(super) fn wheel(scene: &Scene<TimerWorld>) -> Html {
                 { for dials.iter().map(|dial| {
                     let y = dial.ring.y + dial.ring.radius + 26.0;
                     let span = world.wheel().queue().shape()[..dial.level - 1].iter().product::<usize>();
-                    draw::text("q mid", (dial.ring.x, y), strings::level(dial.level, span, lang))
+                    draw::text("muted mid", (dial.ring.x, y), strings::level(dial.level, span, lang))
                 }) }
                 { draw::text("mid t13", (dials[0].ring.x, dials[0].ring.y + 5.0), strings::clock(world.now())) }
-                if hidden > 0 { { draw::text("q end", (WIDTH, height - 4.0), strings::coarser(hidden, lang)) } }
+                if hidden > 0 { { draw::text("muted end", (WIDTH, height - 4.0), strings::coarser(hidden, lang)) } }
                 { cascades(scene, &dials) }
             </g>
         </> },
@@ -131,7 +131,7 @@ fn draw(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
             <g class="letters" aria-hidden="true">
                 { for (0..ring.slots).map(|slot| {
                     let (x, y) = ring.at(slot, ring.radius + 9.0);
-                    draw::text("q3 mid", (x, y + 4.0), slot)
+                    draw::text("faint mid", (x, y + 4.0), slot)
                 }) }
                 { for dial.slots.iter().enumerate().map(|(slot, timers)| entries(scene, dial, slot, timers)) }
                 <path class="pivot" d={ring.pointer(dial.hand)} />
@@ -169,7 +169,7 @@ fn entries(scene: &Scene<TimerWorld>, dial: &Dial, slot: usize, timers: &[TimerE
                 let half = 3.8 * text.len() as f64;
                 html! {
                     <>
-                        { draw::text(classes!("m", "mid", fresh.then_some("acct"), stale.then_some("stale")), (x, y + 4.0), text) }
+                        { draw::text(classes!("mono", "mid", fresh.then_some("accent-text"), stale.then_some("stale")), (x, y + 4.0), text) }
                         if stale { <path class="line" d={format!("M{} {y}h{}", x - half, 2.0 * half)} /> }
                     </>
                 }
@@ -183,7 +183,7 @@ fn entries(scene: &Scene<TimerWorld>, dial: &Dial, slot: usize, timers: &[TimerE
 
 fn count(ring: Ring, slot: usize, radius: f64, count: usize) -> Html {
     let (x, y) = ring.at(slot, radius);
-    draw::text("q mid", (x, y + 4.0), format!("+{count}"))
+    draw::text("muted mid", (x, y + 4.0), format!("+{count}"))
 }
 
 /// Renders a level with too many slots for text: a bar per non-empty slot, proportional to its timers. Slots are
@@ -213,7 +213,7 @@ fn bars(scene: &Scene<TimerWorld>, dial: &Dial) -> Html {
             <g class="letters" aria-hidden="true">
                 { for numbered.map(|slot| {
                     let (x, y) = ring.at(slot, ring.radius + 9.0);
-                    draw::text("q3 mid", (x, y + 4.0), slot)
+                    draw::text("faint mid", (x, y + 4.0), slot)
                 }) }
                 { for dial.slots.iter().enumerate().filter(|(_, timers)| !timers.is_empty()).map(|(slot, timers)| {
                     let length = (reach * timers.len() as f64 / most as f64).max(3.0);
@@ -247,8 +247,8 @@ fn cascades(scene: &Scene<TimerWorld>, dials: &[Dial]) -> Html {
             let lift = (ay.min(by) - 18.0).max(6.0);
             Some(html! {
                 <>
-                    <path class="acc" d={format!("M{ax} {ay}C{ax} {lift} {bx} {lift} {bx} {by}")} />
-                    { draw::circle("accf", (bx, by), 3.5) }
+                    <path class="accent-line" d={format!("M{ax} {ay}C{ax} {lift} {bx} {lift} {bx} {by}")} />
+                    { draw::circle("accent-fill", (bx, by), 3.5) }
                 </>
             })
         }) }

@@ -32,8 +32,8 @@ pub(super) fn draw(scene: &Scene<TimerWorld>, early: &RoundingErrors) -> Html {
                 <g aria-hidden="true">
                     { for [(-(early.tick as i64), signed(-(early.tick as i64))), (0, lang.say("on time", "准时").to_string()), (early.tick as i64, signed(early.tick as i64))].into_iter().map(|(off, words)| html! {
                         <>
-                            { draw::text("q mid", (x(off), 14), words) }
-                            <path class={if off == 0 { "acc" } else { "thin" }} d={format!("M{} 22V{bottom}", x(off))} />
+                            { draw::text("muted mid", (x(off), 14), words) }
+                            <path class={if off == 0 { "accent-line" } else { "thin" }} d={format!("M{} 22V{bottom}", x(off))} />
                         </>
                     }) }
                     { for early.off.iter().enumerate().map(|(mode, off)| {
@@ -44,8 +44,8 @@ pub(super) fn draw(scene: &Scene<TimerWorld>, early: &RoundingErrors) -> Html {
                                 { draw::text("t13", (2, y + 4.0), timers_world::timers::rounding(mode, lang)) }
                                 if least < 0 { <path class="too-early" d={format!("M{} {y}H{}", x(least), x(most.min(0)))} /> }
                                 if most > 0 { <path class="late" d={format!("M{} {y}H{}", x(least.max(0)), x(most))} /> }
-                                if least < 0 { { draw::text("m end", (x(least) - 8.0, y + 4.0), signed(least)) } }
-                                if most > 0 { { draw::text("m", (x(most) + 8.0, y + 4.0), signed(most)) } }
+                                if least < 0 { { draw::text("mono end", (x(least) - 8.0, y + 4.0), signed(least)) } }
+                                if most > 0 { { draw::text("mono", (x(most) + 8.0, y + 4.0), signed(most)) } }
                                 { draw::circle("", (x(off.here), y), 4.5) }
                             </>
                         }

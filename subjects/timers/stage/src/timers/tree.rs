@@ -77,7 +77,7 @@ pub(super) fn draw(
             <g aria-hidden="true">
                 { for (1..shown).map(|at| edge(arity, at, moved(at) && moved((at - 1) / arity))) }
                 if array.is_empty() {
-                    { draw::text("q mid", (WIDTH / 2.0, 17), lang.say("empty", "空")) }
+                    { draw::text("muted mid", (WIDTH / 2.0, 17), lang.say("empty", "空")) }
                 }
             </g>
             { for (0..shown).map(|at| {
@@ -87,11 +87,11 @@ pub(super) fn draw(
             <g class="letters" aria-hidden="true">
                 { for array[..shown].iter().enumerate().map(|(at, timer)| {
                     let (x, y) = corner(arity, at);
-                    draw::text("m mid", (x + BOX.0 / 2.0, y + 16.0), strings::deadline(timer.deadline))
+                    draw::text("mono mid", (x + BOX.0 / 2.0, y + 16.0), strings::deadline(timer.deadline))
                 }) }
                 { for array[..shown].iter().enumerate().map(|(at, timer)| cell(cells, at, timer, strip, moved(at))) }
                 if array.len() > shown {
-                    { draw::text("q end", (WIDTH, bottom + 15.0), strings::more(array.len() - shown, lang)) }
+                    { draw::text("muted end", (WIDTH, bottom + 15.0), strings::more(array.len() - shown, lang)) }
                 }
             </g>
         </> },
@@ -119,7 +119,7 @@ fn corner(arity: usize, at: usize) -> (f64, f64) {
 /// Renders the edge from a node to its parent.
 fn edge(arity: usize, at: usize, moved: bool) -> Html {
     let ((x, y), (px, py)) = (corner(arity, at), corner(arity, (at - 1) / arity));
-    let class = if moved { "acc" } else { "thin" };
+    let class = if moved { "accent-line" } else { "thin" };
     let from_below = arity == 4 && at > 4;
     let d = if from_below {
         format!("M{} {}V{}H{x}", px + 5.0, py + BOX.1, y + BOX.1 / 2.0)
@@ -150,8 +150,8 @@ fn cell(cells: CellLayout, at: usize, timer: &TimerEntry, top: f64, moved: bool)
     html! {
         <>
             { draw::rect(classes!("cell-of", moved.then_some("moved")), (x, y), (cells.width, CELL)) }
-            { draw::text("m mid", (middle.clone(), y + 14.5), strings::deadline(timer.deadline)) }
-            { draw::text("q3 mid", (middle, y + 33.0), at) }
+            { draw::text("mono mid", (middle.clone(), y + 14.5), strings::deadline(timer.deadline)) }
+            { draw::text("faint mid", (middle, y + 33.0), at) }
         </>
     }
 }

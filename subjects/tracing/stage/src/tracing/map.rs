@@ -61,7 +61,7 @@ pub(super) fn draw(scene: &Scene<TracingWorld>) -> Html {
             lang,
         );
         let (x, y) = centres[index];
-        let area = rect("reach", (x - BOX.0 / 2, y - BOX.1 / 2), BOX);
+        let area = rect("hit-area", (x - BOX.0 / 2, y - BOX.1 / 2), BOX);
         selectable_over(
             scene,
             service_id(service),
@@ -135,7 +135,7 @@ fn node(service: &Service, (x, y): (i64, i64), is_single_point: bool, lang: Lang
         <>
             { rect(if is_wrong { "service-box at-risk" } else { "service-box" }, corner, BOX) }
             { text("mid", (x, y - 2), service.name.clone()) }
-            { text(if is_wrong { "mid wrong" } else { "mid q" }, (x, y + 12), if is_single_point { format!("! {state}") } else { state }) }
+            { text(if is_wrong { "mid wrong" } else { "mid muted" }, (x, y + 12), if is_single_point { format!("! {state}") } else { state }) }
         </>
     }
 }

@@ -105,15 +105,15 @@ fn latencies(batch: &Batch, lang: Lang) -> Html {
     let step = axis_step(most_us / 1000);
     let ticks = (0..=most_us / 1000 / step).map(|index| {
         let y = y(index * step * 1000);
-        html! { <>{ path("link", format!("M{left} {y}H{WIDTH}")) }{ text("q end", (left - 4, y + 4), (index * step).to_string()) }</> }
+        html! { <>{ path("link", format!("M{left} {y}H{WIDTH}")) }{ text("muted end", (left - 4, y + 4), (index * step).to_string()) }</> }
     });
     let drawing = html! {
         <>
-            { text("q", (0, 11), lang.say("latency in ms", "延迟（ms）")) }
+            { text("muted", (0, 11), lang.say("latency in ms", "延迟（ms）")) }
             { for ticks }
             { path("latency-dots", dots) }
-            { text("q", (left, bottom + 16), lang.say("request 1", "请求 1")) }
-            { text("q end", (WIDTH - 2, bottom + 16), count.to_string()) }
+            { text("muted", (left, bottom + 16), lang.say("request 1", "请求 1")) }
+            { text("muted end", (WIDTH - 2, bottom + 16), count.to_string()) }
         </>
     };
     let [p50, p90, max] = [50, 90, 100].map(|it| report::ms(batch.percentile_us(it)));

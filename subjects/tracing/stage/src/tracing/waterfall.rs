@@ -85,7 +85,7 @@ pub(super) fn draw(scene: &Scene<TracingWorld>, system: &System, inspected: &Ins
         if trace_id.replace(id) != Some(id) {
             body.push(rect("trace-head", (0, y + 1), (WIDTH, 16)));
             body.push(text(
-                "q m",
+                "muted mono",
                 (3, y + 13),
                 format!("{} {}", lang.say("trace", "链路"), report::short_id(id)),
             ));
@@ -96,7 +96,7 @@ pub(super) fn draw(scene: &Scene<TracingWorld>, system: &System, inspected: &Ins
             scene,
             span_id(number),
             report::row(system, row, lang),
-            rect("reach", (1, y), (WIDTH - 2, ROW_HEIGHT)),
+            rect("hit-area", (1, y), (WIDTH - 2, ROW_HEIGHT)),
             drawing,
         ));
         y += ROW_HEIGHT;
@@ -104,13 +104,13 @@ pub(super) fn draw(scene: &Scene<TracingWorld>, system: &System, inspected: &Ins
     let step = axis_step(scale.length_us / 1000);
     let ticks = (0..=scale.length_us / 1000 / step).map(|index| {
         let x = scale.x(start_us + index * step * 1000);
-        html! { <>{ path("link", format!("M{x} 15V{y}")) }{ text("q mid", (x, 11), (index * step).to_string()) }</> }
+        html! { <>{ path("link", format!("M{x} 15V{y}")) }{ text("muted mid", (x, 11), (index * step).to_string()) }</> }
     });
     let drawing = html! {
         <>
-            { text("q", (3, 11), lang.say("time in ms", "时间（ms）")) }
-            { text("q end", (WIDTH - 40, 11), lang.say("total", "总计")) }
-            { text("q end", (WIDTH - 2, 11), lang.say("self", "自身")) }
+            { text("muted", (3, 11), lang.say("time in ms", "时间（ms）")) }
+            { text("muted end", (WIDTH - 40, 11), lang.say("total", "总计")) }
+            { text("muted end", (WIDTH - 2, 11), lang.say("self", "自身")) }
             { for ticks }
             { for body }
         </>
@@ -180,10 +180,10 @@ fn span(system: &System, row: &Row, scale: Scale, y: u64, has_path: bool) -> Htm
     let critical = row.critical.iter().filter(|_| has_path);
     html! {
         <>
-            { text(if span.failed { "wrong" } else if arrow.is_empty() { "" } else { "q" }, (indent, y + 14), name) }
+            { text(if span.failed { "wrong" } else if arrow.is_empty() { "" } else { "muted" }, (indent, y + 14), name) }
             { scale.bar(class, (span.start_us, span.end_us), y) }
             { for critical.map(|&interval| scale.bar("critical", interval, y)) }
-            { text("q end", (WIDTH - 40, y + 14), number(span.end_us - span.start_us)) }
+            { text("muted end", (WIDTH - 40, y + 14), number(span.end_us - span.start_us)) }
             { text("end", (WIDTH - 2, y + 14), number(row.self_us)) }
         </>
     }

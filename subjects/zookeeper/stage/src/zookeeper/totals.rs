@@ -20,7 +20,7 @@ pub(super) fn draw(scene: &Scene<ZooKeeperWorld>) -> Html {
         html! {
             <>
                 { draw::text("t13", (0, y + 14.0), strings::strategy(queue, lang)) }
-                { draw::rect("accf", (0, y + 20.0), (width, 16)) }
+                { draw::rect("accent-fill", (0, y + 20.0), (width, 16)) }
                 { draw::text("t14", (width + 6.0, y + 33.0), queue.woken.to_string()) }
             </>
         }
