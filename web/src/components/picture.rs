@@ -84,14 +84,15 @@ pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
         frame.left() - root.scroll_left() as f64,
         frame.top() - root.scroll_top() as f64,
     );
-    let words = html_text::to_svg(root, corner)?;
-    if parts.is_empty() && words.is_empty() {
+    let html_text::Layers { boxes, words } = html_text::to_svg(root, corner)?;
+    let has_html = !(boxes.is_empty() && words.is_empty());
+    if parts.is_empty() && !has_html {
         return Ok(None);
     }
-    if !words.is_empty() {
+    if has_html {
         width = width.max(root.scroll_width() as f64);
         height = height.max(root.scroll_height() as f64);
-        parts += &words;
+        parts = boxes + &parts + &words;
     }
     let ground = computed(
         &gloo_utils::document()
@@ -129,6 +130,15 @@ fn write_styles(from: &Element, to: &Element) -> Result<(), JsValue> {
         .ok_or("an element of the page has a style")?;
     for property in PROPERTIES {
         to.set_attribute(property, &style.get_property_value(property)?)?;
+    }
+    if from.tag_name() == "svg" {
+        to.set_attribute("overflow", &style.get_property_value("overflow")?)?;
+    } else if !from.has_attribute("transform") {
+        // Style sheets shift labels whose position is a percentage. The computed `matrix(..)` is a valid attribute too.
+        let transform = style.get_property_value("transform")?;
+        if transform.starts_with("matrix(") {
+            to.set_attribute("transform", &transform)?;
+        }
     }
     for name in ["class", "tabindex", "role", "aria-pressed", "data-point"] {
         to.remove_attribute(name)?;

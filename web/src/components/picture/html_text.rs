@@ -6,12 +6,20 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CssStyleDeclaration, DomRect, Element, Node};
 
+/// SVG elements in two layers, between which the drawings belong.
+#[derive(Default)]
+pub(super) struct Layers {
+    /// Backgrounds and borders.
+    pub(super) boxes: String,
+    pub(super) words: String,
+}
+
 /// The text and boxes inside an element as SVG, relative to the origin `(left, top)`.
 ///
 /// # Errors
 /// If a browser API call fails.
-pub(super) fn to_svg(root: &Element, (left, top): (f64, f64)) -> Result<String, JsValue> {
-    let mut parts = String::new();
+pub(super) fn to_svg(root: &Element, (left, top): (f64, f64)) -> Result<Layers, JsValue> {
+    let mut parts = Layers::default();
     write_children(root, (left, top), &mut parts)?;
     Ok(parts)
 }
@@ -19,7 +27,7 @@ pub(super) fn to_svg(root: &Element, (left, top): (f64, f64)) -> Result<String, 
 fn write_children(
     element: &Element,
     corner: (f64, f64),
-    parts: &mut String,
+    parts: &mut Layers,
 ) -> Result<(), JsValue> {
     let style = gloo_utils::window()
         .get_computed_style(element)?
@@ -28,13 +36,13 @@ fn write_children(
     for i in 0..children.length() {
         let child = children.get(i).expect("an index below the length");
         if child.node_type() == Node::TEXT_NODE {
-            write_words(&child, &style, corner, parts)?;
+            write_words(&child, &style, corner, &mut parts.words)?;
         } else if let Some(child) = child.dyn_ref::<Element>() {
             let bounds = child.get_bounding_client_rect();
             // Drawings are exported separately and buttons are skipped. Screen-reader-only text has no size.
             let is_seen = bounds.width() > 1.0 && bounds.height() > 1.0;
             if is_seen && child.closest("svg, button, [hidden], .vh")?.is_none() {
-                write_box(child, &bounds, corner, parts)?;
+                write_box(child, &bounds, corner, &mut parts.boxes)?;
                 write_children(child, corner, parts)?;
             }
         }
