@@ -23,7 +23,7 @@ pub fn all() -> Result<Vec<(String, String)>> {
     for subject in subjects::all(root())? {
         for world in &subject.worlds {
             let sheet = subject.folder.join(format!("stage/css/{world}.css"));
-            all.push((format!("{world}_style"), without_comments(&read(&sheet)?)));
+            all.push((format!("{world}_style"), minified(&read(&sheet)?)));
         }
     }
     Ok(all)
@@ -65,11 +65,11 @@ fn bundle(index: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<String> {
             "web/css/{name} is not listed in index.css"
         );
     }
-    Ok(without_comments(&bundle))
+    Ok(minified(&bundle))
 }
 
-/// Strips comments, indentation and blank lines, which would be a tenth of the transfer size.
-fn without_comments(sheet: &str) -> String {
+/// Strips comments, indentation and line breaks, which would be a tenth of the transfer size.
+fn minified(sheet: &str) -> String {
     let mut kept = String::new();
     let mut rest = sheet;
     // Comments cannot start inside quotes.
@@ -94,7 +94,15 @@ fn without_comments(sheet: &str) -> String {
     }
     kept += rest;
     let lines = kept.lines().map(str::trim).filter(|line| !line.is_empty());
-    lines.map(|line| format!("{line}\n")).collect()
+    // Elsewhere a line break separates two values, or is a descendant combinator.
+    let gap = |line: &str| {
+        if line.ends_with(['{', '}', ';', ',']) {
+            ""
+        } else {
+            " "
+        }
+    };
+    lines.flat_map(|line| [line, gap(line)]).collect()
 }
 
 fn read(path: &Path) -> Result<String> {
@@ -121,11 +129,12 @@ mod tests {
     #[test]
     fn comments_go_and_quoted_text_stays() {
         let sheet = "/* a\n   \"b */\na {\n  content: \"/* c */\"; /* d */\n\n  background: url('x/*y.svg');\n}\n";
-        let expected = "a {\ncontent: \"/* c */\";\nbackground: url('x/*y.svg');\n}\n";
-        assert_eq!(without_comments(sheet), expected);
+        let expected = "a {content: \"/* c */\";background: url('x/*y.svg');}";
+        assert_eq!(minified(sheet), expected);
+        assert_eq!(minified("a { b: 1 / 2 } /* open"), "a { b: 1 / 2 }");
         assert_eq!(
-            without_comments("a { b: 1 / 2 } /* open"),
-            "a { b: 1 / 2 }\n"
+            minified("a\n  b,\nc {\n  d: 1\n    2;\n}"),
+            "a b,c {d: 1 2;}"
         );
     }
 }

@@ -118,7 +118,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "eslint",
-        about: "no ESLint warnings in JavaScript",
+        about: "no ESLint warnings in JavaScript, and Prettier changes no style sheet",
         run: eslint::eslint,
     },
     Suite {
