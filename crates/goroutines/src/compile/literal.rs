@@ -164,7 +164,7 @@ impl<'a> Compiler<'a> {
             },
             None if elements.len() < fields.len() => "too few values".to_string(),
             None if elements.len() > fields.len() => "too many values".to_string(),
-            None if is_visible(&fields[position]) => return Ok(position),
+            None if is_visible(&fields[index]) => return Ok(index),
             None => "implicit assignment to unexported field".to_string(),
         };
         Err(key.as_ref().unwrap_or(value).position.invalid(format!(
