@@ -153,7 +153,17 @@ impl Site {
     /// The pages for thread number `share` (0-based) out of `of` threads.
     pub fn render_share(&self, share: usize, of: usize) -> impl Iterator<Item = (String, String)> {
         let search = (share == 0).then(|| (self.assets.search.clone(), self.search().clone()));
-        let pages = self.plan().skip(share).step_by(of);
+        // Every language begins at the first thread, so that only one plays all lessons for the home page's thumbnails.
+        let numbered = self.plan().scan(0, |number, planned| {
+            *number = if planned.1 == PlannedPage::Home {
+                0
+            } else {
+                *number + 1
+            };
+            Some((*number, planned))
+        });
+        let pages =
+            numbered.filter_map(move |(number, planned)| (number % of == share).then_some(planned));
         let pages = pages.map(|(lang, page)| self.draw(lang, page, Swatches::All));
         pages.chain(search)
     }
