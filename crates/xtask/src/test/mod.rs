@@ -68,6 +68,8 @@ struct Options {
     native: bool,
     /// Whether the programs of the quick site are built anyway.
     quick: bool,
+    /// Whether the `lessons` suite runs.
+    lessons: bool,
 }
 
 const SUITES: &[Suite] = &[
@@ -237,6 +239,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         build: true,
         native: false,
         quick: false,
+        lessons: false,
     };
     let mut names = Vec::new();
     let mut subjects = subjects::all(root())?;
@@ -275,6 +278,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         false => names.iter().any(|it| it == name),
     };
     options.native = is_chosen("native");
+    options.lessons = is_chosen("lessons");
     options.quick = options.build && is_chosen("quick");
     if SHARE_BUILDS.into_iter().any(is_chosen) {
         install::rust(&["clippy"])?;
