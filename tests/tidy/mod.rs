@@ -464,11 +464,12 @@ fn no_picture_helper_or_golden_file_is_dead() {
     ));
     // A golden stage must belong to a lesson, which may be a superseded one.
     let book = book();
+    let current = book.lessons.len();
     let lessons = [book.lessons, book.retired].concat();
     let mut golden = files("subjects", "");
     golden.retain(|file| shown(file).replace('\\', "/").contains("/stage/golden/"));
     assert!(
-        golden.len() >= 3 * lessons.len(),
+        golden.len() >= 3 * current,
         "only {} golden files",
         golden.len()
     );

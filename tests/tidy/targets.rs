@@ -64,6 +64,14 @@ fn has_test(source: &str) -> bool {
     source.lines().map(str::trim).any(is_test)
 }
 
+/// The tests in an exported macro run in the crate that calls it. A macro ends at the first unindented brace.
+fn without_exported_macros(source: &str) -> String {
+    let mut parts = source.split("#[macro_export]");
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.map(|part| part.split_once("\n}").map_or(part, |(_, rest)| rest));
+    std::iter::once(first).chain(rest).collect()
+}
+
 /// Whether a doc comment has a fenced block that rustdoc takes for Rust.
 fn has_example(source: &str) -> bool {
     const RUST: [&str; 5] = ["", "rust", "no_run", "should_panic", "compile_fail"];
@@ -88,6 +96,11 @@ fn has_example(source: &str) -> bool {
 #[test]
 fn tests_and_examples_are_told_from_other_text() {
     assert!(has_test("    #[test]\n") && !has_test("// #[test]\n"));
+    let exported = "#[macro_export]\nmacro_rules! a {\n    #[test]\n}\n";
+    assert!(!has_test(&without_exported_macros(exported)));
+    assert!(has_test(&without_exported_macros(&format!(
+        "{exported}#[test]\n"
+    ))));
     assert!(has_example("//! ```text\n//! ```\n/// ```\n/// ```\n"));
     assert!(!has_example("//! ````md\n//! ```\n//! ```\n//! ````\n"));
 }
@@ -101,9 +114,7 @@ fn no_test_or_example_is_in_a_target_that_cargo_skips() {
     for target in &targets {
         for file in &target.sources {
             let source = read(file);
-            // The tests in an exported macro run in the crate that calls it.
-            let own = source.split("#[macro_export]").next().unwrap_or_default();
-            if has_test(own) && !tested.contains(&file) {
+            if has_test(&without_exported_macros(&source)) && !tested.contains(&file) {
                 skipped.push(format!("{}: remove `test = false`", shown(file)));
             }
             if target.kind.ends_with("lib") && !target.has_doc_tests && has_example(&source) {

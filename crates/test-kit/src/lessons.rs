@@ -18,6 +18,11 @@ pub fn lessons(world: &str) -> Vec<Lesson> {
         let file = format!("{}/en.md", folder.file_name().display());
         let source = fs::read_to_string(folder.path().join("en.md"));
         let source = source.unwrap_or_else(|error| panic!("{file}: {error}"));
+        // Parsing is slow, and most lessons never name this world.
+        let names_world = |line: &str| line.starts_with("world:") && line.contains(world);
+        if !source.lines().any(names_world) {
+            continue;
+        }
         let lesson = Lesson::parse(&source, &file).unwrap_or_else(|errors| panic!("{errors:?}"));
         if lesson.world == world {
             found.push(lesson);

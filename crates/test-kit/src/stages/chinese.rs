@@ -18,21 +18,15 @@ type IsRealOutput = fn(&str, &str) -> bool;
 
 /// Checks the current lessons' output, and the summaries beside the player's buttons.
 pub fn assert_lessons_are_translated<R: Stage>(names: &[&str], real: IsRealOutput) {
-    let mut checked = 0;
     for lesson in lessons(R::World::NAME)
         .iter()
         .filter(|it| it.became.is_empty())
     {
         let (lines, mut left) = untranslated::<R>(lesson, names, real);
-        checked += lines;
+        assert!(lines > 0, "{}: no line was checked", lesson.id);
         left.extend(untranslated_summaries::<R>(lesson, names));
         assert!(left.is_empty(), "{}:\n{}", lesson.id, left.join("\n"));
     }
-    assert!(
-        checked > 0,
-        "no lesson of `{}` prints anything",
-        R::World::NAME
-    );
 }
 
 fn untranslated_summaries<R: Stage>(lesson: &Lesson, names: &[&str]) -> Vec<String> {

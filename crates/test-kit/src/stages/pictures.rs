@@ -18,20 +18,24 @@ use yew::prelude::*;
 use crate::golden::{assert_matches, updating};
 use crate::lessons;
 
+/// The lessons with golden files. A retired lesson keeps its folder only if it draws something that no other does.
+fn recorded_lessons<R: Stage>(golden: &Path) -> Vec<Lesson> {
+    let mut lessons = lessons(R::World::NAME);
+    lessons.retain(|lesson| lesson.became.is_empty() || golden.join(&lesson.id).is_dir());
+    lessons
+}
+
 pub fn assert_golden_descriptions<R: Stage>(golden: &Path) {
-    for lesson in &lessons(R::World::NAME) {
-        for lang in Lang::ALL {
-            let told = descriptions::<R>(lesson, lang);
-            assert_matches(
-                &golden.join(&lesson.id).join(format!("{}.txt", lang.tag())),
-                &told,
-            );
+    for lesson in &recorded_lessons::<R>(golden) {
+        for (lang, text) in Lang::ALL.into_iter().zip(descriptions::<R>(lesson)) {
+            let file = format!("{}.txt", lang.tag());
+            assert_matches(&golden.join(&lesson.id).join(file), &text);
         }
     }
 }
 
 pub fn assert_golden_pictures<R: Stage>(golden: &Path) {
-    for lesson in &lessons(R::World::NAME) {
+    for lesson in &recorded_lessons::<R>(golden) {
         let pictures = pictures::<R>(lesson);
         if updating() {
             save_pictures(&lesson.id, &pictures);
@@ -47,37 +51,39 @@ pub fn assert_golden_pictures<R: Stage>(golden: &Path) {
 /// it), no invalid number, and no picture without an accessible name.
 pub fn every_picture_obeys_the_security_policy_and_has_a_name<R: Stage>() {
     for lesson in &lessons(R::World::NAME) {
+        let mut player: Player<R::World> =
+            lesson.player().expect("the lesson's test reads its cells");
+        loop {
+            for lang in Lang::ALL {
+                let at = format!("{}, {lang:?}, position {}", lesson.id, player.position());
+                assert_can_be_shown(&draw::<R>(&player, lang), &at);
+            }
+            if !player.next() {
+                break;
+            }
+        }
         for lang in Lang::ALL {
-            assert_can_be_shown::<R>(lesson, lang);
+            let clock = R::timeline(player.branch(), lang).clock;
+            let is_covered = clock.is_none_or(|clock| clock.at.len() > player.len());
+            assert!(
+                is_covered,
+                "{}: the clock stops before the run does",
+                lesson.id
+            );
         }
     }
 }
 
-fn assert_can_be_shown<R: Stage>(lesson: &Lesson, lang: Lang) {
-    let mut player: Player<R::World> = lesson.player().expect("the lesson's test reads its cells");
-    loop {
-        let html = draw::<R>(&player, lang);
-        let at = format!("{}, {lang:?}, position {}", lesson.id, player.position());
-        for wrong in ["style=", "NaN", "inf\"", "Infinity"] {
-            assert!(!html.contains(wrong), "{at}: `{wrong}` in {html}");
-        }
-        for svg in html.split("<svg").skip(1) {
-            let tag = &svg[..svg.find('>').expect("a tag ends")];
-            assert!(
-                tag.contains("aria-label") || tag.contains("aria-hidden"),
-                "{at}: a picture without a name: <svg{tag}>"
-            );
-        }
-        if !player.next() {
-            let clock = R::timeline(player.branch(), lang).clock;
-            let covered = clock.is_none_or(|clock| clock.at.len() > player.len());
-            assert!(
-                covered,
-                "{}: the clock stops before the run does",
-                lesson.id
-            );
-            return;
-        }
+fn assert_can_be_shown(html: &str, at: &str) {
+    for wrong in ["style=", "NaN", "inf\"", "Infinity"] {
+        assert!(!html.contains(wrong), "{at}: `{wrong}` in {html}");
+    }
+    for svg in html.split("<svg").skip(1) {
+        let tag = &svg[..svg.find('>').expect("a tag ends")];
+        assert!(
+            tag.contains("aria-label") || tag.contains("aria-hidden"),
+            "{at}: a picture without a name: <svg{tag}>"
+        );
     }
 }
 
@@ -85,9 +91,14 @@ fn assert_can_be_shown<R: Stage>(lesson: &Lesson, lang: Lang) {
 pub fn what_a_prediction_points_at_is_on_the_stage<R: Stage>() {
     let missing: Vec<String> = lessons(R::World::NAME)
         .iter()
+        .filter(|lesson| lesson.blocks.iter().any(points_at_stage))
         .flat_map(|lesson| missing_selectables::<R>(lesson))
         .collect();
     assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
+
+fn points_at_stage(block: &Block) -> bool {
+    matches!(block, Block::Predict(it) if it.look.is_some() || matches!(it.answer, Answer::Point { .. }))
 }
 
 fn missing_selectables<R: Stage>(lesson: &Lesson) -> Vec<String> {
@@ -130,38 +141,39 @@ fn missing_selectables<R: Stage>(lesson: &Lesson) -> Vec<String> {
     missing
 }
 
-/// The description at every position, one paragraph each.
-fn descriptions<R: Stage>(lesson: &Lesson, lang: Lang) -> String {
+/// The description at every position, one paragraph each, in each language.
+fn descriptions<R: Stage>(lesson: &Lesson) -> [String; 2] {
     let mut player: Player<R::World> = lesson.player().expect("the lesson's test reads its cells");
-    let mut out = String::new();
+    let mut texts = [String::new(), String::new()];
     loop {
-        let line = player
-            .last()
-            .map_or_else(|| "(start)".to_string(), |entry| entry.command.to_string());
-        let description = R::description(player.world(), player.events(), lang);
-        assert!(
-            !description.sentence().is_empty(),
-            "{}: nothing is told after `{line}`",
-            lesson.id
-        );
-        writeln!(
-            out,
-            "{} {line}\n{}",
-            player.position(),
-            description.sentence()
-        )
-        .expect("a string takes all");
-        for row in std::iter::once(&description.table.headers)
-            .chain(&description.table.rows)
-            .filter(|row| !row.is_empty())
-        {
-            writeln!(out, "  {}", row.join(" | ")).expect("a string takes all");
+        for (lang, text) in Lang::ALL.into_iter().zip(&mut texts) {
+            *text += &paragraph::<R>(lesson, &player, lang);
         }
-        out.push('\n');
         if !player.next() {
-            return out;
+            return texts;
         }
     }
+}
+
+fn paragraph<R: Stage>(lesson: &Lesson, player: &Player<R::World>, lang: Lang) -> String {
+    let line = player
+        .last()
+        .map_or_else(|| "(start)".to_string(), |entry| entry.command.to_string());
+    let description = R::description(player.world(), player.events(), lang);
+    let sentence = description.sentence();
+    assert!(
+        !sentence.is_empty(),
+        "{}: no description after `{line}`",
+        lesson.id
+    );
+    let mut out = format!("{} {line}\n{sentence}\n", player.position());
+    for row in std::iter::once(&description.table.headers)
+        .chain(&description.table.rows)
+        .filter(|row| !row.is_empty())
+    {
+        writeln!(out, "  {}", row.join(" | ")).expect("a string takes all");
+    }
+    out + "\n"
 }
 
 /// The stage at the end of every step.
