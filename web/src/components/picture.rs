@@ -92,7 +92,7 @@ pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
     if has_html {
         width = width.max(root.scroll_width() as f64);
         height = height.max(root.scroll_height() as f64);
-        parts = boxes + &parts + &words;
+        parts = [boxes, parts, words].concat();
     }
     let ground = computed(
         &gloo_utils::document()
