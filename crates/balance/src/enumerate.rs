@@ -64,7 +64,7 @@ pub struct PathDraw {
 pub enum StopReason<E> {
     /// The program failed, with these draws.
     Program {
-        /// The error.
+        /// The error that the program returned.
         error: E,
         /// The draws before the failure.
         draws: Vec<PathDraw>,
@@ -78,12 +78,12 @@ pub enum StopReason<E> {
     },
     /// There are more leaves than the limit.
     Leaves {
-        /// The limit.
+        /// The most leaves that the search may visit.
         limit: u64,
     },
     /// One run exceeded the limit on draws.
     Draws {
-        /// The limit.
+        /// The most draws that one run may make.
         limit: usize,
     },
     /// The program requested a draw with bound 0.

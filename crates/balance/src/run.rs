@@ -52,11 +52,11 @@ pub const LANES: usize = 8;
 /// The settings of an experiment. Equal settings give equal counts on every platform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// The shuffle.
+    /// The shuffle under test.
     pub shuffle: Shuffle,
     /// The length of the list.
     pub n: usize,
-    /// The generator.
+    /// The kind of random number generator that the shuffle draws from.
     pub generator: Kind,
     /// The generator's seed.
     pub seed: u64,

@@ -25,7 +25,7 @@ pub enum Fairness {
 /// Verdicts over a row of seeds.
 #[derive(Clone, Copy, Debug)]
 pub struct SeedStrip<'a> {
-    /// The seeds.
+    /// The seeds to draw, in the order of their verdicts.
     pub seeds: &'a [u64],
     /// The verdict on shuffle A for each seed.
     pub a: &'a [Fairness],

@@ -314,7 +314,7 @@ impl Service {
 
 /// Accessors.
 impl Service {
-    /// The settings.
+    /// The current settings, which `configure` can change.
     #[must_use]
     pub fn settings(&self) -> &Settings {
         &self.settings

@@ -31,7 +31,7 @@ pub struct Gateway {
 pub struct Reply {
     /// 200, or the status that corresponds to the error.
     pub status: u16,
-    /// The body.
+    /// The JSON of the result, or of the error.
     pub body: Json,
 }
 

@@ -20,7 +20,7 @@ pub enum Json {
     Text(String),
     /// An array.
     List(Vec<Json>),
-    /// An object.
+    /// An object's fields, as pairs of name and value.
     Object(Vec<(&'static str, Json)>),
 }
 

@@ -245,7 +245,6 @@ struct Operand {
 /// What an expression denotes, and what it has left on the stack.
 #[derive(Clone)]
 enum Mode {
-    /// The value.
     Value,
     /// The value, pushed by one instruction that can be replaced or removed.
     Constant(Constant),

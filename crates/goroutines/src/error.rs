@@ -7,7 +7,7 @@ use crate::NESTING_MAX;
 /// A line and a column, both from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// The line.
+    /// The line number, from 1.
     pub line: u32,
     /// The column, in characters.
     pub column: u32,

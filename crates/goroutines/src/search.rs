@@ -26,7 +26,7 @@ pub struct SearchResult {
 /// An outcome and the interleavings that produce it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CountedOutcome {
-    /// The outcome.
+    /// The output and exit status that these interleavings share.
     pub outcome: Outcome,
     /// The number of interleavings, approximate beyond 2^53. If the program can run forever, only paths that pass
     /// through no cycle count.

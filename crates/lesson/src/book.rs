@@ -31,7 +31,7 @@ pub const LABORATORIES: [&str; 4] = ["shuffle", "load", "trace", "etcd"];
 pub struct Book {
     /// The table of contents.
     pub summary: Summary,
-    /// The glossary.
+    /// The terms of `glossary.md`.
     pub glossary: Glossary,
     /// The written lessons in summary order, in English and in Chinese.
     pub lessons: Vec<[Lesson; 2]>,

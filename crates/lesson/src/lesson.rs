@@ -28,7 +28,7 @@ pub struct Lesson {
     pub became: Vec<String>,
     /// Whether it is a laboratory's guide: served at `lab/<id>/`, unlisted, and accepting commands at any time.
     pub laboratory: bool,
-    /// Its title.
+    /// The text of its only level-1 heading.
     pub title: String,
     /// The hook below the title. May be empty.
     #[serde(default)]
@@ -47,7 +47,7 @@ pub struct Lesson {
 /// A cited source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Source {
-    /// Its title.
+    /// The title of the cited work.
     pub title: String,
     /// Its `https://` URL. Empty if the lesson gives none yet.
     pub address: String,
@@ -155,7 +155,7 @@ impl Lesson {
 /// Commands in the world's language, and their recorded output.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cell {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
@@ -172,11 +172,11 @@ pub struct Cell {
 /// A prediction: a question that the learner answers before seeing the result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Predict {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// The question.
+    /// The prose that asks for the prediction.
     pub question: Vec<Prose>,
     /// The kind of answer, and the correct one.
     pub answer: Answer,
@@ -200,7 +200,7 @@ pub enum Answer {
         /// The id of the correct choice.
         right: String,
     },
-    /// A number.
+    /// A numeric answer, accepted within a tolerance.
     Number {
         /// The correct value.
         value: f64,
@@ -221,7 +221,7 @@ pub enum Answer {
 pub struct Choice {
     /// Its id in this question.
     pub id: String,
-    /// Its text.
+    /// The prose that the learner sees for this option.
     pub text: Vec<Prose>,
     /// The feedback on this choice, before the common `why`.
     pub feedback: Vec<Prose>,
@@ -232,7 +232,7 @@ pub struct Choice {
 pub struct Probe {
     /// Its line in `en.md`.
     pub line: usize,
-    /// The command.
+    /// The command to run, in the world's language.
     pub command: String,
     /// Its expected output; `None` if it only sets up the next probe, or if only its last number matters.
     pub prints: Option<Pattern>,
@@ -241,11 +241,11 @@ pub struct Probe {
 /// A goal that the learner's own commands, or program, must reach.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Challenge {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
-    /// The goal.
+    /// The task, as the learner reads it.
     pub goal: Vec<Prose>,
     /// A description of the initial state; may be empty, as for a program.
     pub given: Vec<Prose>,
@@ -366,7 +366,7 @@ pub enum SeedQuota {
 /// An editable program, judged by a long-running job rather than by the world.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Program {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
@@ -379,26 +379,26 @@ pub struct Program {
 /// A picture that an engine draws, with a caption.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Figure {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
     /// The `;`-separated commands that set up the picture: `matrix two-random n=7`.
     pub draw: String,
-    /// The caption.
+    /// The prose that explains the picture.
     pub caption: Vec<Prose>,
 }
 
 /// A highlighted remark.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Callout {
-    /// Its id.
+    /// The `#id` of its fence, without the `#`; unique in the lesson.
     pub id: String,
     /// The line of its fence in `en.md`.
     pub line: usize,
     /// The kind of remark.
     pub kind: CalloutKind,
-    /// Its text.
+    /// The body of the remark.
     pub text: Vec<Prose>,
 }
 
@@ -407,7 +407,7 @@ pub struct Callout {
 pub enum CalloutKind {
     /// A side note.
     Note,
-    /// An invariant.
+    /// A property that must always hold.
     Invariant,
     /// A common mistake, with its correction.
     Mistake,

@@ -36,7 +36,7 @@ pub struct Link {
     pub world: String,
     /// The seed of its world.
     pub seed: u64,
-    /// The actions.
+    /// The commands of the run in order, including refused ones.
     pub actions: Vec<Action>,
     /// The number of actions applied when the link was made.
     pub position: usize,

@@ -19,16 +19,16 @@ pub enum Prose {
         level: u8,
         /// `section-1`, `section-2`...: the same in both languages. Empty inside a block.
         id: String,
-        /// Its text.
+        /// The heading's content, without the leading `#` marks.
         text: Vec<Inline>,
     },
-    /// A paragraph.
+    /// A paragraph, as its runs of text in order.
     Paragraph(Vec<Inline>),
     /// A list; each item is blocks of prose.
     List {
         /// The first number of an ordered list.
         start: Option<u64>,
-        /// The items.
+        /// The items in order, each with its own blocks.
         items: Vec<Vec<Prose>>,
     },
     /// A quotation.
@@ -40,7 +40,7 @@ pub enum Prose {
         /// The text, ending in a line break unless it is empty.
         text: String,
     },
-    /// A table.
+    /// A table with one header row.
     Table {
         /// One per column.
         align: Vec<Align>,
@@ -75,11 +75,11 @@ pub enum Inline {
     Emphasis(Vec<Inline>),
     /// Strong emphasis.
     Strong(Vec<Inline>),
-    /// A link.
+    /// A hyperlink.
     Link {
         /// Its target.
         to: Target,
-        /// Its text.
+        /// The content that is displayed for the link.
         text: Vec<Inline>,
     },
     /// A hard line break.

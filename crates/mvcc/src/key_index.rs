@@ -223,7 +223,7 @@ impl KeyIndex {
         self.entries.push(Entry::new(revision, tombstone, row));
     }
 
-    /// The key.
+    /// The key whose revisions this index lists.
     #[must_use]
     pub fn key(&self) -> &Bytes {
         &self.key

@@ -81,7 +81,7 @@ pub struct RangeResponse {
 pub struct PutRequest {
     /// The key; must not be empty.
     pub key: Bytes,
-    /// The value.
+    /// The value to store, unless `ignore_value` is set.
     pub value: Value,
     /// The lease to attach the key to; 0 detaches it from any lease.
     pub lease: i64,
@@ -140,7 +140,7 @@ pub struct TxnRequest {
 pub enum Op {
     /// A read; it sees what the transaction has changed so far.
     Range(RangeRequest),
-    /// A put.
+    /// A write of one key.
     Put(PutRequest),
     /// A delete.
     DeleteRange(DeleteRangeRequest),
@@ -182,15 +182,15 @@ pub enum CompareResult {
 /// For a missing key the numeric fields are 0, and any compare of its value is false.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CompareWith {
-    /// The version.
+    /// The key's version: the number of puts since it was created.
     Version(i64),
     /// The create revision.
     Create(i64),
     /// The mod revision.
     Mod(i64),
-    /// The value.
+    /// The key's current value.
     Value(Value),
-    /// The lease.
+    /// The ID of the key's lease; 0 for none.
     Lease(i64),
 }
 

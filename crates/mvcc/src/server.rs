@@ -30,7 +30,7 @@ pub const BOOTSTRAP_ENTRIES: u64 = 5;
 pub struct Entry {
     /// Its log index, from 1.
     pub index: u64,
-    /// The request.
+    /// The request that the entry applies to the store.
     pub request: Request,
 }
 

@@ -195,19 +195,19 @@ impl Store {
         &self.index
     }
 
-    /// The backend.
+    /// All records, both on disk and buffered.
     #[must_use]
     pub fn backend(&self) -> &Backend {
         &self.backend
     }
 
-    /// The leases.
+    /// All leases and their attached keys.
     #[must_use]
     pub fn leases(&self) -> &Lessor {
         &self.lessor
     }
 
-    /// The watchers.
+    /// All watch streams and their watchers.
     #[must_use]
     pub fn watchers(&self) -> &Watchers {
         &self.watchers

@@ -25,7 +25,7 @@ impl ClientId {
 pub struct Client {
     /// Its handle.
     pub id: ClientId,
-    /// Its name.
+    /// The name that it connected with; unique among open connections.
     pub name: Rc<str>,
     /// The last `RDY`: how many messages may be in flight at once.
     pub ready_count: u64,

@@ -12,7 +12,7 @@ pub struct Event {
     pub at: u64,
     /// The topic or channel where it happened.
     pub place: Rc<Place>,
-    /// The message.
+    /// A copy of the message at the time of the event.
     pub message: Message,
     /// What happened.
     pub kind: EventKind,
@@ -119,7 +119,7 @@ pub enum Frame {
     Response(String),
     /// An error, such as `E_INVALID invalid command HELLO`.
     Error(String),
-    /// A message.
+    /// A message delivered to this connection.
     Message(Message),
     /// nsqd closed the connection.
     Closed(CloseReason),

@@ -11,7 +11,7 @@ use crate::{ClientId, Message, MessageId};
 /// A message that was delivered and is not yet finished.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InFlight {
-    /// The message.
+    /// The message as delivered: its attempts include this delivery.
     pub message: Message,
     /// The connection that got it, which may have closed since.
     pub client: ClientId,

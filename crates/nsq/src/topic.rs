@@ -3,7 +3,7 @@
 use crate::context::Context;
 use crate::{Channel, DropReason, EventKind, Message, Queue};
 
-/// A topic.
+/// A named stream of messages, each of which is copied to all of its channels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Topic {
     /// The messages that it has not yet copied to its channels.

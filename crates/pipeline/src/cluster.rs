@@ -47,7 +47,7 @@ struct Partition {
 pub struct Placement {
     /// The time, in seconds.
     pub at: u64,
-    /// The task.
+    /// The number of the task, from 0.
     pub task: usize,
     /// Its new machine.
     pub machine: usize,

@@ -39,7 +39,7 @@ pub struct Index {
 pub struct IndexSegment {
     /// The segment's number in creation order, from 1.
     pub number: u64,
-    /// The segment.
+    /// The segment's contents, which still include its deleted documents.
     pub segment: Rc<Segment>,
     /// Which of its documents are deleted.
     pub deleted: Vec<bool>,

@@ -18,7 +18,7 @@ pub const MAX_DEPTH: usize = 64;
 /// A value and its span.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Json {
-    /// The value.
+    /// The value without its span.
     pub value: JsonValue,
     /// Its byte range in the source text; `0..0` for a constructed value.
     pub span: Range<usize>,
@@ -48,7 +48,7 @@ pub struct Member {
     pub key: String,
     /// The byte range of the name, including its quotes.
     pub key_span: Range<usize>,
-    /// Its value.
+    /// The value after the colon, with its own span.
     pub value: Json,
 }
 
@@ -73,7 +73,7 @@ impl Json {
         Json::made(JsonValue::Text(text.into()))
     }
 
-    /// A number.
+    /// A number, stored as the text that `number` displays as.
     #[must_use]
     pub fn number(number: impl std::fmt::Display) -> Json {
         Json::made(JsonValue::Number(number.to_string()))
@@ -85,7 +85,7 @@ impl Json {
         Json::made(JsonValue::List(values))
     }
 
-    /// An object.
+    /// An object with these members, in this order.
     #[must_use]
     pub fn object(members: Vec<(&str, Json)>) -> Json {
         let member = |(key, value): (&str, Json)| Member {

@@ -43,7 +43,7 @@ pub struct Mapping {
 /// A value does not fit its field's type.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MappingError {
-    /// The field.
+    /// The name of the field that rejected the value.
     pub field: String,
     /// Its type.
     pub kind: FieldType,

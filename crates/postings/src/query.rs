@@ -15,21 +15,21 @@ pub enum Query {
     MatchAll,
     /// An exact term of the index; the value is *not* analyzed.
     Term {
-        /// The field.
+        /// The name of the field to search.
         field: String,
         /// The term.
         value: Value,
     },
     /// Any of several terms, with score 1.
     Terms {
-        /// The field.
+        /// The name of the field to search.
         field: String,
         /// The terms.
         values: Vec<Value>,
     },
     /// Text that is analyzed like the field: matches any of its terms, or all.
     Match {
-        /// The field.
+        /// The name of the field to search.
         field: String,
         /// The text.
         query: Value,
@@ -40,14 +40,14 @@ pub enum Query {
     },
     /// Text that is analyzed like the field: matches all of its terms, at their offsets.
     MatchPhrase {
-        /// The field.
+        /// The name of the field to search.
         field: String,
         /// The text.
         query: Value,
     },
     /// Text in any of several fields; by default the best field gives the score.
     MultiMatch {
-        /// The fields.
+        /// The names of the fields to search.
         fields: Vec<String>,
         /// The text.
         query: Value,
@@ -60,14 +60,14 @@ pub enum Query {
     Range(Range),
     /// Documents that have a field, with score 1.
     Exists {
-        /// The field.
+        /// The name of the field that a document must have.
         field: String,
     },
     /// Terms that match a pattern: `*` for any characters, `?` for one. With score 1.
     Wildcard {
-        /// The field.
+        /// The name of the field whose terms are matched.
         field: String,
-        /// The pattern.
+        /// The pattern that a whole term must match.
         pattern: String,
     },
     /// A boolean combination of queries.
@@ -99,7 +99,7 @@ impl MultiMatchType {
         ("phrase_prefix", MultiMatchType::PhrasePrefix),
     ];
 
-    /// Its name.
+    /// Its name in Query DSL, such as `cross_fields`.
     #[must_use]
     pub fn name(self) -> &'static str {
         let (name, _) = Self::NAMES
@@ -113,7 +113,7 @@ impl MultiMatchType {
 /// Bounds on the values of a field.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Range {
-    /// The field.
+    /// The name of the field that the bounds apply to.
     pub field: String,
     /// The lower bound, and whether it is inclusive.
     pub from: Option<(Value, bool)>,
@@ -189,7 +189,7 @@ impl MinimumShouldMatch {
 /// The queries in one clause of a [`Bool`].
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Clauses {
-    /// The queries.
+    /// The clause's queries, in the order written.
     pub queries: Vec<Query>,
     /// Whether the clause is a single query, written without an enclosing array.
     pub is_bare: bool,
@@ -292,28 +292,28 @@ pub struct Aggregation {
 pub enum AggregationKind {
     /// One or more metrics over the values of a field.
     Metric {
-        /// The metric.
+        /// Which statistic to compute.
         metric: Metric,
-        /// The field.
+        /// The name of the field whose values are aggregated.
         field: String,
     },
     /// A bucket for each value of a field.
     Terms {
-        /// The field.
+        /// The name of the field to group by.
         field: String,
         /// The maximum number of buckets. Old servers read 0 as all; later ones reject it.
         size: u64,
     },
     /// A bucket for each range of numbers, from inclusive to exclusive.
     Range {
-        /// The field.
+        /// The name of the field to group by.
         field: String,
         /// The bounds, as written.
         ranges: Vec<BucketBounds>,
     },
     /// A bucket for each range of time.
     DateRange {
-        /// The field.
+        /// The name of the date field to group by.
         field: String,
         /// The date format, if given.
         format: Option<String>,
@@ -322,7 +322,7 @@ pub enum AggregationKind {
     },
     /// A bucket for each interval of time.
     DateHistogram {
-        /// The field.
+        /// The name of the date field to group by.
         field: String,
         /// The date format, if given.
         format: Option<String>,
@@ -369,7 +369,7 @@ impl Interval {
         ("interval", Interval::Legacy),
     ];
 
-    /// Its name.
+    /// Its key in Query DSL, such as `calendar_interval`.
     #[must_use]
     pub fn name(self) -> &'static str {
         let (name, _) = Self::NAMES
@@ -417,7 +417,7 @@ impl Metric {
         ("percentiles", Metric::Percentiles),
     ];
 
-    /// Its name.
+    /// Its name in Query DSL, such as `extended_stats`.
     #[must_use]
     pub fn name(self) -> &'static str {
         let (name, _) = Self::NAMES
@@ -431,13 +431,13 @@ impl Metric {
 /// A matching document.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hit {
-    /// Its ID.
+    /// The ID that the document was indexed under.
     pub id: String,
     /// The number of its segment, and its document number there.
     pub at: (u64, u32),
     /// Its score; `None` if the sort does not use scores.
     pub score: Option<f64>,
-    /// The document.
+    /// The document's stored fields.
     pub document: Rc<Document>,
 }
 

@@ -44,11 +44,11 @@ pub fn tf(frequency: f64, length: f64, mean_length: f64) -> f64 {
 /// A score and its components.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Explanation {
-    /// The value.
+    /// The score, or one component of it.
     pub value: f64,
     /// Its description.
     pub what: Message,
-    /// Its parts.
+    /// The components that the value is computed from; empty for a leaf.
     pub parts: Vec<Explanation>,
 }
 

@@ -43,7 +43,7 @@ pub enum RunError {
     Unfit(MappingError),
     /// The sort field is not in the mapping.
     NoOrder {
-        /// The field.
+        /// The name of the field that the request sorts by.
         field: String,
     },
     /// `from + size` exceeds [`Search::DEEPEST`].
@@ -58,14 +58,14 @@ pub enum RunError {
     },
     /// An aggregation that cannot be executed here, or that later servers reject.
     Aggregation {
-        /// Its name.
+        /// The name that the request gives the aggregation.
         name: String,
         /// The reason, in English and in Chinese.
         why: [&'static str; 2],
     },
     /// A text or a pattern of the query has more characters than [`TEXT_MAX`] or [`PATTERN_MAX`].
     TooLong {
-        /// The limit.
+        /// The limit that was exceeded, in characters.
         limit: usize,
     },
 }

@@ -8,7 +8,7 @@ use std::fmt;
 pub enum Value {
     /// A string.
     Text(String),
-    /// A number.
+    /// A 64-bit integer or a finite floating-point number.
     Number(Number),
     /// True or false.
     Bool(bool),

@@ -15,7 +15,7 @@ pub struct Entry {
     pub term: Term,
     /// Its position in the log, from 1; 0 while it is only a proposal.
     pub index: Index,
-    /// Its payload.
+    /// The content that the entry replicates.
     pub payload: Payload,
 }
 

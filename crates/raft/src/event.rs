@@ -39,7 +39,7 @@ pub enum Level {
 pub struct Ballot {
     /// `Vote` or `PreVote`.
     pub kind: MessageKind,
-    /// The candidate.
+    /// The node that requests the vote.
     pub candidate: NodeId,
     /// The candidate's last entry.
     pub candidate_last: EntryId,
@@ -196,9 +196,9 @@ pub enum EventKind {
     UncommittedLimit,
     /// A proposed change becomes an empty entry.
     IgnoredChange {
-        /// The change.
+        /// The proposed membership change.
         change: Arc<Change>,
-        /// The configuration.
+        /// The leader's current configuration, which stays in effect.
         configuration: Configuration,
         /// Why the change was ignored.
         reason: ChangeRefusal,
@@ -318,7 +318,7 @@ pub enum EventKind {
     },
     /// The transport reported a peer as unreachable.
     PeerUnreachable {
-        /// The peer.
+        /// The node that could not be reached.
         peer: NodeId,
         /// The peer's progress.
         progress: Box<Progress>,
@@ -343,7 +343,7 @@ pub enum EventKind {
         first_index: Index,
         /// Its commit index.
         commit: Index,
-        /// The snapshot.
+        /// The term and index of the last entry that the sent snapshot covers.
         snapshot: EntryId,
         /// The peer's previous progress.
         progress: Box<Progress>,
@@ -375,7 +375,7 @@ pub enum EventKind {
     RestoringSnapshot {
         /// The log's indexes before the restore.
         log: LogState,
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The log was restored from a snapshot.
@@ -384,21 +384,21 @@ pub enum EventKind {
         commit: Index,
         /// The last entry.
         last: EntryId,
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The node accepted a snapshot.
     RestoredSnapshot {
         /// The commit index.
         commit: Index,
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The node ignored a snapshot.
     IgnoredSnapshot {
         /// The commit index.
         commit: Index,
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The log already contains the snapshot's last entry, so only the commit index advances.
@@ -407,12 +407,12 @@ pub enum EventKind {
         commit: Index,
         /// The last entry.
         last: EntryId,
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The node received a snapshot whose configuration does not include it.
     SnapshotOfOthers {
-        /// The snapshot.
+        /// The term and index of the last entry that the snapshot covers.
         snapshot: EntryId,
     },
     /// The membership changed, or was loaded.

@@ -32,7 +32,7 @@ impl HardState {
 pub struct SoftState {
     /// The leader, as far as the node knows.
     pub leader: NodeId,
-    /// Its role.
+    /// The node's own role in its current term.
     pub role: Role,
 }
 

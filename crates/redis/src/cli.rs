@@ -110,7 +110,7 @@ impl Cli {
         Some(network.send(self.port, connection, words).ok()?.reply)
     }
 
-    /// The prompt.
+    /// The prompt of `redis-cli`, such as `127.0.0.1:6379[1](TX)> ` or `not connected> `.
     #[must_use]
     pub fn prompt(&self) -> String {
         if self.is_lost {

@@ -15,7 +15,7 @@ pub const ELEMENT_OVERHEAD: usize = 64;
 pub enum Value {
     /// A string.
     Text(Bytes),
-    /// A list.
+    /// A list's elements, from left to right.
     List(VecDeque<Bytes>),
     /// A small hash. As in Redis, its fields keep the order in which they were added.
     Hash(Vec<(Bytes, Bytes)>),
@@ -78,7 +78,7 @@ impl Value {
 /// A key's value and its expiry time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its value.
+    /// The data stored under the key.
     pub value: Value,
     /// The last millisecond at which it exists, if it has a TTL.
     pub until: Option<i64>,

@@ -9,7 +9,7 @@ pub enum Reply {
     Status(String),
     /// An error, with its code: `ERR syntax error`.
     Error(String),
-    /// An integer.
+    /// An integer reply, such as a count or a length.
     Integer(i64),
     /// A string.
     Text(Bytes),

@@ -19,7 +19,7 @@ use replication::Backlog;
 /// The number of databases on a server.
 pub const DATABASES: usize = 16;
 
-/// A server.
+/// One Redis server, with its databases and client sessions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Server {
     pub(crate) data: Data,

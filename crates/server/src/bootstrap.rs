@@ -16,7 +16,7 @@ pub enum StartError {
     Running(String),
     /// A running member has one of its URLs.
     AddressInUse {
-        /// The URL.
+        /// The peer or client URL that is already in use.
         url: String,
         /// The name of that member.
         member: String,

@@ -18,7 +18,7 @@ pub struct TimedEvent {
     pub what: Event,
 }
 
-/// An event.
+/// Something that happened in a cluster, such as one step in the processing of a request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
     /// A client's request arrived.

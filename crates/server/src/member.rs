@@ -25,7 +25,7 @@ pub enum ExitReason {
     Failed(String),
 }
 
-/// A member.
+/// A member of a cluster: its server while it is up, and its disk while it is down.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Member {
     pub(crate) address: Address,
@@ -86,7 +86,7 @@ impl Down {
 }
 
 impl Member {
-    /// Its name.
+    /// The name that the member was started with.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.address.name
@@ -135,7 +135,7 @@ impl Member {
         }
     }
 
-    /// Its disk.
+    /// The member's disk, whether it is up or down.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         match &self.life {

@@ -24,7 +24,7 @@ pub enum Channel {
 }
 
 impl Channel {
-    /// Its name.
+    /// Its name for display, such as `msgapp stream`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -57,7 +57,7 @@ impl Channel {
 pub struct Envelope {
     /// A sequence number, unique among all messages.
     pub number: u64,
-    /// The message.
+    /// The Raft message that it carries.
     pub message: Message,
     /// The backend that goes with a snapshot.
     pub db: Option<Arc<Database>>,

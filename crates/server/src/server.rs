@@ -421,7 +421,7 @@ impl Server {
         (self.size.file, self.size.in_use())
     }
 
-    /// Its flags.
+    /// The settings that this server was started with.
     #[must_use]
     pub fn flags(&self) -> &Flags {
         &self.flags

@@ -5,7 +5,7 @@ use std::fmt;
 /// The requests of one simulation, in the order of their arrival.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// The requests.
+    /// The requests, earliest arrival first.
     pub requests: Vec<Request>,
 }
 

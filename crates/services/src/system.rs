@@ -16,7 +16,7 @@ pub const CALLS_PER_REQUEST_MAX: u64 = 250;
 /// After you change the fields, [`System::validate`] checks that it can be simulated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct System {
-    /// The services.
+    /// The services, which operations refer to by index.
     pub services: Vec<Service>,
     /// The operations of all services.
     pub operations: Vec<Operation>,
@@ -29,7 +29,7 @@ pub struct System {
 /// A deployed program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Service {
-    /// Its name.
+    /// The name by which the service is looked up in its system.
     pub name: String,
     /// The number of replicas.
     pub replicas: u32,

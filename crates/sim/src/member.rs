@@ -16,7 +16,7 @@ use crate::observer::Observed;
 pub struct StateMachine {
     /// The last entry applied.
     pub index: Index,
-    /// Its term.
+    /// The term of the last entry applied.
     pub term: Term,
     /// Depends on every entry applied, in order.
     pub digest: u64,

@@ -62,7 +62,7 @@ pub enum Invariant {
 /// A violated invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Violation {
-    /// The invariant.
+    /// The invariant that does not hold.
     pub invariant: Invariant,
     /// A description with the nodes, terms and indexes involved.
     pub details: String,

@@ -15,7 +15,7 @@ pub struct ColumnId(pub u32);
 pub struct Batch {
     /// The id of each column.
     pub ids: Vec<ColumnId>,
-    /// The columns.
+    /// The values of each column, in the order of `ids`.
     pub columns: Vec<Column>,
     /// The number of rows.
     pub rows: usize,

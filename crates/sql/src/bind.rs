@@ -38,7 +38,7 @@ const MAX_COPIED: usize = 50_000;
 /// A query whose names and types are resolved.
 #[derive(Clone, Debug)]
 pub struct BoundQuery {
-    /// The plan.
+    /// The logical plan that computes the result.
     pub plan: LogicalPlan,
     /// The result's columns: each one's heading, and its id among the plan's fields. An id can occur twice.
     pub columns: Vec<(String, ColumnId)>,

@@ -43,7 +43,7 @@ pub enum ExprKind {
 /// Equality compares only the id.
 #[derive(Clone, Debug)]
 pub struct Field {
-    /// Its id.
+    /// Identifies the column within its statement.
     pub id: ColumnId,
     /// The type of its values.
     pub ty: Type,
@@ -177,7 +177,7 @@ impl Field {
 }
 
 impl Expr {
-    /// A constant.
+    /// A constant with the type of `value` and no source span.
     pub fn constant(value: Value) -> Expr {
         Expr {
             ty: value.ty(),

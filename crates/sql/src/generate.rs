@@ -27,7 +27,7 @@ pub enum Generator {
     Choice(Vec<Value>),
     /// Text made of a prefix and a number.
     Label {
-        /// The prefix.
+        /// The text before the number.
         prefix: String,
         /// The number.
         of: Box<Generator>,
@@ -41,7 +41,7 @@ pub enum Generator {
     },
     /// One value in a share of the rows.
     Hot {
-        /// The value.
+        /// The hot value, which `percent` percent of the rows get.
         value: Value,
         /// The share.
         percent: u8,

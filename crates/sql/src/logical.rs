@@ -30,7 +30,7 @@ pub struct LogicalPlan {
 pub enum Node {
     /// All rows of a table.
     Scan {
-        /// The table.
+        /// The schema of the table to read.
         table: Rc<TableSchema>,
         /// The name that the query uses for it.
         alias: String,
@@ -48,14 +48,14 @@ pub enum Node {
     },
     /// The rows for which all conditions are true.
     Selection {
-        /// The input.
+        /// The plan whose rows are filtered.
         input: Box<LogicalPlan>,
         /// The conjuncts.
         conditions: Vec<Expr>,
     },
     /// Computes columns. A column that is only passed on keeps its id. No id occurs twice.
     Projection {
-        /// The input.
+        /// The plan whose columns the expressions read.
         input: Box<LogicalPlan>,
         /// The outputs.
         exprs: Vec<(Field, Expr)>,
@@ -63,7 +63,7 @@ pub enum Node {
     /// One row per group, or exactly one row if there are no keys. Its columns are the keys, then the calls.
     /// DISTINCT is an aggregation without calls.
     Aggregation {
-        /// The input.
+        /// The plan whose rows are grouped.
         input: Box<LogicalPlan>,
         /// The keys. One that is a plain column keeps its id.
         group_by: Vec<(Field, Expr)>,
@@ -83,14 +83,14 @@ pub enum Node {
     },
     /// Orders the rows.
     Sort {
-        /// The input.
+        /// The plan whose rows are sorted.
         input: Box<LogicalPlan>,
         /// The keys, most significant first.
         keys: Vec<SortKey>,
     },
     /// Skips `offset` rows, then keeps `count`. Either can be as large as `u64::MAX`.
     Limit {
-        /// The input.
+        /// The plan whose rows are skipped or kept.
         input: Box<LogicalPlan>,
         /// Rows to skip.
         offset: u64,
@@ -99,7 +99,7 @@ pub enum Node {
     },
     /// UNION ALL. Each input is a projection whose columns correspond to `fields` in position and type.
     Union {
-        /// The inputs.
+        /// The plans whose rows are combined.
         inputs: Vec<LogicalPlan>,
         /// The outputs.
         fields: Vec<Field>,
@@ -109,9 +109,9 @@ pub enum Node {
     /// If `outer` is empty, the subquery runs once. Otherwise it runs for each input row, after
     /// [`LogicalPlan::with_outer`] has filled in that row's values. [`SubqueryTest::eval`] then gives the column.
     Apply {
-        /// The input.
+        /// The plan whose rows get the new column.
         input: Box<LogicalPlan>,
-        /// The subquery.
+        /// The plan whose rows `test` is applied to.
         subquery: Box<LogicalPlan>,
         /// The input's columns that the subquery reads as [`ExprKind::Outer`].
         outer: Vec<ColumnId>,

@@ -48,7 +48,7 @@ pub struct Rows {
     pub columns: Vec<String>,
     /// The type of each column.
     pub types: Vec<Type>,
-    /// The rows.
+    /// The rows, each with one value per column.
     pub rows: Vec<Vec<Value>>,
 }
 
@@ -298,7 +298,7 @@ pub struct Totals {
 /// Where the rows of a statement or a bulk load went.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Writes {
-    /// The table.
+    /// The name of the table that was written to.
     pub table: String,
     /// Rows inserted, changed or deleted.
     pub rows: u64,

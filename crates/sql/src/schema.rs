@@ -37,7 +37,7 @@ pub fn same_name(a: &str, b: &str) -> bool {
 pub struct TableSchema {
     /// The name, as it was written.
     pub name: String,
-    /// The columns.
+    /// The columns, in the order of their declaration.
     pub columns: Vec<ColumnSchema>,
     /// The positions of the primary key's columns. Empty if there is no primary key.
     pub primary_key: Vec<usize>,
@@ -175,7 +175,7 @@ impl fmt::Display for ColumnType {
 /// A secondary index's definition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct IndexSchema {
-    /// The name.
+    /// The index's name within its table.
     pub name: String,
     /// The positions of its columns in the table.
     pub columns: Vec<usize>,

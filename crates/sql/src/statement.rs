@@ -14,7 +14,7 @@ pub enum Statement {
     Explain {
         /// Whether the query runs.
         analyze: bool,
-        /// The query.
+        /// The query whose plan is shown.
         query: Query,
     },
     /// CREATE TABLE.
@@ -28,16 +28,16 @@ pub enum Statement {
     },
     /// CREATE INDEX or ALTER TABLE .. ADD INDEX. [`crate::bind::index`] checks it.
     CreateIndex {
-        /// The table.
+        /// The table to index.
         table: TableName,
-        /// The index.
+        /// The index to create.
         index: IndexDefinition,
         /// IF NOT EXISTS.
         if_not_exists: bool,
     },
     /// DROP INDEX or ALTER TABLE .. DROP INDEX.
     DropIndex {
-        /// The table.
+        /// The table that has the index.
         table: TableName,
         /// The index.
         name: Name,
@@ -46,7 +46,7 @@ pub enum Statement {
     },
     /// DROP TABLE.
     DropTable {
-        /// The tables.
+        /// The tables to drop.
         tables: Vec<TableName>,
         /// IF EXISTS.
         if_exists: bool,
@@ -59,7 +59,7 @@ pub enum Statement {
     Describe(TableName),
     /// SPLIT TABLE.
     Split {
-        /// The table.
+        /// The table whose rows or index are split.
         table: TableName,
         /// The index to split instead of the rows.
         index: Option<Name>,
@@ -68,7 +68,7 @@ pub enum Statement {
     },
     /// SHOW TABLE .. REGIONS.
     ShowRegions {
-        /// The table.
+        /// The table whose regions are listed.
         table: TableName,
         /// The only index to show.
         index: Option<Name>,
@@ -110,7 +110,7 @@ pub struct TableName {
 pub struct IndexDefinition {
     /// Its name. Without one, it is named after its first column.
     pub name: Option<Name>,
-    /// Its columns.
+    /// The names of the indexed columns, in key order.
     pub columns: Vec<Name>,
     /// UNIQUE.
     pub unique: bool,

@@ -206,7 +206,7 @@ pub(crate) struct Assignment {
 /// An INSERT statement.
 #[derive(Clone, Debug)]
 pub struct Insert {
-    /// The table.
+    /// The table to insert into.
     pub table: TableName,
     pub(crate) columns: Option<Vec<Name>>,
     pub(crate) rows: InsertRows,

@@ -74,7 +74,7 @@ pub fn rect(
     )
 }
 
-/// A circle.
+/// An SVG `<circle>` element; `centre` is `(x, y)`.
 pub fn circle(
     class: impl AttributeValue,
     centre: (impl Display, impl Display),

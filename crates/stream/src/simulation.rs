@@ -16,7 +16,7 @@ pub use worker::{CrashPoint, Idempotence, Processing, WORK_MS, Worker};
 pub struct Simulation {
     /// The servers.
     pub cluster: Cluster,
-    /// The producer.
+    /// The client that publishes orders on a schedule.
     pub producer: Producer,
     /// The workers, by the name of their consumer.
     pub workers: BTreeMap<String, Worker>,

@@ -74,7 +74,7 @@ pub enum Discard {
 /// A stored message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Its subject.
+    /// The subject that it was published to.
     pub subject: String,
     /// Its payload.
     pub data: String,
@@ -87,7 +87,7 @@ pub struct Message {
 /// A request to store a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Publish<'a> {
-    /// The subject.
+    /// The subject to publish to.
     pub subject: &'a str,
     /// The payload.
     pub data: &'a str,

@@ -95,7 +95,7 @@ pub enum Response {
     Rows(Rows),
     /// The selected span.
     Details(Details),
-    /// A comparison.
+    /// A comparison of the shown trace with another.
     Comparison(Comparison),
 }
 
@@ -104,7 +104,7 @@ pub enum Response {
 pub struct Line {
     /// The index of the span or trace that it leads to.
     pub target: usize,
-    /// Its cells.
+    /// The text of each column, formatted for display.
     pub cells: Vec<String>,
 }
 
@@ -158,7 +158,7 @@ pub struct Map {
 /// A service on the map.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MapService {
-    /// Its name.
+    /// The service's name, shortened for display; a placeholder if it is blank.
     pub name: String,
     /// Its layer, and its slot in the layer.
     pub place: (usize, usize),
@@ -213,11 +213,11 @@ pub struct Row {
     pub among: (usize, usize),
     /// Whether its children are shown; `None` if it has none.
     pub expanded: Option<bool>,
-    /// Its service.
+    /// The name of its service, shortened for display; a placeholder if it is blank.
     pub service: String,
     /// Its operation.
     pub name: String,
-    /// Its duration.
+    /// Its duration, formatted with a unit: `120 ms`.
     pub duration: String,
     /// Its start and end on the axis; `None` if it is outside.
     pub bar: Option<(u32, u32)>,

@@ -88,7 +88,7 @@ impl Member {
         }
     }
 
-    /// The store.
+    /// The key-value store of the member's state machine.
     #[must_use]
     pub fn store(&self) -> &Store {
         self.machine.store()

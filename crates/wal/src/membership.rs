@@ -11,7 +11,7 @@ use crate::record::{ConfChange, ConfChangeKind};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct MemberInfo {
-    /// Its id.
+    /// The member ID, unique in the cluster.
     pub id: u64,
     /// Its peer URLs.
     #[serde(rename = "peerURLs")]
@@ -28,7 +28,7 @@ pub struct MemberInfo {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Attributes {
-    /// Its name.
+    /// The member's name; omitted from the JSON if it is empty.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub name: String,
     /// Its client URLs.

@@ -16,13 +16,13 @@ const HEAD: usize = 8;
 /// A record with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LocatedRecord {
-    /// The record.
+    /// The decoded record.
     pub record: Record,
     /// The file, counted from the first one that is read.
     pub file: usize,
     /// The offset of its frame.
     pub at: usize,
-    /// Its length.
+    /// The length of the encoded record in bytes, without the length field and the padding.
     pub length: usize,
     /// The bytes of padding after it.
     pub padding: usize,

@@ -151,7 +151,7 @@ impl Metadata {
 /// The hard state, which must survive a crash beside the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HardState {
-    /// The term.
+    /// The member's current term when the state was written.
     pub term: u64,
     /// The member voted for in that term; 0 for none.
     pub vote: u64,

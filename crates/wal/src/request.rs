@@ -33,13 +33,13 @@ pub struct AlarmRequest {
 /// A request to the v2 store, in which etcd keeps the members' attributes and the cluster version.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct V2Request {
-    /// Its id.
+    /// The request ID.
     pub id: u64,
     /// The method, such as `PUT`.
     pub method: String,
     /// The key, such as `/0/version`.
     pub path: String,
-    /// The value.
+    /// The value to store at `path`.
     pub value: String,
 }
 
@@ -61,7 +61,7 @@ pub enum InternalRequest {
 /// A request, with the ID that routes the response to its client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proposal {
-    /// The id.
+    /// The request ID, which matches the response to the waiting client.
     pub id: u64,
     /// The request.
     pub what: InternalRequest,

@@ -26,7 +26,7 @@ pub struct Options {
     pub node_id: u64,
     /// The cluster's id, likewise.
     pub cluster_id: u64,
-    /// Its name.
+    /// The member's name, which it publishes in its attributes.
     pub name: String,
     /// The initial members of a new cluster, including this one.
     pub members: Vec<u64>,
@@ -55,7 +55,7 @@ impl Default for Options {
 pub struct LogLine {
     /// `info`, `warn`, `fatal`, `panic`.
     pub level: &'static str,
-    /// The message.
+    /// The message in etcd's wording, without its fields.
     pub message: String,
     /// Its `error` field.
     pub error: Option<String>,
@@ -104,7 +104,7 @@ pub(crate) struct StartFailed;
 /// Raft's initial state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RaftState {
-    /// The term.
+    /// The term of the stored hard state.
     pub term: u64,
     /// The commit index.
     pub commit: u64,

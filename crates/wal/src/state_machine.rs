@@ -136,7 +136,7 @@ impl StateMachine {
         }
     }
 
-    /// The store.
+    /// The key-value store that entries are applied to.
     #[must_use]
     pub fn store(&self) -> &Store {
         &self.store

@@ -82,7 +82,7 @@ pub struct Experiment {
     pub k: u32,
     /// The generator's name.
     pub generator: String,
-    /// Its seed.
+    /// The seed of the random number generator.
     pub seed: u64,
     /// The number of trials.
     pub trials: u64,

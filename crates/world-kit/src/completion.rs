@@ -5,7 +5,7 @@ use lesson::{Offer, Verb};
 /// A completion candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// The word.
+    /// The text that replaces the partly typed word.
     pub word: &'static str,
     /// Its help text, a few words in English and in Chinese.
     pub about: [&'static str; 2],

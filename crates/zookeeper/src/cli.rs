@@ -139,7 +139,7 @@ impl Cli {
         self.is_frozen
     }
 
-    /// The prompt.
+    /// The prompt, with the connection state and the number of commands in the history.
     #[must_use]
     pub fn prompt(&self) -> String {
         format!(

@@ -18,7 +18,7 @@ pub enum NodeKind {
     Ttl(i64),
 }
 
-/// A node.
+/// A znode: one node of the data tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     /// Its data; `None` differs from an empty string.

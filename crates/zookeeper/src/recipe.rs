@@ -18,7 +18,7 @@ pub enum WatchStrategy {
 /// A client that holds or waits for the lock.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Waiter {
-    /// Its session.
+    /// The ID of the session that creates its node.
     pub session: u64,
     /// The name of its node, while it has one.
     pub node: Option<String>,

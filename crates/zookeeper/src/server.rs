@@ -64,7 +64,7 @@ pub struct Session {
     inbox: Vec<Event>,
 }
 
-/// A server.
+/// A ZooKeeper server: its znodes, sessions and zxid counter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Server {
     options: Options,
@@ -518,7 +518,6 @@ impl Server {
     }
 }
 
-/// An expiry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Expiry {
     Session(u64),

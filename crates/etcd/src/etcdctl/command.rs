@@ -38,7 +38,6 @@ impl Command {
     }
 }
 
-/// A flag.
 #[derive(Debug)]
 pub(crate) struct Flag {
     pub name: &'static str,

@@ -49,7 +49,7 @@ impl Folder {
 /// The member that a data directory belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
-    /// Its name.
+    /// The member's name.
     pub name: String,
     /// Whether it runs on this directory, and so holds the lock on the backend file.
     pub is_running: bool,

@@ -10,7 +10,7 @@ pub enum JsonError {
     End,
     /// An unexpected byte.
     Byte {
-        /// The byte.
+        /// The byte that the scanner rejected.
         byte: u8,
         /// The context, as Go's scanner words it: "after top-level value".
         context: &'static str,

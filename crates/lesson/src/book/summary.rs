@@ -20,7 +20,7 @@ use crate::{Lang, Lesson};
 /// Parts and lessons in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Summary {
-    /// The parts.
+    /// The parts, in reading order.
     pub parts: Vec<Part>,
     /// Superseded lessons. They are unlisted; [`Book::read`](crate::Book::read) fills this in.
     pub retired: Vec<RetiredLesson>,
@@ -81,7 +81,7 @@ pub struct Part {
     pub title: [String; 2],
     /// A one-line summary; may be empty.
     pub about: [String; 2],
-    /// Its lessons.
+    /// Its lessons, in reading order.
     pub lessons: Vec<SummaryEntry>,
 }
 

@@ -24,7 +24,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 pub struct Track {
     /// Its id, which browsers store.
     pub id: String,
-    /// Its title.
+    /// Its heading in `tracks.md`; the id is derived from the English one.
     pub title: [String; 2],
     /// What it is for.
     pub about: [String; 2],

@@ -13,11 +13,11 @@ use crate::{ParseError, World};
 /// A branch as text. A fork holds only the commands after its fork point.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedBranch {
-    /// Its name.
+    /// The name that the branch is restored under.
     pub name: String,
     /// Its fork point on an earlier branch; `None` for the first branch.
     pub from: Option<Fork>,
-    /// Its steps.
+    /// Its own steps in order, without those before its fork point.
     pub steps: Vec<SavedStep>,
 }
 

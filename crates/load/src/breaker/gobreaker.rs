@@ -23,7 +23,7 @@ pub enum Trip {
     },
 }
 
-/// The settings.
+/// The configuration of a gobreaker circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Settings {
     /// The number of trial calls when half-open, and of consecutive successes that close the breaker. 0 means 1.
@@ -85,7 +85,7 @@ impl fmt::Display for Refusal {
 #[must_use]
 pub struct Call(u64);
 
-/// The breaker.
+/// A circuit breaker that behaves like `sony/gobreaker` 1.0.0.
 #[derive(Clone, Debug)]
 pub struct Breaker {
     settings: Settings,

@@ -15,7 +15,7 @@ pub enum Window {
     Seconds(usize),
 }
 
-/// The settings.
+/// The configuration of a resilience4j circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Settings {
     /// The sliding window of the rates.
@@ -148,7 +148,7 @@ impl SlidingWindow {
     }
 }
 
-/// The breaker.
+/// A circuit breaker that behaves like resilience4j 2.2.0.
 #[derive(Clone, Debug)]
 pub struct Breaker {
     settings: Settings,

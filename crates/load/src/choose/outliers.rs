@@ -2,7 +2,7 @@
 //!
 //! The share of ejected hosts is capped: if all hosts fail, the fault is elsewhere, and ejecting them makes it worse.
 
-/// The settings.
+/// The configuration of outlier detection: when a host is ejected, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The number of consecutive failures that ejects a host.

@@ -17,7 +17,7 @@ pub struct Call {
     pub number: u64,
     /// The time at which the call started.
     pub now: u64,
-    /// The client.
+    /// The number of the calling client, which hashing policies use as their key.
     pub client: u64,
 }
 

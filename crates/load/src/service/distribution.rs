@@ -62,7 +62,7 @@ impl Distribution {
         duration as u64
     }
 
-    /// The mean.
+    /// The expected duration, in nanoseconds.
     #[must_use]
     pub fn mean(&self) -> f64 {
         match *self {

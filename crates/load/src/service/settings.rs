@@ -99,7 +99,7 @@ pub struct Special {
 /// A fault at one server during an interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Fault {
-    /// The server.
+    /// The index of the affected server, from 0.
     pub server: usize,
     /// The start time.
     pub from: u64,

@@ -12,7 +12,7 @@ pub struct Table {
     made: u64,
 }
 
-/// A row.
+/// The current version of one row of a table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// The row's number in insertion order, from 1. It only identifies the row in the simulation, and is not a column.
@@ -30,7 +30,7 @@ pub struct Row {
 pub struct Change {
     /// The number of the row.
     pub row: u64,
-    /// Its key.
+    /// The row's primary key, if it has one.
     pub key: Option<String>,
     /// The row's new value; `None` if it was deleted.
     pub after: Option<Rc<Document>>,

@@ -318,13 +318,13 @@ impl Node {
         self.config.id
     }
 
-    /// Its term.
+    /// The node's current term, which may not be persisted yet.
     #[must_use]
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// Its role.
+    /// The node's role in its current term.
     #[must_use]
     pub fn role(&self) -> Role {
         self.role
@@ -342,7 +342,7 @@ impl Node {
         &self.config
     }
 
-    /// Its log.
+    /// The node's log, including entries that are not yet persisted.
     #[must_use]
     pub fn log(&self) -> &Log {
         &self.log

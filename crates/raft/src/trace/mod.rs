@@ -26,7 +26,7 @@ pub enum Kind {
 pub struct Mismatch {
     /// Line of the command in the script, from 1.
     pub line: usize,
-    /// The command.
+    /// The command with its arguments as written, with continuation lines joined.
     pub command: String,
     /// The expected output.
     pub expected: String,

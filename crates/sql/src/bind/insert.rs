@@ -17,7 +17,7 @@ use crate::value::Value;
 /// An INSERT whose names and types are resolved.
 #[derive(Clone, Debug)]
 pub struct BoundInsert {
-    /// The table.
+    /// The schema of the table to insert into.
     pub table: Rc<TableSchema>,
     /// The positions of the columns that the statement gives values for.
     pub targets: Vec<usize>,

@@ -64,7 +64,7 @@ pub struct Database {
 /// A summary of a table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableInfo {
-    /// The name.
+    /// The table's name, as it was written.
     pub name: String,
     /// The name and type of each column.
     pub columns: Vec<(String, Type)>,

@@ -19,7 +19,7 @@ use crate::value::{Type, Value};
 pub struct Region {
     /// Unique in the database. After a split, the upper part keeps it.
     pub id: u32,
-    /// The table.
+    /// The name of the table that it belongs to.
     pub table: String,
     /// The index, or `None` for the table's rows.
     pub index: Option<String>,

@@ -86,14 +86,14 @@ pub enum AuthRequest {
     UserGrantRole {
         /// The user.
         name: String,
-        /// The role.
+        /// The name of the role to grant.
         role: String,
     },
     /// Revokes a role from a user.
     UserRevokeRole {
         /// The user.
         name: String,
-        /// The role.
+        /// The name of the role to revoke.
         role: String,
     },
     /// Creates a role.
@@ -117,7 +117,7 @@ pub enum AuthRequest {
     RoleGrantPermission {
         /// The role.
         name: String,
-        /// The permission.
+        /// The key range, and the access to grant on it.
         permission: Permission,
     },
     /// Revokes the permission with exactly this range.

@@ -12,7 +12,6 @@ use std::thread;
 pub struct Program {
     /// The binary's name, and the prefix of its output files.
     pub name: &'static str,
-    /// Its package.
     pub package: &'static str,
     /// The feature of the package that it is compiled with.
     pub feature: &'static str,

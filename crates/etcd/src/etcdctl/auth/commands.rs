@@ -4,7 +4,6 @@ use mvcc::Version;
 
 use super::super::command::{Command, FlagKind, command, flag, switch};
 
-/// The commands.
 pub(crate) const COMMANDS: &[Command] = &[
     command("auth enable", "auth enable", "Enables authentication", &[]),
     command(

@@ -15,7 +15,7 @@ pub enum Program {
 /// A command line with its input and environment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invocation {
-    /// The program.
+    /// Whether it runs `etcdctl` or `etcdutl`.
     pub program: Program,
     /// The words after the program's name.
     pub argv: Vec<String>,
@@ -94,7 +94,7 @@ pub enum Note {
     DirectoryInUse {
         /// The directory.
         dir: String,
-        /// The member.
+        /// The name of the member that owns the directory.
         member: String,
     },
     /// This data directory was defragmented offline.
