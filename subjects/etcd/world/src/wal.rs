@@ -43,9 +43,9 @@ pub struct WalWorld {
 /// A write that the member acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// The key.
+    /// The key that the client wrote.
     pub key: String,
-    /// The value.
+    /// The value that the client wrote.
     pub value: String,
     /// The revision that the client was given.
     pub revision: i64,
@@ -74,7 +74,7 @@ impl WalWorld {
         self.member.as_ref()
     }
 
-    /// The disk.
+    /// The member's disk, which outlives a stop or a crash.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         &self.disk

@@ -46,7 +46,7 @@ impl ConfigWorld {
         &self.releases
     }
 
-    /// The store.
+    /// The store of the etcd server that holds the config.
     #[must_use]
     pub fn store(&self) -> &Store {
         self.etcd.store()

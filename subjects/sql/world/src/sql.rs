@@ -101,7 +101,7 @@ pub struct Query {
 
 /// Accessors for the stage.
 impl SqlWorld {
-    /// The database.
+    /// The database that statements run against.
     #[must_use]
     pub fn database(&self) -> &Database {
         &self.database

@@ -36,7 +36,7 @@ pub type TaskBench = TaskWorld;
 
 /// Accessors for the stage.
 impl TaskWorld {
-    /// The cluster.
+    /// The cluster that schedules and runs the tasks.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster

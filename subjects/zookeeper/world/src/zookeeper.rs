@@ -48,7 +48,7 @@ pub type ZooBench = ZooKeeperWorld;
 /// A lock with its waiters, on a server of its own.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LockQueue {
-    /// The server.
+    /// The server that holds only this lock's nodes and sessions.
     pub server: Server,
     /// The lock.
     pub recipe: Recipe,

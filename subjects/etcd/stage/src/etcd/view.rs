@@ -15,7 +15,6 @@ const SCAN_MAX: usize = 400;
 
 /// The visible part of a store. The time to build it does not depend on the store's size.
 pub(crate) struct View<'a> {
-    /// The store.
     pub store: &'a Store,
     /// The first revision with a column.
     pub first: i64,

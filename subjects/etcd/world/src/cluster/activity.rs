@@ -32,7 +32,7 @@ pub enum Activity {
 /// A member's role, term and connectivity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberState {
-    /// Its name.
+    /// The member's name.
     pub name: String,
     /// Its role; `None` while it is down.
     pub role: Option<Role>,

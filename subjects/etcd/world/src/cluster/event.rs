@@ -75,13 +75,13 @@ impl Event {
 /// A member's role, term and on-disk state, as `status` prints them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberStatus {
-    /// Its name.
+    /// The member's name.
     pub name: String,
     /// Its role; `None` while it is down.
     pub role: Option<Role>,
-    /// Its term.
+    /// Its current term; the one on disk while it is down.
     pub term: u64,
-    /// Its revision.
+    /// Its store's revision; while it is down, the latest one in its backend file.
     pub revision: i64,
     /// The index of the last entry in its WAL on disk.
     pub logged: u64,

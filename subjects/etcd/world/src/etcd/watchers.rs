@@ -14,7 +14,7 @@ pub struct WatcherView<'a> {
     pub number: u64,
     /// The terminal that runs the watch; `None` for the first.
     pub terminal: Option<&'a str>,
-    /// The watcher.
+    /// The watcher's state in the store.
     pub watcher: &'a Watcher,
     /// Its group: synced, unsynced or victim.
     pub place: WatcherState,

@@ -14,7 +14,6 @@ pub(crate) const ROWS: usize = 6;
 
 /// The visible IDs and processes.
 pub(crate) struct View<'a> {
-    /// The world.
     pub world: &'a IdWorld,
     /// The indexes of the drawn IDs, in order of generation.
     pub columns: Vec<usize>,

@@ -20,7 +20,7 @@ pub struct IssuedId {
     pub process: u32,
     /// The true time of generation, which no machine knows.
     pub at: i64,
-    /// The ID.
+    /// The ID as one integer; `parts` holds its fields.
     pub id: i64,
     /// Its decoded fields.
     pub parts: Parts,

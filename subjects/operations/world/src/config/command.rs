@@ -27,7 +27,7 @@ pub enum Command {
     Client(Settings),
     /// Restarts instances.
     Restart {
-        /// The instances.
+        /// The numbers of the instances to restart, from 1.
         instances: Vec<u8>,
         /// Whether they lose their disk cache.
         wipe: bool,

@@ -24,7 +24,7 @@ pub enum Event {
     Canary {
         /// Its version.
         revision: i64,
-        /// The instances.
+        /// The numbers of the canary instances, from 1.
         instances: Vec<u8>,
         /// Its content.
         config: Config,
@@ -33,14 +33,14 @@ pub enum Event {
     Instances {
         /// The time.
         at_ms: u64,
-        /// The instances.
+        /// The numbers of the affected instances, from 1.
         instances: Vec<u8>,
         /// What happened.
         change: Change,
     },
     /// The network between these instances and the store was cut or restored.
     Network {
-        /// The instances.
+        /// The numbers of the affected instances, from 1.
         instances: Vec<u8>,
         /// Whether it was cut.
         is_partitioned: bool,

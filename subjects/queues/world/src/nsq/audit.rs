@@ -50,7 +50,7 @@ pub struct Sequence {
     channel: String,
     highest: u32,
     reordered: u64,
-    /// The key.
+    /// The key that these updates are for.
     pub key: char,
     /// The latest sequence numbers, each with whether a higher one came before it.
     pub applied: Vec<(u32, bool)>,

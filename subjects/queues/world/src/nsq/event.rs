@@ -14,7 +14,7 @@ pub enum Event {
     Reset,
     /// A client or the server has started or gone down.
     Status {
-        /// Its name.
+        /// The name of the client or server.
         name: String,
         /// Whether it runs now.
         is_up: bool,

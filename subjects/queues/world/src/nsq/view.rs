@@ -9,20 +9,20 @@ use super::{Audit, Event, NsqWorld};
 /// A topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicView {
-    /// Its name.
+    /// The topic's name.
     pub name: String,
     /// The messages that it has not copied to a channel.
     pub depth: u64,
     /// Whether it is paused.
     pub is_paused: bool,
-    /// Its channels.
+    /// Its channels, oldest first.
     pub channels: Vec<ChannelView>,
 }
 
 /// A channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChannelView {
-    /// Its name.
+    /// The channel's name, without that of its topic.
     pub name: String,
     /// The messages that wait for a consumer.
     pub depth: u64,
@@ -41,7 +41,7 @@ pub struct ChannelView {
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightView {
-    /// Its body.
+    /// The message body, as text.
     pub body: String,
     /// The client that it was sent to.
     pub holder: String,
@@ -65,7 +65,7 @@ pub enum Role {
 /// A client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
-    /// Its name.
+    /// The name by which commands refer to the client.
     pub name: String,
     /// Its kind.
     pub role: Role,

@@ -62,7 +62,7 @@ pub enum Command {
     },
     /// Creates a consumer.
     Add {
-        /// Its name.
+        /// The name of the new consumer.
         name: String,
         /// Where it starts.
         deliver: Deliver,
@@ -127,7 +127,7 @@ pub enum Part {
     Leader,
     /// Every server.
     Servers,
-    /// The producer.
+    /// The client that publishes orders.
     Producer,
     /// A consumer's worker.
     Worker(String),

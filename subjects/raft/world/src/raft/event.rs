@@ -84,7 +84,7 @@ pub enum Event {
     },
     /// The response to this operation made the history non-linearizable.
     NotLinearizable {
-        /// The client.
+        /// The name of the client that got the response.
         client: String,
         /// The number of the operation.
         operation: usize,

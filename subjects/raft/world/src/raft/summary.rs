@@ -10,7 +10,7 @@ use sim::Member;
 /// The displayed state of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeSummary {
-    /// Its ID.
+    /// The node's Raft ID.
     pub id: NodeId,
     /// Its role; `None` while it is down.
     pub role: Option<Role>,

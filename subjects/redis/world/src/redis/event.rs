@@ -50,7 +50,7 @@ pub enum Event {
     Wrote(Write),
     /// A server became a replica of the other.
     Follows {
-        /// Its port.
+        /// The port of the server that became the replica.
         port: u16,
         /// The reply to `REPLICAOF`.
         printed: String,

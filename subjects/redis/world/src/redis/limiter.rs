@@ -29,7 +29,7 @@ pub struct Policy {
 /// A policy, and the requests since it was set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Limiter {
-    /// The policy.
+    /// The rate-limiting policy in effect.
     pub policy: Policy,
     /// The bursts, oldest first.
     pub bursts: Vec<Burst>,

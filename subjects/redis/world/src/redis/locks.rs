@@ -59,7 +59,7 @@ impl PartialEq for LockTracker {
 /// One acquisition of a lock. Times are milliseconds since the start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grant {
-    /// The key.
+    /// The Redis key that holds the lock.
     pub key: String,
     /// The client that acquired it.
     pub by: String,

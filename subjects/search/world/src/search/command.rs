@@ -28,7 +28,7 @@ pub enum Command {
     Help(Help),
     /// Indexes a document.
     Put {
-        /// The index.
+        /// The name of the index to write to.
         index: String,
         /// The document ID.
         id: String,
@@ -39,33 +39,33 @@ pub enum Command {
     Doc {
         /// The document ID.
         id: String,
-        /// The text.
+        /// The content of the document's text field.
         text: String,
     },
     /// Gets a document.
     Get {
-        /// The index.
+        /// The name of the index to read from.
         index: String,
         /// The document ID.
         id: String,
     },
     /// Deletes a document.
     Delete {
-        /// The index.
+        /// The name of the index to delete from.
         index: String,
         /// The document ID.
         id: String,
     },
     /// Searches with Query DSL.
     Search {
-        /// The index.
+        /// The name of the index to search.
         index: String,
         /// The body, as JSON.
         body: String,
     },
     /// Explains a score.
     Explain {
-        /// The index.
+        /// The name of the index that holds the document.
         index: String,
         /// The document ID.
         id: String,
@@ -78,7 +78,7 @@ pub enum Command {
     Translate(String),
     /// Creates an empty index.
     Index {
-        /// Its name.
+        /// The name of the new index.
         name: String,
         /// Explicit field types.
         fields: Vec<(String, FieldType)>,
@@ -89,14 +89,14 @@ pub enum Command {
     Text {
         /// The prefix of their IDs.
         name: String,
-        /// The lines.
+        /// The whole text, with its line breaks. Blank lines are skipped.
         lines: String,
     },
     /// Prints the tokens of a text.
     Analyze {
         /// The analyzer; the index's by default.
         analyzer: Option<Analyzer>,
-        /// The text.
+        /// The text to tokenize.
         text: String,
     },
     /// Prints the posting list of a term.
@@ -105,12 +105,12 @@ pub enum Command {
     Find {
         /// The search mode.
         how: FindMode,
-        /// The text.
+        /// The query text, before analysis.
         text: String,
     },
     /// Defines a list of document IDs.
     List {
-        /// Its name.
+        /// The name by which later commands refer to the list.
         name: String,
         /// Its IDs, in ascending order.
         list: Vec<u32>,

@@ -25,7 +25,7 @@ pub enum Event {
     Help(Sentence),
     /// An empty index was created.
     Made {
-        /// Its name.
+        /// The name of the new index.
         name: String,
     },
     /// A document was indexed.
@@ -76,9 +76,9 @@ pub enum Event {
     Time(u64),
     /// SQL was translated.
     Translated {
-        /// The SQL.
+        /// The statement as it was typed.
         sql: String,
-        /// The translation.
+        /// The search request that the statement translates to, with its details.
         translation: Translation,
     },
     /// A search was run.
@@ -99,14 +99,14 @@ pub enum Event {
     },
     /// A text was tokenized.
     Analyzed {
-        /// The text.
+        /// The text that the analyzer was given.
         text: String,
-        /// Its tokens.
+        /// The tokens that the analyzer produced, in order.
         tokens: Vec<Token>,
     },
     /// The posting list of a term.
     Postings {
-        /// The term.
+        /// The term that was looked up, as it was typed.
         term: String,
         /// The ID of each document that contains it, with its positions there.
         entries: Vec<(String, Vec<u32>)>,
@@ -115,7 +115,7 @@ pub enum Event {
     Ladder {
         /// The search mode.
         how: FindMode,
-        /// The text.
+        /// The query text, before analysis.
         text: String,
         /// Its terms, with their offsets from the first.
         terms: Vec<(String, u32)>,
@@ -128,16 +128,16 @@ pub enum Event {
     },
     /// A list was defined.
     Listed {
-        /// Its name.
+        /// The name by which later commands refer to the list.
         name: String,
-        /// Its length.
+        /// The number of document IDs in the list.
         length: usize,
     },
     /// Lists were intersected.
     Intersected {
         /// Their names, in the order given.
         names: Vec<String>,
-        /// The lists.
+        /// The document IDs of each list, in the order of `names`.
         lists: Vec<Vec<u32>>,
         /// The intersection.
         hits: Vec<u32>,
@@ -168,7 +168,7 @@ pub enum Event {
 pub struct PositionedHit {
     /// The document ID.
     pub id: String,
-    /// Its text.
+    /// The document's text field; empty if it has none.
     pub text: String,
     /// For each term, its positions.
     pub places: Vec<Vec<u32>>,

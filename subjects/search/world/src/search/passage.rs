@@ -22,7 +22,7 @@ pub struct Passage {
 /// A run of a passage that is either all highlighted or all plain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Piece {
-    /// The text.
+    /// The part of the passage that this run covers.
     pub text: String,
     /// Whether it is highlighted.
     pub is_marked: bool,

@@ -15,7 +15,7 @@ use postings::{Index, Value};
 pub const SYNC_INDEX: &str = "rows";
 
 impl SearchWorld {
-    /// The table.
+    /// The source table that the sync job copies to the index.
     #[must_use]
     pub fn table(&self) -> &Table {
         &self.table

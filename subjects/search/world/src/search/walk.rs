@@ -22,7 +22,7 @@ pub struct Walk {
 pub struct WalkTrace {
     /// The names of the lists; the first drives the intersection.
     pub names: Vec<String>,
-    /// The lists.
+    /// The document IDs of each list, in the order of `names`.
     pub lists: Vec<Vec<u32>>,
     /// One run per algorithm.
     pub runs: Vec<AlgorithmRun>,

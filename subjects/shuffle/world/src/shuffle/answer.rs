@@ -51,7 +51,7 @@ impl Answer {
     }
 }
 
-/// A probability.
+/// A probability as a decimal and, where possible, as an exact fraction.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Probability {
     /// As a fraction, if it fits in 128 bits.

@@ -51,7 +51,7 @@ pub enum Command {
     },
     /// `slow`.
     Slow {
-        /// The node.
+        /// The storage node to slow down, from 0.
         node: usize,
         /// How many times longer its work takes.
         factor: u32,

@@ -136,9 +136,9 @@ impl fmt::Display for Import {
 /// What an import created.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Imported {
-    /// The table.
+    /// The name of the new table.
     pub table: String,
-    /// Its rows.
+    /// The number of rows imported.
     pub rows: u64,
     /// Its columns, with their inferred types.
     pub columns: Vec<(String, Type)>,

@@ -20,7 +20,7 @@ pub(super) const VALUES: i64 = 1000;
 /// The writes of a `workload`, or of one `INSERT`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// The table.
+    /// The name of the table that was written to.
     pub table: String,
     /// The writes of each slice of time, in order.
     pub slices: Vec<Writes>,

@@ -16,9 +16,9 @@ pub enum Event {
     Built(Settings),
     /// A task was scheduled on a shard.
     Scheduled {
-        /// The task.
+        /// The task ID that the command gave.
         task: u64,
-        /// Its shard.
+        /// The number of the shard that the task belongs to.
         shard: u32,
     },
     /// An event from the engine's cluster.

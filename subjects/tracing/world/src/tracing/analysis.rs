@@ -27,7 +27,7 @@ pub struct Waterfall {
 /// A span in a waterfall.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The span.
+    /// The span that this row shows.
     pub span: Span,
     /// The number of its stored ancestors.
     pub depth: usize,

@@ -20,7 +20,7 @@ pub enum TableCommand {
         place: RowSelector,
         /// The effect on its update time.
         when: UpdateTime,
-        /// Its text.
+        /// The new content of the row's text column.
         text: String,
     },
     /// Deletes a row.
