@@ -21,7 +21,7 @@ use crate::stages::Stage;
 /// Properties of a page's root component, from the pre-renderer or the program.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct AppProps {
-    /// The page.
+    /// The data that the page is rendered from.
     pub page: Page,
     /// The locations of the workers and the search index.
     pub assets: Assets,
@@ -52,7 +52,7 @@ pub fn SiteApp(AppProps { page, assets }: &AppProps) -> Html {
 /// Properties of [`LessonApp`]. The lesson is played before its page is rendered.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The page.
+    /// The data that the page is rendered from, including its lesson.
     pub page: Page,
     /// The locations of the workers and the search index.
     pub assets: Assets,

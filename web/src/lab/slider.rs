@@ -14,9 +14,7 @@ pub struct SliderProps {
     pub lang: Lang,
     /// The prefix of the elements' IDs.
     pub id: &'static str,
-    /// The label.
     pub label: AttrValue,
-    /// The value.
     pub value: u64,
     /// The minimum.
     pub min: u64,

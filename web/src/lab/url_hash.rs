@@ -25,7 +25,7 @@ pub trait HashSettings: Clone + PartialEq + 'static {
 /// A parameter of the URL hash that could not be parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvalidParam {
-    /// Its key.
+    /// The parameter's name, before the `=`.
     pub key: String,
     /// Its raw value.
     pub value: String,
@@ -47,7 +47,7 @@ impl InvalidParam {
 /// The result of parsing the URL hash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ParsedHash<S> {
-    /// The settings.
+    /// The settings that the hash encodes.
     pub settings: S,
     /// The invalid parameters.
     pub wrong: Vec<InvalidParam>,

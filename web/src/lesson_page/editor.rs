@@ -22,7 +22,6 @@ use limit::use_limit;
 /// Properties of [`Editor`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct EditorProps {
-    /// The text.
     pub text: String,
     /// Its accessible name.
     pub label: String,
@@ -42,7 +41,6 @@ pub struct EditorProps {
     pub of: EditTarget,
     /// Sends a message to the state.
     pub send: Callback<Message>,
-    /// The placeholder.
     #[prop_or_default]
     pub placeholder: Option<String>,
     /// Whether it takes the focus when it appears.

@@ -17,9 +17,7 @@ use crate::strings::{Lang, plural};
 pub struct CellViewProps {
     /// The cell's index.
     pub index: usize,
-    /// The cell.
     pub cell: CellState,
-    /// Its status.
     pub status: Status,
     /// Its latest log entries.
     pub done: ExecutedCommands,

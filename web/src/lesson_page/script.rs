@@ -21,7 +21,7 @@ impl<W: World> PartialEq for Script<W> {
 }
 
 impl<W: World> Script<W> {
-    /// Its log.
+    /// The log of the current branch, oldest entry first.
     #[must_use]
     pub fn log(&self) -> &[Rc<Entry<W>>] {
         self.0.branch().log()

@@ -45,7 +45,7 @@ pub fn set_aside(lesson: &str) {
 pub struct RestoreOfferProps {
     /// The language of the page.
     pub lang: Lang,
-    /// The lesson.
+    /// The id of the lesson whose work was set aside.
     pub lesson: String,
 }
 

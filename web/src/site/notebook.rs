@@ -254,9 +254,9 @@ enum StatusMessage {
 /// Properties of [`MyNotebook`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct MyNotebookProps {
-    /// The page.
+    /// The data of the page that shows the notebook.
     pub page: Page,
-    /// The curriculum.
+    /// The table of contents, which names the pages that can have saved work.
     pub curriculum: Summary,
     /// Called after an import, which makes the displayed progress stale.
     pub changed: Callback<()>,

@@ -17,7 +17,7 @@ use crate::page::{Assets, Page};
 /// Properties of [`UpdateOffer`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct UpdateOfferProps {
-    /// The page.
+    /// The current page, which gives the language and the path to the site's root.
     pub page: Page,
     /// The assets. Without a version (in development), no worker is registered.
     pub assets: Assets,

@@ -73,7 +73,7 @@ fn matches(text: &str, query: &str) -> bool {
 /// Properties of [`ReferencePage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ReferencePageProps {
-    /// The page.
+    /// The data of the page that shows the reference.
     pub page: Page,
     /// Its content.
     pub manual: Rc<Manual>,

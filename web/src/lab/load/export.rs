@@ -20,7 +20,6 @@ use crate::strings::Lang;
 pub struct ExportProps {
     /// The language.
     pub lang: Lang,
-    /// The settings.
     pub settings: Settings,
     /// Their results.
     pub known: Results,

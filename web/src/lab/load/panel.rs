@@ -20,9 +20,7 @@ use crate::strings::Lang;
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PanelProps {
-    /// The page.
     pub page: Page,
-    /// The settings.
     pub settings: Settings,
     /// Their results.
     pub known: Results,

@@ -16,7 +16,6 @@ use crate::strings::Lang;
 pub struct BoardProps {
     /// The language.
     pub lang: Lang,
-    /// The settings.
     pub settings: Settings,
     /// Which of the programs came with a link.
     pub theirs: [bool; 2],

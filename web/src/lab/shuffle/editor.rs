@@ -17,7 +17,6 @@ use crate::worker::ShuffleUnderTest;
 pub struct EditorProps {
     /// The language.
     pub lang: Lang,
-    /// The settings.
     pub settings: Settings,
     /// 0 for A, 1 for B.
     pub side: usize,

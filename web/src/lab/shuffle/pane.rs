@@ -17,7 +17,6 @@ pub struct PaneViewProps {
     pub lang: Lang,
     /// 0 for A, 1 for B.
     pub side: usize,
-    /// The settings.
     pub settings: Settings,
     /// Whether its program came with a link.
     pub theirs: bool,

@@ -20,9 +20,7 @@ use crate::worker::ShuffleUnderTest;
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PanelProps {
-    /// The page.
     pub page: Page,
-    /// The settings.
     pub settings: Settings,
     /// A and B.
     pub panes: [Pane; 2],

@@ -19,7 +19,7 @@ use crate::lab::url_hash::{
 use crate::strings::Lang;
 use crate::worker::ShuffleUnderTest;
 
-/// The settings.
+/// The inputs of the shuffle laboratory, which its URL hash encodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The shuffles on the left and on the right.
@@ -32,7 +32,7 @@ pub struct Settings {
     pub trials: u64,
     /// The random number generator.
     pub generator: Kind,
-    /// Its seed.
+    /// The seed of the random number generator.
     pub seed: u64,
     /// The server that is down.
     pub dead: Option<usize>,

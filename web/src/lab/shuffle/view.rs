@@ -207,7 +207,7 @@ pub fn threads(n: usize, swaps: &Swaps) -> Threads<'_> {
 /// An observed frequency compared with its exact probability.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ExactComparison {
-    /// The element.
+    /// The element most likely to come first; the lowest one on a tie.
     pub element: usize,
     /// Its exact probability of coming first.
     pub exact: f64,

@@ -94,7 +94,7 @@ pub enum Status {
 /// The output of one command of a cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommandOutput {
-    /// Its events.
+    /// The text of the events that the command produced; may be empty.
     Events(Sentence),
     /// A refusal.
     Refused(Refusal),

@@ -21,7 +21,7 @@ const FRAMES_MAX: usize = 40;
 /// The guide's part of the page's state.
 #[derive(Clone, Debug)]
 pub struct Guide {
-    /// Its sections.
+    /// The sections of the guide, in lesson order.
     pub sections: Rc<[Section]>,
     /// The selected section. Until one is selected, the guide follows the run.
     pub chosen: Option<usize>,

@@ -18,7 +18,7 @@ pub enum Tab {
 /// A step of the tour, an exercise, or the closing notes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// Its tab.
+    /// The tab of the guide that it is listed under.
     pub tab: Tab,
     /// Its blocks, by their index in the lesson.
     pub blocks: Range<usize>,

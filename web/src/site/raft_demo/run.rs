@@ -22,7 +22,6 @@ pub enum ClusterStatus {
     HasLeader {
         /// The leader.
         by: NodeId,
-        /// Its term.
         term: u64,
     },
     /// There is no leader and no candidate yet.

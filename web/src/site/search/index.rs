@@ -25,7 +25,7 @@ pub struct Index {
 /// A searchable item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// Its kind.
+    /// The kind of page or item that it leads to.
     pub kind: EntryKind,
     /// Its path relative to the language's root: `lessons/shuffle/`, `glossary/#seed`.
     pub path: String,
@@ -40,7 +40,7 @@ pub struct Entry {
 /// The kind of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EntryKind {
-    /// A lesson.
+    /// A lesson as a whole.
     Lesson,
     /// A part of a lesson, below one heading.
     Section,
@@ -69,7 +69,7 @@ impl Entry {
 /// A search result.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchResult<'a> {
-    /// The entry.
+    /// The index entry that matched.
     pub entry: &'a Entry,
     /// An excerpt of its text: before the match, the match itself, and after it.
     pub around: [String; 3],
