@@ -1,4 +1,4 @@
-//! Public items that have been renamed still resolve by their former paths. This file checks that by compiling.
+//! Public items that have been renamed still resolve by their former paths. Compiling this file checks the paths.
 
 #![expect(unused_imports, reason = "resolving the paths is the test")]
 
@@ -142,3 +142,15 @@ use web::{block as _, for_rooms as _, parts as _, rooms as _, words as _};
 use worker::{Ask as _, News as _, Service as _, Strip as _, Tell as _, What as _};
 use zookeeper::recipe::{Form as _, Looked as _};
 use zookeeper::{Change as _, Kind as _, Mode as _, Persistent as _, Printed as _, Removed as _};
+
+#[test]
+fn a_world_answers_to_the_former_names_of_its_methods() {
+    use labs::go::GoWorld;
+    use lesson::World;
+
+    let help = "help".parse().expect("a command");
+    assert!(GoWorld::only_looks(&help));
+    assert!(!GoWorld::offers().is_empty());
+    let tagged = labs::etcd::EtcdWorld::new(1).signed("put a 1".into());
+    assert!(tagged.starts_with("put a 1 #"), "{tagged}");
+}

@@ -97,3 +97,18 @@ fn the_map_names_every_file_that_lists_the_worlds() {
     lists.retain(|file| !named.contains(file) && file != "crates/labs/src/lib.rs");
     assert!(lists.is_empty(), "'Adding a world' leaves out {lists:?}");
 }
+
+/// A world outside this repository may implement only a method's former name, which the new name does not reach.
+#[test]
+fn generic_code_calls_the_former_names_of_a_world_s_methods() {
+    let sources = [files("crates", ".rs"), files("web", ".rs")].concat();
+    assert!(sources.len() > 500, "only {} files", sources.len());
+    for file in sources {
+        let source = read(&file);
+        for method in ["is_printed", "is_read_only", "precompute", "completions"] {
+            for call in [format!("W::{method}"), format!("::World::{method}(")] {
+                assert!(!source.contains(&call), "{}: {call}", shown(&file));
+            }
+        }
+    }
+}
