@@ -1,31 +1,147 @@
-//! Durations as Go's `time.ParseDuration` reads them, in whole milliseconds.
+//! Durations as Go's `time.ParseDuration` reads them: `750ms`, `1.5s`, `1h30m`.
+//!
+//! [`parse_nanos`] accepts all that Go does, for a simulated tool's flags. [`parse_millis`] accepts only what a clock
+//! that counts milliseconds can represent exactly.
 
-/// Parses a Go duration such as `750ms`, `1.5s` or `1h30m`. Returns `None` unless it is a whole number of milliseconds.
+const NANOS_PER_MILLI: u64 = 1_000_000;
+
+/// Why a text is not a duration. Go has a message for each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Error<'a> {
+    /// A number is missing, or the duration is too long.
+    Invalid,
+    /// A number has no unit.
+    MissingUnit,
+    /// This is not a unit.
+    UnknownUnit(&'a str),
+}
+
+/// A number and its unit, such as `3.5s` in `2m3.5s`.
+struct Term<'a> {
+    whole: &'a str,
+    fraction: &'a str,
+    unit_ns: u64,
+}
+
+impl Term<'_> {
+    fn nanos(&self) -> f64 {
+        // An `f64` holds no more decimal places than these.
+        let fraction = self.fraction.bytes().take(17);
+        let scale = fraction.clone().fold(1.0, |scale, _| scale * 10.0);
+        let digits = self.whole.bytes().chain(fraction);
+        let digits = digits.fold(0.0, |sum, digit| sum * 10.0 + f64::from(digit - b'0'));
+        digits / scale * self.unit_ns as f64
+    }
+
+    fn exact_millis(&self) -> Option<u64> {
+        let unit = Some(self.unit_ns / NANOS_PER_MILLI).filter(|&unit| unit > 0)?;
+        let scale = 10u64.checked_pow(u32::try_from(self.fraction.len()).ok()?)?;
+        let digits: u64 = [self.whole, self.fraction].concat().parse().ok()?;
+        let scaled = digits.checked_mul(unit).filter(|n| n % scale == 0)?;
+        Some(scaled / scale)
+    }
+}
+
+/// Splits a duration without its sign into terms.
+fn terms(mut rest: &str) -> Result<Vec<Term<'_>>, Error<'_>> {
+    fn split(text: &str, is_end: fn(char) -> bool) -> (&str, &str) {
+        text.split_at(text.find(is_end).unwrap_or(text.len()))
+    }
+    let mut terms = Vec::new();
+    if rest == "0" {
+        return Ok(terms);
+    }
+    while terms.is_empty() || !rest.is_empty() {
+        let (whole, after) = split(rest, |c| !c.is_ascii_digit());
+        let (fraction, after) = match after.strip_prefix('.') {
+            Some(after) => split(after, |c| !c.is_ascii_digit()),
+            None => ("", after),
+        };
+        if whole.is_empty() && fraction.is_empty() {
+            return Err(Error::Invalid);
+        }
+        let (unit, after) = split(after, |c| c == '.' || c.is_ascii_digit());
+        let unit_ns = match unit {
+            "" => return Err(Error::MissingUnit),
+            "ns" => 1,
+            "us" | "µs" | "μs" => 1000,
+            "ms" => NANOS_PER_MILLI,
+            "s" => 1000 * NANOS_PER_MILLI,
+            "m" => 60_000 * NANOS_PER_MILLI,
+            "h" => 3_600_000 * NANOS_PER_MILLI,
+            unit => return Err(Error::UnknownUnit(unit)),
+        };
+        terms.push(Term {
+            whole,
+            fraction,
+            unit_ns,
+        });
+        rest = after;
+    }
+    Ok(terms)
+}
+
+/// Parses a duration such as `1h2m3.5s`, `-5ms` or `0` into nanoseconds.
+///
+/// The sum is computed in floating point and truncated, so `4.1s` is a nanosecond short. Stored runs depend on that.
+///
+/// # Errors
+/// Where Go returns one.
+pub fn parse_nanos(text: &str) -> Result<i64, Error<'_>> {
+    let terms = terms(text.strip_prefix(['-', '+']).unwrap_or(text))?;
+    let total: f64 = terms.iter().map(Term::nanos).sum();
+    if total >= i64::MAX as f64 {
+        return Err(Error::Invalid);
+    }
+    let sign = if text.starts_with('-') { -1 } else { 1 };
+    Ok(sign * total as i64)
+}
+
+/// Parses a duration such as `750ms`, `1.5s` or `1h30m`. Returns `None` if it is negative, has a unit below `ms`, or is
+/// not a whole number of milliseconds.
 #[must_use]
 pub fn parse_millis(text: &str) -> Option<u64> {
-    if text == "0" {
-        return Some(0);
+    let terms = terms(text.strip_prefix('+').unwrap_or(text)).ok()?;
+    let add = |total: u64, term: &Term| total.checked_add(term.exact_millis()?);
+    terms.iter().try_fold(0, add)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nanoseconds_are_the_truncated_product_of_a_float_and_its_unit() {
+        for thousandths in 0..100_000 {
+            let number = format!("{}.{:03}", thousandths / 1000, thousandths % 1000);
+            let expected = (number.parse::<f64>().unwrap() * 1e9) as i64;
+            assert_eq!(parse_nanos(&format!("{number}s")), Ok(expected));
+        }
+        assert_eq!(parse_nanos("4.1s"), Ok(4_099_999_999));
     }
-    let numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let (mut rest, mut total) = (text, 0u64);
-    loop {
-        let (number, tail) = rest.split_at(rest.find(|c| !numeric(c))?);
-        let (unit, tail) = tail.split_at(tail.find(numeric).unwrap_or(tail.len()));
-        let unit = match unit {
-            "ms" => 1,
-            "s" => 1000,
-            "m" => 60_000,
-            "h" => 3_600_000,
-            _ => return None,
-        };
-        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-        let scale = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-        let digits: u64 = format!("{whole}{fraction}").parse().ok()?;
-        let scaled = digits.checked_mul(unit).filter(|n| n % scale == 0)?;
-        total = total.checked_add(scaled / scale)?;
-        rest = tail;
-        if rest.is_empty() {
-            return Some(total);
+
+    #[test]
+    fn an_error_says_which_part_is_wrong() {
+        let huge = "9".repeat(400) + "s";
+        for text in ["", "-", "s", ".s", "--1s", "9999999h", &huge] {
+            assert_eq!(parse_nanos(text), Err(Error::Invalid), "{text}");
+        }
+        assert_eq!(parse_nanos("1m30"), Err(Error::MissingUnit));
+        assert_eq!(parse_nanos("5min"), Err(Error::UnknownUnit("min")));
+    }
+
+    #[test]
+    fn milliseconds_are_exact_or_refused() {
+        for (text, ms) in [
+            ("0", 0),
+            ("4.1s", 4100),
+            ("+.5m", 30_000),
+            ("1m30s", 90_000),
+        ] {
+            assert_eq!(parse_millis(text), Some(ms), "{text}");
+        }
+        for text in ["", "5", "-1s", "0.5ms", "1us", "9999999999999999999h"] {
+            assert_eq!(parse_millis(text), None, "{text}");
         }
     }
 }

@@ -21,5 +21,5 @@ pub use shuffle_world::{script, shuffle};
 pub use sql_world::sql;
 pub use timers_world::{tasks, timers};
 pub use tracing_world::tracing;
-pub use world_kit::{completion, help, line};
+pub use world_kit::{columns, completion, help, line};
 pub use zookeeper_world::zookeeper;

@@ -218,8 +218,7 @@ fn format_error(line: &str, indent: usize, error: &ParseError, lang: Lang) -> St
 /// The width of a text in a terminal: Chinese and full-width characters take two columns.
 #[must_use]
 pub fn columns(text: &str) -> usize {
-    let wide = |letter: char| usize::from(letter >= '\u{1100}');
-    text.chars().map(|letter| 1 + wide(letter)).sum()
+    world_kit::columns::width(text)
 }
 
 // Former names, kept for compatibility.

@@ -61,7 +61,25 @@ impl Lang {
 /// An English count with its noun: `1 row`, `2 rows`. Chinese has no plural.
 #[must_use]
 pub fn plural(n: usize, thing: &str) -> String {
-    format!("{n} {thing}{}", if n == 1 { "" } else { "s" })
+    format!("{n} {}", noun(n, thing))
+}
+
+/// The noun of [`plural`] alone, for a count that is not a `usize` or has its own format: `row`, `rows`.
+#[must_use]
+pub fn noun<N: PartialEq + From<u8>>(n: N, thing: &str) -> String {
+    [thing, if n == N::from(1) { "" } else { "s" }].concat()
+}
+
+/// Formats an English and a Chinese format string. `say!(en, zh)` is a [`Sentence`] of both, and `say!(lang, en, zh)`
+/// is the `String` in one language.
+#[macro_export]
+macro_rules! say {
+    ($en:literal, $zh:literal $(,)?) => {
+        $crate::Sentence::new(format!($en), format!($zh))
+    };
+    ($lang:expr, $en:literal, $zh:literal $(,)?) => {
+        $lang.say(format!($en), format!($zh))
+    };
 }
 
 /// A value that can be formatted in both languages. Its `Display` is the English text, which lessons record, links

@@ -7,7 +7,7 @@
 #![warn(clippy::missing_errors_doc)]
 
 mod lang;
-pub use lang::{Lang, Localized, Sentence, plural};
+pub use lang::{Lang, Localized, Sentence, noun, plural};
 
 mod world;
 pub use world::{Offer, ParseError, Refusal, Verb, World, apply_whole};

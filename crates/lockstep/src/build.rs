@@ -1,9 +1,10 @@
 //! `lockstep build`: checks a course, and writes it as a static site.
 
-use crate::terminal::{counted, say};
+use crate::terminal::say;
 use crate::{embedded, folder};
 use anyhow::Result;
 use course::Site;
+use lesson::plural;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -27,7 +28,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
     }
     let out = args.dest_dir.unwrap_or_else(|| folder.join("dist"));
     let built = Site::new(&course, &embedded::assets()?).build(&out)?;
-    let (pages, megabytes) = (counted(built.pages, "page"), built.bytes as f64 / 1e6);
+    let (pages, megabytes) = (plural(built.pages, "page"), built.bytes as f64 / 1e6);
     say(format_args!(
         "Built {pages} ({megabytes:.1} MB) in {}",
         out.display()

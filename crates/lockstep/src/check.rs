@@ -1,8 +1,9 @@
 //! `lockstep check`: plays a course's lessons, and reports every error by file and line.
 
 use crate::folder;
-use crate::terminal::{counted, say};
+use crate::terminal::say;
 use anyhow::Result;
+use lesson::plural;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -25,7 +26,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
     }
     say(format_args!(
         "Checked {}: no errors",
-        counted(lessons.len(), "lesson")
+        plural(lessons.len(), "lesson")
     ));
     Ok(ExitCode::SUCCESS)
 }

@@ -3,7 +3,7 @@
 use crate::{embedded, terminal};
 use anyhow::{Error, Result, anyhow, bail, ensure};
 use course::{CONFIG_FILE, Course};
-use lesson::{Diagnostic, Lesson};
+use lesson::{Diagnostic, Lesson, plural};
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
@@ -90,7 +90,7 @@ impl Folder {
         self.print(errors);
         anyhow!(
             "could not {verb} the course due to {}",
-            terminal::counted(errors.len(), "previous error")
+            plural(errors.len(), "previous error")
         )
     }
 

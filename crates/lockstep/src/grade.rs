@@ -9,10 +9,11 @@ use std::process::{Command, ExitCode};
 use anyhow::{Context, Result, anyhow, ensure};
 use course::Course;
 use course::grade::{self, MAX_FILE_BYTES, THREAD_NAME, TIME_LIMIT};
+use lesson::plural;
 
 use crate::embedded;
 use crate::folder::Folder;
-use crate::terminal::{counted, say};
+use crate::terminal::say;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -54,7 +55,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
     fs::write(csv, gradebook.csv())
         .with_context(|| format!("could not write `{}`", csv.display()))?;
     let graded = report.rows.iter().filter(|row| row.is_graded).count();
-    let files = counted(report.rows.len(), "file");
+    let files = plural(report.rows.len(), "file");
     say(format_args!(
         "Graded {graded} of {files} against {name}, and wrote {}",
         csv.display()

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, anyhow};
 use clap::builder::PossibleValuesParser;
-use lesson::Lang;
+use lesson::{Lang, plural};
 
 use crate::terminal;
 
@@ -64,7 +64,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
     let script = read(file).with_context(|| format!("could not read {name}"))?;
     let failures = console.run(&script, None, &mut io::stdout().lock())?;
     if failures.unparsed > 0 {
-        let commands = terminal::counted(failures.unparsed, "command");
+        let commands = plural(failures.unparsed, "command");
         terminal::error(format_args!("{commands} in {name} did not parse"));
     }
     Ok(ExitCode::from(u8::from(

@@ -5,11 +5,11 @@
 use crate::embedded;
 use crate::folder::{self, Folder};
 use crate::listen::{self, COURSE_PORT, Pages};
-use crate::terminal::{counted, say};
+use crate::terminal::say;
 use anyhow::Result;
 use course::check::Checker;
 use course::{Assets, Course, Site};
-use lesson::Diagnostic;
+use lesson::{Diagnostic, plural};
 use preview::Watcher;
 use std::process::ExitCode;
 use std::sync::{Arc, mpsc};
@@ -75,7 +75,7 @@ impl Preview {
         }
         self.folder.warn_of_typos(&course, course.own_lessons());
         if errors.is_empty() {
-            let lessons = counted(course.own_lessons().count(), "lesson");
+            let lessons = plural(course.own_lessons().count(), "lesson");
             say(format_args!("Checked {lessons}: no errors"));
         }
     }

@@ -32,8 +32,3 @@ fn labelled(label: &str, color: AnsiColor, message: impl Display) {
     };
     let _ = writeln!(io::stderr(), "{style}{label}{style:#}: {message}");
 }
-
-/// `1 lesson`, `2 lessons`.
-pub fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}

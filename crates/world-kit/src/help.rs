@@ -4,6 +4,7 @@ use std::fmt;
 
 use lesson::{Lang, Offer, ParseError, Sentence, Verb};
 
+use crate::columns;
 use crate::line::Line;
 
 /// The `help` verb, for a world's verb list.
@@ -86,11 +87,8 @@ impl Help {
     }
 
     fn list(&self, lang: Lang) -> String {
-        let widest = self.verbs.iter().map(|verb| verb.name.len()).max();
-        let width = widest.unwrap_or_default();
-        let line = |verb: &Verb| format!("{:width$}  {}", verb.name, lang.of(&verb.about));
-        let lines: Vec<String> = self.verbs.iter().map(line).collect();
-        lines.join("\n")
+        let row = |verb: &Verb| vec![verb.name.into(), (*lang.of(&verb.about)).into()];
+        columns::table(&Vec::from_iter(self.verbs.iter().map(row))).join("\n")
     }
 
     fn usage(&self, verb: &Verb, lang: Lang) -> String {

@@ -14,7 +14,9 @@ mod suggest;
 pub use suggest::{closest_name, suggest_verbs, synonym_targets};
 
 mod clients;
-pub use clients::{CLIENT, client, did_you_mean, seconds, time, typed_by};
+pub use clients::{CLIENT, client, did_you_mean, typed_by};
+
+pub use crate::duration::{seconds, time};
 
 mod percent;
 pub use percent::{percent, percent_of};

@@ -3,7 +3,7 @@
 //! File names and notes contain students' text, so both forms pass them through [`printable`].
 
 use charts::Table;
-use labs::play::columns as width;
+use labs::columns;
 use serde::{Deserialize, Serialize};
 
 /// The most challenges that the terminal's table has a column for.
@@ -163,7 +163,7 @@ impl Report {
             lines.push(cells);
         }
         insert_names(&mut lines, students);
-        let mut text = aligned(&lines);
+        let mut text = columns::table(&lines).join("\n") + "\n";
         text.push('\n');
         for (number, &column) in (1..).zip(&shown) {
             text.push_str(&format!("#{number} {}\n", self.columns[column].name()));
@@ -241,20 +241,4 @@ pub(super) fn shortened(text: &str) -> String {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     }
-}
-
-/// Pads the cells of each column to one width.
-fn aligned(lines: &[Vec<String>]) -> String {
-    let widest = |column: usize| lines.iter().map(|cells| width(&cells[column])).max();
-    let widths: Vec<usize> = (0..lines[0].len()).filter_map(widest).collect();
-    let mut text = String::new();
-    for cells in lines {
-        for (cell, column_width) in cells.iter().zip(&widths) {
-            text.push_str(cell);
-            text.push_str(&" ".repeat(column_width - width(cell) + 2));
-        }
-        text.truncate(text.trim_end_matches(' ').len());
-        text.push('\n');
-    }
-    text
 }

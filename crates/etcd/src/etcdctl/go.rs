@@ -89,56 +89,18 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
     }
 }
 
-/// `time.ParseDuration`, in nanoseconds: `1h2m3.5s`, `-5ms`, `0`.
+/// `time.ParseDuration`, in nanoseconds, with Go's error messages.
 pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
-    let quoted = quote(text.as_bytes());
-    let invalid = || format!("time: invalid duration {quoted}");
-    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
-    if unsigned == "0" {
-        return Ok(0);
-    }
-    if unsigned.is_empty() {
-        return Err(invalid());
-    }
-    let digits = |text: &str| {
-        text.find(|c: char| !c.is_ascii_digit())
-            .unwrap_or(text.len())
-    };
-    let (mut total, mut rest) = (0_f64, unsigned);
-    while !rest.is_empty() {
-        let (whole, after) = rest.split_at(digits(rest));
-        let (fraction, after) = match after.strip_prefix('.') {
-            Some(after) => after.split_at(digits(after)),
-            None => ("", after),
-        };
-        if whole.is_empty() && fraction.is_empty() {
-            return Err(invalid());
-        }
-        let number = small_float::parse(&format!("{whole}.{fraction}")).ok_or_else(invalid)?;
-        let end = after
-            .find(|c: char| c == '.' || c.is_ascii_digit())
-            .unwrap_or(after.len());
-        let unit = match &after[..end] {
-            "" => return Err(format!("time: missing unit in duration {quoted}")),
-            "ns" => 1.0,
-            "us" | "µs" | "μs" => 1e3,
-            "ms" => 1e6,
-            "s" => 1e9,
-            "m" => 60e9,
-            "h" => 3600e9,
-            unit => {
-                let unit = quote(unit.as_bytes());
-                return Err(format!("time: unknown unit {unit} in duration {quoted}"));
+    go_duration::parse_nanos(text).map_err(|error| {
+        let problem = match error {
+            go_duration::Error::Invalid => "invalid".to_string(),
+            go_duration::Error::MissingUnit => "missing unit in".to_string(),
+            go_duration::Error::UnknownUnit(unit) => {
+                format!("unknown unit {} in", quote(unit.as_bytes()))
             }
         };
-        total += number * unit;
-        rest = &after[end..];
-    }
-    if total >= i64::MAX as f64 {
-        return Err(invalid());
-    }
-    let sign = if text.starts_with('-') { -1 } else { 1 };
-    Ok(sign * total as i64)
+        format!("time: {problem} duration {}", quote(text.as_bytes()))
+    })
 }
 
 /// Scans a leading quoted string: `"with \"escapes\""` or `` `raw` ``. Returns its contents and the remaining input.

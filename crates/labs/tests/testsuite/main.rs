@@ -2,6 +2,7 @@
 
 mod browser;
 mod consensus_metrics;
+mod durations;
 mod links;
 mod lock_verbs;
 mod looking;

@@ -228,24 +228,10 @@ impl<'w> Setting<'w> {
     }
 }
 
-/// A Go duration such as `1h30m`, in nanoseconds.
+/// A Go duration such as `1h30m` that is not negative, in nanoseconds. An empty value is zero.
 pub(super) fn duration_ns(text: &str) -> Option<u64> {
-    let is_number = |c: char| c.is_ascii_digit() || c == '.';
-    let (mut total, mut rest) = (0.0, text);
-    while !rest.is_empty() {
-        let (number, after) = rest.split_at(rest.find(|c| !is_number(c))?);
-        let (unit, after) = after.split_at(after.find(is_number).unwrap_or(after.len()));
-        let units = [
-            ("ns", 1.0),
-            ("us", 1e3),
-            ("ms", 1e6),
-            ("s", 1e9),
-            ("m", 6e10),
-            ("h", 3.6e12),
-        ];
-        let (_, ns) = units.into_iter().find(|(name, _)| *name == unit)?;
-        total += small_float::parse(number)? * ns;
-        rest = after;
+    match text {
+        "" => Some(0),
+        _ => go_duration::parse_nanos(text).ok()?.try_into().ok(),
     }
-    (total < i64::MAX as f64).then_some(total as u64)
 }

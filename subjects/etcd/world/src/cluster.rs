@@ -119,13 +119,7 @@ impl World for ClusterWorld {
     type Event = Event;
 
     const NAME: &'static str = "cluster";
-    const INSPECTIONS: &'static [&'static str] = &[
-        "endpoint",
-        "member list",
-        "alarm list",
-        "lease list",
-        "lease timetolive",
-    ];
+    const INSPECTIONS: &'static [&'static str] = etcdctl_inspections![];
     const OPTIONAL_PART: Option<lesson::OptionalPart> = Some(script::PART);
     const COPIES_MAX: usize = 64;
 

@@ -167,15 +167,7 @@ impl World for EtcdWorld {
 
     const NAME: &'static str = "etcd";
     const LANGUAGE: &'static str = "etcdctl";
-    const INSPECTIONS: &'static [&'static str] = &[
-        "endpoint",
-        "member list",
-        "alarm list",
-        "lease list",
-        "lease timetolive",
-        "watchers",
-        "view",
-    ];
+    const INSPECTIONS: &'static [&'static str] = etcdctl_inspections!["watchers", "view"];
     /// A command takes microseconds and copies share the backend's rows, so a seek in 100,000 commands fits in a frame.
     const COPIES_MAX: usize = 64;
 

@@ -2,6 +2,13 @@
 
 #![warn(unreachable_pub)]
 
+/// The etcdctl commands that only inspect, followed by those of the world.
+macro_rules! etcdctl_inspections {
+    ($($own:literal),* $(,)?) => {
+        &["endpoint", "member list", "alarm list", "lease list", "lease timetolive", $($own),*]
+    };
+}
+
 pub mod cluster;
 pub mod etcd;
 mod shell;

@@ -11,15 +11,7 @@
 
 use std::sync::Arc;
 
-use lesson::{Refusal, Sentence};
-
-/// A sentence from an English and a Chinese format string.
-macro_rules! say {
-    ($en:literal, $zh:literal $(,)?) => {
-        lesson::Sentence::new(format!($en), format!($zh))
-    };
-}
-pub(crate) use say;
+use lesson::{Refusal, Sentence, say};
 
 mod arithmetic;
 mod builtins;

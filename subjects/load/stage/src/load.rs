@@ -1,7 +1,7 @@
 //! The stage of the world `load`: the queues of two services and their latencies, or the answer to the last query.
 
 use charts::{Description, Table};
-use lesson::{Branch, Entry, Lang, Localized};
+use lesson::{Branch, Entry, Lang, Localized, plural};
 use load_world::load::{Command, Event, LISTED_MAX, LoadWorld, Policy};
 use load_world::simulation::ms;
 use stage_kit::{
@@ -240,8 +240,7 @@ fn id(side: usize, server: usize) -> String {
 }
 
 fn requests(count: usize, lang: Lang) -> String {
-    let s = if count == 1 { "" } else { "s" };
-    lang.say(format!("{count} request{s}"), format!("{count} 个请求"))
+    lang.say(plural(count, "request"), format!("{count} 个请求"))
 }
 
 fn label(world: &LoadWorld, side: usize, server: usize, queue: usize, lang: Lang) -> String {

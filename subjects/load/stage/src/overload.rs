@@ -9,6 +9,7 @@ use stage_kit::{
     Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
     history_of, selectable,
 };
+use world_kit::duration::{Precision, decimal};
 use yew::prelude::*;
 
 use super::nginx;
@@ -70,7 +71,10 @@ impl Stage for OverloadStage {
             ];
             let cells = cells.map(|count| count.to_string());
             [
-                vec![(((second + 1) as u64 * world.slice_ms()) as f64 / 1000.0).to_string()],
+                vec![decimal(
+                    (second + 1) as u64 * world.slice_ms(),
+                    Precision::Exact,
+                )],
                 cells.to_vec(),
             ]
             .concat()

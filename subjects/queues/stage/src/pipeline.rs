@@ -7,13 +7,6 @@ use queues_world::pipeline::{Event, Kind, Model, PipelineWorld};
 use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
 
-/// Formats the English or the Chinese text.
-macro_rules! say {
-    ($lang:expr, $en:literal, $zh:literal) => {
-        $lang.say(format!($en), format!($zh))
-    };
-}
-
 mod actions;
 mod lag;
 mod lanes;

@@ -3,18 +3,11 @@
 
 use std::fmt;
 
-use lesson::{JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World, say};
 use pipeline::agent::{Agent, Point, Settings};
 use pipeline::cluster::Cluster;
 use pipeline::pool::Pool;
 use pipeline::search::Crash;
-
-/// A sentence in English and Chinese, from two format strings.
-macro_rules! say {
-    ($en:literal, $zh:literal) => {
-        lesson::Sentence::new(format!($en), format!($zh))
-    };
-}
 
 mod agent;
 mod cluster;

@@ -27,8 +27,6 @@ mod offers;
 
 mod reference;
 
-mod table;
-
 /// The number of timer IDs that a learner can use. `load` assigns IDs above them.
 const IDS: u32 = 1000;
 /// The most timers over all `load` commands, because one command can rescan the timers in a slot of the hashed wheel

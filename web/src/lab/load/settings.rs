@@ -191,7 +191,7 @@ impl HashSettings for Settings {
 #[must_use]
 pub fn ms(us: u64) -> String {
     match us < 10_000 {
-        true => format!("{:.1}", us as f64 / 1000.0),
+        true => labs::simulation::ms(us),
         false => grouped(us / 1000),
     }
 }

@@ -4,6 +4,7 @@ use etcd_world::etcd::{EndedLease, EtcdWorld, QueuePosition};
 use lesson::{Lang, plural};
 use mvcc::{Bytes, IndexEntry, KeyIndex, KeyValue, Lease, Revision, Row};
 use stage_kit::draw;
+use world_kit::duration::{Precision, decimal};
 
 use super::queues::is_stale;
 use super::view::View;
@@ -223,8 +224,8 @@ pub(super) fn lease(id: i64) -> String {
 
 fn seconds(ms: u64) -> String {
     match ms {
-        0..60_000 => format!("{:.1}", ms as f64 / 1000.0),
-        _ => (ms / 1000).to_string(),
+        0..60_000 => decimal(ms, Precision::RoundedAsFloat(1)),
+        _ => decimal(ms, Precision::Truncated(0)),
     }
 }
 

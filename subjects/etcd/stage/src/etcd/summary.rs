@@ -6,6 +6,8 @@
 use etcd_world::etcd::{Action, Command, EtcdWorld, Event, WatcherReport, WatcherSummary};
 use lesson::{Entry, Lang, Localized, Refusal, World, plural};
 use mvcc::watch::WatcherState;
+use world_kit::columns::{char_width, width};
+use world_kit::duration;
 
 /// The maximum width of a summary. A Chinese character counts as two.
 const WIDTH_MAX: usize = 100;
@@ -95,12 +97,9 @@ fn summarize_silent(command: &Command, lang: Lang) -> String {
             return word("showing the index and the backend", "显示索引和后端");
         }
         Action::ViewIndex(false) => return word("showing the history", "显示历史"),
-        Action::Sleep { ms } if ms % 1000 == 0 => {
-            let s = ms / 1000;
-            return lang.say(format!("{s} s later"), format!("过了 {s} 秒"));
-        }
         Action::Sleep { ms } => {
-            return lang.say(format!("{ms} ms later"), format!("过了 {ms} 毫秒"));
+            let time = duration::phrase(*ms, lang);
+            return lang.say(format!("{time} later"), format!("过了 {time}"));
         }
         Action::Version(_) | Action::Watchers | Action::Crash | Action::Fill { .. } => {
             return String::new();
@@ -297,14 +296,6 @@ fn watchers(watched: &WatcherReport, lang: Lang) -> String {
             format!("{told}；另有 {rest} 个 synced"),
         ),
     }
-}
-
-fn width(text: &str) -> usize {
-    text.chars().map(char_width).sum()
-}
-
-fn char_width(c: char) -> usize {
-    if c < '\u{2e80}' { 1 } else { 2 }
 }
 
 /// Truncates `text` to `WIDTH_MAX`.

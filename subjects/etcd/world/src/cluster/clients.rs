@@ -2,13 +2,13 @@
 
 use ::etcd::etcdctl::Stdin;
 use ::etcd::etcdctl::call::{Invocation, Note, Program, command_name};
-use lesson::{Refusal, Sentence};
+use lesson::{Refusal, Sentence, say};
 use server::{CommandState, ExitReason, Member};
 
 use super::jobs::{Job, LOCK_SECONDS_MAX, is_endless, output_text};
 use super::{ClusterWorld, Event, TrackedRequest};
 use crate::etcd;
-use crate::shell::{Call, Exit, say};
+use crate::shell::{Call, Exit};
 
 /// The maximum number of bytes that scripts may write to a cluster, counted once per member.
 pub(super) const SENT_MAX: usize = 32 << 20;

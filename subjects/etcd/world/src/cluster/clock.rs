@@ -2,11 +2,10 @@
 //!
 //! The work grows with the number of heartbeats, so the limits count those.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use server::{Command, CommandState, Member};
 
 use super::{ClusterWorld, Event, LOOKAHEAD_US, Phase};
-use crate::shell::say;
 
 /// The maximum number of heartbeat intervals in one `wait`, one request or one script.
 pub(super) const HEARTBEATS_MAX: u64 = 36_000;

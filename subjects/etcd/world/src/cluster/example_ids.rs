@@ -2,10 +2,9 @@
 //!
 //! Member IDs in the guides are not replaced: nothing says which member the reader means.
 
-use lesson::Sentence;
+use lesson::{Sentence, say};
 
 use super::ClusterWorld;
-use crate::shell::say;
 
 /// From "Interacting with etcd" and "How to create lease".
 const EXAMPLE_LEASES: [&str; 3] = ["32695410dcc0ca06", "694d5765fc71500b", "2be7547fbc6a5afa"];

@@ -1,10 +1,9 @@
 //! Operations on members: crashing, stopping, starting, partitioning and filling them.
 
-use lesson::{Refusal, Sentence};
+use lesson::{Refusal, Sentence, say};
 use server::{ExitReason, Member};
 
 use super::{ClusterWorld, Event, LOOKAHEAD_US, MemberOp};
-use crate::shell::say;
 
 impl ClusterWorld {
     pub(super) fn apply_member_op(

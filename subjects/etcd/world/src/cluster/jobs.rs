@@ -2,11 +2,11 @@
 
 use ::etcd::etcdctl::call::Program;
 use ::etcd::etcdctl::{Manual, Output};
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use server::{Command, CommandState};
 
 use super::{ClusterWorld, Event};
-use crate::shell::{Call, Destination, say, unsupported};
+use crate::shell::{Call, Destination, unsupported};
 
 /// The maximum number of concurrent jobs.
 pub(super) const JOBS_MAX: usize = 64;

@@ -1,11 +1,11 @@
 //! Starting members with etcd's flags: `etcd --name ..` and `restart m1 --data-dir spare`.
 
 use ::etcd::etcdctl::Folder;
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use server::{Address, ExitReason, FlagError, Launch, Member, StartError};
 
 use super::{ClusterWorld, Event, MemberOp};
-use crate::shell::{Call, say, unsupported};
+use crate::shell::{Call, unsupported};
 
 fn flag_refusal(error: FlagError) -> Refusal {
     match error {

@@ -1,10 +1,9 @@
 //! Corrects a command whose endpoints belong to another cluster, such as the examples in a guide.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::ClusterWorld;
 use crate::etcd;
-use crate::shell::say;
 
 impl ClusterWorld {
     /// Offers the `etcdctl` command again, with this cluster's endpoints in place of the `unknown` ones.

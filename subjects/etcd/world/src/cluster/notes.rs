@@ -1,11 +1,10 @@
 //! Lockstep's explanatory notes on the output of `etcdctl` and `etcdutl`.
 
 use ::etcd::etcdctl::call::Note;
-use lesson::Sentence;
+use lesson::{Sentence, say};
 use server::{Command, Member};
 
 use super::ClusterWorld;
-use crate::shell::say;
 
 impl ClusterWorld {
     /// Takes the new notes of a command.

@@ -2,14 +2,14 @@
 
 use ::etcd::etcdctl::Folder;
 use ::etcd::etcdctl::call::{Program, command_name};
-use lesson::{Refusal, World};
+use lesson::{Refusal, World, say};
 use world_kit::line::Line;
 
 use super::command::{is_cluster_verb, parse_cluster_command};
 use super::script::ShellHost;
 use super::verbs::VERBS;
 use super::{Action, ClusterWorld, Command, Event};
-use crate::shell::{Call, Destination, Exit, Host, Options, say, unsupported};
+use crate::shell::{Call, Destination, Exit, Host, Options, unsupported};
 
 /// The maximum number of files, and of spare data directories.
 pub(super) const FILES_MAX: usize = 32;

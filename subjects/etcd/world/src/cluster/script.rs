@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use ::etcd::etcdctl::Folder;
 use ::etcd::etcdctl::call::{Program, command_name};
-use lesson::{Deferred, OptionalPart, Refusal, Sentence};
+use lesson::{Deferred, OptionalPart, Refusal, Sentence, say};
 
 use super::clock::HEARTBEATS_MAX;
 use super::{Action, ClusterWorld, Command, Event};
 use crate::etcd::etcdctl_arguments;
-use crate::shell::{self, Call, Exit, Host, Machine, say};
+use crate::shell::{self, Call, Exit, Host, Machine};
 
 /// The cost of one part of a script.
 const PART_COST: u64 = 2000;

@@ -7,6 +7,7 @@ use std::str::FromStr;
 use etcd::etcdctl::Manual;
 use lesson::{ParseError, Sentence};
 use mvcc::Version;
+use world_kit::duration;
 use world_kit::help::Help;
 
 use super::offers::OFFERS;
@@ -393,24 +394,16 @@ fn fill(args: &[(String, Range<usize>)], end: usize) -> Result<Action, ParseErro
     })
 }
 
-/// Parses a duration in the style of the shell's `sleep` or of Go: `2s`, `300ms`, `5m`, `1.5`.
+/// Parses the argument of `sleep`. It ignores decimal places after the third, and fractions of a millisecond.
 fn duration_ms(text: &str) -> Option<u64> {
-    let digits = text.trim_end_matches(char::is_alphabetic);
-    let scale = match &text[digits.len()..] {
-        "" | "s" => 1000,
-        "ms" => 1,
-        "m" => 60_000,
-        "h" => 3_600_000,
-        _ => return None,
-    };
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
-    let fraction = fraction.get(..3).unwrap_or(fraction);
-    let thousandths = fraction.parse::<u64>().ok()? * 10_u64.pow(3 - fraction.len() as u32);
-    whole
-        .parse::<u64>()
-        .ok()?
-        .checked_mul(scale)?
-        .checked_add(thousandths * scale / 1000)
+    let (number, unit) = text.split_at(text.trim_end_matches(char::is_alphabetic).len());
+    let positions = if unit == "ms" { 0 } else { 3 };
+    match number.rsplit_once('.') {
+        Some((whole, fraction)) if !fraction.contains(char::is_alphabetic) => {
+            duration::parse_ms(&format!("{whole}.{fraction:.positions$}{unit}"))
+        }
+        _ => duration::parse_ms(text),
+    }
 }
 
 impl fmt::Display for Command {
@@ -429,8 +422,7 @@ impl fmt::Display for Command {
             Action::ViewIndex(true) => f.write_str("view index"),
             Action::ViewIndex(false) => f.write_str("view history"),
             Action::Crash => f.write_str("crash"),
-            Action::Sleep { ms } if ms % 1000 == 0 => write!(f, "sleep {}s", ms / 1000),
-            Action::Sleep { ms } => write!(f, "sleep {ms}ms"),
+            Action::Sleep { ms } => write!(f, "sleep {}", duration::argument(*ms)),
             Action::Fill {
                 prefix,
                 keys,

@@ -1,6 +1,6 @@
 //! `$(( ))`: 64-bit integer arithmetic that wraps, as in bash.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::variables::Variables;
 use super::{DEPTH_MAX, unsupported};

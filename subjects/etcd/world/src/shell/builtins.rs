@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use small_sort::SmallSort;
 
 use super::expand::check_count;

@@ -1,5 +1,7 @@
 //! Parses compound commands: `if`, loops and groups, and finds the end of those that are not supported.
 
+use lesson::say;
+
 use super::parse::{Parsed, Parser};
 use super::syntax::{Op, name_len};
 

@@ -1,6 +1,6 @@
 //! Expands words: braces, variables, substitutions and arithmetic, then splitting at white space.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::syntax::{Part, Piece, Unset, Word};
 use super::{Host, Machine, WORDS_MAX, arithmetic, check_size};

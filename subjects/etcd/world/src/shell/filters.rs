@@ -1,6 +1,6 @@
 //! The text filters: `cat`, `head`, `sort` and the like.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use small_sort::SmallSort;
 
 use super::options::size;

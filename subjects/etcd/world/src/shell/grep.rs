@@ -1,6 +1,6 @@
 //! `grep`, and the most common uses of `sed`.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::filters::lines;
 use super::printf::unescape;

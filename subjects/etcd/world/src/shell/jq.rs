@@ -2,7 +2,7 @@
 //!
 //! Values stay slices of compact JSON text, so members keep their order and 64-bit IDs keep every digit.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use serde::de::IgnoredAny;
 
 use super::filters::decode_base64;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use lesson::{Refusal, Sentence};
+use lesson::{Refusal, Sentence, say};
 
 use super::syntax::{Op, Program, Redirect, SimpleCommand};
 use super::variables::{Session, Variables};

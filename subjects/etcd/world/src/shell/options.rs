@@ -1,6 +1,6 @@
 //! The short options of a Unix tool.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::unsupported;
 

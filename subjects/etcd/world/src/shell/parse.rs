@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lesson::{ParseError, Sentence};
+use lesson::{ParseError, Sentence, say};
 
 use super::syntax::{Op, Program, SimpleCommand, name_len, outline};
 use super::{DEPTH_MAX, TEXT_MAX};

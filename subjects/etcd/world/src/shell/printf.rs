@@ -1,6 +1,6 @@
 //! `echo` and `printf`.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::{check_size, unsupported};
 

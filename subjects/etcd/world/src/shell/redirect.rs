@@ -1,6 +1,6 @@
 //! Parses redirections, and the input that follows a command's line: here-documents and the answers to its prompts.
 
-use lesson::ParseError;
+use lesson::{ParseError, say};
 
 use super::parse::{Parsed, Parser};
 use super::syntax::{Op, Redirect, SimpleCommand, Word, literal, outline};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::{DEPTH_MAX, unsupported};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 
 use super::BUFFER_MAX;
 use super::syntax::SimpleCommand;

@@ -1,6 +1,6 @@
 //! Parses a word: quotes, escapes, variables and substitutions.
 
-use lesson::ParseError;
+use lesson::{ParseError, say};
 
 use super::parse::{Parsed, Parser};
 use super::printf::unescape;

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use goroutines::{Outcome, Race, SearchResult, Step};
-use lesson::{Lang, Localized, Sentence, plural};
+use lesson::{Lang, Localized, Sentence, noun, plural};
 
 use super::{LeakGroup, SampledRuns, VerifyResult, findings, strings};
 
@@ -189,8 +189,9 @@ fn schedules(found: &SearchResult, lang: Lang, f: &mut fmt::Formatter<'_>) -> fm
         ))?,
         _ => f.write_fmt(lang.say(
             format_args!(
-                "{}, {}",
-                plural_of(all, "schedule"),
+                "{} {}, {}",
+                strings::count(all),
+                noun(all, "schedule"),
                 plural(results, "result")
             ),
             format_args!("{} 种调度，{results} 种结果", strings::count(all)),
@@ -264,9 +265,4 @@ fn write_omitted(results: usize, lang: Lang, f: &mut fmt::Formatter<'_>) -> fmt:
             format_args!("\n还有 {more} 种"),
         )),
     }
-}
-
-fn plural_of(count: f64, thing: &str) -> String {
-    let s = if count == 1.0 { "" } else { "s" };
-    format!("{} {thing}{s}", strings::count(count))
 }

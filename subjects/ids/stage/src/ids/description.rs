@@ -2,7 +2,7 @@
 
 use charts::{Description, Table};
 use ids_world::ids::{Event, IdWorld};
-use lesson::Lang;
+use lesson::{Lang, plural};
 
 use super::strings::{
     bits_in, blocked_call_notes, duplicate_cause, field_name, nodes, rate, split, until, years,
@@ -54,11 +54,11 @@ fn state(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
     let twice = world.duplicates();
     let verdict = match twice {
         0 => lang.say(
-            format!("{} generated, no duplicates.", id_count(made)),
+            format!("{} generated, no duplicates.", plural(made, "ID")),
             format!("生成了 {made} 个 ID，没有重复。"),
         ),
         _ => lang.say(
-            format!("{} generated; duplicates: {twice}.", id_count(made)),
+            format!("{} generated; duplicates: {twice}.", plural(made, "ID")),
             format!("生成了 {made} 个 ID，其中 {twice} 个重复。"),
         ),
     };
@@ -87,10 +87,6 @@ fn state(world: &IdWorld, last: &[Event], lang: Lang) -> Description {
         finding: finding.join(lang.say(" ", "")),
         table: latest(&view, lang),
     }
-}
-
-fn id_count(n: usize) -> String {
-    format!("{n} ID{}", if n == 1 { "" } else { "s" })
 }
 
 fn running(world: &IdWorld, lang: Lang) -> String {

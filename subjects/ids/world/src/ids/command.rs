@@ -7,6 +7,7 @@ use ids::allocate::Source;
 use ids::calendar;
 use ids::generator::RollbackPolicy;
 use lesson::{ParseError, Sentence, Verb};
+use world_kit::duration::next_steps;
 use world_kit::help::{self, Help};
 use world_kit::line::{Line, Word, after_han, read};
 
@@ -181,7 +182,9 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             name: name(&mut line)?,
             ms: signed(&mut line, ["milliseconds", "毫秒数"], 1_000_000_000_000)?,
         },
-        "tick" => Command::Tick(line.number(["milliseconds", "毫秒数"], 1, 1_000_000_000)?),
+        "tick" => Command::Tick(
+            next_steps(&mut line, ["milliseconds", "毫秒数"], 1, 1_000_000_000)? as i64,
+        ),
         "next" => {
             let name = name(&mut line)?;
             let count = if line.is_at_end() {

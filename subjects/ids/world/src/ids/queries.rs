@@ -6,6 +6,8 @@ use ids::layout::MS_PER_YEAR;
 use ids::sonyflake::{self, Settings, Sonyflake};
 use ids::{Layout, Parts, calendar, text};
 use lesson::{Lang, Localized, Sentence};
+use world_kit::columns;
+use world_kit::columns::Column::{Left, Right};
 
 use super::command::Requirements;
 use super::{Event, IdWorld};
@@ -116,16 +118,13 @@ pub(super) fn write_comparison(
     lang: Lang,
     f: &mut fmt::Formatter<'_>,
 ) -> fmt::Result {
-    let row = |f: &mut fmt::Formatter<'_>, name: &str, cells: [&str; 6]| {
-        // A Chinese character is two columns wide.
-        let widths: [usize; 6] = [10, lang.say(6, 7), lang.say(8, 6), 5, 7, 7];
-        f.write_str(name)?;
-        f.write_str(&" ".repeat(9_usize.saturating_sub(width(name))))?;
-        for (cell, wide) in cells.into_iter().zip(widths) {
-            let room = " ".repeat(1 + wide.saturating_sub(width(cell)));
-            write!(f, "{room}{cell}")?;
-        }
-        Ok(())
+    let widths = [10, lang.say(6, 7), lang.say(8, 6), 5, 7, 7].map(Right);
+    let row = |name: &str, cells: [String; 6]| {
+        format!(
+            "{} {}",
+            Left(9).pad(name),
+            columns::row(&cells, &widths, " ")
+        )
     };
     let heads = lang.say(
         [
@@ -138,7 +137,7 @@ pub(super) fn write_comparison(
         ],
         ["时间戳", "机器 ID", "序列号", "年数", "节点数", "ID/秒"],
     );
-    row(f, "", heads)?;
+    f.write_str(&row("", heads.map(String::from)))?;
     for layout in rows {
         f.write_str("\n")?;
         let [time, node, step] = layout.bits;
@@ -151,14 +150,9 @@ pub(super) fn write_comparison(
             layout.per_second().to_string(),
         ];
         let [en, zh] = layout.name;
-        row(f, lang.say(en, zh), cells.each_ref().map(String::as_str))?;
+        f.write_str(&row(lang.say(en, zh), cells))?;
     }
     Ok(())
-}
-
-/// The width of a text in monospace columns.
-fn width(text: &str) -> usize {
-    text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
 }
 
 impl IdWorld {

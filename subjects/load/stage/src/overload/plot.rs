@@ -5,6 +5,7 @@
 
 use lesson::Lang;
 use stage_kit::draw;
+use world_kit::duration::{Precision, decimal};
 use yew::prelude::*;
 
 /// One chart for each side, on the same scale, under one title and legend.
@@ -66,7 +67,7 @@ impl TimeAxis {
     /// The axis with its ticks and labels.
     pub(crate) fn draw(self, lang: Lang) -> Html {
         let tick = |ms: u64| {
-            let (x, seconds) = (pc(self.x(ms)), ms as f64 / 1000.0);
+            let (x, seconds) = (pc(self.x(ms)), decimal(ms, Precision::Exact));
             let (anchor, unit) = match ms {
                 0 => ("", ""),
                 _ if ms == self.end_ms => ("end", lang.say(" s", " 秒")),

@@ -1,6 +1,6 @@
 //! Charts of traffic over time: attempts against goodput, outcomes by class of request, and each server's share.
 
-use lesson::Lang;
+use lesson::{Lang, noun};
 use load_world::overload::Interval;
 use load_world::simulation::percent;
 use load_world::simulation::service::{FaultKind, Traffic};
@@ -100,8 +100,8 @@ fn faults(view: &View) -> Html {
             FaultKind::Refuses => ("refusing", "拒绝连接"),
             FaultKind::Loses => ("dropping", "丢弃请求"),
         };
-        let s = if count == 1 { "" } else { "s" };
-        let words = lang.say(format!("{count} server{s} {en}"), format!("{count} 台{zh}"));
+        let servers = noun(count, "server");
+        let words = lang.say(format!("{count} {servers} {en}"), format!("{count} 台{zh}"));
         let middle = f64::midpoint(view.time.x(incident.ms.0), view.time.x(incident.ms.1));
         let (x, anchor) = match middle {
             ..20.0 => (view.time.x(incident.ms.0), ""),

@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Verb};
+use world_kit::duration;
 use world_kit::help::{self, Help};
 use world_kit::line::{Line, percent, read, time};
 
@@ -202,7 +203,7 @@ impl fmt::Display for Command {
             numbers.iter().try_for_each(|number| write!(f, " {number}"))
         };
         match self {
-            Command::Run(ms) => write!(f, "run {}", format_duration(*ms)),
+            Command::Run(ms) => write!(f, "run {}", duration::argument(*ms)),
             Command::Choose(side, Policy::Bounded(percent)) => {
                 write!(f, "{} bounded-hash {percent}%", ["a", "b"][*side])
             }
@@ -214,8 +215,8 @@ impl fmt::Display for Command {
                 write!(f, "{} {name}", ["a", "b"][*side])
             }
             Command::Load(percent) => write!(f, "load {percent}%"),
-            Command::Start(servers, ms) => write!(f, "start {servers} {}", format_duration(*ms)),
-            Command::Stop(server, ms) => write!(f, "pause {server} {}", format_duration(*ms)),
+            Command::Start(servers, ms) => write!(f, "start {servers} {}", duration::argument(*ms)),
+            Command::Stop(server, ms) => write!(f, "pause {server} {}", duration::argument(*ms)),
             Command::Sizes(speeds) => list(f, "speeds", speeds),
             Command::Weights(weights) => list(f, "weights", weights),
             Command::Room(None) => f.write_str("queue off"),
@@ -224,8 +225,8 @@ impl fmt::Display for Command {
             Command::Ring => f.write_str("ring"),
             Command::Clients(count) => write!(f, "clients {count}"),
             Command::MaxAge(None) => f.write_str("max-age off"),
-            Command::MaxAge(Some(ms)) => write!(f, "max-age {}", format_duration(*ms)),
-            Command::Restart(ms) => write!(f, "restart {}", format_duration(*ms)),
+            Command::MaxAge(Some(ms)) => write!(f, "max-age {}", duration::argument(*ms)),
+            Command::Restart(ms) => write!(f, "restart {}", duration::argument(*ms)),
             Command::Without(server) => write!(f, "without {server}"),
             Command::Next(requests) => write!(f, "next {requests}"),
             Command::Slo(slo) => write!(f, "{slo}"),
@@ -234,13 +235,6 @@ impl fmt::Display for Command {
             Command::Nginx(command) => write!(f, "{command}"),
             Command::Help(help) => write!(f, "{help}"),
         }
-    }
-}
-
-fn format_duration(ms: u64) -> String {
-    match ms.is_multiple_of(1000) && ms > 0 {
-        true => format!("{}s", ms / 1000),
-        false => format!("{ms}ms"),
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use lesson::{Lang, Localized, Sentence, plural};
+use world_kit::duration::{Precision, decimal};
 
 use super::Policy;
 use crate::simulation::{format_slo, ms};
@@ -154,7 +155,7 @@ impl Localized for Event {
                 format_args!("每台服务器的队列容量为 {room}"),
             )),
             Event::Restart(servers, ms) => {
-                let seconds = *ms as f64 / 1000.0;
+                let seconds = decimal(*ms, Precision::Exact);
                 f.write_fmt(lang.say(
                     format_args!("rolling restart of servers 1 to {servers}, {seconds} s each"),
                     format_args!("服务器 1 到 {servers} 滚动重启，每台 {seconds} 秒"),
@@ -242,7 +243,7 @@ impl Localized for Event {
                 f.write_str(lang.say("no maximum connection age", "连接存活时间不限"))
             }
             Event::MaxAge(Some(ms)) => {
-                let seconds = *ms as f64 / 1000.0;
+                let seconds = decimal(*ms, Precision::Exact);
                 f.write_fmt(lang.say(
                     format_args!("maximum connection age {seconds} s"),
                     format_args!("连接最长存活 {seconds} 秒"),

@@ -3,11 +3,11 @@
 use std::fmt;
 
 use lesson::{Lang, Localized, Sentence, plural};
+use world_kit::duration;
 
 use ::load::service::FaultKind;
 
 use super::command::StartSettings;
-use crate::simulation::duration::format_duration;
 use crate::simulation::{RunStats, format_slo};
 
 /// An event of this world.
@@ -100,7 +100,7 @@ impl Localized for Event {
                 "没有超时：客户端会一直等待",
             )),
             Event::Patience(Some(ms)) => {
-                let time = format_duration(*ms, lang);
+                let time = duration::phrase(*ms, lang);
                 f.write_fmt(lang.say(
                     format_args!("each attempt times out after {time}"),
                     format_args!("每次尝试的超时为 {time}"),
@@ -133,7 +133,7 @@ fn fault(
     lang: Lang,
     f: &mut fmt::Formatter<'_>,
 ) -> fmt::Result {
-    let (time, one) = (format_duration(ms, lang), first == last);
+    let (time, one) = (duration::phrase(ms, lang), first == last);
     let (en, zh) = match one {
         true => (format!("server {first}"), format!("服务器 {first}")),
         false => (

@@ -1,14 +1,13 @@
 //! Client retry policies and server overload protections.
 
-use lesson::{Lang, Sentence};
+use lesson::{Lang, Sentence, noun};
+use world_kit::duration;
 
 use ::load::backoff::Jitter;
 use ::load::breaker::gobreaker;
 use ::load::choose::outliers;
 use ::load::service::{RateLimit, Settings};
 use ::load::{MS, SECOND};
-
-use crate::simulation::duration::format_duration;
 
 /// A retry policy or an overload protection.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -109,7 +108,7 @@ pub fn about(settings: &Settings) -> Sentence {
             let gobreaker::Trip::Consecutive(failures) = breaker.trip else {
                 unreachable!("a line sets no other")
             };
-            let time = format_duration(breaker.timeout / MS, lang);
+            let time = duration::phrase(breaker.timeout / MS, lang);
             parts.push(lang.say(
                 format!("circuit breaker ({failures} failures, open for {time})"),
                 format!("熔断器（连续失败 {failures} 次，打开 {time}）"),
@@ -131,7 +130,7 @@ pub fn about(settings: &Settings) -> Sentence {
             ));
         }
         if let Some(eject) = guard.eject {
-            let (failures, time) = (eject.consecutive, format_duration(eject.base / MS, lang));
+            let (failures, time) = (eject.consecutive, duration::phrase(eject.base / MS, lang));
             parts.push(lang.say(
                 format!("outlier ejection ({failures} failures, {time})"),
                 format!("异常实例摘除（连续失败 {failures} 次，摘除 {time}）"),
@@ -139,9 +138,9 @@ pub fn about(settings: &Settings) -> Sentence {
         }
         if guard.pool > 0 {
             let pool = guard.pool;
-            let s = if pool == 1 { "" } else { "s" };
+            let servers = noun(pool, "server");
             parts.push(lang.say(
-                format!("bulkhead of {pool} server{s}"),
+                format!("bulkhead of {pool} {servers}"),
                 format!("舱壁隔离 {pool} 台"),
             ));
         }
@@ -162,7 +161,7 @@ fn retries(settings: &Settings, lang: Lang) -> String {
     if base <= BACKOFF_MIN {
         text += lang.say(" without backoff", "，无退避");
     } else {
-        let first = format_duration((base / MS as f64) as u64, lang);
+        let first = duration::phrase((base / MS as f64) as u64, lang);
         let (en, zh) = match settings.grows_steadily {
             true => ("linear", "线性"),
             false => ("exponential", "指数"),

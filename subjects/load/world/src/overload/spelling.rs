@@ -5,11 +5,11 @@ use std::fmt;
 use ::load::backoff::Jitter;
 use ::load::service::{FaultKind, RateLimit};
 use lesson::ParseError;
+use world_kit::duration;
 use world_kit::line::Line;
 
 use super::command::{Command, JITTERS, StartSettings};
 use super::policy::Policy;
-use crate::simulation::duration::duration_argument;
 
 /// A word's `(former, current)` spelling. One that ends with `=` is the name of an option.
 type Rename = (&'static str, &'static str);
@@ -86,14 +86,14 @@ fn respell(text: &str, direction: fn(Rename) -> Rename) -> (String, Vec<usize>) 
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Run(ms) => write!(f, "run {}", duration_argument(*ms)),
+            Command::Run(ms) => write!(f, "run {}", duration::argument(*ms)),
             Command::Set(side, policy) => {
                 let side = side.map_or("", |side| ["a ", "b "][side]);
                 write!(f, "{side}{policy}")
             }
             Command::Load(percent) => write!(f, "load {percent}%"),
             Command::Patience(None) => f.write_str("timeout none"),
-            Command::Patience(Some(ms)) => write!(f, "timeout {}", duration_argument(*ms)),
+            Command::Patience(Some(ms)) => write!(f, "timeout {}", duration::argument(*ms)),
             Command::Layers(layers) => write!(f, "layers {layers}"),
             Command::Burst(requests) => write!(f, "burst {requests}"),
             Command::Fault(trouble, servers, ms) => {
@@ -107,7 +107,7 @@ impl fmt::Display for Command {
                     (first, last) if first == last => first.to_string(),
                     (first, last) => format!("{first}-{last}"),
                 };
-                write!(f, "{verb} {servers} {}", duration_argument(*ms))
+                write!(f, "{verb} {servers} {}", duration::argument(*ms))
             }
             Command::Start(start) => write!(f, "{start}"),
             Command::Slo(slo) => f.write_str(&respell(&slo.to_string(), to_current).0),
@@ -129,7 +129,7 @@ impl fmt::Display for Policy {
             Policy::Retry(retry) => {
                 write!(f, "retry {}", retry.times)?;
                 if retry.wait_ms > 0 {
-                    write!(f, " backoff={}", duration_argument(retry.wait_ms))?;
+                    write!(f, " backoff={}", duration::argument(retry.wait_ms))?;
                 }
                 if retry.is_steady {
                     f.write_str(" growth=linear")?;
@@ -153,11 +153,11 @@ impl fmt::Display for Policy {
             },
             Policy::Breaker(None) => f.write_str("breaker off"),
             Policy::Breaker(Some((failures, ms))) => {
-                write!(f, "breaker {failures} {}", duration_argument(*ms))
+                write!(f, "breaker {failures} {}", duration::argument(*ms))
             }
             Policy::Eject(None) => f.write_str("eject off"),
             Policy::Eject(Some((failures, ms))) => {
-                write!(f, "eject {failures} {}", duration_argument(*ms))
+                write!(f, "eject {failures} {}", duration::argument(*ms))
             }
             Policy::Deadline(true) => f.write_str("deadline on"),
             Policy::Deadline(false) => f.write_str("deadline off"),
@@ -177,7 +177,7 @@ impl fmt::Display for StartSettings {
             write!(f, " servers={}", self.servers)?;
         }
         if self.work_ms != usual.work_ms {
-            write!(f, " service-time={}", duration_argument(self.work_ms))?;
+            write!(f, " service-time={}", duration::argument(self.work_ms))?;
         }
         if self.room != usual.room {
             write!(f, " queue={}", self.room)?;

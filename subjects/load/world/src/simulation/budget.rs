@@ -2,6 +2,7 @@
 
 use ::load::service::Simulation;
 use lesson::{Refusal, Sentence};
+use world_kit::duration::{Precision, decimal};
 
 /// The most requests of a side that may wait for a response, a timeout, a retry or a rate limiter. Memory grows with them.
 pub const PENDING_MAX: usize = 100_000;
@@ -53,7 +54,7 @@ impl Exceeded {
 
     /// The message of a run that ends early, after `ms`. `reset` is the command that starts again.
     pub(crate) fn stopped(self, ms: u64, reset: &str) -> Sentence {
-        let (reason, seconds) = (self.reason(), ms as f64 / 1000.0);
+        let (reason, seconds) = (self.reason(), decimal(ms, Precision::Exact));
         Sentence::new(
             format!("the run stopped after {seconds} s: {reason}; `{reset}` begins again"),
             format!(

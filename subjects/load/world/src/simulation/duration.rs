@@ -1,6 +1,7 @@
-//! Durations: parsed from options, and formatted for commands and prose.
+//! Durations in options, and latencies in output.
 
-use lesson::{Lang, ParseError};
+use lesson::ParseError;
+use world_kit::duration::{Precision, decimal};
 use world_kit::line::{Line, Options, Word, time};
 
 /// Parses an option as a duration in milliseconds.
@@ -25,20 +26,7 @@ pub(crate) fn option_ms_up_to(
 #[must_use]
 pub fn ms(us: u64) -> String {
     match us < 10_000 {
-        true => format!("{:.1}", us as f64 / 1000.0),
-        false => (us / 1000).to_string(),
+        true => decimal(us, Precision::RoundedAsFloat(1)),
+        false => decimal(us, Precision::Truncated(0)),
     }
-}
-
-/// Formats a duration for prose: `500 ms`, `2 s`.
-pub(crate) fn format_duration(ms: u64, lang: Lang) -> String {
-    match ms.is_multiple_of(1000) && ms > 0 {
-        true => lang.say(format!("{} s", ms / 1000), format!("{} 秒", ms / 1000)),
-        false => lang.say(format!("{ms} ms"), format!("{ms} 毫秒")),
-    }
-}
-
-/// Formats a duration for a command: `500ms`, `2s`.
-pub(crate) fn duration_argument(ms: u64) -> String {
-    format_duration(ms, Lang::En).replace(' ', "")
 }

@@ -3,9 +3,10 @@
 use std::fmt;
 
 use lesson::{Lang, ParseError, Sentence};
+use world_kit::duration;
 use world_kit::line::{Line, Word, percent_of};
 
-use super::duration::{duration_argument, ms, option_ms};
+use super::duration::{ms, option_ms};
 use super::stats::{RunStats, hundredths, percent};
 
 /// A service-level objective. Fields that are `None` are not checked.
@@ -74,7 +75,7 @@ impl fmt::Display for Slo {
             write!(f, " answered={percent}%")?;
         }
         if let Some(ms) = self.p99_ms {
-            write!(f, " p99={}", duration_argument(ms))?;
+            write!(f, " p99={}", duration::argument(ms))?;
         }
         if let Some(calls) = self.calls {
             write!(f, " calls={}", calls as f64 / 100.0)?;

@@ -5,7 +5,7 @@ use std::ops::{Range, RangeInclusive};
 
 use discovery::{Protection, Settings};
 use lesson::{ParseError, Sentence};
-use world_kit::duration::go_duration;
+use world_kit::duration::{argument, go_duration};
 use world_kit::line::{Line, one_of};
 
 use super::command::unexpected;
@@ -155,8 +155,7 @@ impl Kind {
     fn spell(&self, value: u64) -> String {
         match (self, value) {
             (Kind::Count(_), _) => value.to_string(),
-            (Kind::Milliseconds(_), ms) if ms % 1000 == 0 => format!("{}s", ms / 1000),
-            (Kind::Milliseconds(_), ms) => format!("{ms}ms"),
+            (Kind::Milliseconds(_), ms) => argument(ms),
             (Kind::Seconds(_), _) => format!("{value}s"),
             (Kind::Switch(words), _) => words[value as usize].to_string(),
             (Kind::Protection, 0) => "off".to_string(),

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use lesson::{Offer, ParseError, Verb};
 use raft::NodeId;
+use world_kit::duration::next_steps;
 use world_kit::help::{self, Help};
 use world_kit::line::{Line, read};
 use world_kit::offer;
@@ -75,7 +76,12 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             let size = line.options(&["size"])?.number("size", 1, SIZE_MAX)?;
             Command::Apply(size.ok_or_else(|| line.missing(["`size=<n>`", "`size=<n>`"]))?)
         }
-        "run" => Command::Run(line.number(["a number of seconds", "秒数"], 1, RUN_MAX)?),
+        "run" => Command::Run(next_steps(
+            &mut line,
+            ["a number of seconds", "秒数"],
+            1000,
+            RUN_MAX,
+        )?),
         "kill" => Command::Kill(line.node(1, IDS_MAX)?),
         "restart" => Command::Restart(line.node(1, IDS_MAX)?),
         "operator" => {

@@ -1,6 +1,6 @@
 //! The buttons: the steps and faults that the current model allows.
 
-use lesson::{Lang, World};
+use lesson::{Lang, World, say};
 use queues_world::pipeline::{Model, PipelineWorld};
 use stage_kit::Scene;
 use yew::prelude::*;

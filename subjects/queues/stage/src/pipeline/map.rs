@@ -1,6 +1,6 @@
 //! The map of crash points: a row per batch, and a column per step. Activating a point opens its run.
 
-use lesson::Lang;
+use lesson::{Lang, say};
 use pipeline::search::Crash;
 use queues_world::pipeline::{Command, PipelineWorld, name_of_point};
 use stage_kit::{Scene, draw, selectable_with};

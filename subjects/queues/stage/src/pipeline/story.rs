@@ -1,6 +1,6 @@
 //! The run as a timeline, and the events that explain a cell.
 
-use lesson::{Branch, Lang};
+use lesson::{Branch, Lang, say};
 use queues_world::pipeline::{Kind, PipelineWorld};
 use stage_kit::{Explanation, LineStyle, Reason, Stroke, Thread, TickKind, Timeline};
 

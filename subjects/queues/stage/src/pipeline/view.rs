@@ -1,6 +1,6 @@
 //! What the stage shows of each model, as lanes of cells. The picture and its description both use it.
 
-use lesson::Lang;
+use lesson::{Lang, say};
 use pipeline::agent::{Agent, Channel};
 use pipeline::cluster::{Cluster, TASK_RATE};
 use pipeline::pool::{Batch, Pool};

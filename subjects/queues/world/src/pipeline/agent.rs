@@ -1,6 +1,6 @@
 //! The commands of an agent, and what they print.
 
-use lesson::{Refusal, Sentence};
+use lesson::{Refusal, Sentence, say};
 use pipeline::agent::{Agent, Point, Save, Settings, Turn};
 use pipeline::search::{self, Crash};
 

@@ -1,8 +1,9 @@
 //! The commands of a cluster, and what they print. Learners count tasks and machines from 1.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use pipeline::backoff;
 use pipeline::cluster::{Cluster, Placement};
+use world_kit::duration::{Precision, decimal};
 
 use super::command::MACHINES_MAX;
 use super::{Command, Event, Kind, wrong_model};
@@ -94,7 +95,7 @@ pub(super) fn retries(jitter: Option<u64>) -> Vec<Event> {
         );
         let times: Vec<String> = times
             .iter()
-            .map(|ms| format!("{}.{}", ms / 1000, ms % 1000 / 100))
+            .map(|&ms| decimal(ms, Precision::Truncated(1)))
             .collect();
         let times = times.join(", ");
         Event::new(

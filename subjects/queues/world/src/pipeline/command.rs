@@ -7,6 +7,7 @@ use lesson::ParseError;
 use pipeline::agent::{self, Channel, Point, Save, Turn};
 use pipeline::cluster::PARTITIONS;
 use pipeline::pool::{self, Rule};
+use world_kit::duration::next_steps;
 use world_kit::help::Help;
 use world_kit::line::{Line, read};
 
@@ -164,7 +165,12 @@ fn parse(text: &str) -> Result<Command, ParseError> {
         "scale" => Command::Scale(line.number(["a number of tasks", "任务数"], 1, PARTITIONS)?),
         "add" => Command::Add,
         "kill" => Command::Kill(line.number(["a machine", "机器编号"], 1, MACHINES_MAX)?),
-        "run" => Command::Run(line.number(["a number of seconds", "秒数"], 1, RUN_MAX)?),
+        "run" => Command::Run(next_steps(
+            line,
+            ["a number of seconds", "秒数"],
+            1000,
+            RUN_MAX,
+        )?),
         "backoff" => Command::Backoff {
             jitter: line
                 .options(&["jitter"])?

@@ -1,6 +1,6 @@
 //! The commands of a transaction pool, and what they print.
 
-use lesson::Refusal;
+use lesson::{Refusal, say};
 use pipeline::pool::Pool;
 
 use super::{Command, Event, Kind, finished, wrong_model};

@@ -7,7 +7,7 @@ use ::stream::cluster::{AckAfter, Commit};
 use ::stream::consumer::Deliver;
 use ::stream::simulation::{CrashPoint, Idempotence, Processing, Retries};
 use lesson::ParseError;
-use world_kit::duration::{go_duration, next_go_duration};
+use world_kit::duration::{argument, go_duration, next_go_duration};
 use world_kit::help::Help;
 use world_kit::line::{self, Line, Options};
 
@@ -349,7 +349,7 @@ impl fmt::Display for Command {
                 match *deliver {
                     Deliver::All => {}
                     Deliver::FromSequence(seq) => write!(f, " deliver={seq}")?,
-                    Deliver::FromTime(ms) => write!(f, " since={}", time(ms))?,
+                    Deliver::FromTime(ms) => write!(f, " since={}", argument(ms))?,
                     other => write!(f, " deliver={}", word(STARTS, other))?,
                 }
                 option(f, "wait", unless(*wait, ACK_WAIT_MS))
@@ -379,7 +379,7 @@ impl fmt::Display for Command {
             Command::CrashAt(name, point) => write!(f, "crash {name} at={}", word(POINTS, *point)),
             Command::PowerOff(part) => write!(f, "poweroff {part}"),
             Command::Restart(part) => write!(f, "restart {part}"),
-            Command::Run(ms) => write!(f, "run {}", time(*ms)),
+            Command::Run(ms) => write!(f, "run {}", argument(*ms)),
             Command::Status => f.write_str("status"),
             Command::Help(help) => help.fmt(f),
         }
@@ -405,14 +405,7 @@ fn option(f: &mut fmt::Formatter<'_>, name: &str, value: Option<impl fmt::Displa
 
 /// A duration, unless it is the default.
 fn unless(ms: u64, default: u64) -> Option<String> {
-    (ms != default).then(|| time(ms))
-}
-
-fn time(ms: u64) -> String {
-    match ms % 1000 {
-        0 => format!("{}s", ms / 1000),
-        _ => format!("{ms}ms"),
-    }
+    (ms != default).then(|| argument(ms))
 }
 
 fn word<T: PartialEq>(words: &[(&'static str, T)], value: T) -> &'static str {

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use ::stream::simulation::{CrashPoint, Incident};
-use lesson::{Lang, Localized, Sentence};
+use lesson::{Lang, Localized, Sentence, noun};
 
 use super::Part;
 
@@ -77,14 +77,14 @@ pub(super) fn armed(name: &str, point: CrashPoint) -> Sentence {
 }
 
 pub(super) fn stopped(index: usize, loses_power: bool, unsynced: u64) -> Sentence {
-    let (n, s) = (index + 1, if unsynced == 1 { "" } else { "s" });
+    let (n, messages) = (index + 1, noun(unsynced, "message"));
     match loses_power {
         true => Sentence::new(
-            format!("n{n} loses power, and with it {unsynced} unsynced message{s}"),
+            format!("n{n} loses power, and with it {unsynced} unsynced {messages}"),
             format!("n{n} 断电，丢掉 {unsynced} 条未刷盘的消息"),
         ),
         false => Sentence::new(
-            format!("n{n} crashes; its page cache keeps {unsynced} unsynced message{s}"),
+            format!("n{n} crashes; its page cache keeps {unsynced} unsynced {messages}"),
             format!("n{n} 进程崩溃；页缓存里还有 {unsynced} 条未刷盘的消息"),
         ),
     }

@@ -1,7 +1,7 @@
 //! The state of each part in one line, shared by the commands and the stage.
 
 use ::stream::simulation::Simulation;
-use lesson::{Lang, Sentence};
+use lesson::{Lang, Sentence, noun};
 
 use super::StreamWorld;
 
@@ -70,9 +70,9 @@ pub fn replica(system: &Simulation, at: usize) -> Sentence {
         }
     );
     let (written, synced, fsyncs) = (it.log.len(), it.synced(), it.fsyncs.len());
-    let s = if fsyncs == 1 { "" } else { "s" };
+    let unit = noun(fsyncs, "fsync");
     let text = Sentence::new(
-        format!("{written} written, {synced} synced, {fsyncs} fsync{s}"),
+        format!("{written} written, {synced} synced, {fsyncs} {unit}"),
         format!("已写入 {written}，已刷盘 {synced}，fsync {fsyncs} 次"),
     );
     labelled([&name, &name], it.is_down, &[text])

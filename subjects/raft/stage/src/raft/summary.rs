@@ -14,6 +14,7 @@ use lesson::{Entry, Lang, plural};
 use raft::{ConfState, Index, NodeId};
 use raft_world::raft::{Command, Event, MessageSelector, RaftWorld, invariants};
 use sim::SimEvent;
+use world_kit::columns;
 
 use self::elections::Elections;
 use super::label::listed;
@@ -48,9 +49,10 @@ pub(super) fn summarize(entry: &Entry<RaftWorld>, lang: Lang) -> String {
 }
 
 fn width(clauses: &[String]) -> usize {
-    let letters = clauses.iter().flat_map(|clause| clause.chars());
-    let letters = letters.map(|letter| if letter < '\u{2e80}' { 1 } else { 2 });
-    letters.sum::<usize>() + 2 * clauses.len()
+    clauses
+        .iter()
+        .map(|clause| columns::width(clause) + 2)
+        .sum()
 }
 
 fn shown(event: &Event, lang: Lang) -> Vec<String> {

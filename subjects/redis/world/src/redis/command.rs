@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence};
+use world_kit::duration::{argument, bare_argument};
 use world_kit::help::Help;
 use world_kit::line::{CLIENT, Line, read, time, typed_by, without_prompt};
 
@@ -354,7 +355,7 @@ impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Action::Line(line) => f.write_str(line),
-            Action::Sleep(ms) => write!(f, "sleep {}", argument(*ms)),
+            Action::Sleep(ms) => write!(f, "sleep {}", bare_argument(ms.unsigned_abs())),
             Action::Pause(name) => write!(f, "pause {name}"),
             Action::Resume(name) => write!(f, "resume {name}"),
             Action::Write { value, number } => {
@@ -366,7 +367,7 @@ impl fmt::Display for Action {
             Action::Cut(Some(name)) => write!(f, "partition {name}"),
             Action::Heal(None) => f.write_str("heal"),
             Action::Heal(Some(name)) => write!(f, "heal {name}"),
-            Action::Slow(name, ms) => write!(f, "slow {name} {}", argument(*ms)),
+            Action::Slow(name, ms) => write!(f, "slow {name} {}", bare_argument(ms.unsigned_abs())),
             Action::Kill => f.write_str("kill"),
             Action::Promote => f.write_str("promote"),
             Action::Cat(name) => write!(f, "cat {name}"),
@@ -382,11 +383,10 @@ impl fmt::Display for Action {
                 window,
                 script,
             }) => {
-                let unit = if window % 1000 == 0 { "s" } else { "" };
                 write!(
                     f,
-                    "limit {limit} {}{unit} {}",
-                    argument(*window),
+                    "limit {limit} {} {}",
+                    argument(window.unsigned_abs()),
                     script.as_deref().unwrap_or(GET_INCR)
                 )
             }
@@ -394,14 +394,6 @@ impl fmt::Display for Action {
             Action::Interrupt => f.write_str("^C"),
             Action::Help(help) => write!(f, "{help}"),
         }
-    }
-}
-
-/// Formats a duration as a command argument.
-fn argument(ms: i64) -> String {
-    match ms % 1000 {
-        0 => (ms / 1000).to_string(),
-        _ => format!("{ms}ms"),
     }
 }
 

@@ -5,6 +5,7 @@ use std::str::FromStr;
 use lesson::{ParseError, Sentence, Verb};
 use postings::intersect::Seek;
 use postings::{Analyzer, FieldType, SpannedError};
+use world_kit::duration::parse_ms;
 use world_kit::help::Help;
 use world_kit::line::{Line, Word, after_han, without_prompt};
 
@@ -341,22 +342,13 @@ fn name(line: &mut Line, what: [&str; 2]) -> Result<String, ParseError> {
     }
 }
 
-/// Parses `2s`, `300ms` or a number of seconds into milliseconds.
+/// Parses `300ms`, `1m30s` or a number of seconds into milliseconds.
 fn time(line: &mut Line, min: u64) -> Result<u64, ParseError> {
     let Some(word) = line.take() else {
         return Err(line.missing(["a duration: 2s or 300ms", "时长：2s 或 300ms"]));
     };
-    let (digits, unit) = match (word.text.strip_suffix("ms"), word.text.strip_suffix('s')) {
-        (Some(digits), _) => (digits, 1),
-        (None, Some(digits)) => (digits, 1_000),
-        (None, None) => (word.text, 1_000),
-    };
-    let is_plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    let ms = digits
-        .parse::<u64>()
-        .ok()
-        .and_then(|number| number.checked_mul(unit));
-    ms.filter(|ms| is_plain && (min..=DURATION_MAX_MS).contains(ms))
+    parse_ms(word.text)
+        .filter(|ms| (min..=DURATION_MAX_MS).contains(ms))
         .ok_or_else(|| {
             let what = [
                 "a duration of up to a day, such as 2s or 300ms",

@@ -146,7 +146,7 @@ fn bad_lines_are_errors_with_a_place() {
         ("index a text=letters", 8, 20),
         ("refresh soon", 8, 12),
         ("refresh every 0s", 14, 16),
-        ("sleep 2h", 6, 8),
+        ("sleep 2d", 6, 8),
         ("GET", 3, 3),
         ("GET docs", 4, 8),
         ("GET docs/_search?size=1", 16, 23),

@@ -1,7 +1,7 @@
 //! The phrases that the picture, the description and the explanations share.
 
 use charts::grouped;
-use lesson::Lang;
+use lesson::{Lang, noun};
 use sql::{
     Health, JoinMode, Node, Plan, Pool, PoolKind, Region, Role, Site, Totals, Worker, node_name,
 };
@@ -15,8 +15,7 @@ use super::view::{View, percent};
 
 /// A count with its English noun, or its Chinese measure word and noun.
 pub(super) fn counted(count: u64, en: &str, zh: &str, lang: Lang) -> String {
-    let ending = lang.say(if count == 1 { "" } else { "s" }, "");
-    format!("{} {}{ending}", grouped(count), lang.say(en, zh))
+    format!("{} {}", grouped(count), lang.say(&*noun(count, en), zh))
 }
 
 pub(super) fn rows(count: u64, lang: Lang) -> String {

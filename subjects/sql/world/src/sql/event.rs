@@ -3,9 +3,10 @@
 use std::fmt;
 use std::rc::Rc;
 
-use lesson::{Lang, Localized, Sentence};
+use lesson::{Lang, Localized, Sentence, noun};
 use sql::difference::Difference;
 use sql::{Health, Node, Plan, PoolKind, TableInfo, Totals, node_name};
+use world_kit::duration::{Precision, decimal};
 
 use super::table::{ROWS_SHOWN, Table};
 use super::{Imported, Level, Query, Workload};
@@ -128,12 +129,11 @@ impl Localized for Event {
 /// Simulated microseconds as milliseconds: `1.25 ms`.
 #[must_use]
 pub fn milliseconds(us: u64) -> String {
-    let hundredths = us.saturating_add(5) / 10;
-    format!("{}.{:02} ms", hundredths / 100, hundredths % 100)
+    decimal(us, Precision::Rounded(2)) + " ms"
 }
 
 pub(super) fn count(n: u64, thing: &str) -> String {
-    format!("{n} {thing}{}", if n == 1 { "" } else { "s" })
+    format!("{n} {}", noun(n, thing))
 }
 
 fn list(items: impl Iterator<Item = String>, lang: Lang) -> String {

@@ -2,6 +2,9 @@
 
 use std::fmt;
 
+use world_kit::columns::Column::{Left, Right};
+use world_kit::columns::{self, width};
+
 /// The most rows that a result prints.
 pub const ROWS_SHOWN: usize = 40;
 
@@ -37,27 +40,22 @@ impl Table {
     }
 
     fn boxed(&self) -> Vec<String> {
-        let widths: Vec<usize> = (self.columns.iter().enumerate())
-            .map(|(at, (name, _))| {
-                let values = self.rows.iter().map(|row| width(&row[at]));
-                values.fold(width(name), usize::max)
-            })
-            .collect();
-        let mut rule = String::from("+");
-        let mut header = String::from("|");
-        for ((name, _), &width) in self.columns.iter().zip(&widths) {
-            rule.push_str(&"-".repeat(width + 2));
+        let names = self.columns.iter().map(|(name, _)| name.clone()).collect();
+        let rows = [&[names], &self.rows[..]].concat();
+        let (mut rule, mut header, mut body) = (String::from("+"), Vec::new(), Vec::new());
+        for (width, (_, is_number)) in columns::widths(&rows).into_iter().zip(&self.columns) {
+            rule += &"-".repeat(width + 2);
             rule.push('+');
-            header.push_str(&format!(" {} |", padded(name, width, false)));
+            header.push(Left(width));
+            body.push(if *is_number {
+                Right(width)
+            } else {
+                Left(width)
+            });
         }
-        let mut lines = vec![rule.clone(), header, rule.clone()];
-        for row in &self.rows {
-            let mut line = String::from("|");
-            for ((value, &width), (_, is_number)) in row.iter().zip(&widths).zip(&self.columns) {
-                line.push_str(&format!(" {} |", padded(value, width, *is_number)));
-            }
-            lines.push(line);
-        }
+        let line = |cells, layout| format!("| {} |", columns::row(cells, layout, " | "));
+        let mut lines = vec![rule.clone(), line(&rows[0], &header), rule.clone()];
+        lines.extend(self.rows.iter().map(|row| line(row, &body)));
         lines.push(rule);
         lines
     }
@@ -69,7 +67,7 @@ impl Table {
         for (number, row) in (1..).zip(&self.rows) {
             lines.push(format!("{stars} {number}. row {stars}"));
             for (name, value) in names.clone().zip(row) {
-                let line = format!("{}: {value}", padded(name, widest, true));
+                let line = format!("{}: {value}", Right(widest).pad(name));
                 lines.push(line.trim_end().to_owned());
             }
         }
@@ -104,31 +102,4 @@ fn on_one_line(value: &str) -> String {
         }
     }
     line
-}
-
-fn padded(text: &str, column: usize, is_right: bool) -> String {
-    let blanks = " ".repeat(column - width(text));
-    match is_right {
-        true => format!("{blanks}{text}"),
-        false => format!("{text}{blanks}"),
-    }
-}
-
-/// The columns that a text takes in a terminal: two for CJK and emoji, none for combining marks, and one for the rest,
-/// including the lines of a plan tree.
-fn width(text: &str) -> usize {
-    let of = |c: char| match u32::from(c) {
-        0x300..=0x36f | 0x200b..=0x200f | 0xfe00..=0xfe0f => 0,
-        0x1100..=0x115f
-        | 0x2e80..=0xa4cf
-        | 0xac00..=0xd7a3
-        | 0xf900..=0xfaff
-        | 0xfe30..=0xfe6f
-        | 0xff01..=0xff60
-        | 0xffe0..=0xffe6
-        | 0x1f300..=0x1faff
-        | 0x20000..=0x3fffd => 2,
-        _ => 1,
-    };
-    text.chars().map(of).sum()
 }

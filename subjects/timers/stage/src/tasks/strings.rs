@@ -1,6 +1,6 @@
 //! The task stage's strings, in both languages.
 
-use lesson::{Lang, plural};
+use lesson::{Lang, noun, plural};
 use timers::tasks::{Cluster, Delivery, Settings};
 
 use super::view::{ShardCopy, TaskOutcome};
@@ -146,13 +146,12 @@ pub(super) fn settings(settings: &Settings, lang: Lang) -> String {
         Delivery::Queue => lang.say("queue delivery", "用队列投递"),
     };
     let (nodes, shards, replicas) = (settings.nodes, settings.shards, settings.replicas);
-    let s = |count: u32| if count == 1 { "" } else { "s" };
     lang.say(
         format!(
-            "{nodes} node{}, {shards} shard{}, {replicas} replica{} each, {delivery}",
-            s(nodes),
-            s(shards),
-            s(replicas)
+            "{nodes} {}, {shards} {}, {replicas} {} each, {delivery}",
+            noun(nodes, "node"),
+            noun(shards, "shard"),
+            noun(replicas, "replica")
         ),
         format!("{nodes} 个节点，{shards} 个分片，每片 {replicas} 个从副本，{delivery}"),
     )

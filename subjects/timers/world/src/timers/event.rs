@@ -4,11 +4,11 @@ use std::fmt;
 
 use lesson::{Lang, Localized, Sentence};
 use timers::Counts;
+use world_kit::columns::Column::{Left, Right};
 
 use super::joined;
 use super::queries::{RankedStructure, RoundingErrors};
 use super::structure::structure;
-use super::table::{left, right};
 
 /// An event of this world.
 #[derive(Clone, Debug, PartialEq)]
@@ -158,14 +158,13 @@ impl Localized for Event {
                 format_args!("添加 {added} 个，触发 {fired} 次，取消 {cancelled} 个"),
             )),
             Event::Counts(all) => {
-                left(f, lang.say("structure", "结构"), 12)?;
+                f.write_str(&Left(12).pad(lang.say("structure", "结构")))?;
                 for (en, zh, width, _) in COLUMNS {
-                    f.write_str(" ")?;
-                    right(f, lang.say(en, zh), width)?;
+                    write!(f, " {}", Right(width).pad(lang.say(en, zh)))?;
                 }
                 for (at, counts) in all.iter().enumerate() {
                     f.write_str("\n")?;
-                    left(f, structure(at, lang), 12)?;
+                    f.write_str(&Left(12).pad(structure(at, lang)))?;
                     for (_, _, width, number) in COLUMNS {
                         write!(f, " {:width$}", number(counts))?;
                     }

@@ -7,9 +7,9 @@ use small_sort::SmallSort;
 use timers::coarse::{CoarseWheel, Rounding};
 use timers::wheel::SlotPosition;
 use timers::{Heap, TimerEntry};
+use world_kit::columns::Column::Left;
 
 use super::structure::structure;
-use super::table::left;
 use super::{Event, TimerWorld};
 
 /// The most entries listed per slot.
@@ -129,7 +129,7 @@ impl RankedStructure {
         let RankedStructure {
             operations, slots, ..
         } = self;
-        left(f, structure(self.structure, lang), 12)?;
+        f.write_str(&Left(12).pad(structure(self.structure, lang)))?;
         let verdict = match self.verdict {
             Verdict::Within => lang.say("within budget", "预算之内"),
             Verdict::Work => lang.say("too many operations", "操作太多"),
@@ -242,7 +242,7 @@ impl RoundingErrors {
         ))?;
         for (mode, off) in self.off.iter().enumerate() {
             f.write_str("\n")?;
-            left(f, rounding(mode, lang), 10)?;
+            f.write_str(&Left(10).pad(rounding(mode, lang)))?;
             let at = deadline as i64 + off.here;
             let (here, range) = (late(off.here, lang), off.between(lang));
             f.write_fmt(lang.say(

@@ -5,6 +5,7 @@ use services::{SpanKind, System};
 use stage_kit::draw::{figure, picture, rect, text, truncated};
 use stage_kit::{Scene, selectable_over};
 use tracing_world::tracing::{Inspected, Row, TracingWorld, View, report};
+use world_kit::duration::{Precision, decimal};
 use yew::prelude::*;
 
 use super::{WIDTH, axis_step, legend, path};
@@ -176,7 +177,7 @@ fn span(system: &System, row: &Row, scale: Scale, y: u64, has_path: bool) -> Htm
         system.operations[span.operation].name
     );
     let name = truncated(&name, (LEFT as usize - indent) / 6);
-    let number = |us: u64| ((us + 500) / 1000).to_string();
+    let number = |us| decimal(us, Precision::Rounded(0));
     let critical = row.critical.iter().filter(|_| has_path);
     html! {
         <>

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use lesson::{ParseError, Sentence};
 use services::{Instrumentation, Mode, Rate, Sampler, SamplerKind, TailPolicy};
+use world_kit::duration::parse_ms;
 use world_kit::help::Help;
 use world_kit::line::{Line, Options, Word, read};
 
@@ -324,10 +325,10 @@ fn duration(options: &Options, name: &str, min: u32) -> Result<Option<u32>, Pars
     let Some(word) = options.get(name) else {
         return Ok(None);
     };
-    let ms = match word.text.strip_suffix("ms") {
-        Some(ms) => decimal(ms, 0),
-        None => word.text.strip_suffix('s').and_then(|it| decimal(it, 3)),
-    };
+    let has_unit = word.text.ends_with(char::is_alphabetic);
+    let ms = parse_ms(word.text)
+        .filter(|_| has_unit)
+        .and_then(|ms| u32::try_from(ms).ok());
     let most = DURATION_MAX_MS / 1000;
     ms.filter(|ms| (min..=DURATION_MAX_MS).contains(ms))
         .map(Some)

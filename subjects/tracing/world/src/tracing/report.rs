@@ -7,6 +7,7 @@ use services::{
 };
 use small_sort::SmallSort;
 use traces::traceparent::TraceParent;
+use world_kit::duration::{Precision, decimal};
 
 use super::{Batch, Inspected, Row, ServiceMap};
 
@@ -16,7 +17,7 @@ const LINES_MAX: usize = 40;
 /// Formats microseconds as whole milliseconds: `12 ms`.
 #[must_use]
 pub fn ms(us: u64) -> String {
-    format!("{} ms", (us + 500) / 1000)
+    decimal(us, Precision::Rounded(0)) + " ms"
 }
 
 /// A span's name: `orders` for the handler, `gateway → orders` for the call, and `orders ⇢ email` for a message.

@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence, Verb};
+use world_kit::duration::bare_argument;
 use world_kit::help::Help;
 use world_kit::line::{CLIENT, Line, client, did_you_mean, read, time, typed_by, without_prompt};
 use zookeeper::{CliOutput, Unsupported};
@@ -170,8 +171,7 @@ impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Action::Line(line) => f.write_str(line),
-            Action::Sleep(ms) if ms % 1000 == 0 => write!(f, "sleep {}", ms / 1000),
-            Action::Sleep(ms) => write!(f, "sleep {ms}ms"),
+            Action::Sleep(ms) => write!(f, "sleep {}", bare_argument(ms.unsigned_abs())),
             Action::Freeze(name) => write!(f, "pause {name}"),
             Action::Thaw(name) => write!(f, "resume {name}"),
             Action::Queue(count) => write!(f, "queue {count}"),

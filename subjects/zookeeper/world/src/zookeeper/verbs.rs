@@ -137,7 +137,12 @@ pub(super) const VERBS: &[Verb] = &[
         "Closes the client's session",
         "客户端退出，会话结束",
     ),
-    Verb::new("sleep", "sleep <seconds>", "Advances the clock", "推进时间"),
+    Verb::new(
+        "sleep",
+        "sleep <duration>",
+        "Advances the clock",
+        "推进时间",
+    ),
     Verb::new(
         "pause",
         "pause <client>",

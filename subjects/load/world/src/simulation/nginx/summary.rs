@@ -3,10 +3,11 @@
 use ::load::MS;
 use ::load::nginx::{Method, Server};
 use lesson::{Lang, Sentence, plural};
+use world_kit::duration;
 
 use super::limits::{Bound, Limit, Zone};
 use super::upstream::Upstream;
-use super::{Action, Command, Plan, Plans, values};
+use super::{Action, Command, Plan, Plans};
 
 impl Command {
     /// The headline for the sides that the command applies to, and the details of their configurations.
@@ -85,7 +86,7 @@ impl Plan {
                 .map(|(limit, zone)| self.limit(limit, zone, lang)),
         );
         if self.upstream().is_some() || self.location.number("proxy_read_timeout").is_some() {
-            let time = values::format_time(self.settings().read_timeout / MS);
+            let time = duration::argument(self.settings().read_timeout / MS);
             lines.push(lang.say(
                 format!("an attempt at a server times out after {time}"),
                 format!("对一台服务器的尝试在 {time} 后超时"),
@@ -122,7 +123,7 @@ impl Plan {
             format!("遇到 {causes} 时改试下一台服务器，最多尝试 {tries} 次"),
         );
         if settings.next_timeout > 0 {
-            let time = values::format_time(settings.next_timeout / MS);
+            let time = duration::argument(settings.next_timeout / MS);
             line += &lang.say(
                 format!(", begun within {time}"),
                 format!("，且须在 {time} 内发起"),

@@ -68,14 +68,6 @@ fn time(mut text: &str, mut units: &[(&str, u64)]) -> Option<u64> {
     }
 }
 
-/// Formats milliseconds in nginx's notation.
-pub(super) fn format_time(ms: u64) -> String {
-    match ms.is_multiple_of(1000) {
-        true => format!("{}s", ms / 1000),
-        false => format!("{ms}ms"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

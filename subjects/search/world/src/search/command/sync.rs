@@ -5,6 +5,7 @@ use std::fmt;
 
 use lesson::ParseError;
 use postings::feed::RowSelector;
+use world_kit::duration::parse_ms;
 use world_kit::line::{Line, Word};
 
 use super::{Command, found_instead, one_line, time};
@@ -104,10 +105,9 @@ pub(super) fn table(text: &str) -> Result<Command, ParseError> {
 }
 
 fn late(value: &str, span: &std::ops::Range<usize>) -> Result<u64, ParseError> {
-    let digits = value.strip_suffix('s').unwrap_or(value);
-    let seconds = digits
-        .parse()
-        .ok()
+    let seconds = parse_ms(value)
+        .filter(|ms| ms % 1_000 == 0)
+        .map(|ms| ms / 1_000)
         .filter(|seconds| (1..=86_400).contains(seconds));
     seconds.ok_or_else(|| {
         let span = span.end - value.len()..span.end;
