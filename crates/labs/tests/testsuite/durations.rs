@@ -22,6 +22,12 @@ impl Task for CheckClockVerbs {
         let verbs = Vec::from_iter(W::verbs().iter().filter(advances_clock));
         for verb in &verbs {
             let read = |time: &str| format!("{} {time}", verb.name).parse::<W::Command>().ok();
+            // A command that keeps its spelling is compared by what it does.
+            let outcome = |time| {
+                let mut world = W::new(1);
+                Some((world.apply(&read(time)?), world))
+            };
+            let are_same = |a, b| read(a) == read(b) || outcome(a) == outcome(b);
             let at = format!("{}: {}", W::NAME, verb.usage);
             // Some worlds allow less than a minute, or only whole seconds, but never in `sleep`.
             assert!(read("0.1m").is_some(), "{at}");
@@ -31,7 +37,7 @@ impl Task for CheckClockVerbs {
                 ("1m30s", "90000ms"),
                 ("1.5s", "1500ms"),
             ] {
-                assert_eq!(read(time), read(ms), "{at}: {time}");
+                assert!(are_same(time, ms), "{at}: {time}");
                 assert!(read(time).is_some() || verb.name != "sleep", "{at}: {time}");
             }
             let bare = if verb.usage.ends_with("<ms>") {
@@ -39,7 +45,8 @@ impl Task for CheckClockVerbs {
             } else {
                 "6"
             };
-            assert_eq!(read(bare), read("6s"), "{at}");
+            assert!(are_same(bare, "6s"), "{at}");
+            assert_ne!(read("5s"), read("6s"), "{at}");
             for wrong in ["1m30", "-1s", "1min", "9999999h"] {
                 assert_eq!(read(wrong), None, "{at}: {wrong}");
             }
