@@ -1,13 +1,22 @@
 //! Checks lessons against their worlds: every cell's output, every prediction's answer and every challenge.
 
-use lesson::{Diagnostic, Lesson};
+use lesson::{CheckReport, Diagnostic, Lesson};
 
 /// Plays the lessons, and returns every check that fails.
 pub fn check<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> Vec<Diagnostic> {
-    lessons.into_iter().flat_map(labs::worlds::check).collect()
+    report(lessons).errors
 }
 
-/// Whether [`record`](crate::record::record) would fix this error.
+/// Like [`check`], and also tells whether [`record`](crate::record::record) would fix an error.
+pub fn report<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> CheckReport {
+    lessons
+        .into_iter()
+        .map(labs::worlds::check_report)
+        .collect()
+}
+
+/// Whether [`record`](crate::record::record) would fix this error, judging by its text.
+#[deprecated(note = "use `report` and its field `needs_recording`")]
 #[must_use]
 pub fn needs_recording(error: &Diagnostic) -> bool {
     let first_line = error.message.en().lines().next().unwrap_or_default();
@@ -19,21 +28,47 @@ pub fn needs_recording(error: &Diagnostic) -> bool {
 /// Remembers the latest results, so that after an edit only the edited lesson is played again.
 #[derive(Default)]
 pub struct Checker {
-    checked: Vec<(Lesson, Vec<Diagnostic>)>,
+    checked: Vec<(Lesson, CheckReport)>,
 }
 
 impl Checker {
     /// The same as [`check`].
     pub fn check<'a>(&mut self, lessons: impl IntoIterator<Item = &'a Lesson>) -> Vec<Diagnostic> {
+        self.report(lessons).errors
+    }
+
+    /// The same as [`report`].
+    pub fn report<'a>(&mut self, lessons: impl IntoIterator<Item = &'a Lesson>) -> CheckReport {
         let mut before = std::mem::take(&mut self.checked);
         for lesson in lessons {
             let known = before.iter().position(|(known, _)| known == lesson);
             self.checked.push(match known {
                 Some(at) => before.swap_remove(at),
-                None => (lesson.clone(), check([lesson])),
+                None => (lesson.clone(), report([lesson])),
             });
         }
-        let errors = self.checked.iter().flat_map(|(_, errors)| errors);
-        errors.cloned().collect()
+        self.checked.iter().map(|(_, it)| it.clone()).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[allow(deprecated)]
+    fn only_a_missing_or_outdated_output_needs_recording() {
+        for (cell, is_fixed) in [
+            ("SET k v", true),
+            ("SET k v\n---\nKO", true),
+            ("sleep x\n---", false),
+        ] {
+            let source = format!("---\nworld: redis\n---\n# Title\n\n```redis #a\n{cell}\n```\n");
+            let lesson = Lesson::parse_in_course(&source, "first/en.md").unwrap();
+            let found = Checker::default().report([&lesson]);
+            assert!(!found.errors.is_empty(), "{cell}");
+            assert_eq!(found.needs_recording, is_fixed, "{found:?}");
+            assert_eq!(found.errors.iter().any(needs_recording), is_fixed);
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use lesson::World;
 #[cfg(feature = "script")]
-use lesson::{Diagnostic, Lesson};
+use lesson::{CheckReport, Diagnostic, Lesson};
 use world_kit::{Declaration, Declared};
 
 /// A visitor: code that is generic over the world, and runs on one chosen by name.
@@ -117,15 +117,22 @@ fn nearest_metrics(world: &str, unknown: &str) -> Vec<String> {
 #[cfg(feature = "script")]
 #[must_use]
 pub fn check(lesson: &Lesson) -> Vec<Diagnostic> {
+    check_report(lesson).errors
+}
+
+/// Like [`check`], and also tells whether [`record`] would fix an error.
+#[cfg(feature = "script")]
+#[must_use]
+pub fn check_report(lesson: &Lesson) -> CheckReport {
     struct Check<'a>(&'a Lesson);
     impl Task for Check<'_> {
-        type Output = Vec<Diagnostic>;
-        fn run<W: World>(self) -> Vec<Diagnostic> {
+        type Output = CheckReport;
+        fn run<W: World>(self) -> CheckReport {
             let nearest = |unknown: &str| nearest_metrics(W::NAME, unknown);
-            lesson::check_with_metrics::<W>(self.0, &crate::script::judge, &nearest)
+            lesson::check_report::<W>(self.0, &crate::script::judge, &nearest)
         }
     }
-    visit(&lesson.world, Check(lesson)).unwrap_or_else(|| vec![unknown(lesson)])
+    visit(&lesson.world, Check(lesson)).unwrap_or_else(|| vec![unknown(lesson)].into())
 }
 
 /// Returns a lesson's source with its recorded outputs updated.

@@ -68,6 +68,47 @@ pub fn check_with_metrics<W: World>(
     judge: Judge,
     nearest: &dyn Fn(&str) -> Vec<String>,
 ) -> Vec<Diagnostic> {
+    check_report::<W>(lesson, judge, nearest).errors
+}
+
+/// The result of checking one or more lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CheckReport {
+    /// Every violation, by lesson and line.
+    pub errors: Vec<Diagnostic>,
+    /// Whether a recorded output is missing or out of date, which [`record()`] fixes.
+    pub needs_recording: bool,
+}
+
+/// Errors that recording does not fix.
+impl From<Vec<Diagnostic>> for CheckReport {
+    fn from(errors: Vec<Diagnostic>) -> Self {
+        Self {
+            errors,
+            needs_recording: false,
+        }
+    }
+}
+
+impl FromIterator<CheckReport> for CheckReport {
+    fn from_iter<I: IntoIterator<Item = CheckReport>>(reports: I) -> Self {
+        let mut all = Self::default();
+        for report in reports {
+            all.errors.extend(report.errors);
+            all.needs_recording |= report.needs_recording;
+        }
+        all
+    }
+}
+
+/// Like [`check_with_metrics`], and also tells whether recording would fix an error.
+#[must_use]
+pub fn check_report<W: World>(
+    lesson: &Lesson,
+    judge: Judge,
+    nearest: &dyn Fn(&str) -> Vec<String>,
+) -> CheckReport {
     let mut diagnostics = Diagnostics::in_file(&lesson.file);
     if lesson.world != W::NAME {
         diagnostics.add(
@@ -78,7 +119,7 @@ pub fn check_with_metrics<W: World>(
                 W::NAME
             ),
         );
-        return diagnostics.into_vec();
+        return diagnostics.into_vec().into();
     }
     let mut checker = Checker::<W> {
         lesson,
@@ -86,6 +127,7 @@ pub fn check_with_metrics<W: World>(
         nearest_metrics: nearest,
         worlds: vec![W::new(lesson.seed)],
         diagnostics,
+        needs_recording: false,
     };
     // Keep going after a cell fails, so that the author sees every error.
     let played = lesson
@@ -100,7 +142,10 @@ pub fn check_with_metrics<W: World>(
         checker.sources();
         checker.check_given();
     }
-    checker.diagnostics.into_vec()
+    CheckReport {
+        errors: checker.diagnostics.into_vec(),
+        needs_recording: checker.needs_recording,
+    }
 }
 
 struct Checker<'a, W> {
@@ -110,6 +155,7 @@ struct Checker<'a, W> {
     /// The world before the first cell, and after each.
     worlds: Vec<W>,
     diagnostics: Diagnostics,
+    needs_recording: bool,
 }
 
 impl<W: World> Checker<'_, W> {
@@ -319,19 +365,16 @@ impl<W: World> Checker<'_, W> {
     }
 
     fn compare(&mut self, line: usize, what: &str, recorded: Option<&str>, printed: &str) {
-        match recorded {
-            Some(recorded) if trim_line_ends(recorded) == trim_line_ends(printed) => {}
-            Some(recorded) => {
-                let message = format!(
-                    "{what} prints something other than its recorded output:\n{}",
-                    diff(recorded, printed)
-                );
-                self.diagnostics.add(line, message);
-            }
-            None => self
-                .diagnostics
-                .add(line, format!("the output of {what} is not recorded yet")),
-        }
+        let message = match recorded {
+            Some(recorded) if trim_line_ends(recorded) == trim_line_ends(printed) => return,
+            Some(recorded) => format!(
+                "{what} prints something other than its recorded output:\n{}",
+                diff(recorded, printed)
+            ),
+            None => format!("the output of {what} is not recorded yet"),
+        };
+        self.diagnostics.add(line, message);
+        self.needs_recording = true;
     }
 
     /// Reports a parse error in `text`, the body of the block that opens at line `fence`.

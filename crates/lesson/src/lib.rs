@@ -60,7 +60,10 @@ pub use attempt::{Evidence, Finding, MAX_ATTEMPT_COST, Verdict};
 mod outputs;
 
 mod check;
-pub use check::{Judge, ProgramError, check, check_with_metrics, no_judge, record, warnings};
+pub use check::{
+    CheckReport, Judge, ProgramError, check, check_report, check_with_metrics, no_judge, record,
+    warnings,
+};
 
 mod book;
 pub use book::{

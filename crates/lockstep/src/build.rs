@@ -22,9 +22,9 @@ pub fn run(args: Args) -> Result<ExitCode> {
     let course = folder.load()?;
     folder.warn_of_typos(&course, course.own_lessons());
     // A page assumes that its lesson has been checked.
-    let errors = course::check::check(course.own_lessons());
-    if !errors.is_empty() {
-        return Err(folder.fail("build", &errors));
+    let report = course::check::report(course.own_lessons());
+    if !report.errors.is_empty() {
+        return Err(folder.fail("build", &report));
     }
     let out = args.dest_dir.unwrap_or_else(|| folder.join("dist"));
     let built = Site::new(&course, &embedded::assets()?).build(&out)?;

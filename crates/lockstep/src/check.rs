@@ -20,9 +20,9 @@ pub fn run(args: Args) -> Result<ExitCode> {
     let course = folder.load()?;
     let lessons = folder::select(&course, &args.lessons)?;
     folder.warn_of_typos(&course, lessons.iter().copied());
-    let errors = course::check::check(lessons.iter().copied());
-    if !errors.is_empty() {
-        return Err(folder.fail("verify", &errors));
+    let report = course::check::report(lessons.iter().copied());
+    if !report.errors.is_empty() {
+        return Err(folder.fail("verify", &report));
     }
     say(format_args!(
         "Checked {}: no errors",

@@ -3,7 +3,7 @@
 use crate::{embedded, terminal};
 use anyhow::{Error, Result, anyhow, bail, ensure};
 use course::{CONFIG_FILE, Course};
-use lesson::{Diagnostic, Lesson, plural};
+use lesson::{CheckReport, Diagnostic, Lesson, plural};
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
@@ -60,7 +60,8 @@ impl Folder {
 
     /// Reads the course and prints its warnings, or prints its errors and fails.
     pub fn load(&self) -> Result<Course> {
-        self.try_load().map_err(|errors| self.fail("load", &errors))
+        self.try_load()
+            .map_err(|errors| self.fail("load", &errors.into()))
     }
 
     /// Reads the course and prints its warnings.
@@ -86,19 +87,19 @@ impl Folder {
     }
 
     /// Prints the errors, and returns the one that sums them up.
-    pub fn fail(&self, verb: &str, errors: &[Diagnostic]) -> Error {
-        self.print(errors);
+    pub fn fail(&self, verb: &str, report: &CheckReport) -> Error {
+        self.print(report);
         anyhow!(
             "could not {verb} the course due to {}",
-            plural(errors.len(), "previous error")
+            plural(report.errors.len(), "previous error")
         )
     }
 
-    pub fn print(&self, errors: &[Diagnostic]) {
-        for error in errors {
+    pub fn print(&self, report: &CheckReport) {
+        for error in &report.errors {
             terminal::error(self.describe(error));
         }
-        if let Some(advice) = self.advice(errors) {
+        if let Some(advice) = self.advice(report) {
             terminal::help(advice);
         }
     }
@@ -114,16 +115,13 @@ impl Folder {
     }
 
     /// The command that fixes some of these errors, if there is one.
-    pub fn advice(&self, errors: &[Diagnostic]) -> Option<String> {
+    pub fn advice(&self, report: &CheckReport) -> Option<String> {
         let argument = match self.0 == Path::new(".") {
             true => String::new(),
             false => format!(" {}", shell_word(&self.0)),
         };
         let advice = format!("run `lockstep record{argument}` to update the recorded output");
-        errors
-            .iter()
-            .any(course::check::needs_recording)
-            .then_some(advice)
+        report.needs_recording.then_some(advice)
     }
 }
 

@@ -28,7 +28,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
         }
     }
     if !errors.is_empty() {
-        return Err(folder.fail("record", &errors));
+        return Err(folder.fail("record", &errors.into()));
     }
     // Recording has moved the lines that the warnings name.
     if let Ok(course) = Course::load(folder.path(), &embedded::lessons()) {

@@ -9,7 +9,7 @@ use crate::terminal::say;
 use anyhow::Result;
 use course::check::Checker;
 use course::{Assets, Course, Site};
-use lesson::{Diagnostic, plural};
+use lesson::{CheckReport, plural};
 use preview::Watcher;
 use std::process::ExitCode;
 use std::sync::{Arc, mpsc};
@@ -66,40 +66,41 @@ impl Preview {
     fn update(&self, checker: &mut Checker) {
         let course = match self.folder.try_load() {
             Ok(course) => course,
-            Err(errors) => return self.show(&errors),
+            Err(errors) => return self.show(&errors.into()),
         };
         self.pages.replace(Site::new(&course, &self.assets));
-        let (errors, has_reloaded) = self.check(&course, checker);
-        if !has_reloaded || !errors.is_empty() {
-            self.show(&errors);
+        let (report, has_reloaded) = self.check(&course, checker);
+        if !has_reloaded || !report.errors.is_empty() {
+            self.show(&report);
         }
         self.folder.warn_of_typos(&course, course.own_lessons());
-        if errors.is_empty() {
+        if report.errors.is_empty() {
             let lessons = plural(course.own_lessons().count(), "lesson");
             say(format_args!("Checked {lessons}: no errors"));
         }
     }
 
     /// Returns the errors, and whether pages were reloaded in the meantime because the checks were slow.
-    fn check(&self, course: &Course, checker: &mut Checker) -> (Vec<Diagnostic>, bool) {
+    fn check(&self, course: &Course, checker: &mut Checker) -> (CheckReport, bool) {
         let (checking, done) = mpsc::channel::<()>();
         thread::scope(|scope| {
             let timer = scope.spawn(move || {
                 let is_slow = done.recv_timeout(CHECK_WAIT) == Err(mpsc::RecvTimeoutError::Timeout);
                 is_slow.then(|| self.site.reload()).is_some()
             });
-            let errors = checker.check(course.own_lessons());
+            let report = checker.report(course.own_lessons());
             drop(checking);
-            (errors, timer.join().expect("reloading does not panic"))
+            (report, timer.join().expect("reloading does not panic"))
         })
     }
 
-    fn show(&self, errors: &[Diagnostic]) {
-        let mut lines = Vec::from_iter(errors.iter().map(|error| self.folder.describe(error)));
-        if let (Some(last), Some(advice)) = (lines.last_mut(), self.folder.advice(errors)) {
+    fn show(&self, report: &CheckReport) {
+        let errors = report.errors.iter();
+        let mut lines = Vec::from_iter(errors.map(|error| self.folder.describe(error)));
+        if let (Some(last), Some(advice)) = (lines.last_mut(), self.folder.advice(report)) {
             last.push_str(&format!("\nhelp: {advice}"));
         }
         self.site.reload_with_errors(lines);
-        self.folder.print(errors);
+        self.folder.print(report);
     }
 }
