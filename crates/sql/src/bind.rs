@@ -83,13 +83,13 @@ pub fn query(query: &Query, catalog: &dyn Catalog) -> Result<BoundQuery> {
     Ok(bound)
 }
 
-/// Looks up a table, or fails with error 1146.
+/// Looks up a table, or fails with [`Catalog::unknown_table`].
 pub fn table(name: &TableName, catalog: &dyn Catalog) -> Result<Rc<TableSchema>> {
     let database = name.database.as_deref().unwrap_or(catalog.database());
     let table = catalog
         .table(&name.name)
         .filter(|_| same_name(database, catalog.database()));
-    table.ok_or_else(|| Error::no_such_table(database, &name.name).at(name.span))
+    table.ok_or_else(|| catalog.unknown_table(database, &name.name).at(name.span))
 }
 
 /// Checks a new index against its table.

@@ -14,6 +14,9 @@ pub struct Difference(&'static [&'static str; 2]);
 
 impl Difference {
     /// Takes a warning apart into its subjects and its difference. `None` for a warning that MySQL gives too.
+    ///
+    /// A warning is only a code and a text, as in MySQL's protocol. This inverts [`Differences::warnings`] through the same table, so it
+    /// does not depend on the wording.
     pub fn of(warning: &str) -> Option<(&str, Difference)> {
         ALL.iter().find_map(|&difference| {
             let subjects = warning.strip_suffix(difference.0[0])?;
@@ -50,6 +53,10 @@ impl Differences {
             (CODE, text)
         };
         self.0.iter().map(warning).collect()
+    }
+
+    pub(crate) fn contains(&self, difference: Difference) -> bool {
+        self.0.iter().any(|(known, _)| *known == difference)
     }
 
     pub(crate) fn add(&mut self, difference: Difference, subject: &str) {

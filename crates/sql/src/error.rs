@@ -1,6 +1,10 @@
 //! Errors and warnings, with MySQL's codes and TiDB's wording.
 
+mod cause;
+
 use std::fmt;
+
+pub use cause::Cause;
 
 /// The result of anything that a statement can get wrong.
 pub type Result<T> = std::result::Result<T, Error>;
@@ -42,6 +46,11 @@ impl Error {
     /// Error 1146.
     pub fn no_such_table(database: &str, table: &str) -> Error {
         Error::new(1146, format!("Table '{database}.{table}' doesn't exist"))
+    }
+
+    /// Error 1193.
+    pub(crate) fn no_such_variable(name: &str) -> Error {
+        Error::new(1193, format!("Unknown system variable '{name}'"))
     }
 
     /// Blames `span`, unless a more exact place is already known.

@@ -96,6 +96,11 @@ impl Expr {
             Type::Double => "DOUBLE",
             _ => "DECIMAL",
         };
+        self.out_of_range_of(ty)
+    }
+
+    /// Like [`Self::out_of_range`], for a type with this SQL name.
+    pub(crate) fn out_of_range_of(&self, ty: &str) -> Error {
         let text = match self.as_call() {
             Some((Func::Arithmetic(op), [left, right])) => {
                 format!(

@@ -4,6 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::bind::BoundQuery;
+use crate::error::Error;
 use crate::value::{Type, Value};
 
 /// Where the binder looks up names.
@@ -22,6 +23,16 @@ pub trait Catalog {
     /// The code and text of any warnings that a query deserves because of how its tables are stored.
     fn caveats(&self, _query: &BoundQuery) -> Vec<(u16, String)> {
         Vec::new()
+    }
+
+    /// The error for a table that is not in the catalog.
+    fn unknown_table(&self, database: &str, table: &str) -> Error {
+        Error::no_such_table(database, table)
+    }
+
+    /// The error for a variable that is not in the catalog.
+    fn unknown_variable(&self, name: &str) -> Error {
+        Error::no_such_variable(name)
     }
 }
 

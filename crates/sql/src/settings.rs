@@ -153,8 +153,7 @@ impl Settings {
 
     /// Sets a variable; `None` is its default.
     pub fn set(&mut self, name: &str, value: Option<&str>) -> Result<()> {
-        let position = position(name)
-            .ok_or_else(|| Error::new(1193, format!("Unknown system variable '{name}'")))?;
+        let position = position(name).ok_or_else(|| Error::no_such_variable(name))?;
         let (name, kind, default) = &VARIABLES[position];
         let Some(text) = value else {
             self.0[position] = *default;

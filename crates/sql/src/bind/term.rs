@@ -101,7 +101,7 @@ impl<'a> Binder<'a> {
         let value = self.catalog.variable(name);
         value
             .map(Expr::constant)
-            .ok_or_else(|| Error::new(1193, format!("Unknown system variable '{name}'")))
+            .ok_or_else(|| self.catalog.unknown_variable(name))
     }
 
     /// The operators whose operands are ordinary expressions.

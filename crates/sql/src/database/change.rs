@@ -8,7 +8,7 @@ use super::insert::report_unique_keys;
 use super::{Database, Running};
 use crate::batch::Batch;
 use crate::bind::change::{self, BoundEdit};
-use crate::difference::{self, Difference, Differences};
+use crate::difference::{self, Differences};
 use crate::error::{Error, Result, Span};
 use crate::explain;
 use crate::parse::change::{Parsed, parse};
@@ -57,6 +57,8 @@ struct Editing {
     head: Span,
     /// The table as the query reads it.
     table: Rc<Table>,
+    /// Whether the statement sorts an ENUM or a SET, or uses one as a number.
+    uses_members: bool,
     old: Batch,
     new: Batch,
 }
@@ -129,6 +131,7 @@ impl Work {
         Ok(Work::Edit(Box::new(Editing {
             query: Query::new(&edit.query, db)?,
             table,
+            uses_members: crate::declared::caveats(&edit.query, db).contains(difference::MEMBERS),
             edit,
             explain,
             head: parsed.head,
@@ -152,13 +155,7 @@ impl Editing {
         let mut warnings = self.query.warnings().iter();
         if let Some(warning) = warnings.find(|warning| STRICT.contains(&warning.code)) {
             // An ENUM's text is not a number, but that is this engine's limit and not the data's fault.
-            let mut differences = self
-                .query
-                .warnings()
-                .iter()
-                .filter_map(|it| Difference::of(&it.message));
-            let uses_members = differences.any(|(_, it)| it == difference::MEMBERS);
-            return Err(match uses_members && warning.code == 1292 {
+            return Err(match self.uses_members && warning.code == 1292 {
                 true => Error::unsupported("the numeric value of an ENUM or a SET"),
                 false => warning.clone(),
             });

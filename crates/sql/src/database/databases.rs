@@ -7,7 +7,6 @@ use std::rc::Rc;
 use small_sort::SmallSort;
 
 use super::Database;
-use super::session::is_missing;
 use crate::error::{Error, Result};
 use crate::report::Rows;
 use crate::schema::same_name;
@@ -121,31 +120,17 @@ impl Database {
 
     /// Why a statement cannot use a database that is not the current one.
     pub(super) fn foreign_database(&self, name: &str) -> Error {
-        if let Some(system) = SYSTEM.iter().find(|system| same_name(system, name)) {
-            Error::unsupported(&format!("the database {system}"))
-        } else if self.other(name).is_some() {
-            Error::unsupported("tables outside the current database")
-        } else {
-            Error::new(1049, format!("Unknown database '{name}'"))
-        }
+        self.unreachable_database(name)
+            .unwrap_or_else(|| Error::new(1049, format!("Unknown database '{name}'")))
     }
 
-    /// Turns "does not exist" into "is not supported" for a table or a variable that TiDB would find.
-    pub(super) fn excused(&self, error: Error) -> Error {
-        let name = error.message.split('\'').nth(1).unwrap_or_default();
-        let database = name.split('.').next().unwrap_or_default();
-        let excuse = match error.code {
-            1146 if !same_name(database, &self.name) => self.foreign_database(database),
-            1193 if is_missing(name) => Error::unsupported(&format!("the variable {name}")),
-            _ => return error,
-        };
-        if excuse.code == 1235 {
-            Error {
-                span: error.span,
-                ..excuse
-            }
-        } else {
-            error
+    /// The error for a database that exists, here or in TiDB, but that statements cannot reach.
+    pub(super) fn unreachable_database(&self, name: &str) -> Option<Error> {
+        match SYSTEM.iter().find(|system| same_name(system, name)) {
+            Some(system) => Some(Error::unsupported(&format!("the database {system}"))),
+            None => self
+                .other(name)
+                .map(|_| Error::unsupported("tables outside the current database")),
         }
     }
 }

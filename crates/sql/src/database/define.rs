@@ -17,7 +17,7 @@ impl Database {
     /// Runs any statement but SELECT, EXPLAIN and INSERT. It works on a copy, which makes every statement atomic.
     pub(super) fn administer(&mut self, request: Request) -> Result<Outcome> {
         let mut copy = self.clone();
-        let outcome = copy.serve(request).map_err(|error| self.excused(error))?;
+        let outcome = copy.serve(request)?;
         *self = copy;
         Ok(outcome)
     }

@@ -199,4 +199,21 @@ impl Catalog for Database {
     fn caveats(&self, query: &BoundQuery) -> Vec<(u16, String)> {
         crate::declared::caveats(query, self).warnings()
     }
+
+    /// A table that TiDB would find is "not supported", rather than missing.
+    fn unknown_table(&self, database: &str, table: &str) -> Error {
+        let is_foreign = !same_name(database, &self.name);
+        let unreachable = is_foreign.then(|| self.unreachable_database(database));
+        unreachable
+            .flatten()
+            .unwrap_or_else(|| Error::no_such_table(database, table))
+    }
+
+    /// A variable that TiDB probably has is "not supported", rather than unknown.
+    fn unknown_variable(&self, name: &str) -> Error {
+        match session::is_missing(name) {
+            true => Error::unsupported(&format!("the variable {name}")),
+            false => Error::no_such_variable(name),
+        }
+    }
 }

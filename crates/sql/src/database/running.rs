@@ -42,18 +42,14 @@ impl Running {
 impl Database {
     /// Parses and plans one statement, without changing anything.
     pub fn start(&self, sql: &str) -> Result<Running> {
-        if let changing @ Some(_) =
-            Changing::start(sql, self).map_err(|error| self.excused(error))?
-        {
+        if let changing @ Some(_) = Changing::start(sql, self)? {
             return Ok(Running {
                 job: Rc::default(),
                 progress: Progress::default(),
                 changing,
             });
         }
-        let job = self
-            .job(parse::request(sql)?)
-            .map_err(|error| self.excused(error))?;
+        let job = self.job(parse::request(sql)?)?;
         let progress = match &job {
             Job::Select(query) | Job::Explain { query, .. } => query.progress(),
             Job::Insert(inserting) => inserting.progress(),

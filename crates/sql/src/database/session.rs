@@ -5,6 +5,7 @@ use crate::declared::Mode;
 use crate::difference::{self, Differences};
 use crate::error::{Error, Result};
 use crate::request::USER_PREFIX;
+use crate::schema::Catalog;
 use crate::statement::Name;
 use crate::syntax::Term;
 use crate::value::Value;
@@ -185,6 +186,8 @@ impl Database {
             let set = if self.session.get(name).is_some() {
                 self.session
                     .set(name, value.unwrap_or(Value::Null), &mut differences)
+            } else if self.settings.get(name).is_none() {
+                Err(self.unknown_variable(name))
             } else {
                 self.settings
                     .set(name, value.as_ref().map(Value::to_string).as_deref())

@@ -199,13 +199,7 @@ fn max_one_row(call: &mut Call) -> Result<Value> {
 
 fn not_negative(call: &mut Call) -> Result<Value> {
     match call.expr.as_call() {
-        Some((_, [result])) if call.int(0) < 0 => Err(Error::new(
-            1690,
-            result
-                .out_of_range()
-                .message
-                .replacen("BIGINT", "BIGINT UNSIGNED", 1),
-        )),
+        Some((_, [result])) if call.int(0) < 0 => Err(result.out_of_range_of("BIGINT UNSIGNED")),
         _ => int(call.int(0)),
     }
 }

@@ -2,6 +2,7 @@
 
 mod csv;
 mod engine;
+mod errors;
 mod functions;
 mod language;
 mod random;

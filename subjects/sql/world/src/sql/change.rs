@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lesson::Sentence;
+use sql::error::Cause;
 use sql::{Change, Error, Writes, node_name};
 
 use super::{Event, SqlWorld, milliseconds, script};
@@ -29,7 +30,7 @@ impl SqlWorld {
 
 /// Why a statement failed, where the reason is one that only `UPDATE` and `DELETE` have.
 pub(super) fn reason(error: &Error, text: &str) -> Option<[&'static str; 2]> {
-    let is_warning = error.code == 1365 || error.message.starts_with("Truncated incorrect");
+    let is_warning = error.code == 1365 || error.cause_of_code() == Some(Cause::TruncatedNumber);
     match script::first_word(text).as_str() {
         "update" | "delete" if is_warning => Some([
             "a `SELECT` would only warn about this value, but strict mode stops a statement that writes; no row has changed",

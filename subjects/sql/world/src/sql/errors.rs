@@ -1,6 +1,7 @@
 //! The engine's errors as refusals: the line that the `mysql` client prints, and an explanation in both languages.
 
 use lesson::{Refusal, Sentence};
+use sql::error::Cause;
 use sql::{Database, Error, Health};
 use world_kit::line::closest_name;
 
@@ -26,12 +27,12 @@ pub(super) fn of_statement(error: &Error, text: &str, database: &Database) -> Re
         usize::from(error.code == 1235),
     );
     let refusal = Refusal::new(message);
-    let name = quoted_name(&error.message);
+    let name = error.unknown_name().unwrap_or_default();
     match error.code {
         1051 | 1146 => no_table(refusal, name, database),
         1054 if name.contains(FULL_WIDTH) => refusal.why(reason(1064, name)),
         1054 | 1072 => refusal.why(no_column(name, text, database)),
-        1105 if error.message.contains("operators handled more than") => refusal.why([
+        _ if error.cause_of_code() == Some(Cause::WorkLimit) => refusal.why([
             "this limit is the simulator's, not TiDB's; the usual causes are a join without an equality, and a subquery that runs once per row (`Apply` in `EXPLAIN`); join on an equality, index the column that the subquery looks up, or filter the rows first",
             "这是本模拟器的限制，不是 TiDB 的；常见原因是连接缺少等值条件，或者子查询对每一行都执行一次（`EXPLAIN` 中的 `Apply`）；请改用等值连接，给子查询查找的列加索引，或者先过滤掉一部分行",
         ]),
@@ -39,7 +40,7 @@ pub(super) fn of_statement(error: &Error, text: &str, database: &Database) -> Re
         9005 => unavailable(refusal, database),
         code => {
             let reason = Sentence::from(match code {
-                1235 => alternative(&error.message),
+                1235 => alternative(error),
                 _ => special_case(error).unwrap_or_else(|| reason(code, text)),
             });
             match error
@@ -172,8 +173,8 @@ fn unavailable(refusal: Refusal, database: &Database) -> Refusal {
 }
 
 /// What to do without a feature that we lack.
-fn alternative(message: &str) -> [&'static str; 2] {
-    match message.split('\'').nth_back(1).unwrap_or_default() {
+fn alternative(error: &Error) -> [&'static str; 2] {
+    match error.unsupported_feature().unwrap_or_default() {
         "tables outside the current database" => [
             "a statement can use only one database here; switch to it with `USE <database>;`",
             "这里的一条语句只能使用一个数据库；请用 `USE <database>;` 切换",
@@ -223,25 +224,24 @@ fn alternative(message: &str) -> [&'static str; 2] {
 
 /// The explanation of an error whose code has several causes.
 fn special_case(error: &Error) -> Option<[&'static str; 2]> {
-    let says = |text: &str| error.message.contains(text);
-    Some(match error.code {
-        1105 if says("INSERT is too large") => [
+    Some(match error.cause_of_code()? {
+        Cause::InsertTooLarge => [
             "make the dump again with `mysqldump --net-buffer-length=1M`, which writes shorter statements",
             "请用 `mysqldump --net-buffer-length=1M` 重新导出，它生成的语句更短",
         ],
-        1292 if says("0000-00-00") => [
+        Cause::ZeroDate => [
             "the default `sql_mode` forbids zero dates; `SET sql_mode = '';` allows them",
             "默认的 `sql_mode` 禁止零值日期；执行 `SET sql_mode = '';` 即可写入",
         ],
-        1292 if says("Incorrect datetime value") && says("for column") => [
+        Cause::InvalidDatetime => [
             "the value must be a valid date and time, and a `TIMESTAMP` must be from 1970 to January 2038",
             "这个值必须是有效的日期时间，且 `TIMESTAMP` 只能在 1970 年到 2038 年 1 月之间",
         ],
-        8212 if says("too small") => [
+        Cause::RegionTooSmall => [
             "TiDB requires at least 1000 row IDs per region; widen the range, or name the split points with `BY`",
             "TiDB 要求每个 Region 至少包含 1000 个行 ID；请扩大范围，或用 `BY` 直接指定切分点",
         ],
-        8216 if says("Explicit insertion") => [
+        Cause::ExplicitRandomId => [
             "leave the ID out, or first run `SET allow_auto_random_explicit_insert = 1;`",
             "请不要指定 ID，或先执行 `SET allow_auto_random_explicit_insert = 1;`",
         ],
@@ -331,12 +331,6 @@ fn reason(code: u16, text: &str) -> [&'static str; 2] {
             "语句被拒绝，没有造成任何改动",
         ],
     }
-}
-
-/// The first quoted name in a message, without its qualifier.
-fn quoted_name(message: &str) -> &str {
-    let name = message.split('\'').nth(1).unwrap_or_default();
-    name.rsplit('.').next().unwrap_or_default()
 }
 
 /// The line and column of a byte, both from 1.
