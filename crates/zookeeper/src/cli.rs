@@ -27,6 +27,19 @@ pub struct Cli {
     mode: AddWatchMode,
     /// The exit code of the last command.
     exit: i32,
+    failure: Option<CliFailure>,
+}
+
+/// How a line failed. The exit code does not tell, since zkCli prints some errors and still exits with 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CliFailure {
+    /// zkCli has no such command.
+    UnknownCommand,
+    /// The server has the feature turned off: [`Error::Unimplemented`](crate::Error::Unimplemented).
+    Unimplemented,
+    /// Any other error, or a feature that this engine lacks.
+    Other,
 }
 
 /// The output of a line.
@@ -109,6 +122,7 @@ impl Cli {
             prints_watches: true,
             mode: AddWatchMode::Recursive,
             exit: 0,
+            failure: None,
         };
         let mut printed = CliOutput::default();
         printed
@@ -137,6 +151,12 @@ impl Cli {
     #[must_use]
     pub fn is_frozen(&self) -> bool {
         self.is_frozen
+    }
+
+    /// How the last line failed, if it did.
+    #[must_use]
+    pub fn failure(&self) -> Option<CliFailure> {
+        self.failure
     }
 
     /// The prompt, with the connection state and the number of commands in the history.
@@ -185,6 +205,7 @@ impl Cli {
     /// Runs a line typed at the prompt.
     pub fn line(&mut self, server: &mut Server, line: &str) -> CliOutput {
         let mut printed = CliOutput::default();
+        self.failure = None;
         let words = words::words(line);
         if words.is_empty() {
             return printed;

@@ -36,7 +36,7 @@ mod watch;
 pub use watch::{AddWatchMode, Event, EventType, WatchKinds};
 
 mod cli;
-pub use cli::{Cli, CliOutput, USAGE, Unsupported};
+pub use cli::{Cli, CliFailure, CliOutput, USAGE, Unsupported};
 
 pub mod recipe;
 

@@ -68,7 +68,8 @@ pub(super) fn set(
     let acl = parse(acl, printed)?.ok_or_else(|| CommandError::Refused(EMPTY.to_string()))?;
     let version = version(&parsed)?;
     if parsed.has('R') {
-        return tree::visit(server, session, path, false, &mut |server, path| {
+        let mut outcome = Ok(());
+        tree::visit(server, session, path, false, &mut |server, path| {
             let code = match server.set_acl(session, path, &acl, version) {
                 Ok(_) => return,
                 Err(Error::BadVersion(_)) => "BadVersion",
@@ -76,7 +77,9 @@ pub(super) fn set(
                 Err(_) => "NoAuth",
             };
             printed.out(&format!("KeeperErrorCode = {code} for {path}\n"));
-        });
+            outcome = Err(CommandError::Printed);
+        })?;
+        return outcome;
     }
     let node = server.set_acl(session, path, &acl, version)?;
     if parsed.has('s') {

@@ -1,7 +1,7 @@
 //! The commands and their output.
 
 use super::words::{Parsed, parse};
-use super::{Cli, CliOutput, USAGE, Unsupported, acl, removed, state, tree};
+use super::{Cli, CliFailure, CliOutput, USAGE, Unsupported, acl, removed, state, tree};
 use crate::acl::Perms;
 use crate::path::check;
 use crate::server::{CreateMode, Error, Server};
@@ -12,8 +12,12 @@ const TTL_MAX: i64 = 1_099_511_627_775;
 
 /// How a command can fail.
 pub(super) enum CommandError {
-    /// The server returned an error, or an argument is invalid.
+    /// The server returned an error.
+    Server(Error),
+    /// An argument is invalid.
     Refused(String),
+    /// The command has printed its own error, and zkCli exits with 0 all the same.
+    Printed,
     /// Too few arguments: prints the command's usage line.
     Usage,
     /// There is no such command.
@@ -28,7 +32,7 @@ pub(super) type CommandResult = Result<(), CommandError>;
 
 impl From<Error> for CommandError {
     fn from(error: Error) -> Self {
-        CommandError::Refused(error.to_string())
+        CommandError::Server(error)
     }
 }
 
@@ -69,8 +73,19 @@ impl Cli {
             },
             _ => self.perform(server, name, words, printed),
         };
+        if let Err(error) = &done {
+            self.failure = Some(match error {
+                CommandError::Unknown => CliFailure::UnknownCommand,
+                CommandError::Server(Error::Unimplemented(_)) => CliFailure::Unimplemented,
+                _ => CliFailure::Other,
+            });
+        }
         self.exit = match done {
-            Ok(()) => 0,
+            Ok(()) | Err(CommandError::Printed) => 0,
+            Err(CommandError::Server(error)) => {
+                printed.err(&format!("{error}\n"));
+                1
+            }
             Err(CommandError::Refused(why)) => {
                 printed.err(&format!("{why}\n"));
                 1
@@ -158,9 +173,8 @@ impl Cli {
             _ => {}
         }
         let Some(session) = self.session else {
-            // No command was attempted, so this does not count as a failure.
             printed.err("Not connected\n");
-            return Ok(());
+            return Err(CommandError::Printed);
         };
         match name {
             "close" => {

@@ -55,6 +55,7 @@ pub(super) fn delete_all(
         .any(|batch| server.delete_batch(session, batch).is_err())
     {
         printed.err("Failed to delete some node(s) in the subtree!\n");
+        return Err(CommandError::Printed);
     }
     Ok(())
 }

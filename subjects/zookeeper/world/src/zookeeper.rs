@@ -39,6 +39,9 @@ pub struct ZooKeeperWorld {
     server: Server,
     clients: BTreeMap<String, Cli>,
     queues: Option<[LockQueue; 2]>,
+    /// How many lines of zkCli have failed. It prints an error like any other output, so that is no refusal.
+    failed_lines: usize,
+    has_last_line_failed: bool,
 }
 
 /// The former name of [`ZooKeeperWorld`].
@@ -146,6 +149,8 @@ impl World for ZooKeeperWorld {
             server: Server::with(options),
             clients: BTreeMap::new(),
             queues: None,
+            failed_lines: 0,
+            has_last_line_failed: false,
         }
     }
 
@@ -207,8 +212,13 @@ impl World for ZooKeeperWorld {
         matches!(command.action, Action::Help(_) | Action::WakeUps)
     }
 
-    fn error_reply(&self, _: &Command, events: &[Event]) -> Option<String> {
-        let error = events.iter().find(|event| event.is_error());
+    fn error_reply(&self, command: &Command, events: &[Event]) -> Option<String> {
+        let has_failed = matches!(command.action, Action::Line(_)) && self.has_last_line_failed;
+        // A feature that is lacking here prints nothing but a remark.
+        let error = events.iter().find(|event| match event {
+            Event::Printed { .. } | Event::Remark(_) => has_failed && Self::is_told(event),
+            _ => false,
+        });
         error.map(ToString::to_string)
     }
 
@@ -363,7 +373,9 @@ impl ZooKeeperWorld {
             .fix(format!("resume {by}")));
         }
         let printed = cli.line(&mut self.server, line);
-        let remark = command::remark(line, &printed);
+        let remark = command::remark(line, &printed, cli.failure());
+        self.has_last_line_failed = cli.failure().is_some();
+        self.failed_lines += usize::from(self.has_last_line_failed);
         events.push(Event::Printed {
             by: by.to_string(),
             text: printed.terminal.replace(zookeeper::USAGE, ""),

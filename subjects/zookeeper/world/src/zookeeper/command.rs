@@ -7,7 +7,7 @@ use lesson::{ParseError, Sentence, Verb};
 use world_kit::duration::bare_argument;
 use world_kit::help::Help;
 use world_kit::line::{CLIENT, Line, client, did_you_mean, read, time, typed_by, without_prompt};
-use zookeeper::{CliOutput, Unsupported};
+use zookeeper::{CliFailure, CliOutput, Unsupported};
 
 use super::pasted::{self, Launch};
 use super::verbs::{OFFERS, VERBS};
@@ -135,7 +135,11 @@ fn parse_world_command(text: &str) -> Result<Action, ParseError> {
 }
 
 /// A remark on zkCli's output: the feature that is not supported here, or the command that was probably intended.
-pub(super) fn remark(line: &str, printed: &CliOutput) -> Option<Sentence> {
+pub(super) fn remark(
+    line: &str,
+    printed: &CliOutput,
+    failure: Option<CliFailure>,
+) -> Option<Sentence> {
     match &printed.unsupported {
         Some(Unsupported::Command(name)) => Some(Sentence::new(
             format!("`{name}` is not supported here; `help` lists the commands that are"),
@@ -148,8 +152,8 @@ pub(super) fn remark(line: &str, printed: &CliOutput) -> Option<Sentence> {
             format!("这里不支持 ACL 模式 `{name}`；请使用 `world:anyone:<权限>`"),
         )),
         Some(Unsupported::Chroot) => Some(pasted::NO_CHROOT.into()),
-        None if printed.stderr.contains("Command not found") => did_you_mean(line, VERBS),
-        None if printed.stderr.contains("= Unimplemented") => Some(Sentence::from([
+        None if failure == Some(CliFailure::UnknownCommand) => did_you_mean(line, VERBS),
+        None if failure == Some(CliFailure::Unimplemented) => Some(Sentence::from([
             "TTL nodes are turned off here, as they are by default in ZooKeeper; use `-e` or `-c`",
             "这里没有开启 TTL 节点，与 ZooKeeper 的默认配置一致；请使用 `-e` 或 `-c`",
         ])),

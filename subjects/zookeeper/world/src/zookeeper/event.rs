@@ -45,52 +45,6 @@ pub enum Event {
     WakeUps([usize; 2]),
 }
 
-/// How the error messages of `zkCli.sh` begin.
-const ERRORS: &[&str] = &[
-    "-b argument must be",
-    "-c cannot be combined",
-    "-t argument must be",
-    "Acl is not valid",
-    "Arguments are not valid",
-    "Command index out of range",
-    "Command not found",
-    "Ephemerals cannot have children",
-    "Exception in thread",
-    "Failed to delete",
-    "Insufficient permission",
-    "Invalid path string",
-    "KeeperErrorCode",
-    "No enum constant",
-    "No redoing redos",
-    "Node already exists",
-    "Node does not exist",
-    "Node not empty",
-    "Not connected",
-    "Path length must",
-    "Path must",
-    "Session expired",
-    "TTLs cannot be used",
-    "org.apache.commons.cli.",
-    "ttl must be positive",
-    "version No is not valid",
-];
-
-impl Event {
-    /// Whether it reports that a command failed. `zkCli.sh` prints an error like any other output, so it is no refusal.
-    pub(crate) fn is_error(&self) -> bool {
-        let is_usage = |line: &str| {
-            line.contains(' ') && zookeeper::USAGE.lines().any(|usage| usage.trim() == line)
-        };
-        match self {
-            Event::Printed { text, .. } => text
-                .lines()
-                .any(|line| is_usage(line) || ERRORS.iter().any(|it| line.starts_with(it))),
-            Event::Remark(_) => true,
-            _ => false,
-        }
-    }
-}
-
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.tell(Lang::En, f)

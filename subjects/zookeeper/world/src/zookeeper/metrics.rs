@@ -121,15 +121,11 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, ZooKeeperWorld>) -> Opti
                 Value::text(world.clients.get(client).map(state)),
             )
         }
-        ["errors"] => {
-            let entries = run.log.iter();
-            let failed = entries.filter(|it| it.events().iter().any(Event::is_error));
-            Measurement::new(
-                "The number of commands that printed an error",
-                "报错的命令数",
-                Value::count(failed.count()),
-            )
-        }
+        ["errors"] => Measurement::new(
+            "The number of commands that printed an error",
+            "报错的命令数",
+            Value::count(world.failed_lines - run.start.failed_lines),
+        ),
         [name, path] if path.starts_with('/') => return of_node(world, name, path),
         _ => return None,
     })
