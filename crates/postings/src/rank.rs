@@ -52,6 +52,9 @@ pub struct Explanation {
     pub parts: Vec<Explanation>,
 }
 
+/// The description of the part that only a BM25 score has.
+pub(crate) const IDF: [&str; 2] = ["idf: inverse document frequency", "idf：逆文档频率"];
+
 impl Explanation {
     /// An explanation without parts.
     #[must_use]
@@ -76,7 +79,7 @@ impl Explanation {
     /// Whether any part is a BM25 score. Those are higher in Elasticsearch, by the factor k1 + 1.
     #[must_use]
     pub fn is_ranked(&self) -> bool {
-        self.what.en.starts_with("idf") || self.parts.iter().any(Explanation::is_ranked)
+        self.what == Message::from(IDF) || self.parts.iter().any(Explanation::is_ranked)
     }
 
     /// Writes one line per part, indented below its parent; `say` picks the language.

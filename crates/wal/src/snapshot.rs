@@ -94,19 +94,52 @@ impl Snapshot {
     /// # Errors
     /// etcd's log message, and the error itself.
     pub fn read(bytes: &[u8]) -> Result<Snapshot, (&'static str, String)> {
-        const EMPTY: &str = "snap: empty snapshot";
+        Self::decode(bytes).map_err(|it| (it.message(), it.error()))
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Snapshot, Unreadable> {
         if bytes.is_empty() {
-            return Err(("failed to read empty snapshot file", EMPTY.to_string()));
+            return Err(Unreadable::EmptyFile);
         }
-        let (crc, data) = outer(bytes)
-            .map_err(|error| ("failed to unmarshal snappb.Snapshot", error.to_string()))?;
+        let (crc, data) = outer(bytes).map_err(Unreadable::Envelope)?;
         if data.is_empty() || crc == 0 {
-            return Err(("failed to read empty snapshot data", EMPTY.to_string()));
+            return Err(Unreadable::EmptyData);
         }
         if checksum(0, data) != crc {
-            return Err(("snap file is corrupt", "snap: crc mismatch".to_string()));
+            return Err(Unreadable::Checksum);
         }
-        inner(data).map_err(|error| ("failed to unmarshal raftpb.Snapshot", error.to_string()))
+        inner(data).map_err(Unreadable::Contents)
+    }
+}
+
+/// Why a snapshot file cannot be decoded.
+enum Unreadable {
+    EmptyFile,
+    Envelope(Error),
+    EmptyData,
+    Checksum,
+    Contents(Error),
+}
+
+impl Unreadable {
+    /// etcd's log message.
+    fn message(&self) -> &'static str {
+        match self {
+            Unreadable::EmptyFile => "failed to read empty snapshot file",
+            Unreadable::Envelope(_) => "failed to unmarshal snappb.Snapshot",
+            Unreadable::EmptyData => "failed to read empty snapshot data",
+            Unreadable::Checksum => "snap file is corrupt",
+            Unreadable::Contents(_) => "failed to unmarshal raftpb.Snapshot",
+        }
+    }
+
+    /// The text of Go's error.
+    fn error(&self) -> String {
+        match self {
+            Unreadable::EmptyFile | Unreadable::EmptyData => "snap: empty snapshot".to_string(),
+            Unreadable::Checksum => "snap: crc mismatch".to_string(),
+            Unreadable::Envelope(error) | Unreadable::Contents(error) => error.to_string(),
+        }
     }
 }
 
@@ -172,16 +205,14 @@ pub(crate) fn newest(
         .collect();
     for name in names {
         let file: &File = &disk.files[&name];
-        match Snapshot::read(&file.read(0, file.len())) {
+        match Snapshot::decode(&file.read(0, file.len())) {
             Ok(snapshot) if marks.contains(&snapshot.mark) => return Some(snapshot),
             Ok(_) => {}
-            Err((what, error)) => {
+            Err(why) => {
                 // Only the two unmarshal failures log the error with their message.
-                let detail = what
-                    .starts_with("failed to unmarshal")
-                    .then(|| error.clone());
-                notes.warn(what, detail, &name);
-                notes.warn("failed to read a snap file", Some(error), &name);
+                let has_detail = matches!(why, Unreadable::Envelope(_) | Unreadable::Contents(_));
+                notes.warn(why.message(), has_detail.then(|| why.error()), &name);
+                notes.warn("failed to read a snap file", Some(why.error()), &name);
                 notes.warn("renamed to a broken snap file", None, &name);
                 if let Some(file) = disk.files.remove(&name) {
                     disk.files.insert(format!("{name}.broken"), file);

@@ -4,7 +4,7 @@ use mvcc::{Server, Version};
 
 use super::flags::CommandLine;
 use super::go;
-use super::output::{BAD_ARGS, BAD_CONNECTION, ERROR, Failure, Output, failure};
+use super::output::{BAD_ARGS, ERROR, Failure, Output, failure, go_panic};
 use super::print::{Fields, Format, Header, Printer, int, uint, unsupported};
 use crate::MEMBER_ID;
 use crate::json::Json;
@@ -75,9 +75,8 @@ pub(crate) fn alarms(
         (Format::Simple, _) => {}
         (Format::Fields, Some(header)) => header.fields(out),
         (Format::Fields, None) => {
-            return Err(failure(
-                BAD_CONNECTION,
-                "panic: runtime error: invalid memory address or nil pointer dereference",
+            return Err(go_panic(
+                "runtime error: invalid memory address or nil pointer dereference",
             ));
         }
         (Format::Json, header) => {

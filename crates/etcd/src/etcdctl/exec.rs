@@ -4,7 +4,7 @@
 
 use mvcc::Version;
 
-use super::output::{ERROR, Failure, Output, failure};
+use super::output::{ERROR, Failure, FailureKind, Output, failure};
 
 /// Runs a command with some variables in its environment.
 ///
@@ -39,7 +39,7 @@ pub(crate) fn run(
         }
         _ => {
             let why = format!("exec: {name:?}: executable file not found in $PATH");
-            return Err(failure(ERROR, why));
+            return Err(failure(ERROR, why).of_kind(FailureKind::NoSuchProgram));
         }
     }
     Ok(())
@@ -56,7 +56,7 @@ fn script(text: &str, environment: &[(&str, String)], out: &mut Output) -> Resul
             [name, code] if name == "exit" => return exit(code.parse().unwrap_or(2)),
             [name] if name == "exit" => return last,
             words => match run(Version::V3_5, words, environment, out) {
-                Err(why) if why.text.starts_with("exec: ") => {
+                Err(why) if why.kind == FailureKind::NoSuchProgram => {
                     out.error_line(format!("sh: 1: {}: not found", words[0]));
                     exit(127)
                 }

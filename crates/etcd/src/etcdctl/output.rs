@@ -22,8 +22,8 @@ impl Output {
 
     /// Prints the error that ends a command.
     pub(crate) fn fail(&mut self, why: &Failure) {
-        if why.text.starts_with("panic: ") {
-            self.error_line(&why.text);
+        if why.kind == FailureKind::Panic {
+            self.error_line(format!("panic: {}", why.text));
         } else if !why.text.is_empty() {
             self.error_line(format!("Error: {}", why.text));
         }
@@ -34,8 +34,28 @@ impl Output {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failure {
     pub code: i32,
-    /// The message. A panic is printed without the `Error:` prefix.
+    /// The message, without the prefix `Error: ` or `panic: `.
     pub text: String,
+    pub kind: FailureKind,
+}
+
+/// The failures that are not simply printed as errors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FailureKind {
+    /// Any other failure.
+    Error,
+    /// The real program panics.
+    Panic,
+    /// The program that `lock` or `watch` should run does not exist.
+    NoSuchProgram,
+    /// The input ended before the request did.
+    EndOfInput,
+}
+
+impl Failure {
+    pub(crate) fn of_kind(self, kind: FailureKind) -> Failure {
+        Failure { kind, ..self }
+    }
 }
 
 /// The server rejected the request.
@@ -55,7 +75,13 @@ pub(crate) fn failure(code: i32, text: impl ToString) -> Failure {
     Failure {
         code,
         text: text.to_string(),
+        kind: FailureKind::Error,
     }
+}
+
+/// A panic of the real program.
+pub(crate) fn go_panic(text: &str) -> Failure {
+    failure(BAD_CONNECTION, text).of_kind(FailureKind::Panic)
 }
 
 impl From<mvcc::Error> for Failure {

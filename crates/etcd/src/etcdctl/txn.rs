@@ -14,11 +14,8 @@ use mvcc::{Bytes, Compare, CompareResult, CompareWith, Op, TxnRequest, Value, Ve
 
 use super::command::COMMANDS;
 use super::flags::CommandLine;
-use super::output::{BAD_CONNECTION, Failure, INVALID_INPUT, Output, failure};
+use super::output::{Failure, FailureKind, INVALID_INPUT, Output, failure, go_panic};
 use super::{go, help, kv};
-
-/// The error for input that ends before the transaction does.
-pub(crate) const EOF: &str = "EOF";
 
 /// Parses a transaction from the input. In interactive mode, prints a prompt before each section.
 pub(crate) fn read(
@@ -57,7 +54,7 @@ impl<'a> Input<'a> {
         let (line, rest) = self
             .0
             .split_once('\n')
-            .ok_or_else(|| failure(INVALID_INPUT, EOF))?;
+            .ok_or_else(|| failure(INVALID_INPUT, "EOF").of_kind(FailureKind::EndOfInput))?;
         self.0 = rest;
         let line = line.trim();
         Ok((!line.is_empty()).then_some(line))
@@ -90,7 +87,7 @@ fn compare(line: &str) -> Result<Compare, Failure> {
         "m" | "mod" => CompareWith::Mod(number()?),
         "val" | "value" => CompareWith::Value(Value::from(value.as_bytes())),
         // Both versions accept a lease compare, and then panic.
-        "lease" => return Err(failure(BAD_CONNECTION, "panic: bad value")),
+        "lease" => return Err(go_panic("bad value")),
         _ => {
             return Err(invalid(format!(
                 "malformed comparison: {line} (unknown target {target})"
@@ -102,7 +99,7 @@ fn compare(line: &str) -> Result<Compare, Failure> {
         "!=" => CompareResult::NotEqual,
         ">" => CompareResult::Greater,
         "<" => CompareResult::Less,
-        _ => return Err(failure(BAD_CONNECTION, "panic: Unknown result op")),
+        _ => return Err(go_panic("Unknown result op")),
     };
     Ok(Compare {
         key: Bytes::from(key.as_bytes()),

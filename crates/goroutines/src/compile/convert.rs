@@ -1,5 +1,7 @@
 //! Assignability and conversions.
 
+use std::fmt;
+
 use super::{Compiler, Mode, Operand};
 use crate::code::{Collection, Instruction, Storage};
 use crate::constant::Constant;
@@ -8,15 +10,38 @@ use crate::syntax::Expression;
 use crate::types::{Direction, Kind, Numeric, Type};
 use crate::{Position, value};
 
+/// Why an operand is not assignable to a type. It displays as the suffix of the Go compiler's message.
+pub(super) enum Mismatch {
+    /// The types are incompatible.
+    Types,
+    /// The constant is out of the type's range.
+    Overflow,
+    /// The constant has a fraction, and the type is an integer.
+    Truncation,
+    /// The type does not implement the interface, for this reason.
+    Unimplemented(String),
+}
+
+impl fmt::Display for Mismatch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Mismatch::Types => Ok(()),
+            Mismatch::Overflow => f.write_str(" (overflows)"),
+            Mismatch::Truncation => f.write_str(" (truncated)"),
+            Mismatch::Unimplemented(reason) => write!(f, ": {reason}"),
+        }
+    }
+}
+
 impl<'a> Compiler<'a> {
-    /// Gives an untyped operand a type. The error is what Go's compiler adds to its message.
+    /// Gives an untyped operand a type.
     pub(super) fn convert_untyped(
         &mut self,
         operand: &mut Operand,
         kind: Type,
         depth: usize,
         position: Position,
-    ) -> Result<(), &'static str> {
+    ) -> Result<(), Mismatch> {
         let structure = self.types.kind(kind).clone();
         match (&*structure, &operand.mode) {
             (
@@ -27,7 +52,7 @@ impl<'a> Compiler<'a> {
                 | Kind::Array(..)
                 | Kind::Nil,
                 _,
-            ) if operand.kind == Type::NIL => return Err(""),
+            ) if operand.kind == Type::NIL => return Err(Mismatch::Types),
             _ if operand.kind == Type::NIL => {}
             (
                 Kind::Number(numeric),
@@ -35,9 +60,9 @@ impl<'a> Compiler<'a> {
             ) => {
                 let is_whole = constant.integer().is_some() || matches!(numeric, Numeric::Float(_));
                 let fitted = constant.fit(*numeric).ok_or(if is_whole {
-                    " (overflows)"
+                    Mismatch::Overflow
                 } else {
-                    " (truncated)"
+                    Mismatch::Truncation
                 })?;
                 self.code()[operand.start].0 = Instruction::Constant(fitted.value());
                 operand.mode = Mode::Constant(fitted);
@@ -56,7 +81,7 @@ impl<'a> Compiler<'a> {
                 );
             }
             (Kind::Bool | Kind::String, _) if *self.types.kind(operand.kind) == structure => {}
-            _ => return Err(""),
+            _ => return Err(Mismatch::Types),
         }
         operand.kind = kind;
         Ok(())
@@ -80,13 +105,14 @@ impl<'a> Compiler<'a> {
         match self.try_coerce(operand, kind, depth, expression.position)? {
             None => Ok(()),
             Some(reason) => {
-                let wanted = self.type_name(
-                    if self.types.is_interface(kind) && reason.starts_with(" (") {
+                let is_unrepresentable =
+                    matches!(reason, Mismatch::Overflow | Mismatch::Truncation);
+                let wanted =
+                    self.type_name(if self.types.is_interface(kind) && is_unrepresentable {
                         original.kind.or_default()
                     } else {
                         kind
-                    },
-                );
+                    });
                 Err(self.invalid(
                     &format!("cannot use {{}} as {wanted} value in {usage}{reason}"),
                     &original,
@@ -103,7 +129,7 @@ impl<'a> Compiler<'a> {
         kind: Type,
         depth: usize,
         position: Position,
-    ) -> CompileResult<Option<String>> {
+    ) -> CompileResult<Option<Mismatch>> {
         let is_interface = self.types.is_interface(kind);
         if operand.kind.is_untyped() {
             let settled = if is_interface && operand.kind != Type::NIL {
@@ -112,12 +138,12 @@ impl<'a> Compiler<'a> {
                 kind
             };
             if let Err(reason) = self.convert_untyped(operand, settled, depth, position) {
-                return Ok(Some(reason.to_string()));
+                return Ok(Some(reason));
             }
         }
         if is_interface && operand.kind != kind {
             if let Some(reason) = self.unimplemented(operand.kind, kind, position)? {
-                return Ok(Some(format!(": {reason}")));
+                return Ok(Some(Mismatch::Unimplemented(reason)));
             }
             if !self.types.is_interface(operand.kind) {
                 self.make_dynamic(operand.kind);
@@ -125,7 +151,7 @@ impl<'a> Compiler<'a> {
                 operand.mode = Mode::Value;
             }
         } else if !self.is_assignable(operand.kind, kind) {
-            return Ok(Some(String::new()));
+            return Ok(Some(Mismatch::Types));
         }
         operand.kind = kind;
         Ok(None)

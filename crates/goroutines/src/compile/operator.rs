@@ -1,5 +1,6 @@
 //! Unary and binary operators.
 
+use super::convert::Mismatch;
 use super::{Compiler, Mode, Operand};
 use crate::code::{Instruction, Operator};
 use crate::constant::Constant;
@@ -327,25 +328,17 @@ impl<'a> Compiler<'a> {
                 continue;
             }
             let mut converted = term.0.clone();
-            match self.try_coerce(&mut converted, kind, depth, position)? {
+            let problem = match self.try_coerce(&mut converted, kind, depth, position)? {
                 None => {
                     term.0 = converted;
                     return Ok(());
                 }
-                Some(reason) if reason.starts_with(" (") => {
-                    let problem = if reason.contains("overflows") {
-                        "overflows"
-                    } else {
-                        "truncated to"
-                    };
-                    return Err(self.invalid(
-                        &format!("{{}} {problem} {}", self.type_name(kind)),
-                        &term.0,
-                        term.1,
-                    ));
-                }
-                Some(_) => {}
-            }
+                Some(Mismatch::Overflow) => "overflows",
+                Some(Mismatch::Truncation) => "truncated to",
+                Some(Mismatch::Types | Mismatch::Unimplemented(_)) => continue,
+            };
+            let message = format!("{{}} {problem} {}", self.type_name(kind));
+            return Err(self.invalid(&message, &term.0, term.1));
         }
         let (first, second) = (self.type_name(kinds.0), self.type_name(kinds.1));
         Err(position.invalid(format!(

@@ -154,10 +154,7 @@ impl Searcher<'_> {
                 format!("{shown}（字段 `{name}`）：idf × tf"),
             ]),
             parts: vec![
-                Explanation::of(
-                    weight.idf,
-                    ["idf: inverse document frequency", "idf：逆文档频率"],
-                ),
+                Explanation::of(weight.idf, rank::IDF),
                 Explanation::of(tf, message),
             ],
         }

@@ -230,7 +230,7 @@ impl World for IdWorld {
             Command::Need(need) => Ok(vec![self.check_requirements(*need)]),
             Command::Compare => Ok(vec![self.compare()]),
             Command::Decode(id) => Ok(vec![Event::About(*id, self.decode(*id))]),
-            Command::Text(id) => Ok(vec![Event::About(*id, queries::encodings(*id))]),
+            Command::Text(id) => Ok(vec![Event::encodings(*id)]),
             Command::Sum => Ok(vec![self.stats()]),
             Command::Show => Ok(self.show()),
             Command::Help(help) => Ok(vec![Event::Help(help.answer())]),

@@ -114,10 +114,15 @@ impl CommandOutput {
 /// Formats a refusal as a terminal shows it, adding `Error: ` unless the message already contains it, as etcdctl's do.
 #[must_use]
 pub fn as_error(message: &str) -> String {
-    match message.contains("Error: ") {
+    match is_marked_as_error(message) {
         true => message.to_string(),
         false => format!("Error: {message}"),
     }
+}
+
+/// Whether a text has etcdctl's error prefix. Saved work stores outputs as plain text, and marks refusals in the same way.
+pub(super) fn is_marked_as_error(text: &str) -> bool {
+    text.contains("Error: ")
 }
 
 impl CellState {

@@ -6,14 +6,14 @@
 
 use lesson::Sentence;
 
-use super::cells::CommandOutput;
+use super::cells::{CommandOutput, is_marked_as_error};
 
 /// The indexes of the commands whose output differs from `saved`, the text that all of them printed when the cell was saved.
 pub(super) fn differing(now: &[CommandOutput], saved: &str) -> Vec<usize> {
     let saved = lines(saved);
     let texts: Vec<String> = now.iter().map(CommandOutput::text).collect();
     let message: Vec<Vec<&str>> = texts.iter().map(|text| lines(text)).collect();
-    let errors = |lines: &[&str]| lines.iter().filter(|line| line.contains("Error: ")).count();
+    let errors = |lines: &[&str]| lines.iter().filter(|line| is_marked_as_error(line)).count();
     let (errors_then, errors_now) = (errors(&saved), errors(&message.concat()));
     let unmatched = unmatched(&message, &saved);
     let differs = |&i: &usize| {

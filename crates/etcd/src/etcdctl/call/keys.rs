@@ -2,7 +2,9 @@
 
 use mvcc::{CompactionRequest, LeaseGrantRequest, Request, Response};
 
-use super::super::output::{BAD_ARGS, BAD_CONNECTION, ERROR, Failure, Output, failure};
+use super::super::output::{
+    BAD_ARGS, BAD_CONNECTION, ERROR, Failure, FailureKind, Output, failure,
+};
 use super::super::print::{Format, Printer};
 use super::super::{kv, lease, txn};
 use super::{Execution, Stop};
@@ -35,7 +37,10 @@ impl Execution<'_> {
             }
             "txn" => {
                 let txn = txn::read(self.call.version, stdin, line.on("interactive"), out);
-                if txn.as_ref().is_err_and(|why| why.text == txn::EOF) {
+                if txn
+                    .as_ref()
+                    .is_err_and(|why| why.kind == FailureKind::EndOfInput)
+                {
                     self.wait_for_input()?;
                 }
                 ApiRequest::Write(Request::Txn(txn?))

@@ -1,7 +1,7 @@
 //! Figures for two queries: the layouts of Snowflake and Sonyflake, and an ID as JavaScript parses it.
 
 use ids_world::ids::{Event, IdWorld, LayoutRow};
-use lesson::{Lang, Sentence};
+use lesson::Lang;
 use stage_kit::{Scene, draw};
 use yew::prelude::*;
 
@@ -18,14 +18,9 @@ pub(super) fn draw(scene: &Scene<IdWorld>) -> Option<Html> {
             [_, snowflake, sonyflake] => Some(layouts(snowflake, sonyflake, scene.lang)),
             _ => None,
         },
-        [Event::About(id, text)] if is_encodings(text) => Some(parsed(*id, scene.lang)),
+        [event @ Event::About(id, _)] if event.lists_encodings() => Some(parsed(*id, scene.lang)),
         _ => None,
     }
-}
-
-/// Whether an answer about an ID lists its encodings, rather than its fields.
-pub(super) fn is_encodings(answer: &Sentence) -> bool {
-    answer.en().starts_with("base2")
 }
 
 /// The ID and the nearest double, with the digits that differ underlined.

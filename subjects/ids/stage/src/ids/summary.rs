@@ -7,7 +7,7 @@ use ids_world::ids::{CapacityCheck, Command, Event, IdWorld, IssuedId};
 use lesson::{Entry, Lang, Localized};
 use stage_kit::draw;
 
-use super::{answers, strings};
+use super::strings;
 
 /// The maximum length of a summary: about what fits beside a stage without wrapping.
 const CHARS_MAX: usize = 100;
@@ -97,7 +97,7 @@ pub(super) fn summarize_event(event: &Event, lang: Lang) -> String {
         }
         Event::Storm(storm) => storm.repeated(lang),
         // The last encoding is the ID as a browser parses it.
-        Event::About(_, text) if answers::is_encodings(text) => {
+        Event::About(_, text) if event.lists_encodings() => {
             let text = text.in_lang(lang).lines().last().unwrap_or_default();
             text.replace("  ", " ")
         }

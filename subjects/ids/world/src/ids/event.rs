@@ -157,6 +157,18 @@ pub enum Event {
     Help(Sentence),
 }
 
+impl Event {
+    /// Whether it answers `text` with an ID's encodings. `decode` has the same variant, for the ID's fields.
+    #[must_use]
+    pub fn lists_encodings(&self) -> bool {
+        matches!(self, Event::About(id, _) if *self == Event::encodings(*id))
+    }
+
+    pub(super) fn encodings(id: i64) -> Event {
+        Event::About(id, super::queries::encodings(id))
+    }
+}
+
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.tell(Lang::En, f)

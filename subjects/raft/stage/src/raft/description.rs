@@ -83,8 +83,11 @@ fn finding(view: &View, lang: Lang) -> String {
     parts.join(lang.say(" ", ""))
 }
 
-fn names<'a>(nodes: impl Iterator<Item = &'a NodeView<'a>>, lang: Lang) -> String {
-    listed(nodes.map(|node| format!("n{}", node.seen.id)), lang)
+/// The nodes' names as a list, and their number.
+fn names<'a>(nodes: impl Iterator<Item = &'a NodeView<'a>>, lang: Lang) -> (String, usize) {
+    let names = Vec::from_iter(nodes.map(|node| format!("n{}", node.seen.id)));
+    let count = names.len();
+    (listed(names.into_iter(), lang), count)
 }
 
 /// Lists each leader's followers, according to the followers' own state.
@@ -95,10 +98,9 @@ fn followers(view: &View, lang: Lang) -> String {
         let follows = |node: &&NodeView| {
             node.seen.leader == seen.id && node.seen.term == seen.term && !node.leads()
         };
-        let names = names(view.nodes.iter().filter(follows), lang);
-        if !names.is_empty() {
-            let many = names.contains(lang.say(" and ", " 和 "));
-            let verb = if many { "follow" } else { "follows" };
+        let (names, count) = names(view.nodes.iter().filter(follows), lang);
+        if count > 0 {
+            let verb = if count > 1 { "follow" } else { "follows" };
             parts.push(lang.say(
                 format!("{names} {verb} n{}.", seen.id),
                 format!("{names} 跟随 n{}。", seen.id),
@@ -131,22 +133,22 @@ fn others(view: &View, lang: Lang) -> String {
             ),
         });
     }
-    let down = names(
+    let (down, count) = names(
         view.nodes.iter().filter(|node| node.seen.role.is_none()),
         lang,
     );
-    if !down.is_empty() {
-        let verb = if down.contains(" and ") { "are" } else { "is" };
+    if count > 0 {
+        let verb = if count > 1 { "are" } else { "is" };
         parts.push(lang.say(format!("{down} {verb} down."), format!("{down} 宕机。")));
     }
-    let learners = names(
+    let (learners, count) = names(
         view.nodes
             .iter()
             .filter(|node| node.standing == MemberStatus::Learner),
         lang,
     );
-    if !learners.is_empty() {
-        let verb = if learners.contains(" and ") {
+    if count > 0 {
+        let verb = if count > 1 {
             "are learners"
         } else {
             "is a learner"

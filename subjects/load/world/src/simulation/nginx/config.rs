@@ -27,6 +27,7 @@ pub(super) struct Config {
 pub(super) struct Scope {
     /// `location /api/`; empty for the root.
     pub title: String,
+    pub is_location: bool,
     pub limits: Vec<Limit>,
     /// The directives with one value, by name: a status, a count, milliseconds, or 1 for `on`.
     pub numbers: Vec<(String, u64)>,
@@ -157,6 +158,7 @@ impl Config {
                     directive.expect(true, least, most)?;
                     let mut child = Scope {
                         title: directive.written(),
+                        is_location: name == "location",
                         ..Scope::default()
                     };
                     self.read(inner, context, &mut child)?;

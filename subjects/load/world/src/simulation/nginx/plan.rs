@@ -140,13 +140,14 @@ impl Scope {
             .filter(|it| self.number(&it.0).is_none());
         let scope = Scope {
             title: self.title.clone(),
+            is_location: self.is_location,
             limits: self.limits.iter().chain(inherited).cloned().collect(),
             numbers: self.numbers.iter().chain(numbers).cloned().collect(),
             next: self.next.as_ref().or(parent.next.as_ref()).cloned(),
             pass: self.pass.clone(),
             children: Vec::new(),
         };
-        if self.children.is_empty() || self.title.starts_with("location") {
+        if self.children.is_empty() || self.is_location {
             scopes.push(scope.clone());
         }
         self.children

@@ -68,7 +68,7 @@ impl Plan {
     fn details(&self, lang: Lang) -> Vec<String> {
         let mut lines = Vec::new();
         let title = &self.location.title;
-        if title.starts_with("location") {
+        if self.location.is_location {
             lines.push(lang.say(
                 format!("all requests go to `{title}`"),
                 format!("所有请求都发往 `{title}`"),
@@ -224,7 +224,7 @@ impl Plan {
             ));
         }
         if let (Some(Upstream { name, .. }), None) = (upstream, &self.location.pass)
-            && self.location.title.starts_with("location")
+            && self.location.is_location
         {
             lines.push(lang.say(
                 format!(
