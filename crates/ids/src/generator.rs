@@ -248,13 +248,10 @@ mod tests {
 
     /// A clock that is mostly still, sometimes moves on and now and then goes back.
     fn readings(seed: u64, count: usize) -> Vec<i64> {
-        let (mut state, mut now) = (seed, 1_000);
+        let (mut rng, mut now) = (fastrand::Rng::with_seed(seed), 1_000);
         (0..count)
             .map(|_| {
-                state = state
-                    .wrapping_mul(6_364_136_223_846_793_005)
-                    .wrapping_add(1_442_695_040_888_963_407);
-                now += match state >> 33 & 31 {
+                now += match rng.u8(..32) {
                     0..4 => 1,
                     4 => 20,
                     5 => -7,
@@ -279,7 +276,7 @@ mod tests {
 
     #[test]
     fn every_policy_but_unnoticed_gives_increasing_ids_whatever_the_clock_does() {
-        for seed in 0..50 {
+        for seed in test_kit::seeds(50) {
             for rollback_policy in RollbackPolicy::ALL {
                 let ids = ids(rollback_policy, seed);
                 let grows = ids.windows(2).all(|pair| pair[0] < pair[1]);
@@ -294,7 +291,7 @@ mod tests {
 
     #[test]
     fn unnoticed_steps_back_make_the_same_id_twice() {
-        for seed in 0..50 {
+        for seed in test_kit::seeds(50) {
             let ids = ids(RollbackPolicy::Unnoticed, seed);
             let different: BTreeSet<_> = ids.iter().collect();
             assert!(different.len() < ids.len(), "seed {seed}");

@@ -262,12 +262,11 @@ mod tests {
 
     #[test]
     fn every_encoding_comes_back() {
-        let mut state = 1_u64;
-        for _ in 0..20_000 {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
-            let id = state as i64 >> (state % 64);
+        let ids = test_kit::seeds(20).flat_map(|seed| {
+            let mut rng = fastrand::Rng::with_seed(seed);
+            (0..1_000).map(move |_| rng.i64(..) >> rng.u8(..64))
+        });
+        for id in ids {
             assert_eq!(parse(id.to_string().as_bytes()), Ok(id));
             assert_eq!(parse_base2(base2(id).as_bytes()), Ok(id));
             assert_eq!(parse_base36(base36(id).as_bytes()), Ok(id));
@@ -283,17 +282,10 @@ mod tests {
 
     #[test]
     fn no_bytes_make_a_reader_panic() {
-        let mut state = 7_u64;
-        for length in (0..24).cycle().take(50_000) {
-            let bytes: Vec<u8> = (0..length)
-                .map(|_| {
-                    state = state
-                        .wrapping_mul(6_364_136_223_846_793_005)
-                        .wrapping_add(1);
-                    let letters = b"\"\\[]{}:,0129azAZ=+-/ \n\xffut";
-                    letters[((state >> 33) % letters.len() as u64) as usize]
-                })
-                .collect();
+        let letters = b"\"\\[]{}:,0129azAZ=+-/ \n\xffut";
+        for seed in test_kit::seeds(50_000) {
+            let mut rng = fastrand::Rng::with_seed(seed);
+            let bytes = Vec::from_iter((0..seed % 24).map(|_| letters[rng.usize(..letters.len())]));
             for read in [
                 parse,
                 parse_base2,

@@ -8,11 +8,17 @@ mod seeds;
 pub use seeds::seeds;
 
 #[cfg(feature = "worlds")]
+pub mod challenge;
+#[cfg(feature = "worlds")]
 mod lessons;
+#[cfg(feature = "worlds")]
+pub mod line;
 #[cfg(feature = "worlds")]
 mod metrics;
 #[cfg(feature = "worlds")]
 mod samples;
+#[cfg(feature = "worlds")]
+pub mod script;
 #[cfg(feature = "stages")]
 #[doc(hidden)]
 pub mod stages;
@@ -24,7 +30,7 @@ pub mod worlds;
 #[cfg(feature = "worlds")]
 pub use {
     lessons::lessons,
-    metrics::measures,
+    metrics::{Judged, assert_documented_metrics_exist, measures},
     samples::{commands, played},
 };
 

@@ -15,6 +15,12 @@ pub fn plays<W: World>(script: &str, brief: bool) {
     assert!(printed == script, "it played:\n{printed}");
 }
 
+/// [`plays`] with `brief`.
+#[track_caller]
+pub fn plays_briefly<W: World>(script: &str) {
+    plays::<W>(script, true);
+}
+
 /// Runs the lines that begin with `> ` and returns the transcript. Asserts that each command round-trips through its
 /// canonical line, and that a refused command changes nothing.
 pub fn played<W: World>(world: &mut W, script: &str, brief: bool) -> String {

@@ -1,6 +1,10 @@
 //! What a world declares for the tests and tools that apply to all worlds.
 
+mod random_runs;
+
 use lesson::{Lang, Player, World, parse_script};
+
+pub use random_runs::RandomRuns;
 
 /// Declares a subject's worlds, in its `lib.rs`. This implements [`Declared`] for each, and gives it the tests of all
 /// worlds.
@@ -13,21 +17,40 @@ use lesson::{Lang, Player, World, parse_script};
 ///
 /// The module has the world's name. It needs `samples/<world>.txt` and `src/<world>/metrics.rs`. Start with the digest
 /// 0: its test prints the right one. A world whose challenges are programs adds `, judge <path>`.
+///
+/// Before that, `, random 100 runs of 12 digest 0` adds [`RandomRuns`] of the lines in `samples/random/<world>.txt`.
 #[macro_export]
 macro_rules! declare {
-    ($($module:ident::$world:ident, digest $digest:literal $(, judge $judge:path)?;)+) => {
+    ($(
+        $module:ident::$world:ident, digest $digest:literal
+        $(, random $runs:literal runs of $length:literal digest $random_digest:literal)?
+        $(, judge $judge:path)?;
+    )+) => {
         $(impl $crate::Declared for $module::$world {
             const DECLARATION: $crate::Declaration = $crate::Declaration::new(
                 include_str!(concat!("../samples/", stringify!($module), ".txt")),
                 include_str!(concat!(stringify!($module), "/metrics.rs")),
                 $digest,
-            );
+            )$(.with_random_runs(
+                include_str!(concat!("../samples/random/", stringify!($module), ".txt")),
+                $runs,
+                $length,
+                $random_digest,
+            ))?;
         })+
 
         #[cfg(test)]
         mod properties {
             $(mod $module {
                 test_kit::world_tests!(super::super::$module::$world $(, $judge)?);
+
+                $(#[test]
+                fn runs_of_random_lines_have_the_declared_digest() {
+                    type World = super::super::$module::$world;
+                    let runs = <World as $crate::Declared>::DECLARATION.random_runs;
+                    let digest = runs.expect("they are declared").computed_digest::<World>();
+                    assert_eq!(digest, $random_digest, "{digest:#018x}");
+                })?
             })+
         }
     };
@@ -49,6 +72,8 @@ pub struct Declaration {
     pub metrics_source: &'static str,
     /// What [`Declaration::computed_digest`] must return, natively and in WebAssembly.
     pub digest: u64,
+    /// Further runs with a digest of their own.
+    pub random_runs: Option<RandomRuns>,
 }
 
 impl Declaration {
@@ -59,7 +84,26 @@ impl Declaration {
             samples,
             metrics_source,
             digest,
+            random_runs: None,
         }
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_random_runs(
+        mut self,
+        lines: &'static str,
+        runs: u64,
+        length: usize,
+        digest: u64,
+    ) -> Self {
+        self.random_runs = Some(RandomRuns {
+            lines,
+            runs,
+            length,
+            digest,
+        });
+        self
     }
 
     /// The sample commands.
@@ -93,16 +137,23 @@ impl Declaration {
     /// FNV-1a over the output of eight random runs.
     #[must_use]
     pub fn computed_digest<W: World>(&self) -> u64 {
-        let mut digest = 0xcbf2_9ce4_8422_2325_u64;
+        let mut digest = FNV_OFFSET;
         for seed in 0..8 {
             for entry in self.played::<W>(seed, 40).branch().log() {
-                for byte in entry.told(Lang::En).bytes().chain([b'\n']) {
-                    digest = (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-                }
+                digest = hash_line(digest, &entry.told(Lang::En));
             }
         }
         digest
     }
+}
+
+const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
+
+/// Adds a text and a line break to a 64-bit FNV-1a digest.
+fn hash_line(digest: u64, text: &str) -> u64 {
+    text.bytes().chain([b'\n']).fold(digest, |digest, byte| {
+        (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    })
 }
 
 /// SplitMix64. The digests depend on this sequence, so it cannot come from a library that may change its own.

@@ -13,7 +13,7 @@ pub mod help;
 pub mod line;
 
 mod declaration;
-pub use declaration::{Declaration, Declared};
+pub use declaration::{Declaration, Declared, RandomRuns};
 
 mod offer;
 pub use offer::offer;

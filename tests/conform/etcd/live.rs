@@ -14,7 +14,7 @@ use etcd::gateway::Gateway;
 use mvcc::{Switches, Version};
 use serde_json::{Value, json};
 use tests::report::Report;
-use tests::rng::Pcg32;
+use tests::rng::Rng;
 
 use super::random::{RequestGenerator, Step};
 use super::real::{Etcd, Watch, pause};
@@ -84,7 +84,7 @@ impl Pair {
     fn new(real: Etcd, seed: u64) -> Pair {
         let ours = Gateway::new(switches(real.version));
         let random = RequestGenerator {
-            rng: Pcg32::new(seed),
+            rng: Rng::new(seed),
             revision: 1,
             compact_revision: -1,
         };

@@ -1,7 +1,7 @@
 //! Random requests: mostly valid ones, on few keys so that they interact.
 
 use serde_json::{Map, Value, json};
-use tests::rng::Pcg32;
+use tests::rng::Rng;
 
 use etcd::json::base64;
 
@@ -35,7 +35,7 @@ const LEASES: [i64; 5] = [1000, 1001, 7_587_848_390_000_000_483, -7, 424_242];
 
 /// Generates random requests.
 pub struct RequestGenerator {
-    pub rng: Pcg32,
+    pub rng: Rng,
     /// The store's revision, for choosing revisions near it.
     pub revision: i64,
     pub compact_revision: i64,

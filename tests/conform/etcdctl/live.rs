@@ -15,7 +15,7 @@ use etcd::etcdctl::{Console, ExitStatus, Stdin};
 use mvcc::Server;
 use regex_lite::Regex;
 use tests::report::Report;
-use tests::rng::Pcg32;
+use tests::rng::Rng;
 
 use super::{same_cluster, text};
 use crate::etcd::live::{options, switches};
@@ -54,7 +54,7 @@ pub fn run(args: &[String]) -> Report {
         real,
         console,
         leases: Vec::new(),
-        rng: Pcg32::new(seed),
+        rng: Rng::new(seed),
     };
     for i in 1..=requests {
         let (argv, stdin) = pair.line();
@@ -75,7 +75,7 @@ struct Pair {
     console: Console,
     /// The IDs that the two sides gave to each lease.
     leases: Vec<(i64, i64)>,
-    rng: Pcg32,
+    rng: Rng,
 }
 
 /// The outcome of a command.

@@ -15,7 +15,7 @@ use std::process::{Child, Command, Stdio};
 
 use redis::{Network, Reply, Style, print};
 use tests::report::Report;
-use tests::rng::Pcg32;
+use tests::rng::Rng;
 
 use crate::etcd::live::options;
 use crate::etcd::real::pause;
@@ -57,7 +57,7 @@ fn play(real: &mut RealServer, seed: u64, report: &mut Report) -> Result<(), Str
     let connections = [0, 1].map(|_| ours.connect(6379).expect("it was just started"));
     clients[0].call(&["flushall".to_string()])?;
     clients[0].call(&["script".to_string(), "flush".to_string()])?;
-    let mut random = CommandGenerator(Pcg32::new(seed));
+    let mut random = CommandGenerator(Rng::new(seed));
     let mut transcript = Vec::new();
     for _ in 0..ROUND {
         let by = usize::from(random.0.one_in(4));
@@ -94,7 +94,7 @@ fn normalized(reply: Reply, command: &str) -> Reply {
 }
 
 /// Generates random commands, some of them valid.
-struct CommandGenerator(Pcg32);
+struct CommandGenerator(Rng);
 
 const NAMES: &[&str] = &[
     "get",

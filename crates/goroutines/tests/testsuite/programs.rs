@@ -270,16 +270,12 @@ fn any_text_is_read_or_refused() {
         "return",
         "close",
     ];
-    let mut random = 7_u64;
-    let mut next = |below: usize| {
-        random = random
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (random >> 33) as usize % below
-    };
+    let mut rng = fastrand::Rng::with_seed(7);
     let mut run = 0;
     for round in 0..20_000 {
-        let body: Vec<&str> = (0..next(12)).map(|_| PIECES[next(PIECES.len())]).collect();
+        let body: Vec<&str> = (0..rng.usize(..12))
+            .map(|_| PIECES[rng.usize(..PIECES.len())])
+            .collect();
         let source = format!(
             "package main\nvar n, c = 1, make(chan int, 1)\nvar mu sync.Mutex\nfunc main() {{\n{}\n}}\n",
             body.join(" ")

@@ -1,5 +1,7 @@
 //! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
 
+mod input;
 mod load;
+mod metrics;
 mod nginx;
 mod services;

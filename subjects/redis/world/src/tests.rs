@@ -1,4 +1,7 @@
 //! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
 
+mod challenges;
 mod fencing;
+mod input;
+mod metrics;
 mod redis;

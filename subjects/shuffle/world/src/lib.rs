@@ -10,5 +10,6 @@ pub mod trials;
 mod tests;
 
 world_kit::declare! {
-    shuffle::ShuffleWorld, digest 0xfb76_b8c8_0eaa_2893, judge crate::script::judge;
+    shuffle::ShuffleWorld, digest 0xfb76_b8c8_0eaa_2893,
+        random 1_000 runs of 12 digest 0x3640_ac75_d0cf_9a74, judge crate::script::judge;
 }

@@ -1,3 +1,6 @@
 //! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
 
+mod input;
+mod metrics;
 mod shuffle;
+mod slices;

@@ -288,19 +288,11 @@ const NESTS: &[[&str; 4]] = &[
 ];
 
 /// A seeded source of programs.
-pub struct Generator(u64);
+pub struct Generator(fastrand::Rng);
 
 impl Generator {
     pub fn new(seed: u64) -> Generator {
-        Generator(seed)
-    }
-
-    /// `splitmix64`.
-    fn below(&mut self, end: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        ((mixed ^ (mixed >> 31)) % end as u64) as usize
+        Generator(fastrand::Rng::with_seed(seed))
     }
 
     fn expand(&mut self, rule: &str, depth: usize) -> String {
@@ -316,8 +308,8 @@ impl Generator {
                 "c" => CHANNELS,
                 _ => STATEMENTS,
             };
-            let is_leaf = depth == 0 || kind != "S" && self.below(3) == 0;
-            let rule = rules[self.below(if is_leaf { LEAVES } else { rules.len() })];
+            let is_leaf = depth == 0 || kind != "S" && self.0.usize(..3) == 0;
+            let rule = rules[self.0.usize(..if is_leaf { LEAVES } else { rules.len() })];
             text += &self.expand(rule, depth.saturating_sub(1));
             text += rest;
         }
@@ -326,7 +318,7 @@ impl Generator {
 
     /// A program that is usually valid.
     pub fn program(&mut self) -> String {
-        let statements = "\t$S\n".repeat(1 + self.below(5));
+        let statements = "\t$S\n".repeat(1 + self.0.usize(..5));
         format!(
             "{PRELUDE}\nfunc main() {{\n{}}}\n",
             self.expand(&statements, 3)
@@ -345,13 +337,13 @@ impl Generator {
             })
             .filter(|token| !token.is_empty())
             .collect();
-        for _ in 0..=self.below(2) {
-            let (at, other) = (self.below(tokens.len()), self.below(tokens.len()));
-            match self.below(4) {
+        for _ in 0..=self.0.usize(..2) {
+            let (at, other) = (self.0.usize(..tokens.len()), self.0.usize(..tokens.len()));
+            match self.0.usize(..4) {
                 0 => tokens[at] = "",
                 1 => tokens[at] = tokens[other],
-                2 => tokens[at] = TOKENS[self.below(TOKENS.len())],
-                _ => tokens.insert(at, TOKENS[self.below(TOKENS.len())]),
+                2 => tokens[at] = TOKENS[self.0.usize(..TOKENS.len())],
+                _ => tokens.insert(at, TOKENS[self.0.usize(..TOKENS.len())]),
             }
         }
         tokens.concat()
@@ -359,8 +351,8 @@ impl Generator {
 
     /// One construct, nested from a few levels to thousands.
     pub fn nested(&mut self) -> String {
-        let [frame, before, core, after] = NESTS[self.below(NESTS.len())];
-        let levels = [3, 40, 64, 95, 190, 3_000][self.below(6)];
+        let [frame, before, core, after] = NESTS[self.0.usize(..NESTS.len())];
+        let levels = [3, 40, 64, 95, 190, 3_000][self.0.usize(..6)];
         let nest = [
             before.repeat(levels),
             core.to_string(),

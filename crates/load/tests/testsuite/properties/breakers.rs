@@ -1,4 +1,4 @@
-use super::Random;
+use fastrand::Rng;
 use load::breaker::State;
 use load::breaker::{gobreaker, resilience4j};
 use load::{MS, SECOND};
@@ -6,9 +6,9 @@ use load::{MS, SECOND};
 /// A black-box test of what gobreaker may do in each state.
 #[test]
 fn gobreaker_opens_after_failures_in_a_row_and_lets_few_calls_try_it() {
-    for seed in 0..200 {
-        let mut random = Random(seed);
-        let (most, trials) = (1 + random.below(4) as u32, 1 + random.below(3) as u32);
+    for seed in test_kit::seeds(200) {
+        let mut random = Rng::with_seed(seed);
+        let (most, trials) = (1 + random.u64(..4) as u32, 1 + random.u64(..3) as u32);
         let settings = gobreaker::Settings {
             max_requests: trials,
             timeout: 50 * MS,
@@ -19,7 +19,7 @@ fn gobreaker_opens_after_failures_in_a_row_and_lets_few_calls_try_it() {
         let (mut now, mut in_a_row, mut begun) = (0, 0, 0);
         let mut opened = None;
         for _ in 0..500 {
-            now += random.below(20) * MS;
+            now += random.u64(..20) * MS;
             let state = breaker.state(now);
             let Ok(call) = breaker.start(now) else {
                 let opened = opened.expect("it has opened");
@@ -36,10 +36,10 @@ fn gobreaker_opens_after_failures_in_a_row_and_lets_few_calls_try_it() {
             };
             assert_ne!(state, State::Open, "seed {seed}");
             begun += u32::from(state == State::HalfOpen);
-            if random.one_in(50) {
+            if random.u64(..50) == 0 {
                 continue;
             }
-            let ok = random.one_in(2);
+            let ok = random.u64(..2) == 0;
             breaker.ended(now, call, ok);
             in_a_row = if ok { 0 } else { in_a_row + 1 };
             let is_open = breaker.state(now) == State::Open;
@@ -61,17 +61,17 @@ fn gobreaker_opens_after_failures_in_a_row_and_lets_few_calls_try_it() {
 /// Compares resilience4j with a model that recomputes every rate from a list of all results.
 #[test]
 fn resilience4j_has_the_rates_of_a_list_of_all_results() {
-    for seed in 0..200 {
-        let mut random = Random(seed);
-        let size = 1 + random.below(6) as usize;
-        let by_time = random.one_in(2);
+    for seed in test_kit::seeds(200) {
+        let mut random = Rng::with_seed(seed);
+        let size = 1 + random.u64(..6) as usize;
+        let by_time = random.u64(..2) == 0;
         let settings = resilience4j::Settings {
             window: if by_time {
                 resilience4j::Window::Seconds(size)
             } else {
                 resilience4j::Window::Count(size)
             },
-            min_calls: 1 + random.below(5) as usize,
+            min_calls: 1 + random.u64(..5) as usize,
             // Never reached, so that it stays closed.
             failure_rate: 101.0,
             slow_rate: 101.0,
@@ -81,9 +81,9 @@ fn resilience4j_has_the_rates_of_a_list_of_all_results() {
         let mut breaker = resilience4j::Breaker::new(0, settings);
         let (mut now, mut all) = (0, Vec::new());
         for _ in 0..300 {
-            now += random.below(SECOND);
+            now += random.u64(..SECOND);
             assert!(breaker.start(now));
-            let (ok, duration) = (random.one_in(2), random.below(20));
+            let (ok, duration) = (random.u64(..2) == 0, random.u64(..20));
             breaker.ended(now, ok, duration);
             all.push((now / SECOND, ok, duration));
             let window: Vec<_> = if by_time {

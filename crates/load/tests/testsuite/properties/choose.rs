@@ -1,12 +1,12 @@
-use super::Random;
+use fastrand::Rng;
 use load::choose::{BoundedLoads, Maglev, subsetting, two_choices};
 
 #[test]
 fn a_second_choice_shortens_the_longest_queue() {
-    let mut random = Random(1);
+    let mut random = Rng::with_seed(1);
     let (mut by_one, mut by_two) = (vec![0_u32; 1000], vec![0_u32; 1000]);
     for _ in 0..1000 {
-        let [first, second] = [1000, 999].map(|bound| random.below(bound) as usize);
+        let [first, second] = [1000, 999].map(|bound| random.u64(..bound) as usize);
         by_one[first] += 1;
         let better = two_choices::choose(&by_two, first, second);
         by_two[better] += 1;
@@ -20,20 +20,20 @@ fn a_second_choice_shortens_the_longest_queue() {
 
 #[test]
 fn bounded_loads_are_never_above_c_times_the_mean() {
-    for seed in 0..100 {
-        let mut random = Random(seed);
-        let servers = 2 + random.below(8) as usize;
-        let points = (0..servers * 5).map(|point| (random.below(1 << 32), point % servers));
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
+        let servers = 2 + random.u64(..8) as usize;
+        let points = (0..servers * 5).map(|point| (random.u64(..1 << 32), point % servers));
         let mut loads = BoundedLoads::new(points.collect(), (5, 4));
         let mut open = vec![0_u64; servers];
         for _ in 0..300 {
             // Few keys, so that some are popular.
-            let server = loads.choose(random.below(4) << 30);
+            let server = loads.choose(random.u64(..4) << 30);
             open[server] += 1;
             let most = (5 * open.iter().sum::<u64>()).div_ceil(4 * servers as u64);
             assert!(open[server] <= most, "seed {seed}: {open:?}");
-            let busy = random.below(servers as u64) as usize;
-            if open[busy] > 0 && random.one_in(2) {
+            let busy = random.u64(..servers as u64) as usize;
+            if open[busy] > 0 && random.u64(..2) == 0 {
                 open[busy] -= 1;
                 loads.ended(busy);
             }
@@ -45,9 +45,9 @@ fn bounded_loads_are_never_above_c_times_the_mean() {
 fn maglev_shares_evenly_and_moves_few_slots_without_need() {
     const SIZE: u64 = 65_537;
     for seed in 0..5 {
-        let mut random = Random(seed);
+        let mut random = Rng::with_seed(seed);
         let servers: Vec<_> = (0..20)
-            .map(|_| (random.below(SIZE), 1 + random.below(SIZE - 1)))
+            .map(|_| (random.u64(..SIZE), 1 + random.u64(..SIZE - 1)))
             .collect();
         let before = Maglev::new(SIZE, &servers, |_| true);
         let after = Maglev::new(SIZE, &servers, |server| server != 7);

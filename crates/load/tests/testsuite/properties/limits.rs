@@ -1,4 +1,4 @@
-use super::Random;
+use fastrand::Rng;
 use load::limit::leaky::{Verdict, Zone};
 use load::limit::{FixedWindow, LeakyBuckets, SlidingCounter, SlidingLog, TokenBucket};
 use load::{MS, SECOND};
@@ -15,13 +15,13 @@ fn keeps_to(passed: &[u64], rate: f64, burst: f64, slack: f64) -> bool {
 
 #[test]
 fn a_token_bucket_never_lets_more_through_than_burst_and_rate() {
-    for seed in 0..100 {
-        let mut random = Random(seed);
-        let (rate, burst) = (1 + random.below(50), 1 + random.below(10));
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
+        let (rate, burst) = (1 + random.u64(..50), 1 + random.u64(..10));
         let mut bucket = TokenBucket::new(rate as f64, burst as i64);
         let (mut now, mut passed, mut refused) = (0, Vec::new(), 0);
         for _ in 0..400 {
-            now += random.below(2 * SECOND / rate);
+            now += random.u64(..2 * SECOND / rate);
             if bucket.allow(now, 1) {
                 passed.push(now);
             } else {
@@ -42,11 +42,11 @@ fn a_token_bucket_never_lets_more_through_than_burst_and_rate() {
 
 #[test]
 fn what_waits_for_its_tokens_leaves_at_the_rate() {
-    let mut random = Random(5);
+    let mut random = Rng::with_seed(5);
     let mut bucket = TokenBucket::new(20.0, 3);
     let (mut now, mut left) = (0, Vec::new());
     for _ in 0..300 {
-        now += random.below(SECOND / 30);
+        now += random.u64(..SECOND / 30);
         left.push(now + bucket.reserve(now, 1).unwrap().delay(now));
     }
     assert!(left.is_sorted() && keeps_to(&left, 20.0, 3.0, 1e-6));
@@ -54,9 +54,9 @@ fn what_waits_for_its_tokens_leaves_at_the_rate() {
 
 #[test]
 fn a_leaky_bucket_never_lets_more_through_than_burst_and_rate() {
-    for seed in 0..100 {
-        let mut random = Random(seed);
-        let (rate, burst) = (1 + random.below(50), random.below(10));
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
+        let (rate, burst) = (1 + random.u64(..50), random.u64(..10));
         let mut bucket = LeakyBuckets::new(&[Zone {
             rate: 1000 * rate,
             burst,
@@ -64,7 +64,7 @@ fn a_leaky_bucket_never_lets_more_through_than_burst_and_rate() {
         }]);
         let (mut now, mut came, mut left) = (0, Vec::new(), Vec::new());
         for _ in 0..400 {
-            now += random.below(2000 / rate) * MS;
+            now += random.u64(..2000 / rate) * MS;
             if let Verdict::Pass { wait_ms, .. } = bucket.ask(now, &[Some(0)]) {
                 came.push(now);
                 left.push(now + wait_ms * MS);
@@ -82,17 +82,17 @@ fn a_leaky_bucket_never_lets_more_through_than_burst_and_rate() {
 #[test]
 fn windows_count_what_a_list_of_all_requests_says() {
     const WINDOW: u64 = 1000;
-    for seed in 0..100 {
-        let mut random = Random(seed);
-        let limit = 1 + random.below(8);
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
+        let limit = 1 + random.u64(..8);
         let mut fixed = FixedWindow::new(limit as u32, WINDOW);
         let mut log = SlidingLog::new(limit as usize, WINDOW);
         let mut counter = SlidingCounter::new(limit, WINDOW);
         let mut passed = [Vec::new(), Vec::new(), Vec::new()];
         let mut now = 0;
         for _ in 0..400 {
-            let longest = if random.one_in(20) { 3000 } else { 200 };
-            now += random.below(longest);
+            let longest = if random.u64(..20) == 0 { 3000 } else { 200 };
+            now += random.u64(..longest);
             let start = now / WINDOW * WINDOW;
             let count = |list: &[u64], from: u64, to: u64| {
                 list.iter().filter(|at| (from..to).contains(*at)).count() as u64

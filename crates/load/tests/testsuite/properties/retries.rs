@@ -1,4 +1,4 @@
-use super::Random;
+use fastrand::Rng;
 use load::amplification::{self, Fraction};
 use load::backoff::{DoublingBackoff, Exponential, Jitter};
 use load::budget::RetryBudget;
@@ -6,15 +6,15 @@ use load::{MS, SECOND};
 
 #[test]
 fn a_wait_lies_around_its_interval_and_the_intervals_grow_to_the_last() {
-    for seed in 0..100 {
-        let mut random = Random(seed);
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
         let mut backoff = Exponential {
             max_elapsed: 0,
             ..Exponential::default()
         };
         for _ in 0..30 {
             let interval = backoff.interval;
-            let wait = backoff.next(0, random.part()).expect("it never stops");
+            let wait = backoff.next(0, random.f64()).expect("it never stops");
             assert!(
                 wait >= interval / 2 && wait <= interval * 3 / 2 + 1,
                 "seed {seed}"
@@ -33,9 +33,9 @@ fn no_jitter_waits_longer_than_the_cap() {
         Jitter::Equal,
         Jitter::Decorrelated,
     ] {
-        let mut random = Random(3);
+        let mut random = Rng::with_seed(3);
         let mut backoff = DoublingBackoff::new(jitter, 100.0, 5000.0);
-        let waits: Vec<f64> = (0..1000).map(|_| backoff.next(random.part())).collect();
+        let waits: Vec<f64> = (0..1000).map(|_| backoff.next(random.f64())).collect();
         assert!(
             waits.iter().all(|wait| (0.0..=5000.0).contains(wait)),
             "{jitter:?}"
@@ -47,17 +47,17 @@ fn no_jitter_waits_longer_than_the_cap() {
 /// Within the TTL, retries do not exceed what the ratio and the reserve allow.
 #[test]
 fn a_budget_keeps_retries_to_their_part_of_the_requests() {
-    for seed in 0..100 {
-        let mut random = Random(seed);
-        let reserve = random.below(3);
+    for seed in test_kit::seeds(100) {
+        let mut random = Rng::with_seed(seed);
+        let reserve = random.u64(..3);
         let mut budget = RetryBudget::new(10 * SECOND, reserve, 0.25);
         let (mut now, mut requests, mut retries) = (0, Vec::new(), Vec::new());
         let mut refused = 0;
         for _ in 0..2000 {
-            now += random.below(30) * MS;
+            now += random.u64(..30) * MS;
             budget.request(now);
             requests.push(now);
-            if random.one_in(2) {
+            if random.u64(..2) == 0 {
                 if budget.retry(now) {
                     retries.push(now);
                 } else {
@@ -78,7 +78,7 @@ fn a_budget_keeps_retries_to_their_part_of_the_requests() {
 
 #[test]
 fn amplification_matches_counted_calls() {
-    let mut random = Random(9);
+    let mut random = Rng::with_seed(9);
     let mut call = |layers| bottom(&mut random, layers);
     let (mut calls, mut failed) = (0, 0);
     for _ in 0..200_000 {
@@ -109,9 +109,9 @@ fn amplification_matches_counted_calls() {
 }
 
 /// One retry in each layer; at the bottom every second call fails.
-fn bottom(random: &mut Random, layers: u32) -> (u32, bool) {
+fn bottom(random: &mut Rng, layers: u32) -> (u32, bool) {
     if layers == 0 {
-        return (1, random.one_in(2));
+        return (1, random.u64(..2) == 0);
     }
     let (first, ok) = bottom(random, layers - 1);
     if ok {

@@ -4,15 +4,12 @@ use redis::Cli;
 
 use super::Session;
 
-struct Random(u64);
+/// A seeded source of input.
+struct Generator(fastrand::Rng);
 
-impl Random {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) as usize % bound
+impl Generator {
+    fn new(seed: u64) -> Generator {
+        Generator(fastrand::Rng::with_seed(seed))
     }
 
     /// Expands a random alternative of a rule. `<x>` refers to rule x; at depth 0 only the first four alternatives count.
@@ -20,11 +17,13 @@ impl Random {
         let (_, rule) = grammar.iter().find(|it| it.0 == rule).expect("a rule");
         let alternatives: Vec<&str> = rule.split('|').collect();
         let is_recursive = alternatives.iter().skip(4).any(|it| it.contains("<e>"));
-        let mut rest = alternatives[self.below(if depth == 0 && is_recursive {
-            4
-        } else {
-            alternatives.len()
-        })];
+        let mut rest = alternatives[self.0.usize(
+            ..if depth == 0 && is_recursive {
+                4
+            } else {
+                alternatives.len()
+            },
+        )];
         let mut text = String::new();
         while let Some(c) = rest.chars().next() {
             if let [b'<', rule, b'>', ..] = rest.as_bytes() {
@@ -90,7 +89,7 @@ const EXTREMES: [&str; 14] = [
 fn scripts_never_panic_and_run_the_same_twice() {
     let (mut lines, mut succeeded) = (Vec::new(), 0);
     for seed in seeds() {
-        let mut random = Random(seed);
+        let mut random = Generator::new(seed);
         let mut sessions = [Session::new(), Session::new()];
         for _ in 0..50 {
             let script = random.expand(LUA, 'r', 5);
@@ -103,15 +102,15 @@ fn scripts_never_panic_and_run_the_same_twice() {
                 .split_inclusive([' ', ',', '('])
                 .map(String::from)
                 .collect();
-            let at = random.below(tokens.len());
+            let at = random.0.usize(..tokens.len());
             tokens[at] = format!(
                 "{}{}",
-                EXTREMES[random.below(EXTREMES.len())],
+                EXTREMES[random.0.usize(..EXTREMES.len())],
                 tokens[at].chars().last().unwrap_or(' ')
             );
             let extreme = script
-                .replace("255", EXTREMES[random.below(7)])
-                .replace("1e3", EXTREMES[random.below(7)]);
+                .replace("255", EXTREMES[random.0.usize(..7)])
+                .replace("1e3", EXTREMES[random.0.usize(..7)]);
             for mutant in [tokens.concat(), extreme] {
                 let mut session = Session::new();
                 session.output(&format!("EVAL \"{mutant}\" 0"));
@@ -169,7 +168,7 @@ fn commands_never_panic_and_a_replica_ends_up_equal() {
         .collect();
     let mut lines = Vec::new();
     for seed in seeds() {
-        let (mut random, mut session) = (Random(seed), Session::new());
+        let (mut random, mut session) = (Generator::new(seed), Session::new());
         Cli::new(6380).line(&mut session.network, "REPLICAOF 127.0.0.1 6379");
         session.network.advance(1000);
         lines.push("FLUSHALL".to_string());
@@ -178,10 +177,13 @@ fn commands_never_panic_and_a_replica_ends_up_equal() {
             session.output(&line);
             session.output(&random.expand(COMMANDS, 'u', 3));
             if let Some((_, arguments)) = line.split_once(' ') {
-                session.output(&format!("{} {arguments}", names[random.below(names.len())]));
+                session.output(&format!(
+                    "{} {arguments}",
+                    names[random.0.usize(..names.len())]
+                ));
             }
             lines.push(line);
-            match random.below(30) {
+            match random.0.usize(..30) {
                 0 => session.network.cut(),
                 1..5 => session.network.heal(),
                 _ => {}

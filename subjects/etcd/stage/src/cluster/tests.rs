@@ -1,18 +1,16 @@
 //! Tests the stage's text and buttons after typical runs.
 
 use etcd_world::cluster::{ClusterWorld, Event, Phase, Role};
-use lesson::{Lang, Player, World, parse_script};
+use lesson::{Lang, Player, World};
 use stage_kit::LineStyle;
+use test_kit::script;
 
 use super::timeline::timeline;
 use super::view::{View, WalRow};
 
 /// Runs a script whose commands are separated by `;`.
 fn played(script: &str) -> Player<ClusterWorld> {
-    let mut player = Player::new(1);
-    let commands = parse_script::<ClusterWorld>(&script.replace("; ", "\n"));
-    player.run("", commands.expect("a script"));
-    player
+    script::player(1, &script.replace("; ", "\n"))
 }
 
 fn view(script: &str) -> View {

@@ -2,27 +2,18 @@
 
 use super::*;
 use lesson::{Link, Player};
+use test_kit::script;
 
 /// Runs every command of a text, and returns the output with a newline after each event.
 fn play(world: &mut EtcdWorld, text: &str) -> String {
-    let mut printed = String::new();
-    for range in EtcdWorld::commands(text) {
-        let command: Command = text[range]
-            .parse()
-            .unwrap_or_else(|error| panic!("{error}: {text}"));
-        assert_eq!(
-            command.to_string().parse::<Command>(),
-            Ok(command.clone()),
-            "the canonical line"
-        );
-        match world.apply(&command) {
-            Ok(events) => events
-                .iter()
-                .for_each(|event| printed += &format!("{event}\n")),
-            Err(refusal) => printed += &format!("{refusal}\n"),
-        }
-    }
-    printed
+    script::assert_round_trips::<EtcdWorld>(text);
+    let lines = script::run(world, text)
+        .into_iter()
+        .flat_map(|entry| match entry.outcome {
+            Ok(events) => events.iter().map(Event::to_string).collect(),
+            Err(refusal) => vec![refusal.to_string()],
+        });
+    lines.map(|line| line + "\n").collect()
 }
 
 #[test]

@@ -1,24 +1,14 @@
 //! The Go world on pasted programs: what it prints, reports and refuses.
 
-use lesson::{Lang, Localized, World};
+use lesson::World;
+use test_kit::script;
 
 use crate::go::GoWorld;
 
 /// What each command of a script prints.
 fn printed(script: &str) -> Vec<String> {
-    let mut world = GoWorld::new(1);
-    let commands =
-        lesson::parse_script::<GoWorld>(script).unwrap_or_else(|error| panic!("{error}"));
-    let answers = commands.iter().map(|command| match world.apply(command) {
-        Ok(events) => {
-            let told = events.iter().filter(|it| GoWorld::is_printed(it));
-            told.map(|it| it.told(Lang::En))
-                .collect::<Vec<_>>()
-                .join("\n")
-        }
-        Err(refusal) => refusal.to_string(),
-    });
-    answers.collect()
+    let log = script::run(&mut GoWorld::new(1), script);
+    log.iter().map(script::output).collect()
 }
 
 fn last(script: &str) -> String {

@@ -3,20 +3,15 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use balance::generator::splitmix64;
 use ids::generator::{Generator, NextError};
 use lesson::{Lang, Localized, World};
+use test_kit::transcript::plays_briefly;
 
 use crate::ids::{Command, Event, IdWorld, Inversion, IssuedId};
 
-#[track_caller]
-fn plays(script: &str) {
-    test_kit::transcript::plays::<IdWorld>(script, true);
-}
-
 #[test]
 fn the_library_repeats_ids_when_the_clock_goes_back() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > start a
 a has worker ID 0
@@ -42,7 +37,7 @@ out of order: 0
 /// Within a millisecond, IDs sort by worker ID and not by time.
 #[test]
 fn ids_that_sort_before_an_earlier_one_are_counted_also_within_a_millisecond() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > start a config=9
 a has worker ID 9
@@ -71,7 +66,7 @@ of these, by 1 ms or more: 1
 
 #[test]
 fn calls_that_waited_get_their_ids_when_the_clock_is_there() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > layout 10 2
 bits: 1 sign, 51 timestamp, 10 worker ID, 2 sequence
@@ -159,8 +154,8 @@ a no longer holds worker ID 0: its blocked calls fail
 fn calls_wait_as_if_somebody_looked_at_each_clock_in_every_millisecond() {
     let mut waited = 0;
     for seed in 0..400_u64 {
-        let mut random = seed;
-        let mut draw = |below: u64| splitmix64(&mut random) % below;
+        let mut rng = fastrand::Rng::with_seed(seed);
+        let mut draw = |below: u64| rng.u64(..below);
         let policy = ["bwmarrin", "sonyflake", "refuse", "wait", "borrow"][draw(5) as usize];
         let mut world = IdWorld::new(seed);
         let mut act = |line: String| {
@@ -364,7 +359,7 @@ fn copies_of_the_world_and_its_events_share_the_ids() {
 
 #[test]
 fn a_cloned_image_shares_its_node_number_and_a_lease_does_not() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > source row
 source row
@@ -388,7 +383,7 @@ b has worker ID 1
 
 #[test]
 fn steps_run_out_and_each_policy_does_its_own() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > layout 10 1
 bits: 1 sign, 52 timestamp, 10 worker ID, 1 sequence
@@ -429,7 +424,7 @@ Remember, you have a total 22 bits to share between Node/Step
 
 #[test]
 fn a_process_may_have_a_policy_of_its_own_and_keeps_it() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > start a policy=refuse
 a has worker ID 0
@@ -461,7 +456,7 @@ c returns an error: its clock is 1 ms behind its last timestamp
 
 #[test]
 fn a_wrong_line_says_what_was_expected() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > skew a
 expected milliseconds
@@ -481,7 +476,7 @@ as a JavaScript number  9007199254740992, a different ID
 
 #[test]
 fn a_layout_says_whether_it_is_enough() {
-    plays(
+    plays_briefly::<IdWorld>(
         "
 > need years=100 ids=1000
 69.7 years, needed 100: too few

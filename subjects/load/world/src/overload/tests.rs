@@ -1,18 +1,15 @@
 //! Former spellings, the figures that a run prints, and the series behind the charts.
 
 use lesson::World;
+use test_kit::script;
 
 use super::{Command, OverloadWorld};
 
 /// Applies commands separated by `;`. Returns the world and what the last command printed.
 fn play(script: &str) -> (OverloadWorld, String) {
-    let (mut world, mut printed) = (OverloadWorld::new(42), String::new());
-    for line in script.split(';') {
-        let events = world.apply(&line.parse().unwrap()).unwrap();
-        let lines: Vec<String> = events.iter().map(ToString::to_string).collect();
-        printed = lines.join("\n");
-    }
-    (world, printed)
+    let mut world = OverloadWorld::new(42);
+    let log = script::accept(&mut world, &script.replace(';', "\n"));
+    (world, script::last_printed(&log))
 }
 
 #[track_caller]

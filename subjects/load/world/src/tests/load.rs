@@ -2,6 +2,7 @@
 
 use lesson::World;
 use load::nginx;
+use test_kit::script;
 
 use crate::load::service::{Arrivals, Distribution, Nginx, Settings, Simulation};
 use crate::load::{Command, Event, LoadWorld};
@@ -14,11 +15,8 @@ fn command(line: &str) -> Command {
 /// The world after a script, and the event of its last command.
 fn played(script: &str) -> (LoadWorld, Event) {
     let mut world = LoadWorld::new(2);
-    let events = script
-        .lines()
-        .map(|line| world.apply(&command(line)).expect(line));
-    let last = events.flatten().last().expect("the script has an event");
-    (world, last)
+    let last = script::events(&mut world, script).pop();
+    (world, last.expect("the script has an event"))
 }
 
 /// The servers of A's next requests; the script ends with `next`.

@@ -1,19 +1,15 @@
 //! The config world's guarantees: etcdctl and the world's own commands act on one store.
 
-use lesson::{Player, World};
+use lesson::World;
+use test_kit::script;
 
 use crate::config::ConfigWorld;
 
 /// Runs a script, and returns the world and the last command's output.
 fn play(script: &str) -> (ConfigWorld, String) {
-    let mut player = Player::<ConfigWorld>::new(1);
-    let mut printed = String::new();
-    for range in ConfigWorld::commands(script) {
-        printed = player
-            .act(script[range].parse().expect("a command"))
-            .printed();
-    }
-    (player.world().clone(), printed)
+    let mut world = ConfigWorld::new(1);
+    let log = script::run(&mut world, script);
+    (world, script::last_printed(&log))
 }
 
 fn prices(script: &str) -> Vec<u32> {

@@ -1,15 +1,14 @@
 //! The discovery world's own guarantees: etcdctl and the service share one store.
 
-use lesson::{Player, parse_script};
+use lesson::{Entry, World};
+use test_kit::script;
 
 use crate::discovery::{Command, DiscoveryWorld};
 
 /// Runs a script, and returns its output.
 fn run(script: &str) -> String {
-    let mut player = Player::<DiscoveryWorld>::new(1);
-    let commands = parse_script::<DiscoveryWorld>(script).unwrap().into_iter();
-    let printed: Vec<String> = commands.map(|it| player.act(it).printed()).collect();
-    printed.join("\n")
+    let log = script::run(&mut DiscoveryWorld::new(1), script);
+    Vec::from_iter(log.iter().map(Entry::printed)).join("\n")
 }
 
 #[track_caller]

@@ -1,16 +1,11 @@
 //! The operator's guarantees, checked against the Raft nodes that it manages.
 
-use lesson::{World, parse_script};
+use lesson::World;
 use raft::Random;
+use test_kit::script;
 use test_kit::seeds;
 
 use crate::operator::{Command, Diff, Event, IDS_MAX, OperatorWorld, Pod, Policy, Spec, Status};
-
-fn play(world: &mut OperatorWorld, script: &str) -> Vec<Event> {
-    let commands = parse_script::<OperatorWorld>(script).expect("it parses");
-    let apply = |command| world.apply(command).expect("it is accepted");
-    commands.iter().flat_map(apply).collect()
-}
 
 fn diff(world: &OperatorWorld) -> Option<Diff> {
     world.last_pass().map(|pass| pass.decision.diff)
@@ -57,11 +52,14 @@ fn the_safe_policy_converges_and_never_loses_quorum() {
         let (mut world, is_lost) = disturbed(Policy::Safe, seed);
         assert!(!is_lost, "seed {seed}");
         if !world.is_operator_up() {
-            play(&mut world, "operator start");
+            script::events(&mut world, "operator start");
         }
-        play(&mut world, "image good");
+        script::events(&mut world, "image good");
         for second in 0.. {
-            assert!(!loses_quorum(&play(&mut world, "run 1")), "seed {seed}");
+            assert!(
+                !loses_quorum(&script::events(&mut world, "run 1")),
+                "seed {seed}"
+            );
             if diff(&world) == Some(Diff::Converged) {
                 break;
             }
@@ -88,9 +86,9 @@ fn the_same_disturbances_make_the_naive_policy_lose_quorum() {
 fn restarting_the_operator_before_every_pass_changes_nothing() {
     let statuses = |second: &str| -> Vec<Status> {
         let mut world = OperatorWorld::new(1);
-        play(&mut world, "kill n1\napply size=5");
+        script::events(&mut world, "kill n1\napply size=5");
         let pass = |_| {
-            play(&mut world, second);
+            script::events(&mut world, second);
             world.status()
         };
         (0..20).map(pass).collect()
@@ -103,11 +101,11 @@ fn restarting_the_operator_before_every_pass_changes_nothing() {
 #[test]
 fn without_quorum_the_operator_changes_nothing_until_a_voter_returns() {
     let mut world = OperatorWorld::new(1);
-    let events = play(&mut world, "kill n2\nkill n3\napply size=1\nrun 10");
+    let events = script::events(&mut world, "kill n2\nkill n3\napply size=1\nrun 10");
     let acts = |it: &Event| matches!(it, Event::Decided(_, it) if it.action.is_some());
     assert!(!events.iter().any(acts));
     assert_eq!((diff(&world), world.failing()), (Some(Diff::NoQuorum), 10));
-    play(&mut world, "restart n2\nrun 10");
+    script::events(&mut world, "restart n2\nrun 10");
     assert_eq!((diff(&world), world.failing()), (Some(Diff::Converged), 0));
 }
 
@@ -115,12 +113,12 @@ fn without_quorum_the_operator_changes_nothing_until_a_voter_returns() {
 fn running_out_of_ids_or_time_is_reported() {
     let mut world = OperatorWorld::new(1);
     for id in 4..=IDS_MAX {
-        play(
+        script::events(
             &mut world,
             &format!("member add --learner\nmember remove n{id}"),
         );
     }
-    let events = play(&mut world, "apply size=4\nrun 1");
+    let events = script::events(&mut world, "apply size=4\nrun 1");
     assert!(events.iter().any(|it| matches!(it, Event::Rejected(..))));
     assert!(world.apply(&Command::Run(u64::MAX)).is_err());
 }

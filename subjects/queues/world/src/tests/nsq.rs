@@ -1,19 +1,13 @@
 //! The guarantees of the NSQ world: what its consumers and its audit promise under crashes.
 
 use lesson::World;
+use test_kit::script;
 use test_kit::seeds;
 
 use crate::nsq::{NsqWorld, Score};
 
 fn run(world: &mut NsqWorld, script: &str) -> Score {
-    for line in script.split("; ") {
-        let command = line
-            .parse()
-            .unwrap_or_else(|error| panic!("{line}: {error}"));
-        world
-            .apply(&command)
-            .unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
-    }
+    script::accept(world, &script.replace("; ", "\n"));
     world.audit().score()
 }
 

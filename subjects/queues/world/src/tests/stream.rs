@@ -1,14 +1,13 @@
 //! The stream world's own guarantees.
 
 use lesson::World;
+use test_kit::script;
 
 use crate::stream::{StreamWorld, report};
 
 fn play(script: &str) -> StreamWorld {
     let mut world = StreamWorld::new(1);
-    for line in script.split("; ") {
-        world.apply(&line.parse().expect(line)).expect(line);
-    }
+    script::accept(&mut world, &script.replace("; ", "\n"));
     world
 }
 

@@ -1,5 +1,6 @@
 use lesson::Player;
 use stage_kit::{LineStyle, Tone};
+use test_kit::script;
 
 use super::*;
 
@@ -44,11 +45,8 @@ fn unknown_elements_have_no_explanation() {
 
 /// Runs commands, all of which the world must accept.
 fn after(lines: &[&str]) -> Player<RaftWorld> {
-    let mut player: Player<RaftWorld> = Player::new(42);
-    for line in lines {
-        let entry = player.act(line.parse().expect("a line"));
-        assert!(entry.outcome.is_ok(), "{line}: {}", entry.printed());
-    }
+    let player = script::player(42, &lines.join("\n"));
+    script::assert_accepted(player.branch().log());
     player
 }
 

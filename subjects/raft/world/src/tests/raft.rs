@@ -1,8 +1,8 @@
 //! Tests of the raft world, written as transcripts: `>` and a command, then its output.
 
-use lesson::World;
+use test_kit::script;
 
-use crate::raft::{Command, RaftWorld};
+use crate::raft::RaftWorld;
 
 mod scripts;
 
@@ -34,15 +34,7 @@ fn plays(script: &str) {
 /// Runs commands that must all be accepted, and returns the output of the last.
 #[track_caller]
 fn run_accepted(world: &mut RaftWorld, lines: &[&str]) -> String {
-    let mut printed = String::new();
-    for line in lines {
-        let command: Command = line
-            .parse()
-            .unwrap_or_else(|error| panic!("{line}: {error}"));
-        let events = world
-            .apply(&command)
-            .unwrap_or_else(|refusal| panic!("{line}: {refusal}: {}", refusal.why));
-        printed = events.iter().map(|event| format!("{event}\n")).collect();
-    }
-    printed
+    let log = script::accept(world, &lines.join("\n"));
+    let events = log.last().map_or(&[][..], lesson::Entry::events);
+    events.iter().map(|event| format!("{event}\n")).collect()
 }

@@ -1,26 +1,20 @@
 //! The Redis world with pasted text: scripts over several lines, prompts, the shell, files and rate limits.
 
-use lesson::{Player, World, parse_script};
+use lesson::{Player, World};
 use raft::Random;
+use test_kit::script;
 use test_kit::seeds;
 
 use crate::redis::{Command, RedisWorld};
 
 /// Plays a text, and returns the player and the output of the last command.
 fn play(text: &str) -> (Player<RedisWorld>, String) {
-    let (mut player, mut output) = (Player::new(1), String::new());
-    for command in
-        parse_script::<RedisWorld>(text).unwrap_or_else(|error| panic!("{text}: {error}"))
-    {
-        let shown = command.to_string();
-        assert_eq!(
-            parse_script::<RedisWorld>(&shown),
-            Ok(vec![command.clone()]),
-            "{shown}"
-        );
-        output = player.act(command).printed().trim_end().to_string();
+    for command in script::parse::<RedisWorld>(text) {
+        assert_eq!(script::parse::<RedisWorld>(&command.to_string()), [command]);
     }
-    (player, output)
+    let player = script::player(1, text);
+    let output = script::last_printed(player.branch().log());
+    (player, output.trim_end().to_string())
 }
 
 #[test]

@@ -150,15 +150,10 @@ mod tests {
 
     /// Lists of several shapes, from a seed.
     fn lists(seed: u64) -> Vec<Vec<u32>> {
-        let mut rng = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
-        let mut below = |n: u64| {
-            rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            (rng >> 33) % n
-        };
-        let count = 1 + below(4);
+        let mut rng = fastrand::Rng::with_seed(seed);
+        let count = rng.usize(1..=4);
         let mut list = || {
-            let length = below(30);
-            let mut list: Vec<u32> = (0..length).map(|_| below(60) as u32).collect();
+            let mut list: Vec<u32> = (0..rng.usize(..30)).map(|_| rng.u32(..60)).collect();
             list.sort_unstable();
             list.dedup();
             list
@@ -168,7 +163,7 @@ mod tests {
 
     #[test]
     fn a_walk_shows_every_comparison_as_it_was_and_ends_with_the_counts() {
-        for seed in 0..400 {
+        for seed in test_kit::seeds(400) {
             let lists = lists(seed);
             let slices: Vec<&[u32]> = lists.iter().map(Vec::as_slice).collect();
             for strategy in Seek::ALL.into_iter().chain([Seek::Merge]) {

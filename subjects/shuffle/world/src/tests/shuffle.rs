@@ -278,9 +278,8 @@ fn a_command_prints_as_the_line_that_means_it() {
         "é",
         "－",
     ];
-    let mut state = 7_u64;
-    let mut next =
-        |below: usize| (balance::generator::splitmix64(&mut state) % below as u64) as usize;
+    let mut rng = fastrand::Rng::with_seed(7);
+    let mut next = |below: usize| rng.usize(..below);
     let mut parsed = 0;
     for _ in 0..20_000 {
         let line: Vec<_> = (0..1 + next(4)).map(|_| words[next(words.len())]).collect();

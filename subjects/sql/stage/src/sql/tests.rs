@@ -1,23 +1,13 @@
-use lesson::{Player, World, parse_script};
+use lesson::{Player, World};
 use sql_world::sql::Level;
+use test_kit::script;
 
 use super::point::{Item, Links};
 use super::*;
 
 fn played(script: &str) -> Player<SqlWorld> {
-    let mut player = Player::new(1);
-    player.run(
-        "",
-        parse_script::<SqlWorld>(script).expect("the script parses"),
-    );
-    for entry in player.branch().log() {
-        assert!(
-            entry.outcome.is_ok(),
-            "{}: {:?}",
-            entry.command,
-            entry.outcome
-        );
-    }
+    let player = script::player(1, script);
+    script::assert_accepted(player.branch().log());
     player
 }
 

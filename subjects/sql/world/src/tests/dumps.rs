@@ -1,6 +1,7 @@
 //! SQL as people bring it: dumps, pasted transcripts, and the types and clauses of real schemas.
 
-use lesson::{Entry, Lang, World, parse_script};
+use lesson::{Entry, Lang, World};
+use test_kit::script;
 
 use crate::sql::{Command, SqlWorld, dump_text, import_line};
 
@@ -12,14 +13,11 @@ fn mariadb() -> String {
 
 /// Runs a script as if it were pasted, and returns the output of each command.
 fn paste(world: &mut SqlWorld, script: &str) -> Vec<String> {
-    let commands =
-        parse_script::<SqlWorld>(script).unwrap_or_else(|error| panic!("{script}: {error}"));
-    let apply = |command: Command| {
-        assert_eq!(command.to_string().parse().as_ref(), Ok(&command));
-        let outcome = world.apply(&command);
-        Entry::<SqlWorld> { command, outcome }.told(Lang::En)
-    };
-    commands.into_iter().map(apply).collect()
+    script::assert_round_trips::<SqlWorld>(script);
+    script::run(world, script)
+        .iter()
+        .map(Entry::printed)
+        .collect()
 }
 
 /// The world after a script in which nothing fails.

@@ -1,18 +1,9 @@
 //! The SQL world's own guarantees: how text becomes commands, what is printed, imports, long commands and metrics.
 
-use lesson::{Entry, JudgedRun, Lang, Value, World, parse_script};
+use lesson::{JudgedRun, Lang, Value, World};
+use test_kit::script::{parse, run};
 
 use crate::sql::{Command, SqlWorld, import_line};
-
-fn run(world: &mut SqlWorld, script: &str) -> Vec<Entry<SqlWorld>> {
-    let commands =
-        parse_script::<SqlWorld>(script).unwrap_or_else(|error| panic!("{script}: {error}"));
-    let apply = |command| Entry {
-        outcome: world.apply(&command),
-        command,
-    };
-    commands.into_iter().map(apply).collect()
-}
 
 /// The output of a script's last command.
 fn printed(script: &str) -> String {
@@ -23,8 +14,10 @@ fn printed(script: &str) -> String {
 }
 
 fn split(text: &str) -> Vec<String> {
-    let commands = parse_script::<SqlWorld>(text).unwrap_or_else(|error| panic!("{text}: {error}"));
-    commands.iter().map(Command::to_string).collect()
+    parse::<SqlWorld>(text)
+        .iter()
+        .map(Command::to_string)
+        .collect()
 }
 
 /// A metric after `script`, in a challenge that starts after `setup`.

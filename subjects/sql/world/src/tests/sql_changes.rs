@@ -1,19 +1,14 @@
 //! What the SQL world prints for `UPDATE` and `DELETE`, and how it explains their refusals.
 
-use lesson::{Entry, Lang, World, parse_script};
+use lesson::World;
+use test_kit::script;
 
 use crate::sql::SqlWorld;
 
 /// The output of a script's last command, after `sample t 120`.
 fn printed(script: &str) -> String {
-    let mut world = SqlWorld::new(1);
-    let commands = parse_script::<SqlWorld>(&format!("sample t 120\n{script}")).unwrap();
-    let mut told = String::new();
-    for command in commands {
-        let outcome = world.apply(&command);
-        told = Entry::<SqlWorld> { command, outcome }.told(Lang::En);
-    }
-    told
+    let script = format!("sample t 120\n{script}");
+    script::last_printed(&script::run(&mut SqlWorld::new(1), &script))
 }
 
 #[test]

@@ -1,18 +1,14 @@
 //! Transcript tests of the timer and task worlds: a command after `>`, followed by its expected output.
 
 use lesson::{Lang, Localized, World};
+use test_kit::transcript::plays_briefly;
 
 use crate::tasks::TaskWorld;
 use crate::timers::TimerWorld;
 
-#[track_caller]
-fn plays<W: World>(script: &str) {
-    test_kit::transcript::plays::<W>(script, true);
-}
-
 #[test]
 fn a_cancel_at_the_deadline_is_too_late_and_a_period_does_not_drift() {
-    plays::<TimerWorld>(
+    plays_briefly::<TimerWorld>(
         "
 > add 1 30
 timer 1 is due at 30
@@ -44,7 +40,7 @@ no timer is pending
 
 #[test]
 fn a_heap_is_only_partly_ordered_and_a_wheel_cascades() {
-    plays::<TimerWorld>(
+    plays_briefly::<TimerWorld>(
         "
 > new slots=8
 binary heap, 4-ary heap, hashed wheel of 8 slots, hierarchical wheel of 8,6,6,6,6 bits
@@ -98,7 +94,7 @@ fn so_many_timers_are_loaded_and_no_more() {
 
 #[test]
 fn a_load_costs_each_structure_its_own() {
-    plays::<TimerWorld>(
+    plays_briefly::<TimerWorld>(
         "
 > load 10000 100000 cancel=50
 10000 timers with delays of 1 to 100000, 4988 of them cancelled
@@ -139,7 +135,7 @@ hashed wheel     3841957 operations    64 slots: too many operations
 
 #[test]
 fn a_coarse_wheel_says_how_early_it_may_be() {
-    plays::<TimerWorld>(
+    plays_briefly::<TimerWorld>(
         "
 > advance 6
 time 6, 0 pending
@@ -179,7 +175,7 @@ fn the_world_knows_how_it_was_before_the_last_line_that_changed_it() {
 
 #[test]
 fn a_node_that_dies_before_the_reply_doubles_an_effect_unless_the_consumer_is_idempotent() {
-    plays::<TaskWorld>(
+    plays_briefly::<TaskWorld>(
         "
 > schedule 0 5
 task 0 goes to shard 0
@@ -247,7 +243,7 @@ there is no node 7
 /// acknowledged immediately, which ends the retries.
 #[test]
 fn a_consumer_that_knows_a_key_answers_at_once_and_the_calls_end() {
-    plays::<TaskWorld>(
+    plays_briefly::<TaskWorld>(
         "
 > cluster delivery=callback idempotent=yes
 cluster nodes=3 shards=6 replicas=1 delivery=callback idempotent=yes fencing=no

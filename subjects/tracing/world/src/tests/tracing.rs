@@ -1,16 +1,15 @@
 //! The tracing world's own guarantees.
 
-use lesson::{Player, parse_script};
+use lesson::Player;
+use test_kit::script;
 use test_kit::{played, seeds};
 
 use crate::tracing::TracingWorld;
 
 /// Runs a script, and returns the player with the output of its last command.
 fn run(script: &str) -> (Player<TracingWorld>, String) {
-    let (mut player, mut printed) = (Player::new(1), String::new());
-    for command in parse_script::<TracingWorld>(script).expect("the script parses") {
-        printed = player.act(command).printed();
-    }
+    let player = script::player(1, script);
+    let printed = script::last_printed(player.branch().log());
     (player, printed)
 }
 

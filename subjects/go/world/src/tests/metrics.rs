@@ -1,0 +1,57 @@
+//! The metrics that a challenge can use.
+
+use test_kit::Judged;
+
+use crate::go::GoWorld;
+
+#[test]
+fn go_measures_variables_and_goroutines_at_any_step() {
+    let program = "var n int\nvar mu sync.Mutex\njobs := make(chan int, 1)\n\
+                   go func() { mu.Lock(); n = 7; jobs <- 1; jobs <- 2 }()\ngo func() { n++ }()\ntime.Sleep(time.Second)\nfmt.Println(n)";
+    Judged::<GoWorld>::new(1, &format!("{program}\nrun g1\nrun g2")).has_all(&[
+        "value n = 7",
+        "value mu = locked",
+        "value jobs = 1",
+        "value m = none",
+        "goroutines = 3",
+        "state g1 = sleep",
+        "state g2 = chan send",
+        "state g3 = runnable",
+        "state g4 = none",
+        "exit = none",
+        "writes n = 2",
+        "state main = unknown",
+    ]);
+    Judged::<GoWorld>::new(1, &format!("{program}\nschedules\nruns 200\nrun")).has_all(&[
+        "exit = 0",
+        "goroutines = 1",
+        "state g2 = chan send",
+        "state g3 = returned",
+        "schedules.results = 3",
+        "sampled.results = 3",
+    ]);
+}
+
+#[test]
+fn go_reruns_main_with_other_data_however_it_is_spaced() {
+    let script = "func main() {\n\tfor _, n := range []int{ 1,\n2 } {\n\t\tgo time.Sleep(time.Second)\n\t\tfmt.Println(n)\n\t}\n}";
+    Judged::<GoWorld>::new(1, script).has_all(&[
+        "output-with {1,2} {7,8,9} = 7 8 9",
+        "goroutines-with {1,2} {7,8,9} = 3",
+        "output-with {3} {4} = none",
+        "output-with {1,2} {x} = none",
+    ]);
+}
+
+#[test]
+fn go_finds_what_only_other_timing_shows() {
+    let program = |buffer: u8| {
+        format!(
+            "c := make(chan int, {buffer})\ngo func() {{ c <- 1 }}()\nselect {{\ncase <-c:\ncase <-time.After(time.Hour):\n}}\nrun"
+        )
+    };
+    Judged::<GoWorld>::new(1, &program(0)).has_all(&["leaks = 0", "untimed.leaks = 1"]);
+    Judged::<GoWorld>::new(1, &program(1)).has_all(&["untimed.leaks = 0", "untimed.failures = 0"]);
+    Judged::<GoWorld>::new(1, "var n int\ngo func() { n = 1 }()\nn = 2\nselect {}")
+        .has_all(&["untimed.failures = 400"]);
+}

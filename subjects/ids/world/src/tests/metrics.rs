@@ -1,0 +1,38 @@
+//! The metrics that a challenge can use.
+
+use test_kit::Judged;
+
+use crate::ids::IdWorld;
+
+#[test]
+fn ids_measures_the_layout_and_each_process() {
+    Judged::<IdWorld>::new(
+        1,
+        "layout 10 2\nstart a config=5\nstart b\nnext b\ntick 1\nskew a 3\nnext a 6",
+    )
+    .has_all(&[
+        "time = 1001 ms",
+        "bits.timestamp = 51",
+        "bits.worker = 10",
+        "bits.sequence = 2",
+        "ids = 5",
+        "ids a = 4",
+        "last a = 4112407",
+        "timestamp a = 1004",
+        "sequence a = 3",
+        "worker a = 5",
+        "clock a = 1004 ms",
+        "skew a = 3 ms",
+        "blocked a = 2",
+        "blocked b = 0",
+        "worker c = none",
+        "last c = none",
+        "wroker a = unknown",
+    ]);
+}
+
+#[test]
+fn a_refused_chaos_test_does_not_count_as_the_one_before() {
+    Judged::<IdWorld>::new(1, "start a\nchaos 20\npolicy wait\nchaos 20")
+        .has_all(&["chaos.ids = 0"]);
+}

@@ -1,0 +1,48 @@
+//! The metrics that a challenge can use.
+
+use test_kit::{Judged, assert_documented_metrics_exist};
+
+use crate::load::LoadWorld;
+use crate::overload::OverloadWorld;
+
+#[test]
+fn every_documented_metric_exists_in_a_fresh_world() {
+    assert_documented_metrics_exist::<LoadWorld>();
+    assert_documented_metrics_exist::<OverloadWorld>();
+}
+
+#[test]
+fn load_measures_its_settings_queues_and_latencies() {
+    let play = |script| Judged::<LoadWorld>::accepted(2, script);
+    play("b p2c\nrun 10s\npause 3 2s\nrun 2s").has_rounded(
+        "servers = 8; clients = 100; time = 12 s; a.algorithm = random; b.algorithm = p2c; a.failed = 0;
+         a.p50 = 114 ms; a.p99 = 2256 ms; a.p99.9 = 2447 ms; a.queue = 221; b.queue 4 = 23; a.requests = 9288;
+         a.queue 0 = none; a.queue 9 = none; a.share 9 = none; ring 1 = 11 %; ring 9 = none",
+    );
+    play("speeds 2 3 1").has_rounded("weight 2 = 3; weight 4 = none; a.p50 = none; a.queue = 0");
+    play("speeds 2 3 1\nweights 5 1 1").has_rounded("weight 1 = 5");
+    play("queue 1\nrun 1s").has_rounded("a.failed = 367; a.success-rate = 50.2 %");
+}
+
+#[test]
+fn a_verdict_has_the_numbers_of_the_output() {
+    let bounded = Judged::<LoadWorld>::accepted(2, "load 70%\nb bounded-hash 150%\nrun 120s");
+    bounded.has_rounded("b.algorithm = bounded-hash 150%; b.affinity = 74.8 %");
+    assert_eq!(bounded.world().affinity(1), 74.8);
+    Judged::<OverloadWorld>::accepted(42, "run 10s").has_rounded("b.p99 = 71 ms");
+    Judged::<OverloadWorld>::accepted(42, "load 0%\nburst 1\nrun 1s").has_rounded("b.p99 = 4.4 ms");
+}
+
+#[test]
+fn overload_measures_its_policies_and_their_state() {
+    let play = |script| Judged::<OverloadWorld>::accepted(42, script);
+    play("b eject 5 10s\nrefuse 3 30s\nrun 5s").has_rounded(
+        "load = 70 %; servers = 8; time = 5 s; a.ejected = 0; b.ejected = 1; a.share 3 = 20.6 %; b.share 3 = 0.2 %;
+         b.share 9 = none; a.queue 3 = 0; b.breaker = none; b.timeout = 500 ms",
+    );
+    play("b breaker 5 5s").has_rounded("b.breaker = closed; b.share 1 = none");
+    play("b breaker 5 5s\nrefuse all 1s\nrun 1s").has_rounded("b.breaker = open");
+    play("b retry 3\ntimeout none").has_rounded("a.retries = 0; b.retries = 3; b.timeout = none");
+    play("start servers=2\nload 0%\nb degrade 10\nburst 30\nrun 1ms")
+        .has_rounded("b.requests = 30; b.queue = 15; a.degraded = 0; b.degraded = 10");
+}

@@ -1,0 +1,10 @@
+//! What counts as an attempt at a challenge.
+
+use test_kit::challenge::assert_only_looking;
+
+use crate::raft::RaftWorld;
+
+#[test]
+fn a_command_that_shows_the_state_is_no_answer_unless_the_solution_is_of_its_kind() {
+    assert_only_looking::<RaftWorld>(&[("crash 1", "status\nshow", true), ("crash 1", "", false)]);
+}

@@ -1,0 +1,63 @@
+//! The metrics that a challenge can use.
+
+use test_kit::Judged;
+
+use crate::tasks::TaskWorld;
+use crate::timers::TimerWorld;
+
+#[test]
+fn timers_measures_its_timers_and_each_structure() {
+    let script = "new slots=8 bits=3,3,3\nadd 1 5\nadd 2 13\nadd 3 11\nadd 4 30\nadd 5 37\ncancel 4\nadvance 8";
+    Judged::<TimerWorld>::new(1, script).has_all(&[
+        "time = 8",
+        "pending = 3",
+        "added = 5",
+        "fired = 1",
+        "cancelled = 1",
+        "deadline 2 = 13",
+        "deadline 1 = none",
+        "deadline 4 = none",
+        "binary.array = 11, 13, 37",
+        "4-ary.array = 11, 13, 37",
+        "hashed.slots = 8",
+        "hashed.moves = 5",
+        "hashed.comparisons = 4",
+        "hashed.skipped = 3",
+        "hashed.purged = 1",
+        "hashed.operations = 13",
+        "wheel.cascades = 2",
+        "binary.cascades = 0",
+        "heap.moves = unknown",
+    ]);
+}
+
+#[test]
+fn tasks_measures_tasks_shards_and_nodes() {
+    let script = "cluster delivery=queue idempotent=yes fencing=yes\nschedule 0 8\nschedule 6 25\nschedule 1 34\nrun 4\npartition 0\nrun 30\nkill 2";
+    Judged::<TaskWorld>::new(1, script).has_all(&[
+        "time = 34",
+        "done = 2",
+        "deduplicated = 1",
+        "fenced = 1",
+        "effects 0 = 1",
+        "effects 1 = 0",
+        "effects 2 = none",
+        "due 6 = 25",
+        "primary 0 = 1",
+        "primary 6 = none",
+        "replicas 0 = 1",
+        "epoch 0 = 2",
+        "state 0 = partitioned",
+        "state 1 = up",
+        "state 2 = down",
+        "state 3 = none",
+        "shards 1 = 4",
+        "shards 3 = none",
+        "epoch x = unknown",
+    ]);
+    Judged::<TaskWorld>::new(1, "schedule 1 2\nschedule 7 50\nrun 2\nkill 0").has_all(&[
+        "in-flight = 1",
+        "exposed 1 = 1",
+        "exposed 0 = 0",
+    ]);
+}
