@@ -1,5 +1,7 @@
 //! The undo history: each edit with the location before and after it, and its change.
 
+use std::collections::VecDeque;
+
 use super::branch::{Branch, Suffix};
 use crate::World;
 
@@ -39,14 +41,14 @@ pub(super) enum Change<W: World> {
 /// The undo and redo stacks. A new edit clears the redo stack.
 #[derive(Clone, Debug)]
 pub(super) struct UndoHistory<W: World> {
-    done: Vec<Edit<W>>,
+    done: VecDeque<Edit<W>>,
     undone: Vec<Edit<W>>,
 }
 
 impl<W: World> Default for UndoHistory<W> {
     fn default() -> Self {
         Self {
-            done: Vec::new(),
+            done: VecDeque::new(),
             undone: Vec::new(),
         }
     }
@@ -56,26 +58,26 @@ impl<W: World> UndoHistory<W> {
     pub(super) fn record(&mut self, edit: Edit<W>) {
         self.undone.clear();
         if self.done.len() == EDITS_MAX {
-            self.done.remove(0);
+            self.done.pop_front();
         }
-        self.done.push(edit);
+        self.done.push_back(edit);
     }
 
     pub(super) fn undo(&mut self) -> Option<Edit<W>> {
-        let edit = self.done.pop()?;
+        let edit = self.done.pop_back()?;
         self.undone.push(edit.clone());
         Some(edit)
     }
 
     pub(super) fn redo(&mut self) -> Option<Edit<W>> {
         let edit = self.undone.pop()?;
-        self.done.push(edit.clone());
+        self.done.push_back(edit.clone());
         Some(edit)
     }
 
     /// Whether the last edit extended a branch up to this location.
     pub(super) fn has_extended_to(&self, location: Location) -> bool {
-        let last = self.done.last();
+        let last = self.done.back();
         last.is_some_and(|edit| {
             edit.after == location && matches!(edit.change, Change::Extended(_))
         })
