@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use crate::{Bytes, SortedSet};
+use crate::{Bytes, SharedMap, SortedSet};
 
 /// The bytes that count towards the data limit for each key and for each element, besides their contents.
 pub const KEY_OVERHEAD: usize = 96;
@@ -96,7 +96,7 @@ impl Entry {
 /// allocates nothing per key.
 #[derive(Clone, Debug, Default)]
 pub struct Database {
-    entries: BTreeMap<Rc<[u8]>, Rc<Entry>>,
+    entries: SharedMap<Rc<[u8]>, Rc<Entry>>,
     /// The result of [`Database::snapshot`], until the next write.
     snapshot: OnceLock<Rc<BTreeMap<Bytes, Entry>>>,
 }
@@ -118,7 +118,7 @@ impl Database {
 
     pub fn remove(&mut self, key: &[u8]) -> Option<(Rc<[u8]>, Rc<Entry>)> {
         self.snapshot.take();
-        self.entries.remove_entry(key)
+        self.entries.remove(key)
     }
 
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&[u8], &Entry)> {

@@ -38,6 +38,9 @@ mod glob;
 
 mod number;
 
+mod shared_map;
+pub use shared_map::SharedMap;
+
 mod sorted_set;
 pub use sorted_set::SortedSet;
 

@@ -1,19 +1,19 @@
 //! A server's keys: every change goes through here, so that expiry, `WATCH` and the memory limit never scan the keyspace.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{DATABASES, Role, Server};
-use crate::Bytes;
 use crate::keyspace::{Database, Entry, KEY_OVERHEAD};
 use crate::limits::DATA_BYTES_MAX;
+use crate::{Bytes, SharedMap};
 
 /// What a replica copies in a full synchronization.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Data {
     pub databases: Vec<Database>,
     /// The keys that have a TTL, as expiry time, database and key.
-    expiries: BTreeSet<(i64, usize, Rc<[u8]>)>,
+    expiries: SharedMap<(i64, usize, Rc<[u8]>), ()>,
     /// The size at the last count, and an upper bound on what has been added since.
     counted: usize,
     pub added: usize,
@@ -25,7 +25,7 @@ impl Data {
     pub fn new() -> Data {
         Data {
             databases: vec![Database::default(); DATABASES],
-            expiries: BTreeSet::new(),
+            expiries: SharedMap::default(),
             counted: 0,
             added: 0,
             is_stale: false,
@@ -62,9 +62,11 @@ impl Server {
         }
         self.take(database, key);
         let key = Rc::<[u8]>::from(key);
-        self.data
-            .expiries
-            .extend(entry.until.map(|until| (until, database, Rc::clone(&key))));
+        if let Some(until) = entry.until {
+            self.data
+                .expiries
+                .insert((until, database, Rc::clone(&key)), ());
+        }
         self.data.databases[database].insert(key, entry);
     }
 
@@ -101,11 +103,11 @@ impl Server {
     /// Removes expired keys. Returns whether there were any.
     pub(super) fn expire(&mut self) -> bool {
         let before = self.offset;
-        while let Some((_, database, key)) = self
+        while let Some(((_, database, key), ())) = self
             .data
             .expiries
             .first()
-            .filter(|it| it.0 < self.now)
+            .filter(|(expiry, ())| expiry.0 < self.now)
             .cloned()
         {
             self.take(database, &key);

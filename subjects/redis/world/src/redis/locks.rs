@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use redis::{Bytes, Entry, KeyChange, Network, Role, Value};
+use redis::{Bytes, Entry, KeyChange, Network, Role, SharedMap, Value};
 use small_sort::SmallSort;
 
 /// The maximum number of acquisitions tracked per command. A script that creates more keys is loading data.
@@ -40,9 +40,9 @@ pub(super) struct LockTracker {
     /// Every acquisition, oldest first.
     pub grants: Vec<Rc<Grant>>,
     /// The grants that have not ended, by key.
-    active: BTreeMap<Rc<str>, usize>,
+    active: SharedMap<Rc<str>, usize>,
     /// The latest grant, by client and key.
-    latest: BTreeMap<String, BTreeMap<Rc<str>, usize>>,
+    latest: BTreeMap<String, SharedMap<Rc<str>, usize>>,
     /// The port of the server that they were last compared with.
     port: u16,
     /// The result of [`LockTracker::snapshot`], until the next update.
@@ -152,12 +152,12 @@ impl LockTracker {
 
     /// Whether a client holds a lock, according to the server.
     pub(super) fn holds(&self, by: &str) -> bool {
-        self.active.values().any(|at| self.grants[*at].by == by)
+        self.active().any(|at| self.grants[at].by == by)
     }
 
     /// The positions in `grants` of those that have not ended.
     pub(super) fn active(&self) -> impl Iterator<Item = usize> {
-        self.active.values().copied()
+        self.active.iter().map(|(_, at)| *at)
     }
 
     /// Ends the grants whose keys are gone from the server. Returns their keys and owners.
@@ -187,7 +187,7 @@ impl LockTracker {
                 .filter_map(|key| self.active.get(std::str::from_utf8(key).ok()?))
                 .copied()
                 .collect(),
-            false => self.active.values().copied().collect(),
+            false => self.active().collect(),
         };
         suspects.small_sort();
         suspects.retain(|&at| {
