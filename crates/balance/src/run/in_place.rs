@@ -3,7 +3,7 @@
 
 use super::lanes::{Feed, Lanes, Words};
 use super::schedule::{MAX_STEPS, Schedule, Step};
-use super::tally::{Bins, Tally};
+use super::tally::{Bins, ROW_WINDOW, Tally};
 use super::{Block, LANES, LIST_CAPACITY};
 
 /// Runs the swaps of eight trials in lockstep.
@@ -61,32 +61,37 @@ impl InPlace {
     ) {
         let n = self.n;
         reset(block, n);
-        let mut drawn: [Words; MAX_STEPS] = [[0; LANES]; MAX_STEPS];
-        let mut settled = [0; LANES];
+        // The XOR of the last two elements to settle, from which the first gives the second.
+        let mut last_two = [0; LANES];
         for &group in &self.schedule.groups {
-            self.schedule.draw(group, feed, &mut drawn);
-            for (drawn, step) in drawn.iter().zip(group.first..group.last) {
-                let i = n - 1 - step;
-                if i == 0 {
-                    break; // the one remaining element is already in place
+            feed.reserve_trial(group, self.schedule.trials_in_a_number);
+            // The draws are extracted as they are needed, so that they stay in registers.
+            let mut rests = feed.rest;
+            // The one remaining element is already in place, and its draw has one outcome.
+            for step in group.first..group.last.min(n - 1) {
+                // The masks change nothing, but let the compiler omit the bounds checks.
+                let i = (n - 1 - step) % LIST_CAPACITY;
+                let bound = u64::from(self.schedule.steps[step].bound) % LIST_CAPACITY as u64;
+                let row: &mut [u32; ROW_WINDOW] = positions[i * n..]
+                    .first_chunk_mut()
+                    .expect("the counters are padded");
+                if i == 1 {
+                    last_two = std::array::from_fn(|lane| block[lane][0] ^ block[lane][1]);
                 }
-                // Swap in all lanes before counting in any: a counter's address depends on a load from the list, and
-                // later loads may have to wait for it.
                 for lane in 0..LANES {
-                    let list = &mut block[lane];
-                    let j = (drawn[lane] % LIST_CAPACITY as u32) as usize;
-                    settled[lane] = list[j];
-                    list[j] = list[i % LIST_CAPACITY];
-                }
-                let row = &mut positions[i * n..(i + 1) * n];
-                for value in settled {
-                    row[value as usize] += 1;
+                    let product = u64::from(rests[lane]) * bound;
+                    rests[lane] = product as u32;
+                    let (list, j) = (&mut block[lane], (product >> 32) as usize);
+                    let settled = list[j];
+                    list[j] = list[i];
+                    row[usize::from(settled)] += 1;
                 }
             }
+            feed.rest = rests;
         }
-        for (list, second) in block.iter().zip(settled) {
+        for (list, both) in block.iter().zip(last_two) {
             positions[list[0] as usize] += 1;
-            pairs[list[0] as usize * n + second as usize] += 1;
+            pairs[list[0] as usize * n + (list[0] ^ both) as usize] += 1;
         }
     }
 
@@ -209,7 +214,7 @@ pub(super) fn count_block(block: &Block, n: usize, tally: &mut Tally) {
     match &mut tally.bins {
         Bins::Positions { positions, pairs } => {
             tally.trials += LANES as u64;
-            for (position, row) in positions.chunks_exact_mut(n).enumerate() {
+            for (position, row) in positions[..n * n].chunks_exact_mut(n).enumerate() {
                 for list in block {
                     row[list[position % LIST_CAPACITY] as usize] += 1;
                 }

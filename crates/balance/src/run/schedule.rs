@@ -184,7 +184,10 @@ impl Group {
     #[inline(always)]
     pub fn accepted<L: Lanes, const N: usize>(self, lanes: &mut L) -> [Words; N] {
         let mut numbers = [[0; LANES]; N];
-        lanes.fill(&mut numbers);
+        match &mut numbers[..] {
+            [only] => *only = lanes.next(),
+            many => lanes.fill(many),
+        }
         let any = numbers
             .iter()
             .flatten()

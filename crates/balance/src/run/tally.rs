@@ -21,7 +21,7 @@ pub(super) enum Bins {
         outcomes: Vec<u32>,
         order_of: Vec<u16>,
     },
-    /// `positions[p * n + v]`, and `pairs[a * n + b]`.
+    /// `positions[p * n + v]`, followed by [`ROW_WINDOW`] unused counters, and `pairs[a * n + b]`.
     Positions {
         positions: Vec<u32>,
         pairs: Vec<u32>,
@@ -30,6 +30,9 @@ pub(super) enum Bins {
 
 /// The number of trials at which the counters must be flushed.
 pub(super) const FLUSH_AT: u64 = 1 << 31;
+
+/// A window of this many counters fits at the start of every row of positions, so a byte indexes it without a bounds check.
+pub(super) const ROW_WINDOW: usize = 256;
 
 impl Tally {
     /// Counts by permutation if possible, unless `by_position` is set. `order_of` maps outcomes to ranks, and is empty
@@ -43,7 +46,7 @@ impl Tally {
             }
         } else {
             Bins::Positions {
-                positions: vec![0; n * n],
+                positions: vec![0; n * n + ROW_WINDOW],
                 pairs: vec![0; n * n],
             }
         };
@@ -82,7 +85,7 @@ impl Tally {
                 }
             }
             Bins::Positions { positions, pairs } => {
-                for (at, bin) in positions.iter_mut().enumerate() {
+                for (at, bin) in positions[..self.n * self.n].iter_mut().enumerate() {
                     let (position, value) = (at / self.n, at % self.n);
                     *counts.positions.at_mut(value, position) += u64::from(std::mem::take(bin));
                 }
