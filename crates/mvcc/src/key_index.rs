@@ -276,6 +276,12 @@ impl KeyIndex {
         (!entry.is_tombstone()).then_some(entry)
     }
 
+    /// Combines the first, middle and last entries, which loads most of what [`KeyIndex::get`] reads of a short history.
+    pub(crate) fn sample(&self) -> i64 {
+        let entries = self.entries();
+        entries[0].main ^ entries[entries.len() / 2].main ^ entries[entries.len() - 1].main
+    }
+
     /// How many entries have a main revision of at most `at`.
     fn count_up_to(&self, at: i64) -> usize {
         self.entries.partition_point(|entry| entry.main <= at)

@@ -7,11 +7,14 @@ use std::cmp::Ordering;
 
 use crate::bytes::Value;
 use crate::error::Error;
-use crate::key_index::Entry;
+use crate::key_index::{Entry, KeyIndex};
 use crate::record::KeyValue;
 use crate::request::{RangeRequest, RangeResponse, SortOrder, SortTarget};
 use crate::store::Store;
 use crate::tree_index::Span;
+
+/// The number of keys that a scan resolves together.
+const BATCH_KEYS: usize = 16;
 
 impl Store {
     /// Reads a key or a range, at the current or a past revision.
@@ -49,7 +52,30 @@ impl Store {
         revision: i64,
     ) -> Result<impl Iterator<Item = &KeyValue>, Error> {
         let at = self.readable(revision, self.revision())?;
-        Ok(self.index().range(span, at).map(|entry| self.record(entry)))
+        let batches = self.index().batches(span, BATCH_KEYS);
+        Ok(batches
+            .flat_map(move |batch| self.records(batch, at))
+            .flatten())
+    }
+
+    /// The records of up to [`BATCH_KEYS`] keys at a main revision.
+    ///
+    /// A key's entries and its record are each likely to miss the cache. Each step is a short loop over all keys, without
+    /// an unpredictable branch on what it loads, so that the processor waits for their misses at the same time.
+    fn records(&self, batch: &[KeyIndex], at: i64) -> [Option<&KeyValue>; BATCH_KEYS] {
+        prefetch(batch.iter().map(KeyIndex::sample));
+        let mut entries = [None; BATCH_KEYS];
+        for (entry, index) in entries.iter_mut().zip(batch) {
+            *entry = index.get(at);
+        }
+        let records = entries.map(|entry| entry.map(|entry| self.record(entry)));
+        prefetch(
+            records
+                .iter()
+                .flatten()
+                .map(|kv| kv.value.last().map_or(0, |&byte| byte.into())),
+        );
+        records
     }
 
     /// Resolves the main revision that a request reads, and checks that it is readable while the store is at `current`.
@@ -123,6 +149,11 @@ impl Store {
             count,
         })
     }
+}
+
+/// Loads values only to bring their memory into the cache.
+fn prefetch(values: impl Iterator<Item = i64>) {
+    std::hint::black_box(values.fold(0, |all, value| all ^ value));
 }
 
 fn without_value(kv: &KeyValue, keys_only: bool) -> KeyValue {

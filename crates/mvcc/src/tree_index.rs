@@ -151,6 +151,7 @@ impl TreeIndex {
         } else {
             Some(
                 self.from(span.start())
+                    .flatten()
                     .take_while(move |index| span.ends_after(index.key())),
             )
         };
@@ -159,12 +160,20 @@ impl TreeIndex {
             .filter_map(move |index| index.get(at))
     }
 
-    /// The histories of all keys from `key` on.
-    fn from(&self, key: &[u8]) -> impl Iterator<Item = &KeyIndex> {
+    /// The histories of the keys in `span`, in key order, in slices of up to `size`.
+    pub(crate) fn batches(&self, span: Span<'_>, size: usize) -> impl Iterator<Item = &[KeyIndex]> {
+        self.from(span.start())
+            .flat_map(move |histories| histories.chunks(size))
+            .map(move |batch| &batch[..batch.partition_point(|index| span.ends_after(index.key()))])
+            .take_while(|batch| !batch.is_empty())
+    }
+
+    /// The histories of all keys from `key` on, page by page.
+    fn from(&self, key: &[u8]) -> impl Iterator<Item = &[KeyIndex]> {
         let first = self.page_of(key).min(self.pages.len());
         let mut pages = self.pages[first..].iter();
         let begun = pages.next().map_or(&[][..], |page| page.from(key));
-        begun.iter().chain(pages.flat_map(|page| page.histories()))
+        std::iter::once(begun).chain(pages.map(|page| page.histories()))
     }
 
     /// Applies a compaction at `at`, and removes the keys left without entries. O(keys and dropped entries).
@@ -277,6 +286,25 @@ mod tests {
         assert_eq!(rows(&index, Span::new(b"b", b"\0")), [1, 2]);
         assert_eq!(rows(&index, Span::new(b"c", b"a")), []);
         assert_eq!(rows(&index, Span::new(b"b", b"b")), []);
+    }
+
+    #[test]
+    fn batches_hold_exactly_the_keys_of_their_span() {
+        let keys: Vec<String> = (0..200)
+            .map(|i| format!("{:03}", i * 37 % 200 * 2))
+            .collect();
+        let index = index(&keys.iter().map(String::as_str).collect::<Vec<_>>());
+        for key in (0..410).step_by(7).map(|key| format!("{key:03}")) {
+            for end in ["", "\0", "000", "032", "129", "398", "999"] {
+                let span = Span::new(key.as_bytes(), end.as_bytes());
+                let batched = index.batches(span, 16).flatten().map(KeyIndex::key);
+                let contained = index
+                    .iter()
+                    .map(|(key, _)| key)
+                    .filter(|key| span.contains(key));
+                assert!(batched.eq(contained), "{span:?}");
+            }
+        }
     }
 
     #[test]
