@@ -232,7 +232,11 @@ impl HashJoin {
         probe_rows: &[u32],
         build_rows: &[u32],
     ) -> Batch {
-        let mut batch = project(probe, ids).gather(probe_rows);
+        let mut batch = project(probe, ids);
+        // In a join on a foreign key every probe row has one match, so its columns need no copy.
+        if !probe_rows.iter().copied().eq(0..probe.rows as u32) {
+            batch = batch.gather(probe_rows);
+        }
         let build = project(&self.rows, ids).gather(build_rows);
         batch.ids.extend(build.ids);
         batch.columns.extend(build.columns);

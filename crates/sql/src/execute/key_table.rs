@@ -3,15 +3,21 @@
 //! Aggregations and joins keep their state in plain vectors indexed by these numbers. The table uses open addressing
 //! with linear probing, and each slot holds one word. An integer or a short text is its own word, so most lookups touch
 //! one cache line. A longer key is stored apart, and its word is its hash.
+//!
+//! As long as its keys are integers that are close together, the table has no slots and keeps them in [`DenseKeys`].
 
+use super::dense_keys::DenseKeys;
 use crate::column::{Column, Values};
 use crate::value::text_key;
 
 /// The number of a key that is not in the table.
 pub const MISSING: u32 = u32::MAX;
 
+const SLOTS_MIN: usize = 256;
+
 pub struct KeyTable {
-    /// A word and the number of its key. The length is a power of two, and at most half are in use.
+    /// A word and the number of its key. The length is a power of two, and at most half are in use. Empty
+    /// while `dense` holds the keys.
     slots: Vec<(u64, u32)>,
     len: u32,
     /// The number of the NULL key, if there is one key column.
@@ -19,15 +25,15 @@ pub struct KeyTable {
     /// Where the bytes of each key lie in `bytes`; not kept up for keys that are their own word.
     extents: Vec<(u32, u32)>,
     bytes: Vec<u8>,
-    /// If the words are close together: the least, and the numbers by distance from it. Empty if they are not, and
-    /// `None` until the first lookup after an insert.
-    dense: Option<(u64, Vec<u32>)>,
+    /// All keys, while there are no slots. After that it is a copy for lookups: `None` until the first lookup after an
+    /// insert, and empty if the words are not close together.
+    dense: Option<DenseKeys>,
 }
 
 impl Default for KeyTable {
     fn default() -> KeyTable {
         KeyTable {
-            slots: vec![(0, MISSING); 256],
+            slots: Vec::new(),
             len: 0,
             null: MISSING,
             extents: Vec::new(),
@@ -42,33 +48,61 @@ impl KeyTable {
         self.len as usize
     }
 
+    /// The bytes that it takes as a hash table. Lessons report this, so it does not depend on `dense`.
     pub fn memory(&self) -> u64 {
-        16 * self.slots.len() as u64 + 8 * self.extents.len() as u64 + self.bytes.len() as u64
+        16 * self.slot_count() as u64 + 8 * self.extents.len() as u64 + self.bytes.len() as u64
+    }
+
+    /// The number of slots that it has, or would have for the keys in `dense`.
+    fn slot_count(&self) -> usize {
+        match self.slots.len() {
+            0 => (2 * self.len()).next_power_of_two().max(SLOTS_MIN),
+            count => count,
+        }
     }
 
     /// The number of each row's key, adding those that are new. NULL equals NULL.
     pub fn insert(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
+        if self.slots.is_empty()
+            && let Some(values) = integers(keys)
+            && let Some(numbers) = self
+                .dense
+                .get_or_insert_default()
+                .insert(values, &mut self.len)
+        {
+            return numbers;
+        }
+        self.ensure_slots();
         self.dense = None;
         self.numbers::<true>(keys, rows)
     }
 
     /// The number of each row's key, or [`MISSING`].
     pub fn find(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
-        if let [key] = keys
-            && let (Values::Int(values), None) = (key.values(), key.nulls())
-        {
-            let (least, numbers) = self.dense.get_or_insert_with(|| dense(&self.slots));
-            let number = |&value: &i64| {
-                let distance = usize::try_from((value as u64).wrapping_sub(*least)).ok();
-                distance
-                    .and_then(|distance| numbers.get(distance))
-                    .map_or(MISSING, |number| *number)
-            };
-            if !numbers.is_empty() {
-                return values.iter().map(number).collect();
+        if let Some(values) = integers(keys) {
+            let dense = self.dense.get_or_insert_with(|| {
+                let used = self.slots.iter().filter(|(_, number)| *number != MISSING);
+                let keys = used.map(|&(word, number)| (word as i64, number));
+                DenseKeys::of(keys, self.slots.len() as u64)
+            });
+            if !dense.is_empty() {
+                return dense.find(values);
             }
         }
+        self.ensure_slots();
         self.numbers::<false>(keys, rows)
+    }
+
+    /// Creates the slots from the keys in `dense`, unless they exist.
+    fn ensure_slots(&mut self) {
+        if !self.slots.is_empty() {
+            return;
+        }
+        self.slots = vec![(0, MISSING); self.slot_count()];
+        for (key, number) in self.dense.take().unwrap_or_default().iter() {
+            let slot = self.slot(key as u64, |_| false);
+            self.slots[slot] = (key as u64, number);
+        }
     }
 
     fn numbers<const INSERT: bool>(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
@@ -192,21 +226,13 @@ impl KeyTable {
     }
 }
 
-/// Ids are usually consecutive. An array indexed by them needs no probing, and fits a cache that the slots do not.
-fn dense(slots: &[(u64, u32)]) -> (u64, Vec<u32>) {
-    let used = || slots.iter().filter(|(_, number)| *number != MISSING);
-    let (least, greatest) = used().fold((u64::MAX, 0), |(least, greatest), &(word, _)| {
-        (word.min(least), word.max(greatest))
-    });
-    let Some(width) = greatest
-        .checked_sub(least)
-        .filter(|&width| width < slots.len() as u64)
-    else {
-        return (0, Vec::new());
-    };
-    let mut numbers = vec![MISSING; width as usize + 1];
-    used().for_each(|&(word, number)| numbers[(word - least) as usize] = number);
-    (least, numbers)
+/// The keys, if they are one column of integers without NULLs.
+fn integers(keys: &[Column]) -> Option<&[i64]> {
+    let [key] = keys else { return None };
+    match (key.values(), key.nulls()) {
+        (Values::Int(values), None) => Some(values),
+        _ => None,
+    }
 }
 
 /// 2^64 divided by the golden ratio. Multiplying by it spreads consecutive integers evenly over the top bits.
@@ -258,11 +284,12 @@ fn encode(columns: &[(Values, Option<&[bool]>)], row: usize, key: &mut Vec<u8>) 
 
 /// The rows at which each key numbered `known` or more first occurs.
 pub fn first_rows(numbers: &[u32], known: usize) -> Vec<u32> {
-    let mut rows = Vec::new();
+    // Whether a key is new is unpredictable, so the loop has no branch on it.
+    let (mut rows, mut found) = (vec![0; numbers.len()], 0);
     for (row, &number) in numbers.iter().enumerate() {
-        if number as usize == known + rows.len() {
-            rows.push(row as u32);
-        }
+        rows[found] = row as u32;
+        found += usize::from(number as usize == known + found);
     }
+    rows.truncate(found);
     rows
 }

@@ -9,6 +9,7 @@
 mod accumulator;
 mod aggregate;
 mod apply;
+mod dense_keys;
 mod join;
 mod key_table;
 mod read;

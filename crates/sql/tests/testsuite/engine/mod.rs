@@ -3,6 +3,7 @@
 mod budgets;
 mod changes;
 mod faults;
+mod integer_keys;
 mod joins;
 mod pushdown;
 mod rewrites;
