@@ -16,6 +16,9 @@ use crate::{lessons, played, seeds};
 /// Given a command and one of its output lines, whether the line is a real system's output.
 type IsRealOutput = fn(&str, &str) -> bool;
 
+const ADVICE: &str =
+    "these Chinese lines have English words; translate them, or pass them to `stage_tests!`";
+
 /// Checks the current lessons' output, and the summaries beside the player's buttons.
 pub fn assert_lessons_are_translated<R: Stage>(names: &[&str], real: IsRealOutput) {
     for lesson in lessons(R::World::NAME)
@@ -25,7 +28,12 @@ pub fn assert_lessons_are_translated<R: Stage>(names: &[&str], real: IsRealOutpu
         let (lines, mut left) = untranslated::<R>(lesson, names, real);
         assert!(lines > 0, "{}: no line was checked", lesson.id);
         left.extend(untranslated_summaries::<R>(lesson, names));
-        assert!(left.is_empty(), "{}:\n{}", lesson.id, left.join("\n"));
+        assert!(
+            left.is_empty(),
+            "{}: {ADVICE}\n{}",
+            lesson.id,
+            left.join("\n")
+        );
     }
 }
 
@@ -69,7 +77,11 @@ pub fn assert_samples_are_translated<R: Stage<World: Declared>>(
             }
         }
     }
-    assert!(left.is_empty(), "{}", Vec::from_iter(left).join("\n"));
+    assert!(
+        left.is_empty(),
+        "{ADVICE}\n{}",
+        Vec::from_iter(left).join("\n")
+    );
 }
 
 /// The English words in a text, except for `names` and text in backticks.

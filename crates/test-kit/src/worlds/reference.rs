@@ -22,10 +22,10 @@ fn problems<W: World>() -> Vec<String> {
         return vec!["no title or introduction".into()];
     }
     if reference.limits.is_empty() || reference.missing.is_empty() {
-        problems.push("no limits, or no list of missing features".into());
+        problems.push("`World::reference` needs a `limit`, and what the world `lacks`".into());
     }
     if !(3..=5).contains(&reference.starters.len()) {
-        problems.push("not three to five starters".into());
+        problems.push("`World::reference` needs three to five `starters`".into());
     }
     let mut shared = W::new(1);
     for (label, script) in &reference.starters {
