@@ -11,7 +11,7 @@ import { serve } from '../e2e/site.mjs';
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
 for (const { name } of readdirSync(here('.'), { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
-  test(`what was stored with ${name} opens whole`, async () => {
+  test(`what was stored with ${name} opens completely`, async () => {
     const server = await serve();
     // open.mjs takes Playwright from the folder that it runs in.
     const options = { cwd: here('../e2e'), env: { ...process.env, CHROMIUM: chromiumPath() } };

@@ -7,13 +7,11 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { COMBINATIONS, combinationOf, translated } from './combinations.mjs';
-import { assertAccessible, assertFits, current, drawn, LANGUAGES, lessons, pages, visit } from './site.mjs';
+import {
+  assertAccessible, assertFits, COLOUR_RULES, current, drawn, LANGUAGES, LAYOUT_RULES, lessons, pages, visit,
+} from './site.mjs';
 import { walkThrough } from './walkthrough.mjs';
 import { isFirstLesson, isUnderTest, worldOf } from './worlds.mjs';
-
-// The rules of axe that depend on the theme, and on the width. The others run once per visit.
-const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
-const LAYOUT_RULES = ['scrollable-region-focusable', 'target-size'];
 
 // A4 within a browser's default margins, in px.
 const PAPER = { width: 718, height: 1047 };
@@ -40,18 +38,20 @@ export function testHalfOfPages(half) {
 // Declares the tests of every current page of a language, in every theme and width.
 export function testMatrix(language) {
   for (const path of PAGES.filter((path) => CURRENT.includes(path))) {
-    testPage(path, allIn(language, combinationOf(path)), { walk: true, contrastAtEveryWidth: true });
+    testPage(path, allIn(language, combinationOf(path)), { walk: true, exhaustive: true });
   }
 }
 
-// The combinations of a language. Those with the page's own width come first, so its contrast is checked at that width.
+// The combinations of a language, ordered by width, since resizing costs more than a change of theme. The page's own width comes
+// first, so its contrast is checked at that width.
 function allIn(language, own) {
-  const all = COMBINATIONS.filter((combination) => combination.language === language);
+  const all = COMBINATIONS.filter((combination) => combination.language === language).sort((a, b) => a.width - b.width);
   return [...all.filter(({ width }) => width === own.width), ...all.filter(({ width }) => width !== own.width)];
 }
 
-// `combinations` have the same language.
-function testPage(englishPath, combinations, { walk, contrastAtEveryWidth = false }) {
+// `combinations` have the same language. All of axe's rules run in the first. In the others, the colour rules run once per theme
+// and the layout rules once per width, or both in every combination if `exhaustive` is set.
+function testPage(englishPath, combinations, { walk, exhaustive = false }) {
   const [first, ...others] = combinations;
   const path = translated(englishPath, first.language);
   const name = path || 'the home page';
@@ -60,16 +60,23 @@ function testPage(englishPath, combinations, { walk, contrastAtEveryWidth = fals
 
   test(`${name} (${where}) is accessible, fits and prints${walks ? ', and can be completed' : ''}`, () =>
     visit(path, { theme: first.theme, width: first.width, patience: 240_000 }, async (page) => {
-      assert.equal(await page.locator('h1').count(), 1, 'number of h1');
+      assert.equal(await page.evaluate(() => document.querySelectorAll('h1').length), 1, 'number of h1');
       await assertFits(page, label(first));
       await assertAccessible(page, label(first));
       const themes = new Set([first.theme]);
+      const layouts = new Map([[first.width, await layoutOf(page)]]);
       for (const other of others) {
         await show(page, { colorScheme: other.theme }, { ...DESKTOP, width: other.width });
         await assertFits(page, label(other));
-        const contrast = contrastAtEveryWidth || !themes.has(other.theme);
-        await assertAccessible(page, label(other), [...LAYOUT_RULES, ...(contrast ? COLOUR_RULES : [])]);
+        // The layout rules run again if the theme moves or resizes anything.
+        const layout = await layoutOf(page);
+        const rules = [
+          ...(exhaustive || !themes.has(other.theme) ? COLOUR_RULES : []),
+          ...(exhaustive || layouts.get(other.width) !== layout ? LAYOUT_RULES : []),
+        ];
+        if (rules.length > 0) await assertAccessible(page, label(other), rules);
         themes.add(other.theme);
+        layouts.set(other.width, layout);
       }
       await assertPrints(page);
       if (walks) {
@@ -80,9 +87,7 @@ function testPage(englishPath, combinations, { walk, contrastAtEveryWidth = fals
 
   test(`${name} is readable without JavaScript, and shows no control that needs it`, () =>
     visit(path, { width: first.width, javascript: false }, async (page) => {
-      assert.notEqual((await page.locator('h1').innerText()).trim(), '');
-      const controls = page.locator(':is(button, input, select, textarea):visible');
-      assert.deepEqual(await controls.evaluateAll((all) => all.map((control) => control.outerHTML)), []);
+      await assertReadable(page);
       await assertFits(page, label(first));
     }));
 }
@@ -108,8 +113,27 @@ async function show(page, media, size) {
   await drawn(page);
 }
 
+// The position and size of every element, as a string.
+const layoutOf = (page) => page.evaluate(() => [...document.body.querySelectorAll('*')].map((element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return [x, y, width, height];
+}).join());
+
+// A page without JavaScript has its heading, and shows no control.
+export async function assertReadable(page) {
+  const { heading, controls } = await page.evaluate(() => {
+    const isShown = (element) => element.checkVisibility({ visibilityProperty: true }) && element.offsetWidth > 0 && element.offsetHeight > 0;
+    return {
+      heading: document.querySelector('h1').innerText.trim(),
+      controls: [...document.querySelectorAll('button, input, select, textarea')].filter(isShown).map((control) => control.outerHTML),
+    };
+  });
+  assert.notEqual(heading, '');
+  assert.deepEqual(controls, [], 'controls that need JavaScript');
+}
+
 // A printed page is white even in the dark theme, has no controls, and clips nothing.
-async function assertPrints(page) {
+export async function assertPrints(page) {
   await show(page, { media: 'print', colorScheme: 'dark' }, PAPER);
   await assertFits(page, 'on paper');
   assert.deepEqual(await page.evaluate(printed), { background: 'rgb(255, 255, 255)', controls: [], cut: [] });

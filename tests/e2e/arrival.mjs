@@ -3,7 +3,7 @@
 import { settled } from './site.mjs';
 
 // One page of each kind.
-export const PAGES = { home: '', lesson: 'lessons/shuffle/', 'lesson (etcd)': 'lessons/mvcc/', laboratory: 'lab/shuffle/', glossary: 'glossary/' };
+export const PAGES = { home: '', lesson: 'lessons/fair-shuffle/', 'lesson (etcd)': 'lessons/revisions/', laboratory: 'lab/shuffle/', glossary: 'glossary/' };
 
 export const PHONE = { width: 390, height: 844 };
 

@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { PAGES, PHONE, arrive } from './arrival.mjs';
 import { visit } from './site.mjs';
 
-// The cumulative layout shift that we allow. Google calls a tenth good.
-const SHIFT_AT_MOST = 0.02;
+// The largest allowed cumulative layout shift. Core Web Vitals rates 0.1 as good.
+const SHIFT_MAX = 0.02;
 
 // Runs in the page before its own scripts.
 function watch() {
@@ -22,6 +22,6 @@ for (const [name, isSlow] of arrivals) {
     visit(PAGES[name], { ...(isSlow && PHONE), init: watch }, async (page) => {
       if (isSlow) await arrive(page, isSlow);
       const shift = await page.evaluate(() => window.shift);
-      assert.ok(shift <= SHIFT_AT_MOST, `the layout shifts by ${shift}`);
+      assert.ok(shift <= SHIFT_MAX, `the layout shifts by ${shift}`);
     }));
 }

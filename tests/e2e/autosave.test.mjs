@@ -40,7 +40,7 @@ test('unchanged work is not written, and writes are throttled while stepping', (
     await page.reload();
     await settled(page);
     await page.waitForTimeout(600);
-    assert.equal(await written(), 0, 'nothing was done yet');
+    assert.equal(await written(), 0, 'nothing is written before a change');
     const start = Date.now();
     await slider(page).focus();
     await page.keyboard.press('Home');
@@ -49,11 +49,11 @@ test('unchanged work is not written, and writes are throttled while stepping', (
     await standsAt(page, 20);
     await page.waitForFunction(() => window.written.at(-1)?.includes('"position":20'));
     const most = (Date.now() - start) / 400 + 1;
-    assert.ok(await written() <= most, `${await written()} times where ${most} are enough`);
+    assert.ok(await written() <= most, `${await written()} writes, but ${most} are enough`);
     const before = await written();
     await page.waitForTimeout(600);
     assert.equal(await written(), before);
-    assert.equal(new Set(await page.evaluate(() => window.written)).size, before, 'every entry is another');
+    assert.equal(new Set(await page.evaluate(() => window.written)).size, before, 'the entries are distinct');
   }));
 
 test('text typed before the program loads stays in the cell', () =>

@@ -1,4 +1,4 @@
-// `node bench.mjs <url> <rows.json> <area..>`: lets the bench program measure in Chromium, for `cargo xtask bench --wasm`.
+// `node bench.mjs <url> <rows.json> <area..>`: runs the benchmark program in Chromium, for `cargo xtask bench --wasm`.
 
 import { writeFileSync } from 'node:fs';
 import { launch } from './browser.mjs';

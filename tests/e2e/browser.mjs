@@ -1,7 +1,6 @@
-// The browsers: Debian's Chromium (or the one that CHROMIUM names), with the flags that it needs in a container, and for one file
-// of tests Debian's Firefox (or the one that FIREFOX names).
+// Launches Chromium (from PATH or CHROMIUM) with the flags that it needs in a container, and Firefox (from PATH or FIREFOX).
 //
-// Where there is Chromium's headless shell, it is taken: the same engine without a desktop's windows opens a page in half the time.
+// Chromium's headless shell is preferred: it is the same engine, and opens a page in half the time.
 
 import { execFileSync } from 'node:child_process';
 import { chromium, firefox } from 'playwright-core';
@@ -10,12 +9,15 @@ const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--di
   '--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-extensions',
   '--disable-default-apps'];
 
-// `more` are further flags.
+// A test leaves its page before V8's optimising JavaScript compilers pay off. Benchmarks launch without these flags.
+export const SHORT_VISITS = ['--js-flags=--no-turbofan --no-maglev --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32'];
+
+// `more` are additional flags.
 export function launch(more = []) {
   return chromium.launch({ executablePath: chromiumPath(), args: [...FLAGS, ...more] });
 }
 
-// As Mozilla builds it, driven by WebDriver BiDi: Playwright's own protocol needs a Firefox of its own.
+// Drives a stock Firefox over WebDriver BiDi. Playwright's default protocol needs a patched build.
 export function launchFirefox() {
   return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.FIREFOX ?? which('firefox-esr', 'firefox') });
 }
@@ -24,7 +26,7 @@ export function chromiumPath() {
   return process.env.CHROMIUM ?? which('chromium-headless-shell', 'chromium');
 }
 
-// The first of these programs that is there.
+// The path of the first of these programs that is installed.
 function which(...names) {
   return execFileSync('sh', ['-c', names.map((name) => `command -v ${name}`).join(' || ')], { encoding: 'utf8' }).trim();
 }

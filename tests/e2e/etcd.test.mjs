@@ -1,4 +1,4 @@
-// The etcd playground: its tour, its exercises and its stage, in both languages. The terminal is in playground.test.mjs.
+// The etcd playground: its tour, its exercises and its stage. The terminal is in playground.test.mjs.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -15,7 +15,7 @@ async function type(page, text) {
   await page.locator('#prompt-line').press('Enter');
 }
 
-test('the tour shows an election, stops a write half way, and asks before it cuts the power', () =>
+test('the tour shows an election, pauses a write, and asks for a prediction before a power failure', () =>
   visit('lab/etcd/', {}, async (page) => {
     assert.deepEqual(await page.locator('.guide .btn.solid:visible').allInnerTexts(), ['Kill the leader']);
     await type(page, 'put fruit pear');
@@ -37,7 +37,7 @@ test('the tour shows an election, stops a write half way, and asks before it cut
     await printed(page, /get fruit[^]*pear/);
   }));
 
-test('the bar acts on the chosen member, the picture keeps its size, and a link opens the same cluster', () =>
+test('the toolbar acts on the selected member, the picture keeps its size, and a link opens the same cluster', () =>
   visit('lab/etcd/', {}, async (page) => {
     const picture = page.locator('.cross.roomy');
     const size = await picture.boundingBox();
@@ -75,7 +75,7 @@ test('a link opens an exercise, which is judged as you type and survives a reloa
     await heading(page, 'In production');
   }));
 
-test('on a phone the picture has its labels, and a click on a stage stops a write there', () =>
+test('on a phone the picture has its labels, and a click on a step of the write path pauses a write there', () =>
   visit('zh/lab/etcd/', { width: 390, height: 844, touch: true }, async (page) => {
     for (const label of ['内存', '磁盘']) assert.ok(await page.locator('.cross.compact').getByText(label, { exact: true }).isVisible());
     await button(page, '重新发送请求，停在：复制').click();

@@ -76,7 +76,7 @@ test('a link opens completely, and marks the commands whose results have changed
     assert.equal(await page.locator('.timeline .difference').count(), 2);
     await told.nth(1).getByRole('button').click();
     await page.waitForFunction(() => /refused before/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
-    await assertAccessible(page, 'a link that is told');
+    await assertAccessible(page, 'a link with changed results');
   }));
 
 test('a long link warns of truncation, and offers the notebook', () =>

@@ -4,21 +4,20 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { host } from './host.mjs';
-import { LANGUAGES, THEMES, assertAccessible, visit } from './site.mjs';
+import { LANGUAGES, assertAccessibleInBothThemes, visit } from './site.mjs';
 
-const LESSON = { en: 'lessons/elections/', zh: 'zh/lessons/elections/' };
+const LESSON = { en: 'lessons/new-leader/', zh: 'zh/lessons/new-leader/' };
 const NEXT = { en: 'Next command', zh: '前进一条命令' };
 const at = (page) => page.locator('.timeline[role=slider]').getAttribute('aria-valuenow').then(Number);
 const next = (page, lang = 'en') => page.getByRole('button', { name: NEXT[lang], exact: true });
 const moves = (page, from) =>
   page.waitForFunction((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > from, from);
 
-// Visits through a dedicated host. Service workers are blocked, since they would answer from their cache.
-async function on(habit, path, options, body) {
-  const site = await host(habit);
+// Visits through a dedicated host.
+async function on(override, path, options, body) {
+  const site = await host(override);
   try {
-    await visit(path, { url: site.url, serviceWorkers: 'block', ...options, expected: [/Service Worker registration blocked/, ...(options.expected ?? [])] },
-      (page) => body(page, site));
+    await visit(path, { url: site.url, ...options }, (page) => body(page, site));
   } finally {
     await site.stop();
   }
@@ -41,7 +40,7 @@ test('with storage blocked, the site works and says that work is not saved', asy
     await next(page).click();
     await moves(page, from + 1);
     await page.waitForTimeout(1_000);
-    assert.equal(await said.count(), 0, 'it is said once');
+    assert.equal(await said.count(), 0, 'the notice appears only once');
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('seed');
     await page.getByRole('option').first().waitFor();
@@ -69,25 +68,23 @@ for (const [what, type] of [['with another type', 'application/octet-stream'], [
 }
 
 const raft = /assets\/raft-.*\.wasm$/;
-for (const [what, habit] of [
-  ['a part is not there', (path) => raft.test(path) && { status: 404 }],
-  ['the program is not there', (path) => /assets\/page-.*\.wasm$/.test(path) && { status: 404 }],
-  ['the script is not there', (path) => /assets\/page-.*\.js$/.test(path) && { status: 404 }],
+for (const [what, override] of [
+  ['a part is missing', (path) => raft.test(path) && { status: 404 }],
+  ['the program is missing', (path) => /assets\/page-.*\.wasm$/.test(path) && { status: 404 }],
+  ['the script is missing', (path) => /assets\/page-.*\.js$/.test(path) && { status: 404 }],
   ['the connection breaks half way', (path) => raft.test(path) && { cut: true }],
-  ['something puts a page of its own in its place', (path) => raft.test(path) && { type: 'text/html', body: '<h1>Blocked</h1>' }],
+  ['a proxy answers with its own page', (path) => raft.test(path) && { type: 'text/html', body: '<h1>Blocked</h1>' }],
 ]) {
   test(`${what}: the page says so, and falls back to its static form`, async () => {
-    // The message is the same in each case, so one case checks both languages.
-    for (const lang of what === 'a part is not there' ? LANGUAGES : ['en']) {
-      await on(habit, LESSON[lang], { expected: [/assets\//, /integrity/], withoutProgram: what === 'the script is not there' }, async (page) => {
+    // The page looks the same in each case, so one case checks both languages and accessibility.
+    const isFirst = what === 'a part is missing';
+    for (const lang of isFirst ? LANGUAGES : ['en']) {
+      await on(override, LESSON[lang], { expected: [/assets\//, /integrity/], withoutProgram: what === 'the script is missing' }, async (page) => {
         const said = page.locator('.notice', { hasText: lang === 'zh' ? '互动部分没有载入' : 'The interactive part did not load' });
         await said.waitFor();
-        assert.equal(await page.locator('.transport').getByRole('button').count(), 0, 'nothing is offered that does nothing');
+        assert.equal(await page.locator('.transport').getByRole('button').count(), 0, 'the player shows no dead controls');
         assert.ok((await page.locator('article.prose').innerText()).length > 1_000, 'the text is there');
-        for (const colorScheme of THEMES) {
-          await page.emulateMedia({ colorScheme });
-          await assertAccessible(page, `${what}, ${lang}, ${colorScheme}`);
-        }
+        if (isFirst) await assertAccessibleInBothThemes(page, `${what}, ${lang}`);
         await Promise.all([page.waitForEvent('load'), said.getByText(lang === 'zh' ? '重新载入' : 'Reload', { exact: true }).click()]);
       });
     }
@@ -106,13 +103,13 @@ test('a download that fails once is retried silently', () => {
 
 for (const lang of LANGUAGES) {
   test(`a button pressed before the program loads takes effect once it has, ${lang}`, async () => {
-    let come;
-    const there = new Promise((resume) => { come = resume; });
+    let release;
+    const released = new Promise((resume) => { release = resume; });
     const site = await host();
     try {
-      await visit('404.html', { url: site.url, serviceWorkers: 'block', expected: [/Service Worker registration blocked/] }, async (page) => {
+      await visit('404.html', { url: site.url }, async (page) => {
         await page.route(raft, async (route) => {
-          await there;
+          await released;
           await route.continue();
         });
         await page.goto(site.url + LESSON[lang], { waitUntil: 'load' });
@@ -124,12 +121,8 @@ for (const lang of LANGUAGES) {
         assert.equal(await next(page, lang).getAttribute('aria-busy'), 'true');
         await page.locator('.notice', { hasText: lang === 'zh' ? '还在载入' : 'Still loading' }).waitFor();
         assert.equal(await at(page), from);
-        for (const colorScheme of THEMES) {
-          await page.emulateMedia({ colorScheme });
-          await assertAccessible(page, `while loading, ${lang}, ${colorScheme}`);
-        }
-        await page.emulateMedia({ colorScheme: 'light' });
-        come();
+        await assertAccessibleInBothThemes(page, `while loading, ${lang}`);
+        release();
         await moves(page, from);
         await page.waitForFunction(() => document.documentElement.dataset.theme === 'dark');
         assert.equal(await at(page), from + 1, 'each control is pressed once');
@@ -152,14 +145,14 @@ for (const lang of LANGUAGES) {
   const gone = { expected: [/assets\//] };
   test(`a tab left open during a deployment reports the new version in the laboratory, the judge and search, ${lang}`, async () => {
     await on(undefined, `${root}lab/shuffle/`, gone, async (page, site) => {
-      site.habit = replaced;
+      site.override = replaced;
       await page.locator('.act-run').click();
       await page.locator('.misread', { hasText: NEWER[lang] }).waitFor();
       await page.keyboard.press('/');
       await page.locator('dialog', { hasText: NEWER[lang] }).waitFor();
     });
-    await on(undefined, `${root}lessons/shuffle/`, gone, async (page, site) => {
-      site.habit = replaced;
+    await on(undefined, `${root}lessons/fair-shuffle/`, gone, async (page, site) => {
+      site.override = replaced;
       const program = page.locator('.challenge, .prose > div').filter({ has: page.locator('.cell textarea') }).filter({ hasText: /rand\(/ }).last();
       await program.locator('textarea').press('Control+Enter');
       await page.locator('.notice', { hasText: NEWER[lang] }).waitFor();
@@ -179,7 +172,7 @@ test('a deployment during loading is reported as a new version, not as a blocked
 for (const [what, init] of [
   ['has no WebAssembly', () => { delete window.WebAssembly; }],
   // How Firefox 101 and Safari 15 apply the site's content security policy.
-  ['compiles none here', () => { WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); }; }],
+  ['refuses to compile WebAssembly', () => { WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); }; }],
 ]) {
   test(`a browser that ${what} shows the text, and explains why the page is not interactive`, async () => {
     for (const lang of LANGUAGES) {

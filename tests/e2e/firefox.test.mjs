@@ -4,18 +4,21 @@
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { launchFirefox } from './browser.mjs';
-import { host } from './host.mjs';
+import { host, serviceWorkerFor } from './host.mjs';
 import { lessonOf, WORLDS } from './worlds.mjs';
+
+// Each window installs the service worker, which would download the whole site.
+const smallWorker = (path) => path === 'sw.js' && { body: serviceWorkerFor(['lab/']) };
 
 let browser;
 let site;
-before(async () => { [browser, site] = await Promise.all([launchFirefox(), host()]); });
+before(async () => { [browser, site] = await Promise.all([launchFirefox(), host(smallWorker)]); });
 after(async () => {
   await browser?.close();
   await site?.stop();
 });
 
-// One window goes from page to page, as a learner's does. Each new one costs seconds, and its service worker fetches the whole site.
+// One window goes from page to page, as a learner's does. Each new one costs seconds.
 let shared;
 async function open(path, body) {
   shared ??= await browser.newPage();
@@ -77,7 +80,7 @@ test('the shuffle laboratory finishes a run', () =>
     await page.locator('.prog .state', { hasText: /^done$/ }).waitFor({ timeout: 90_000 });
   }));
 
-test('a service under more load answers more slowly', () =>
+test('raising the utilisation in the load laboratory more than doubles the p99 latency', () =>
   open('lab/load/', async (page) => {
     const slowest = () => page.locator('.measured td b').nth(1).innerText().then((text) => Number(text.replace(',', '')));
     const before = await slowest();
@@ -91,11 +94,11 @@ test('a page is interactive with storage blocked', () =>
   }));
 
 test('programs without a content type run, and a missing one is reported', async () => {
-  site.habit = (path) => path.endsWith('.wasm') && { type: null };
+  site.override = (path) => smallWorker(path) || (path.endsWith('.wasm') && { type: null });
   await openFresh('lessons/heap/', moves);
-  site.habit = (path) => /timers-.*\.wasm$/.test(path) && { status: 404 };
+  site.override = (path) => smallWorker(path) || (/timers-.*\.wasm$/.test(path) && { status: 404 });
   await openFresh('lessons/heap/', (page) => page.locator('.notice', { hasText: 'The interactive part did not load' }).waitFor());
-  site.habit = () => undefined;
+  site.override = smallWorker;
 });
 
 test('if the content security policy blocks WebAssembly, the page says that the browser is too old', () =>

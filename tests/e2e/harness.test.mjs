@@ -1,35 +1,39 @@
-// The harness itself: a check that can't fail checks nothing. Each test makes a sound page misbehave and expects the visit to
-// fail for it.
+// Tests of the checks themselves. Each plants a fault in a working page, and expects the check to fail.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, visit } from './site.mjs';
+import { assertPrints, assertReadable } from './all-pages.mjs';
+import { assertAccessible, assertAccessibleInBothThemes, assertFits, visit } from './site.mjs';
+import { walkThrough } from './walkthrough.mjs';
+
+// A small page, since the checks are the same on all.
+const PAGE = 'lab/';
 
 const misbehaviours = {
   'logs an error': [/console error: a word/, () => console.error('a word')],
   'logs a warning': [/console warning: a word/, () => console.warn('a word')],
   'throws': [/exception: .*a word/s, () => setTimeout(() => { throw new Error('a word'); })],
-  'asks for what is not there': [/status 404/, () => fetch('no-such-file')],
-  'asks another origin': [/foreign request|Content Security Policy/, () => fetch('http://127.0.0.1:9/').catch(() => {})],
+  'requests a missing file': [/status 404/, () => fetch('no-such-file')],
+  'contacts another origin': [/foreign request|Content Security Policy/, () => fetch('http://127.0.0.1:9/').catch(() => {})],
   'sets a cookie': [/cookies/, () => { document.cookie = 'a=word'; }],
 };
 
 for (const [what, [pattern, misbehave]] of Object.entries(misbehaviours)) {
   test(`a page that ${what} fails the visit`, () =>
-    assert.rejects(visit('', {}, async (page) => {
+    assert.rejects(visit(PAGE, {}, async (page) => {
       await page.evaluate(misbehave);
       await page.waitForTimeout(200);
     }), pattern));
 }
 
 test('axe detects an image without alternative text', () =>
-  assert.rejects(visit('', {}, async (page) => {
+  assert.rejects(visit(PAGE, {}, async (page) => {
     await page.evaluate(() => document.querySelector('main').append(document.createElement('img')));
-    await assertAccessible(page, 'as it is');
+    await assertAccessible(page, 'with the image');
   }), /image-alt/));
 
 test('content wider than the window is detected', () =>
-  assert.rejects(visit('', { width: 320 }, async (page) => {
+  assert.rejects(visit(PAGE, { width: 320 }, async (page) => {
     await page.evaluate(() => {
       const wide = document.createElement('pre');
       wide.textContent = 'wide '.repeat(100);
@@ -37,3 +41,54 @@ test('content wider than the window is detected', () =>
     });
     await assertFits(page, 'with a long line');
   }), /content is \d+ px wide in a window of 320 px/));
+
+// Adds style rules. The content security policy forbids a `style` element.
+const addStyle = (page, css) => page.evaluate((css) => {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(css);
+  document.adoptedStyleSheets = [sheet];
+}, css);
+
+test('low contrast in the dark theme alone is detected', () =>
+  visit(PAGE, {}, async (page) => {
+    await addStyle(page, '@media (prefers-color-scheme: dark) { h1 { color: #333 !important; } }');
+    await assert.rejects(assertAccessibleInBothThemes(page, 'with a dim heading'), /dark\ncolor-contrast/);
+  }));
+
+test('a button on a printed page is detected', () =>
+  visit(PAGE, {}, async (page) => {
+    await addStyle(page, 'main button { display: block !important; }');
+    await page.evaluate(() => document.querySelector('main').append(Object.assign(document.createElement('button'), { textContent: 'Planted' })));
+    await assert.rejects(assertPrints(page), /Planted/);
+  }));
+
+test('a control on a page without JavaScript is detected', () =>
+  visit(PAGE, { javascript: false }, async (page) => {
+    await page.evaluate(() => document.querySelector('main').append(document.createElement('input')));
+    await assert.rejects(assertReadable(page), /controls that need JavaScript/);
+  }));
+
+// Each fault runs in the page.
+const brokenLessons = {
+  'whose Next key does nothing': [/timed out waiting for a step/, () => {
+    addEventListener('keydown', (event) => event.key === 'ArrowRight' && event.stopPropagation(), true);
+  }],
+  'whose solution does not solve its challenge': [/timed out waiting for .* to say .*solved/, () => {
+    addEventListener('input', ({ target }) => { target.value = 'show'; }, true);
+  }],
+  'whose solution button is hidden': [/hidden or disabled/, () => {
+    document.querySelector('.challenge').style.visibility = 'hidden';
+    document.querySelector('.challenge textarea').style.visibility = 'visible';
+  }],
+  'that does not stop at a question': [/stops at questions/, () => {
+    document.querySelector('article > .cell').before(Object.assign(document.createElement('div'), { className: 'predict' }));
+  }],
+};
+
+for (const [what, [pattern, plant]] of Object.entries(brokenLessons)) {
+  test(`the walkthrough fails on a lesson ${what}`, () =>
+    visit('lessons/revisions/', {}, async (page) => {
+      await page.evaluate(plant);
+      await assert.rejects(walkThrough(page, 10_000), pattern);
+    }));
+}

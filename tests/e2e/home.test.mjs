@@ -20,7 +20,7 @@ for (const lang of LANGUAGES) {
       assert.notEqual(await slider.getAttribute('aria-valuetext'), said);
       await page.keyboard.press('ArrowLeft');
       assert.equal(await now(), before);
-      assert.equal(await slider.getAttribute('aria-valuetext'), said, 'back is where one was');
+      assert.equal(await slider.getAttribute('aria-valuetext'), said, 'stepping back restores the state');
       await page.keyboard.press('Home');
       assert.equal(await now(), 0);
       await page.keyboard.press('End');
@@ -39,7 +39,7 @@ for (const lang of LANGUAGES) {
       assert.equal(new Set(seen).size, 3, `leaders: ${seen}`);
       await button.click();
       assert.match(await said.innerText(), /Without a majority|不够多数派/);
-      await assertAccessible(page, `${lang}, too few`);
+      await assertAccessible(page, `${lang}, without a quorum`);
       await button.click();
       assert.match(await said.innerText(), /is the new leader|成为新的领导者/);
     }));
@@ -87,7 +87,7 @@ test('the pointer moves the playhead', () =>
     await page.mouse.click(box.x, box.y + 60);
     assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0');
     await page.mouse.move(box.x + box.width * 0.5, box.y + 60);
-    assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0', 'a pointer that only passes moves nothing');
+    assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0', 'hovering does not move the playhead');
   }));
 
 test('the curriculum shows the progress that lessons have saved', () =>
@@ -107,7 +107,7 @@ test('the curriculum shows the progress that lessons have saved', () =>
     await page.evaluate((id) => localStorage.setItem(`lockstep.progress.${id}`, '{"not": ours'), id);
     await page.reload();
     await settled(page);
-    assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started', 'what cannot be read counts as not begun');
+    assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started', 'unreadable progress counts as not started');
   }));
 
 test('the entry links lead to the cluster lesson and to the biased shuffle', () =>
@@ -160,7 +160,7 @@ test('all work exports as one file, which opens in another browser', async () =>
     await page.getByText('Nothing was opened: this file comes from another course, “caching”').waitFor();
     await open(file);
     await page.getByText('Opened: Shuffle bias and Fisher–Yates').waitFor();
-    assert.equal(await page.getByText('set aside').count(), 0, 'nothing was there');
+    assert.equal(await page.getByText('set aside').count(), 0, 'the new browser had no work');
     assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.fair-shuffle'])), work);
     await assertAccessible(page, 'an opened notebook');
     // Importing over different work sets that work aside.

@@ -1,26 +1,25 @@
-// A host with habits: the site on loopback as others serve it, or as it arrives when something is wrong.
+// A configurable server of the built site, on loopback, which imitates other hosts and network faults.
 //
 //   const site = await host((path) => path.endsWith('.wasm') && { type: 'application/octet-stream' });
 //
-// For every request the habit may say what is different about the answer: `status`, `type` (`null`: none), `location`, `body`,
-// `delay` in ms, `cut`: the connection ends half way. `file` names another file to send. A habit can be replaced while the host
-// runs: `site.habit = ..`.
+// `override` may change any response: `status`, `type` (`null` for none), `location`, `body`, `delay` in ms, `cut` to close the
+// connection half way, and `file` to send another file. Assign `site.override` to replace it while the server runs.
 
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { extname, join } from 'node:path';
-import { DIST } from './site.mjs';
+import { basename, extname, join } from 'node:path';
+import { DIST, source } from './site.mjs';
 
 const TYPES = {
   '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css', '.json': 'application/json', '.wasm': 'application/wasm',
   '.svg': 'image/svg+xml', '.webmanifest': 'application/manifest+json',
 };
 
-export async function host(habit = () => undefined) {
-  const site = { habit };
+export async function host(override = () => undefined) {
+  const site = { override };
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://host').pathname).slice(1);
-    const other = site.habit(path, request) || {};
+    const other = site.override(path, request) || {};
     const name = other.file ?? (path === '' || path.endsWith('/') ? `${path}index.html` : path);
     const bytes = other.body ?? (await readFile(join(DIST, name)).catch(() => undefined));
     if (other.delay) await new Promise((over) => setTimeout(over, other.delay));
@@ -41,4 +40,17 @@ export async function host(habit = () => undefined) {
     return new Promise((closed) => server.close(closed));
   };
   return site;
+}
+
+// The site's service worker, with its list of files reduced to `paths` and the assets that they name. Installing the whole site
+// takes seconds, so only offline.test.mjs does.
+export function serviceWorkerFor(paths) {
+  const worker = source('sw.js');
+  const list = worker.match(/const FILES = (\[[^\]]*\])/)[1];
+  const files = JSON.parse(list).map((file) => file.slice('./'.length));
+  const assetsIn = (text) => files.filter((file) => /\.\w+$/.test(file) && !file.endsWith('.html') && text.includes(basename(file)));
+  const direct = assetsIn(paths.map(source).join());
+  const indirect = assetsIn(direct.filter((file) => file.endsWith('.js')).map(source).join());
+  const kept = files.filter((file) => [...paths, ...direct, ...indirect].includes(file));
+  return worker.replace(list, JSON.stringify(kept.map((file) => `./${file}`)));
 }

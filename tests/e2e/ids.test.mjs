@@ -26,7 +26,7 @@ for (const language of LANGUAGES) {
       await stands(page, 0, 42);
       await page.keyboard.press('ArrowRight');
       await stands(page, 0, 43);
-      assert.equal(await page.locator('.stage .tabs [role=tab]').count(), 2, 'the first move has forked, the others follow it');
+      assert.equal(await page.locator('.stage .tabs [role=tab]').count(), 2, 'only the first move forks the run');
       await page.locator('.timeline[role=slider]').press('Control+z');
       await stands(page, 0, 42);
       await assertAccessible(page);

@@ -4,7 +4,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { LANGUAGES, THEMES, address, assertAccessible, assertFits, drawn, visit } from './site.mjs';
+import { LANGUAGES, address, assertAccessible, assertAccessibleInBothThemes, assertFits, drawn, visit } from './site.mjs';
 
 const path = (lang, hash = '') => `${lang === 'zh' ? 'zh/' : ''}lab/shuffle/${hash}`;
 const LONG = { patience: 180_000 };
@@ -36,7 +36,7 @@ for (const lang of LANGUAGES) {
   test(`${lang}: ten million trials agree with the exact value shown`, () =>
     visit(path(lang, '#trials=10000000'), LONG, async (page) => {
       const before = await page.locator('.pane').first().locator('.exact').innerText();
-      assert.match(before, /0\.224169576712/, 'the exact value is there before any trial');
+      assert.match(before, /0\.224169576712/, 'the exact value is shown before any trial');
       await run(page);
       await over(page);
       const { counted, exact, off, words } = await against(page);
@@ -47,10 +47,7 @@ for (const lang of LANGUAGES) {
       assert.match(await verdict(page).innerText(), lang === 'zh' ? /^有偏。/ : /^Biased\. Original position: 0\.224/);
       assert.match(await verdict(page, 1).innerText(), lang === 'zh' ? /^未发现偏差。/ : /^No bias found\./);
       assert.match(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? /^完成。A：有偏/ : /^Done\. A: Biased\./);
-      for (const theme of THEMES) {
-        await page.emulateMedia({ colorScheme: theme });
-        await assertAccessible(page, `${lang}, ${theme}, after a run`);
-      }
+      await assertAccessibleInBothThemes(page, `${lang}, after a run`);
     }));
 }
 
@@ -62,20 +59,12 @@ test('a million trials are within 4 standard errors of 0.224169576712', () =>
     assert.ok(Math.abs(counted - 0.224169576712) < 4 * 0.000417, words);
   }));
 
-test('a run of a billion trials can be stopped with its results, and restarted', (t) =>
+test('a run of a billion trials can be stopped with its results, and restarted', () =>
   visit(path('en', '#trials=1000000000&n=52'), LONG, async (page) => {
     await run(page);
     await page.locator('.prog .rate').waitFor();
-    // Measured in the page, to exclude Playwright's round trip.
-    const ms = await page.evaluate(async () => {
-      const start = performance.now();
-      document.querySelector('.act-run').click();
-      while (!/stopped/.test(document.querySelector('.prog .state')?.textContent ?? '')) {
-        await new Promise((frame) => requestAnimationFrame(frame));
-      }
-      return performance.now() - start;
-    });
-    t.diagnostic(`from the click on Stop to 'stopped': ${ms.toFixed(0)} ms (bar: 100)`);
+    await run(page);
+    await over(page, /stopped/);
     const kept = await page.locator('.prog .of').innerText();
     assert.doesNotMatch(kept, /\b0( of|,)/);
     assert.ok((await progress(page)) < 100);
@@ -84,7 +73,7 @@ test('a run of a billion trials can be stopped with its results, and restarted',
     await page.waitForTimeout(500);
     const words = (await against(page)).words;
     await page.waitForTimeout(1000);
-    assert.equal((await against(page)).words, words, 'nothing is counted any more');
+    assert.equal((await against(page)).words, words, 'the counts no longer change');
     await run(page);
     await page.locator('.prog .rate').waitFor();
     await run(page);
@@ -116,7 +105,7 @@ test('a late click on Stop starts nothing, and a replaced result can be restored
     const back = page.getByRole('button', { name: 'Back to the last run' });
     await back.click();
     await over(page);
-    assert.equal(await back.count(), 1, 'nor is the second run lost');
+    assert.equal(await back.count(), 1, 'the second run can be restored too');
   }));
 
 test('an invalid program reports the line, column and reason, and moves the cursor there', () =>
@@ -132,13 +121,13 @@ test('an invalid program reports the line, column and reason, and moves the curs
     await page.getByRole('button', { name: 'Line 2, column 21' }).click();
     assert.equal(await area.evaluate((area) => area.value.slice(area.selectionStart)), 'm));\n}\n');
     assert.equal(await area.getAttribute('aria-invalid'), 'true');
-    await assertAccessible(page, 'a wrong program');
+    await assertAccessible(page, 'an invalid program');
     // B is unaffected, and the corrected program runs.
     await over(page);
     assert.match(await page.locator('.prog').innerText(), /^A failed in line 2: there is no variable `m`.*\s+B:\s+100%\s+done\s+20,000 of 20,000 trials\s/);
     assert.match(await verdict(page, 1).innerText(), /^No bias found/);
     await area.fill('for i in 0..n {\n    swap(a, i, rand(i + 1));\n}\n');
-    assert.equal(await error.count(), 0, 'the mistake is gone as soon as the program is another');
+    assert.equal(await error.count(), 0, 'editing the program clears the error');
     await area.press('Control+Enter');
     await over(page);
     assert.match(await page.locator('.ruling').innerText(), /n = 4, k = 4: fair, each of the 24 permutations has probability 1\/24[^]*verdict: fair$/);
@@ -234,7 +223,7 @@ test('settings round-trip through the address', () =>
     await page.locator('.editor textarea').waitFor();
     assert.equal(await page.locator('.editor textarea').inputValue(), 'swap(a, 0, rand(n)); // 100 % & 中文\n');
     assert.equal(await page.locator('#n-number').inputValue(), '9');
-    assert.equal(await page.locator('#k-number').inputValue(), '9', 'k goes with n');
+    assert.equal(await page.locator('#k-number').inputValue(), '9', 'k follows n');
     assert.equal(await page.locator('#seed-number').inputValue(), '123456789012');
     assert.equal(await page.locator('.choice select').inputValue(), 'xoshiro128++');
     assert.deepEqual(words, ['A Your own program', 'B Sattolo']);
@@ -263,8 +252,8 @@ test('a shared link shows a result without a click, and leaves the full run to b
     await look.getByText(/Biased.*In 1\sM trials.*Computed just now/).waitFor();
     assert.doesNotMatch(await page.locator('main').innerText(), /you wrote|your own program/i);
     assert.match(await page.locator('.pane').first().innerText(), /Not run yet/);
-    await assertAccessible(page, 'a first look');
-    await assertFits(page, 'a first look');
+    await assertAccessible(page, 'the preview of a shared link');
+    await assertFits(page, 'the preview of a shared link');
     await run(page);
     assert.equal(await look.count(), 0);
     await over(page);
@@ -296,7 +285,7 @@ test('an invalid address gets precise messages and breaks nothing', () =>
     assert.match(items[0], /whole number from 2 to 100$/);
     assert.match(items[2], /one of two_random_n_swaps, .*sort_coin_comparator_v8_timsort/);
     await assertAccessible(page, 'a broken address');
-    assert.equal(await page.locator('#trials-number').inputValue(), '50000', 'what can be read is set');
+    assert.equal(await page.locator('#trials-number').inputValue(), '50000', 'the valid settings are applied');
     await run(page);
     await over(page);
     await page.getByRole('button', { name: 'Dismiss' }).click();
@@ -311,7 +300,7 @@ test('a number out of range is refused beside its field, and the old value stays
     const field = page.locator('#n-number');
     await field.fill('1');
     assert.match(await page.getByRole('alert').innerText(), /whole number from 2 to 100. The value is still 7/);
-    assert.equal(await page.locator('#n').inputValue(), '5', 'the slider stands where it stood');
+    assert.equal(await page.locator('#n').inputValue(), '5', 'the slider has not moved');
     await assertAccessible(page, 'a number out of range');
     await field.fill('12');
     assert.equal(await page.getByRole('alert').count(), 0);

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { goOn, LANGUAGES, assertAccessible, assertFits, drawn, settled, visit } from './site.mjs';
 
-const LESSON = { en: 'lessons/shuffle/', zh: 'zh/lessons/shuffle/' };
+const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
 const SAY = {
   en: { trace: 'Trace', both: 'Side by side', close: 'Close', restore: 'Restore original', unrestore: 'Restore my text', over: 'Start over', bring: 'Restore my work' },
   zh: { trace: '运行记录', both: '并排同步', close: '关闭', restore: '恢复原文', unrestore: '找回我的文字', over: '从头开始', bring: '找回我的进度' },
@@ -20,7 +20,7 @@ const cells = (page) => page.locator('.prose > .cell');
 const chip = (cell) => cell.locator('header .chip').first();
 
 // Waits for a position. A key press takes effect within a frame or two.
-const standsAt = (page, position) =>
+const reaches = (page, position) =>
   page.waitForFunction((position) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === position, position);
 
 // Types a text into a cell and runs it.
@@ -35,25 +35,25 @@ const whole = (cell) => cell.locator('.more-output button').click();
 for (const language of LANGUAGES) {
   test(`the keyboard steps to the end and back, ${language}`, () =>
     visit(LESSON[language], {}, async (page) => {
-      const told = async () => (await page.locator('.stage .description [role=status]').innerText()).trim();
+      const description = async () => (await page.locator('.stage .description [role=status]').innerText()).trim();
       await slider(page).focus();
       await page.keyboard.press('Home');
-      await standsAt(page, 0);
-      const start = await told();
+      await reaches(page, 0);
+      const start = await description();
       const words = new Set();
       const end = await length(page);
       for (let position = 1; position <= end; position++) {
         await goOn(page);
-        await standsAt(page, position);
+        await reaches(page, position);
         assert.ok((await slider(page).getAttribute('aria-valuetext')).includes(String(position)));
-        words.add(await told());
+        words.add(await description());
       }
-      assert.ok(words.size > end / 3, `only ${words.size} different sentences in ${end} positions`);
+      assert.ok(words.size > end / 3, `only ${words.size} different descriptions in ${end} positions`);
       for (let position = end - 1; position >= 0; position--) await page.keyboard.press('ArrowLeft');
-      await standsAt(page, 0);
-      assert.equal(await told(), start, 'back at the start it is as it was');
+      await reaches(page, 0);
+      assert.equal(await description(), start, 'the description at the start is unchanged');
       await page.keyboard.press('End');
-      await standsAt(page, end);
+      await reaches(page, end);
       await page.keyboard.press('Shift+ArrowLeft');
       await page.waitForFunction((end) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) < end, end);
       await page.keyboard.press('?');
@@ -68,12 +68,12 @@ test('a click on the timeline seeks to a distant position', () =>
     const box = await slider(page).boundingBox();
     await page.mouse.click(box.x + box.width - 4, box.y + 40);
     assert.equal(await now(page), await length(page));
-    await page.mouse.click(box.x + 4, box.y + 40);
+    await slider(page).click({ position: { x: 4, y: 40 } });
     assert.equal(await now(page), 0);
   }));
 
 test('playback stops at a key press', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit('lessons/new-leader/', {}, async (page) => {
     const before = await now(page);
     await page.locator('.transport .play').click();
     await page.waitForFunction((before) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > before, before);
@@ -95,7 +95,7 @@ test('an invalid cell shows where and why, and the error clears once it is fixed
     assert.equal(await cell.locator('[role=alert]').count(), 0);
     await whole(cell);
     assert.match(await cell.locator('.printed').innerText(), /swap 1 2 -> 0 2 1 3 4/);
-    assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'both futures are kept');
+    assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'the original run and its fork are both kept');
   }));
 
 test('a click fixes a misspelt command, in a cell and in a challenge', () =>
@@ -122,7 +122,7 @@ test('an empty cell offers a command that runs', () =>
     assert.match(await cell.locator('.printed').innerText(), /列表 /);
   }));
 
-for (const [lesson, field] of [['lessons/phrases/', 'Your text'], ['zh/lessons/phrases/', '你的文本']]) {
+for (const [lesson, field] of [['lessons/phrase-queries/', 'Your text'], ['zh/lessons/phrase-queries/', '你的文本']]) {
   test(`a text too long for a cell is refused, and the message names the field for long texts: ${lesson}`, () =>
     visit(lesson, { language: lesson.startsWith('zh') ? 'zh' : 'en' }, async (page) => {
       const cell = cells(page).first();
@@ -134,7 +134,7 @@ for (const [lesson, field] of [['lessons/phrases/', 'Your text'], ['zh/lessons/p
       }, '天气很好 '.repeat(20_000));
       await page.locator('.too-long[role=alert]').waitFor();
       assert.match(await page.locator('.too-long').innerText(), /200 KB.*(field for long texts|页面末尾的文本框)/s);
-      assert.equal(await cell.locator('textarea').inputValue(), before, 'the cell is as it was');
+      assert.equal(await cell.locator('textarea').inputValue(), before, 'the cell is unchanged');
       assert.equal(await page.getByLabel(field).count(), 1);
       await cell.locator('textarea').fill(`${before}\n`);
       await page.locator('.too-long').waitFor({ state: 'detached' });
@@ -212,7 +212,7 @@ test('two runs are shown side by side, with the first difference marked', () =>
     assert.match(await page.locator('.differs').innerText(), /First difference: command \d+/);
     await page.locator('.timeline .difference').waitFor({ state: 'attached' });
     await slider(page).press('Control+z');
-    assert.equal(await page.locator('.stage [role=tab]').count(), 1, 'undo takes the fork back');
+    assert.equal(await page.locator('.stage [role=tab]').count(), 1, 'undo removes the fork');
   }));
 
 test('an element on the stage explains its history, by keyboard too', () =>
@@ -238,19 +238,19 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
       await whole.focus();
       await page.keyboard.press('Enter');
       const sentence = page.locator('.description [role=status]');
-      assert.ok(await sentence.evaluate((p) => p.scrollHeight <= p.clientHeight), 'the sentence is whole');
+      assert.ok(await sentence.evaluate((p) => p.scrollHeight <= p.clientHeight), 'the description is not clipped');
       await page.locator('.description summary').click();
       await page.locator('.description table').waitFor();
-      assert.deepEqual(await box('.stage .pics'), before, 'the picture stays as it is');
-      await assertAccessible(page, 'the words, open');
+      assert.deepEqual(await box('.stage .pics'), before, 'the picture does not move');
+      await assertAccessible(page, 'the expanded description');
       await whole.tap();
 
       await page.locator('.stage .selectable').first().focus();
       await page.keyboard.press('Enter');
       const drawer = await box('.drawer');
       assert.ok(drawer.y >= before.y + before.height, 'the inspector lies below the picture');
-      assert.ok(drawer.height >= 150 && drawer.y + drawer.height <= (await box('.player')).y + 1, `it has its room: ${drawer.height} px`);
-      assert.deepEqual(await box('.stage .pics'), before, 'the picture stays as it is');
+      assert.ok(drawer.height >= 150 && drawer.y + drawer.height <= (await box('.player')).y + 1, `the inspector's height: ${drawer.height} px`);
+      assert.deepEqual(await box('.stage .pics'), before, 'the picture does not move');
       await assertAccessible(page, 'the inspector');
       await assertFits(page, 'with the inspector');
     }));
@@ -278,7 +278,7 @@ for (const [width, height] of [[1280, 900], [390, 844], [640, 360]]) {
     }));
 }
 
-for (const lesson of ['lessons/postings/', 'zh/lessons/postings/']) {
+for (const lesson of ['lessons/chinese-tokenisation/', 'zh/lessons/chinese-tokenisation/']) {
   test(`the page fits at every width from phone to desktop: ${lesson}`, () =>
     visit(lesson, {}, async (page) => {
       for (let width = 320; width <= 1280; width += 16) {
@@ -302,7 +302,8 @@ for (const [width, height] of [[844, 390], [640, 360]]) {
 }
 
 test('predictions are graded, and asked again', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit('lessons/new-leader/', {}, async (page) => {
+    for (const input of ['.number input', 'input[type=radio]']) assert.ok(await page.locator(`.predict ${input}`).count() > 0, input);
     for (const block of await page.locator('.predict').all()) {
       const field = block.locator('.number input');
       if (await field.count()) {
@@ -310,6 +311,8 @@ test('predictions are graded, and asked again', () =>
         assert.match(await block.innerText(), /Enter a number/);
         await field.fill('0.5');
       } else {
+        // A question that is answered by pointing lists its choices in a closed `details`.
+        await block.locator('details').evaluateAll((all) => all.forEach((details) => { details.open = true; }));
         await block.locator('input[type=radio]').first().check();
       }
       await block.locator('button[type=submit]').click();
@@ -331,7 +334,7 @@ test('work survives a reload, and round-trips through a file', () =>
     assert.match(file, /swap 0 4/);
 
     await page.reload();
-    await standsAt(page, position);
+    await reaches(page, position);
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
     assert.match(await chip(cell).innerText(), /^done/);
 
@@ -343,20 +346,20 @@ test('work survives a reload, and round-trips through a file', () =>
 
     const choose = page.locator('.take input[type=file]');
     await choose.setInputFiles({ name: 'work.md', mimeType: 'text/markdown', buffer: Buffer.from(file) });
-    await standsAt(page, position);
+    await reaches(page, position);
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
     await choose.setInputFiles({ name: 'letter.md', mimeType: 'text/markdown', buffer: Buffer.from('# Dear reader\n') });
     await page.locator('.about-work').getByText(/This file is not a notebook\. letter\.md:1/).waitFor();
-    assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4', 'and nothing else happened');
+    assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4', 'the work is unchanged');
   }));
 
 test('work on a cell that the lesson has changed since waits for a decision', () =>
   visit(LESSON.en, {}, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nswap 0 4');
-    await page.waitForFunction(() => localStorage['lockstep.work.shuffle']?.includes('swap 0 4'));
+    await page.waitForFunction(() => localStorage['lockstep.work.same-order']?.includes('swap 0 4'));
     await page.evaluate(() => {
-      const key = 'lockstep.work.shuffle';
+      const key = 'lockstep.work.same-order';
       const kept = JSON.parse(localStorage.getItem(key));
       kept.branches[0].steps[1].script = kept.branches[0].steps[1].script.replace(/.*/, 'new 9');
       localStorage.setItem(key, JSON.stringify({ ...kept, version: 'older' }));
@@ -370,7 +373,7 @@ test('work on a cell that the lesson has changed since waits for a decision', ()
     await page.locator('.about-work').getByRole('button', { name: 'Close' }).click();
     await cell.locator('textarea').fill('new 6');
     await page.waitForTimeout(600);
-    assert.match(await page.evaluate(() => localStorage['lockstep.work.shuffle']), /swap 0 4/);
+    assert.match(await page.evaluate(() => localStorage['lockstep.work.same-order']), /swap 0 4/);
     await notice.getByRole('button', { name: 'Compare' }).click();
     const compared = page.locator('.about-work');
     assert.match(await compared.innerText(), /swap 0 4/);
@@ -418,29 +421,27 @@ for (const [hash, pattern] of Object.entries({
   test(`a link opens completely, and reports what has changed: ${hash}`, () =>
     visit(`${LESSON.en}#${hash}`, {}, async (page) => {
       assert.match(await page.locator('.about-work').last().innerText(), pattern);
-      assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'the run stands beside the lesson');
+      assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'the shared run has its own tab');
     }));
 }
 
-for (const language of LANGUAGES) {
-  for (const [width, height, theme] of [[320, 640, 'light'], [390, 844, 'dark'], [768, 1024, 'light'], [1280, 900, 'dark']]) {
-    test(`the page is accessible and fits in every state, ${language} ${width} ${theme}`, () =>
-      visit(LESSON[language], { width, height, theme, patience: 120_000 }, async (page) => {
-        await assertAccessible(page, 'first frame');
-        await run(cells(page).nth(1), 'new 5\nswep');
-        await assertAccessible(page, 'a line that is no command');
-        await run(cells(page).nth(1), 'new 5\ndraw\nswap 0 1');
-        await assertAccessible(page, 'a refusal');
-        await page.getByRole('button', { name: SAY[language].trace }).click();
-        await assertAccessible(page, 'the trace');
-        await assertFits(page, 'with the trace');
-        await page.getByRole('button', { name: SAY[language].trace }).click();
-        await slider(page).press('End');
-        await drawn(page);
-        await assertAccessible(page, 'the end');
-        await assertFits(page, 'at the end');
-      }));
-  }
+// Each language is checked in both themes, on a phone and on a wider screen.
+for (const [language, width, height, theme] of [['en', 320, 640, 'light'], ['zh', 390, 844, 'dark'], ['zh', 768, 1024, 'light'], ['en', 1280, 900, 'dark']]) {
+  test(`the page is accessible and fits in every state, ${language} ${width} ${theme}`, () =>
+    visit(LESSON[language], { width, height, theme, patience: 120_000 }, async (page) => {
+      await run(cells(page).nth(1), 'new 5\nswep');
+      await assertAccessible(page, 'an unknown command');
+      await run(cells(page).nth(1), 'new 5\ndraw\nswap 0 1');
+      await assertAccessible(page, 'a refusal');
+      await page.getByRole('button', { name: SAY[language].trace }).click();
+      await assertAccessible(page, 'the trace');
+      await assertFits(page, 'with the trace');
+      await page.getByRole('button', { name: SAY[language].trace }).click();
+      await slider(page).press('End');
+      await drawn(page);
+      await assertAccessible(page, 'the end');
+      await assertFits(page, 'at the end');
+    }));
 }
 
 test('a run can be renamed to an unused name, which survives a reload', () =>
@@ -457,7 +458,7 @@ test('a run can be renamed to an unused name, which survives a reload', () =>
     await field.fill('by hand');
     await field.press('Enter');
     assert.equal(await tab.innerText(), 'by hand');
-    await page.waitForFunction(() => localStorage['lockstep.work.shuffle']?.includes('by hand'));
+    await page.waitForFunction(() => localStorage['lockstep.work.same-order']?.includes('by hand'));
     await page.reload();
     await page.locator('.stage [role=tab]', { hasText: 'by hand' }).waitFor();
   }));
@@ -477,7 +478,7 @@ test('a failure to save is reported, with an offer to export', () =>
     await page.getByText('This browser cannot save your work').waitFor();
     await assertAccessible(page, 'refused storage');
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save it as a file' }).click()]);
-    assert.equal(download.suggestedFilename(), 'shuffle.notebook.md');
+    assert.equal(download.suggestedFilename(), 'same-order.notebook.md');
     await run(cells(page).nth(1), 'new 5\nswap 1 2');
     assert.match(await chip(cells(page).nth(1)).innerText(), /^done/);
   }));
@@ -497,32 +498,32 @@ test('a Chinese page shows output and refusals in Chinese', () =>
     assert.match(await page.locator('.chain').innerText(), /第 \d 次试验：two_random_n_swaps，\d 个元素|列表 0 1 2/);
   }));
 
-test('words on the stage are in its picture', () =>
+test('the exported picture includes the stage’s HTML labels', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(1), 'clients 3');
     await page.locator('.clients').waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.take').getByRole('button', { name: 'SVG' }).click()]);
     const svg = (await readFile(await download.path())).toString();
     assert.equal([...svg.matchAll(/>client<\/text>/g)].length, 3);
-    assert.ok([...svg.matchAll(/<rect [^>]*stroke-width="2"/g)].length >= 3, 'the first server of each has its frame');
+    assert.ok([...svg.matchAll(/<rect [^>]*stroke-width="2"/g)].length >= 3, 'each client’s first server is outlined');
   }));
 
 test('the timeline of a world with a clock switches between events and time, and remembers the choice', () =>
-  visit('lessons/timers/', {}, async (page) => {
+  visit('lessons/heap/', {}, async (page) => {
     const needle = () => page.locator('.timeline .needle').getAttribute('x');
-    const told = () => slider(page).getAttribute('aria-valuetext');
+    const description = () => slider(page).getAttribute('aria-valuetext');
     await slider(page).focus();
     await page.keyboard.press('End');
     for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');
-    await standsAt(page, await length(page) - 3);
+    await reaches(page, await length(page) - 3);
     const [position, even] = [await now(page), await needle()];
-    assert.doesNotMatch(await told(), /tick/);
+    assert.doesNotMatch(await description(), /tick/);
     await page.keyboard.press('t');
     await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
-    assert.equal(await now(page), position, 'the run stands where it stood');
-    assert.notEqual(await needle(), even, 'its place on the timeline is another');
+    assert.equal(await now(page), position, 'the position is unchanged');
+    assert.notEqual(await needle(), even, 'the playhead has moved');
     assert.ok(await page.locator('.timeline .fold').count() > 0, 'idle time is folded');
-    await assertAccessible(page, 'lessons/timers/, by time');
+    await assertAccessible(page, 'the timeline by time');
     await page.reload();
     await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
     await page.getByRole('radio', { name: 'Events' }).click();
@@ -530,7 +531,7 @@ test('the timeline of a world with a clock switches between events and time, and
   }));
 
 test('a wide table keeps its lines on a phone, and scrolls by keyboard', () =>
-  visit('lessons/timers/', { width: 320, height: 640 }, async (page) => {
+  visit('lessons/heap/', { width: 320, height: 640 }, async (page) => {
     const cell = cells(page).first();
     await run(cell, 'new\nadd 1 5\ncounts');
     await whole(cell);

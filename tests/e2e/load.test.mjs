@@ -4,7 +4,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { LANGUAGES, THEMES, assertAccessible, assertFits, visit } from './site.mjs';
+import { LANGUAGES, assertAccessibleInBothThemes, assertFits, visit } from './site.mjs';
 
 const path = (lang, hash = '') => `${lang === 'zh' ? 'zh/' : ''}lab/load/${hash}`;
 const LONG = { patience: 60_000 };
@@ -118,10 +118,7 @@ for (const lang of LANGUAGES) {
       for (const width of [1280, 390]) {
         await page.setViewportSize({ width, height: 900 });
         await assertFits(page, `${width} px`);
-        for (const colorScheme of THEMES) {
-          await page.emulateMedia({ colorScheme });
-          await assertAccessible(page, `${width} px, ${colorScheme}`);
-        }
+        await assertAccessibleInBothThemes(page, `${width} px`);
       }
     }));
 }

@@ -24,11 +24,11 @@ for (const lang of LANGUAGES) {
 }
 
 test('the theme follows the system', async () => {
-  const grounds = [];
+  const backgrounds = [];
   for (const theme of THEMES) {
     await visit('', { javascript: false, theme }, async (page) => {
-      grounds.push(await page.locator('body').evaluate((body) => getComputedStyle(body).backgroundColor).catch(() => theme));
+      backgrounds.push(await page.locator('body').evaluate((body) => getComputedStyle(body).backgroundColor));
     });
   }
-  assert.equal(new Set(grounds).size, 2, grounds.join(' and '));
+  assert.equal(new Set(backgrounds).size, 2, backgrounds.join(' and '));
 });

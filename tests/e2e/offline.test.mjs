@@ -2,10 +2,8 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { DIST, current, reloads, serve, settled, visit } from './site.mjs';
+import { host, serviceWorkerFor } from './host.mjs';
+import { current, reloads, serve, settled, source, visit } from './site.mjs';
 
 const controlled = (page) => page.evaluate(async () => {
   await navigator.serviceWorker.ready;
@@ -33,11 +31,12 @@ async function lost(pages) {
   return gone;
 }
 
-test('every page of both languages opens without a network, and search works', async () => {
+test('every page of both languages opens without a network, as do search, redirects and the 404 page', async (t) => {
   const server = await serve();
-  await visit('', { serviceWorkers: 'allow', url: server.url, patience: 240_000 }, async (page) => {
+  t.after(server.stop);
+  await visit('', { serviceWorkers: 'allow', url: server.url, expected: [/no-such-page/], patience: 240_000 }, async (page) => {
     await controlled(page);
-    assert.equal(await page.locator('.notice').count(), 0, 'the first visit is offered nothing');
+    assert.equal(await page.locator('.notice').count(), 0, 'a first visit shows no update notice');
     await server.stop();
     await page.context().setOffline(true);
     // Every page's files are cached. Every tenth page is also opened, to show that it needs nothing else.
@@ -45,21 +44,15 @@ test('every page of both languages opens without a network, and search works', a
     for (const path of current().filter((_, i) => i % 10 === 0)) {
       await page.goto(new URL(path, server.url).href);
       await settled(page);
-      assert.equal(await page.locator('h1').count(), 1, path);
+      assert.equal(await page.evaluate(() => document.querySelectorAll('h1').length), 1, path);
     }
     await page.goto(server.url);
     await settled(page);
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('seed');
     await page.getByRole('option').first().waitFor();
-  });
-});
 
-test('without a network, an address without its trailing slash redirects, and an unknown one shows the 404 page', async () => {
-  const server = await serve();
-  await visit('', { serviceWorkers: 'allow', url: server.url, expected: [/no-such-page/] }, async (page) => {
-    await controlled(page);
-    await server.stop();
+    // An address without its trailing slash redirects, and an unknown one shows the 404 page.
     await page.goto(new URL('glossary', server.url).href);
     assert.equal(page.url(), new URL('glossary/', server.url).href);
     await settled(page);
@@ -69,30 +62,26 @@ test('without a network, an address without its trailing slash redirects, and an
   });
 });
 
-test('a newer version is offered, and a reload installs all of it', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
-  cpSync(DIST, folder, { recursive: true });
-  const server = await serve(folder);
-  try {
-    await visit('', { serviceWorkers: 'allow', url: server.url }, async (page) => {
-      await controlled(page);
-      const home = join(folder, 'index.html');
-      writeFileSync(home, readFileSync(home, 'utf8').replace(/<title>.*<.title>/, '<title>The next</title>'));
-      const worker = join(folder, 'sw.js');
-      writeFileSync(worker, readFileSync(worker, 'utf8').replace(/VERSION = '[^']*'/, "VERSION = 'the-next'"));
-      await page.reload();
-      await settled(page);
-      assert.notEqual(await page.title(), 'The next', 'the old version until the reader agrees');
-      await page.getByText('A new version is available').waitFor();
-      await reloads(page, () => page.locator('.notice').getByRole('button', { name: 'Reload' }).click());
-      assert.equal(await page.title(), 'The next');
-      const kept = await page.evaluate(() => caches.keys());
-      assert.equal(kept.length, 1, `the old cache is gone: ${kept}`);
-      assert.match(kept[0], /the-next/);
-      assert.equal(await page.locator('.notice').count(), 0);
-    });
-  } finally {
-    await server.stop();
-    rmSync(folder, { recursive: true });
-  }
+test('a newer version is offered, and a reload installs it and deletes the old one', async (t) => {
+  const worker = serviceWorkerFor(['lab/']);
+  const site = await host((path) => path === 'sw.js' && { body: worker });
+  t.after(site.stop);
+  await visit('lab/', { serviceWorkers: 'allow', url: site.url }, async (page) => {
+    await controlled(page);
+    const next = {
+      'lab/': source('lab/').replace(/<title>.*?<.title>/, '<title>The next</title>'),
+      'sw.js': worker.replace(/VERSION = '[^']*'/, "VERSION = 'the-next'"),
+    };
+    site.override = (path) => ({ body: next[path] });
+    await page.reload();
+    await settled(page);
+    assert.notEqual(await page.title(), 'The next', 'the old version stays until the reader agrees');
+    await page.getByText('A new version is available').waitFor();
+    await reloads(page, () => page.locator('.notice').getByRole('button', { name: 'Reload' }).click());
+    assert.equal(await page.title(), 'The next');
+    const kept = await page.evaluate(() => caches.keys());
+    assert.equal(kept.length, 1, `the old cache is gone: ${kept}`);
+    assert.match(kept[0], /the-next/);
+    assert.equal(await page.locator('.notice').count(), 0);
+  });
 });

@@ -3,7 +3,8 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { reloads, settled, visit } from './site.mjs';
+import { reloads, settled, source, visit } from './site.mjs';
+import { ALL_WORLDS } from './worlds.mjs';
 
 const SQL = "translate select * from cities where name = 'Paris'";
 const FAILED_REQUEST = [/ERR_FAILED/, /Failed to fetch/, /Fetch API cannot load/];
@@ -19,13 +20,23 @@ async function enter(page, text) {
   await line(page).press('Enter');
 }
 
-for (const [world, part, plain, text, output] of [
+// A world, its optional part, a command that does not need the part, one that does, and the output of that command.
+const CASES = [
   ['search', 'sql_to_dsl', 'analyze Hello', SQL, /"match_phrase"/],
   ['cluster', 'shell', 'put a 1', 'echo $((6 * 7))', /42/],
   ['load', 'nginx', 'help', 'upstream app { server a; server b; }', /upstream/],
   ['overload', 'nginx', 'help', 'upstream app { server a; server b; }', /upstream/],
   ['raft', 'raft_trace', 'start 3', 'trace add-nodes 1 voters=(1) index=2', /INFO/],
-]) {
+];
+
+test('every optional part of every world has a case', () => {
+  const partsOf = (world) => [...source(`play/${world}/`).matchAll(/<link rel="optional-part" data-part="(\w+)"/g)].map(([, part]) => part);
+  // All worlds have `export`, which the test of a lesson covers.
+  const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter((part) => part !== 'export').map((part) => `${world} ${part}`));
+  assert.deepEqual(CASES.map(([world, part]) => `${world} ${part}`).sort(), declared.sort());
+});
+
+for (const [world, part, plain, text, output] of CASES) {
   test(`${world} downloads ${part} for the first command that needs it, and for saved work`, () =>
     visit(`play/${world}/`, {}, async (page) => {
       await enter(page, plain);

@@ -2,9 +2,10 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { COMBINATIONS, combinationOf } from './combinations.mjs';
 import { isBroken, linksOf } from './links.mjs';
-import { address, lessons, pages, source, visit } from './site.mjs';
+import { address, lessons, pages, retiredLessons, source, visit } from './site.mjs';
 import { ALL_WORLDS, worldOf } from './worlds.mjs';
 
 const all = pages();
@@ -49,6 +50,18 @@ test('every world has a lesson, and every lesson has a world with a playground',
 
 test('the lessons are spread over all combinations of language, theme and width', () => {
   assert.equal(new Set(lessons().map(combinationOf)).size, COMBINATIONS.length);
+});
+
+// Finds a lesson's path or its key in the storage.
+const namedLessons = (code) => [...code.matchAll(/(?:lessons\/|lockstep\.\w+\.)([a-z0-9-]+)/g)].map(([, id]) => id);
+
+test('no browser test names a retired lesson', () => {
+  const retired = retiredLessons();
+  const files = ['./', '../lighthouse/', '../package/'].map((path) => new URL(path, import.meta.url))
+    .flatMap((folder) => readdirSync(folder).filter((name) => name.endsWith('.mjs')).map((name) => new URL(name, folder)));
+  const named = files.flatMap((file) => namedLessons(readFileSync(file, 'utf8')).map((id) => ({ file: file.pathname, id })));
+  assert.ok(retired.length > 0 && named.length > 40, `${retired.length} retired lessons, and ${named.length} names in the tests`);
+  assert.deepEqual(named.filter(({ id }) => retired.includes(id)), []);
 });
 
 test('an unknown address shows the 404 page', () =>

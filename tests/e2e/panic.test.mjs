@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { LANGUAGES, address, assertAccessible, reloads, settled, THEMES, visit } from './site.mjs';
+import { LANGUAGES, address, assertAccessibleInBothThemes, reloads, settled, visit } from './site.mjs';
 
 // A page whose data block is broken, as after a bad deployment: the app cannot start and panics.
 async function broken(page, path) {
@@ -15,26 +15,21 @@ async function broken(page, path) {
   await page.locator('#failure').waitFor();
 }
 
-// A service worker would serve the intact page.
 const EXPECTED = {
-  serviceWorkers: 'block',
-  expected: [/data block `page`/, /unreachable/, /exception/, /RuntimeError/, /Service Worker registration blocked/],
+  expected: [/data block `page`/, /unreachable/, /exception/, /RuntimeError/],
 };
 
 for (const lang of LANGUAGES) {
-  const path = lang === 'zh' ? 'zh/glossary/' : 'glossary/';
+  const path = lang === 'zh' ? 'zh/lab/' : 'lab/';
   test(`${lang}: the page reports the panic and stays readable`, () =>
     visit('404.html', EXPECTED, async (page) => {
       await broken(page, path);
       const panel = page.getByRole('alertdialog');
       assert.match(await panel.innerText(), lang === 'zh' ? /错在我们/ : /bug in Lockstep/);
       assert.match(await panel.locator('pre').textContent(), /data block `page`/);
-      assert.equal(await page.evaluate(() => document.activeElement.id), 'failure', 'the focus is there');
-      assert.ok(await page.locator('#seed').count() === 1, 'the page is still there');
-      for (const colorScheme of THEMES) {
-        await page.emulateMedia({ colorScheme });
-        await assertAccessible(page, `failure, ${lang}, ${colorScheme}`);
-      }
+      assert.equal(await page.evaluate(() => document.activeElement.id), 'failure', 'the panel has the focus');
+      assert.equal(await page.locator('main h1').count(), 1, 'the page is still there');
+      await assertAccessibleInBothThemes(page, `failure, ${lang}`);
     }));
 }
 
@@ -42,7 +37,7 @@ test('saved work survives, and the report can be copied', () =>
   visit('404.html', EXPECTED, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.evaluate(() => localStorage.setItem('lockstep.progress.fair-shuffle', '{"done":true,"steps_done":9,"steps":9}'));
-    await broken(page, 'glossary/');
+    await broken(page, 'lab/');
     await page.getByRole('button', { name: 'Copy the report' }).click();
     await page.getByText('Copied', { exact: true }).waitFor();
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /data block `page`[^]*version /);
@@ -56,7 +51,7 @@ test('work that cannot be opened is set aside after the second failure, and can 
     await page.evaluate(() => localStorage.setItem('lockstep.work.fair-shuffle', '"mine"'));
     await broken(page, path);
     const afresh = page.getByRole('button', { name: 'Restart this lesson' });
-    assert.equal(await afresh.count(), 0, 'the first failure is met by a reload');
+    assert.equal(await afresh.count(), 0, 'the first failure only offers a reload');
     await page.reload();
     await page.locator('#failure').waitFor();
     await page.unroute(await address(path));
@@ -64,13 +59,13 @@ test('work that cannot be opened is set aside after the second failure, and can 
     await page.getByText('set aside').waitFor();
     assert.equal(await kept('aside'), '"mine"');
     await reloads(page, () => page.getByRole('button', { name: 'Restore it' }).click());
-    assert.deepEqual([await kept('aside'), await kept('work')], [null, '"mine"'], 'it is where the lesson looks for it');
+    assert.deepEqual([await kept('aside'), await kept('work')], [null, '"mine"'], 'the work is back under its usual key');
   }));
 
 test('reloading gives a working page', () =>
   visit('404.html', EXPECTED, async (page) => {
-    await broken(page, 'glossary/');
-    await page.unroute(await address('glossary/'));
+    await broken(page, 'lab/');
+    await page.unroute(await address('lab/'));
     await page.getByRole('button', { name: 'Reload' }).click();
     await page.locator('#failure').waitFor({ state: 'detached' });
     await settled(page);

@@ -29,6 +29,6 @@ for (const [what, text] of Object.entries(TEXTS)) {
         dataTransfer.setData('text/plain', text);
         return !area.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
       }), text);
-      assert.deepEqual([taken, refused], [true, false], 'a drop is held back for its length only');
+      assert.deepEqual([taken, refused], [true, false], 'a drop is refused only for its length');
     }));
 }

@@ -1,5 +1,4 @@
-// An exported picture matches the stage: each label is at the same position, with
-// a similar amount of ink.
+// An exported picture matches the stage: each label is at the same position, and covers a similar number of pixels.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -20,7 +19,7 @@ async function saved(page, kind) {
 }
 
 // The boxes of the visible labels, in px from the stage's corner.
-const words = (page) => page.locator('#stage-panel').evaluate((stage) => {
+const labelBoxes = (page) => page.locator('#stage-panel').evaluate((stage) => {
   const frame = stage.getBoundingClientRect();
   const texts = [...stage.querySelectorAll('svg text')].filter((text) => !text.closest('button') && text.textContent.trim());
   return texts.map((text) => {
@@ -30,7 +29,7 @@ const words = (page) => page.locator('#stage-panel').evaluate((stage) => {
 });
 
 // For each box, the share of pixels that differ from its most common colour.
-const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
+const ink = (page, picture, boxes) => page.evaluate(async ([url, boxes]) => {
   const image = new Image();
   image.src = url;
   await image.decode();
@@ -38,7 +37,7 @@ const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
   [canvas.width, canvas.height] = [image.naturalWidth, image.naturalHeight];
   const sheet = canvas.getContext('2d', { willReadFrequently: true });
   sheet.drawImage(image, 0, 0);
-  return places.map(({ x, y, width, height }) => {
+  return boxes.map(({ x, y, width, height }) => {
     const { data } = sheet.getImageData(Math.round(x), Math.round(y), Math.ceil(width), Math.ceil(height));
     const colours = new Map();
     for (let at = 0; at < data.length; at += 4) {
@@ -47,7 +46,7 @@ const ink = (page, picture, places) => page.evaluate(async ([url, places]) => {
     }
     return 1 - Math.max(...colours.values()) / (data.length / 4);
   });
-}, [picture, places]);
+}, [picture, boxes]);
 
 for (const world of WORLDS) {
   test(`${world}: the exported picture ${KNOWN_FAULTS[world] ? 'has a known fault' : 'has the labels of the stage'}`, () =>
@@ -57,15 +56,15 @@ for (const world of WORLDS) {
       await page.keyboard.press('Home');
       for (let step = 0; step < 3; step += 1) await page.keyboard.press('Shift+ArrowRight');
       await settled(page);
-      const places = await words(page);
+      const boxes = await labelBoxes(page);
       const svg = (await saved(page, 'SVG')).toString();
       const stage = await page.locator('#stage-panel').screenshot();
-      const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, places);
-      const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, places);
-      const lost = places.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
+      const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, boxes);
+      const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, boxes);
+      const lost = boxes.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
       if (KNOWN_FAULTS[world]) assert.notEqual(lost.length, 0, `fixed, so remove it from KNOWN_FAULTS: ${KNOWN_FAULTS[world]}`);
-      else assert.deepEqual(lost.map(({ text }) => text), [], `of ${places.length} words`);
-      assert.ok(places.length > 0 || /<text/.test(svg), 'a stage without a word');
+      else assert.deepEqual(lost.map(({ text }) => text), [], `of ${boxes.length} labels`);
+      assert.ok(boxes.length > 0 || /<text/.test(svg), 'the stage has no label');
     }));
 }
 

@@ -2,18 +2,21 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { host, serviceWorkerFor } from './host.mjs';
 import { visit } from './site.mjs';
 
 const registrations = (page) => page.evaluate(() => navigator.serviceWorker.getRegistrations().then((all) => all.length));
 
-test('the download starts when the browser is idle, with at most three requests in flight', () => {
+test('the download starts when the browser is idle, with at most three requests in flight', async (t) => {
+  const site = await host((path) => path === 'sw.js' && { body: serviceWorkerFor(['lab/']) });
+  t.after(site.stop);
   const init = () => {
     globalThis.requestIdleCallback = (callback) => {
       globalThis.becomeIdle = callback;
       return 1;
     };
   };
-  return visit('glossary/', { serviceWorkers: 'allow', init }, async (page) => {
+  await visit('lab/', { serviceWorkers: 'allow', init, url: site.url }, async (page) => {
     await page.waitForFunction(() => globalThis.becomeIdle);
     assert.equal(await registrations(page), 0);
     const starting = page.context().waitForEvent('serviceworker');
@@ -34,6 +37,7 @@ test('the download starts when the browser is idle, with at most three requests 
       await install();
       return { most, total, files: FILES.length };
     })()`);
+    assert.ok(files > 3, `${files} files`);
     assert.equal(total, files);
     assert.ok(most <= 3, `${most} requests in flight`);
   });
@@ -41,7 +45,7 @@ test('the download starts when the browser is idle, with at most three requests 
 
 test('with Save-Data nothing is downloaded in advance', () => {
   const init = () => Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
-  return visit('glossary/', { serviceWorkers: 'allow', init }, async (page) => {
+  return visit('lab/', { serviceWorkers: 'allow', init }, async (page) => {
     // The page's own idle callback would have run before this one.
     await page.evaluate(() => new Promise((resume) => requestIdleCallback(() => setTimeout(resume, 500))));
     assert.equal(await registrations(page), 0);

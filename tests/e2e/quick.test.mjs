@@ -1,4 +1,5 @@
-// The quick build, as `cargo xtask serve` shows it: one file holds the program of all pages. Each kind of page answers.
+// The quick build, as `cargo xtask serve` shows it, where one unsplit program serves all pages. A sample of pages must be interactive:
+// the other suites cover every world on the release build.
 
 process.env.SITE_DIR = 'target/site-dev';
 const { goOn, visit } = await import('./site.mjs');
@@ -7,8 +8,13 @@ const assert = await import('node:assert/strict');
 
 const options = { patience: 60_000 };
 
-for (const lesson of ['revisions', 'snowflake', 'new-leader', 'inverted-index', 'fair-shuffle', 'hourly', 'heap']) {
-  test(`${lesson} goes on`, () => visit(`lessons/${lesson}/`, options, (page) => goOn(page)));
+const SAMPLE = [
+  'lessons/revisions/', 'lessons/snowflake/', 'lessons/new-leader/', 'lessons/inverted-index/',
+  'lessons/fair-shuffle/', 'lessons/hourly/', 'lessons/heap/',
+];
+
+for (const lesson of SAMPLE) {
+  test(`${lesson}, as a sample, steps forward`, () => visit(lesson, options, (page) => goOn(page)));
 }
 
 test('a lesson that was edited after its stage loads the program of that stage', () =>
@@ -16,7 +22,7 @@ test('a lesson that was edited after its stage loads the program of that stage',
     assert.match(await page.locator('script[type=module]').getAttribute('src'), /assets\/stage-/);
   }));
 
-test('home answers, and the laboratory counts', async () => {
+test('the home page switches its theme, and the shuffle laboratory runs trials', async () => {
   await visit('', options, async (page) => {
     await page.getByRole('button', { name: 'Switch between light and dark' }).click();
     await page.waitForFunction(() => document.documentElement.dataset.theme);

@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, settled, THEMES, visit } from './site.mjs';
+import { assertAccessibleInBothThemes, assertFits, settled, visit } from './site.mjs';
 
 async function ask(page, question) {
   await page.keyboard.press('/');
@@ -27,7 +27,7 @@ test('two Chinese characters find their lesson, and Enter goes there', () =>
   }));
 
 test('the Enter that commits a word of an input method stays in the field, in Safari too', () =>
-  visit('zh/', { language: 'zh' }, async (page) => {
+  visit('zh/lab/', { language: 'zh' }, async (page) => {
     await ask(page, '选举');
     const before = page.url();
     const field = page.getByRole('dialog').getByRole('combobox');
@@ -46,14 +46,14 @@ test('the Enter that commits a word of an input method stays in the field, in Sa
   }));
 
 test('a synonym finds the lesson first, and the term too', () =>
-  visit('zh/', { language: 'zh' }, async (page) => {
+  visit('zh/lab/', { language: 'zh' }, async (page) => {
     const options = await ask(page, '选主');
     assert.match(options[0], /领导者选举[^]*课程/);
     assert.ok(options.some((text) => /^选举[^]*术语/.test(text)), options.join('\n'));
   }));
 
-test('a Chinese question finds on an English page too', () =>
-  visit('', {}, async (page) => {
+test('a Chinese query finds results on an English page too', () =>
+  visit('lab/', {}, async (page) => {
     const options = await ask(page, '洗牌');
     assert.ok(options.some((text) => text.includes('Shuffle bias and Fisher–Yates')), options.join('\n'));
   }));
@@ -69,7 +69,7 @@ test('a term is found by prefix and shown in the glossary', () =>
   }));
 
 test('the arrow keys wrap around, and Escape closes the dialog and restores the focus', () =>
-  visit('', {}, async (page) => {
+  visit('lab/', {}, async (page) => {
     await page.getByRole('button', { name: 'Search' }).focus();
     const options = await ask(page, 'log');
     assert.ok(options.length > 1);
@@ -86,7 +86,7 @@ test('the arrow keys wrap around, and Escape closes the dialog and restores the 
   }));
 
 test('a search without results says so', () =>
-  visit('', {}, async (page) => {
+  visit('lab/', {}, async (page) => {
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('xyzzy');
     await page.getByText('Nothing found for “xyzzy”').waitFor();
@@ -94,7 +94,7 @@ test('a search without results says so', () =>
   }));
 
 test('a slash typed in a field does not open search', () =>
-  visit('', {}, async (page) => {
+  visit('lab/', {}, async (page) => {
     await page.keyboard.press('/');
     await page.getByRole('combobox').pressSequentially('a/b');
     assert.equal(await page.getByRole('combobox').inputValue(), 'a/b');
@@ -102,7 +102,7 @@ test('a slash typed in a field does not open search', () =>
 
 // Between Escape and the next frame the closed field still has the focus, and must not take the slash as text.
 test('a slash right after Escape reopens search', () =>
-  visit('', {}, async (page) => {
+  visit('lab/', {}, async (page) => {
     await ask(page, 'seed');
     for (let time = 0; time < 5; time++) {
       await Promise.all([page.keyboard.press('Escape'), page.keyboard.press('/')]);
@@ -112,7 +112,7 @@ test('a slash right after Escape reopens search', () =>
   }));
 
 test('the shortcut can be disabled, and stays disabled', () =>
-  visit('', {}, async (page) => {
+  visit('lab/', {}, async (page) => {
     await page.keyboard.press('/');
     const box = page.getByRole('checkbox', { name: 'Open search with the / key' });
     await box.uncheck();
@@ -132,25 +132,22 @@ test('the shortcut can be disabled, and stays disabled', () =>
   }));
 
 test('an index that fails to load is reported, and requested again', () =>
-  visit('', { serviceWorkers: 'block', expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
+  visit('lab/', { serviceWorkers: 'block', expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
     await page.route(/search-.*json/, (route) => route.abort());
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('seed');
     await page.getByText('failed to load').waitFor();
     await page.unroute(/search-.*json/);
     await page.keyboard.press('Escape');
-    // A slash that comes before the dialog is gone would be written into its field.
+    // A slash typed before the dialog has closed would go into its field.
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
     await page.keyboard.press('/');
     await page.getByRole('option').first().waitFor();
   }));
 
 test('the open dialog is accessible in both themes, and fits a narrow window', () =>
-  visit('zh/', { width: 320 }, async (page) => {
+  visit('zh/lab/', { width: 320 }, async (page) => {
     await ask(page, '选举');
-    for (const colorScheme of THEMES) {
-      await page.emulateMedia({ colorScheme });
-      await assertAccessible(page, `search, ${colorScheme}`);
-    }
+    await assertAccessibleInBothThemes(page, 'search');
     await assertFits(page, 'search, 320 px');
   }));

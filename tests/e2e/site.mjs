@@ -16,7 +16,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { after } from 'node:test';
 import assert from 'node:assert/strict';
-import { launch } from './browser.mjs';
+import { launch, SHORT_VISITS } from './browser.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -46,6 +46,12 @@ export function source(path) {
 export function lessons() {
   const listed = [...source('').matchAll(/href="(?:\.\/)?(lessons\/[a-z0-9-]+\/)"/g)].map(([, path]) => path);
   return [...new Set(listed)];
+}
+
+// The IDs of the retired lessons.
+export function retiredLessons() {
+  const listed = lessons();
+  return pages().filter((path) => !listed.includes(path)).flatMap((path) => path.match(/^lessons\/([^/]+)\/$/)?.[1] ?? []);
 }
 
 // All pages except those of retired lessons.
@@ -80,10 +86,16 @@ export async function serve(folder = DIST, port = 0) {
   };
 }
 
-// One server and one browser per test file, started at the first visit.
+// Call before the first visit to measure speed: the browser then runs with V8's default settings.
+let flags = SHORT_VISITS;
+export function useDefaultCompilers() {
+  flags = [];
+}
+
+// One server and one browser per process, started at the first visit.
 let started;
 async function start() {
-  started ??= { server: serve(), browser: launch() };
+  started ??= { server: serve(), browser: launch(flags) };
   return { server: await started.server, browser: await started.browser };
 }
 
@@ -108,7 +120,7 @@ export async function address(path = '') {
 export async function visit(path, options, body) {
   const { server } = await start();
   const site = options.url ?? server.url;
-  const window = await opened(options, new URL(site).origin);
+  const window = await openWindow(options, new URL(site).origin);
   const { context, page } = window;
   const complaints = [];
   const expected = [/Service Worker registration blocked by Playwright/, ...(options.expected ?? [])];
@@ -124,10 +136,10 @@ export async function visit(path, options, body) {
     assert.deepEqual(complaints, [], `complaints of ${path || 'the first page'}`);
     assert.deepEqual(await context.cookies(), [], 'cookies');
     // A window that cannot be reset is closed.
-    await left(window).catch(() => {});
+    await reset(window).catch(() => {});
     return result;
   } catch (error) {
-    await picture(page, path);
+    await saveScreenshot(page, path);
     if (complaints.length > 0) error.message += `\ncomplaints: ${complaints.join('\n  ')}`;
     throw error;
   } finally {
@@ -138,12 +150,13 @@ export async function visit(path, options, body) {
 // Idle windows, reset for the next visit with the same options. Their process has already compiled the program, so
 // a page loads in half the time.
 const free = new Set();
+const IDLE_WINDOWS_MAX = 5;
 
-async function opened(options, origin) {
+async function openWindow(options, origin) {
   const { browser } = await start();
   const { theme = 'light', width = 1280, height = 900, javascript = true, language, touch = false, motion = false } = options;
-  const leavesMore = options.stored || options.init || options.serviceWorkers || options.fresh;
-  const kind = leavesMore ? null : JSON.stringify([origin, javascript, language, touch]);
+  const leavesState = options.stored || options.init || options.serviceWorkers || options.fresh;
+  const kind = leavesState ? null : JSON.stringify([origin, javascript, language, touch]);
   const media = { colorScheme: theme, reducedMotion: motion ? 'no-preference' : 'reduce' };
   const last = [...free].find((window) => window.kind === kind);
   if (last) {
@@ -164,7 +177,9 @@ async function opened(options, origin) {
   const window = { kind, origin, context };
   listen(context, origin, (text) => window.complain(text));
   await context.addInitScript(() => {
-    for (const word of ['lockstep-answers', 'lockstep-failed']) addEventListener(word, () => { globalThis.programCame = true; });
+    globalThis.programSettled = new Promise((resolve) => {
+      for (const event of ['lockstep-answers', 'lockstep-failed']) addEventListener(event, () => resolve());
+    });
   });
   if (options.init) await context.addInitScript(options.init);
   window.page = await context.newPage();
@@ -172,22 +187,32 @@ async function opened(options, origin) {
 }
 
 // Resets a window for reuse.
-async function left(window) {
+async function reset(window) {
   const { kind, origin, context, page } = window;
   if (!kind || page.isClosed()) return;
   await page.unrouteAll();
-  await page.mouse.move(0, 0);
   await page.evaluate(() => sessionStorage.clear());
   // Leave the page first, since it saves work on unload.
   await page.goto('about:blank');
-  const session = await context.newCDPSession(page);
-  await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
-  await session.detach();
+  await page.mouse.move(0, 0);
+  await (await devtools(page)).send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
   await context.clearPermissions();
   for (const other of context.pages()) if (other !== page) await other.close();
   // Chromium reports no end for the requests of a web worker that was closed with its page, so the next visit would wait for them.
   requests.get(context).clear();
   free.add(window);
+  if (free.size > IDLE_WINDOWS_MAX) {
+    const [oldest] = free;
+    free.delete(oldest);
+    await oldest.context.close();
+  }
+}
+
+// A page's session of the Chrome DevTools Protocol.
+const sessions = new WeakMap();
+function devtools(page) {
+  if (!sessions.has(page)) sessions.set(page, page.context().newCDPSession(page));
+  return sessions.get(page);
 }
 
 const entries = (stored = {}) => Object.entries(stored).map(([name, value]) => ({ name, value }));
@@ -251,17 +276,27 @@ export async function goOn(page, key = 'ArrowRight') {
 // Waits until the program is ready or has failed, no request is pending, and two frames have been drawn. Needs JavaScript.
 export async function settled(page, { withoutProgram = false } = {}) {
   // The program loads after the first paint, and is ready once it has hydrated. A test that blocks it passes `withoutProgram`.
-  const started = page.waitForFunction(() => globalThis.programCame, null, { timeout: withoutProgram ? 5_000 : 30_000 });
+  const started = within(withoutProgram ? 5_000 : 30_000, programSettled(page));
   await (withoutProgram ? started.catch(() => {}) : started);
   const underway = requests.get(page.context());
   const deadline = Date.now() + 30_000;
   do {
     while (underway.size > 0) {
-      assert.ok(Date.now() < deadline, `still on its way after 30 s: ${[...underway].map((request) => request.url()).join(', ')}`);
+      assert.ok(Date.now() < deadline, `still pending after 30 s: ${[...underway].map((request) => request.url()).join(', ')}`);
       await new Promise((resume) => setTimeout(resume, 10));
     }
     await drawn(page);
   } while (underway.size > 0);
+}
+
+// Follows redirects. `waitForFunction` would too, but it first compiles Playwright's selector engine in the page.
+async function programSettled(page) {
+  try {
+    await page.evaluate(() => globalThis.programSettled);
+  } catch (error) {
+    if (!/Execution context was destroyed/.test(error.message)) throw error;
+    await programSettled(page);
+  }
 }
 
 // Runs `act`, which reloads the page, and waits for the new page. A load event would not tell the two loads apart.
@@ -280,7 +315,7 @@ export async function drawn(page) {
   });
 }
 
-async function picture(page, path) {
+async function saveScreenshot(page, path) {
   const folder = join(ROOT, 'target/e2e');
   mkdirSync(folder, { recursive: true });
   const name = (path || 'first-page').replace(/[^a-z0-9]+/gi, '-');
@@ -289,11 +324,15 @@ async function picture(page, path) {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
+// The rules of axe whose result depends on the theme, and on the width.
+export const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
+export const LAYOUT_RULES = ['scrollable-region-focusable', 'target-size'];
+
 // Fails if axe-core finds a violation. `what` labels the failure.
 // `rules` limits the run to those rules.
 export async function assertAccessible(page, what, rules) {
-  // Evaluated through the driver, which the page's content security policy does not concern.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`(() => { ${AXE} })()`);
+  // DevTools is exempt from the page's content security policy. Unlike `page.evaluate`, it lets V8 reuse the compiled script.
+  if (!(await page.evaluate(() => 'axe' in window))) await (await devtools(page)).send('Runtime.evaluate', { expression: `${AXE};0` });
   const violations = await page.evaluate(async (rules) => {
     const runOnly = rules && { type: 'rule', values: rules };
     const { violations } = await window.axe.run(document, { resultTypes: ['violations'], ...(runOnly && { runOnly }) });
@@ -301,6 +340,14 @@ export async function assertAccessible(page, what, rules) {
       nodes.map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.failureSummary}`));
   }, rules);
   assert.equal(violations.length, 0, `axe: ${what}\n${violations.join('\n')}`);
+}
+
+// Runs all rules in the light theme, and the colour rules in the dark one. Ends in the light theme.
+export async function assertAccessibleInBothThemes(page, what) {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await assertAccessible(page, `${what}, dark`, COLOUR_RULES);
+  await page.emulateMedia({ colorScheme: 'light' });
+  await assertAccessible(page, `${what}, light`);
 }
 
 // Fails if the page has to be scrolled sideways.

@@ -1,34 +1,36 @@
-// How fast the pages are, printed beside the bars that we set: for `cargo xtask bench --pages`, with the machine for itself.
+// Benchmarks of the pages, for `cargo xtask bench --pages`. Prints each time beside its target, and needs an idle machine.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { PAGES, PHONE, arrive } from './arrival.mjs';
-import { settled, visit } from './site.mjs';
+import { settled, useDefaultCompilers, visit } from './site.mjs';
 
-// Runs in the page before anything of it: collects what the browser measures, and when the program came alive.
+useDefaultCompilers();
+
+// Runs in the page before its own scripts. Collects the browser's metrics, and the time at which the page became interactive.
 function watch() {
-  const seen = { lcp: 0, inp: 0, tasks: [], instantiated: 0, alive: 0 };
+  const seen = { lcp: 0, inp: 0, tasks: [], downloaded: 0, interactive: 0 };
   window.seen = seen;
   const observe = (type, take, options = {}) =>
     new PerformanceObserver((list) => list.getEntries().forEach(take)).observe({ type, buffered: true, ...options });
   observe('largest-contentful-paint', (entry) => { seen.lcp = entry.startTime; });
   observe('event', (entry) => { if (entry.interactionId) seen.inp = Math.max(seen.inp, entry.duration); }, { durationThreshold: 16 });
   observe('longtask', (entry) => { seen.tasks.push(entry.duration); });
-  // The program's bytes are here: from now on it is only compiled, started, and the page hydrated. It comes in several files.
+  // Records when the last of the program's files has arrived. What remains is compiling, starting and hydrating.
   for (const name of ['instantiateStreaming', 'compileStreaming']) {
     const stream = WebAssembly[name];
     WebAssembly[name] = async (source, ...imports) => {
       const bytes = await (await source).arrayBuffer();
-      seen.instantiated = performance.now();
+      seen.downloaded = performance.now();
       return stream(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }), ...imports);
     };
   }
-  // Hydration is one task that ends by listening; the frame after it is the first that answers.
+  // Hydration is one task, which ends by adding event listeners. The page is interactive from the next frame.
   const listen = EventTarget.prototype.addEventListener;
   EventTarget.prototype.addEventListener = function (type, ...rest) {
-    if (type === 'click' && seen.instantiated && !seen.alive && this instanceof Element) {
-      seen.alive = -1;
-      requestAnimationFrame(() => setTimeout(() => { seen.alive = performance.now(); }));
+    if (type === 'click' && seen.downloaded && !seen.interactive && this instanceof Element) {
+      seen.interactive = -1;
+      requestAnimationFrame(() => setTimeout(() => { seen.interactive = performance.now(); }));
     }
     return listen.call(this, type, ...rest);
   };
@@ -37,12 +39,12 @@ function watch() {
 async function measured(page, isSlow) {
   await page.addInitScript(watch);
   await arrive(page, isSlow);
-  await page.waitForFunction(() => window.seen.alive > 0);
+  await page.waitForFunction(() => window.seen.interactive > 0);
 }
 
 const seen = (page) => page.evaluate(() => window.seen);
 
-// Something is clicked and typed on every page; each interaction is given a frame.
+// Clicks and types, and waits for a frame after each interaction.
 async function interact(page, name) {
   const press = async (key) => {
     await page.keyboard.press(key);
@@ -63,37 +65,37 @@ async function interact(page, name) {
 }
 
 for (const [name, path] of Object.entries(PAGES)) {
-  test(`${name}: what it takes to load and to answer`, (t) =>
+  test(`${name}: load time and input latency`, (t) =>
     visit(path, { fresh: true }, async (page) => {
       await measured(page);
-      const { lcp, instantiated, alive } = await seen(page);
+      const { lcp, downloaded, interactive } = await seen(page);
       await interact(page, name);
       const { inp, tasks } = await seen(page);
       const longest = Math.max(0, ...tasks);
-      t.diagnostic(`${name}: largest paint ${lcp.toFixed(0)} ms (bar 1000), alive ${(alive - instantiated).toFixed(0)} ms after the program's bytes (bar 300), ` +
-        `slowest answer ${inp ? `${inp.toFixed(0)} ms` : 'under 16 ms'} (bar 100), longest task ${longest ? `${longest.toFixed(0)} ms` : 'under 50 ms'}`);
+      t.diagnostic(`${name}: largest contentful paint ${lcp.toFixed(0)} ms (target 1000), interactive ${(interactive - downloaded).toFixed(0)} ms after the download (target 300), ` +
+        `slowest interaction ${inp ? `${inp.toFixed(0)} ms` : 'under 16 ms'} (target 100), longest task ${longest ? `${longest.toFixed(0)} ms` : 'under 50 ms'}`);
     }));
 }
 
 for (const name of ['home', 'lesson', 'laboratory']) {
-  test(`${name}, on a slow phone: the largest paint, and how it moves`, (t) =>
+  test(`${name}, on a slow phone: largest contentful paint and time to interactive`, (t) =>
     visit(PAGES[name], { ...PHONE, fresh: true }, async (page) => {
       await measured(page, true);
-      const { lcp, instantiated, alive } = await seen(page);
-      t.diagnostic(`${name}, slow 4G and a processor 4 times slower: largest paint ${lcp.toFixed(0)} ms (bar 1800), alive at ${alive.toFixed(0)} ms ` +
-        `(${(alive - instantiated).toFixed(0)} ms after the program's bytes)`);
+      const { lcp, downloaded, interactive } = await seen(page);
+      t.diagnostic(`${name}, slow 4G and a CPU 4 times slower: largest contentful paint ${lcp.toFixed(0)} ms (target 1800), interactive at ${interactive.toFixed(0)} ms ` +
+        `(${(interactive - downloaded).toFixed(0)} ms after the download)`);
     }));
 }
 
-// A cell of thousands of commands: the text, and its length.
+// For each lesson, the commands that a long cell repeats.
 const LONG = {
-  'majority-ok': ['put a 1', 'put b 2'],
-  elections: ['write a 1 5', 'run 1'],
-  mvcc: ['put a 1', 'put b 2'],
+  'lessons/majority-ok/': ['put a 1', 'put b 2'],
+  'lessons/new-leader/': ['write a 1 5', 'run 1'],
+  'lessons/revisions/': ['put a 1', 'put b 2'],
 };
 
-// Runs in the page: steps back and on, then jumps along the timeline. Each is marked for the trace from the key to the frame
-// after it has been drawn; a message that is posted in a frame's callback comes after that frame.
+// Runs in the page: steps back and forward, then jumps along the timeline. Trace marks span each move, from the input event until
+// its frame is drawn. A message that is posted in an animation frame callback arrives after that frame.
 async function steps() {
   const slider = document.querySelector('.timeline[role=slider]');
   const drawn = () => new Promise((done) => requestAnimationFrame(() => {
@@ -106,7 +108,7 @@ async function steps() {
     watch.observe(slider, { attributeFilter: ['aria-valuenow'] });
   });
   const timed = async (name, act) => {
-    // What the last one left to be done later is no part of this one.
+    // Let the deferred work of the previous move finish.
     await new Promise((next) => setTimeout(next, 30));
     await drawn();
     const change = moved();
@@ -123,13 +125,12 @@ async function steps() {
     for (const type of ['pointerdown', 'pointerup']) slider.dispatchEvent(new PointerEvent(type, at));
   };
   for (let i = 0; i < 40; i++) await timed('step', () => press(i % 4 === 3 ? 'ArrowRight' : 'ArrowLeft'));
-  // Along the run in a fixed order that looks like chance.
+  // Multiples of the golden ratio spread the jumps evenly over the run.
   for (let i = 1; i <= 30; i++) await timed('jump', () => point((i * 0.618034) % 1));
 }
 
-// What Chromium's own trace says of the marked moves: how long the page's thread worked for each (script, style, layout, paint)
-// by its own clock, which stands still while others have the processor; and how long it was until the next frame was out, most
-// of which may be waiting for the screen. Each is [median, slowest].
+// Reads the marked moves from Chromium's trace. `work` is the main thread's CPU time (script, style, layout and paint). `frame` is
+// the wall-clock time until the next frame, which includes waiting for the display. Each is [median, maximum], in ms.
 async function traced(page, body) {
   const session = await page.context().newCDPSession(page);
   const events = [];
@@ -145,7 +146,7 @@ async function traced(page, body) {
   const at = (name) => own.filter((event) => event.name === name).map(({ ts }) => ts);
   const tasks = own.filter(({ name, dur }) => name === 'RunTask' && dur);
   const ordered = (times) => times.map((time) => time / 1000).sort((a, b) => a - b);
-  const middleAndLast = (times) => [times[times.length >> 1], times.at(-1)];
+  const medianAndMax = (times) => [times[times.length >> 1], times.at(-1)];
   return (name) => {
     const ends = at(`${name} ends`);
     const moves = at(`${name} begins`).map((from, i) => [from, ends[i]]);
@@ -153,8 +154,8 @@ async function traced(page, body) {
     const within = (move) => tasks.reduce((sum, task) => sum + share(task, move) * (task.tdur ?? task.dur), 0);
     return {
       count: moves.length,
-      work: middleAndLast(ordered(moves.map(within))),
-      frame: middleAndLast(ordered(moves.map(([from, to]) => to - from))),
+      work: medianAndMax(ordered(moves.map(within))),
+      frame: medianAndMax(ordered(moves.map(([from, to]) => to - from))),
     };
   };
 }
@@ -162,9 +163,9 @@ async function traced(page, body) {
 for (const [lesson, lines] of Object.entries(LONG)) {
   for (const count of [2_000, 10_000]) {
     test(`${lesson}: a step and a jump in a cell of ${count} commands`, (t) =>
-      visit(`lessons/${lesson}/`, { patience: 180_000, fresh: true }, async (page) => {
+      visit(lesson, { patience: 180_000, fresh: true }, async (page) => {
         const text = Array.from({ length: count }, (_, i) => lines[i % lines.length]);
-        if (lesson === 'elections') text.unshift('start 3 leader=1');
+        if (lesson === 'lessons/new-leader/') text.unshift('start 3 leader=1');
         const area = page.locator('.cell textarea').first();
         await area.evaluate((area, text) => {
           area.value = text;
@@ -174,18 +175,17 @@ for (const [lesson, lines] of Object.entries(LONG)) {
         await page.waitForFunction((count) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) >= count, count, { timeout: 120_000 });
         await settled(page);
         const took = await traced(page, steps);
-        const said = ([median, slowest]) => `${median.toFixed(1)} ms, the slowest ${slowest.toFixed(1)}`;
-        for (const [name, times, bar] of [['step', 40, 16], ['jump', 30, 50]]) {
+        const format = ([median, slowest]) => `${median.toFixed(1)} ms (at most ${slowest.toFixed(1)})`;
+        for (const [name, times, target] of [['step', 40, 16], ['jump', 30, 50]]) {
           const { count: moves, work, frame } = took(name);
           assert.equal(moves, times);
-          t.diagnostic(`${lesson}, ${count} commands: a ${name} keeps the page at work for ${said(work)} (bar ${bar}); its frame is out after ${said(frame)}`);
+          t.diagnostic(`${lesson}, ${count} commands: a ${name} takes ${format(work)} of CPU time (target ${target}); its frame is drawn after ${format(frame)}`);
         }
       }));
   }
 }
 
-// The longest task of the page's main thread in some seconds of a run: on the clock, and in the thread's own time, which other
-// work on the machine does not stretch.
+// The main thread's longest task during three seconds of a run, in wall-clock time and in CPU time.
 async function longestTask(page) {
   const browser = page.context().browser();
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'] });
@@ -201,14 +201,14 @@ async function longestTask(page) {
   const tasks = traceEvents.filter((event) => event.name === 'RunTask' && mains.has(thread(event)));
   assert.ok(tasks.length > 100, `${tasks.length} tasks were traced`);
   const longest = (time) => Math.max(...tasks.map((task) => task[time] ?? 0)) / 1000;
-  assert.ok(longest('tdur') > 0, 'the thread’s own time is traced');
-  return { clock: longest('dur'), own: longest('tdur') };
+  assert.ok(longest('tdur') > 0, 'the trace has the thread’s CPU time');
+  return { wall: longest('dur'), cpu: longest('tdur') };
 }
 
 for (const n of [7, 100]) {
-  test(`how long the page's tasks are while a laboratory counts and draws ${n} elements`, (t) =>
+  test(`the longest task while the shuffle laboratory runs with ${n} elements`, (t) =>
     visit(`lab/shuffle/#n=${n}&trials=1000000000`, { fresh: true }, async (page) => {
-      const { clock, own } = await longestTask(page);
-      t.diagnostic(`n = ${n}: longest task ${own.toFixed(0)} ms of its own, ${clock.toFixed(0)} ms on the clock (bar: 50)`);
+      const { wall, cpu } = await longestTask(page);
+      t.diagnostic(`n = ${n}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
     }));
 }

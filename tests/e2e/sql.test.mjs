@@ -48,7 +48,7 @@ test('the prompt continues a statement until its semicolon, and a wide result sc
     await assertFits(page, 'with a wide result');
   }));
 
-test('a selection is highlighted in all three views, and a pinned query stands beside the next', () =>
+test('a selection is highlighted in all three views, and a pinned query is shown beside the next', () =>
   visit('play/sql/', {}, async (page) => {
     await enter(page, `sample t\n${COUNT}`);
     const linked = (kind) => page.locator(`${kind}.linked`);
@@ -129,7 +129,7 @@ test('a 10 MB file is kept in a notebook, but not in storage or a link, and the 
     await page.getByText(/^Saved: one playground\. The file lacks the data of these imports.*: big /).waitFor();
   }));
 
-test('the CSV of a result has all its rows, with text as text and NULL apart', () =>
+test('the CSV of a result has all its rows, and distinguishes text and NULL', () =>
   visit('play/sql/', {}, async (page) => {
     await enter(page, "sample t\nSELECT id, '007' AS code, NULL AS nothing, 'NULL' AS word FROM t ORDER BY id;");
     await page.getByText('Share, export or start over').click();

@@ -15,11 +15,11 @@ test('the switch changes the theme, and a reload keeps it', () =>
     const dark = await ground(page);
     assert.notEqual(dark, light);
     await page.reload();
-    assert.equal(await ground(page), dark, 'before the app is there');
+    assert.equal(await ground(page), dark, 'before the program loads');
     await settled(page);
     assert.equal(await ground(page), dark);
     await page.getByRole('button', { name: 'Switch between light and dark' }).click();
-    assert.equal(await theme(page), null, 'back to what the system says');
+    assert.equal(await theme(page), null, 'back to the system theme');
     await page.emulateMedia({ colorScheme: 'dark' });
     assert.equal(await ground(page), dark, 'and it follows the system again');
   }));
@@ -45,7 +45,7 @@ test('a Chinese reader is offered Chinese once, and is not redirected', () =>
     await offer.waitFor({ state: 'detached' });
     await page.reload();
     await settled(page);
-    assert.equal(await offer.count(), 0, 'no means no');
+    assert.equal(await offer.count(), 0, 'a declined offer is not repeated');
   }));
 
 test('the offer leads to the Chinese page, which does not offer English back', () =>
@@ -81,7 +81,7 @@ test('the home page opens in the chosen language, and English stays reachable', 
     await later.goto('about:blank');
     await later.goto(await address());
     await settled(later);
-    assert.equal(await later.locator('html').getAttribute('lang'), 'en', 'what was chosen last holds');
+    assert.equal(await later.locator('html').getAttribute('lang'), 'en', 'the last choice applies');
   }));
 
 test('a lesson opens in the language of its address, and offers the one that was chosen', () =>

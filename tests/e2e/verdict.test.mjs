@@ -21,7 +21,7 @@ test('a failed attempt shows the judged run and both values, until the next atte
     await challenge.locator('.measured').waitFor({ state: 'detached' });
   }));
 
-test('looking is not judged, and a solution is shown whole', () =>
+test('a read-only command is not judged, and a solution is shown in full', () =>
   visit('lessons/pushdown/', {}, async (page) => {
     const challenge = page.locator('.challenge').first();
     await challenge.locator('textarea').fill('SHOW VARIABLES;');
@@ -36,7 +36,7 @@ test('looking is not judged, and a solution is shown whole', () =>
     assert.ok(await challenge.locator('.compare .code').last().evaluate((it) => it.scrollWidth <= it.clientWidth));
   }));
 
-test('the usage of a command is shown whole on a phone', () =>
+test('the usage of a command is not clipped on a phone', () =>
   visit('lessons/redis-lock/', { width: 390 }, async (page) => {
     const challenge = page.locator('.challenge').first();
     await challenge.locator('textarea').pressSequentially('set lock ');

@@ -1,83 +1,132 @@
 // Steps through a lesson as a learner does: each question is asked before its cell runs, outputs keep the prose in view, each
 // challenge states its task and is solved by its own solution, and the end links to what comes next.
+//
+// The walk runs inside the page: a key press through Playwright costs several round trips and frames, and there are thousands.
+// lesson.test.mjs and verdict.test.mjs use the same controls with a real keyboard and mouse.
 
 import assert from 'node:assert/strict';
-import { drawn, goOn } from './site.mjs';
 
 // The largest allowed ratio of the prose's height with all cells run to its height with none.
 const GROWTH_MAX = 1.5;
 
-const now = (page) => page.locator('.timeline[role=slider]').getAttribute('aria-valuenow').then(Number);
-
-export async function walkThrough(page) {
-  const slider = page.locator('.timeline[role=slider]');
-  const column = async () => {
-    await drawn(page);
-    return page.locator('article.prose').evaluate((article) => article.scrollHeight);
-  };
+// `timeout` limits each wait for the page, in ms.
+export async function walkThrough(page, timeout = 60_000) {
+  const { questions, stops, steps, descriptions, growth, failures, tasks, finish, challenges } = await page.evaluate(walk, timeout);
 
   // Next stops once at each question that precedes a cell, and nowhere else.
-  const questions = await page.evaluate(() => {
-    const blocks = [...document.querySelectorAll('article .predict, article > .cell')];
-    const last = blocks.findLastIndex((block) => block.matches('.cell'));
-    return blocks.slice(0, last).filter((block) => block.matches('.predict')).length;
-  });
-  await slider.press('Home');
-  await page.waitForFunction(() => document.querySelector('.timeline').getAttribute('aria-valuenow') === '0');
-  const before = await column();
-  const end = Number(await slider.getAttribute('aria-valuemax'));
-  const descriptions = new Set();
-  let [stops, steps] = [0, 0];
-  while ((await now(page)) < end) {
-    stops += await goOn(page, 'Shift+ArrowRight');
-    steps += 1;
-    descriptions.add(await page.locator('.stage .description [role=status]').innerText());
-  }
   assert.equal(stops, questions, 'stops at questions');
-  assert.ok(steps >= 2 && descriptions.size > steps / 3, `${descriptions.size} different sentences in ${steps} steps`);
+  assert.ok(steps >= 2 && descriptions > steps / 3, `${descriptions} different descriptions in ${steps} steps`);
 
   // Outputs are short, so a cell stays near its explanation.
-  const longer = (await column()) / before;
-  assert.ok(longer <= GROWTH_MAX, `the column is ${longer.toFixed(2)} times as long with all cells run`);
-  assert.equal(await page.locator('.cell .chip.fail').count(), 0, 'no cell of the lesson looks like a failure');
+  assert.ok(growth <= GROWTH_MAX, `the column is ${growth.toFixed(2)} times as long with all cells run`);
+  assert.equal(failures, 0, 'cells that look like a failure');
 
-  for (const challenge of await page.locator('.challenge:has(textarea)').all()) {
-    const task = challenge.locator('.task');
-    if ((await task.count()) === 0) continue; // a programming challenge shows its code instead
-    const said = await task.locator('dd').allInnerTexts();
-    assert.ok(said.length >= 2 && said.every((text) => text.trim().length > 2), `start, means and limit: ${said}`);
-  }
+  for (const task of tasks) assert.ok(task.length >= 2 && task.every((text) => text.trim().length > 2), `start, means and limit: ${task}`);
 
   // The end lists what was learned and what is unfinished, and links to the next lesson.
-  const finish = page.locator('#finish');
-  assert.ok((await finish.locator('.learned').innerText()).length > 10, 'the end says what was learned');
-  const open = await finish.locator('li').count();
-  assert.equal(open, await page.locator('.predict, .challenge').count(), 'every unanswered item is listed');
-  assert.match(await finish.locator('a.btn.solid').getAttribute('href'), /lessons\/|\.\.\/(zh\/)?$/, 'the next lesson, or home');
-
-  // Step back, then rewind.
-  for (const [key, place] of [['ArrowLeft', end - 1], ['Home', 0]]) {
-    await slider.press(key);
-    await page.waitForFunction((place) => document.querySelector('.timeline').getAttribute('aria-valuenow') === String(place), place);
-  }
-  await solve(page);
+  assert.ok(finish.learned.length > 10, 'the end says what was learned');
+  assert.equal(finish.listed, finish.unanswered, 'every unanswered item is listed');
+  assert.match(finish.next, /lessons\/|\.\.\/(zh\/)?$/, 'the next lesson, or home');
+  assert.ok(challenges > 0, 'a lesson without a challenge');
 }
 
-// Every challenge is solved by its own solution, and an untouched one is not.
-async function solve(page) {
-  const challenges = await page.locator('.challenge').all();
-  assert.ok(challenges.length > 0, 'a lesson without a challenge');
-  for (const block of challenges) {
-    const area = block.locator('textarea');
-    await area.press('Control+Enter');
-    await block.locator('.tag', { hasText: /not yet|还没有/ }).waitFor({ timeout: 60_000 });
-    await page.waitForFunction((element) => !element.querySelector('.chip.run'), await block.elementHandle());
-    await block.locator('.solution button').click();
-    const solution = await block.locator('.compare pre').nth(1).innerText();
-    await area.fill(solution);
-    await area.press('Control+Enter');
-    await block.locator('.tag', { hasText: /solved|已解决/ }).waitFor({ timeout: 60_000 });
+// Runs in the page. Returns what it saw, or throws if a control is unusable or has no effect.
+async function walk(timeout) {
+  const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+  const one = (selector, root = document) => root.querySelector(selector);
+
+  // Resolves in a task of its own, so the page's effects have run.
+  const until = (what, holds) => new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error(`timed out waiting for ${what}`)), timeout);
+    const check = () => {
+      if (!holds()) return;
+      observer.disconnect();
+      clearTimeout(timer);
+      scheduler.postTask(resolve);
+    };
+    const observer = new MutationObserver(check);
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    check();
+  });
+  const usable = (control) => {
+    const isUsable = control.checkVisibility({ visibilityProperty: true }) && !control.matches(':disabled, [readonly], [aria-disabled=true]');
+    if (!isUsable) throw new Error(`hidden or disabled: ${control.outerHTML.slice(0, 120)}`);
+    return control;
+  };
+  const press = (control, key, modifiers) => {
+    usable(control).focus({ preventScroll: true });
+    control.dispatchEvent(new KeyboardEvent('keydown', { key, ...modifiers, bubbles: true, cancelable: true }));
+  };
+
+  const slider = () => one('.timeline[role=slider]');
+  const position = () => Number(slider().ariaValueNow);
+  const asked = () => one('.predict.asked')?.id;
+  const seek = (key, target) => {
+    press(slider(), key);
+    return until(`position ${target}`, () => position() === target);
+  };
+  const proseHeight = async () => {
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    return one('article.prose').scrollHeight;
+  };
+
+  const blocks = all('article .predict, article > .cell');
+  const lastCell = blocks.findLastIndex((block) => block.matches('.cell'));
+  const questions = blocks.slice(0, lastCell).filter((block) => block.matches('.predict')).length;
+
+  await seek('Home', 0);
+  const heightBefore = await proseHeight();
+  const end = Number(slider().ariaValueMax);
+  const descriptions = new Set();
+  let [stops, steps] = [0, 0];
+  while (position() < end) {
+    const [from, question] = [position(), asked()];
+    press(slider(), 'ArrowRight', { shiftKey: true });
+    await until(`a step from position ${from}`, () => position() !== from || asked() !== question);
+    if (position() === from) {
+      stops += 1;
+    } else {
+      steps += 1;
+      descriptions.add(one('.stage .description [role=status]').innerText);
+    }
   }
+
+  const seen = {
+    questions, stops, steps,
+    descriptions: descriptions.size,
+    growth: (await proseHeight()) / heightBefore,
+    failures: all('.cell .chip.fail').length,
+    // A programming challenge has no task: it shows its code instead.
+    tasks: all('.challenge:has(textarea) .task').map((task) => all('dd', task).map((item) => item.innerText)),
+    finish: {
+      learned: one('#finish .learned').innerText,
+      listed: all('#finish li').length,
+      unanswered: all('.predict, .challenge').length,
+      next: one('#finish a.btn.solid').getAttribute('href'),
+    },
+    challenges: all('.challenge').length,
+  };
+  await seek('ArrowLeft', end - 1);
+  await seek('Home', 0);
+
+  // Every challenge is solved by its own solution, and an untouched one is not.
+  for (const challenge of all('.challenge')) {
+    const field = () => one('textarea', challenge);
+    const submit = (verdict) => {
+      press(field(), 'Enter', { ctrlKey: true });
+      return until(`${challenge.id} to say ${verdict}`, () =>
+        all('.tag', challenge).some((tag) => verdict.test(tag.textContent)) && !one('.chip.run', challenge));
+    };
+    await submit(/not yet|还没有/);
+    usable(one('.solution button', challenge)).click();
+    const solution = () => all('.compare pre', challenge)[1];
+    await until(`the solution of ${challenge.id}`, solution);
+    usable(field()).value = solution().innerText;
+    field().dispatchEvent(new InputEvent('input', { bubbles: true }));
+    await scheduler.yield();
+    await submit(/(?<!not )solved|已解决/);
+  }
+  return seen;
 }
 
 // Submits any answer to a question of an English lesson.

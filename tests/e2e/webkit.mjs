@@ -56,7 +56,7 @@ export async function launchWebkit() {
     async until(what, ...args) {
       const end = Date.now() + 30_000;
       while (!(await run(what, ...args))) {
-        if (Date.now() > end) throw new Error(`it does not come to this: ${what}`);
+        if (Date.now() > end) throw new Error(`timed out waiting for ${what}`);
         await new Promise((over) => setTimeout(over, 100));
       }
     },

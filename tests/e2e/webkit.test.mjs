@@ -1,5 +1,5 @@
-// The site in Safari's engine: a few worlds, including the one that needs WebAssembly SIMD, and a complete
-// download.
+// The site in Safari's engine: a sample of the worlds, including the one that needs WebAssembly SIMD, and a download.
+// Chromium and Firefox cover every world.
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,26 +19,28 @@ after(async () => {
   await site?.stop();
 });
 
-const place = () => Number(document.querySelector('.timeline').getAttribute('aria-valuenow'));
+const position = () => Number(document.querySelector('.timeline').getAttribute('aria-valuenow'));
 
 // Steps back by a command, which no question can block.
-async function moves() {
-  const from = await browser.run(place);
-  assert.ok(from > 0, 'the page begins behind a command');
+async function stepBack() {
+  const from = await browser.run(position);
+  assert.ok(from > 0, 'the page starts after its first command');
   await browser.run(() => document.querySelector('button[aria-label="Previous command"]').click());
   await browser.until((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === from - 1, from);
 }
 
-for (const lesson of ['majority-ok', 'inverted-index', 'elections', 'fair-shuffle', 'redis-lock']) {
-  test(`${lesson} steps back`, async () => {
-    await browser.open(`${site.url}lessons/${lesson}/`);
-    await moves();
+const SAMPLE = ['lessons/majority-ok/', 'lessons/inverted-index/', 'lessons/new-leader/', 'lessons/fair-shuffle/', 'lessons/redis-lock/'];
+
+for (const lesson of SAMPLE) {
+  test(`${lesson}, as a sample, steps back`, async () => {
+    await browser.open(`${site.url}${lesson}`);
+    await stepBack();
   });
 }
 
-test('a table is downloaded whole', async () => {
+test('a table is downloaded completely', async () => {
   await browser.open(`${site.url}lessons/snowflake/`);
-  await moves();
+  await stepBack();
   await browser.run(() => [...document.querySelectorAll('.take button')].find((button) => button.textContent.trim() === 'CSV').click());
   const found = () => readdirSync(browser.home, { recursive: true }).find((file) => file.endsWith('snowflake.csv'));
   for (let tries = 0; !found() && tries < 100; tries++) await new Promise((over) => setTimeout(over, 100));
@@ -47,9 +49,9 @@ test('a table is downloaded whole', async () => {
   assert.ok(table.endsWith('\n'), table);
 });
 
-test('the etcd playground answers at its terminal', async () => {
+test('the etcd playground runs a command from its terminal', async () => {
   await browser.open(`${site.url}lab/etcd/`);
-  await moves();
+  await stepBack();
   await browser.run(() => {
     const line = document.querySelector('#prompt-line');
     line.value = 'put fruit pear';

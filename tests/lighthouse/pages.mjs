@@ -1,19 +1,19 @@
-// Lighthouse, as a phone: accessibility, best practices and SEO are to be 100 on every kind of page. With TIMED set, as by
-// `cargo xtask bench --pages`, it also prints how fast it finds a page.
+// Lighthouse, emulating a phone: accessibility, best practices and SEO must score 100 on a sample of each kind of page. With TIMED
+// set, as by `cargo xtask bench --pages`, it also prints the performance metrics.
 
 import { after, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
 import lighthouse from 'lighthouse';
-import { launch } from '../e2e/browser.mjs';
+import { launch, SHORT_VISITS } from '../e2e/browser.mjs';
+import { host, serviceWorkerFor } from '../e2e/host.mjs';
 import { serve } from '../e2e/site.mjs';
 
 const PAGES = ['', 'zh/', 'lab/shuffle/', 'glossary/', 'lessons/fair-shuffle/', 'lessons/revisions/', 'lessons/new-leader/', 'lessons/inverted-index/'];
-const HELD = ['accessibility', 'best-practices', 'seo'];
+const ASSERTED = ['accessibility', 'best-practices', 'seo'];
 // The metrics behind the performance score.
 const TIMES = ['first-contentful-paint', 'largest-contentful-paint', 'total-blocking-time', 'cumulative-layout-shift', 'speed-index'];
 
-// A free port.
 function freePort() {
   return new Promise((found) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
@@ -23,9 +23,11 @@ function freePort() {
   });
 }
 
-const server = await serve();
+// Lighthouse clears the storage for each page, so the service worker would download the whole site each time.
+const { TIMED } = process.env;
+const server = await (TIMED ? serve() : host((path) => path === 'sw.js' && { body: serviceWorkerFor([]) }));
 const port = await freePort();
-const browser = await launch([`--remote-debugging-port=${port}`]);
+const browser = await launch([`--remote-debugging-port=${port}`, ...(TIMED ? [] : SHORT_VISITS)]);
 after(async () => {
   await browser.close();
   await server.stop();
@@ -43,14 +45,14 @@ function failed({ audits, categories }, category) {
 
 for (const path of PAGES) {
   test(`${path || 'home'} scores 100`, { timeout: 180_000 }, async (t) => {
-    const options = { port, logLevel: 'error', output: 'json', onlyCategories: process.env.TIMED ? ['performance', ...HELD] : HELD };
+    const options = { port, logLevel: 'error', output: 'json', disableFullPageScreenshot: true, onlyCategories: TIMED ? ['performance', ...ASSERTED] : ASSERTED };
     const { lhr } = await lighthouse(new URL(path, server.url).href, options);
     assert.equal(lhr.runtimeError, undefined, lhr.runtimeError?.message);
-    if (process.env.TIMED) {
+    if (TIMED) {
       const times = TIMES.map((id) => `${lhr.audits[id].title.toLowerCase()} ${lhr.audits[id].displayValue}`);
       t.diagnostic(`${path || 'home'}: performance ${score(lhr, 'performance')}: ${times.join(', ')}`);
     }
-    for (const category of HELD) {
+    for (const category of ASSERTED) {
       assert.equal(score(lhr, category), 100, `${category}\n  ${failed(lhr, category).join('\n  ')}`);
     }
   });

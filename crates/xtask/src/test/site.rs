@@ -8,6 +8,7 @@ use crate::build::{self, Profile};
 use crate::install;
 use crate::process::{dist, parallel_map, root, tee};
 use anyhow::{Result, ensure};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 pub fn build(options: Options) -> Result<Outcome> {
@@ -50,7 +51,7 @@ const IN_WEBKIT: &str = "webkit.test.mjs";
 const ON_QUICK: &str = "quick.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
-/// The files that test each page and each world. They are the slowest, so they start first and no core idles at the end.
+/// The files that test each page and each world.
 const PER_WORLD: [&str; 4] = [
     "pages-even.test.mjs",
     "pages-odd.test.mjs",
@@ -58,22 +59,33 @@ const PER_WORLD: [&str; 4] = [
     "pictures.test.mjs",
 ];
 
+/// The prefix of the files that only import other test files. Those share a process, since starting Node, a browser and
+/// a server takes seconds. A file that no group imports runs by itself.
+const GROUP: &str = "group-";
+
 /// Runs tests/e2e with Node's test runner and Playwright.
 pub fn e2e(_: Options) -> Result<Outcome> {
     let folder = root().join("tests/e2e");
-    let mut tests: Vec<_> = build::files(&folder)?
-        .into_iter()
-        .filter(|file| {
-            file.parent() == Some(&folder)
-                && file.to_string_lossy().ends_with(".test.mjs")
-                && !file.ends_with(IN_FIREFOX)
-                && !file.ends_with(IN_WEBKIT)
-                && !file.ends_with(ON_QUICK)
-                && !file.ends_with(ON_PAGES_ONLY)
-        })
-        .collect();
-    let is_long = |file: &PathBuf| PER_WORLD.iter().any(|name| file.ends_with(name));
-    tests.sort_by_key(|file| (!is_long(file), file.clone()));
+    let mut names = Vec::new();
+    let mut groups = String::new();
+    for entry in fs::read_dir(&folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if name.starts_with(GROUP) {
+            groups += &fs::read_to_string(folder.join(&name))?;
+        }
+        names.push(name);
+    }
+    names.retain(|name| {
+        name.ends_with(".test.mjs")
+            && ![IN_FIREFOX, IN_WEBKIT, ON_QUICK, ON_PAGES_ONLY].contains(&name.as_str())
+            && !groups.contains(&format!("\nimport './{name}';"))
+    });
+    // The slowest start first, so that no core idles at the end.
+    names.sort_by_key(|name| {
+        let rank = (!name.starts_with("pages-"), !name.starts_with(GROUP));
+        (rank, name.clone())
+    });
+    let tests: Vec<_> = names.iter().map(|name| folder.join(name)).collect();
     in_browser(&dist(), &tests, &[install::npm_ci])
 }
 

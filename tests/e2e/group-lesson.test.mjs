@@ -1,0 +1,15 @@
+// Runs the tests of the lesson page in one process, with one browser and one server.
+
+import './autosave.test.mjs';
+import './crash.test.mjs';
+import './embed.test.mjs';
+import './export.test.mjs';
+import './ids.test.mjs';
+import './lesson.test.mjs';
+import './paste.test.mjs';
+import './raft.test.mjs';
+import './targets.test.mjs';
+import './tracks.test.mjs';
+import './unsaved.test.mjs';
+import './verdict.test.mjs';
+import './walkthrough.test.mjs';

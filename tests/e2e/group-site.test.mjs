@@ -1,0 +1,9 @@
+// Runs the tests of the site as a whole, and of the harness in one process, with one browser and one server.
+
+import './arrival.test.mjs';
+import './harness.test.mjs';
+import './home.test.mjs';
+import './no-js.test.mjs';
+import './pages.test.mjs';
+import './search.test.mjs';
+import './theme-language.test.mjs';
