@@ -74,10 +74,18 @@ test('a click on the timeline seeks to a distant position', () =>
 
 test('playback stops at a key press', () =>
   visit('lessons/new-leader/', {}, async (page) => {
-    const before = await now(page);
+    // The key is pressed right after a step, so that the next step is not yet due.
+    const pressed = slider(page).evaluate((slider) => new Promise((resolve) => {
+      const observer = new MutationObserver(() => {
+        observer.disconnect();
+        slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true, cancelable: true }));
+        resolve();
+      });
+      observer.observe(slider, { attributeFilter: ['aria-valuenow'] });
+    }));
     await page.locator('.transport .play').click();
-    await page.waitForFunction((before) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) > before, before);
-    await slider(page).press('ArrowLeft');
+    await pressed;
+    await drawn(page);
     const stopped = await now(page);
     await page.waitForTimeout(1500);
     assert.equal(await now(page), stopped);
@@ -488,14 +496,14 @@ test('a Chinese page shows output and refusals in Chinese', () =>
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nrun 100\ndraw\nswap 1 2');
     await whole(cell);
-    assert.match(await cell.locator('.printed').innerText(), /列表 0 1 2 3 4[^]*two_random_n_swaps, n = 5，共 100 次试验/);
+    assert.match(await cell.locator('.printed').innerText(), /列表 0 1 2 3 4[^]*fisher_yates, n = 5，共 100 次试验/);
     assert.equal(await cell.locator('.refused').innerText(), 'Error: 本次试验还没有结束');
     assert.match(await cell.locator('.why').innerText(), /第 1 次试验还在移动元素/);
     await run(cell, 'swep 1 2');
     assert.match(await cell.locator('[role=alert]').innerText(), /第 1 行：`swep` 不是命令；是不是想用 `swap`？/);
     await page.locator('.stage .selectable').first().focus();
     await page.keyboard.press('Enter');
-    assert.match(await page.locator('.chain').innerText(), /第 \d 次试验：two_random_n_swaps，\d 个元素|列表 0 1 2/);
+    assert.match(await page.locator('.chain').innerText(), /第 \d 次试验：fisher_yates，\d 个元素|列表 0 1 2/);
   }));
 
 test('the exported picture includes the stage’s HTML labels', () =>
@@ -509,7 +517,7 @@ test('the exported picture includes the stage’s HTML labels', () =>
   }));
 
 test('the timeline of a world with a clock switches between events and time, and remembers the choice', () =>
-  visit('lessons/heap/', {}, async (page) => {
+  visit('lessons/wheel/', {}, async (page) => {
     const needle = () => page.locator('.timeline .needle').getAttribute('x');
     const description = () => slider(page).getAttribute('aria-valuetext');
     await slider(page).focus();
