@@ -64,7 +64,7 @@ test('a button on a printed page is detected', () =>
 
 test('a control on a page without JavaScript is detected', () =>
   visit(PAGE, { javascript: false }, async (page) => {
-    await page.evaluate(() => document.querySelector('main').append(document.createElement('input')));
+    await page.evaluate(() => document.querySelector('main').append(Object.assign(document.createElement('input'), { style: 'display: block' })));
     await assert.rejects(assertReadable(page), /controls that need JavaScript/);
   }));
 
