@@ -21,15 +21,15 @@ pub enum Precision {
 /// Formats milliseconds as seconds, or microseconds as milliseconds, without the unit.
 #[must_use]
 pub fn decimal(thousandths: u64, precision: Precision) -> String {
-    let positions = match precision {
+    let places = match precision {
         Precision::Exact => (0..3)
-            .find(|positions| thousandths.is_multiple_of(10_u64.pow(3 - positions)))
+            .find(|places| thousandths.is_multiple_of(10_u64.pow(3 - places)))
             .unwrap_or(3),
-        Precision::Truncated(positions)
-        | Precision::Rounded(positions)
-        | Precision::RoundedAsFloat(positions) => positions.min(3),
+        Precision::Truncated(places)
+        | Precision::Rounded(places)
+        | Precision::RoundedAsFloat(places) => places.min(3),
     };
-    let (step, scale) = (10_u64.pow(3 - positions), 10_u64.pow(positions));
+    let (step, scale) = (10_u64.pow(3 - places), 10_u64.pow(places));
     let (below, to_half) = (thousandths / step, (thousandths % step * 2).cmp(&step));
     let rounds_up = match precision {
         Precision::Exact | Precision::Truncated(_) => false,
@@ -40,8 +40,8 @@ pub fn decimal(thousandths: u64, precision: Precision) -> String {
         }
     };
     let rounded = below + u64::from(rounds_up);
-    let (whole, fraction, positions) = (rounded / scale, rounded % scale, positions as usize);
-    match positions {
+    let (whole, fraction, places) = (rounded / scale, rounded % scale, places as usize);
+    match places {
         0 => whole.to_string(),
         _ => format!("{whole}.{fraction:0places$}"),
     }
@@ -98,9 +98,9 @@ mod tests {
         for thousandths in (0..61_000).chain(3_599_000..3_601_000) {
             let float = thousandths as f64 / 1000.0;
             assert_eq!(decimal(thousandths, Precision::Exact), float.to_string());
-            for positions in 0..=3 {
-                let ours = decimal(thousandths, Precision::RoundedAsFloat(positions));
-                assert_eq!(ours, format!("{float:.*}", positions as usize));
+            for places in 0..=3 {
+                let ours = decimal(thousandths, Precision::RoundedAsFloat(places));
+                assert_eq!(ours, format!("{float:.*}", places as usize));
             }
         }
     }
