@@ -6,12 +6,6 @@ import { readFile } from 'node:fs/promises';
 import { settled, visit } from './site.mjs';
 import { lessonOf, WORLDS } from './worlds.mjs';
 
-// Worlds whose exported picture loses labels, with the cause. The test fails when the fault is fixed, until its entry is removed.
-const KNOWN_FAULTS = {
-  go: 'the background of a table header is painted over the drawing inside it',
-  overload: 'the export omits the CSS properties `overflow` and `transform`, which place the axis labels',
-};
-
 // Exports the current picture.
 async function saved(page, kind) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.take').getByRole('button', { name: kind }).click()]);
@@ -49,7 +43,7 @@ const ink = (page, picture, boxes) => page.evaluate(async ([url, boxes]) => {
 }, [picture, boxes]);
 
 for (const world of WORLDS) {
-  test(`${world}: the exported picture ${KNOWN_FAULTS[world] ? 'has a known fault' : 'has the labels of the stage'}`, () =>
+  test(`${world}: the exported picture has the labels of the stage`, () =>
     visit(lessonOf(world), { height: 4_000 }, async (page) => {
       const slider = page.locator('.timeline[role=slider]');
       await slider.focus();
@@ -62,8 +56,7 @@ for (const world of WORLDS) {
       const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, boxes);
       const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, boxes);
       const lost = boxes.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
-      if (KNOWN_FAULTS[world]) assert.notEqual(lost.length, 0, `fixed, so remove it from KNOWN_FAULTS: ${KNOWN_FAULTS[world]}`);
-      else assert.deepEqual(lost.map(({ text }) => text), [], `of ${boxes.length} labels`);
+      assert.deepEqual(lost.map(({ text }) => text), [], `of ${boxes.length} labels`);
       assert.ok(boxes.length > 0 || /<text/.test(svg), 'the stage has no label');
     }));
 }
