@@ -334,6 +334,10 @@ impl NotebookState {
 impl<W: World> State<W> {
     /// Applies a message.
     pub fn update(&mut self, message: Message) {
+        // The timer stops only after the next render, so one more tick may follow a pause.
+        if matches!(message, Message::Tick) && !self.sheet.playing {
+            return;
+        }
         self.sheet.playing &= !message.stops_playing();
         let is_move = message.is_move();
         // A cell runs from the current position, so seeking stops it. Seeking is allowed while another run is loading.

@@ -412,6 +412,13 @@ fn a_challenge_that_would_keep_the_page_waiting_is_not_tried() {
 }
 
 #[test]
+fn a_tick_that_arrives_after_a_pause_does_nothing() {
+    let paused = after([Message::PlayOrPause, Message::Pause]);
+    let ticked = after([Message::PlayOrPause, Message::Pause, Message::Tick]);
+    assert_eq!(ticked.player.position(), paused.player.position());
+}
+
+#[test]
 fn playing_goes_on_by_ticks_and_stops_at_the_end_or_when_someone_acts() {
     let mut state = after([Message::PlayOrPause]);
     assert!(state.sheet.playing);

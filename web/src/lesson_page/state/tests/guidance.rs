@@ -58,10 +58,12 @@ fn playback_pauses_once_at_each_open_question() {
             assert_eq!(state.sheet.asking.as_deref(), Some(question));
             assert_eq!((state.player.position(), state.sheet.playing), (at, false));
         }
+        state.sheet.playing = true;
         state.update(goes_on.clone());
         assert_eq!(state.sheet.asking, None);
         assert!(state.player.position() > at, "{goes_on:?} goes on");
         state.update(Message::Seek(at));
+        state.sheet.playing = true;
         state.update(goes_on);
         assert!(state.player.position() > at, "it asks once");
     }
