@@ -1,18 +1,31 @@
-//! Assigns the splitter's modules to files, so that no page loads a module twice.
+//! Assigns the splitter's modules to files.
 //!
-//! A page loads one main part at its start, and optional parts later. An optional part is one file for all its host pages. A module
-//! moves from that file to the hosts if one of them has it already, or if two optional parts of one host use it.
+//! A page loads one main part at its start, and optional parts later. An optional part is one file for all its host pages, and has
+//! a copy of every module that one of them lacks. A page may therefore load a module twice, which is harmless for code and
+//! constants, but would reset mutable statics. A module with those moves from the optional part to the hosts if one of them has it
+//! already, or if two optional parts of one host use it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The optional parts, and the main parts that can load each; an empty list means every lesson. See `web/src/bin/page.rs`.
-const OPTIONAL: [(&str, &[&str]); 6] = [
-    ("export", &[]),
-    ("playground", &[]),
-    ("nginx", &["load", "overload"]),
-    ("raft_trace", &["raft"]),
-    ("shell", &["cluster"]),
-    ("sql_to_dsl", &["search"]),
+/// The main parts that can load an optional part.
+#[derive(Clone, Copy)]
+enum Hosts {
+    All,
+    Lessons,
+    Worlds(&'static [&'static str]),
+}
+
+/// The optional parts; see `web/src/bin/page.rs`.
+const OPTIONAL: &[(&str, Hosts)] = &[
+    ("site_search", Hosts::All),
+    ("export", Hosts::Lessons),
+    ("judge", Hosts::Lessons),
+    ("playground", Hosts::Lessons),
+    ("saved_work", Hosts::Lessons),
+    ("nginx", Hosts::Worlds(&["load", "overload"])),
+    ("raft_trace", Hosts::Worlds(&["raft"])),
+    ("shell", Hosts::Worlds(&["cluster"])),
+    ("sql_to_dsl", Hosts::Worlds(&["search"])),
 ];
 
 /// The files of the program.
@@ -24,8 +37,8 @@ pub struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    /// Lays out the program, given the modules that each part needs.
-    pub fn of(parts: &'a BTreeMap<String, Vec<String>>) -> Layout<'a> {
+    /// Lays out the program, given the modules that each part needs, and those that have mutable statics.
+    pub fn of(parts: &'a BTreeMap<String, Vec<String>>, stateful: &BTreeSet<&str>) -> Layout<'a> {
         let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for (part, modules) in parts {
             for module in modules {
@@ -40,8 +53,9 @@ impl<'a> Layout<'a> {
             .filter(|(part, _)| parts.contains_key(*part));
         let hosts: BTreeMap<&str, BTreeSet<&str>> = hosts
             .map(|&(part, hosts)| match hosts {
-                [] => (part, lessons.clone()),
-                hosts => (part, hosts.iter().copied().collect()),
+                Hosts::All => (part, main.clone()),
+                Hosts::Lessons => (part, lessons.clone()),
+                Hosts::Worlds(hosts) => (part, hosts.iter().copied().collect()),
             })
             .collect();
 
@@ -52,7 +66,10 @@ impl<'a> Layout<'a> {
             let overlaps = |part: &str, owners: &BTreeSet<&str>, optional: &BTreeSet<&str>| {
                 let is_rival =
                     |other: &&str| *other != part && !hosts[other].is_disjoint(&hosts[part]);
-                !hosts[part].is_disjoint(owners) || optional.iter().any(is_rival)
+                match stateful.contains(module) {
+                    true => !hosts[part].is_disjoint(owners) || optional.iter().any(is_rival),
+                    false => hosts[part].is_subset(owners),
+                }
             };
             let is_common =
                 |owners: &BTreeSet<&str>| owners.intersection(&lessons).count() * 2 > lessons.len();
@@ -101,8 +118,7 @@ fn is_lesson(part: &str) -> bool {
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_page_gets_every_module_it_needs_once_and_optional_code_stays_optional() {
+    fn parts() -> BTreeMap<String, Vec<String>> {
         let parts = [
             ("home", "all few most download home"),
             ("laboratory", "all laboratory"),
@@ -120,8 +136,28 @@ mod tests {
                 modules.split(' ').map(String::from).collect(),
             )
         });
-        let parts: BTreeMap<String, Vec<String>> = parts.into_iter().collect();
-        let layout = Layout::of(&parts);
+        parts.into_iter().collect()
+    }
+
+    #[test]
+    fn an_optional_part_has_a_copy_of_the_stateless_modules_that_a_host_lacks() {
+        let parts = parts();
+        let files = Layout::of(&parts, &BTreeSet::new()).files;
+        assert_eq!(files["lesson"], BTreeSet::from(["most"]));
+        assert_eq!(files["load"], BTreeSet::from(["load"]));
+        assert_eq!(files["nginx"], BTreeSet::from(["nginx", "ring", "text"]));
+        assert_eq!(
+            files["export"],
+            BTreeSet::from(["download", "export", "text"])
+        );
+        assert_eq!(files["sql_to_dsl"], BTreeSet::from(["sql"]));
+    }
+
+    #[test]
+    fn a_page_gets_every_stateful_module_it_needs_once_and_optional_code_stays_optional() {
+        let parts = parts();
+        let stateful = parts.values().flatten().map(String::as_str).collect();
+        let layout = Layout::of(&parts, &stateful);
         assert_eq!(layout.needs["raft"], ["shared", "lesson", "raft"]);
         assert_eq!(layout.needs["home"], ["shared", "home"]);
         assert_eq!(layout.files["lesson"], BTreeSet::from(["most", "text"]));

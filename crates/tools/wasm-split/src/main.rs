@@ -17,18 +17,22 @@
 //! it, in the order `shared`, `lesson`, the part.
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::fs;
 use std::path::Path;
 use wasm_encoder::reencode::{self, Reencode, RoundtripReencoder};
-use wasm_encoder::{CodeSection, DataCountSection, DataSection, ElementSection, FunctionSection};
+use wasm_encoder::{CodeSection, ElementSection, FunctionSection};
 use wasm_encoder::{EntityType, ImportSection, Module, RawSection, SectionId};
 use wasm_split_cli_support::{Options, transform};
-use wasmparser::{DataSectionReader, Element, ElementItems, ElementKind, ElementSectionReader};
+use wasmparser::{Element, ElementItems, ElementKind, ElementSectionReader};
 use wasmparser::{FunctionBody, ImportSectionReader, Operator, Parser, Payload, TypeRef};
 
+mod data;
+mod entry;
 mod layout;
+use data::Segment;
 use layout::Layout;
 
 fn main() -> Result<()> {
@@ -60,13 +64,24 @@ fn split_program(
     options.link_name = loader;
     let cut = transform(options).map_err(|error| anyhow!("{error:#}"))?;
     let needs: BTreeMap<String, Vec<String>> = cut.prefetch_map.into_iter().collect();
-    let layout = Layout::of(&needs);
+    fs::write(&main, entry::without_placeholders(&fs::read(&main)?)?)?;
+    let constants = data::read_only_addresses(&input)?;
+    let mut modules = BTreeMap::new();
+    let mut stateful = BTreeSet::new();
+    for name in BTreeSet::from_iter(needs.values().flatten().map(String::as_str)) {
+        let module = fs::read(folder.join(name).with_extension("wasm"))?;
+        let data = InputModule::read(&module)?.data;
+        if !data.iter().all(|it| it.is_within(&constants)) {
+            stateful.insert(name);
+        }
+        modules.insert(name, module);
+    }
+    let layout = Layout::of(&needs, &stateful);
     let files = folder.join("files");
     fs::create_dir_all(&files)?;
-    for (name, modules) in &layout.files {
-        let modules = modules.iter();
-        let modules = modules.map(|name| fs::read(folder.join(name).with_extension("wasm")));
-        let whole = merge_modules(&modules.collect::<Result<Vec<_>, _>>()?, slots)?;
+    for (name, contents) in &layout.files {
+        let contents: Vec<&[u8]> = contents.iter().map(|it| &modules[it][..]).collect();
+        let whole = merge_modules(&contents, slots)?;
         fs::write(files.join(name).with_extension("wasm"), whole)?;
     }
     Ok(layout.needs)
@@ -76,14 +91,14 @@ fn split_program(
 ///
 /// A module calls into another through stubs that only do an indirect call. Merging removes the stubs: functions in the
 /// same file are called directly, and the others are imported by table slot.
-fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
+fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
     let modules: Vec<InputModule> = modules
         .iter()
         .map(|module| InputModule::read(module))
         .collect::<Result<_>>()?;
-    let numbers = FunctionIndices::of(&modules);
+    let numbers = FunctionIndices::of(&modules)?;
     let mut imports = Imports::default();
-    for (&slot, &type_index) in &numbers.outside {
+    for &(slot, type_index) in &numbers.outside {
         let name = slot.to_string();
         imports
             .section
@@ -92,7 +107,6 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
     let mut functions = FunctionSection::new();
     let mut elements = ElementSection::new();
     let mut code = CodeSection::new();
-    let mut data = DataSection::new();
     let mut positions = Vec::new();
     for (module, piece) in modules.iter().enumerate() {
         ensure!(
@@ -101,7 +115,6 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
         );
         let mut indices = IndexMap {
             functions: &numbers.functions[module],
-            data: data.len(),
             globals: Vec::new(),
         };
         for import in piece
@@ -115,9 +128,6 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
         for element in piece.elements.clone().into_iter().flatten() {
             indices.parse_element(&mut elements, element?)?;
         }
-        if let Some(section) = piece.data.clone() {
-            indices.parse_data_section(&mut data, section)?;
-        }
         positions.push(indices);
     }
     for &(module, index) in &numbers.order {
@@ -129,15 +139,15 @@ fn merge_modules(modules: &[Vec<u8>], slots: &str) -> Result<Vec<u8>> {
         id: SectionId::Type as u8,
         data: modules[0].types,
     };
+    let data = modules.iter().flat_map(|it| it.data.iter().copied());
     let mut whole = Module::new();
     whole
         .section(&types)
         .section(&imports.section)
         .section(&functions)
         .section(&elements)
-        .section(&DataCountSection { count: data.len() })
         .section(&code)
-        .section(&data);
+        .section(&data::section(data.collect()));
     let whole = whole.finish();
     wasmparser::validate(&whole).context("the parts of the program do not fit together")?;
     Ok(whole)
@@ -150,7 +160,7 @@ struct InputModule<'a> {
     imports: Option<ImportSectionReader<'a>>,
     functions: Vec<Function<'a>>,
     elements: Option<ElementSectionReader<'a>>,
-    data: Option<DataSectionReader<'a>>,
+    data: Vec<Segment<'a>>,
     /// The table slots that it fills, as (slot, function index).
     fills: Vec<(u32, u32)>,
 }
@@ -187,7 +197,11 @@ impl<'a> InputModule<'a> {
                     slot: called_slot(&body)?,
                     body,
                 }),
-                Payload::DataSection(section) => piece.data = Some(section),
+                Payload::DataSection(section) => {
+                    for data in section {
+                        piece.data.push(Segment::read(data?)?);
+                    }
+                }
                 Payload::ExportSection(section) => {
                     ensure!(
                         section.count() == 0,
@@ -235,10 +249,11 @@ fn called_slot(body: &FunctionBody<'_>) -> Result<Option<u32>> {
     Ok(None)
 }
 
-/// Function indices in the merged module: imports first, ordered by slot, then the modules' own functions.
+/// Function indices in the merged module: imports first, then the modules' own functions.
 struct FunctionIndices {
-    /// The slots that are called but that none of the modules fills, with their function types.
-    outside: BTreeMap<u32, u32>,
+    /// The slots that are called but that none of the modules fills, with their function types. The most called come first,
+    /// where an index takes one byte.
+    outside: Vec<(u32, u32)>,
     /// The new function indices, per module.
     functions: Vec<Vec<u32>>,
     /// The functions that are kept, as (module, index), sorted by type and code. Instances of one generic function
@@ -247,7 +262,7 @@ struct FunctionIndices {
 }
 
 impl FunctionIndices {
-    fn of(pieces: &[InputModule]) -> FunctionIndices {
+    fn of(pieces: &[InputModule]) -> Result<FunctionIndices> {
         let fills = pieces.iter().enumerate().flat_map(|(module, piece)| {
             let of_module = move |&(slot, function): &(u32, u32)| (slot, (module, function));
             piece.fills.iter().map(of_module)
@@ -259,6 +274,9 @@ impl FunctionIndices {
             .filter_map(|function| Some((function.slot?, function.type_index)))
             .filter(|(slot, _)| !inside.contains_key(slot))
             .collect();
+        let calls = count_calls(pieces)?;
+        let mut outside = Vec::from_iter(outside);
+        outside.sort_by_key(|(slot, _)| Reverse(calls.get(slot)));
         let mut order = Vec::new();
         let mut own: Vec<Vec<u32>> = Vec::new();
         for (module, piece) in pieces.iter().enumerate() {
@@ -273,7 +291,7 @@ impl FunctionIndices {
         for (&(module, at), index) in order.iter().zip(outside.len() as u32..) {
             own[module][at] = index;
         }
-        let outer: BTreeMap<u32, u32> = outside.keys().copied().zip(0..).collect();
+        let outer: BTreeMap<u32, u32> = outside.iter().map(|it| it.0).zip(0..).collect();
         let called = |slot: u32| match inside.get(&slot) {
             Some(&(module, function)) => own[module][function as usize],
             None => outer[&slot],
@@ -283,12 +301,29 @@ impl FunctionIndices {
             both.map(|(function, &own)| function.slot.map_or(own, called))
                 .collect()
         });
-        FunctionIndices {
+        Ok(FunctionIndices {
             functions: functions.collect(),
             outside,
             order,
+        })
+    }
+}
+
+/// How many calls go through the stubs of each slot.
+fn count_calls(modules: &[InputModule]) -> Result<BTreeMap<u32, u32>> {
+    let mut calls = BTreeMap::new();
+    for module in modules {
+        for function in &module.functions {
+            for operator in function.body.get_operators_reader()? {
+                if let Operator::Call { function_index } = operator?
+                    && let Some(slot) = module.functions[function_index as usize].slot
+                {
+                    *calls.entry(slot).or_default() += 1;
+                }
+            }
         }
     }
+    Ok(calls)
 }
 
 /// The merged imports: the program's memory, its table, and the globals that any of the modules uses.
@@ -331,7 +366,6 @@ impl Imports {
 /// Maps one module's indices to those of the merged module.
 struct IndexMap<'a> {
     functions: &'a [u32],
-    data: u32,
     globals: Vec<u32>,
 }
 
@@ -340,10 +374,6 @@ impl Reencode for IndexMap<'_> {
 
     fn function_index(&mut self, index: u32) -> Result<u32, reencode::Error> {
         Ok(self.functions[index as usize])
-    }
-
-    fn data_index(&mut self, index: u32) -> Result<u32, reencode::Error> {
-        Ok(self.data + index)
     }
 
     fn global_index(&mut self, index: u32) -> Result<u32, reencode::Error> {
@@ -420,7 +450,7 @@ mod tests {
         // The second module calls slot 5, which the first fills, and slot 9, which neither fills.
         let first = module(&[calls(0)], 5, 1);
         let second = module(&[calls(1), calls_slot(5), calls(3), calls_slot(9)], 6, 1);
-        let whole = merge_modules(&[first, second], "slots").unwrap();
+        let whole = merge_modules(&[&first, &second], "slots").unwrap();
         let piece = InputModule::read(&whole).unwrap();
         assert_eq!(piece.functions.len(), 3, "none only passes a call on");
         let called = |at: usize| {
@@ -448,7 +478,7 @@ mod tests {
 
     #[test]
     fn functions_are_sorted_by_their_code_and_keep_their_slots() {
-        let whole = merge_modules(&[module(&[calls(1), calls(0)], 5, 2)], "slots").unwrap();
+        let whole = merge_modules(&[&module(&[calls(1), calls(0)], 5, 2)], "slots").unwrap();
         assert_eq!(InputModule::read(&whole).unwrap().fills, [(5, 1), (6, 0)]);
     }
 }
