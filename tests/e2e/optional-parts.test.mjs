@@ -91,3 +91,68 @@ test('saved work stays as it is if the part that it needs does not load', () =>
     await settled(page);
     assert.equal(await saved(page, 'play-search'), work);
   }));
+
+const LESSON = 'lessons/inverted-index/';
+const firstCell = (page) => page.locator('.cell textarea').first();
+
+test('a lesson downloads the readers of saved work only if it has some, and keeps that work if they do not load', () =>
+  visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
+    await firstCell(page).fill('analyze Mine');
+    await saved(page, 'inverted-index');
+    assert.ok(!(await downloaded(page)).includes('saved_work'));
+    await reloads(page, () => page.evaluate(() => location.reload()));
+    assert.equal(await firstCell(page).inputValue(), 'analyze Mine');
+
+    const work = await saved(page, 'inverted-index');
+    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    await page.reload();
+    await page.getByText('The interactive part did not load').waitFor();
+    await settled(page);
+    assert.equal(await saved(page, 'inverted-index'), work);
+  }));
+
+test('a tab that cannot read the work of another tab says so, and does not overwrite it', () =>
+  visit(LESSON, { expected: FAILED_REQUEST, fresh: true }, async (page) => {
+    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    await settled(other);
+    await firstCell(other).fill('analyze Theirs');
+    await page.getByText('this tab could not load it').waitFor();
+    await firstCell(page).fill('analyze Mine');
+    // Leaving a page saves at once.
+    await page.evaluate(() => dispatchEvent(new Event('pagehide')));
+    assert.match(await saved(page, 'inverted-index'), /Theirs/);
+
+    await page.unrouteAll();
+    await page.getByRole('button', { name: 'Load the other tab’s work' }).click();
+    assert.equal(await firstCell(page).inputValue(), 'analyze Theirs');
+    assert.equal(await page.locator('#unsaved').count(), 0);
+  }));
+
+test('a notice whose code does not load can be requested again', () =>
+  visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
+    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    await page.evaluate(() => { location.hash = '#v1.search.x'; });
+    await page.getByText('A message about your work did not load').waitFor();
+    await page.unrouteAll();
+    await page.locator('.about-work').getByRole('button', { name: 'Try again' }).click();
+    await page.getByText('This link is damaged').waitFor();
+  }));
+
+test('search reports a failed download of its code, and works when it is opened again', () =>
+  visit('glossary/', { expected: FAILED_REQUEST }, async (page) => {
+    await page.route(/assets\/site_search-/, (route) => route.abort());
+    await page.keyboard.press('/');
+    await page.getByText('A file failed to load').waitFor();
+    await page.unrouteAll();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('/');
+    await page.getByRole('combobox').fill('raft');
+    await page.getByRole('option').first().waitFor();
+  }));
+
+test('a lesson with a program starts with the judge', () =>
+  visit('lessons/fair-shuffle/', {}, async (page) => {
+    assert.deepEqual(await downloaded(page), ['judge', 'lesson', 'page', 'shared', 'shuffle']);
+  }));

@@ -7,6 +7,9 @@
 //! | --- | --- | --- |
 //! | `export` | export and import of notebooks, pictures, tables and query results; embedding | all worlds |
 //! | `playground` | the terminal and the guide | all worlds |
+//! | `judge` | the page's side of the worker that judges a learner's program | all worlds |
+//! | `saved_work` | the readers of stored work; notices about opened work and links | all worlds |
+//! | `site_search` | matching and results of the header's search | all pages |
 //! | `nginx` | nginx configuration | `load`, `overload` |
 //! | `raft_trace` | the runner of etcd-raft's test scripts | `raft` |
 //! | `shell` | the shell interpreter | `cluster` |
@@ -38,6 +41,13 @@ use crate::components::tell;
 pub const EXPORT: &str = "export";
 /// The terminal and the guide.
 pub const PLAYGROUND: &str = "playground";
+/// The page's side of the judge.
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) const JUDGE: &str = "judge";
+/// The readers of stored work, and the notices about it.
+pub(crate) const SAVED_WORK: &str = "saved_work";
+/// Matching and results of the search dialog.
+pub(crate) const SITE_SEARCH: &str = "site_search";
 
 /// Downloads and links the part with this name. The future gives false if the download fails.
 pub type Loader = fn(&str) -> Pin<Box<dyn Future<Output = bool>>>;

@@ -73,6 +73,11 @@ pub fn get<T: DeserializeOwned>(name: &str) -> Option<T> {
     read(&storage()?, name)
 }
 
+/// The string stored under `name`. The browser parses it, so that a page needs no JSON parser for its preferences.
+pub(crate) fn string(name: &str) -> Option<String> {
+    js_sys::JSON::parse(&text(name)?).ok()?.as_string()
+}
+
 /// Whether anything is stored under `name`.
 #[must_use]
 pub fn has(name: &str) -> bool {

@@ -111,6 +111,9 @@ mod parts {
         optional_parts! {
             export => web::lesson_page::link_export,
             playground => web::lesson_page::link_playground,
+            judge => web::lesson_page::link_judge,
+            saved_work => web::lesson_page::link_saved_work,
+            site_search => web::site::search::link_site_search,
             nginx => labs::simulation::nginx::link,
             raft_trace => labs::raft::link_trace,
             shell => labs::cluster::link_shell,

@@ -5,27 +5,30 @@
 //! - A link's run is saved only once you work on it.
 //! - A failed save is tried again every 5 s. Until one succeeds, an alert floats above the page and the header says "Not
 //!   saved" (`lesson_page::save_alert`).
+//! - Stored work is read by the optional part `saved_work`. Work that this page has not read yet is never overwritten.
 //! - If `replaying.<lesson>` is still set at the next visit, the page opens the texts without the run.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lesson::{Compatibility, Lesson, Link, Notebook};
+use gloo_timers::future::TimeoutFuture;
+use lesson::{Compatibility, Lesson, Link};
 use stage_kit::Listener;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{EventTarget, StorageEvent};
 use yew::prelude::*;
 
 use super::axis::AxisMode;
 use super::files::FileBudget;
-use super::handoff;
-use super::save_alert::Unsaved;
+use super::save_alert::{SaveFailure, Unsaved};
 use super::session::{Session, SharedSession};
 use super::state::{Conflict, Message, NotebookState, Notice};
+use super::{handoff, saved_work};
 use crate::site::progress::{self, Progress};
 use crate::site::track;
-use crate::storage;
+use crate::{optional, storage};
 
 /// The key of a lesson's work.
 fn key(lesson: &str) -> String {
@@ -63,7 +66,7 @@ pub fn use_saved_view(notebook_state: &NotebookState, send: Callback<Message>) {
         }
         AxisMode::Events if opened.replace(true) => storage::remove(&view_key(&lesson)),
         AxisMode::Events => {
-            if storage::get::<String>(&view_key(&lesson)).is_some_and(|saved| saved == BY_TIME) {
+            if storage::string(&view_key(&lesson)).is_some_and(|saved| saved == BY_TIME) {
                 send.emit(Message::Axis(AxisMode::Time));
             }
         }
@@ -97,12 +100,23 @@ struct Autosaver {
     opening: bool,
     /// The pending write, and its timer.
     waiting: Option<(SharedSession, Timeout)>,
-    /// What the last save lacked: [`Notice::NotKept`] or [`Notice::FileNotKept`].
-    failure: Option<Notice>,
+    /// What the last save lacked.
+    failure: Option<SaveFailure>,
     /// Shows that on the page.
     report: UseStateSetter<Option<Unsaved>>,
     /// The space for imported files in the work, and in the work that it replaced.
     files: [FileBudget; 2],
+    /// Whether another tab has saved work that waits for the code that reads it.
+    has_unread: bool,
+}
+
+impl Autosaver {
+    /// Records what the last save lacked. Returns the call that shows it, to be made once the autosaver is not borrowed.
+    fn set_failure(&mut self, failure: Option<SaveFailure>) -> impl FnOnce() + use<> {
+        self.failure = failure;
+        let report = self.report.clone();
+        move || report.set(failure.map(Unsaved::new))
+    }
 }
 
 /// The longest delay before a change is saved, in ms. It batches the many changes per second that typing makes.
@@ -128,6 +142,7 @@ pub fn use_autosave(
         failure: None,
         report: unsaved.setter(),
         files: [FileBudget::new(), FileBudget::new()],
+        has_unread: false,
     });
     {
         let (shared, send, autosaver) = (shared.clone(), send.clone(), autosaver.clone());
@@ -140,6 +155,10 @@ pub fn use_autosave(
                 let opening = load_saved(&lesson, world, &send);
                 autosaver.borrow_mut().opening = opening;
                 clear_replay_marker(&*shared.borrow());
+                // Another tab may have saved while this page started.
+                if saved_work::code().is_none() && storage::has(&key(&lesson.id)) {
+                    read_other_tab(key(&lesson.id), &autosaver, &send);
+                }
                 return;
             }
             let mut saver = autosaver.borrow_mut();
@@ -189,13 +208,11 @@ pub fn use_autosave(
             }
         };
         let elsewhere = {
-            let (send, key) = (send.clone(), key(&lesson));
+            let (autosaver, send, key) = (autosaver.clone(), send.clone(), key(&lesson));
             move |event: Event| {
                 let stored = event.unchecked_into::<StorageEvent>().key();
-                if stored == Some(storage::stored_key(&key))
-                    && let Some(notebook) = storage::get::<Notebook>(&key)
-                {
-                    send.emit(Message::Kept(Rc::new(notebook)));
+                if stored == Some(storage::stored_key(&key)) {
+                    read_other_tab(key.clone(), &autosaver, &send);
                 }
             }
         };
@@ -220,6 +237,38 @@ pub fn use_autosave(
     unsaved
 }
 
+/// Tells the state of the work that another tab has saved under `key`. If the reader must be downloaded first, saving waits.
+fn read_other_tab(key: String, autosaver: &Rc<RefCell<Autosaver>>, send: &Callback<Message>) {
+    let send = send.clone();
+    let read = move || {
+        if let Some(notebook) = saved_work::notebook(&key) {
+            send.emit(Message::Kept(Rc::new(notebook)));
+        }
+    };
+    if saved_work::code().is_some() {
+        return read();
+    }
+    if std::mem::replace(&mut autosaver.borrow_mut().has_unread, true) {
+        return;
+    }
+    let autosaver = autosaver.clone();
+    spawn_local(async move {
+        let report = |failure| {
+            if autosaver.borrow().failure != failure {
+                let show = autosaver.borrow_mut().set_failure(failure);
+                show();
+            }
+        };
+        while !optional::load(optional::SAVED_WORK).await {
+            report(Some(SaveFailure::OtherTab));
+            TimeoutFuture::new(RETRY_DELAY_MS).await;
+        }
+        autosaver.borrow_mut().has_unread = false;
+        report(None);
+        read();
+    });
+}
+
 /// Whether saving would overwrite work that must stay: it awaits the learner's decision, or this page only shows a link's run.
 fn is_held(notebook_state: &NotebookState) -> bool {
     !notebook_state.is_kept() || notebook_state.is_visiting() || crate::frame::is_embedded()
@@ -242,7 +291,7 @@ fn clear_replay_marker(session: &dyn Session) {
 
 /// Loads a lesson's saved work and the run in the URL. Returns whether the page then matches what is saved.
 fn load_saved(lesson: &Lesson, world: &str, send: &Callback<Message>) -> bool {
-    let saved = storage::get::<Notebook>(&key(&lesson.id));
+    let saved = saved_work::notebook(&key(&lesson.id));
     let fits = saved
         .as_ref()
         .is_some_and(|notebook| notebook.fit(lesson) == Compatibility::Same);
@@ -256,11 +305,11 @@ fn load_saved(lesson: &Lesson, world: &str, send: &Callback<Message>) -> bool {
         });
     }
     let came = message_from_url(world).or_else(|| handoff::take(lesson));
-    let progress = storage::get::<Progress>(&progress::key(&lesson.id));
+    let progress = saved_work::progress(&progress::key(&lesson.id));
     if progress.is_some_and(|progress| progress.done) {
         send.emit(Message::WasDone);
     }
-    if let Some(before) = storage::get::<Notebook>(&before_key(&lesson.id)) {
+    if let Some(before) = saved_work::notebook(&before_key(&lesson.id)) {
         send.emit(Message::Before(Rc::new(before)));
     }
     let as_kept = fits && came.is_none();
@@ -270,10 +319,20 @@ fn load_saved(lesson: &Lesson, world: &str, send: &Callback<Message>) -> bool {
     as_kept
 }
 
+/// Whether [`load_saved`] will find anything, and so needs the part `saved_work`.
+#[cfg(target_arch = "wasm32")]
+pub(super) fn opens_anything(lesson: &Lesson, world: &str) -> bool {
+    let keys = [key, before_key, progress::key];
+    keys.iter().any(|key| storage::has(&key(&lesson.id)))
+        || handoff::is_waiting(lesson)
+        // An embedded page shows no notice for a link that opens.
+        || !crate::frame::is_embedded() && message_from_url(world).is_some()
+}
+
 /// What [`load_saved`] will open, without side effects.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn opened_at_start(lesson: &Lesson, world: &str) -> Vec<Message> {
-    let saved = storage::get::<Notebook>(&key(&lesson.id));
+    let saved = saved_work::notebook(&key(&lesson.id));
     let notebooks = saved.into_iter().chain(handoff::peek(lesson));
     let notebooks = notebooks.map(|notebook| Message::Open(Rc::new(notebook)));
     notebooks.chain(message_from_url(world)).collect()
@@ -294,20 +353,23 @@ fn flush(autosaver: &Rc<RefCell<Autosaver>>) {
     if is_held(session.notebook_state()) {
         return;
     }
+    if saver.has_unread {
+        saver.waiting = Some((shared.clone(), flush_after(SAVE_DELAY_MS, autosaver)));
+        return;
+    }
     let failure = if save_work(&*session, &mut saver.files) {
         saver.saved = Some(SavePoint::of(&*session));
-        saver.files[0].has_omitted().then_some(Notice::FileNotKept)
+        saver.files[0].has_omitted().then_some(SaveFailure::File)
     } else {
         saver.waiting = Some((shared.clone(), flush_after(RETRY_DELAY_MS, autosaver)));
-        Some(Notice::NotKept)
+        Some(SaveFailure::Storage)
     };
     drop(session);
-    let has_new_file = failure == Some(Notice::FileNotKept) && saver.files[0].take_news();
+    let has_new_file = failure == Some(SaveFailure::File) && saver.files[0].take_news();
     if has_new_file || failure != saver.failure {
-        saver.failure.clone_from(&failure);
-        let report = saver.report.clone();
+        let show = saver.set_failure(failure);
         drop(saver);
-        report.set(failure.map(Unsaved::new));
+        show();
     }
 }
 

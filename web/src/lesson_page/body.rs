@@ -78,7 +78,7 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
     let announcement = notebook_state
         .notice
         .as_ref()
-        .filter(|it| **it != Notice::Opened);
+        .filter(|it| **it != Notice::Opened && !super::notice::is_waiting(notebook_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
     point_marks::use_marks(point_marks::Marks::of(&context), notebook_state.beside);
 

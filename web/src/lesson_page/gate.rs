@@ -127,6 +127,12 @@ fn in_notebook(work: &Notebook) -> Vec<&str> {
 #[cfg(target_arch = "wasm32")]
 pub async fn load_initial_parts<W: lesson::World>(lesson: &lesson::Lesson) -> bool {
     let language = super::language::CommandLanguage::of::<W>();
+    // First, because the saved work says which other parts are needed.
+    if super::autosave::opens_anything(lesson, language.world)
+        && !optional::load(optional::SAVED_WORK).await
+    {
+        return false;
+    }
     for part in initial_parts(lesson, language) {
         if !optional::load(&part).await {
             return false;

@@ -41,9 +41,15 @@ pub fn link(context: &Context) -> Html {
     html! { <p class="do no-print"><a class="btn" {href} {onclick}>{ words }</a></p> }
 }
 
+/// Whether a lesson may have left a run for this page.
+#[cfg(target_arch = "wasm32")]
+pub fn is_waiting(lesson: &Lesson) -> bool {
+    lesson.laboratory && storage::has(KEY)
+}
+
 /// The run that a lesson has left for this playground.
 pub fn peek(playground: &Lesson) -> Option<Notebook> {
-    storage::get::<Notebook>(KEY).filter(|run| run.lesson == playground.id)
+    super::saved_work::notebook(KEY).filter(|run| run.lesson == playground.id)
 }
 
 /// Takes the run that a lesson has left for this playground.

@@ -1,9 +1,11 @@
 //! Judges the learner's programs, each in its own worker with the script engine, which nothing else on the page needs.
+//!
+//! The page's side of that worker is the optional part `judge`, which a lesson with a program loads before it starts.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lesson::{Block, ChallengeKind, Lesson};
+use lesson::{Block, ChallengeKind, Deferred, Lesson};
 use yew::prelude::*;
 
 use super::state::Message;
@@ -11,6 +13,15 @@ use crate::by_id::ById;
 use crate::components;
 use crate::page::{Assets, Page};
 use crate::worker::{Judge, JudgeUpdate};
+
+type Start = fn(&Page, &Assets, &str, Box<dyn Fn(JudgeUpdate)>) -> Judge;
+
+static START: Deferred<Start> = Deferred::new(Judge::start);
+
+/// The entry point of the optional part `judge`.
+pub fn link_judge() {
+    START.link(Judge::start);
+}
 
 /// The running judges, by block ID. Dropping one terminates its worker.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +45,7 @@ impl Judges {
     ) {
         let lang = page.lang;
         let block = id.to_string();
-        let judge = Judge::start(page, assets, text, move |judged| {
+        let tell = Box::new(move |judged| {
             let id = block.clone();
             send.emit(match judged {
                 JudgeUpdate::Going(lines, _) => Message::Judging(id, lines),
@@ -48,6 +59,10 @@ impl Judges {
                 }
             });
         });
+        let start = START
+            .get()
+            .expect("a lesson with a program loads the part before it starts");
+        let judge = start(page, assets, text, tell);
         self.0.borrow_mut().insert(id.to_string(), judge);
     }
 
@@ -60,9 +75,19 @@ impl Judges {
 /// Whether a block is a program, which is judged in a worker instead of by its world.
 #[must_use]
 pub fn is_program(lesson: &Lesson, id: &str) -> bool {
-    match lesson.block(id) {
-        Some(Block::Program(_)) => true,
-        Some(Block::Challenge(challenge)) => {
+    lesson.block(id).is_some_and(needs_judge)
+}
+
+/// Whether a lesson has such a block.
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub fn has_program(lesson: &Lesson) -> bool {
+    lesson.blocks.iter().any(needs_judge)
+}
+
+fn needs_judge(block: &Block) -> bool {
+    match block {
+        Block::Program(_) => true,
+        Block::Challenge(challenge) => {
             matches!(challenge.work, ChallengeKind::Program { .. })
         }
         _ => false,

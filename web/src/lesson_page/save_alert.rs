@@ -6,22 +6,52 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::context::Context;
-use super::state::{Conflict, Notice};
-use super::{notice, scroll};
+use super::state::Conflict;
+use super::{notice, saved_work, scroll};
 use crate::components::{Icon, icon};
+use crate::strings::Lang;
+
+/// Why some or all of the work is not saved.
+#[derive(Clone, Copy, PartialEq)]
+pub enum SaveFailure {
+    /// The storage is full or disabled.
+    Storage,
+    /// An imported file does not fit in the storage. The rest is saved.
+    File,
+    /// Another tab has saved work, and the code that reads it did not load.
+    OtherTab,
+}
+
+impl SaveFailure {
+    pub fn words(self, lang: Lang) -> &'static str {
+        match self {
+            SaveFailure::Storage => lang.say(
+                "This browser cannot save your work: its storage is full or disabled. The page still works, but save a file if you want to continue later.",
+                "浏览器拒绝保存你的进度：存储已满或被关闭。页面照常可用，但下次要接着做，请先存成文件。",
+            ),
+            SaveFailure::File => lang.say(
+                "The imported file is too large for this browser’s storage, so its data won’t be kept when you leave or reload. The rest of your work is saved. To keep the data, save this page’s notebook now: the home page’s export will not have it.",
+                "导入的文件太大，浏览器存不下，离开或刷新页面后它的数据不会保留。其余进度照常保存。要保留这些数据，请现在把本页存成笔记本文件；首页导出的笔记本里没有这些数据。",
+            ),
+            SaveFailure::OtherTab => lang.say(
+                "You have changed your work on this page in another tab, and this tab could not load it. Nothing here is saved until it can. Check your connection, or reload the page.",
+                "你在另一个标签页里改动了本页的进度，但这里没能载入。载入之前，这里的改动不会保存。请检查网络，或重新载入页面。",
+            ),
+        }
+    }
+}
 
 /// What the last save lacked.
 #[derive(Clone, PartialEq)]
 pub struct Unsaved {
-    /// [`Notice::NotKept`] or [`Notice::FileNotKept`].
-    notice: Notice,
+    failure: SaveFailure,
     is_open: bool,
 }
 
 impl Unsaved {
-    pub fn new(notice: Notice) -> Unsaved {
+    pub fn new(failure: SaveFailure) -> Unsaved {
         Unsaved {
-            notice,
+            failure,
             is_open: true,
         }
     }
@@ -46,10 +76,11 @@ pub fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Htm
             }
         }
     });
+    let lang = context.lang();
     html! {
         <div class="save-alerts no-print" role="alert">
-            if let Some(question) = question { { notice::question_notice(question, context) } }
-            if let Some(failure) = failure { { notice::info_notice(&failure.notice, context, close) } }
+            if let Some((question, code)) = question.zip(saved_work::code()) { { (code.question_notice)(question, context) } }
+            if let Some(unsaved) = failure { { notice::closable(unsaved.failure.words(lang).into(), notice::save_button(context), lang, close) } }
         </div>
     }
 }
@@ -58,9 +89,9 @@ pub fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Htm
 pub fn mark(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Option<Html> {
     let lang = context.lang();
     let is_kept = context.notebook_state.is_kept();
-    let words = match unsaved.as_ref().map(|it| &it.notice) {
+    let words = match unsaved.as_ref().map(|it| it.failure) {
         None if is_kept => return None,
-        Some(Notice::FileNotKept) if is_kept => lang.say("File not saved", "文件未保存"),
+        Some(SaveFailure::File) if is_kept => lang.say("File not saved", "文件未保存"),
         _ => lang.say("Not saved", "未保存"),
     };
     let onclick = set_open(unsaved, true, scroll::show_notices);

@@ -67,7 +67,7 @@ impl Site {
             for (name, file) in self.files.optional_parts(page.place.part()) {
                 let rel = match initial.contains(&name) {
                     true => "part",
-                    false if name == optional::PLAYGROUND => continue,
+                    false if [optional::PLAYGROUND, optional::JUDGE].contains(&name) => continue,
                     false => "optional-part",
                 };
                 head += &format!(
@@ -95,7 +95,12 @@ fn initial_parts(position: &Route) -> Vec<&'static str> {
     };
     let of_world = with_stage(&lesson.world, NeededPart(lesson)).flatten();
     let playground = lesson.laboratory.then_some(optional::PLAYGROUND);
-    of_world.into_iter().chain(playground).collect()
+    let judge = crate::lesson_page::has_program(lesson).then_some(optional::JUDGE);
+    of_world
+        .into_iter()
+        .chain(playground)
+        .chain(judge)
+        .collect()
 }
 
 /// Finds the world's optional part, if the lesson's own commands need it.

@@ -69,7 +69,9 @@ pub fn LanguageOffer(LanguageOfferProps { page }: &LanguageOfferProps) -> Html {
         let offered = offered.clone();
         let is_home = matches!(page.place, Route::Home { .. });
         move |()| {
-            let chosen: Option<Lang> = storage::get(KEY);
+            let stored = storage::string(KEY);
+            let is_chosen = |it: &Lang| stored.as_deref() == Some(it.say("en", "zh"));
+            let chosen = Lang::ALL.into_iter().find(is_chosen);
             // The browser's preference is only a guess, so it is used on the home page and never interrupts a lesson.
             let wanted = chosen.or_else(|| is_home.then(browser_language).flatten());
             offered.set(wanted == Some(lang.other()));

@@ -16,7 +16,7 @@ const LAST: &str = "lockstep.last";
 /// The ID of the track that the learner follows. Call it only in effects: the pre-renderer has no storage.
 #[must_use]
 pub fn chosen() -> Option<String> {
-    storage::get(TRACK)
+    storage::string(TRACK)
 }
 
 /// Follows a track from now on, or the whole curriculum. Without storage, "Next" follows the curriculum.
@@ -30,7 +30,7 @@ pub fn choose(track: Option<&str>) {
 /// The lesson that the learner last worked on.
 #[must_use]
 pub fn last_lesson() -> Option<String> {
-    storage::get(LAST)
+    storage::string(LAST)
 }
 
 /// Notes that the learner is working on a lesson.

@@ -6,6 +6,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 pub mod gather;
 pub mod index;
+mod results;
 mod slash;
 
 use std::rc::Rc;
@@ -16,11 +17,13 @@ use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
+use crate::optional;
 use crate::page::{Assets, Page};
-use crate::page_data;
 use crate::site::load_failure::LoadFailure;
 use crate::strings::Lang;
-use index::{EntryKind, Index, SearchResult};
+use index::Index;
+pub use results::link_site_search;
+use results::{CODE, Found};
 use slash::use_slash;
 
 /// The most results shown. Refining the query helps more than a longer list.
@@ -71,12 +74,12 @@ pub fn Search(SearchProps { page, assets }: &SearchProps) -> Html {
                 loaded.set(IndexState::Loading);
                 let (loaded, fetched, url) = (loaded.clone(), fetched.clone(), url.clone());
                 spawn_local(async move {
-                    loaded.set(match fetch(&url).await {
-                        Some(index) => IndexState::Ready(Rc::new(index)),
-                        None => {
+                    loaded.set(match load(&url).await {
+                        Ok(index) => IndexState::Ready(Rc::new(index)),
+                        Err(why) => {
                             // Retry the next time the dialog opens.
                             fetched.replace(false);
-                            IndexState::Failed(LoadFailure::why(&url).await)
+                            IndexState::Failed(why)
                         }
                     });
                 });
@@ -141,12 +144,8 @@ fn SearchBox(
     let lang = page.lang;
     let question = use_state(String::new);
     let chosen = use_state(|| 0_usize);
-    let found: Vec<SearchResult<'_>> = match loaded {
-        IndexState::Ready(index) => index
-            .find(&question, lang)
-            .into_iter()
-            .take(MAX_RESULTS)
-            .collect(),
+    let found = match (loaded, CODE.get()) {
+        (IndexState::Ready(index), Ok(code)) => (code.find)(index, &question, page),
         _ => Vec::new(),
     };
     let oninput = {
@@ -156,12 +155,9 @@ fn SearchBox(
             chosen.set(0);
         })
     };
-    let links: Vec<String> = found
-        .iter()
-        .map(|found| page.link(&found.entry.path))
-        .collect();
+    let links: Vec<String> = found.iter().map(|found| found.href.clone()).collect();
     let onkeydown = {
-        let (chosen, links, close) = (chosen.clone(), links.clone(), close.clone());
+        let (chosen, close) = (chosen.clone(), close.clone());
         Callback::from(move |event: KeyboardEvent| {
             // Enter and the arrow keys belong to an input method while it is composing. Safari ends the composition
             // before the Enter that commits it, which only its key code, 229, identifies.
@@ -198,44 +194,18 @@ fn SearchBox(
             </div>
             <p class="said" role="status">{ status_text(lang, loaded, &question, found.len()) }</p>
             <ul id="found" role="listbox" aria-label={lang.say("Found", "结果")}>
-                { for found.iter().zip(links).enumerate().map(|(at, (found, href))| {
+                { for found.into_iter().enumerate().map(|(at, Found { href, content })| {
                     let close = close.clone();
                     html! {
                         <li role="option" id={format!("found-{at}")} aria-selected={(at == *chosen).to_string()}
                             onclick={move |_| { close.emit(()); navigate(&href); }}>
-                            { option(page, found) }
+                            { content }
                         </li>
                     }
                 }) }
             </ul>
             { children.clone() }
         </div>
-    }
-}
-
-/// One search result.
-fn option(page: &Page, found: &SearchResult<'_>) -> Html {
-    let lang = page.lang;
-    // A heading alone does not say which lesson it is in.
-    let lesson = found.entry.path.split('/').nth(1);
-    let lesson = lesson.and_then(|id| page.summary.title_of(id));
-    let kind = match found.entry.kind {
-        EntryKind::Lesson => lang.say("Lesson", "课程"),
-        EntryKind::Section => match lesson {
-            Some(title) => lang.of(title).as_str(),
-            None => lang.say("Laboratory", "实验室"),
-        },
-        EntryKind::Laboratory => lang.say("Laboratory", "实验室"),
-        EntryKind::Track => lang.say("Track", "学习路线"),
-        EntryKind::Term => lang.say("Term", "术语"),
-    };
-    let [before, it, after] = &found.around;
-    html! {
-        <>
-            <span class="name">{ found.entry.name(lang) }</span>
-            <span class="kind">{ kind }</span>
-            <span class="around" lang={found.lang.tag()}>{ before }<mark>{ it }</mark>{ after }</span>
-        </>
     }
 }
 
@@ -270,10 +240,25 @@ fn navigate(link: &str) {
     let _ = gloo_utils::window().location().assign(link);
 }
 
-async fn fetch(url: &str) -> Option<Index> {
-    let response = JsFuture::from(gloo_utils::window().fetch_with_str(url)).await;
-    let response: web_sys::Response = response.ok()?.unchecked_into();
+/// Downloads the index and, in parallel, the code that reads it.
+async fn load(url: &str) -> Result<Index, LoadFailure> {
+    let response = JsFuture::from(gloo_utils::window().fetch_with_str(url));
+    optional::load(optional::SITE_SEARCH).await;
+    let index = match (text_of(response).await, CODE.get()) {
+        (Some(text), Ok(code)) => (code.read)(&text),
+        _ => None,
+    };
+    match index {
+        Some(index) => Ok(index),
+        None => Err(match LoadFailure::why(url).await {
+            LoadFailure::Broken if CODE.get().is_err() => LoadFailure::Unreachable,
+            why => why,
+        }),
+    }
+}
+
+async fn text_of(response: JsFuture) -> Option<String> {
+    let response: web_sys::Response = response.await.ok()?.unchecked_into();
     let text = JsFuture::from(response.text().ok()?).await.ok()?;
-    let text = text.as_string().filter(|_| response.ok())?;
-    page_data::read(&text).ok()
+    text.as_string().filter(|_| response.ok())
 }

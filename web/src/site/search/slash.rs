@@ -18,7 +18,7 @@ pub(super) fn use_slash(open: Callback<()>) -> (bool, Callback<Event>) {
     let on = use_state_eq(|| true);
     use_effect_with((), {
         let on = on.clone();
-        move |()| on.set(storage::get::<String>(KEY).is_none_or(|kept| kept != "off"))
+        move |()| on.set(storage::string(KEY).is_none_or(|kept| kept != "off"))
     });
     use_effect_with(*on, move |&on| {
         let listener = on.then(|| Listener::new(open));
