@@ -32,7 +32,7 @@ impl RandomRuns {
                 rng = rng
                     .wrapping_mul(6_364_136_223_846_793_005)
                     .wrapping_add(1_442_695_040_888_963_407);
-                let line = lines[(rng >> 33) as usize % lines.len()];
+                let line = lines[((rng >> 33) % lines.len() as u64) as usize];
                 digest = match line.parse::<W::Command>() {
                     Err(error) => hash_line(digest, &error.to_string()),
                     Ok(command) => match world.apply(&command) {
