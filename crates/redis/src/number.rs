@@ -109,16 +109,13 @@ pub fn general(value: f64, digits: usize) -> String {
 }
 
 /// Adds two numbers given as text. Redis uses 80-bit floats, which keep decimal digits that 64 bits would lose; here
-/// they are added as decimals.
+/// they are added as decimals, and only large sums are rounded as Redis rounds them.
 pub fn sum(a: &[u8], b: &[u8]) -> Option<String> {
     let (first, second) = (float(a)?, float(b)?);
     if let (Some((a, a_scale)), Some((b, b_scale))) = (decimal(a), decimal(b)) {
         let scale = a_scale.max(b_scale);
         let total = a * 10_i128.pow(scale - a_scale) + b * 10_i128.pow(scale - b_scale);
-        let (whole, part) = (
-            total.unsigned_abs() / 10_u128.pow(scale),
-            total.unsigned_abs() % 10_u128.pow(scale),
-        );
+        let (whole, part, scale) = split_rounded(total.unsigned_abs(), scale);
         let sign = if total < 0 { "-" } else { "" };
         if part == 0 {
             return Some(format!("{sign}{whole}"));
@@ -130,6 +127,21 @@ pub fn sum(a: &[u8], b: &[u8]) -> Option<String> {
     // Redis writes at most 17 decimals, and no exponent.
     let rounded: f64 = format!("{total:.17}").parse().ok()?;
     total.is_finite().then(|| (rounded + 0.0).to_string())
+}
+
+/// Splits `digits / 10^scale` into its integer part, and its fraction's digits and scale. If a 64-bit significand has at
+/// most 16 bits left for the fraction, that is rounded to them, with ties to even.
+fn split_rounded(digits: u128, scale: u32) -> (u128, u128, u32) {
+    let unit = 10_u128.pow(scale);
+    let (whole, part) = (digits / unit, digits % unit);
+    let Some(bits @ 0..=16) = whole.leading_zeros().checked_sub(64) else {
+        return (whole, part, scale);
+    };
+    let below = (whole << bits) + (part << bits) / unit;
+    let twice_rest = (part << bits) % unit * 2;
+    let rounded = below + u128::from(twice_rest + below % 2 > unit);
+    let fraction = rounded % (1 << bits);
+    (rounded >> bits, fraction * 5_u128.pow(bits), bits)
 }
 
 /// Parses a decimal into its digits and scale; `None` if it has too many digits or an exponent.
@@ -170,5 +182,20 @@ mod tests {
         assert_eq!(added("1.75", "1e1").as_deref(), Some("11.75"));
         assert_eq!(added("-0.25", "0.125").as_deref(), Some("-0.125"));
         assert_eq!(added("x", "1"), None);
+    }
+
+    /// Recorded from Redis 7.0.15 on x86-64.
+    #[test]
+    fn large_sums_are_rounded_to_64_bits() {
+        for (a, b, total) in [
+            ("-9223372036854775808", "0.25", "-9223372036854775808"),
+            ("9223372036854775807", "0.25", "9223372036854775807"),
+            ("9223372036854775807", "0.5", "9223372036854775807.5"),
+            ("9223372036854775807", "0.75", "9223372036854775808"),
+            ("9223372036854775807", "1.5", "9223372036854775808"),
+            ("1000000000000000", "0.1", "1000000000000000.0999755859375"),
+        ] {
+            assert_eq!(sum(a.as_bytes(), b.as_bytes()).as_deref(), Some(total));
+        }
     }
 }
