@@ -31,8 +31,9 @@ const CASES = [
 
 test('every optional part of every world has a case', () => {
   const partsOf = (world) => [...source(`play/${world}/`).matchAll(/<link rel="optional-part" data-part="(\w+)"/g)].map(([, part]) => part);
-  // All worlds have `export`, which the test of a lesson covers.
-  const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter((part) => part !== 'export').map((part) => `${world} ${part}`));
+  // All worlds have these, and the tests below cover each once.
+  const isOwn = (part) => !['export', 'saved_work', 'site_search'].includes(part);
+  const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter(isOwn).map((part) => `${world} ${part}`));
   assert.deepEqual(CASES.map(([world, part]) => `${world} ${part}`).sort(), declared.sort());
 });
 
