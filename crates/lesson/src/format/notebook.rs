@@ -77,7 +77,7 @@ pub struct SavedCell {
 pub struct SavedAnswer {
     /// The id of the prediction.
     pub id: String,
-    /// A choice's id, a number, or the name of a stage element; see [`Predict::grade`].
+    /// A choice's id, a number, or the name of a stage element; see [`crate::Predict::grade`].
     pub answer: String,
 }
 
