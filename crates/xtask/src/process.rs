@@ -61,6 +61,10 @@ pub fn cargo() -> Command {
         // Incremental compilation slows the first build by a quarter, and CI has no second one.
         cargo.env("CARGO_INCREMENTAL", "0");
     }
+    if cfg!(target_os = "linux") && std::env::var_os("MALLOC_CONF").is_none() {
+        // rustc allocates with jemalloc, and takes about 5% less time on huge pages.
+        cargo.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     cargo
 }
 
