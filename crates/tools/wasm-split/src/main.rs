@@ -2,7 +2,7 @@
 //! of page.
 //!
 //! `web/src/bin/page.rs` marks the split points (`#[wasm_split]`). `wasm_split_cli_support` computes what each part
-//! needs, and emits a separate module for every set of parts that share code: over a hundred. This tool merges them
+//! needs, and emits a separate module for every set of parts that share code: over a thousand. This tool merges them
 //! into a few files, to save requests:
 //!
 //! ```text
