@@ -10,7 +10,7 @@ mod text;
 mod waterfall;
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use lesson::Lang;
 use trace_formats::{Error, Format, Gap, MAX_BYTES, Opened};
@@ -34,7 +34,7 @@ struct Entry {
     trace: Trace,
     corrected: bool,
     /// What its file is known to lack.
-    gaps: Rc<[Gap]>,
+    gaps: Arc<[Gap]>,
 }
 
 #[derive(Debug)]
@@ -82,7 +82,7 @@ impl Viewer {
                 Slot::First,
                 lang.say("Example", "示例"),
                 example::traces(),
-                Rc::default(),
+                Arc::default(),
                 post,
             ),
             _ => self.navigate(request, post),
@@ -101,7 +101,7 @@ impl Viewer {
         slot: Slot,
         source: &str,
         traces: BTreeMap<String, Vec<Span>>,
-        gaps: Rc<[Gap]>,
+        gaps: Arc<[Gap]>,
         post: Post,
     ) {
         let first = if slot == Slot::Second {
