@@ -21,6 +21,19 @@ async function freePort() {
   return port;
 }
 
+// Runs in the page: how far it has loaded. This driver reports neither console messages nor requests.
+function pageState() {
+  const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
+  return {
+    path: location.pathname,
+    readyState: document.readyState,
+    position: all('.timeline', (slider) => slider.getAttribute('aria-valuenow')),
+    queued: all('[aria-busy]', (control) => control.cloneNode().outerHTML),
+    notices: all('.notice, #failure', (notice) => notice.textContent),
+    loaded: performance.getEntriesByType('resource').map(({ name }) => name),
+  };
+}
+
 export async function launchWebkit() {
   // Holds the browser's storage and downloads.
   const home = mkdtempSync(join(tmpdir(), 'webkit-'));
@@ -50,13 +63,17 @@ export async function launchWebkit() {
   return {
     home,
     version: `${capabilities.browserName} ${capabilities.browserVersion}`,
-    open: (url) => ask('POST', `${session}/url`, { url }),
+    // The driver may answer before the page has loaded.
+    async open(url) {
+      await ask('POST', `${session}/url`, { url });
+      await this.until((url) => location.href === url && document.readyState === 'complete', url);
+    },
     run,
     // Waits until the condition holds in the page.
     async until(what, ...args) {
       const end = Date.now() + 30_000;
       while (!(await run(what, ...args))) {
-        if (Date.now() > end) throw new Error(`timed out waiting for ${what}`);
+        if (Date.now() > end) throw new Error(`timed out waiting for ${what}\n${JSON.stringify(await run(pageState), null, 2)}`);
         await new Promise((over) => setTimeout(over, 100));
       }
     },
