@@ -173,6 +173,8 @@ for (const [lesson, lines] of Object.entries(LONG)) {
         }, text.join('\n'));
         await area.press('Control+Enter');
         await page.waitForFunction((count) => Number(document.querySelector('.timeline').getAttribute('aria-valuemax')) >= count, count, { timeout: 120_000 });
+        // You step with the timeline focused. A focused editor would also repaint its caret.
+        await page.locator('.timeline[role=slider]').focus();
         await settled(page);
         const took = await traced(page, steps);
         const format = ([median, slowest]) => `${median.toFixed(1)} ms (at most ${slowest.toFixed(1)})`;

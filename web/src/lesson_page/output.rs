@@ -64,7 +64,7 @@ pub fn view(props: &CellViewProps) -> Html {
                     format!("之前 {} 条命令的输出见运行记录。", done.before),
                 ) }</p>
             }
-            { for segments }
+            <>{ for segments }</>
             { full_output_button(props) }
         </div>
     }
@@ -147,7 +147,7 @@ fn OutputChunk(props: &OutputChunkProps) -> Html {
         let command = before + i;
         let fix = send.reform(move |lines: String| Message::Fix(index, command, lines));
         // Format only the page's language: a step renders many entries.
-        match entry.refusal() {
+        let output = match entry.refusal() {
             None if !whole && !entry.is_help() => summary_line(entry, *lang),
             None => line(
                 &CommandOutput::Events(entry.told(*lang).into()),
@@ -156,7 +156,9 @@ fn OutputChunk(props: &OutputChunkProps) -> Html {
             ),
             Some(refusal) if is_expected(refusal, recorded) => expected_refusal(refusal, *lang),
             Some(refusal) => line(&CommandOutput::Refused(refusal.clone()), *lang, Some(fix)),
-        }
+        };
+        // Yew matches unkeyed children from the end, so one more line would rewrite all the others.
+        html! { <key={command}>{ output }</> }
     });
     html! { <div class="stretch">{ for lines }</div> }
 }

@@ -251,7 +251,7 @@ fn radios(
                 };
                 let checked = is_mine || (mine.is_none() && **draft == *id);
                 html! {
-                    <div class={classes!(is_mine.then_some("mine"), is_right.then_some("right"))}>
+                    <div key={id.as_str()} class={classes!(is_mine.then_some("mine"), is_right.then_some("right"))}>
                         <label>
                             <input type="radio" name={name.to_string()} value={id.clone()} {checked} disabled={mine.is_some()} {onchange} />
                             <span>{ text.clone() }</span>

@@ -44,14 +44,14 @@ pub(super) fn draw(scene: &Scene<RaftWorld>, is_subject: bool) -> Html {
                         }
                     }) }
                 </g>
-                { for shown(history).filter_map(|(number, operation)| {
+                <>{ for shown(history).filter_map(|(number, operation)| {
                     let client = operation.client.as_deref()?;
                     let row = clients.iter().position(|other| *other == client)?;
                     let offends = history.verdict() == Verdict::NotLinearizable { operation: number };
                     let id = label::operation_id(number, operation);
                     let bar = selectable(scene, id, label::operation(number, operation, lang), bar(operation, row, (from, width), offends));
-                    Some(html! { <>{ bar }{ operation_text(operation, row, from) }</> })
-                }) }
+                    Some(html! { <key={number}>{ bar }{ operation_text(operation, row, from) }</> })
+                }) }</>
             </> }) }
             <p class="legend">{ lang.say("time → · w write · r read · dashed: no response", "时间 → · w 写 · r 读 · 虚线：未获响应") }</p>
         </figure>

@@ -34,7 +34,7 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>) -> Html {
                 { draw::hatch(&hatch) }
                 <g aria-hidden="true">
                     { draw::text("muted", (2, 14), lang.say("index", "索引")) }
-                    { for (view.first..=view.last).map(|index| draw::text("mid muted", (x(view, index) + BOX.0 / 2.0, 14), index)) }
+                    <>{ for (view.first..=view.last).map(|index| draw::text("mid muted", (x(view, index) + BOX.0 / 2.0, 14), index)) }</>
                     { for view.nodes.iter().enumerate().map(|(row, node)| name(node, row)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| compacted_entries(view, node, row, &hatch)) }
                     { for view.nodes.iter().enumerate().map(|(row, node)| commit_line(view, node, row)) }
@@ -43,17 +43,18 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>) -> Html {
                         { for view.nodes.iter().enumerate().map(|(row, node)| register(node, (right, y(row) + 20.0))) }
                     }
                 </g>
-                { for view.nodes.iter().enumerate().flat_map(|(row, node)| {
+                // Yew matches unkeyed children from the end, so one more entry would rewrite every cell.
+                <>{ for view.nodes.iter().enumerate().flat_map(|(row, node)| {
                     view.cells(node).map(move |cell| {
                         let id = label::entry_id(node.seen.id, cell.index);
                         html! {
-                            <>
+                            <key={id.clone()}>
                                 { selectable(scene, id, label::entry(view, node, cell, lang), entry(view, node, cell, row)) }
                                 { entry_text(view, node, cell, row) }
                             </>
                         }
                     })
-                }) }
+                }) }</>
             </> }) }
             { legend(view, &hatch, lang) }
         </figure>

@@ -58,10 +58,11 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> H
                 role="group" aria-label={label::ring(view, lang)}>
                 { draw::hatch(&hatch) }
                 <g aria-hidden="true">
-                    { for links(&positions) }
-                    { for delivered_paths(scene.last, &ring) }
+                    // Each list is a fragment of its own, so that a longer one does not shift its siblings.
+                    <>{ for links(&positions) }</>
+                    <>{ for delivered_paths(scene.last, &ring) }</>
                     { partitions::draw(view.world, &ring) }
-                    { for lost(scene.last, &ring) }
+                    <>{ for lost(scene.last, &ring) }</>
                 </g>
                 { for view.nodes.iter().map(|node| {
                     let id = label::node_id(node.seen.id);
@@ -70,7 +71,7 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>, is_subject: bool) -> H
                 <g class="letters" aria-hidden="true">
                     { for view.nodes.iter().map(|node| node_text(node, here(node.seen.id), lang)) }
                 </g>
-                { for edges.iter().map(|link| queue(link, here(link.from), here(link.to), view, scene)) }
+                <>{ for edges.iter().map(|link| queue(link, here(link.from), here(link.to), view, scene)) }</>
             </svg>
         </figure>
     }
