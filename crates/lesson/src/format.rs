@@ -73,6 +73,8 @@ mod defaults;
 mod english;
 pub(crate) use english::EXPECT_ERROR;
 mod predict;
+mod staging;
+pub use staging::{Focus, Staging};
 mod translation;
 pub use translation::Translation;
 

@@ -18,6 +18,9 @@ pub use player::{
     SkippedCommand, Step, StepInProgress,
 };
 
+mod film;
+pub use film::{Beat, FRAMES_MAX, Film, FilmFrame, Filming, thin};
+
 mod lesson;
 pub use lesson::{
     Answer, Block, Callout, CalloutKind, Cell, Challenge, ChallengeKind, Choice, Condition,
@@ -27,7 +30,8 @@ pub use lesson::{
 
 pub mod format;
 pub use format::{
-    Compatibility, Notebook, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission, Translation,
+    Compatibility, Focus, Notebook, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission, Staging,
+    Translation,
 };
 
 pub mod prose;

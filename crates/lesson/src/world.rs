@@ -6,6 +6,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::film::Film;
 use crate::lang::{Lang, Localized, Sentence};
 use crate::metric::{JudgedRun, Measurement};
 use crate::reference::Reference;
@@ -97,6 +98,22 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     ) -> Result<bool, Refusal> {
         *events = self.apply(command)?;
         Ok(false)
+    }
+
+    /// Like [`World::apply_part`], and offers `film` a frame wherever something has happened and the state can be drawn.
+    ///
+    /// The world and the events must end up the same as without a film. The end of a command is a frame anyway.
+    ///
+    /// # Errors
+    /// As for [`World::apply_part`].
+    fn film_part(
+        &mut self,
+        command: &Self::Command,
+        before: &Self,
+        events: &mut Vec<Self::Event>,
+        _film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        self.apply_part(command, before, events)
     }
 
     /// How far a long command has come, in a few words: `412,000 rows read`. This is the only method that is called

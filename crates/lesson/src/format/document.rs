@@ -48,7 +48,7 @@ pub(super) enum Item {
 }
 
 /// A fenced block with an id.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Fence {
     /// The line of the fence.
     pub(super) line: usize,

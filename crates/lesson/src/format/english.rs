@@ -6,6 +6,7 @@ use super::document::{
 };
 use super::fields::Fields;
 use super::predict::predict;
+use super::staging::without_staging;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::lesson::{
     Block, Callout, CalloutKind, Cell, Challenge, ChallengeKind, Figure, Lesson, Predict, Program,
@@ -128,7 +129,7 @@ impl Lesson {
 fn block(item: &Item, diagnostics: &mut Diagnostics) -> Block {
     let fence = match item {
         Item::Prose(prose, _) => return Block::Prose(prose.clone()),
-        Item::Fence(fence) => fence,
+        Item::Fence(fence) => &without_staging(fence, diagnostics),
     };
     let (id, line) = (fence.id.clone(), fence.line);
     let mut fields = Fields::read(&fence.body, line);
@@ -219,7 +220,7 @@ fn cell_attributes(fence: &Fence, diagnostics: &mut Diagnostics) {
     let mut words = fence.attributes.iter();
     if let Some(word) = words.find(|word| ![WHOLE, EXPECT_ERROR].contains(&word.as_str())) {
         let message = format!(
-            "expected `{WHOLE}`, `{EXPECT_ERROR}` or nothing after `{} #{}`, got `{word}`",
+            "expected `{WHOLE}`, `{EXPECT_ERROR}`, `show=`, `mark=`, `pace=` or nothing after `{} #{}`, got `{word}`",
             fence.kind, fence.id
         );
         diagnostics.add(fence.line, message);

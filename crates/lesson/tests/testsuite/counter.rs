@@ -3,7 +3,7 @@
 use std::fmt::{self, Display};
 use std::str::FromStr;
 
-use lesson::{JudgedRun, Measurement, ParseError, Refusal, Value, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, ParseError, Refusal, Value, Verb, World};
 
 /// A number that can be added to, halved when even, and changed by a die roll.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,6 +86,20 @@ impl World for Counter {
         before.clone().add(*steps)?;
         events.push(self.add(1)?);
         Ok(self.value < before.value + steps)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        let more = self.apply_part(command, before, events)?;
+        if let Command::Climb(_) = command {
+            film.offer("step", events.len(), || self.clone());
+        }
+        Ok(more)
     }
 
     fn cost(command: &Command) -> u64 {

@@ -3,8 +3,10 @@
 mod book;
 mod check;
 mod counter;
+mod film;
 mod format;
 mod link;
 mod metrics;
 mod notebook;
 mod player;
+mod staging;

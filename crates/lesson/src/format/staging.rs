@@ -1,0 +1,136 @@
+//! What the stage shows for each block: the attributes `show=`, `mark=` and `pace=` of a fence.
+//!
+//! They affect only the picture. They are therefore kept apart from the [`Lesson`](crate::Lesson), and changing them
+//! never invalidates a learner's work.
+
+use serde::{Deserialize, Serialize};
+
+use super::document::{Document, Fence, KINDS};
+use crate::diagnostic::Diagnostics;
+
+/// The value of `show=` that selects the stage's complete drawing.
+const ALL: &str = "all";
+
+/// The most panels that fit on the stage.
+const PANELS_MAX: usize = 2;
+
+/// The focus of each cell, prediction and challenge of a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Staging {
+    blocks: Vec<Focus>,
+}
+
+/// What the stage shows for one block.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Focus {
+    /// The block's id.
+    pub block: String,
+    /// The line of its fence.
+    pub line: usize,
+    /// The panels of the latest `show=`, the subject first. Empty for the complete drawing.
+    pub panels: Vec<String>,
+    /// The ids of the elements to highlight.
+    pub marks: Vec<String>,
+    /// Whether its film may take longer.
+    pub is_slow: bool,
+}
+
+impl Staging {
+    /// Reads the attributes from a lesson's main file. [`Lesson::parse`](crate::Lesson::parse) reports their errors.
+    #[must_use]
+    pub fn parse(source: &str) -> Staging {
+        let mut ignored = Diagnostics::in_file("");
+        let document = Document::read(source, &mut ignored);
+        let mut blocks: Vec<Focus> = Vec::new();
+        for fence in document.fences().filter(|fence| has_focus(fence)) {
+            let inherited = blocks.last().map(|it| it.panels.clone());
+            blocks.push(focus(fence, inherited.unwrap_or_default(), &mut ignored));
+        }
+        Staging { blocks }
+    }
+
+    /// The focus of each block, in the lesson's order.
+    #[must_use]
+    pub fn blocks(&self) -> &[Focus] {
+        &self.blocks
+    }
+
+    /// The focus of the block with this id.
+    #[must_use]
+    pub fn of(&self, block: &str) -> Option<&Focus> {
+        self.blocks.iter().find(|focus| focus.block == block)
+    }
+}
+
+fn is_cell(fence: &Fence) -> bool {
+    !KINDS.contains(&fence.kind.as_str())
+}
+
+fn has_focus(fence: &Fence) -> bool {
+    is_cell(fence) || ["predict", "challenge"].contains(&fence.kind.as_str())
+}
+
+/// The key and value of an attribute that belongs to this module.
+fn attribute(word: &str) -> Option<(&str, &str)> {
+    let pair = word.split_once('=');
+    pair.filter(|(key, _)| ["show", "mark", "pace"].contains(key))
+}
+
+/// Checks a fence's staging attributes, and returns the fence without them.
+pub(super) fn without_staging(fence: &Fence, diagnostics: &mut Diagnostics) -> Fence {
+    let mut rest = fence.clone();
+    if has_focus(fence) {
+        focus(fence, Vec::new(), diagnostics);
+        rest.attributes.retain(|word| attribute(word).is_none());
+    }
+    rest
+}
+
+fn focus(fence: &Fence, inherited: Vec<String>, diagnostics: &mut Diagnostics) -> Focus {
+    let mut focus = Focus {
+        block: fence.id.clone(),
+        line: fence.line,
+        panels: inherited,
+        ..Focus::default()
+    };
+    let mut seen = Vec::new();
+    for (key, value) in fence.attributes.iter().filter_map(|word| attribute(word)) {
+        let names: Vec<String> = value.split(',').map(str::to_owned).collect();
+        let is_repeated = seen.contains(&key);
+        seen.push(key);
+        let problem = match (key, value) {
+            _ if is_repeated => format!("`{key}=` appears twice"),
+            ("mark" | "pace", _) if !is_cell(fence) => {
+                format!("`{key}=` belongs to a cell, and this is a {}", fence.kind)
+            }
+            ("pace", "slow") => {
+                focus.is_slow = true;
+                continue;
+            }
+            ("pace", _) => format!("expected `pace=slow`, got `pace={value}`"),
+            _ if names.iter().any(String::is_empty) => {
+                format!("expected names after `{key}=`, separated by commas without spaces")
+            }
+            ("mark", _) => {
+                focus.marks = names;
+                continue;
+            }
+            (_, ALL) => {
+                focus.panels.clear();
+                continue;
+            }
+            _ if names.iter().any(|name| name == ALL) => {
+                format!("`show={ALL}` takes no other panel")
+            }
+            _ if names.len() > PANELS_MAX => format!("the stage fits at most {PANELS_MAX} panels"),
+            _ if names.first() == names.get(1) => format!("`show=` names `{}` twice", names[0]),
+            _ => {
+                focus.panels = names;
+                continue;
+            }
+        };
+        diagnostics.add(fence.line, problem);
+    }
+    focus
+}

@@ -1,0 +1,50 @@
+//! The attributes `show=`, `mark=` and `pace=`.
+
+use lesson::{Lesson, Staging};
+
+fn source(first: &str, predict: &str, last: &str) -> String {
+    format!(
+        "---\nworld: counter\n---\n# Title\n\n```counter #a {first}\nadd 1\n```\n\n\
+         ```predict #p number {predict}\nHow many?\nanswer: 1\nprobe: show\nwhy: One.\n```\n\n\
+         ```counter #b {last}\nadd 1\n```\n"
+    )
+}
+
+fn parsed(source: &str) -> Result<Lesson, String> {
+    Lesson::parse_in_course(source, "first/en.md").map_err(|errors| errors[0].to_string())
+}
+
+#[test]
+fn panels_hold_until_the_next_show_but_marks_and_pace_do_not() {
+    let staging = Staging::parse(&source("show=x,y mark=k pace=slow whole", "", "show=all"));
+    let [a, p, b] = staging.blocks() else {
+        panic!("{staging:?}");
+    };
+    assert!(a.panels == ["x", "y"] && a.marks == ["k"] && a.is_slow);
+    assert!(p.panels == ["x", "y"] && p.marks.is_empty() && !p.is_slow);
+    assert!(b.panels.is_empty());
+}
+
+#[test]
+fn staging_changes_neither_the_lesson_nor_its_version() {
+    let staged = parsed(&source("show=x mark=k pace=slow", "show=y", ""));
+    assert_eq!(staged.unwrap(), parsed(&source("", "", "")).unwrap());
+}
+
+#[test]
+fn a_wrong_attribute_is_reported_at_its_fence() {
+    for (cell, predict, wanted) in [
+        ("show=", "", "6: expected names after `show=`"),
+        ("show=x, y", "", "6: expected"),
+        ("show=x,all", "", "6: `show=all` takes no other panel"),
+        ("show=x,y,z", "", "6: the stage fits at most 2 panels"),
+        ("show=x,x", "", "6: `show=` names `x` twice"),
+        ("show=x show=y", "", "6: `show=` appears twice"),
+        ("pace=fast", "", "6: expected `pace=slow`"),
+        ("shows=x", "", "got `shows=x`"),
+        ("", "mark=k", "10: `mark=` belongs to a cell"),
+    ] {
+        let error = parsed(&source(cell, predict, "")).unwrap_err();
+        assert!(error.contains(wanted), "{error}");
+    }
+}
