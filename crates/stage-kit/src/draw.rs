@@ -1,4 +1,4 @@
-//! Drawing helpers for all stages: figures, SVG frames and shapes.
+//! Helpers for a stage's complete drawing: figures, SVG frames and shapes.
 //!
 //! Lengths are CSS pixels, of any numeric type. Styling comes from classes, and `css/drawing.css` defines the shared
 //! ones. Write a shape as markup if it needs other attributes.
@@ -134,7 +134,7 @@ fn length(number: &dyn Display) -> AttrValue {
 
 /// Builds an element without `html!`, which would parse each class list into a set. A stage has hundreds of shapes and
 /// renders at every step.
-fn element(
+pub(crate) fn element(
     tag: &'static str,
     keys: &'static [&'static str],
     values: &[AttrValue],

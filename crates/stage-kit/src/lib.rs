@@ -1,14 +1,15 @@
 //! What all stages share. A [`Stage`] turns a world and its latest events into what a page shows.
 //!
 //! ```text
-//!   &World, &[Event] ──> draw         the picture on the stage
+//!   &Frame ────────────> PANELS       pictures that each make one point, and move
+//!   &World, &[Event] ──> draw         the complete drawing, with all of the state and the controls
 //!                   ├──> description  its text alternative: print, search, screen readers, golden tests
 //!                   └──> selectables  its selectable elements: predictions, the inspector
 //!   &Branch         ├──> timeline     the whole run, a thread for each actor
 //!                   └──> explain      the chain of events that led to an element's state
 //! ```
 //!
-//! Draw with [`draw`], build the timeline with [`Timeline::of`], and explain an element with [`history_of`]. If a stage
+//! Draw a [`Panel`] with [`shapes`], and the complete drawing with [`draw`]. Build the timeline with [`Timeline::of`], and explain an element with [`history_of`]. If a stage
 //! shows only some of its world, select that once in a `view` module, for both picture and description. The page scrolls
 //! the element with the class `subject` into view.
 
@@ -23,6 +24,19 @@ pub use timeline::{
 };
 
 pub mod draw;
+
+mod panel;
+pub use panel::{COMPACT, Frame, Panel, Picture, WIDE};
+
+pub mod shapes;
+
+mod view;
+pub use view::{Painter, Still, View};
+
+mod reel;
+pub use reel::{Playhead, Reel, ReelBuilder};
+
+mod check;
 
 mod selection;
 pub use selection::{selectable, selectable_over, selectable_with};

@@ -1,10 +1,12 @@
 //! The trait that a stage implements, with its inputs and results.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang, World};
 use yew::prelude::*;
 
-use crate::{QueryResult, Timeline};
+use crate::{Panel, QueryResult, Timeline};
 
 /// The stage of a world: pure functions, which the lesson page calls again after every message.
 pub trait Stage: Clone + PartialEq + 'static {
@@ -22,7 +24,18 @@ pub trait Stage: Clone + PartialEq + 'static {
         None
     }
 
-    /// Renders the picture.
+    /// The panels that a cell can select with `show=`.
+    const PANELS: &'static [Panel<Self::World>] = &[];
+
+    /// The panel that a playground shows after this log; `None` for the complete drawing. By default, the first.
+    fn playground_panel(
+        _world: &Self::World,
+        _log: &[Rc<Entry<Self::World>>],
+    ) -> Option<&'static str> {
+        Self::PANELS.first().map(Panel::name)
+    }
+
+    /// Renders the complete drawing, which the stage shows unless a panel is selected.
     fn draw(scene: &Scene<Self::World>) -> Html;
 
     /// The text alternative of the picture.

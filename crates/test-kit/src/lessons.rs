@@ -1,7 +1,7 @@
 //! The repository's lessons, by world.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use lesson::Lesson;
 
@@ -11,8 +11,7 @@ use lesson::Lesson;
 /// If one does not parse, or the world has none.
 #[must_use]
 pub fn lessons(world: &str) -> Vec<Lesson> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    let folders = fs::read_dir(root).expect("there are lessons").flatten();
+    let folders = fs::read_dir(folder()).expect("there are lessons").flatten();
     let mut found = Vec::new();
     for folder in folders.filter(|entry| entry.path().is_dir()) {
         let file = format!("{}/en.md", folder.file_name().display());
@@ -31,4 +30,13 @@ pub fn lessons(world: &str) -> Vec<Lesson> {
     assert!(!found.is_empty(), "no lesson has the world `{world}`");
     found.sort_by(|a, b| a.id.cmp(&b.id));
     found
+}
+
+/// The text of a lesson's `en.md`.
+pub(crate) fn source(lesson: &Lesson) -> String {
+    fs::read_to_string(folder().join(&lesson.file)).expect("the lesson was read before")
+}
+
+pub(crate) fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons")
 }

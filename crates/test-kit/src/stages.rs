@@ -9,6 +9,12 @@ use crate::{played, seeds};
 mod chinese;
 pub use chinese::{assert_lessons_are_translated, assert_samples_are_translated};
 
+mod films;
+pub use films::{
+    assert_golden_films, every_panel_draws_every_frame_of_random_runs,
+    what_its_lessons_show_and_mark_is_on_the_stage,
+};
+
 mod pictures;
 pub use pictures::{
     assert_golden_descriptions, assert_golden_pictures,
@@ -28,6 +34,8 @@ macro_rules! stage_tests {
             every_command_has_a_short_summary_in_both_languages
             every_picture_obeys_the_security_policy_and_has_a_name
             what_a_prediction_points_at_is_on_the_stage
+            what_its_lessons_show_and_mark_is_on_the_stage
+            every_panel_draws_every_frame_of_random_runs
         );
 
         const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/golden");
@@ -40,6 +48,11 @@ macro_rules! stage_tests {
         #[test]
         fn every_step_of_every_lesson_is_drawn_as_recorded() {
             $crate::stages::assert_golden_pictures::<$stage>(GOLDEN.as_ref());
+        }
+
+        #[test]
+        fn every_cell_with_a_panel_is_filmed_as_recorded() {
+            $crate::stages::assert_golden_films::<$stage>(GOLDEN.as_ref());
         }
     };
     ($stage:ty, $words:expr) => {

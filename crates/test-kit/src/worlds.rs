@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lesson::{Judge, Player, ProgramError};
+use lesson::{Filming, Judge, Player, ProgramError};
 use world_kit::Declared;
 
+use crate::golden::updating;
+use crate::lessons::{folder, source};
 use crate::{commands, lessons, played, seeds};
 
 mod reference;
@@ -21,6 +23,7 @@ macro_rules! world_tests {
             a_command_round_trips_through_its_text
             a_refused_or_read_only_command_changes_nothing
             a_replay_gives_the_same_events_and_an_equal_world
+            filming_changes_neither_the_events_nor_the_world
             every_verb_has_a_usage_that_begins_with_it_and_both_languages
             help_describes_every_verb
             the_parser_survives_arbitrary_lines
@@ -36,7 +39,17 @@ macro_rules! world_tests {
     };
 }
 
+/// With `UPDATE=1`, records the cells' output first.
 pub fn check_lessons<W: Declared>(judge: Judge) {
+    if updating() {
+        for lesson in lessons(W::NAME) {
+            let before = source(&lesson);
+            let after = lesson::record::<W>(&before, &lesson, judge).ok();
+            if let Some(after) = after.filter(|after| *after != before) {
+                std::fs::write(folder().join(&lesson.file), after).expect("it can be written");
+            }
+        }
+    }
     let lessons = lessons(W::NAME);
     let diagnostics = lessons
         .iter()
@@ -107,6 +120,23 @@ pub fn a_replay_gives_the_same_events_and_an_equal_world<W: Declared>() {
             let at = format!("{}, seed {seed}: `{}`", W::NAME, entry.command);
             assert_eq!(world.apply(&entry.command), entry.outcome, "{at}");
             assert!(world == player.branch().world_at(position), "{at}");
+        }
+    }
+}
+
+pub fn filming_changes_neither_the_events_nor_the_world<W: Declared>() {
+    for seed in seeds(2) {
+        let player = played::<W>(seed, 30);
+        let mut world = W::new(seed);
+        for (position, entry) in player.branch().log().iter().enumerate() {
+            let at = format!("{}, seed {seed}: `{}`", W::NAME, entry.command);
+            let mut filming = Filming::new(player.branch(), position..position + 1, world.clone());
+            while filming.advance() {}
+            drop(world.apply(&entry.command));
+            assert!(*filming.world() == world, "{at}");
+            assert_eq!(filming.events(), entry.events(), "{at}");
+            let frames = filming.finish(world.clone());
+            assert!(frames[1..].is_sorted_by_key(|frame| frame.events), "{at}");
         }
     }
 }

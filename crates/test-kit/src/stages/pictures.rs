@@ -74,7 +74,7 @@ pub fn every_picture_obeys_the_security_policy_and_has_a_name<R: Stage>() {
     }
 }
 
-fn assert_can_be_shown(html: &str, at: &str) {
+pub(super) fn assert_can_be_shown(html: &str, at: &str) {
     for wrong in ["style=", "NaN", "inf\"", "Infinity"] {
         assert!(!html.contains(wrong), "{at}: `{wrong}` in {html}");
     }
@@ -231,8 +231,11 @@ fn RenderedStage(props: &StageProps) -> Html {
 }
 
 fn draw<R: Stage>(player: &Player<R::World>, lang: Lang) -> String {
-    // Callbacks and nodes are not `Send`, so the world is sent to the rendering thread and drawn there.
-    let scene = Scene {
+    rendered(R::draw(&scene(player, lang)))
+}
+
+pub(super) fn scene<W: World>(player: &Player<W>, lang: Lang) -> Scene<'_, W> {
+    Scene {
         world: player.world(),
         last: player.events(),
         lang,
@@ -240,8 +243,10 @@ fn draw<R: Stage>(player: &Player<R::World>, lang: Lang) -> String {
         on_point: Callback::noop(),
         on_act: Some(Callback::noop()),
         id: "a",
-    };
-    let drawing = R::draw(&scene);
+    }
+}
+
+pub(super) fn rendered(drawing: Html) -> String {
     let renderer = yew::LocalServerRenderer::<RenderedStage>::with_props(StageProps { drawing })
         .hydratable(false);
     pollster::block_on(renderer.render())

@@ -49,7 +49,7 @@ pub(super) fn draw(view: &View, scene: &Scene<RaftWorld>) -> Html {
                         let id = label::entry_id(node.seen.id, cell.index);
                         html! {
                             <key={id.clone()}>
-                                { selectable(scene, id, label::entry(view, node, cell, lang), entry(view, node, cell, row)) }
+                                { selectable(scene, id.clone(), label::entry(view, node, cell, lang), entry(view, node, cell, row)) }
                                 { entry_text(view, node, cell, row) }
                             </>
                         }

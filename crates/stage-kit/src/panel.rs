@@ -1,0 +1,179 @@
+//! Panels: pictures that each make one point, fill a fixed box, and move.
+//!
+//! A stage lists its panels in [`Stage::PANELS`](crate::Stage::PANELS), and a cell selects them with `show=`. A panel
+//! is a pure function of a [`Frame`], and draws with [`shapes`](crate::shapes).
+//!
+//! - The box is 716 × 560, or 390 × 328 where the stage is small. The compact layout drops labels, never objects.
+//! - Reserve room for the largest state, so that nothing shifts during a film.
+//! - The last frame must tell the story alone, because print and reduced motion show no other. Leave a trace of what
+//!   happened, and take it from the events.
+//! - A learner can type anything, so a panel must draw every state of its world.
+
+use std::ops::Deref;
+use std::rc::Rc;
+
+use lesson::{Beat, Entry, Lang, Refusal, World};
+use yew::prelude::*;
+
+use crate::Scene;
+use crate::shapes::Point;
+
+/// The size of a panel's box.
+pub const WIDE: Point = (716.0, 560.0);
+/// The size of its box on a phone, beside another picture, or beside the drawer.
+pub const COMPACT: Point = (390.0, 328.0);
+
+/// One picture of a world.
+pub struct Panel<W: World> {
+    name: &'static str,
+    title: [&'static str; 2],
+    pub(crate) draw: fn(&Frame<W>) -> Picture,
+}
+
+impl<W: World> Panel<W> {
+    /// A panel with its name in `show=`, and its title in English and in Chinese. Courses store the name, so it must
+    /// never change.
+    #[must_use]
+    pub const fn new(
+        name: &'static str,
+        en: &'static str,
+        zh: &'static str,
+        draw: fn(&Frame<W>) -> Picture,
+    ) -> Self {
+        let title = [en, zh];
+        Panel { name, title, draw }
+    }
+
+    /// Its name in `show=`.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        self.name
+    }
+
+    /// Its title in the list of views.
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> &'static str {
+        lang.say(self.title[0], self.title[1])
+    }
+}
+
+/// What a panel draws for one frame.
+pub struct Picture {
+    pub(crate) caption: String,
+    pub(crate) body: Html,
+    pub(crate) is_slow: bool,
+}
+
+impl Picture {
+    /// `caption` says what just happened, in one sentence that fits two lines on a phone. `shapes` are drawn in order.
+    #[must_use]
+    pub fn new(caption: impl Into<String>, shapes: Vec<Html>) -> Picture {
+        Picture {
+            caption: caption.into(),
+            body: shapes.into_iter().collect(),
+            is_slow: false,
+        }
+    }
+
+    /// Gives the travel into this frame twice the time, for a staggered group or a journey in several legs.
+    #[must_use]
+    pub fn slow(self, is_slow: bool) -> Picture {
+        Picture { is_slow, ..self }
+    }
+}
+
+/// The input of a panel: a [`Scene`], its past, and the layout. Inside a command, [`Scene::last`] holds only the events
+/// so far.
+pub struct Frame<'a, W: World> {
+    pub(crate) scene: Scene<'a, W>,
+    /// The log up to and including the frame's command.
+    pub(crate) log: &'a [Rc<Entry<W>>],
+    pub(crate) beat: Option<Beat>,
+    pub(crate) before: Option<&'a W>,
+    pub(crate) since: &'a [W::Event],
+    pub(crate) is_compact: bool,
+}
+
+impl<'a, W: World> Deref for Frame<'a, W> {
+    type Target = Scene<'a, W>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.scene
+    }
+}
+
+impl<'a, W: World> Frame<'a, W> {
+    /// The frame at the end of `log`, when nothing moves.
+    #[must_use]
+    pub fn at_rest(scene: Scene<'a, W>, log: &'a [Rc<Entry<W>>]) -> Self {
+        Frame {
+            scene,
+            log,
+            beat: None,
+            before: None,
+            since: &[],
+            is_compact: false,
+        }
+    }
+
+    /// Whether the box is [`COMPACT`].
+    #[must_use]
+    pub fn is_compact(&self) -> bool {
+        self.is_compact
+    }
+
+    /// The value for this layout.
+    pub fn pick<T>(&self, wide: T, compact: T) -> T {
+        if self.is_compact { compact } else { wide }
+    }
+
+    /// The width and height of the box.
+    #[must_use]
+    pub fn size(&self) -> Point {
+        self.pick(WIDE, COMPACT)
+    }
+
+    /// The command in progress, or the last one; `None` at the start.
+    #[must_use]
+    pub fn command(&self) -> Option<&'a W::Command> {
+        self.log.last().map(|entry| &entry.command)
+    }
+
+    /// Why that command was refused, if it was.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&'a Refusal> {
+        self.log.last()?.outcome.as_ref().err()
+    }
+
+    /// What the world said when it offered this frame; `None` at the end of a command.
+    #[must_use]
+    pub fn beat(&self) -> Option<Beat> {
+        self.beat
+    }
+
+    /// The log before the frame's command. It may have 100,000 entries, so read only its end.
+    #[must_use]
+    pub fn earlier(&self) -> &'a [Rc<Entry<W>>] {
+        &self.log[..self.log.len().saturating_sub(1)]
+    }
+
+    /// Every event so far, newest first. Take only as many as you need.
+    pub fn history(&self) -> impl Iterator<Item = &'a W::Event> + use<'a, W> {
+        let earlier = self.earlier().iter().rev();
+        let earlier = earlier.flat_map(|entry| entry.events().iter().rev());
+        self.scene.last.iter().rev().chain(earlier)
+    }
+
+    /// The command's events since the previous frame; empty at rest. Use them only for motion: the `from`, `via` and
+    /// `span` of an object, and transient objects.
+    #[must_use]
+    pub fn since(&self) -> &'a [W::Event] {
+        self.since
+    }
+
+    /// The world of the previous frame; `None` at rest. Like [`Frame::since`], it may affect only motion.
+    #[must_use]
+    pub fn before(&self) -> Option<&'a W> {
+        self.before
+    }
+}

@@ -1,0 +1,319 @@
+//! A reel: a film that is drawn and timed, ready to play.
+//!
+//! ```text
+//!   commands ──replay──> frames ──draw──> stills ──drop equal ones, fit the time budget──> reel
+//! ```
+//!
+//! [`ReelBuilder`] does this in small steps, so that a page can yield in between. `web/travel.js` moves the objects from
+//! one still to the next.
+
+use std::ops::Range;
+
+use lesson::{FilmFrame, Filming, Lang, Player, World, thin};
+use yew::prelude::*;
+
+use crate::{Frame, Painter, Scene, Still, View};
+
+/// The longest reel in milliseconds, and the longest with `pace=slow`.
+const BUDGETS_MS: [u32; 2] = [5_000, 8_000];
+/// The time for the first frame of a kind: its travel, the fade, and a pause to read the caption.
+const FIRST_MS: u32 = 1_000;
+/// The time for a repeat, and the least for any frame.
+const REPEAT_MS: u32 = 320;
+/// The time for a frame of the complete drawing, which only cross-fades.
+const CROSS_FADE_MS: u32 = 500;
+/// After a travel, the previous still fades out for this long. `web/travel.js` has the same value.
+const FADE_MS: u32 = 100;
+/// This many repeats are kept even if the other frames use up the budget.
+const REPEATS_MIN: usize = 3;
+
+/// The stills of a film, with their times. The first is the state before it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reel {
+    stills: Vec<Still>,
+    /// The time at which each still ends, in milliseconds; 0 for the first.
+    ends: Vec<u32>,
+}
+
+/// A point in a reel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Playhead {
+    /// The still that is shown, or that objects are travelling to.
+    pub index: usize,
+    /// The milliseconds since that travel began.
+    pub elapsed: u32,
+    /// The duration of the travel, while the previous still is visible.
+    pub travel: Option<u32>,
+}
+
+impl Reel {
+    /// Its stills; at least one.
+    #[must_use]
+    pub fn stills(&self) -> &[Still] {
+        &self.stills
+    }
+
+    /// The time at which each still ends, in milliseconds.
+    #[must_use]
+    pub fn ends(&self) -> &[u32] {
+        &self.ends
+    }
+
+    /// Its length in milliseconds; 0 if the picture never changes.
+    #[must_use]
+    pub fn duration(&self) -> u32 {
+        self.ends.last().copied().unwrap_or(0)
+    }
+
+    /// What is shown at a time.
+    #[must_use]
+    pub fn at(&self, time: u32) -> Playhead {
+        let time = time.min(self.duration());
+        let index = self.ends.partition_point(|end| *end < time);
+        let start = self.ends[index.saturating_sub(1)];
+        let (elapsed, length) = (time - start, self.ends[index] - start);
+        let travel = (length.saturating_sub(FADE_MS) * 4 / 5).max(200);
+        Playhead {
+            index,
+            elapsed,
+            travel: (index > 0 && elapsed < travel + FADE_MS).then_some(travel),
+        }
+    }
+}
+
+/// Builds the reel of a range of the player's branch.
+pub struct ReelBuilder<W: World> {
+    painter: Painter<W>,
+    view: View,
+    lang: Lang,
+    on_point: Callback<AttrValue>,
+    on_act: Option<Callback<String>>,
+    filming: Filming<W>,
+    /// The world at the end, until the replay is over.
+    end: Option<W>,
+    frames: Vec<FilmFrame<W>>,
+    /// The number of frames that have been drawn.
+    drawn: usize,
+    kept: Vec<Kept>,
+    /// How the latest kept still looks.
+    looks: String,
+}
+
+/// A still that differs from the one before it.
+struct Kept {
+    frame: usize,
+    /// The frame that it was drawn to follow.
+    after: usize,
+    still: Still,
+    is_repeat: bool,
+}
+
+impl<W: World> ReelBuilder<W> {
+    /// `scene` gives the language and the callbacks of every still.
+    #[must_use]
+    pub fn new(
+        painter: Painter<W>,
+        view: View,
+        player: &Player<W>,
+        range: Range<usize>,
+        scene: &Scene<W>,
+    ) -> Self {
+        let world_at = |position| player.world_at(player.current(), position);
+        ReelBuilder {
+            painter,
+            view,
+            lang: scene.lang,
+            on_point: scene.on_point.clone(),
+            on_act: scene.on_act.clone(),
+            end: Some(world_at(range.end)),
+            filming: Filming::new(player.branch(), range.clone(), world_at(range.start)),
+            frames: Vec::new(),
+            drawn: 0,
+            kept: Vec::new(),
+            looks: String::new(),
+        }
+    }
+
+    /// A reel of the first still alone, to show while the rest is built.
+    #[must_use]
+    pub fn opening(&self) -> Reel {
+        Reel {
+            stills: vec![self.paint(self.filming.first(), None)],
+            ends: vec![0],
+        }
+    }
+
+    /// Does a small part of the work, and returns the reel once it is complete. With `hurry`, an unfinished replay is
+    /// abandoned, and the reel goes straight from the first frame to the last.
+    pub fn advance(&mut self, hurry: bool) -> Option<Reel> {
+        if self.end.is_some() && !hurry && self.filming.advance() {
+            return None;
+        }
+        if let Some(end) = self.end.take() {
+            self.frames = self.filming.finish(end);
+        }
+        if self.drawn < self.frames.len() {
+            self.draw_next();
+            if self.drawn == self.frames.len() {
+                self.fit_budget();
+            }
+            return None;
+        }
+        // A still that has lost its predecessor must show the motion since an earlier one.
+        let is_stale = |at: &usize| self.kept[*at].after != self.kept[at - 1].frame;
+        if let Some(at) = (1..self.kept.len()).find(is_stale) {
+            let (frame, after) = (self.kept[at].frame, self.kept[at - 1].frame);
+            self.kept[at].still = self.paint(&self.frames[frame], Some(&self.frames[after]));
+            self.kept[at].after = after;
+            return None;
+        }
+        let wanted: Vec<u32> = self.kept[1..].iter().map(wanted_ms).collect();
+        Some(Reel {
+            ends: ends(&wanted, self.view.is_slow),
+            stills: self.kept.iter().map(|kept| kept.still.clone()).collect(),
+        })
+    }
+
+    fn draw_next(&mut self) {
+        let (frame, after) = (self.drawn, self.kept.last().map(|kept| kept.frame));
+        self.drawn += 1;
+        let still = self.paint(&self.frames[frame], after.map(|at| &self.frames[at]));
+        let mut looks = String::new();
+        let may_move = describe(&still.html, &mut looks);
+        if after.is_none() || may_move || looks != self.looks {
+            self.looks = looks;
+            self.kept.push(Kept {
+                frame,
+                after: after.unwrap_or(0),
+                still,
+                is_repeat: self.frames[frame].is_repeat(),
+            });
+        }
+    }
+
+    /// Drops repeats until the other stills have the time that they want, and any stills beyond what can be followed.
+    fn fit_budget(&mut self) {
+        let budget = BUDGETS_MS[usize::from(self.view.is_slow)];
+        // The reel must end as the run does.
+        let last = self.kept.last().map_or(0, |kept| kept.frame);
+        let is_inner = |kept: &Kept| kept.frame != 0 && kept.frame != last;
+        let is_spare = |kept: &Kept| kept.is_repeat && is_inner(kept);
+        let others = self.kept[1..].iter().filter(|kept| !is_spare(kept));
+        let room = budget.saturating_sub(others.map(wanted_ms).sum()) / REPEAT_MS;
+        thin(&mut self.kept, REPEATS_MIN.max(room as usize), is_spare);
+        thin(&mut self.kept, (budget / REPEAT_MS) as usize - 1, is_inner);
+    }
+
+    fn paint(&self, frame: &FilmFrame<W>, after: Option<&FilmFrame<W>>) -> Still {
+        let log = &self.filming.log()[..frame.position];
+        let events = log.last().map_or(&[][..], |entry| entry.events());
+        let last = &events[..frame.events.min(events.len())];
+        let seen = match after {
+            Some(after) if after.position == frame.position => after.events,
+            Some(_) => 0,
+            None => last.len(),
+        };
+        let scene = Scene {
+            world: &frame.world,
+            last,
+            lang: self.lang,
+            pointed: None,
+            on_point: self.on_point.clone(),
+            on_act: self.on_act.clone(),
+            id: "a",
+        };
+        let frame = Frame {
+            beat: frame.beat,
+            before: after.map(|after| &after.world),
+            since: &last[seen.min(last.len())..],
+            ..Frame::at_rest(scene, log)
+        };
+        self.painter.paint(&self.view, frame)
+    }
+}
+
+fn wanted_ms(kept: &Kept) -> u32 {
+    match kept {
+        _ if kept.is_repeat => REPEAT_MS,
+        _ if kept.still.caption.is_empty() => CROSS_FADE_MS,
+        _ if kept.still.is_slow => 2 * FIRST_MS,
+        _ => FIRST_MS,
+    }
+}
+
+/// The end of each still, starting with 0. Over budget, the time beyond a repeat's shrinks in proportion. A slow reel
+/// stretches by up to a half.
+fn ends(wanted: &[u32], is_slow: bool) -> Vec<u32> {
+    let budget = BUDGETS_MS[usize::from(is_slow)];
+    let total: u32 = wanted.iter().sum();
+    let least = REPEAT_MS * wanted.len() as u32;
+    let mut ends = vec![0];
+    for ms in wanted {
+        let ms = match total > budget {
+            true => REPEAT_MS + (ms - REPEAT_MS) * (budget - least) / (total - least),
+            false if is_slow => ms * budget.min(total * 3 / 2) / total,
+            false => *ms,
+        };
+        ends.push(ends[ends.len() - 1] + ms);
+    }
+    ends
+}
+
+/// Appends what a picture looks like at rest. Returns whether it may show more than that: it has a transient object, or a
+/// component, whose content is unknown.
+fn describe(html: &Html, looks: &mut String) -> bool {
+    const INVISIBLE: [&str; 4] = ["data-from", "data-via", "data-span", "aria-label"];
+    match html {
+        Html::VTag(tag) if tag.attributes.iter().any(|(it, _)| it == "data-transient") => true,
+        Html::VTag(tag) => {
+            looks.push_str(tag.tag());
+            for (name, value) in tag.attributes.iter() {
+                if !INVISIBLE.contains(&name) {
+                    looks.extend([" ", name, "=", value]);
+                }
+            }
+            tag.children().is_some_and(|it| describe(it, looks))
+        }
+        Html::VList(list) => {
+            let moving = list.iter().filter(|child| describe(child, looks));
+            moving.count() > 0
+        }
+        Html::VText(text) => {
+            looks.push_str(&text.text);
+            false
+        }
+        _ => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_short_reel_takes_its_time_and_a_long_one_fits_the_budget() {
+        assert_eq!(ends(&[1_000, 320], false), [0, 1_000, 1_320]);
+        assert_eq!(ends(&[1_000, 320], true), [0, 1_500, 1_980]);
+        for (count, is_slow) in [(6, false), (15, false), (9, true), (23, true)] {
+            let ends = ends(&vec![FIRST_MS; count], is_slow);
+            let budget = BUDGETS_MS[usize::from(is_slow)];
+            assert!((budget - 30..=budget).contains(&ends[count]), "{ends:?}");
+            assert!(ends.windows(2).all(|it| it[1] - it[0] >= REPEAT_MS));
+        }
+    }
+
+    #[test]
+    fn each_still_travels_then_rests() {
+        let reel = Reel {
+            stills: vec![Still::default(); 3],
+            ends: vec![0, 1_000, 1_320],
+        };
+        let at = |time| (reel.at(time).index, reel.at(time).travel);
+        assert_eq!(at(0), (0, None));
+        assert_eq!(at(1), (1, Some(720)));
+        assert_eq!(at(1_000), (1, None));
+        assert_eq!(at(1_001), (2, Some(200)));
+        assert_eq!(at(9_999), (2, None));
+    }
+}
