@@ -147,14 +147,20 @@ function addCopy(target, old, before) {
   copy.removeAttribute('data-transient');
   /** @type {Node} */
   let wrapped = copy;
+  /** @type {Element} */
+  let original = target;
   let parent = /** @type {Element} */ (target.parentNode);
   for (; !parent.matches('[data-key], .scene'); parent = /** @type {Element} */ (parent.parentNode)) {
     const group = parent.cloneNode();
     group.appendChild(wrapped);
-    wrapped = group;
+    [wrapped, original] = [group, parent];
   }
-  const home = parent.matches('.scene') ? old : before.get(parent.getAttribute('data-key') ?? '');
-  return home?.appendChild(wrapped) && copy;
+  const counterpart = (/** @type {Element} */ element) => before.get(element.getAttribute('data-key') ?? '');
+  const home = parent.matches('.scene') ? old : counterpart(parent);
+  // It goes below the objects that will cover it.
+  let above = original.nextElementSibling;
+  while (above && counterpart(above)?.parentNode !== home) above = above.nextElementSibling;
+  return home?.insertBefore(wrapped, (above && counterpart(above)) ?? null) && copy;
 }
 
 /**

@@ -147,7 +147,7 @@ async fn play_and_render<R: Stage>(
     };
     let shared = script
         .clone()
-        .map(|script| SharedSession::new::<R>(lesson.clone(), script));
+        .map(|script| SharedSession::staged::<R>(lesson.clone(), script, data_block("staging")));
     draw(LessonProps {
         page,
         assets,

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
 
 use labs::raft::RaftWorld;
-use lesson::{Block, Book, Diagnostic, Lesson, Summary, World};
+use lesson::{Block, Book, Diagnostic, Lesson, Staging, Summary, World};
 use yew::{BaseComponent, LocalServerRenderer};
 
 use crate::app::{AppProps, LaboratoryApp, LessonApp, LessonProps, LoadLaboratoryApp, SiteApp};
@@ -43,6 +43,8 @@ pub struct Site {
     /// One per listed lesson. Each takes a run of its lesson, so they are computed on demand.
     swatches: Vec<OnceLock<Swatch>>,
     search: OnceLock<String>,
+    /// The lessons' main files, by [`Lesson::file`].
+    sources: Arc<BTreeMap<String, String>>,
 }
 
 /// A page to render, without its content, which may take as long to compute as to render.
@@ -78,11 +80,12 @@ impl Site {
     /// If a file cannot be read, or the book has errors. The message names the file, and the line of each error.
     pub fn read(shell: &Path, lessons: &Path, files: Manifest) -> io::Result<Site> {
         let shell = read(shell)?;
-        let book = Book::read(&markdown(lessons)?).map_err(diagnostics_error)?;
+        let sources = markdown(lessons)?;
+        let book = Book::read(&sources).map_err(diagnostics_error)?;
         let search = page_data::write(&gather(&book));
         let mut site = Site::new(shell, Arc::new(book), files, &search);
         site.search = search.into();
-        Ok(site)
+        Ok(site.with_sources(Arc::new(sources)))
     }
 
     /// A site that has computed nothing yet. `fingerprint` names the search index, so it must change when the book
@@ -96,8 +99,16 @@ impl Site {
             summary: without_descriptions(book.summary.clone()),
             swatches: book.lessons.iter().map(|_| OnceLock::new()).collect(),
             search: OnceLock::new(),
+            sources: Arc::default(),
             book,
         }
+    }
+
+    /// Adds the texts that the lessons were parsed from, by [`Lesson::file`], for their [`Staging`]. Without them, every
+    /// stage shows its complete drawing.
+    #[must_use]
+    pub fn with_sources(self, sources: Arc<BTreeMap<String, String>>) -> Site {
+        Site { sources, ..self }
     }
 
     /// The path of every page and of the search index, below the site's root.
@@ -296,7 +307,12 @@ impl Site {
         let root = page.to_root();
         let title = title(page);
         let description = description(page);
-        let app = body(page, &self.assets);
+        let source = match &page.place {
+            Route::Lesson { lesson } => self.sources.get(&lesson.file),
+            _ => None,
+        };
+        let staging = source.map(|it| Staging::parse(it)).unwrap_or_default();
+        let app = staged_body(page, &self.assets, &staging);
         let course = page.summary.course.as_ref();
         let course = course.map(|course| format!(" data-course=\"{}\"", escape(&course.id)));
         self.fill(&[
@@ -309,6 +325,7 @@ impl Site {
             ("app", &app),
             ("page", &page_data::write(page)),
             ("assets", &page_data::write(&self.assets)),
+            ("staging", &page_data::write(&staging)),
         ])
     }
 
@@ -345,6 +362,10 @@ fn without_descriptions(mut summary: Summary) -> Summary {
 /// The page's tree as HTML, ready to be hydrated.
 #[must_use]
 pub fn body(page: &Page, assets: &Assets) -> String {
+    staged_body(page, assets, &Staging::default())
+}
+
+fn staged_body(page: &Page, assets: &Assets, staging: &Staging) -> String {
     let props = AppProps {
         page: page.clone(),
         assets: assets.clone(),
@@ -356,9 +377,9 @@ pub fn body(page: &Page, assets: &Assets) -> String {
         | Route::Laboratories
         | Route::NotFound => rendered::<SiteApp>(props),
         Route::Lesson { lesson } | Route::Playground { lesson, .. } => {
-            with_stage(&lesson.world, RenderedLesson(page, assets))
+            with_stage(&lesson.world, RenderedLesson(page, assets, staging))
                 // With no matching stage, any stage renders the error page.
-                .unwrap_or_else(|| RenderedLesson(page, assets).run::<ShuffleStage>())
+                .unwrap_or_else(|| RenderedLesson(page, assets, staging).run::<ShuffleStage>())
         }
         Route::Laboratory => rendered::<LaboratoryApp>(props),
         Route::LoadLaboratory { .. } => rendered::<LoadLaboratoryApp>(props),
@@ -366,19 +387,20 @@ pub fn body(page: &Page, assets: &Assets) -> String {
     }
 }
 
-struct RenderedLesson<'a>(&'a Page, &'a Assets);
+struct RenderedLesson<'a>(&'a Page, &'a Assets, &'a Staging);
 
 impl Visitor for RenderedLesson<'_> {
     type Out = String;
 
     fn run<R: Stage>(self) -> String {
-        let RenderedLesson(page, assets) = self;
+        let RenderedLesson(page, assets, staging) = self;
         let lesson = page.lesson();
         rendered::<LessonApp>(LessonProps {
             page: page.clone(),
             assets: assets.clone(),
-            shared: (lesson.world == R::World::NAME)
-                .then(|| SharedSession::new::<R>(lesson.clone(), Script::of(lesson))),
+            shared: (lesson.world == R::World::NAME).then(|| {
+                SharedSession::staged::<R>(lesson.clone(), Script::of(lesson), staging.clone())
+            }),
             stills: StaticHtml::of::<R>(page),
         })
     }

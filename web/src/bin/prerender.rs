@@ -4,7 +4,7 @@
 //! pages and writes a service worker that caches every file, or none.
 //!
 //! The page's tree is rendered natively by the same components that the app hydrates. Placeholders of the shell are
-//! `{{lang}} {{root}} {{course}} {{title}} {{description}} {{head}} {{app}} {{page}} {{assets}}`.
+//! `{{lang}} {{root}} {{course}} {{title}} {{description}} {{head}} {{app}} {{page}} {{assets}} {{staging}}`.
 
 use std::collections::BTreeMap;
 use std::error::Error;

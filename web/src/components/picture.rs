@@ -14,7 +14,7 @@ use super::{download, show_notice};
 mod html_text;
 
 /// The CSS properties that matter to a drawing.
-const PROPERTIES: [&str; 22] = [
+const PROPERTIES: [&str; 23] = [
     "fill",
     "fill-opacity",
     "stroke",
@@ -28,6 +28,7 @@ const PROPERTIES: [&str; 22] = [
     "vector-effect",
     "opacity",
     "display",
+    "dominant-baseline",
     "font-family",
     "font-size",
     "font-style",

@@ -73,8 +73,11 @@ fn cells(id: &str, context: &Context) -> Html {
 pub(super) fn cell(index: usize, context: &Context) -> Html {
     let notebook_state = context.notebook_state;
     let cell = &notebook_state.cells[index];
+    let is_playing = context.run.step == Some(&cell.id)
+        && context.projector.is_playing()
+        && !notebook_state.playing;
     html! {
-        <CellView key={cell.id.clone()} {index} cell={cell.clone()} status={context.session.status(index)} done={context.session.done(index)}
+        <CellView key={cell.id.clone()} {index} {is_playing} cell={cell.clone()} status={context.session.status(index)} done={context.session.done(index)}
             language={context.session.language()} lang={context.lang()} send={context.send.clone()} />
     }
 }

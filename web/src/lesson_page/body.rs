@@ -10,6 +10,7 @@ use super::autosave::{use_autosave, use_saved_view};
 use super::axis::Axis;
 use super::clock::now;
 use super::context::Context;
+use super::film::{use_projection, use_projector};
 use super::gate::use_gate;
 use super::judges::{self, Judges};
 use super::running::use_background_run;
@@ -52,6 +53,7 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
         static_html,
     } = props;
     let send = use_sender(shared, page, assets);
+    let (projector, send) = use_projector(shared, page.lang, send);
     let (send, is_loading) = use_gate(shared, send);
     let session = shared.borrow();
     let context = Context {
@@ -59,6 +61,7 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
         notebook_state: session.notebook_state(),
         run: session.outline(),
         shared,
+        projector: &projector,
         send: send.clone(),
         page,
         assets,
@@ -72,7 +75,9 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
     use_saved_view(notebook_state, send.clone());
     embed::use_embedding(notebook_state.is_embedded, send.clone());
     use_scroll_to_cell(notebook_state.moves, run.step.map(str::to_string));
-    use_scroll_to_subject((run.current, run.position));
+    let frame = projector.projection().map(|it| it.frame.0);
+    use_scroll_to_subject((run.current, run.position, frame));
+    use_projection(&projector, send.clone(), notebook_state.is_embedded);
     use_scroll_to_question(notebook_state.asking.clone());
     use_scroll_to_item(session.looks_at());
     let announcement = notebook_state

@@ -19,6 +19,7 @@ pub fn CellView(props: &CellViewProps) -> Html {
         index,
         cell,
         status,
+        is_playing,
         done,
         language,
         lang,
@@ -30,12 +31,15 @@ pub fn CellView(props: &CellViewProps) -> Html {
         (language.commands)(text).is_empty()
     });
     let runs = matches!(status, Status::Running | Status::Queued);
+    let skips = *is_playing && *status != Status::Edited;
     let onclick = send.reform(move |_: MouseEvent| match runs {
         true => Message::Stop(index),
+        false if skips => Message::Pause,
         false => Message::Run(index),
     });
     let verb = match status {
         Status::Running | Status::Queued => lang.say("Stop", "停止"),
+        _ if skips => lang.say("Skip", "跳过"),
         Status::NotRun | Status::Partly { .. } => lang.say("Run", "运行"),
         Status::Stopped => lang.say("Continue", "继续"),
         _ => lang.say("Run again", "重新运行"),
@@ -56,7 +60,7 @@ pub fn CellView(props: &CellViewProps) -> Html {
                 <span class="grow"></span>
                 <button type="button" class="btn text small" {onclick}>
                     { verb }
-                    if !runs { <kbd class="wide-only">{ "ctrl ⏎" }</kbd> }
+                    if !runs && !skips { <kbd class="wide-only">{ "ctrl ⏎" }</kbd> }
                 </button>
             </header>
             <Editor text={cell.text.clone()} label={name} failure={cell.failure.clone()} history={Rc::new(cell.history.clone())}

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::film::Projector;
 use super::log_entry::LogEntry;
 use super::session::{RunOutline, Session, SharedSession};
 use super::state::{Message, NotebookState};
@@ -19,6 +20,8 @@ pub(super) struct Context<'a> {
     pub run: RunOutline<'a>,
     /// The session, for callbacks that read it when they are called.
     pub shared: &'a SharedSession,
+    /// The view and the film of the stage.
+    pub projector: &'a Projector,
     /// Sends a message to the state.
     pub send: Callback<Message>,
     /// The page's data.

@@ -11,6 +11,10 @@ use crate::strings::Lang;
 pub struct DescriptionViewProps {
     /// The text alternative of a picture.
     pub description: Description,
+    /// A panel's one sentence, which moves the description under "The numbers". Empty for the complete drawing.
+    pub caption: String,
+    /// The caption of the frame that is playing. It is shown instead, but not announced.
+    pub passing: Option<String>,
     /// The language.
     pub lang: Lang,
 }
@@ -18,7 +22,20 @@ pub struct DescriptionViewProps {
 /// The sentence, followed by the table. On a phone two lines show under the picture, and a button expands the rest over
 /// the prose, so the picture does not move. It then stays open across frames.
 #[component]
-pub fn DescriptionView(DescriptionViewProps { description, lang }: &DescriptionViewProps) -> Html {
+pub fn DescriptionView(props: &DescriptionViewProps) -> Html {
+    let DescriptionViewProps {
+        description,
+        caption,
+        passing,
+        lang,
+    } = props;
+    let is_captioned = !caption.is_empty();
+    let finding = html! {
+        <>
+            if !description.verdict.is_empty() { <b>{ &description.verdict }</b>{ lang.say(" ", "") } }
+            { &description.finding }
+        </>
+    };
     let open = use_state(|| false);
     let turn = {
         let open = open.clone();
@@ -26,17 +43,18 @@ pub fn DescriptionView(DescriptionViewProps { description, lang }: &DescriptionV
     };
     let label = lang.say("Full description and data", "全文和数字");
     html! {
-        <div class={classes!("description", open.then_some("open"))}>
-            <span class="as">{ lang.say("In words", "文字版") }</span>
+        <div class={classes!("description", is_captioned.then_some("captioned"), open.then_some("open"))}>
+            if !is_captioned { <span class="as">{ lang.say("In words", "文字版") }</span> }
             <div id="in-words">
-                <p role="status">
-                    if !description.verdict.is_empty() { <b>{ &description.verdict }</b>{ lang.say(" ", "") } }
-                    { &description.finding }
+                <p role="status" class={passing.as_ref().map(|_| "vh")}>
+                    if is_captioned { <b>{ caption }</b> } else { { finding.clone() } }
                 </p>
-                if !description.table.rows.is_empty() {
+                if let Some(passing) = passing { <p aria-hidden="true"><b>{ passing }</b></p> }
+                if is_captioned || !description.table.rows.is_empty() {
                     <details class="numbers">
                         <summary>{ lang.say("The numbers", "数字") }</summary>
-                        { table(&description.table) }
+                        if is_captioned { <p>{ finding }</p> }
+                        if !description.table.rows.is_empty() { { table(&description.table) } }
                     </details>
                 }
             </div>

@@ -81,6 +81,8 @@ pub use export::link_export;
 mod finish;
 
 mod description;
+mod film;
+mod focus;
 mod rename;
 mod stage;
 

@@ -19,6 +19,8 @@ pub struct CellViewProps {
     pub index: usize,
     pub cell: CellState,
     pub status: Status,
+    /// Whether the stage is playing its film.
+    pub is_playing: bool,
     /// Its latest log entries.
     pub done: ExecutedCommands,
     /// The language of its commands.

@@ -9,10 +9,12 @@
 //! downloaded again for each world. So nothing on the left of this trait names a world's types.
 
 use std::cell::{Ref, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 
 use charts::Description;
-use lesson::{Client, Fork, Lesson, Link, Notebook, ServerLog, World};
+use lesson::{Client, Entry, Fork, Lesson, Link, Notebook, ServerLog, Staging, World};
+use stage_kit::{Frame, Painter, Reel, ReelBuilder, Still, View};
 use yew::prelude::*;
 
 use super::language::CommandLanguage;
@@ -32,6 +34,10 @@ pub(super) trait Session {
     fn notebook_state(&self) -> &NotebookState;
     /// The shape of the run, and the position in it.
     fn outline(&self) -> RunOutline<'_>;
+    /// What the lesson's blocks ask the stage to show.
+    fn staging(&self) -> &Staging;
+    /// The names of the steps before the current position, latest first.
+    fn steps_begun(&self) -> Box<dyn Iterator<Item = &str> + '_>;
     /// The language of the cells.
     fn language(&self) -> CommandLanguage;
     /// The entry that leads to a position of a branch.
@@ -66,7 +72,18 @@ pub(super) trait Session {
     fn notebook(&self) -> Notebook;
 
     /// Renders the stage for the current run, and for the run beside it, if any.
-    fn draw(&self, lang: Lang, send: &Callback<Message>) -> (Html, Option<Html>);
+    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>);
+    /// Prepares the film of a range of the current run.
+    fn film(
+        &self,
+        range: Range<usize>,
+        view: View,
+        lang: Lang,
+        send: &Callback<Message>,
+    ) -> Box<dyn BuildReel>;
+    /// The name and title of each panel.
+    fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)>;
+    fn playground_panel(&self) -> Option<&'static str>;
     fn description(&self, lang: Lang) -> Description;
     fn timeline(&self, lang: Lang) -> Timeline;
     fn points(&self, lang: Lang) -> Vec<Selectable>;
@@ -74,6 +91,22 @@ pub(super) trait Session {
     fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html;
     fn prompt(&self) -> &'static str;
     fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html;
+}
+
+/// A [`ReelBuilder`] of any world.
+pub(super) trait BuildReel {
+    fn opening(&self) -> Reel;
+    fn advance(&mut self, hurry: bool) -> Option<Reel>;
+}
+
+impl<W: World> BuildReel for ReelBuilder<W> {
+    fn opening(&self) -> Reel {
+        ReelBuilder::opening(self)
+    }
+
+    fn advance(&mut self, hurry: bool) -> Option<Reel> {
+        ReelBuilder::advance(self, hurry)
+    }
 }
 
 /// A [`lesson::Player`] without its worlds and commands.
@@ -87,6 +120,8 @@ pub(super) struct RunOutline<'a> {
     pub len: usize,
     /// The name of the step at the current position.
     pub step: Option<&'a str>,
+    /// The position at which that step begins.
+    pub step_start: usize,
     pub can_undo: bool,
 }
 
@@ -107,9 +142,17 @@ impl SharedSession {
     /// A lesson's initial session on stage `R`.
     #[must_use]
     pub fn new<R: Stage>(lesson: Rc<Lesson>, script: Script<R::World>) -> SharedSession {
-        SharedSession(Rc::new(RefCell::new(InStage::<R>(State::new(
-            lesson, script,
-        )))))
+        SharedSession::staged::<R>(lesson, script, Staging::default())
+    }
+
+    /// Like [`SharedSession::new`], with the panels and marks that the lesson's blocks ask for.
+    pub(crate) fn staged<R: Stage>(
+        lesson: Rc<Lesson>,
+        script: Script<R::World>,
+        staging: Staging,
+    ) -> SharedSession {
+        let session = InStage::<R>(State::new(lesson, script), staging);
+        SharedSession(Rc::new(RefCell::new(session)))
     }
 
     /// No message may be sent while this borrow lasts.
@@ -129,7 +172,30 @@ impl PartialEq for SharedSession {
     }
 }
 
-struct InStage<R: Stage>(State<R::World>);
+struct InStage<R: Stage>(State<R::World>, Staging);
+
+impl<R: Stage> InStage<R> {
+    fn painter() -> Painter<R::World> {
+        Painter::new(R::draw, R::PANELS)
+    }
+
+    /// The log up to the current position.
+    fn log(&self) -> &[Rc<Entry<R::World>>] {
+        &self.0.player.branch().log()[..self.0.player.position()]
+    }
+
+    fn scene(&self, lang: Lang, send: &Callback<Message>) -> Scene<'_, R::World> {
+        Scene {
+            world: self.0.player.world(),
+            last: self.0.player.events(),
+            lang,
+            pointed: self.0.sheet.picked.as_deref().or(self.0.sheet.inspected()),
+            on_point: send.reform(|thing: AttrValue| Message::Point(thing.to_string())),
+            on_act: Some(send.reform(Message::Act)),
+            id: "a",
+        }
+    }
+}
 
 impl<R: Stage> Session for InStage<R> {
     fn update(&mut self, message: Message) {
@@ -156,8 +222,19 @@ impl<R: Stage> Session for InStage<R> {
             position,
             len: player.len(),
             step: begun.last().map(|step| step.name.as_str()),
+            step_start: begun.last().map_or(0, |step| step.start),
             can_undo: player.can_undo(),
         }
+    }
+
+    fn staging(&self) -> &Staging {
+        &self.1
+    }
+
+    fn steps_begun(&self) -> Box<dyn Iterator<Item = &str> + '_> {
+        let (branch, position) = (self.0.player.branch(), self.0.player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        Box::new(begun.iter().rev().map(|step| step.name.as_str()))
     }
 
     fn language(&self) -> CommandLanguage {
@@ -248,30 +325,49 @@ impl<R: Stage> Session for InStage<R> {
         self.0.notebook()
     }
 
-    fn draw(&self, lang: Lang, send: &Callback<Message>) -> (Html, Option<Html>) {
-        let player = &self.0.player;
-        let scene = Scene {
-            world: player.world(),
-            last: player.events(),
-            lang,
-            pointed: self.0.sheet.picked.as_deref().or(self.0.sheet.inspected()),
-            on_point: send.reform(|thing: AttrValue| Message::Point(thing.to_string())),
-            on_act: Some(send.reform(Message::Act)),
-            id: "a",
-        };
-        let here = R::draw(&scene);
+    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>) {
+        let here = Frame::at_rest(self.scene(lang, send), self.log());
         let beside = self.0.neighbour().map(|(branch, position, world)| {
-            let last = player.branches()[branch].entry(position);
-            R::draw(&Scene {
+            let log = &self.0.player.branches()[branch].log()[..position];
+            let scene = Scene {
                 world: &world,
-                last: last.map_or(&[], |entry| entry.events()),
+                last: log.last().map_or(&[], |entry| entry.events()),
                 // Only the current run accepts actions.
                 on_act: None,
                 id: "b",
-                ..scene
-            })
+                ..self.scene(lang, send)
+            };
+            Self::painter().paint(view, Frame::at_rest(scene, log))
         });
-        (here, beside)
+        (Self::painter().paint(view, here), beside)
+    }
+
+    fn film(
+        &self,
+        range: Range<usize>,
+        view: View,
+        lang: Lang,
+        send: &Callback<Message>,
+    ) -> Box<dyn BuildReel> {
+        let (player, scene) = (&self.0.player, self.scene(lang, send));
+        Box::new(ReelBuilder::new(
+            Self::painter(),
+            view,
+            player,
+            range,
+            &scene,
+        ))
+    }
+
+    fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)> {
+        R::PANELS
+            .iter()
+            .map(|it| (it.name(), it.title(lang)))
+            .collect()
+    }
+
+    fn playground_panel(&self) -> Option<&'static str> {
+        R::playground_panel(self.0.player.world(), self.log())
     }
 
     fn description(&self, lang: Lang) -> Description {

@@ -1,27 +1,53 @@
-//! The stage: a tab per branch, the picture of the world, the drawer beside it, and the description under it.
+//! The stage: a tab per branch, the picture of the world, the drawer beside it, and the film's controls and the description
+//! under it.
 
 use lesson::Block;
 use yew::prelude::*;
 
 use super::context::Context;
 use super::description::DescriptionView;
-use super::drawer;
 use super::point_marks::Marks;
 use super::rename::Rename;
 use super::state::{EARLIER, Message, RunOrigin};
+use super::{drawer, film};
 use crate::components::{Icon, button, icon};
 
 /// The right side of the page.
 pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let (here, beside) = context.session.draw(lang, &context.send);
+    let (here, beside) = context
+        .session
+        .draw(&context.projector.view(), lang, &context.send);
+    let projection = context.projector.projection();
+    let is_playing = context.projector.is_playing();
+    let has_panel = !here.caption.is_empty();
+    // Screen readers hear the result of a film once, and otherwise only the frames that the learner steps to.
+    let frame_caption = projection.as_ref().map(|it| it.still.caption.clone());
+    let (caption, passing) = match frame_caption.filter(|_| has_panel) {
+        Some(frame) if !is_playing => (frame, None),
+        frame => (here.caption, frame),
+    };
+    let bar = film::controls::view(context, projection.as_ref());
+    let (drawing, previous) = match projection {
+        Some(projection) => (projection.still.html, projection.previous),
+        None => (here.html, None),
+    };
+    let skip = {
+        let projector = context.projector.clone();
+        Callback::from(move |_: MouseEvent| projector.skip())
+    };
+    let layout = match notebook_state.beside {
+        Some(_) => Some("two"),
+        None => has_panel.then_some("fitted"),
+    };
+    let is_one_run = context.run.branches.len() == 1;
     let description = context.session.description(lang);
     // A guide's script is the first branch, so your own run is the second. Until there is a third, there is nothing to choose.
     let is_plain = is_guided(context)
         && context.run.branches.len() == context.run.current + 1
         && context.run.current < 2;
     html! {
-        <aside class="stage" aria-label={lang.say("Stage", "舞台")} {onkeydown}>
+        <aside class={classes!("stage", (is_one_run && !is_guided(context)).then_some("one-run"))} aria-label={lang.say("Stage", "舞台")} {onkeydown}>
             <div class={classes!("stage-head", is_plain.then_some("plain"))}>
                 <p class="script-less">{ lang.say(
                     "Enable JavaScript to play the run, edit the cells and check your answers.",
@@ -30,27 +56,28 @@ pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
                 { tabs(context) }
                 { rename(context) }
                 // With several tabs there is no space for this hint, and the learner has seen it by then.
-                if context.run.branches.len() == 1 { <p class="ask-why needs-script">{ lang.say("Click anything in the picture to see how it got there.", "点击图中任何元素，查看它的来历。") }</p> }
+                if is_one_run && !has_panel { <p class="ask-why needs-script">{ lang.say("Click anything in the picture to see how it got there.", "点击图中任何元素，查看它的来历。") }</p> }
                 <span class="grow"></span>
                 { beside_button(context) }
                 <button type="button" class="btn text small" aria-expanded={(notebook_state.drawer == Some(super::state::Drawer::Trace)).to_string()}
                     onclick={context.on(Message::Trace)}>{ lang.say("Trace", "运行记录") }</button>
             </div>
             <div class={classes!("stage-body", notebook_state.drawer.is_none().then_some("wide"))}>
-                <div class={classes!("pics", notebook_state.beside.is_some().then_some("two"))} id="stage-panel" role="tabpanel">
+                <div class={classes!("pics", layout)} id="stage-panel" role="tabpanel" onclick={skip}>
                     if let Some(id) = &notebook_state.pointing { { pointing_banner(context, id) } }
                     else if let Some(marks) = Marks::of(context) { { marks.banner(context) } }
                     else { { run_banner(context) } }
-                    { picture(here, notebook_state.beside.map(|_| name(context, context.run.current))) }
+                    { picture(drawing, previous, notebook_state.beside.map(|_| name(context, context.run.current))) }
                     if let Some((branch, beside)) = notebook_state.beside.zip(beside) {
                         <div class="ties" aria-hidden="true"></div>
-                        { picture(beside, Some(name(context, branch))) }
+                        { picture(beside.html, None, Some(name(context, branch))) }
                         { difference(context) }
                     }
                 </div>
                 { drawer::view(context) }
             </div>
-            <DescriptionView {description} {lang} />
+            if !is_guided(context) { { bar } }
+            <DescriptionView {description} {caption} {passing} {lang} />
         </aside>
     }
 }
@@ -59,11 +86,13 @@ fn is_guided(context: &Context) -> bool {
     context.notebook_state.lesson.laboratory && !context.notebook_state.lesson.is_blank()
 }
 
-fn picture(drawing: Html, name: Option<String>) -> Html {
+/// `previous` is the frame from which objects are travelling, with its key.
+fn picture(drawing: Html, previous: Option<(String, Html)>, name: Option<String>) -> Html {
     html! {
         <div class="pic">
             if let Some(name) = name { <h3>{ name }</h3> }
             { drawing }
+            if let Some((key, previous)) = previous { <div {key} class="previous-frame" aria-hidden="true" inert=true>{ previous }</div> }
         </div>
     }
 }

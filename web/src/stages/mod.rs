@@ -42,6 +42,21 @@ pub trait Visitor {
     fn run<R: Stage>(self) -> Self::Out;
 }
 
+/// Reports the panels and elements that a lesson's `show=` and `mark=` name, but its stage lacks. `source` is the text
+/// that the lesson was parsed from.
+#[cfg(not(target_arch = "wasm32"))]
+#[must_use]
+pub fn check_staging(lesson: &lesson::Lesson, source: &str) -> Vec<lesson::Diagnostic> {
+    struct Check<'a>(&'a lesson::Lesson, lesson::Staging);
+    impl Visitor for Check<'_> {
+        type Out = Vec<lesson::Diagnostic>;
+        fn run<R: Stage>(self) -> Self::Out {
+            stage_kit::Painter::new(R::draw, R::PANELS).check(self.0, &self.1)
+        }
+    }
+    with_stage(&lesson.world, Check(lesson, lesson::Staging::parse(source))).unwrap_or_default()
+}
+
 /// Invokes the macro `$make` with every stage and the name of its world. This module uses it to look up a stage by
 /// name, and `web/src/bin/page.rs` to define one part of the program per stage.
 #[macro_export]

@@ -1,8 +1,10 @@
 //! A stage as the page sees it: the kit's trait, and a workshop, which needs the page's data.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang, World};
-use stage_kit::{Explanation, QueryResult, Scene, Selectable, Timeline};
+use stage_kit::{Explanation, Panel, QueryResult, Scene, Selectable, Timeline};
 use yew::prelude::*;
 
 use super::WorkshopInput;
@@ -24,7 +26,15 @@ pub trait Stage: Clone + PartialEq + 'static {
         None
     }
 
-    /// Renders the picture.
+    /// The panels that a cell can select with `show=`.
+    const PANELS: &'static [Panel<Self::World>] = &[];
+
+    /// The panel that a playground shows after this log; `None` for the complete drawing.
+    fn playground_panel(_: &Self::World, _: &[Rc<Entry<Self::World>>]) -> Option<&'static str> {
+        None
+    }
+
+    /// Renders the complete drawing.
     fn draw(scene: &Scene<Self::World>) -> Html;
 
     /// The text alternative of the picture.
@@ -95,6 +105,11 @@ macro_rules! forward_to_kit {
 
             const PROMPT: &'static str = <Self as stage_kit::Stage>::PROMPT;
             const HAS_RESULTS: bool = <Self as stage_kit::Stage>::HAS_RESULTS;
+            const PANELS: &'static [Panel<Self::World>] = <Self as stage_kit::Stage>::PANELS;
+
+            fn playground_panel(world: &Self::World, log: &[Rc<Entry<Self::World>>]) -> Option<&'static str> {
+                <Self as stage_kit::Stage>::playground_panel(world, log)
+            }
 
             fn result(branch: &Branch<Self::World>, position: usize) -> Option<QueryResult> {
                 <Self as stage_kit::Stage>::result(branch, position)

@@ -315,6 +315,10 @@ impl BoundProgram {
             false => FETCH_PARTS,
         };
         let fetched = std::fs::read_to_string(process::root().join("web/start.js"))?;
+        if program.is_page() {
+            // The program imports its functions by name.
+            self.js += &std::fs::read_to_string(process::root().join("web/travel.js"))?;
+        }
         self.js += &format!(
             "\n{fetched}{painted}{parts}const program = await fetched(new URL('{name}', import.meta.url), '{}').catch(failed);
 if (program) await __wbg_init({{ module_or_path: program }});\n",
@@ -376,7 +380,13 @@ const {};
 /// Minifies a script by removing indentation, blank lines and comment lines. No string literal in it may span lines.
 pub fn minify(script: &str) -> String {
     let lines = script.lines().map(str::trim);
-    let lines = lines.filter(|line| !line.is_empty() && !line.starts_with("//"));
+    let mut is_in_doc = false;
+    let lines = lines.filter(|line| {
+        let is_doc = is_in_doc || line.starts_with("/**");
+        is_in_doc = is_doc && !line.contains("*/");
+        let is_only_doc = is_doc && (is_in_doc || line.ends_with("*/"));
+        !line.is_empty() && !line.starts_with("//") && !is_only_doc
+    });
     lines.collect::<Vec<_>>().join("\n")
 }
 
@@ -437,7 +447,7 @@ mod tests {
 
     #[test]
     fn a_script_is_shortened_by_what_only_people_need() {
-        let script = "// What this is.\nfunction a() {\n    return 'x // y';\n}\n\n";
+        let script = "// What this is.\n/**\n * Its docs.\n */\nfunction a() {\n    /** @type {b} */\n    return 'x // y';\n}\n\n";
         assert_eq!(minify(script), "function a() {\nreturn 'x // y';\n}");
     }
 

@@ -1,0 +1,388 @@
+//! Plays on the stage how the run got to its position.
+//!
+//! The state moves at once, so output, verdicts and saved work never wait for a film. The [`Projector`] then shows earlier
+//! frames instead of the present one, until the film ends or the learner does anything else.
+//!
+//! ```text
+//!   message ──> State::update ──> cue ──> build the reel, in slices ──> one clock ──> the page renders once per frame
+//!                                                                            └─────> travel.js moves objects in between
+//! ```
+
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+
+use gloo_timers::future::TimeoutFuture;
+use stage_kit::{Playhead, Reel, Still, View};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::clock::{SLICE_MS, now};
+use super::focus::{self, Choice};
+use super::log_entry::LogEntry;
+use super::session::{BuildReel, SharedSession};
+use super::state::Message;
+use crate::strings::Lang;
+
+mod browser;
+pub(super) mod controls;
+mod cue;
+use cue::Cue;
+
+/// A film that starts by itself waits this long for its replay. It then goes straight from its first frame to its last.
+const PATIENCE_MS: f64 = 600.0;
+
+/// The value of the slider at the end of a film.
+const SLIDER_MAX: u32 = 1_000;
+
+/// What the film's controls ask for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Action {
+    Play,
+    PreviousFrame,
+    NextFrame,
+    /// Go to this value of the slider.
+    Scrub(u32),
+}
+
+/// The view and the film of the stage. Clones share them.
+#[derive(Clone)]
+pub(super) struct Projector(Rc<Shared>);
+
+struct Shared {
+    session: SharedSession,
+    lang: Lang,
+    redraw: UseForceUpdateHandle,
+    slider: NodeRef,
+    state: RefCell<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// Where the controls in a still send their messages.
+    send: Callback<Message>,
+    choice: Choice,
+    is_compact: bool,
+    film: Option<Film>,
+    /// The number of films and playbacks started. It tells a task that it was superseded.
+    serial: u32,
+}
+
+struct Film {
+    serial: u32,
+    subject: Subject,
+    /// Only the first still, while an action is pending.
+    reel: Reel,
+    /// What to do once the reel is built.
+    pending: Option<Action>,
+    /// In milliseconds.
+    time: u32,
+    /// The serial number of the playback in progress.
+    playback: Option<u32>,
+    /// Whether objects travel between frames. With reduced motion they do not.
+    travels: bool,
+}
+
+/// What a film leads up to. The film is dropped when this changes.
+#[derive(PartialEq)]
+struct Subject {
+    branch: usize,
+    entry: Option<LogEntry>,
+    beside: Option<usize>,
+    view: View,
+}
+
+/// What the stage shows instead of the present.
+pub(super) struct Projection {
+    pub still: Still,
+    /// The previous still, while objects travel from it, with a key that is new for each travel.
+    pub previous: Option<(String, Html)>,
+    /// The still's index, and the number of stills.
+    pub frame: (usize, usize),
+}
+
+/// The page's projector, and a callback that passes messages to `send` and starts the films that they call for.
+#[hook]
+pub(super) fn use_projector(
+    session: &SharedSession,
+    lang: Lang,
+    send: Callback<Message>,
+) -> (Projector, Callback<Message>) {
+    let redraw = use_force_update();
+    let projector = use_memo((), |()| {
+        Projector(Rc::new(Shared {
+            session: session.clone(),
+            lang,
+            redraw,
+            slider: NodeRef::default(),
+            state: RefCell::default(),
+        }))
+    });
+    let dispatcher = Projector::clone(&projector);
+    let dispatch = use_callback((), move |message, ()| dispatcher.dispatch(message, &send));
+    (Projector::clone(&projector), dispatch)
+}
+
+/// Connects the projector to the rendered page. `send` is the callback of the page's controls.
+#[hook]
+pub(super) fn use_projection(projector: &Projector, send: Callback<Message>, is_embedded: bool) {
+    let this = projector.clone();
+    // An embedded page has a stage of its own.
+    use_effect_with(is_embedded, move |_| {
+        this.0.state.borrow_mut().send = send;
+        let watching = browser::watch(&this);
+        move || drop(watching)
+    });
+    let this = projector.clone();
+    use_effect(move || this.pose());
+}
+
+impl Projector {
+    /// What the stage shows at the current position.
+    pub fn view(&self) -> View {
+        let (session, state) = (self.0.session.borrow(), self.0.state.borrow());
+        let mut view = focus::view(&*session, state.choice);
+        let is_shared = session.notebook_state().beside.is_some();
+        view.is_compact = !view.panels.is_empty() && (state.is_compact || is_shared);
+        view
+    }
+
+    /// The frame to show, unless that is the present.
+    pub fn projection(&self) -> Option<Projection> {
+        let state = self.0.state.borrow();
+        let film = state.film.as_ref().filter(|film| !film.is_over())?;
+        let (stills, Playhead { index, travel, .. }) = (film.reel.stills(), film.playhead());
+        let previous = travel.map(|_| {
+            let key = format!("{} {index}", film.serial);
+            (key, stills[index - 1].html.clone())
+        });
+        Some(Projection {
+            still: stills[index].clone(),
+            previous,
+            frame: (index, stills.len()),
+        })
+    }
+
+    /// Whether a film is playing, or is about to.
+    pub fn is_playing(&self) -> bool {
+        let state = self.0.state.borrow();
+        let plays = |film: &Film| film.playback.is_some() || film.pending == Some(Action::Play);
+        state.film.as_ref().is_some_and(plays)
+    }
+
+    /// Ends the film at once.
+    pub fn skip(&self) {
+        let mut state = self.0.state.borrow_mut();
+        match &mut state.film {
+            Some(film) if film.pending.is_some() => state.film = None,
+            Some(film) if !film.is_over() => {
+                (film.time, film.playback) = (film.reel.duration(), None)
+            }
+            _ => return,
+        }
+        self.0.redraw.force_update();
+    }
+
+    fn dispatch(&self, message: Message, send: &Callback<Message>) {
+        // Playback and the playground's clock wait for the film. The learner's input never does.
+        if matches!(message, Message::Tick | Message::Elapse(_)) && self.is_playing() {
+            return;
+        }
+        let cue = Cue::of(&message, &*self.0.session.borrow());
+        send.emit(message);
+        self.drop_outdated_film();
+        let Some(cue) = cue else {
+            return;
+        };
+        self.skip();
+        let has_panel = !self.view().panels.is_empty();
+        let range = cue.range(&*self.0.session.borrow(), has_panel);
+        if let Some(range) = range.filter(|_| browser::allows_motion()) {
+            self.load(range, Action::Play, PATIENCE_MS);
+        }
+    }
+
+    fn subject(&self) -> Subject {
+        let session = self.0.session.borrow();
+        let run = session.outline();
+        Subject {
+            branch: run.current,
+            entry: session.entry(run.current, run.position),
+            beside: session.notebook_state().beside,
+            view: self.view(),
+        }
+    }
+
+    fn drop_outdated_film(&self) {
+        let is_outdated = |film: &Film| film.subject != self.subject();
+        if self.0.state.borrow().film.as_ref().is_some_and(is_outdated) {
+            self.0.state.borrow_mut().film = None;
+        }
+    }
+
+    /// Changes the view.
+    fn change(&self, change: impl FnOnce(&mut State)) {
+        let before = self.view();
+        change(&mut self.0.state.borrow_mut());
+        if self.view() != before {
+            self.drop_outdated_film();
+            self.0.redraw.force_update();
+        }
+    }
+
+    /// Applies an action to the film, which is that of the current step if there is none yet.
+    fn act(&self, action: Action) {
+        let mut state = self.0.state.borrow_mut();
+        match &mut state.film {
+            Some(film) if film.pending.is_some() => film.pending = Some(action),
+            Some(_) => {
+                drop(state);
+                self.perform(action);
+            }
+            None => {
+                drop(state);
+                let range = cue::current_step(&*self.0.session.borrow());
+                if let Some(range) = range {
+                    self.load(range, action, f64::INFINITY);
+                }
+            }
+        }
+    }
+
+    /// Builds the reel of a range, then performs the action.
+    fn load(&self, range: Range<usize>, action: Action, patience: f64) {
+        let (subject, start) = (self.subject(), now());
+        let mut state = self.0.state.borrow_mut();
+        let session = self.0.session.borrow();
+        let mut builder = session.film(range, subject.view.clone(), self.0.lang, &state.send);
+        state.serial += 1;
+        let serial = state.serial;
+        state.film = Some(Film {
+            serial,
+            subject,
+            reel: builder.opening(),
+            pending: Some(action),
+            time: 0,
+            playback: None,
+            travels: browser::allows_motion(),
+        });
+        self.0.redraw.force_update();
+        let this = self.clone();
+        spawn_local(async move {
+            loop {
+                // The page paints the output first.
+                TimeoutFuture::new(0).await;
+                let film = this.0.state.borrow().film.as_ref().map(|film| film.serial);
+                if film != Some(serial) {
+                    return;
+                }
+                if let Some(reel) = build_for_a_slice(&mut *builder, now() - start > patience) {
+                    return this.install(reel);
+                }
+            }
+        });
+    }
+
+    fn install(&self, reel: Reel) {
+        let action = self.0.state.borrow_mut().film.as_mut().and_then(|film| {
+            (film.time, film.reel) = (reel.duration(), reel);
+            film.pending.take()
+        });
+        action.into_iter().for_each(|action| self.perform(action));
+    }
+
+    fn perform(&self, action: Action) {
+        let state = &mut *self.0.state.borrow_mut();
+        let Some(film) = &mut state.film else {
+            return;
+        };
+        let (time, duration) = (film.time, film.reel.duration());
+        let mut ends = film.reel.ends().iter().copied();
+        let (from, to) = match action {
+            Action::Play => (0, duration),
+            Action::NextFrame => {
+                let next = ends.find(|end| *end > time).unwrap_or(time);
+                (if film.travels { time } else { next }, next)
+            }
+            Action::PreviousFrame => {
+                let previous = ends.rfind(|end| *end < time).unwrap_or(0);
+                (previous, previous)
+            }
+            Action::Scrub(value) => (value * duration / SLIDER_MAX, 0),
+        };
+        state.serial += 1;
+        (film.time, film.playback) = (from, (from < to).then_some(state.serial));
+        if from < to {
+            spawn_local(self.clone().play(state.serial, from..to));
+        }
+        self.0.redraw.force_update();
+    }
+
+    /// The clock. A hidden tab has no animation frames, so its film is over when it returns.
+    async fn play(self, serial: u32, times: Range<u32>) {
+        let speed = f64::from(self.0.session.borrow().notebook_state().speed);
+        let start = now();
+        loop {
+            browser::animation_frame().await;
+            let mut state = self.0.state.borrow_mut();
+            let Some(film) = state.film.as_mut().filter(|it| it.playback == Some(serial)) else {
+                return;
+            };
+            let before = film.playhead();
+            let elapsed = ((now() - start) * speed) as u32;
+            film.time = times.start.saturating_add(elapsed).min(times.end);
+            film.playback = film.playback.filter(|_| film.time < times.end);
+            let (after, is_playing) = (film.playhead(), film.playback.is_some());
+            drop(state);
+            match is_playing && (before.index, before.travel) == (after.index, after.travel) {
+                true => self.pose(),
+                false => self.0.redraw.force_update(),
+            }
+        }
+    }
+
+    /// Sets the travelling objects and the slider to the film's time.
+    fn pose(&self) {
+        let playhead = self.0.state.borrow().film.as_ref().map(Film::playhead);
+        if let Some(playhead) = playhead {
+            browser::pose(playhead);
+        }
+        if let Some(slider) = self.0.slider.cast::<web_sys::HtmlInputElement>() {
+            slider.set_value(&self.slider_value().to_string());
+        }
+    }
+
+    fn slider_value(&self) -> u32 {
+        let state = self.0.state.borrow();
+        match state.film.as_ref().filter(|film| !film.is_over()) {
+            Some(film) => (film.time * SLIDER_MAX).div_ceil(film.reel.duration().max(1)),
+            None => SLIDER_MAX,
+        }
+    }
+}
+
+impl Film {
+    /// Whether the stage shows the present.
+    fn is_over(&self) -> bool {
+        match self.pending {
+            Some(action) => action != Action::Play,
+            None => self.time >= self.reel.duration(),
+        }
+    }
+
+    fn playhead(&self) -> Playhead {
+        let mut playhead = self.reel.at(self.time);
+        playhead.travel = playhead.travel.filter(|_| self.travels);
+        playhead
+    }
+}
+
+fn build_for_a_slice(builder: &mut dyn BuildReel, hurry: bool) -> Option<Reel> {
+    let start = now();
+    loop {
+        let reel = builder.advance(hurry);
+        if reel.is_some() || now() - start > SLICE_MS {
+            return reel;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! Which messages start a film, and of which commands.
+
+use std::ops::Range;
+
+use crate::lesson_page::session::Session;
+use crate::lesson_page::state::{Clock, GuideMessage, Message, Task};
+
+/// A message that ends the film in progress, and what follows it.
+pub(super) enum Cue {
+    /// No film.
+    Cut,
+    /// The film of one command, if the run has moved on from this position.
+    Command(usize),
+    /// The film of the commands after this position.
+    Since(usize),
+    /// The film of the step with this name, if the run has reached it.
+    Step(String),
+}
+
+impl Cue {
+    /// The cue of a message that is about to be applied; `None` if a film goes on playing.
+    pub(super) fn of(message: &Message, session: &dyn Session) -> Option<Cue> {
+        let position = session.outline().position;
+        Some(match message {
+            Message::Took(..)
+            | Message::Speed(_)
+            | Message::Edit(..)
+            | Message::Whole(_)
+            | Message::Judging(..)
+            | Message::Judged(..)
+            | Message::Kept(_)
+            | Message::Notice(_)
+            | Message::Reparse
+            | Message::Elapse(_)
+            | Message::Guide(GuideMessage::Judge) => return None,
+            Message::Next | Message::Tick => Cue::Command(position),
+            Message::NextStep | Message::Act(_) | Message::Enter(_) => Cue::Since(position),
+            Message::Run(cell) | Message::Fix(cell, ..) => {
+                Cue::Step(session.notebook_state().cells[*cell].id.clone())
+            }
+            Message::Try(id) => Cue::Step(id.clone()),
+            Message::Ran(_) => match session.background_run().map(|run| run.task) {
+                Some(Task::Cell(id, _)) => Cue::Step(id),
+                Some(Task::Input) => Cue::Since(position),
+                _ => Cue::Cut,
+            },
+            _ => Cue::Cut,
+        })
+    }
+
+    /// The commands to film, now that the message has been applied.
+    pub(super) fn range(self, session: &dyn Session, has_panel: bool) -> Option<Range<usize>> {
+        let (state, run) = (session.notebook_state(), session.outline());
+        let step = current_step(session).filter(|_| session.background_run().is_none())?;
+        // The complete drawing only cross-fades, which would just delay a single command or a running clock.
+        let is_worth_it = has_panel || state.clock == Clock::Absent;
+        let range = match self {
+            Cue::Command(from) if has_panel => from..run.position,
+            Cue::Since(from) => from..run.position,
+            Cue::Step(name) if run.step == Some(&name) && !has_failed(session, &name) => step,
+            _ => return None,
+        };
+        (is_worth_it && !range.is_empty()).then_some(range)
+    }
+}
+
+/// Whether a cell or an attempt did not parse, so that the step of its name is an earlier run.
+fn has_failed(session: &dyn Session, id: &str) -> bool {
+    let state = session.notebook_state();
+    let cell = state.cells.iter().find(|cell| cell.id == id);
+    let attempt = state.attempts.get(id);
+    cell.is_some_and(|it| it.failure.is_some()) || attempt.is_some_and(|it| it.failure.is_some())
+}
+
+/// The current step, up to the current position. Two runs side by side have no film.
+pub(super) fn current_step(session: &dyn Session) -> Option<Range<usize>> {
+    let run = session.outline();
+    let is_alone = session.notebook_state().beside.is_none();
+    (run.position > 0 && is_alone).then_some(run.step_start..run.position)
+}
