@@ -33,6 +33,8 @@ pub struct Course {
     warnings: Vec<Diagnostic>,
     /// The author's Markdown files, by their path from the course's folder.
     texts: Arc<Markdown>,
+    /// The main file of each lesson, own or included, by [`Lesson::file`].
+    pub(crate) sources: Arc<Markdown>,
     /// The images that its lessons show, by their path in the site.
     pub(crate) images: Arc<BTreeMap<String, Vec<u8>>>,
     /// Changes with anything that the book was made from.
@@ -63,6 +65,7 @@ impl Course {
         errors.dedup();
         match book.filter(|_| errors.is_empty()) {
             Some(book) => Ok(Course {
+                sources: Arc::new(sources(&book, &[&texts, built_in])),
                 config: Some(config),
                 book: Arc::new(book),
                 warnings,
@@ -84,6 +87,7 @@ impl Course {
             book: Arc::new(Book::read(built_in)?),
             warnings: Vec::new(),
             texts: Arc::default(),
+            sources: Arc::new(built_in.clone()),
             images: Arc::default(),
             sources_hash: hash(&[built_in], ""),
         })
@@ -116,6 +120,18 @@ impl Course {
         found.unwrap_or_default()
     }
 
+    /// Reports the panels and elements that these lessons name in `show=` and `mark=`, but their stages lack.
+    pub fn check_staging<'a>(
+        &self,
+        lessons: impl IntoIterator<Item = &'a Lesson>,
+    ) -> Vec<Diagnostic> {
+        let check = |lesson: &Lesson| {
+            let source = self.sources.get(&lesson.file)?;
+            Some(web::stages::check_staging(lesson, source))
+        };
+        lessons.into_iter().filter_map(check).flatten().collect()
+    }
+
     /// Its lessons, table of contents and glossary.
     #[must_use]
     pub fn book(&self) -> &Book {
@@ -134,6 +150,15 @@ impl Course {
         let all = self.lessons().chain(retired);
         all.filter(move |lesson| !is_included(&lesson.id))
     }
+}
+
+fn sources(book: &Book, folders: &[&Markdown]) -> Markdown {
+    let source = |[lesson, _]: &[Lesson; 2]| {
+        let text = folders.iter().find_map(|it| it.get(&lesson.file))?;
+        Some((lesson.file.clone(), text.clone()))
+    };
+    let lessons = book.lessons.iter().chain(&book.retired);
+    lessons.filter_map(source).collect()
 }
 
 fn hash(folders: &[&Markdown], config: &str) -> String {

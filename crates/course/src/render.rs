@@ -47,7 +47,8 @@ impl Site {
         // Building the search index only to name it would delay every page.
         let fingerprint = format!("{} {}", manifest.path("version"), course.sources_hash);
         let (shell, book) = (assets.shell.clone(), course.book.clone());
-        let pages = prerender::Site::new(shell, book, manifest, &fingerprint);
+        let pages = prerender::Site::new(shell, book, manifest, &fingerprint)
+            .with_sources(course.sources.clone());
         let mut shipped: BTreeSet<String> = assets.files.keys().cloned().collect();
         if course.config().is_some() {
             let needed = needed_assets(course.book(), &pages.workers(), &assets.manifest);

@@ -22,7 +22,10 @@ pub fn run(args: Args) -> Result<ExitCode> {
     let course = folder.load()?;
     folder.warn_of_typos(&course, course.own_lessons());
     // A page assumes that its lesson has been checked.
-    let report = course::check::report(course.own_lessons());
+    let mut report = course::check::report(course.own_lessons());
+    report
+        .errors
+        .extend(course.check_staging(course.own_lessons()));
     if !report.errors.is_empty() {
         return Err(folder.fail("build", &report));
     }

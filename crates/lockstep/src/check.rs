@@ -20,7 +20,10 @@ pub fn run(args: Args) -> Result<ExitCode> {
     let course = folder.load()?;
     let lessons = folder::select(&course, &args.lessons)?;
     folder.warn_of_typos(&course, lessons.iter().copied());
-    let report = course::check::report(lessons.iter().copied());
+    let mut report = course::check::report(lessons.iter().copied());
+    report
+        .errors
+        .extend(course.check_staging(lessons.iter().copied()));
     if !report.errors.is_empty() {
         return Err(folder.fail("verify", &report));
     }

@@ -88,7 +88,10 @@ impl Preview {
                 let is_slow = done.recv_timeout(CHECK_WAIT) == Err(mpsc::RecvTimeoutError::Timeout);
                 is_slow.then(|| self.site.reload()).is_some()
             });
-            let report = checker.report(course.own_lessons());
+            let mut report = checker.report(course.own_lessons());
+            report
+                .errors
+                .extend(course.check_staging(course.own_lessons()));
             drop(checking);
             (report, timer.join().expect("reloading does not panic"))
         })
