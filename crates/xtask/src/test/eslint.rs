@@ -1,4 +1,4 @@
-//! The linter for JavaScript, and the formatter for style sheets.
+//! The linter and type checker for JavaScript, and the formatter for style sheets.
 
 use super::Options;
 use super::outcome::Outcome;
@@ -15,10 +15,13 @@ pub fn eslint(_: Options) -> Result<Outcome> {
     eslint.current_dir(root());
     eslint.arg("tests/eslint/node_modules/eslint/bin/eslint.js");
     eslint.args(["--config", "tests/eslint/eslint.config.mjs", "."]);
+    let mut types = Command::new("node");
+    types.current_dir(root().join("tests/eslint"));
+    types.arg("node_modules/typescript/bin/tsc");
     let mut prettier = Command::new("node");
     prettier.current_dir(root());
     prettier.arg("tests/eslint/node_modules/prettier/bin/prettier.cjs");
     prettier.args(["--check", "{crates,subjects,web}/**/*.css"]);
     let passes = |command: &mut Command| Outcome::of(run(command).is_ok());
-    Ok(passes(&mut eslint).and(passes(&mut prettier)))
+    Ok(passes(&mut eslint).and(passes(&mut types)).and(passes(&mut prettier)))
 }

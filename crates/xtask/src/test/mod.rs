@@ -120,7 +120,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "eslint",
-        about: "no ESLint warnings in JavaScript, and Prettier changes no style sheet",
+        about: "no ESLint warnings or type errors in JavaScript, and Prettier changes no style sheet",
         run: eslint::eslint,
     },
     Suite {
