@@ -152,10 +152,7 @@ impl Projector {
         let state = self.0.state.borrow();
         let film = state.film.as_ref().filter(|film| !film.is_over())?;
         let (stills, Playhead { index, travel, .. }) = (film.reel.stills(), film.playhead());
-        let previous = travel.map(|_| {
-            let key = format!("{} {index}", film.serial);
-            (key, stills[index - 1].html.clone())
-        });
+        let previous = travel.map(|_| (film.travel_key(), stills[index - 1].html.clone()));
         Some(Projection {
             still: stills[index].clone(),
             previous,
@@ -343,9 +340,8 @@ impl Projector {
 
     /// Sets the travelling objects and the slider to the film's time.
     fn pose(&self) {
-        let playhead = self.0.state.borrow().film.as_ref().map(Film::playhead);
-        if let Some(playhead) = playhead {
-            browser::pose(playhead);
+        if let Some(film) = &self.0.state.borrow().film {
+            browser::pose(film.playhead(), &film.travel_key());
         }
         if let Some(slider) = self.0.slider.cast::<web_sys::HtmlInputElement>() {
             slider.set_value(&self.slider_value().to_string());
@@ -368,6 +364,10 @@ impl Film {
             Some(action) => action != Action::Play,
             None => self.time >= self.reel.duration(),
         }
+    }
+
+    fn travel_key(&self) -> String {
+        format!("{}-{}", self.serial, self.playhead().index)
     }
 
     fn playhead(&self) -> Playhead {

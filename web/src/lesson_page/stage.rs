@@ -92,7 +92,7 @@ fn picture(drawing: Html, previous: Option<(String, Html)>, name: Option<String>
         <div class="pic">
             if let Some(name) = name { <h3>{ name }</h3> }
             { drawing }
-            if let Some((key, previous)) = previous { <div {key} class="previous-frame" aria-hidden="true" inert=true>{ previous }</div> }
+            if let Some((key, previous)) = previous { <div key={key.as_str()} data-travel={key.clone()} class="previous-frame" aria-hidden="true" inert=true>{ previous }</div> }
         </div>
     }
 }

@@ -46,10 +46,10 @@ pub(super) async fn animation_frame() {
     let _ = JsFuture::from(request).await;
 }
 
-/// Puts the objects of the overlay, if there is one, where they are at the playhead.
-pub(super) fn pose(playhead: Playhead) -> Option<()> {
+/// Puts the objects of the overlay with this key where they are at the playhead. The page may not have rendered it yet.
+pub(super) fn pose(playhead: Playhead, key: &str) -> Option<()> {
     let ms = playhead.travel?;
-    let overlay = gloo_utils::document().query_selector(".previous-frame");
+    let overlay = gloo_utils::document().query_selector(&format!("[data-travel=\"{key}\"]"));
     let overlay = overlay.ok()??;
     if PREPARED.replace(Some(overlay.clone())).as_ref() != Some(&overlay) {
         travel(&overlay, &overlay.previous_element_sibling()?, ms);
