@@ -42,7 +42,7 @@ test('with storage blocked, the site works and says that work is not saved', asy
     await page.waitForTimeout(1_000);
     assert.equal(await said.count(), 0, 'the notice appears only once');
     await page.keyboard.press('/');
-    await page.getByRole('combobox').fill('seed');
+    await page.getByRole('dialog').getByRole('combobox').fill('seed');
     await page.getByRole('option').first().waitFor();
   });
   for (const path of ['', 'glossary/', 'lab/shuffle/']) {

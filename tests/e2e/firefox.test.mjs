@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { launchFirefox } from './browser.mjs';
 import { host, serviceWorkerFor } from './host.mjs';
+import { objectOnItsWay } from './travel.mjs';
 import { lessonOf, WORLDS } from './worlds.mjs';
 
 // Each window installs the service worker, which would download the whole site.
@@ -104,4 +105,9 @@ test('programs without a content type run, and a missing one is reported', async
 test('if the content security policy blocks WebAssembly, the page says that the browser is too old', () =>
   openFresh('lessons/new-leader/', (page) => page.locator('.notice', { hasText: 'This browser is too old' }).waitFor(), () => {
     WebAssembly.Module = function () { throw new WebAssembly.CompileError('blocked by CSP'); };
+  }));
+
+test('an object of a film travels', () =>
+  open('lessons/new-leader/', async (page) => {
+    assert.ok(await page.evaluate(objectOnItsWay));
   }));

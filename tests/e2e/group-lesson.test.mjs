@@ -4,6 +4,7 @@ import './autosave.test.mjs';
 import './crash.test.mjs';
 import './embed.test.mjs';
 import './export.test.mjs';
+import './film.test.mjs';
 import './ids.test.mjs';
 import './lesson.test.mjs';
 import './paste.test.mjs';

@@ -15,7 +15,7 @@ const stands = (page, which, bit) =>
 
 for (const language of LANGUAGES) {
   test(`a field boundary moves by key, and the move can be undone, ${language}`, () =>
-    visit(LESSON[language], {}, async (page) => {
+    visit(LESSON[language], { details: true }, async (page) => {
       assert.equal(await at(page, 0), 42);
       await border(page, 0).focus();
       await page.keyboard.press('ArrowRight');
@@ -34,7 +34,7 @@ for (const language of LANGUAGES) {
 }
 
 test('dragging a field boundary previews the layout until it is released', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit(LESSON.en, { details: true }, async (page) => {
     const svg = await ribbon(page).locator('svg').boundingBox();
     const cell = (9.6 * svg.width) / 640;
     const knob = await border(page, 1).locator('.knob').boundingBox();
@@ -51,7 +51,7 @@ test('dragging a field boundary previews the layout until it is released', () =>
   }));
 
 test('field widths can be typed, and too many bits are refused', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit(LESSON.en, { details: true }, async (page) => {
     const node = page.locator('.stage .budget input').first();
     await node.fill('11');
     await node.press('Enter');
@@ -69,7 +69,7 @@ test('field widths can be typed, and too many bits are refused', () =>
   }));
 
 test('buttons drive the processes, and the selected policy follows a rewind', () =>
-  visit(CLOCKS.en, {}, async (page) => {
+  visit(CLOCKS.en, { details: true }, async (page) => {
     const policy = page.locator('.stage .acts select').first();
     assert.equal(await policy.inputValue(), 'policy bwmarrin');
     await policy.selectOption('policy wait');

@@ -224,7 +224,7 @@ test('two runs are shown side by side, with the first difference marked', () =>
   }));
 
 test('an element on the stage explains its history, by keyboard too', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit(LESSON.en, { details: true }, async (page) => {
     await run(cells(page).nth(0), 'new 4\nswap 0 3');
     const thing = page.locator('.stage .selectable').first();
     await thing.focus();
@@ -238,7 +238,7 @@ test('an element on the stage explains its history, by keyboard too', () =>
 
 for (const [width, height] of [[390, 844], [320, 640]]) {
   test(`on a phone the description and the inspector do not cover the picture, ${width}`, () =>
-    visit(LESSON.zh, { width, height, touch: true }, async (page) => {
+    visit(LESSON.zh, { width, height, touch: true, details: true }, async (page) => {
       const box = (selector) => page.locator(selector).boundingBox();
       const before = await box('.stage .pics');
       // The description is opened by keyboard, and closed by touch.
@@ -400,7 +400,7 @@ test('a shared link opens the run at the same position', async () => {
   });
   const hash = new URL(link).hash;
   assert.match(hash, /^#v1\.shuffle\./);
-  await visit(LESSON.zh + hash, {}, async (page) => {
+  await visit(LESSON.zh + hash, { details: true }, async (page) => {
     await page.locator('.about-work').waitFor();
     assert.equal(await now(page), 2);
     assert.equal(await page.locator('.stage .selectable').first().getAttribute('aria-label'), '位置 0：元素 4');
@@ -492,7 +492,7 @@ test('a failure to save is reported, with an offer to export', () =>
   }));
 
 test('a Chinese page shows output and refusals in Chinese', () =>
-  visit(LESSON.zh, {}, async (page) => {
+  visit(LESSON.zh, { details: true }, async (page) => {
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nrun 100\ndraw\nswap 1 2');
     await whole(cell);
@@ -507,7 +507,7 @@ test('a Chinese page shows output and refusals in Chinese', () =>
   }));
 
 test('the exported picture includes the stage’s HTML labels', () =>
-  visit(LESSON.en, {}, async (page) => {
+  visit(LESSON.en, { details: true }, async (page) => {
     await run(cells(page).nth(1), 'clients 3');
     await page.locator('.clients').waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.take').getByRole('button', { name: 'SVG' }).click()]);

@@ -49,7 +49,7 @@ test('every page of both languages opens without a network, as do search, redire
     await page.goto(server.url);
     await settled(page);
     await page.keyboard.press('/');
-    await page.getByRole('combobox').fill('seed');
+    await page.getByRole('dialog').getByRole('combobox').fill('seed');
     await page.getByRole('option').first().waitFor();
 
     // An address without its trailing slash redirects, and an unknown one shows the 404 page.

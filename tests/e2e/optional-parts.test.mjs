@@ -149,7 +149,7 @@ test('search reports a failed download of its code, and works when it is opened 
     await page.unrouteAll();
     await page.keyboard.press('Escape');
     await page.keyboard.press('/');
-    await page.getByRole('combobox').fill('raft');
+    await page.getByRole('dialog').getByRole('combobox').fill('raft');
     await page.getByRole('option').first().waitFor();
   }));
 

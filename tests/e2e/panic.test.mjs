@@ -70,5 +70,5 @@ test('reloading gives a working page', () =>
     await page.locator('#failure').waitFor({ state: 'detached' });
     await settled(page);
     await page.keyboard.press('/');
-    await page.getByRole('combobox').waitFor();
+    await page.getByRole('dialog').getByRole('combobox').waitFor();
   }));

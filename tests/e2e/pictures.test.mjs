@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { settled, visit } from './site.mjs';
+import { settled, showView, visit } from './site.mjs';
 import { lessonOf, WORLDS } from './worlds.mjs';
 
 // Exports the current picture.
@@ -42,22 +42,29 @@ const ink = (page, picture, boxes) => page.evaluate(async ([url, boxes]) => {
   });
 }, [picture, boxes]);
 
+async function assertExportsLabels(page) {
+  const boxes = await labelBoxes(page);
+  const svg = (await saved(page, 'SVG')).toString();
+  const stage = await page.locator('#stage-panel').screenshot();
+  const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, boxes);
+  const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, boxes);
+  const lost = boxes.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
+  assert.deepEqual(lost.map(({ text }) => text), [], `of ${boxes.length} labels`);
+  assert.ok(boxes.length > 0 || /<text/.test(svg), 'the stage has no label');
+}
+
 for (const world of WORLDS) {
-  test(`${world}: the exported picture has the labels of the stage`, () =>
+  test(`${world}: the exported picture has the labels of the stage, for a panel and for the complete drawing`, () =>
     visit(lessonOf(world), { height: 4_000 }, async (page) => {
       const slider = page.locator('.timeline[role=slider]');
       await slider.focus();
       await page.keyboard.press('Home');
       for (let step = 0; step < 3; step += 1) await page.keyboard.press('Shift+ArrowRight');
       await settled(page);
-      const boxes = await labelBoxes(page);
-      const svg = (await saved(page, 'SVG')).toString();
-      const stage = await page.locator('#stage-panel').screenshot();
-      const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, boxes);
-      const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, boxes);
-      const lost = boxes.filter((_, i) => seen[i] > 0.05 && kept[i] < seen[i] / 2);
-      assert.deepEqual(lost.map(({ text }) => text), [], `of ${boxes.length} labels`);
-      assert.ok(boxes.length > 0 || /<text/.test(svg), 'the stage has no label');
+      await assertExportsLabels(page);
+      if (await page.locator('.scene').count() === 0) return;
+      await showView(page);
+      await assertExportsLabels(page);
     }));
 }
 

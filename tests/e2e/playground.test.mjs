@@ -114,13 +114,13 @@ test('a paste beyond the limit is refused, and the line stays as it was', () =>
 
 test('a lesson hands its run to the playground', () =>
   visit('lessons/redis-lock/', {}, async (page) => {
-    const picture = page.locator('.description [role=status]');
-    const [before, position] = [await picture.innerText(), await page.locator('.timeline').getAttribute('aria-valuenow')];
+    const picture = page.locator('.description p').last();
+    const [before, position] = [await picture.textContent(), await page.locator('.timeline').getAttribute('aria-valuenow')];
     await page.getByRole('link', { name: 'Continue in the playground' }).click();
     await page.waitForURL(await address('play/redis/'));
     await page.locator('.terminal .command').first().waitFor();
     assert.equal((await commands(page)).length, Number(position));
-    assert.equal(await picture.innerText(), before);
+    assert.equal(await picture.textContent(), before);
   }));
 
 test('the reference filters its commands, and an example opens in the playground unsaved', () =>

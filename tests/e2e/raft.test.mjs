@@ -31,7 +31,7 @@ test('a run is compared with one that differs by one setting', () =>
   }));
 
 test('a bug from a real project is replayed, and compared with the fixed run', () =>
-  visit('zh/lessons/members/', {}, async (page) => {
+  visit('zh/lessons/members/', { details: true }, async (page) => {
     const ghost = page.locator('#case-not-applied');
     await ghost.getByRole('button', { name: '重放' }).click();
     await tab(page, 'not-applied').waitFor();
@@ -44,7 +44,7 @@ test('a bug from a real project is replayed, and compared with the fixed run', (
   }));
 
 test('a sweep of a thousand seeds can be stopped and rerun, and a chosen seed is shown with its leader', () =>
-  visit('lessons/new-leader/', { patience: 60_000 }, async (page) => {
+  visit('lessons/new-leader/', { patience: 60_000, details: true }, async (page) => {
     const shop = page.locator('.workshop');
     const again = shop.getByRole('button', { name: 'Run 1,000 seeds' });
     // The sweep takes a fraction of a second, so stop it in the next frame.

@@ -73,7 +73,7 @@ test('the arrow keys wrap around, and Escape closes the dialog and restores the 
     await page.getByRole('button', { name: 'Search' }).focus();
     const options = await ask(page, 'log');
     assert.ok(options.length > 1);
-    const field = page.getByRole('combobox');
+    const field = page.getByRole('dialog').getByRole('combobox');
     const chosen = () => field.getAttribute('aria-activedescendant');
     const first = await chosen();
     await page.keyboard.press('ArrowUp');
@@ -81,14 +81,14 @@ test('the arrow keys wrap around, and Escape closes the dialog and restores the 
     await page.keyboard.press('ArrowDown');
     assert.equal(await chosen(), first);
     await page.keyboard.press('Escape');
-    assert.equal(await page.getByRole('combobox').count(), 0);
+    assert.equal(await page.getByRole('dialog').getByRole('combobox').count(), 0);
     assert.equal(await page.evaluate(() => document.activeElement.className), 'search needs-script');
   }));
 
 test('a search without results says so', () =>
   visit('lab/', {}, async (page) => {
     await page.keyboard.press('/');
-    await page.getByRole('combobox').fill('xyzzy');
+    await page.getByRole('dialog').getByRole('combobox').fill('xyzzy');
     await page.getByText('Nothing found for “xyzzy”').waitFor();
     assert.equal(await page.getByRole('option').count(), 0);
   }));
@@ -96,8 +96,8 @@ test('a search without results says so', () =>
 test('a slash typed in a field does not open search', () =>
   visit('lab/', {}, async (page) => {
     await page.keyboard.press('/');
-    await page.getByRole('combobox').pressSequentially('a/b');
-    assert.equal(await page.getByRole('combobox').inputValue(), 'a/b');
+    await page.getByRole('dialog').getByRole('combobox').pressSequentially('a/b');
+    assert.equal(await page.getByRole('dialog').getByRole('combobox').inputValue(), 'a/b');
   }));
 
 // Between Escape and the next frame the closed field still has the focus, and must not take the slash as text.
@@ -107,7 +107,7 @@ test('a slash right after Escape reopens search', () =>
     for (let time = 0; time < 5; time++) {
       await Promise.all([page.keyboard.press('Escape'), page.keyboard.press('/')]);
       await page.getByRole('option').first().waitFor();
-      assert.equal(await page.getByRole('combobox').inputValue(), 'seed');
+      assert.equal(await page.getByRole('dialog').getByRole('combobox').inputValue(), 'seed');
     }
   }));
 
@@ -135,7 +135,7 @@ test('an index that fails to load is reported, and requested again', () =>
   visit('lab/', { serviceWorkers: 'block', expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
     await page.route(/search-.*json/, (route) => route.abort());
     await page.keyboard.press('/');
-    await page.getByRole('combobox').fill('seed');
+    await page.getByRole('dialog').getByRole('combobox').fill('seed');
     await page.getByText('failed to load').waitFor();
     await page.unroute(/search-.*json/);
     await page.keyboard.press('Escape');

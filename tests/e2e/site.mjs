@@ -116,7 +116,8 @@ export async function address(path = '') {
 // motion true; stored: initial localStorage entries; init: a script to run before the page's own; serviceWorkers
 // 'allow', only to test them, since each fetches the whole site; expected: patterns of errors that this test provokes;
 // url: the site's address on another server; patience: the timeout of `body`, in ms; fresh true: use a new browser
-// context, for a `body` that leaves state behind; withoutProgram true: see `settled`.
+// context, for a `body` that leaves state behind; withoutProgram true: see `settled`; details true: show the stage's complete
+// drawing instead of a panel.
 export async function visit(path, options, body) {
   const { server } = await start();
   const site = options.url ?? server.url;
@@ -130,6 +131,7 @@ export async function visit(path, options, body) {
   try {
     await page.goto(new URL(path, site).href, { waitUntil: 'load' });
     if (options.javascript ?? true) await settled(page, options);
+    if (options.details) await showView(page);
     const result = await within(options.patience ?? 60_000, body(page));
     // A round trip delivers the page's pending console messages.
     if (options.javascript ?? true) await page.evaluate(() => 0);
@@ -271,6 +273,15 @@ export async function goOn(page, key = 'ArrowRight') {
       document.querySelector('.timeline').getAttribute('aria-valuenow') !== from || document.querySelector('.predict.asked')?.id !== asked, [from, asked]);
     if ((await at())[0] !== from) return stops;
   }
+}
+
+// Chooses a view of the stage by its label; by default the last, which is the complete drawing.
+export async function showView(page, label) {
+  await page.locator('.film select').evaluate((select, label) => {
+    select.selectedIndex = label ? [...select.options].findIndex((option) => option.label === label) : select.length - 1;
+    select.dispatchEvent(new Event('change', { bubbles: true }));
+  }, label);
+  await drawn(page);
 }
 
 // Waits until the program is ready or has failed, no request is pending, and two frames have been drawn. Needs JavaScript.

@@ -214,3 +214,25 @@ for (const n of [7, 100]) {
       t.diagnostic(`n = ${n}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
     }));
 }
+
+// Runs in the page: plays the current step's film, and returns the time between its animation frames, in ms.
+async function frameTimes() {
+  const frame = () => new Promise(requestAnimationFrame);
+  document.querySelector('.film button').click();
+  while (!document.querySelector('.previous-frame')) await frame();
+  const times = [await frame()];
+  while (document.querySelector('.film input').value !== '1000') times.push(await frame());
+  return times.slice(1).map((time, index) => time - times[index]);
+}
+
+for (const [rate, target] of [[1, 60], [4, 30]]) {
+  for (const lesson of ['lessons/new-leader/', 'lessons/load-balancing/']) {
+    test(`${lesson}: the frame rate of a film, with the CPU slowed ${rate} times`, (t) =>
+      visit(lesson, { motion: true, fresh: true }, async (page) => {
+        await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate });
+        const times = await page.evaluate(frameTimes);
+        const perSecond = (1000 * times.length) / times.reduce((sum, time) => sum + time);
+        t.diagnostic(`${lesson}, CPU slowed ${rate} times: ${perSecond.toFixed(0)} frames a second (target ${target}), longest ${Math.max(...times).toFixed(0)} ms`);
+      }));
+  }
+}

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { host } from './host.mjs';
+import { objectOnItsWay } from './travel.mjs';
 import { launchWebkit } from './webkit.mjs';
 
 let browser;
@@ -37,6 +38,14 @@ for (const lesson of SAMPLE) {
     await stepBack();
   });
 }
+
+test('an object of a film travels', async () => {
+  await browser.open(`${site.url}lessons/new-leader/`);
+  await browser.until(() => document.querySelector('.scene'));
+  await stepBack();
+  await browser.run(() => document.querySelector('button[aria-label="Next command"]').click());
+  assert.ok(await browser.run(objectOnItsWay));
+});
 
 test('a table is downloaded completely', async () => {
   await browser.open(`${site.url}lessons/snowflake/`);

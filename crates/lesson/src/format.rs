@@ -55,6 +55,8 @@
 //! the commands on that many seeds. A condition must hold on all of them unless `holds:` follows it: `none`,
 //! `at most 5 %`, `at least 95 %`. A challenge with a `program:` is judged by the lines of the judge's verdict.
 //!
+//! After its id, a cell may have `whole`, `expect-error`, and the attributes of [`Staging`].
+//!
 //! A translation has the same headings and blocks in the same order. Its blocks contain only prose (question, choices,
 //! hints and so on), and its cells and programs are empty, so nothing executable is duplicated.
 

@@ -52,9 +52,10 @@ const ON_QUICK: &str = "quick.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
 /// The files that test each page and each world.
-const PER_WORLD: [&str; 4] = [
+const PER_WORLD: [&str; 5] = [
     "pages-even.test.mjs",
     "pages-odd.test.mjs",
+    "panels.test.mjs",
     "worlds.test.mjs",
     "pictures.test.mjs",
 ];

@@ -1,0 +1,120 @@
+// Run plays a film, which never changes the run. The tests set the film's time, and never wait for it.
+
+import { test } from 'node:test';
+import assert from 'node:assert/strict';
+import { assertAccessible, drawn, reloads, showView, visit } from './site.mjs';
+import { objectOnItsWay } from './travel.mjs';
+
+const LESSON = 'lessons/new-leader/';
+
+// Runs in the page before its scripts. The page's clock stands still until a test moves it, and so does any film.
+function stopClock() {
+  const now = performance.now.bind(performance);
+  performance.now = () => globalThis.clock ?? now();
+}
+const MOVING = { motion: true, init: stopClock };
+
+const button = (page, name) => page.locator('.film').getByRole('button', { name });
+const firstCell = (page) => page.locator('.cell header button').first();
+const advance = (page, ms) => page.evaluate((ms) => { globalThis.clock += ms; }, ms);
+
+// Runs the first cell, and waits until its objects begin to travel.
+async function run(page) {
+  await page.evaluate(() => { globalThis.clock ??= 0; });
+  await firstCell(page).click();
+  await page.waitForFunction(() => {
+    globalThis.clock += 1;
+    return document.querySelector('.previous-frame');
+  });
+}
+
+// What is left when no film plays. Attributes are sorted, since their order depends on the earlier frames.
+async function atRest(page) {
+  await button(page, 'Watch again').waitFor();
+  await drawn(page);
+  return page.evaluate(() => ({
+    picture: [...document.querySelectorAll('#stage-panel *')].map((element) =>
+      [element.tagName, ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort(), element.children.length || element.textContent].join(' ')),
+    caption: document.querySelector('.description [role=status]').textContent,
+    position: document.querySelector('.timeline').ariaValueNow,
+    animations: document.querySelector('.stage').getAnimations({ subtree: true }).filter((it) => !(it instanceof CSSTransition)).length,
+  }));
+}
+
+test('playing, skipping and reduced motion end in the same picture and the same saved work', async () => {
+  const endings = {
+    playing: (page) => advance(page, 8_000),
+    'the cell’s Skip': (page) => firstCell(page).filter({ hasText: 'Skip' }).click(),
+    'the bar’s Skip': (page) => button(page, 'Skip').click(),
+    Escape: (page) => page.keyboard.press('Escape'),
+    'a click on the stage': (page) => page.locator('#stage-panel').click({ position: { x: 2, y: 2 } }),
+    printing: (page) => page.evaluate(() => dispatchEvent(new Event('beforeprint'))),
+  };
+  const saved = async (page) => {
+    await reloads(page, () => page.reload());
+    return page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.includes('new-leader')).sort());
+  };
+  const [still, work] = await visit(LESSON, {}, async (page) => {
+    await firstCell(page).click();
+    assert.equal(await page.locator('.previous-frame').count(), 0);
+    return [await atRest(page), await saved(page)];
+  });
+  assert.equal(still.animations, 0);
+  assert.notDeepEqual(work, []);
+  await visit(LESSON, MOVING, async (page) => {
+    for (const [name, end] of Object.entries(endings)) {
+      await run(page);
+      await end(page);
+      assert.deepEqual(await atRest(page), still, name);
+    }
+    assert.deepEqual(await saved(page), work);
+  });
+});
+
+test('while a film plays, the output is there, screen readers hear only the result, and input does not wait', () =>
+  visit(LESSON, MOVING, async (page) => {
+    const { caption, position } = await atRest(page);
+    await run(page);
+    assert.match(await page.locator('.cell .chip').first().innerText(), /done/);
+    assert.equal(await page.locator('.description [role=status]').textContent(), caption);
+    assert.notEqual(await page.locator('.description p[aria-hidden]').textContent(), caption);
+    await assertAccessible(page, 'during a film');
+    await page.locator('.timeline[role=slider]').press('ArrowLeft');
+    assert.equal((await atRest(page)).position, String(position - 1));
+  }));
+
+test('scrubbing shows an object between its two places', () =>
+  visit(LESSON, { motion: true }, async (page) => {
+    assert.ok(await page.evaluate(objectOnItsWay));
+  }));
+
+test('with reduced motion you step through the frames, and nothing travels', () =>
+  visit(LESSON, { width: 390, height: 844 }, async (page) => {
+    const last = await atRest(page);
+    const slider = page.locator('.film input');
+    await button(page, 'Previous frame').click();
+    await page.locator('.film input[aria-valuetext^=frame]').waitFor();
+    const count = Number((await slider.getAttribute('aria-valuetext')).match(/of (\d+)/)[1]);
+    assert.ok(count >= 5, `${count} frames`);
+    for (let frame = count - 2; frame >= 1; frame -= 1) {
+      await slider.press('ArrowLeft');
+      const text = await page.locator(`.film input[aria-valuetext^="frame ${frame} of"]`).getAttribute('aria-valuetext');
+      assert.ok(text.endsWith(await page.locator('.description [role=status]').textContent()));
+      assert.equal(await page.locator('.previous-frame').count(), 0);
+    }
+    assert.equal(await page.locator('.timeline').getAttribute('aria-valuenow'), last.position);
+    for (let frame = 1; frame < count; frame += 1) await button(page, 'Next frame').click();
+    assert.deepEqual(await atRest(page), last);
+  }));
+
+test('you can choose another panel or the complete drawing, and go back to the lesson’s', () =>
+  visit(LESSON, {}, async (page) => {
+    const own = await atRest(page);
+    await showView(page, 'All details');
+    assert.equal(await page.locator('.scene').count(), 0);
+    await page.locator('.stage-picture .acts').waitFor();
+    await page.locator('.film select').selectOption({ index: 2 });
+    assert.equal(await page.locator('.scene').getAttribute('aria-label'), await page.locator('.film option').nth(2).textContent());
+    await showView(page, 'Automatic view');
+    assert.deepEqual(await atRest(page), own);
+  }));
