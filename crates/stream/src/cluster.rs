@@ -76,6 +76,12 @@ impl Replica {
         self.disk.synced()
     }
 
+    /// The number of entries that will have been synced when the fsync in progress ends, if there is one.
+    #[must_use]
+    pub fn syncing(&self) -> Option<u64> {
+        self.disk.running().map(|batch| batch.messages.end)
+    }
+
     fn append(&mut self, entry: Entry, now: u64) {
         self.log.push(entry);
         self.disk.write(now);

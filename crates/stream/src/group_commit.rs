@@ -55,6 +55,11 @@ impl Disk {
         self.synced
     }
 
+    /// The fsync in progress.
+    pub(crate) fn running(&self) -> Option<&Batch> {
+        self.running.as_ref()
+    }
+
     /// Writes a message to the page cache.
     pub fn write(&mut self, now: u64) {
         self.waiting.push_back(now);

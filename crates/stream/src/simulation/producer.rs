@@ -37,6 +37,8 @@ pub struct Producer {
     /// The acknowledgements that reported a duplicate.
     pub deduplicated: u64,
     orders: Vec<Order>,
+    /// The orders of those acknowledgements that reported a duplicate.
+    recognized: BTreeSet<u64>,
     /// Publishes and timeouts, as time and order.
     due: BTreeSet<(u64, u64)>,
 }
@@ -55,6 +57,12 @@ impl Producer {
     #[must_use]
     pub fn orders(&self) -> &[Order] {
         &self.orders
+    }
+
+    /// Whether the broker has recognized a retry of this order by its message ID.
+    #[must_use]
+    pub fn was_deduplicated(&self, order: u64) -> bool {
+        self.recognized.contains(&order)
     }
 
     /// The latencies of the acknowledged orders.
@@ -82,6 +90,7 @@ impl Producer {
             let order = &mut self.orders[number as usize - 1];
             order.latency = order.latency.or(order.sent.map(|sent| now - sent));
             self.deduplicated += u64::from(ack.duplicate);
+            self.recognized.extend(ack.duplicate.then_some(number));
         }
     }
 }

@@ -52,6 +52,7 @@ pub struct Worker {
     pub applied: BTreeMap<u64, u64>,
     /// The deliveries that it recognized and skipped.
     pub skipped: u64,
+    skipped_orders: BTreeSet<u64>,
     sequences: BTreeSet<u64>,
     job: Option<Job>,
 }
@@ -79,6 +80,12 @@ impl Worker {
     #[must_use]
     pub fn duplicates(&self) -> u64 {
         self.applied.values().map(|times| times - 1).sum()
+    }
+
+    /// Whether it has recognized and skipped a delivery of this order.
+    #[must_use]
+    pub fn has_skipped(&self, order: u64) -> bool {
+        self.skipped_orders.contains(&order)
     }
 
     /// Simulates one millisecond. Returns the crash point and the order, if it crashes.
@@ -124,7 +131,10 @@ impl Worker {
         };
         match is_new {
             true => *self.applied.entry(job.order).or_default() += 1,
-            false => self.skipped += 1,
+            false => {
+                self.skipped += 1;
+                self.skipped_orders.insert(job.order);
+            }
         }
         is_new
     }

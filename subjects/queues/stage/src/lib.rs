@@ -8,6 +8,8 @@ pub use self::nsq::NsqStage;
 mod pipeline;
 pub use self::pipeline::PipelineStage;
 
+mod sketch;
+
 mod stream;
 pub use self::stream::StreamStage;
 

@@ -6,19 +6,22 @@
 //!   order      for each key, its updates in the order in which they took effect
 //! ```
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized};
 use queues_world::nsq::{Event, NsqWorld, Outcome, Record, SERVER};
 use stage_kit::draw::truncated;
 use stage_kit::{
-    Band, Clock, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline,
-    Tone, history_of,
+    Band, Clock, Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind,
+    Timeline, Tone, history_of,
 };
 use world_kit::line::seconds;
 use yew::prelude::*;
 
 mod audit;
 mod flow;
+mod panels;
 
 /// The number of messages that get a box: the latest ones.
 const SHOWN_MAX: usize = 60;
@@ -31,6 +34,32 @@ pub struct NsqStage;
 
 impl Stage for NsqStage {
     type World = NsqWorld;
+
+    const PANELS: &'static [Panel<NsqWorld>] = &[
+        Panel::new(
+            "buffer",
+            "Consumer buffer",
+            "消费者缓冲区",
+            panels::buffer::draw,
+        ),
+        Panel::new(
+            "delivery",
+            "One message",
+            "一条消息",
+            panels::delivery::draw,
+        ),
+        Panel::new("retries", "Retry loop", "重试循环", panels::retries::draw),
+        Panel::new(
+            "ordering",
+            "Order by key",
+            "按键的顺序",
+            panels::ordering::draw,
+        ),
+    ];
+
+    fn playground_panel(world: &NsqWorld, _: &[Rc<Entry<NsqWorld>>]) -> Option<&'static str> {
+        panels::suited_to(world)
+    }
 
     fn draw(scene: &Scene<NsqWorld>) -> Html {
         // After `audit` the outcome is the point; otherwise it is where the messages are.

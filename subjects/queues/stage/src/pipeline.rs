@@ -1,16 +1,19 @@
 //! The pipeline stage. An agent or a pool is a stack of lanes that events move down, a search adds the map of crash
 //! points, and a cluster is its machines above a chart of the lag.
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang};
 use queues_world::pipeline::{Event, Kind, Model, PipelineWorld};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
 
 mod actions;
 mod lag;
 mod lanes;
 mod map;
+mod panels;
 mod story;
 mod view;
 
@@ -22,6 +25,34 @@ pub struct PipelineStage;
 
 impl Stage for PipelineStage {
     type World = PipelineWorld;
+
+    const PANELS: &'static [Panel<PipelineWorld>] = &[
+        Panel::new("flow", "Saved offset", "已保存的位点", panels::flow::draw),
+        Panel::new(
+            "crash-points",
+            "Crash points",
+            "崩溃点",
+            panels::crash_points::draw,
+        ),
+        Panel::new(
+            "checkpoint",
+            "Checkpoint",
+            "检查点",
+            panels::checkpoint::draw,
+        ),
+        Panel::new("tasks", "Tasks and lag", "任务与积压", panels::tasks::draw),
+        Panel::new("backoff", "Retry times", "重试时刻", panels::backoff::draw),
+    ];
+
+    fn playground_panel(
+        world: &PipelineWorld,
+        log: &[Rc<Entry<PipelineWorld>>],
+    ) -> Option<&'static str> {
+        Some(panels::suited_to(
+            world,
+            log.last().map(|entry| &entry.command),
+        ))
+    }
 
     fn draw(scene: &Scene<PipelineWorld>) -> Html {
         let map_leads = scene.last.iter().any(|event| event.kind == Kind::Search);

@@ -1,14 +1,17 @@
 //! The stage of the stream world: one row for the producer, for each replica and for each consumer.
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized, Sentence};
 use queues_world::stream::{Command, Event, Part, StreamWorld, report};
 use stage_kit::{
-    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone, draw,
-    history_of, selectable,
+    Band, Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind, Timeline,
+    Tone, draw, history_of, selectable,
 };
 use yew::prelude::*;
 
+mod panels;
 mod rows;
 
 /// The stage of [`StreamWorld`].
@@ -20,6 +23,29 @@ const REPLAY_MAX: u64 = 5_000;
 
 impl Stage for StreamStage {
     type World = StreamWorld;
+
+    const PANELS: &'static [Panel<StreamWorld>] = &[
+        Panel::new(
+            "durability",
+            "Cache and disk",
+            "缓存与磁盘",
+            panels::durability::draw,
+        ),
+        Panel::new(
+            "cursors",
+            "Consumer positions",
+            "消费位置",
+            panels::cursors::draw,
+        ),
+        Panel::new("hops", "Two hops", "两段传递", panels::hops::draw),
+    ];
+
+    fn playground_panel(
+        world: &StreamWorld,
+        log: &[Rc<Entry<StreamWorld>>],
+    ) -> Option<&'static str> {
+        Some(panels::suited_to(world, log))
+    }
 
     fn draw(scene: &Scene<StreamWorld>) -> Html {
         let (world, lang) = (scene.world, scene.lang);

@@ -3,7 +3,7 @@
 //! The engine is nsqd alone. What a client library and an application do with a message is modelled in `consumer`, and
 //! the [`Audit`] compares their effects with what was published.
 
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 use nsq::{Frame, Nsqd, Options};
 
 mod audit;
@@ -11,6 +11,7 @@ mod command;
 mod consumer;
 mod control;
 mod event;
+mod journal;
 mod metrics;
 mod producer;
 mod reference;
@@ -18,11 +19,14 @@ mod server;
 mod settings;
 mod verbs;
 mod view;
+mod whereabouts;
 
 pub use audit::{Audit, Outcome, Record, Score, Sequence};
 pub use command::Command;
 pub use event::Event;
+pub use journal::{Step, StepKind};
 pub use view::{ChannelView, ClientView, FlightView, Role, TopicView};
+pub use whereabouts::{Flight, Held, Subscriber, Waiting};
 
 use command::Action;
 use consumer::Consumer;
@@ -37,6 +41,8 @@ const QUEUES_MAX: usize = 16;
 const MESSAGES_MAX: u32 = 1000;
 /// The simulated time of one part of a `sleep`.
 const SLICE_MS: u64 = 5000;
+/// Messages that are published at most this far apart are filmed as one burst.
+const BURST_GAP_MS: u64 = 20;
 /// The most frames that one command prints.
 const FRAMES_MAX: usize = 60;
 
@@ -71,7 +77,7 @@ impl World for NsqWorld {
             Action::Stats => events.push(self.stats()?),
             Action::Sleep(ms) => {
                 let end = self.now() + ms;
-                while self.sleep_part(end, &mut events) {}
+                while self.sleep_part(end, &mut events, &mut Film::off()) {}
             }
             _ => {
                 // A command can turn out to be invalid halfway, so it runs on a copy.
@@ -92,8 +98,18 @@ impl World for NsqWorld {
         before: &Self,
         events: &mut Vec<Event>,
     ) -> Result<bool, Refusal> {
+        self.film_part(command, before, events, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
         if let Action::Sleep(ms) = command.action {
-            return Ok(self.sleep_part(before.now() + ms, events));
+            return Ok(self.sleep_part(before.now() + ms, events, film));
         }
         *events = self.apply(command)?;
         Ok(false)
@@ -175,7 +191,7 @@ impl NsqWorld {
     }
 
     /// Advances towards `end`, from one due time to the next. Returns whether time remains.
-    fn sleep_part(&mut self, end: u64, events: &mut Vec<Event>) -> bool {
+    fn sleep_part(&mut self, end: u64, events: &mut Vec<Event>, film: &mut Film<Self>) -> bool {
         let until = end.min(self.now() + SLICE_MS);
         while self.now() < until {
             let producers = self.producers.iter().filter_map(Producer::next_due);
@@ -184,14 +200,37 @@ impl NsqWorld {
                 .chain(consumers)
                 .chain(self.server.nsqd.next_due())
                 .fold(until, u64::min);
+            let (steps, sent) = (self.server.journal.count(), self.sent());
             self.server.nsqd.advance_to(due);
             self.settle(events);
+            if film.is_recording()
+                && let Some(kind) = self.beat_after(steps, sent)
+            {
+                film.offer(kind, events.len(), || {
+                    let mut copy = self.clone();
+                    copy.reconcile();
+                    copy
+                });
+            }
         }
         if until == end {
             self.reconcile();
             events.push(Event::Time(end));
         }
         until < end
+    }
+
+    /// The number of messages that producers have published.
+    fn sent(&self) -> u32 {
+        self.producers.iter().map(|it| it.sent).sum()
+    }
+
+    /// The kind of frame that this instant deserves, given the counts of steps and of published messages before it.
+    fn beat_after(&self, steps: u64, sent: u32) -> Option<&'static str> {
+        let mut due = self.producers.iter().filter_map(Producer::next_due);
+        let is_in_burst = due.any(|at| at <= self.now() + BURST_GAP_MS);
+        let published = (self.sent() > sent && !is_in_burst).then_some("published");
+        self.server.journal.beat_after(steps).or(published)
     }
 
     /// Lets the clients react until nothing more happens at this instant.

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use lesson::{JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World, say};
+use lesson::{Film, JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World, say};
 use pipeline::agent::{Agent, Point, Settings};
 use pipeline::cluster::Cluster;
 use pipeline::pool::Pool;
@@ -12,6 +12,7 @@ use pipeline::search::Crash;
 mod agent;
 mod cluster;
 mod command;
+mod film;
 mod metrics;
 mod pool;
 mod reference;
@@ -123,6 +124,12 @@ impl PipelineWorld {
         self.opened
     }
 
+    /// When each of three sinks retries, in milliseconds, as `backoff` prints it.
+    #[must_use]
+    pub fn retry_times(&self, has_jitter: bool) -> [Vec<u64>; 3] {
+        [1, 2, 3].map(|sink| cluster::retry_times(sink, has_jitter.then_some(self.seed)))
+    }
+
     fn start(&mut self, model: Model, command: &Command) -> Vec<Event> {
         *self = PipelineWorld {
             model,
@@ -205,6 +212,19 @@ impl World for PipelineWorld {
             }
             _ => self.step(command)?,
         })
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() {
+            self.rehearse(command, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     fn verbs() -> &'static [Verb] {

@@ -2,10 +2,12 @@
 //!
 //! The verbs follow the `nats` CLI where it has one: `pub`, `consumer add`, `next`, `ack`. Time passes only with `run`.
 
+use std::collections::BTreeMap;
+
 use ::stream::cluster::Cluster;
 use ::stream::consumer::{self, Position, Reply};
 use ::stream::simulation::{Simulation, Worker};
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 
 mod command;
 pub use command::{Command, Part, StreamSettings};
@@ -13,7 +15,9 @@ pub use command::{Command, Part, StreamSettings};
 mod event;
 pub use event::Event;
 
+mod film;
 mod metrics;
+mod pulls;
 mod reference;
 pub mod report;
 mod verbs;
@@ -29,6 +33,7 @@ pub struct StreamWorld {
     system: Simulation,
     /// The names of the consumers and workers, in order of creation.
     names: Vec<String>,
+    pulls: BTreeMap<String, pulls::Pulls>,
 }
 
 impl World for StreamWorld {
@@ -42,15 +47,18 @@ impl World for StreamWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let mut events = self.execute(command)?;
-        let cluster = &self.system.cluster;
-        let down = cluster.replicas().iter().map(|it| it.is_down).collect();
-        events.push(Event::State {
-            now: self.system.now(),
-            leader: cluster.leader(),
-            down,
-        });
-        Ok(events)
+        self.film(command, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.film(command, film)?;
+        Ok(false)
     }
 
     fn is_printed(event: &Event) -> bool {
@@ -111,10 +119,11 @@ impl StreamWorld {
         StreamWorld {
             system: Simulation::new(cluster),
             names: Vec::new(),
+            pulls: BTreeMap::new(),
         }
     }
 
-    fn execute(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
+    fn execute(&mut self, command: &Command, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
         let echo = || Sentence::from(command.to_string());
         let line = match command {
             Command::Help(help) => help.answer(),
@@ -167,12 +176,7 @@ impl StreamWorld {
                 event::armed(name, *point)
             }
             Command::Restart(part) => self.restart(part)?,
-            Command::Run(ms) => {
-                let mut events: Vec<Event> =
-                    self.system.run(*ms).into_iter().map(Event::from).collect();
-                events.push(Event::Output(report::progress(&self.system)));
-                return Ok(events);
-            }
+            Command::Run(ms) => return Ok(self.run(*ms, film)),
             Command::Status => {
                 return Ok(report::status(self)
                     .into_iter()
@@ -241,6 +245,7 @@ impl StreamWorld {
             .stream
             .delete_consumer(name)
             .map_err(nats)?;
+        self.pulls.remove(name);
         match self.system.workers.get_mut(name) {
             Some(worker) => worker.abandon(),
             None => self.names.retain(|it| it != name),
@@ -253,7 +258,7 @@ impl StreamWorld {
 
     fn next(&mut self, name: &str, count: u64) -> Result<Sentence, Refusal> {
         self.require_leader()?;
-        let deliveries = self.system.cluster.stream.pull(name, count).map_err(nats)?;
+        let deliveries = self.pull(name, count).map_err(nats)?;
         let lines = deliveries.iter().map(|it| {
             let (seq, order, attempt) = (it.position.stream_seq, &it.data, it.attempt);
             Sentence::new(

@@ -109,9 +109,8 @@ impl Audit {
     /// The totals.
     #[must_use]
     pub fn score(&self) -> Score {
-        let reordered = self.sequences.iter().map(|it| it.reordered).sum();
         let mut score = Score {
-            reordered,
+            reordered: self.reordered(),
             ..Score::default()
         };
         for record in &self.records {
@@ -125,6 +124,16 @@ impl Audit {
             score.deduplicated += record.deduplicated;
         }
         score
+    }
+
+    pub(super) fn reordered(&self) -> u64 {
+        self.sequences.iter().map(|it| it.reordered).sum()
+    }
+
+    /// The index of a channel's copy of a message, or of the message itself if it has not left its topic.
+    pub(super) fn find(&self, id: u64, channel: &str) -> Option<usize> {
+        let mut copies = self.by_id.get(&id)?.iter().copied();
+        copies.find(|&at| [channel, ""].contains(&self.records[at].channel.as_str()))
     }
 
     pub(super) fn add(&mut self, record: Record) -> usize {

@@ -11,6 +11,7 @@ use std::collections::{BTreeSet, VecDeque};
 use lesson::Refusal;
 use nsq::{ClientId, Message};
 
+use super::journal::StepKind;
 use super::server::Server;
 use super::settings::{Dedupe, Setting};
 
@@ -27,11 +28,11 @@ pub(super) struct Consumer {
     pub(super) concurrency: u32,
     pub(super) msg_timeout: Option<u64>,
     pub(super) dead_letter: Option<String>,
-    work: u64,
+    pub(super) work: u64,
     jitter: u64,
     pub(super) finishes_first: bool,
     touches: bool,
-    dedupe: Dedupe,
+    pub(super) dedupe: Dedupe,
     retries_in_place: bool,
     requeue_delay: u64,
     max_attempts: u32,
@@ -48,19 +49,34 @@ pub(super) struct Consumer {
 pub(super) struct Delivery {
     /// The connection that it came on, which is the only one that can respond to it.
     connection: ClientId,
-    message: Message,
+    pub(super) message: Message,
 }
 
 /// A delivery in a handler.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Job {
-    delivery: Delivery,
+    pub(super) delivery: Delivery,
+    pub(super) handler: usize,
+    began_at: u64,
     attempts: u32,
     is_acknowledged: bool,
     has_failed: bool,
     commit_at: Option<u64>,
     touch_at: Option<u64>,
     done_at: u64,
+}
+
+impl Job {
+    /// How far it is from its start to its commit, from 0 to 1.
+    pub(super) fn progress(&self, now: u64) -> f64 {
+        self.commit_at.map_or(1.0, |at| {
+            (now - self.began_at) as f64 / (at - self.began_at).max(1) as f64
+        })
+    }
+
+    pub(super) fn is_done(&self) -> bool {
+        self.commit_at.is_none() && !self.has_failed
+    }
 }
 
 impl Consumer {
@@ -169,7 +185,11 @@ impl Consumer {
             && let Some(delivery) = self.buffer.pop_front()
         {
             let attempts = delivery.message.attempts.into();
-            self.begin(delivery, attempts, false, server);
+            let is_idle = |handler: &usize| self.jobs.iter().all(|it| it.handler != *handler);
+            let handler = (0..self.jobs.len())
+                .find(is_idle)
+                .unwrap_or(self.jobs.len());
+            self.begin(delivery, handler, attempts, false, server);
         }
         self.buffer_peak = self.buffer_peak.max(self.buffer.len() as u64);
     }
@@ -177,6 +197,7 @@ impl Consumer {
     fn begin(
         &mut self,
         delivery: Delivery,
+        handler: usize,
         attempts: u32,
         is_acknowledged: bool,
         server: &mut Server,
@@ -194,6 +215,8 @@ impl Consumer {
         let is_acknowledged = is_acknowledged || self.finishes_first;
         self.jobs.push(Job {
             delivery,
+            handler,
+            began_at: now,
             attempts,
             is_acknowledged,
             has_failed: false,
@@ -207,7 +230,7 @@ impl Consumer {
         let now = server.nsqd.now();
         let (connection, id) = (job.delivery.connection, job.delivery.message.id);
         if job.commit_at.take_if(|at| *at <= now).is_some() {
-            job.has_failed = !self.commit(id.0, server);
+            job.has_failed = !self.commit(&job, server);
         }
         if job.touch_at.is_some_and(|at| at <= now) {
             _ = server.nsqd.touch(connection, id);
@@ -221,6 +244,7 @@ impl Consumer {
         } else if job.has_failed && self.retries_in_place {
             self.begin(
                 job.delivery,
+                job.handler,
                 job.attempts.saturating_add(1),
                 job.is_acknowledged,
                 server,
@@ -238,13 +262,17 @@ impl Consumer {
     }
 
     /// Applies a message's effect unless it is a known duplicate. Returns whether the handler succeeds.
-    fn commit(&mut self, id: u64, server: &mut Server) -> bool {
+    fn commit(&mut self, job: &Job, server: &mut Server) -> bool {
+        let id = job.delivery.message.id.0;
         let Some(copy) = server.audit.copy(id, &self.channel) else {
             return true;
         };
+        let delivery = (copy, job.delivery.message.attempts);
+        let by = (self.name.as_str(), job.handler);
         let record = server.audit.record(copy);
         if record.failures > 0 {
             record.failures -= u32::from(record.failures != u32::MAX);
+            server.journal.note(StepKind::Failed, delivery, by);
             return false;
         }
         let is_duplicate = match self.dedupe {
@@ -252,9 +280,11 @@ impl Consumer {
             Dedupe::Memory => !self.seen.insert(id),
             Dedupe::Database => record.effects > 0,
         };
-        match is_duplicate {
-            true => record.deduplicated += 1,
-            false => server.audit.take_effect(copy),
+        if is_duplicate {
+            record.deduplicated += 1;
+            server.journal.note(StepKind::Skipped, delivery, by);
+        } else {
+            server.take_effect(delivery, by);
         }
         true
     }
@@ -265,6 +295,14 @@ impl Consumer {
             connection,
             message,
         } = delivery;
+        if let Some(copy) = server.audit.find(message.id.0, &self.channel) {
+            let journal = &mut server.journal;
+            journal.note(
+                StepKind::Abandoned,
+                (copy, message.attempts),
+                (&self.name, 0),
+            );
+        }
         if let Some(topic) = &self.dead_letter
             && let Some(copy) = server.audit.copy(message.id.0, &self.channel)
             && !server.audit.record(copy).is_dead

@@ -217,6 +217,7 @@ impl NsqWorld {
             self.producers.iter_mut().for_each(Producer::suspend);
             return self.server.nsqd.kill().map_err(refused);
         }
+        self.note_crash(name);
         let mut was_up = self.server.disconnect(name);
         if let Some(consumer) = self.consumers.iter_mut().find(|it| it.name == name) {
             was_up = consumer.is_up;

@@ -6,11 +6,13 @@ use lesson::{Refusal, Sentence};
 use nsq::{ClientId, EventKind, Frame, Nsqd, Queue};
 
 use super::audit::{Audit, Record};
+use super::journal::{Journal, StepKind};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Server {
     pub(super) nsqd: Nsqd,
     pub(super) audit: Audit,
+    pub(super) journal: Journal,
     /// The names of connections. A closed one keeps its name while it has messages in flight.
     pub(super) names: BTreeMap<ClientId, String>,
 }
@@ -30,6 +32,7 @@ impl Server {
         Server {
             nsqd,
             audit: Audit::default(),
+            journal: Journal::default(),
             names: BTreeMap::new(),
         }
     }
@@ -84,6 +87,10 @@ impl Server {
                 .channel
                 .as_ref()
                 .and_then(|channel| self.audit.copy(id, channel));
+            if let (Some(copy), Some((kind, client))) = (copy, step_of(&event.kind)) {
+                let delivery = (copy, event.message.attempts);
+                self.journal.note(kind, delivery, (client, 0));
+            }
             match (&event.kind, origin, copy) {
                 (EventKind::Published, Origin::Hand, _) => {
                     self.audit.add(Record {
@@ -99,10 +106,24 @@ impl Server {
                     });
                 }
                 (EventKind::Delivered(_), _, Some(copy)) => self.audit.record(copy).deliveries += 1,
-                (EventKind::Finished(_), Origin::Hand, Some(copy)) => self.audit.take_effect(copy),
+                (EventKind::Finished(client), Origin::Hand, Some(copy)) => {
+                    self.take_effect((copy, event.message.attempts), (client, 0));
+                }
                 _ => {}
             }
         }
+    }
+
+    /// Enters the effect of a delivery, by a client's handler, in the audit and the journal.
+    pub(super) fn take_effect(&mut self, delivery: (usize, u16), by: (&str, usize)) {
+        let reordered = self.audit.reordered();
+        self.audit.take_effect(delivery.0);
+        let kind = match self.audit.records()[delivery.0].effects {
+            2.. => StepKind::Repeated,
+            _ if self.audit.reordered() > reordered => StepKind::Overtaken,
+            _ => StepKind::Applied,
+        };
+        self.journal.note(kind, delivery, by);
     }
 
     /// Finds the lost messages: those that neither nsqd nor a consumer holds.
@@ -128,6 +149,18 @@ impl Server {
         self.audit.reconcile(&held);
         self.names.retain(|id, _| holders.contains(id));
     }
+}
+
+/// The step that an event of the engine stands for, and its client.
+fn step_of(event: &EventKind) -> Option<(StepKind, &str)> {
+    Some(match event {
+        EventKind::Delivered(client) => (StepKind::Delivered, client),
+        EventKind::Finished(client) => (StepKind::Finished, client),
+        EventKind::Requeued(client, _) => (StepKind::Requeued, client),
+        EventKind::Touched(client, _) => (StepKind::Touched, client),
+        EventKind::TimedOut => (StepKind::TimedOut, ""),
+        _ => return None,
+    })
 }
 
 /// Translates a refusal of the engine.

@@ -86,14 +86,18 @@ pub(super) fn apply(cluster: &mut Cluster, command: &Command) -> Result<Vec<Even
     Ok(events)
 }
 
+/// When one sink retries, in milliseconds.
+pub(super) fn retry_times(sink: u64, jitter: Option<u64>) -> Vec<u64> {
+    backoff::retry_times(
+        5,
+        jitter.map(|seed| seed.wrapping_mul(3).wrapping_add(sink)),
+    )
+}
+
 /// When three sinks retry, if their target fails at time 0. `jitter` is the seed of their random waits.
 pub(super) fn retries(jitter: Option<u64>) -> Vec<Event> {
     let of_sink = |sink: u64| {
-        let times = backoff::retry_times(
-            5,
-            jitter.map(|seed| seed.wrapping_mul(3).wrapping_add(sink)),
-        );
-        let times: Vec<String> = times
+        let times: Vec<String> = retry_times(sink, jitter)
             .iter()
             .map(|&ms| decimal(ms, Precision::Truncated(1)))
             .collect();
