@@ -194,7 +194,12 @@ impl Drawing<'_> {
             } else if self.has_handled(name, sequence) {
                 let mut shapes = piece(Look::Solid, radius, "");
                 shapes.push(group("on-solid", vec![tick((0.0, 0.0), radius * 0.45)]));
-                object.draw(shapes)
+                // A tick appears in place before the floor moves, unless the message has only just been delivered.
+                let acked = keyed(format!("{name}-{sequence}-acked"), at).class(colour);
+                match sequence > seen {
+                    true => acked.from(from).draw(shapes),
+                    false => acked.span((0.0, 0.2)).draw(shapes),
+                }
             } else {
                 disc("plain solid", at, 3.0)
             };

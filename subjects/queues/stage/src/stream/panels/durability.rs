@@ -266,11 +266,11 @@ impl Drawing<'_> {
             } else if self.has_one_server() {
                 let at = ((x + width / 2.0 + 24.0).min(frame.size().0 - 30.0), y);
                 if at.0 > x + width / 2.0 + 20.0 {
-                    self.sketch.add(keyed("fsync-label", at).draw(vec![text(
-                        "b",
-                        (0.0, 0.0),
-                        "fsync",
-                    )]));
+                    self.sketch.add(
+                        keyed(format!("fsync{end}-label"), at)
+                            .span((0.6, 1.0))
+                            .draw(vec![text("b", (0.0, 0.0), "fsync")]),
+                    );
                 }
             }
         }

@@ -6,13 +6,14 @@ use std::collections::BTreeMap;
 use lesson::say;
 use stage_kit::Picture;
 use stage_kit::shapes::{
-    Point, arrow, cross, fitted, group, headline, keyed, place, rect, stagger, stroke, tick,
-    towards,
+    Point, arrow, cross, fitted, group, headline, keyed, place, stagger, stroke, tick, towards,
 };
 use stream::simulation::{Idempotence, Simulation, Worker};
 
-use super::{Columns, StreamFrame, last_sent, server};
+use super::{Columns, StreamFrame, last_sent};
 use crate::sketch::{Look, Sketch, piece};
+
+mod stations;
 
 const COLUMNS_MIN: u64 = 8;
 const COLUMNS_MAX: u64 = 20;
@@ -64,105 +65,6 @@ pub(in crate::stream) fn draw(frame: &StreamFrame) -> Picture {
 impl Drawing<'_> {
     fn at(&self, number: u64, row: usize) -> Point {
         (self.columns.x(number), self.rows[row])
-    }
-
-    fn stations(&mut self) {
-        let (frame, lang, columns) = (self.frame, self.frame.lang, self.columns);
-        let (margin, half) = (frame.pick(14.0, 4.0), frame.pick(28.0, 16.0));
-        let (width, pile) = (columns.right() - columns.left + 6.0, frame.pick(46.0, 27.0));
-        let [producer, _, log, _, database] = self.rows;
-        for (y, extra) in [(producer, 0.0), (log, 0.0), (database, pile)] {
-            self.sketch.add(rect(
-                "sunk",
-                (columns.left - 3.0, y - half),
-                (width, 2.0 * half + extra),
-                8.0,
-            ));
-        }
-        self.sketch.text(
-            "head start",
-            (margin, producer),
-            lang.say("Producer", "生产者"),
-        );
-        self.sketch
-            .text("head start", (margin, log - 22.0), lang.say("Log", "日志"));
-        let count = self.system.cluster.replicas().len();
-        let pitch = frame.pick(44.0, 33.0);
-        // With more than three servers, the leader must be among those shown.
-        let first = self.system.cluster.leader().unwrap_or(0).saturating_sub(2);
-        for (place, index) in (first..count).take(3).enumerate() {
-            let (x, side) = (margin + pitch * place as f64, frame.pick(34.0, 26.0));
-            self.sketch.add(server(
-                frame,
-                index,
-                (x + side / 2.0, log + frame.pick(16.0, 9.0)),
-                side,
-            ));
-        }
-        self.sketch.text(
-            "head start",
-            (margin, database),
-            lang.say("Database", "数据库"),
-        );
-        if let Some((name, worker)) = self.worker {
-            let name = fitted(name, 12.0, 56.0);
-            match worker.is_down {
-                true => self.sketch.text(
-                    "bad coloured b start",
-                    (margin, database + 22.0),
-                    say!(lang, "{name} down", "{name} 崩溃"),
-                ),
-                false => self.sketch.text(
-                    "quiet start",
-                    (margin, database + 22.0),
-                    frame.pick(say!(lang, "consumer {name}", "消费者 {name}"), name),
-                ),
-            }
-        }
-    }
-
-    fn filters(&mut self) {
-        let (frame, lang, columns) = (self.frame, self.frame.lang, self.columns);
-        let first = self
-            .system
-            .producer
-            .retries
-            .ids
-            .then_some(lang.say("message IDs", "消息 ID 去重"));
-        let second = self
-            .worker
-            .and_then(|it| match it.1.processing.idempotence {
-                Idempotence::None => None,
-                Idempotence::Sequence => Some(frame.pick(
-                    lang.say("sequence check", "按序号去重"),
-                    lang.say("by sequence", "按序号去重"),
-                )),
-                Idempotence::Order => Some(frame.pick(
-                    lang.say("order number check", "按订单号去重"),
-                    lang.say("by order", "按订单号去重"),
-                )),
-            });
-        for (name, y) in [(first, self.rows[1]), (second, self.rows[3])] {
-            let (ends, at) = (
-                [(columns.left, y), (columns.right(), y)],
-                (frame.pick(14.0, 4.0), y),
-            );
-            self.sketch.line(
-                if name.is_some() {
-                    "c3 line band"
-                } else {
-                    "plain line thin dashed"
-                },
-                &ends,
-            );
-            let class = if name.is_some() {
-                "b start"
-            } else {
-                "quiet start"
-            };
-            self.sketch
-                .text(class, at, name.unwrap_or(lang.say("no filter", "不去重")));
-        }
     }
 
     /// A duplicate that a filter has stopped, on its way down from `row`.
@@ -397,6 +299,11 @@ impl Drawing<'_> {
         let name = self
             .worker
             .map_or(String::new(), |it| fitted(it.0, 12.0, 70.0));
+        if stopped > 0 && self.is_redelivered() && !frame.is_compact() {
+            let words = lang.say("IDs protect only the first hop", "消息 ID 只保护第一段");
+            self.sketch
+                .text("bad coloured head", (frame.size().0 / 2.0, y), words);
+        }
         let orders = system.producer.orders().iter();
         let open = orders
             .filter(|it| it.sent.is_some() && it.latency.is_none())
