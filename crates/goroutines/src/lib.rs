@@ -59,7 +59,7 @@ mod compile;
 pub use compile::Program;
 
 mod machine;
-pub use machine::{ChannelView, GoroutineView, Status};
+pub use machine::{ChannelRole, ChannelView, GoroutineView, Intent, Status};
 pub use machine::{Choice, Leak, Machine, Outcome, Race, Snapshot, Step};
 
 mod explore;

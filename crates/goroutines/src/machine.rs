@@ -32,6 +32,7 @@ mod view;
 pub use channel::ChannelView;
 pub(crate) use memory::CELLS_MAX;
 pub(crate) use race::RACES_MAX;
+pub use channel::{ChannelRole, Intent};
 pub use race::Race;
 pub use view::{GoroutineView, Leak, Snapshot, Status};
 

@@ -9,6 +9,9 @@ use crate::digest::Ignored;
 use crate::types::Type;
 use crate::{Effect, Limit, Value};
 
+mod intent;
+pub use intent::{ChannelRole, Intent};
+
 /// The size of a channel in the memory budget.
 pub(super) const CHANNEL_BYTES: usize = 160;
 

@@ -11,11 +11,13 @@
 //!   [wg.Wait()]    [wg.Done()]  [wg.Done()]      each goroutine's next step
 //! ```
 
+use std::rc::Rc;
+
 use charts::Description;
 use go_world::go::{Event, GoWorld};
 use goroutines::{Machine, Value};
 use lesson::{Branch, Entry, Lang};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod actions;
@@ -23,6 +25,8 @@ mod findings;
 mod grid;
 mod results;
 mod variables;
+
+mod panels;
 
 mod reasons;
 mod timeline;
@@ -35,6 +39,12 @@ pub struct GoStage;
 
 impl Stage for GoStage {
     type World = GoWorld;
+
+    const PANELS: &'static [Panel<GoWorld>] = panels::ALL;
+
+    fn playground_panel(world: &GoWorld, log: &[Rc<Entry<GoWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<GoWorld>) -> Html {
         let Some(machine) = scene.world.machine() else {

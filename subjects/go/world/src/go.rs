@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use goroutines::{Leak, Machine, SearchResult, Step};
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Verb, World};
 
 mod command;
 pub use command::{Command, Source};
@@ -16,6 +16,8 @@ mod split;
 
 mod event;
 pub use event::{Event, brief, clipped, result};
+
+mod filming;
 
 mod findings;
 pub use findings::{LeakGroup, UNTRACKED, grouped, leak_lines, race_lines};
@@ -151,6 +153,20 @@ impl World for GoWorld {
         events: &mut Vec<Event>,
     ) -> Result<bool, Refusal> {
         self.do_part(command, events)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        let has_more = self.do_part(command, events)?;
+        if !has_more && film.is_recording() {
+            self.offer_steps(command, before, film);
+        }
+        Ok(has_more)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {

@@ -59,10 +59,10 @@ impl Run {
                 Some(schedule) => schedule.pop(),
                 None => machine.next_choice(),
             };
-            let Some(step) = choice.and_then(|it| machine.step(it)) else {
+            let Some((choice, step)) = choice.and_then(|it| Some((it, machine.step(it)?))) else {
                 return false;
             };
-            self.trace.push(step);
+            self.trace.push(choice, step);
             if machine.work() - work >= PART_WORK {
                 break;
             }
@@ -157,6 +157,7 @@ impl GoWorld {
             Job::Verify(verification, expected) => {
                 let verified = Rc::new(VerifyResult::new(verification.report(), expected));
                 *running = RunningProgram::from(&source, Machine::ignoring_sleep(program));
+                running.ignores_sleep = true;
                 self.verified = Some(verified.clone());
                 return Ok(Some(Job::replay(
                     verified.schedule(),

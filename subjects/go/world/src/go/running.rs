@@ -7,6 +7,8 @@ use super::{Event, Source, findings};
 
 /// The steps that are kept from each end of a long run.
 pub(super) const STEPS_KEPT: usize = 1_000;
+/// The choices that are kept from the start of a run, so that a picture can replay them.
+const CHOICES_KEPT: usize = 300;
 /// The most steps that `run g2` takes.
 pub(super) const SOLO_STEPS_MAX: usize = 100_000;
 /// The most work that `run g2` does.
@@ -23,6 +25,10 @@ pub(super) struct RunningProgram {
     pub steps: Vec<Step>,
     /// The goroutines that leaked, once `main` has returned.
     pub leaks: Vec<Leak>,
+    /// The choices of the first steps.
+    pub schedule: Vec<Choice>,
+    /// Whether it started as [`Machine::ignoring_sleep`].
+    pub ignores_sleep: bool,
 }
 
 /// The steps of one command, without the middle of a long run.
@@ -30,10 +36,15 @@ pub(super) struct RunningProgram {
 pub(super) struct Trace {
     steps: Vec<Step>,
     omitted: usize,
+    /// The choices of the first steps.
+    schedule: Vec<Choice>,
 }
 
 impl Trace {
-    pub(crate) fn push(&mut self, step: Step) {
+    pub(crate) fn push(&mut self, choice: Choice, step: Step) {
+        if self.schedule.len() < CHOICES_KEPT {
+            self.schedule.push(choice);
+        }
         if self.steps.len() == 3 * STEPS_KEPT {
             self.steps.drain(STEPS_KEPT..2 * STEPS_KEPT);
             self.omitted += STEPS_KEPT;
@@ -53,6 +64,8 @@ impl RunningProgram {
             moment: machine.into_moment(),
             steps: Vec::new(),
             leaks: Vec::new(),
+            schedule: Vec::new(),
+            ignores_sleep: false,
         }
     }
 
@@ -72,7 +85,7 @@ impl RunningProgram {
         case: Option<usize>,
     ) -> Result<Vec<Event>, Refusal> {
         let mut trace = Trace::default();
-        trace.push(self.with(|machine| {
+        self.with(|machine| {
             check_runnable(machine, goroutine)?;
             let choice = Choice {
                 goroutine,
@@ -84,8 +97,9 @@ impl RunningProgram {
                     "没有这个分支，或者它还没就绪",
                 ]));
             }
-            Ok(machine.step(choice).expect("it is runnable"))
-        })?);
+            trace.push(choice, machine.step(choice).expect("it is runnable"));
+            Ok(())
+        })?;
         let steps = self.record(trace, true);
         Ok([steps].into_iter().chain(self.ending()).collect())
     }
@@ -96,8 +110,11 @@ impl RunningProgram {
         trial.with(|machine| {
             check_runnable(machine, goroutine)?;
             let (steps, work) = (machine.steps(), machine.work());
-            while let Some(step) = machine.choice_of(goroutine).and_then(|it| machine.step(it)) {
-                trace.push(step);
+            while let Some(choice) = machine.choice_of(goroutine) {
+                let Some(step) = machine.step(choice) else {
+                    break;
+                };
+                trace.push(choice, step);
                 let taken = machine.steps() - steps;
                 if taken >= SOLO_STEPS_MAX || machine.work() - work > SOLO_WORK_MAX {
                     return Err(never_blocks(goroutine + 1, taken));
@@ -111,7 +128,10 @@ impl RunningProgram {
     }
 
     /// Adds the steps of a command to the latest ones, and returns their event.
-    pub(crate) fn record(&mut self, Trace { steps, omitted }: Trace, each: bool) -> Event {
+    pub(crate) fn record(&mut self, trace: Trace, each: bool) -> Event {
+        let (steps, omitted) = (trace.steps, trace.omitted);
+        let room = CHOICES_KEPT - self.schedule.len();
+        self.schedule.extend(trace.schedule.into_iter().take(room));
         let mut unbroken = &steps[..];
         if omitted > 0 {
             self.steps.clear();
