@@ -11,10 +11,12 @@
 //!
 //! The answers to `compare` and `text` get a figure of their own, above the rest.
 
+use std::rc::Rc;
+
 use charts::Description;
 use ids_world::ids::{Event, IdWorld};
 use lesson::{Branch, Entry, Lang};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod ribbon;
@@ -26,6 +28,8 @@ use view::View;
 mod actions;
 mod answers;
 mod streams;
+
+mod panels;
 
 mod history;
 mod reasons;
@@ -41,6 +45,12 @@ pub struct IdStage;
 
 impl Stage for IdStage {
     type World = IdWorld;
+
+    const PANELS: &'static [Panel<IdWorld>] = panels::ALL;
+
+    fn playground_panel(world: &IdWorld, log: &[Rc<Entry<IdWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<IdWorld>) -> Html {
         let view = View::of(scene.world);

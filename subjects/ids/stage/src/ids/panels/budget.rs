@@ -1,0 +1,204 @@
+//! The 63 bits are a budget: what one field gains in lifespan, workers or rate, another loses.
+
+use ids::layout::MS_PER_YEAR;
+use ids_world::ids::{Event, IdWorld, LayoutRow};
+use stage_kit::shapes::{bar, fitted, group, keyed, path, pill, text, through};
+use stage_kit::{Frame, Picture};
+use yew::prelude::*;
+
+use super::pieces::{self, COLOURS};
+use super::ribbon;
+
+/// The calendar's first year, and the number of years on it.
+const FIRST_YEAR: f64 = 1970.0;
+const YEARS: f64 = 200.0;
+
+fn years(years: f64) -> String {
+    match (years * 10.0).round() as u64 {
+        tenths @ ..10_000 => format!("{}.{}", tenths / 10, tenths % 10),
+        tenths => (tenths / 10).to_string(),
+    }
+}
+
+pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
+    if let Some(Event::Compared(rows)) = frame.last.last() {
+        return compared(frame, rows);
+    }
+    let (lang, layout, width) = (frame.lang, frame.world.layout(), frame.size().0);
+    let (budget, bits) = (layout.budget(), ribbon::bits(layout));
+    let columns = [0.175, 0.5, 0.825].map(|share| (width * share, width * 0.3));
+    let (band, top, height) =
+        frame.pick(((60.0, 120.0), 190.0, 170.0), ((28.0, 58.0), 92.0, 112.0));
+    let title = lang.say(
+        "64 bits, of which 63 can be spent",
+        "64 位，其中 63 位可以分配",
+    );
+    let mut shapes = vec![
+        text("head", (width / 2.0, band.0 / 2.0), title),
+        ribbon::draw(frame, None, band, columns, top),
+    ];
+    let figures = [
+        years(budget.years),
+        budget.nodes.to_string(),
+        budget.ids_per_ms_and_node.to_string(),
+    ];
+    let units = lang.say(
+        ["years", "workers", "IDs per ms each"],
+        ["年", "个节点", "个 ID／毫秒"],
+    );
+    for (index, name) in pieces::field_names(lang).into_iter().enumerate() {
+        let ((x, width), y) = (columns[index], |share: f64| top + height * share);
+        let own = vec![
+            pill("tint", (x, y(0.5)), (width, height), 0.0),
+            text("head", (x, y(0.14)), name),
+            text(
+                "quiet",
+                (x, y(0.31)),
+                lang.say(
+                    format!("{} bits", bits[index]),
+                    format!("{} 位", bits[index]),
+                ),
+            ),
+            text(
+                "big",
+                (x, y(0.6)),
+                fitted(&figures[index], frame.pick(30.0, 20.0), width),
+            ),
+            text("", (x, y(0.83)), units[index]),
+        ];
+        shapes.push(group(COLOURS[index], own));
+    }
+    let first = FIRST_YEAR + layout.epoch_ms() as f64 / MS_PER_YEAR;
+    // A year's length varies, so 1 January can fall just short of a whole number.
+    let (first, last) = (first + 0.005, first + budget.years);
+    shapes.extend(calendar(frame, first, last));
+    let (bits, first, last) = (bits[0], first as i64, last as i64);
+    let caption = lang.say(
+        format!(
+            "{bits} timestamp bits last {} years, from {first} to {last}",
+            figures[0]
+        ),
+        format!(
+            "{bits} 位时间戳能用 {} 年，从 {first} 年到 {last} 年",
+            figures[0]
+        ),
+    );
+    Picture::new(pieces::sentence(lang, &caption), shapes)
+}
+
+/// The lifespan as a bar from the epoch to the overflow.
+fn calendar(frame: &Frame<IdWorld>, first: f64, last: f64) -> Vec<Html> {
+    let (lang, (margin, y, height)) = (
+        frame.lang,
+        frame.pick((60.0, 470.0, 36.0), (44.0, 272.0, 22.0)),
+    );
+    let length = frame.size().0 - 2.0 * margin;
+    let x = |year: f64| margin + length * ((year - FIRST_YEAR) / YEARS).clamp(0.0, 1.0);
+    let mut shapes = vec![
+        path("plain line", through(&[(margin, y), (margin + length, y)])),
+        bar(
+            "lifespan",
+            "c1 solid",
+            (x(first), y - height / 2.0),
+            (x(last) - x(first), height),
+        ),
+    ];
+    let ends = [
+        ("epoch", first, -1.0, "ink", lang.say("epoch", "起始时间")),
+        ("overflow", last, 1.0, "bad", lang.say("overflow", "溢出")),
+    ];
+    for (key, year, side, class, word) in ends {
+        let line = path(
+            "line thick",
+            through(&[(0.0, -side * height / 2.0), (0.0, side * height * 0.8)]),
+        );
+        let year_label = text(
+            "head coloured",
+            (0.0, side * (height * 0.8 + 11.0)),
+            fitted(&(year as i64).to_string(), 13.0, 84.0),
+        );
+        let word = text(
+            "coloured",
+            (0.0, side * (height * 0.8 + frame.pick(30.0, 27.0))),
+            word,
+        );
+        shapes.push(
+            keyed(key, (x(year), y))
+                .class(class)
+                .draw(vec![line, year_label, word]),
+        );
+    }
+    shapes
+}
+
+/// The well-known layouts, one above the other. The first row is the learner's own, and is left out if it repeats one.
+fn compared(frame: &Frame<IdWorld>, rows: &[LayoutRow]) -> Picture {
+    let (lang, (width, height)) = (frame.lang, frame.size());
+    let is_repeat = rows
+        .iter()
+        .skip(1)
+        .any(|it| (it.bits, it.unit_ms) == (rows[0].bits, rows[0].unit_ms));
+    let rows = &rows[usize::from(is_repeat)..];
+    let (pitch, margin) = (height / rows.len().max(1) as f64, frame.pick(22.0, 6.0));
+    let units = lang.say(
+        ["years", "workers", "IDs per second"],
+        ["年", "个节点", "个 ID／秒"],
+    );
+    let mut shapes = Vec::new();
+    for (place, row) in rows.iter().enumerate() {
+        let y = |share: f64| (place as f64 + share) * pitch;
+        shapes.push(text(
+            "head start",
+            (margin, y(0.11)),
+            lang.say(row.name[0], row.name[1]),
+        ));
+        let figures = [
+            years(row.years()),
+            row.nodes().to_string(),
+            row.per_second().to_string(),
+        ];
+        let mut left = margin;
+        for (index, figure) in figures.into_iter().enumerate() {
+            let size = (
+                f64::from(row.bits[index]) * (width - 2.0 * margin) / 63.0,
+                pitch * 0.22,
+            );
+            shapes.push(bar(
+                format!("row-{place}-{index}"),
+                &format!("{} solid rim", COLOURS[index]),
+                (left, y(0.22)),
+                size,
+            ));
+            let bits = lang.say(
+                format!("{} bits", row.bits[index]),
+                format!("{} 位", row.bits[index]),
+            );
+            shapes.extend((size.0 > 44.0).then(|| {
+                text(
+                    &format!("{} b on", COLOURS[index]),
+                    (left + size.0 / 2.0, y(0.33)),
+                    bits,
+                )
+            }));
+            left += size.0;
+            let at = (width * [0.175, 0.5, 0.825][index], y(0.62));
+            shapes.push(pill(
+                &format!("{} tint", COLOURS[index]),
+                (at.0, y(0.7)),
+                (width * 0.3, pitch * 0.42),
+                8.0,
+            ));
+            shapes.push(text(
+                "big",
+                at,
+                fitted(&figure, frame.pick(30.0, 20.0), width * 0.3),
+            ));
+            shapes.push(text("", (at.0, y(0.82)), units[index]));
+        }
+    }
+    let caption = lang.say(
+        "Each layout spends the same 63 bits on lifespan, workers and rate differently",
+        "同样是 63 位，各种布局在年限、节点数和速率之间的取舍不同",
+    );
+    Picture::new(pieces::sentence(lang, caption), shapes)
+}

@@ -1,0 +1,346 @@
+//! A clock that jumps back points at milliseconds that are already used, so the generator repeats IDs unless it fails,
+//! waits or keeps its last timestamp.
+
+use ids::generator::NextError;
+use ids_world::ids::{Command, Event, IdWorld, Process};
+use small_sort::SmallSort;
+use stage_kit::shapes::{WHOLE, arrow, cross, fitted, headline, keyed, pill, text, tip};
+use stage_kit::{Frame, Picture};
+use yew::prelude::*;
+
+use super::pieces;
+use crate::ids::view::View;
+
+const LANES_MAX: usize = 3;
+const SLOTS_MIN: usize = 4;
+const SLOTS_MAX: usize = 6;
+/// How far back the log is searched for a rollback, in commands, and for a call's result, in events.
+const LOOK_BACK: usize = 30;
+
+/// One process, with the milliseconds from left to right and its IDs stacked on them.
+struct Lane<'a> {
+    name: &'a str,
+    process: &'a Process,
+    clock: i64,
+    /// The clock's readings before and after its latest rollback.
+    rollback: Option<(i64, i64)>,
+}
+
+struct Chart<'a> {
+    frame: &'a Frame<'a, IdWorld>,
+    view: &'a View<'a>,
+    /// The milliseconds that have a column.
+    slots: Vec<i64>,
+    left: f64,
+    pitch: f64,
+    /// The height of a lane, and of one of its rows.
+    height: f64,
+    row: f64,
+}
+
+pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
+    let (world, (width, height)) = (frame.world, frame.size());
+    let view = View::of(world);
+    let running = view
+        .rows
+        .iter()
+        .filter_map(|name| world.processes().get_key_value(*name));
+    let lanes = running.take(LANES_MAX).map(|(name, process)| Lane {
+        name,
+        process,
+        clock: world.now().saturating_add(process.skew),
+        rollback: rollback(frame, name),
+    });
+    let lanes: Vec<_> = lanes.collect();
+    if lanes.is_empty() {
+        return pieces::hint(frame, "Start a process: start a", "启动一个进程：start a");
+    }
+    let (slots, (left, top)) = (
+        slots(&view, &lanes),
+        frame.pick((112.0, 76.0), (74.0, 44.0)),
+    );
+    let chart = Chart {
+        frame,
+        view: &view,
+        left,
+        pitch: (width - left - 6.0) / slots.len() as f64,
+        slots,
+        height: (height - top) / lanes.len() as f64,
+        row: if lanes.len() == 1 {
+            frame.pick(56.0, 32.0)
+        } else {
+            frame.pick(33.0, 19.5)
+        },
+    };
+    let mut shapes = result(frame, &lanes);
+    for (index, lane) in lanes.iter().enumerate() {
+        let top = top + index as f64 * chart.height;
+        let base = top + chart.height - chart.row * 2.2;
+        shapes.extend(chart.owner(lane, top));
+        shapes.extend(chart.milliseconds(lane, base));
+        shapes.extend(chart.ids(lane, top, base));
+        shapes.extend(chart.hand(lane, base));
+    }
+    let hidden = world.processes().len() - lanes.len();
+    shapes.extend((hidden > 0).then(|| text("quiet start", (6.0, 14.0), format!("+{hidden}"))));
+    Picture::new(pieces::caption(frame), shapes).slow(pieces::has_many_arrivals(frame))
+}
+
+fn rollback(frame: &Frame<IdWorld>, process: &str) -> Option<(i64, i64)> {
+    let earlier = frame
+        .earlier()
+        .iter()
+        .rev()
+        .map(|it| (&it.command, it.events()));
+    let latest = frame.command().map(|it| (it, frame.last));
+    for (command, events) in latest.into_iter().chain(earlier).take(LOOK_BACK) {
+        match (command, events.first()) {
+            (Command::Skew { name, ms }, Some(Event::Clock { shows, .. })) if name == process => {
+                return (*ms < 0).then_some((shows.saturating_sub(*ms), *shows));
+            }
+            (Command::Start { name, .. } | Command::Clone { new: name, .. }, Some(_))
+                if name == process =>
+            {
+                break;
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// The milliseconds that matter most, filled up with their neighbours.
+fn slots(view: &View, lanes: &[Lane]) -> Vec<i64> {
+    let mut slots = Vec::new();
+    let add = |slots: &mut Vec<i64>, time: i64, most: usize| {
+        if let (Err(at), true) = (slots.binary_search(&time), slots.len() < most) {
+            slots.insert(at, time);
+        }
+    };
+    let ids = view
+        .columns
+        .iter()
+        .rev()
+        .map(|it| &view.world.issued()[*it]);
+    let used = ids
+        .filter(|it| lanes.iter().any(|lane| lane.name == it.by))
+        .map(|it| it.parts.time);
+    let jumps = lanes
+        .iter()
+        .filter_map(|it| it.rollback)
+        .flat_map(|it| [it.0, it.1]);
+    for time in lanes.iter().map(|it| it.clock).chain(jumps).chain(used) {
+        add(&mut slots, time, SLOTS_MAX);
+    }
+    let (first, last) = (slots[0], slots[slots.len() - 1]);
+    if last.abs_diff(first) < SLOTS_MAX as u64 {
+        slots = (first..=last).collect();
+        for time in [
+            last.saturating_add(1),
+            first.saturating_sub(1),
+            last.saturating_add(2),
+        ] {
+            add(&mut slots, time, SLOTS_MIN);
+        }
+    }
+    slots
+}
+
+/// The cost of the rollback: duplicates and their cause, or a long stall.
+fn result(frame: &Frame<IdWorld>, lanes: &[Lane]) -> Vec<Html> {
+    let (lang, at) = (frame.lang, (frame.size().0 / 2.0, frame.pick(26.0, 16.0)));
+    let mut latest = frame.world.issued().iter().rev().take(LOOK_BACK);
+    let cause = latest
+        .find_map(|it| it.earlier.as_ref())
+        .map(|it| it.cause.name(lang));
+    if let ([lane], None) = (lanes, cause)
+        && let Some(queue) = lane.process.queue
+    {
+        let words = lang.say("ms until calls return", "毫秒之后调用才返回");
+        let left = pieces::digits(queue.until.saturating_sub(lane.clock), 20.0, 180.0);
+        return vec![headline("waits coloured b", at, left, words)];
+    }
+    let cause = cause.map(|it| text("bad coloured", (at.0, at.1 + frame.pick(29.0, 22.0)), it));
+    [pieces::duplicates(frame, at)]
+        .into_iter()
+        .chain(cause)
+        .collect()
+}
+
+impl Chart<'_> {
+    fn x(&self, time: i64) -> Option<f64> {
+        let slot = self.slots.binary_search(&time).ok()?;
+        Some(self.left + (slot as f64 + 0.5) * self.pitch)
+    }
+
+    /// The process, its policy, and how its latest call fared.
+    fn owner(&self, lane: &Lane, top: f64) -> Vec<Html> {
+        let (frame, lang) = (self.frame, self.frame.lang);
+        let (side, line) = frame.pick((52.0, 22.0), (32.0, 16.0));
+        let at = (self.left / 2.0, top + self.height / 2.0 - line * 1.2);
+        let outcome = |event: &Event| match event {
+            Event::Held {
+                name,
+                held: NextError::Behind(_) | NextError::Over,
+                ..
+            } if name == lane.name => Some(("bad", lang.say("error", "报错"))),
+            Event::Issued(it) if it.by == lane.name => Some(match it.earlier {
+                Some(_) => ("bad", lang.say("duplicate", "重复")),
+                None => ("good", lang.say("new ID", "新 ID")),
+            }),
+            Event::Started { name, .. } | Event::Clock { name, .. } if name == lane.name => {
+                Some(("", ""))
+            }
+            _ => None,
+        };
+        let (class, word) = match lane.process.queue {
+            Some(_) => ("waits", lang.say("blocked", "阻塞")),
+            None => frame
+                .history()
+                .take(LOOK_BACK)
+                .find_map(outcome)
+                .unwrap_or_default(),
+        };
+        let mut shapes = vec![
+            pieces::process(frame, lane.name, at, (side, side)),
+            text(
+                "",
+                (at.0, at.1 + side / 2.0 + line * 0.7),
+                lane.process.generator.backwards().name(),
+            ),
+        ];
+        let at = (at.0, at.1 + side / 2.0 + line * 1.7);
+        shapes
+            .extend((!word.is_empty()).then(|| text(&format!("{class} head coloured"), at, word)));
+        shapes
+    }
+
+    /// The row of milliseconds. Those in which the process has generated IDs are coloured.
+    fn milliseconds(&self, lane: &Lane, base: f64) -> Vec<Html> {
+        let (ids, size) = (
+            self.frame.world.issued(),
+            (self.pitch - 4.0, self.row * 0.8),
+        );
+        let cell = |(index, &time): (usize, &i64)| {
+            let mut own = self.view.columns.iter().map(|it| &ids[*it]);
+            let is_used = own.any(|it| it.by == lane.name && it.parts.time == time);
+            let is_after_gap = index > 0 && self.slots[index - 1] != time - 1;
+            let (fill, ink) = if is_used {
+                ("solid", "b on")
+            } else {
+                ("sunk", "quiet")
+            };
+            let width = size.0 - if is_after_gap { 18.0 } else { 0.0 };
+            let at = ((size.0 - width) / 2.0, 0.0);
+            let unit = if width > 100.0 && time.abs() < 10_000_000 {
+                " ms"
+            } else {
+                ""
+            };
+            let label = pieces::digits(time, self.frame.pick(13.0, 12.0), width) + unit;
+            let mut shapes = vec![pill(fill, at, (width, size.1), 3.0), text(ink, at, label)];
+            shapes.extend(is_after_gap.then(|| text("quiet", (7.0 - size.0 / 2.0, 0.0), "…")));
+            let at = (self.x(time).unwrap_or_default(), base + size.1 / 2.0);
+            keyed(format!("ms-{}-{time}", lane.name), at)
+                .class("c1")
+                .draw(shapes)
+        };
+        self.slots.iter().enumerate().map(cell).collect()
+    }
+
+    /// Each millisecond's IDs by sequence number, so that a duplicate lands on its twin.
+    fn ids(&self, lane: &Lane, top: f64, base: f64) -> Vec<Html> {
+        let (frame, ids) = (self.frame, self.frame.world.issued());
+        let (room, mut shapes) = (((base - top) / self.row) as usize, Vec::new());
+        let size = (
+            (self.pitch - 10.0).min(150.0),
+            self.row - frame.pick(5.0, 3.0),
+        );
+        let from = (self.x(lane.clock).unwrap_or_default(), top + self.row / 2.0);
+        for &time in &self.slots {
+            let is_here = |it: &usize| ids[*it].by == lane.name && ids[*it].parts.time == time;
+            let mut stack: Vec<_> = self.view.columns.iter().copied().filter(is_here).collect();
+            stack.small_sort_by_key(|&it| ids[it].id);
+            let x = self.x(time).unwrap_or_default();
+            for (level, &position) in stack[stack.len().saturating_sub(room)..].iter().enumerate() {
+                let (at, is_twin) = (
+                    (x, base - (level as f64 + 0.5) * self.row),
+                    ids[position].earlier.is_some(),
+                );
+                let (class, fill, ink) = if is_twin {
+                    ("bad", "solid", "b on")
+                } else {
+                    ("ink", "hollow", "b")
+                };
+                let label = pieces::digits(ids[position].id, frame.pick(13.0, 12.0), size.0 - 4.0);
+                let mut card = vec![
+                    pill(fill, (0.0, 0.0), size, 6.0),
+                    text(ink, (0.0, 0.0), label),
+                ];
+                if is_twin {
+                    let corner = (size.0 / 2.0 - 2.0, -size.1 / 2.0 + 2.0);
+                    card.extend([pill("paper", corner, (16.0, 16.0), 8.0), cross(corner, 4.5)]);
+                }
+                let card = keyed(format!("id-{position}"), at)
+                    .class(class)
+                    .from(from)
+                    .span(pieces::arrival(frame, position))
+                    .draw(card);
+                shapes.push(pieces::selectable_id(
+                    frame,
+                    self.view,
+                    position,
+                    (at, (size.0 + 4.0, self.row - 1.0)),
+                    card,
+                ));
+            }
+        }
+        shapes
+    }
+
+    /// The clock under the millisecond that it reads, and the arrow that its rollback has left.
+    fn hand(&self, lane: &Lane, base: f64) -> Vec<Html> {
+        let (y, radius, mut shapes) = (base + self.row * 1.6, self.row * 0.45, Vec::new());
+        if let Some((before, after)) = lane.rollback
+            && let (Some(from), Some(to)) = (self.x(before), self.x(after))
+        {
+            let (line, end) = (y + radius * 0.6, to + radius + 4.0);
+            let route = [(from, base + self.row * 0.85), (from, line), (end, line)];
+            shapes.push(arrow(
+                format!("back-{}-{before}-{after}", lane.name),
+                "bad thick",
+                &route,
+                WHOLE,
+            ));
+            let ms = before.abs_diff(after);
+            let words = self
+                .frame
+                .lang
+                .say(format!("back {ms} ms"), format!("回拨 {ms} 毫秒"));
+            let room = self.frame.size().0 - from - 10.0;
+            let is_over = self.x(lane.clock).is_some_and(|it| it >= from);
+            shapes.push(match from - end > 110.0 || is_over || room < 80.0 {
+                true => text(
+                    "bad coloured b",
+                    ((from + end) / 2.0, line - 10.0),
+                    fitted(&format!("−{ms} ms"), 12.0, from - end),
+                ),
+                false => text(
+                    "bad coloured b start",
+                    (from + 8.0, y),
+                    fitted(&words, 12.0, room),
+                ),
+            });
+        }
+        let pointer = tip((0.0, 0.0), (0.0, -radius * 1.7), radius * 0.8);
+        let hand = keyed(
+            format!("clock-{}", lane.name),
+            (self.x(lane.clock).unwrap_or_default(), y),
+        );
+        shapes.push(
+            hand.class("ink")
+                .draw(vec![pointer, pieces::clock_face((0.0, 0.0), radius)]),
+        );
+        shapes
+    }
+}

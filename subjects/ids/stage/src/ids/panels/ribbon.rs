@@ -1,0 +1,56 @@
+//! An ID's 64 bits as a ribbon, with a funnel from each field to the column that explains it.
+
+use ids::Layout;
+use ids_world::ids::IdWorld;
+use stage_kit::Frame;
+use stage_kit::shapes::{Point, bar, group, path, rect, through};
+use yew::prelude::*;
+
+use super::pieces::COLOURS;
+
+/// The widths of the timestamp, the worker ID and the sequence number.
+pub(super) fn bits(layout: Layout) -> [u8; 3] {
+    [layout.time_bits(), layout.node_bits(), layout.step_bits()]
+}
+
+/// Draws the ribbon between two heights, with the set bits of `id`. Each of `columns` is a centre and a width, at the
+/// height `funnel_end`.
+pub(super) fn draw(
+    frame: &Frame<IdWorld>,
+    id: Option<i64>,
+    (top, bottom): Point,
+    columns: [Point; 3],
+    funnel_end: f64,
+) -> Html {
+    let margin = frame.pick(22.0, 6.0);
+    let pitch = (frame.size().0 - 2.0 * margin) / 64.0;
+    let (x, height) = (|bit: u8| margin + f64::from(bit) * pitch, bottom - top);
+    let mut shapes = vec![rect("sunk", (x(0), top), (pitch, height), 0.0)];
+    let mut first = 1;
+    for (index, count) in bits(frame.world.layout()).into_iter().enumerate() {
+        let (left, right, (centre, width)) = (x(first), x(first + count), columns[index]);
+        let corners = [
+            (left, bottom),
+            (right, bottom),
+            (centre + width / 2.0, funnel_end),
+            (centre - width / 2.0, funnel_end),
+        ];
+        let fill = if id.is_some() { "solid faint" } else { "solid" };
+        let mut own = vec![
+            bar(
+                format!("bits-{index}"),
+                fill,
+                (left, top),
+                (right - left, height),
+            ),
+            path("tint", through(&corners)),
+        ];
+        let set =
+            (first..first + count).filter(|bit| id.is_some_and(|id| id >> (63 - bit) & 1 == 1));
+        own.extend(set.map(|bit| rect("solid", (x(bit), top), (pitch, height), 0.0)));
+        shapes.push(group(COLOURS[index], own));
+        first += count;
+    }
+    shapes.extend((1..64).map(|bit| rect("paper", (x(bit) - 0.5, top), (1.0, height), 0.0)));
+    shapes.into_iter().collect()
+}
