@@ -5,7 +5,7 @@ use ids::generator::NextError;
 use ids_world::ids::{Command, Event, IdWorld, IssuedId};
 use lesson::{Lang, Localized, plural};
 use stage_kit::shapes::{
-    Point, Span, WHOLE, disc, fitted, group, headline, path, pill, polar, stagger, text,
+    Point, Span, WHOLE, disc, fitted, group, headline, keyed, path, pill, polar, stagger, text,
     text_width, through,
 };
 use stage_kit::{Frame, Picture, selectable_over};
@@ -121,10 +121,11 @@ pub(super) fn selectable_id(
 /// A process as a node that can be selected.
 pub(super) fn process(frame: &Frame<IdWorld>, name: &str, at: Point, size: Point) -> Html {
     let label = fitted(name, frame.pick(16.0, 13.0), size.0 - 2.0);
-    let drawing = group(
-        "ink",
-        vec![pill("solid", at, size, 6.0), text("head on", at, label)],
-    );
+    let shapes = vec![
+        pill("solid", (0.0, 0.0), size, 6.0),
+        text("head on", (0.0, 0.0), label),
+    ];
+    let drawing = keyed(format!("node-{name}"), at).class("ink").draw(shapes);
     let label = strings::process_label(frame.world, name, frame.lang);
     selectable_over(
         frame,
