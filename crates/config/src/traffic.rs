@@ -28,6 +28,12 @@ pub struct Request {
 }
 
 impl Request {
+    /// Whether a reload no longer affects it.
+    #[must_use]
+    pub fn is_pinned(&self) -> bool {
+        self.is_pinned
+    }
+
     /// Whether it has ended, and its two reads saw different content.
     #[must_use]
     pub fn is_torn(&self) -> bool {

@@ -29,7 +29,7 @@ pub use instance::{Instance, Phase};
 pub use registry::{Id, Members, PREFIX, UNKNOWN, address};
 pub use service::Service;
 pub use settings::{Protection, Settings};
-pub use traffic::{Failure, Tally};
+pub use traffic::{Dispatch, Failure, Tally};
 
 /// The simulation's step.
 pub const TICK_MS: u64 = 10;

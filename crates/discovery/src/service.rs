@@ -5,8 +5,8 @@ use mvcc::Server;
 use crate::instance::Context;
 use crate::traffic::Traffic;
 use crate::{
-    CLIENTS, Client, Error, Event, EventKind, History, INSTANCES_MAX, Id, Instance, Members, Node,
-    Phase, REQUEST_INTERVAL_MS, Settings, Snapshot, TICK_MS, registry,
+    CLIENTS, Client, Dispatch, Error, Event, EventKind, History, INSTANCES_MAX, Id, Instance,
+    Members, Node, Phase, REQUEST_INTERVAL_MS, Settings, Snapshot, TICK_MS, registry,
 };
 
 /// etcd's default election timeout, which a new leader adds to every lease.
@@ -372,6 +372,11 @@ impl Service {
     #[must_use]
     pub fn pending(&self) -> usize {
         self.traffic.requests.len()
+    }
+
+    /// The last few requests that clients sent, oldest first.
+    pub fn dispatches(&self) -> impl Iterator<Item = &Dispatch> {
+        self.traffic.dispatches.iter()
     }
 
     /// The finished requests and the recent past.

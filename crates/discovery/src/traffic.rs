@@ -1,6 +1,27 @@
 //! Requests: how they are sent, and the ways in which they fail.
 
-use crate::{Client, History, Id, Instance, Phase, Settings, TIMEOUT_MS};
+use std::collections::VecDeque;
+
+use crate::{Client, History, Id, Instance, Members, Phase, Settings, TIMEOUT_MS};
+
+/// The number of [`Dispatch`]es that are kept.
+const DISPATCHES_MAX: usize = 8;
+
+/// Where a client sent one request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Dispatch {
+    /// When it was sent.
+    pub at_ms: u64,
+    /// The client.
+    pub client: Id,
+    /// The instances that refused it, after which the client retried.
+    pub retried: Members,
+    /// The last instance that it was sent to; `None` if the client's list was empty.
+    pub target: Option<Id>,
+    /// Whether that instance accepted it.
+    pub is_accepted: bool,
+}
 
 /// Why a request failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,6 +104,7 @@ pub(crate) enum Outcome {
 pub(crate) struct Traffic {
     pub history: History,
     pub requests: Vec<Request>,
+    pub dispatches: VecDeque<Dispatch>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,9 +129,34 @@ impl Traffic {
         settings: &Settings,
         now_ms: u64,
     ) {
+        let mut dispatch = Dispatch {
+            at_ms: now_ms,
+            client: client.id,
+            retried: Members::default(),
+            target: None,
+            is_accepted: false,
+        };
+        self.try_instances(&mut dispatch, client, instances, settings);
+        if self.dispatches.len() == DISPATCHES_MAX {
+            self.dispatches.pop_front();
+        }
+        self.dispatches.push_back(dispatch);
+    }
+
+    fn try_instances(
+        &mut self,
+        dispatch: &mut Dispatch,
+        client: &mut Client,
+        instances: &[Instance],
+        settings: &Settings,
+    ) {
+        let now_ms = dispatch.at_ms;
         let mut untried = client.list.len();
         while let Some(target) = client.pick() {
             untried -= 1;
+            if let Some(refused) = dispatch.target.replace(target) {
+                dispatch.retried = dispatch.retried.iter().chain([refused]).collect();
+            }
             let instance = instances.iter().find(|instance| instance.id == target);
             let mut request = Request {
                 target,
@@ -121,6 +168,7 @@ impl Traffic {
                 Some(phase) if phase.accepts() => {
                     if (self.in_flight(target) as u64) < settings.capacity {
                         request.response_ms = Some(now_ms + settings.work_ms);
+                        dispatch.is_accepted = true;
                         return self.requests.push(request);
                     }
                     Outcome::Failed(Failure::Overloaded)

@@ -6,14 +6,17 @@
 //!                 ────  ────  ━━━━━━━━◆  ────  ────       a request across the change is torn
 //! ```
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use config::{Change, Fleet, INSTANCES, Instance, Link};
 use lesson::{Branch, Entry, Lang, Localized, Sentence};
 use operations_world::config::{Command, ConfigWorld, Event, words};
-use stage_kit::{Explanation, Reason, Scene, Selectable, Stage, Timeline, draw};
+use stage_kit::{Explanation, Panel, Reason, Scene, Selectable, Stage, Timeline, draw};
 use yew::prelude::*;
 
 mod lanes;
+mod panels;
 mod timeline;
 
 /// The maximum length of an explanation. The latest events are kept.
@@ -25,6 +28,36 @@ pub struct ConfigStage;
 
 impl Stage for ConfigStage {
     type World = ConfigWorld;
+
+    const PANELS: &'static [Panel<ConfigWorld>] = &[
+        Panel::new("reload", "Hot reload", "热更新", panels::reload::draw),
+        Panel::new("releases", "Releases", "发布与回滚", panels::releases::draw),
+        Panel::new(
+            "fallback",
+            "Config sources",
+            "配置来源",
+            panels::fallback::draw,
+        ),
+    ];
+
+    fn playground_panel(_: &ConfigWorld, log: &[Rc<Entry<ConfigWorld>>]) -> Option<&'static str> {
+        let panel = |entry: &Rc<Entry<ConfigWorld>>| match entry.command {
+            Command::Canary(..) | Command::Promote | Command::Rollback(_) | Command::History => {
+                Some("releases")
+            }
+            Command::Restart { .. }
+            | Command::Partition(_)
+            | Command::Heal(_)
+            | Command::Compact => Some("fallback"),
+            Command::Client(_) => Some("reload"),
+            Command::Publish(_) | Command::Etcd(_) | Command::Status | Command::Help(_) => None,
+        };
+        log.iter()
+            .rev()
+            .take(200)
+            .find_map(panel)
+            .or(Some("releases"))
+    }
 
     fn draw(scene: &Scene<ConfigWorld>) -> Html {
         let fleet = scene.world.fleet();

@@ -9,15 +9,18 @@
 //!   s2 crashed     ███░░ 6s       ●      ●   ●
 //! ```
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use discovery::{Node, Service};
 use lesson::{Branch, Entry, Lang};
-use operations_world::discovery::{DiscoveryWorld, Event, words};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use operations_world::discovery::{Command, DiscoveryWorld, Event, Signal, words};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod actions;
 mod members;
+mod panels;
 mod requests;
 mod story;
 
@@ -33,6 +36,27 @@ pub struct DiscoveryStage;
 
 impl Stage for DiscoveryStage {
     type World = DiscoveryWorld;
+
+    const PANELS: &'static [Panel<DiscoveryWorld>] = &[
+        Panel::new("routing", "Routing", "请求路由", panels::routing::draw),
+        Panel::new("shutdown", "Shutdown", "停机过程", panels::shutdown::draw),
+    ];
+
+    fn playground_panel(
+        _: &DiscoveryWorld,
+        log: &[Rc<Entry<DiscoveryWorld>>],
+    ) -> Option<&'static str> {
+        let panel = |entry: &Rc<Entry<DiscoveryWorld>>| match entry.command {
+            Command::Signal(Signal::Stop, _) | Command::Deploy => Some("shutdown"),
+            Command::Etcd(_) | Command::Set(_) | Command::Status | Command::Help(_) => None,
+            _ => Some("routing"),
+        };
+        log.iter()
+            .rev()
+            .take(200)
+            .find_map(panel)
+            .or(Some("routing"))
+    }
 
     fn draw(scene: &Scene<DiscoveryWorld>) -> Html {
         let has_slept = (scene.last.iter()).any(|event| matches!(event, Event::Slept { .. }));

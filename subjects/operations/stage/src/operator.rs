@@ -9,9 +9,12 @@
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized, World, plural};
 use operations_world::operator::{Command, Event, Member, OperatorWorld, Pod, Status};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, draw, history_of, selectable};
+use stage_kit::{
+    Explanation, Panel, Scene, Selectable, Stage, Timeline, draw, history_of, selectable,
+};
 use yew::prelude::*;
 
+mod panels;
 mod timeline;
 
 /// The width of the members' picture, which fits a phone.
@@ -28,6 +31,13 @@ pub struct OperatorStage;
 
 impl Stage for OperatorStage {
     type World = OperatorWorld;
+
+    const PANELS: &'static [Panel<OperatorWorld>] = &[Panel::new(
+        "reconcile",
+        "Reconcile loop",
+        "调谐循环",
+        panels::reconcile::draw,
+    )];
 
     fn draw(scene: &Scene<OperatorWorld>) -> Html {
         let (world, lang) = (scene.world, scene.lang);

@@ -3,15 +3,18 @@
 //! The store is the etcd world's, so etcdctl commands work beside this world's own, and a `put` of `config/app` reaches
 //! the instances like a `publish`. Requests arrive whenever time passes. The world's own commands take no time.
 
-use config::{Config, Fleet, HISTORY_MS, Releases, STEP_MS};
+use config::{Config, Fleet, HISTORY_MS, Releases};
 use etcd_world::etcd::{self, Action, EtcdWorld};
-use lesson::{Client, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{
+    Client, Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World,
+};
 use mvcc::{CompactionRequest, Store};
 
 mod command;
 mod event;
 mod metrics;
 mod reference;
+mod sleep;
 mod verbs;
 pub mod words;
 
@@ -76,45 +79,23 @@ impl World for ConfigWorld {
             fleet,
             last_sleep_ms: 0,
         };
-        world.sleep(1000, &mut Vec::new());
+        world.sleep(1000, &mut Vec::new(), &mut Film::off());
         world
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let mut events = Vec::new();
-        match command {
-            Command::Help(help) => return Ok(vec![Event::Report(help.answer())]),
-            Command::Status => return Ok(vec![Event::Report(words::status(self))]),
-            Command::History => return Ok(vec![Event::Report(words::history(self))]),
-            Command::Etcd(command) => self.run_etcd(command, &mut events)?,
-            Command::Publish(fields) => events.push(self.publish(self.edited(fields)?, None)),
-            Command::Canary(instances, fields) => {
-                let config = self.edited(fields)?;
-                let revision = Releases::canary(self.etcd.server_mut(), instances, config);
-                events.push(Event::Canary {
-                    revision,
-                    instances: instances.clone(),
-                    config,
-                });
-            }
-            Command::Promote => events.push(self.promote()?),
-            Command::Rollback(revision) => events.push(self.roll_back(*revision)?),
-            Command::Compact => events.push(self.compact()?),
-            Command::Client(settings) => {
-                let options = settings.applied_to(self.fleet.options());
-                self.fleet.set_options(self.etcd.server_mut(), options);
-                events.push(Event::Options(options));
-            }
-            Command::Restart { instances, wipe } => {
-                for &number in instances {
-                    self.fleet.restart(self.etcd.server_mut(), number, *wipe);
-                }
-            }
-            Command::Partition(instances) => events.push(self.set_partitioned(instances, true)),
-            Command::Heal(instances) => events.push(self.set_partitioned(instances, false)),
-        }
-        self.settle(&mut events);
-        Ok(events)
+        self.execute(command, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.execute(command, film)?;
+        Ok(false)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {
@@ -216,10 +197,49 @@ impl World for ConfigWorld {
 }
 
 impl ConfigWorld {
+    fn execute(&mut self, command: &Command, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
+        let mut events = Vec::new();
+        match command {
+            Command::Help(help) => return Ok(vec![Event::Report(help.answer())]),
+            Command::Status => return Ok(vec![Event::Report(words::status(self))]),
+            Command::History => return Ok(vec![Event::Report(words::history(self))]),
+            Command::Etcd(command) => self.run_etcd(command, &mut events, film)?,
+            Command::Publish(fields) => events.push(self.publish(self.edited(fields)?, None)),
+            Command::Canary(instances, fields) => {
+                let config = self.edited(fields)?;
+                let revision = Releases::canary(self.etcd.server_mut(), instances, config);
+                events.push(Event::Canary {
+                    revision,
+                    instances: instances.clone(),
+                    config,
+                });
+            }
+            Command::Promote => events.push(self.promote()?),
+            Command::Rollback(revision) => events.push(self.roll_back(*revision)?),
+            Command::Compact => events.push(self.compact()?),
+            Command::Client(settings) => {
+                let options = settings.applied_to(self.fleet.options());
+                self.fleet.set_options(self.etcd.server_mut(), options);
+                events.push(Event::Options(options));
+            }
+            Command::Restart { instances, wipe } => {
+                film.offer("stopping", 0, || self.clone());
+                for &number in instances {
+                    self.fleet.restart(self.etcd.server_mut(), number, *wipe);
+                }
+            }
+            Command::Partition(instances) => events.push(self.set_partitioned(instances, true)),
+            Command::Heal(instances) => events.push(self.set_partitioned(instances, false)),
+        }
+        self.settle(&mut events);
+        Ok(events)
+    }
+
     fn run_etcd(
         &mut self,
         command: &etcd::Command,
         events: &mut Vec<Event>,
+        film: &mut Film<Self>,
     ) -> Result<(), Refusal> {
         match command.action {
             Action::Sleep { ms } if ms > SLEEP_MAX_MS => {
@@ -229,7 +249,7 @@ impl ConfigWorld {
                     format!("这里一条 `sleep` 最长 {most} 秒"),
                 )));
             }
-            Action::Sleep { ms } => self.sleep(ms, events),
+            Action::Sleep { ms } => self.sleep(ms, events, film),
             Action::Version(_) => {
                 return Err(Refusal::new([
                     "the etcd version cannot be changed here",
@@ -242,32 +262,6 @@ impl ConfigWorld {
             self.fleet.server_restarted(self.etcd.server_mut());
         }
         Ok(())
-    }
-
-    fn sleep(&mut self, ms: u64, events: &mut Vec<Event>) {
-        let (start_ms, before) = (self.fleet.now_ms(), self.fleet.counts());
-        let end_ms = start_ms + ms;
-        while self.fleet.now_ms() < end_ms {
-            let now_ms = self.fleet.now_ms();
-            self.etcd
-                .advance((now_ms + 1).next_multiple_of(STEP_MS).min(end_ms) - now_ms);
-            self.settle(events);
-        }
-        self.last_sleep_ms = ms;
-        let counts = self.fleet.counts() - before;
-        events.push(Event::Served {
-            at_ms: end_ms,
-            counts,
-        });
-        let torn = self
-            .fleet
-            .instances()
-            .iter()
-            .filter_map(|it| it.traffic.last_torn);
-        let latest = torn
-            .max_by_key(|it| it.start_ms)
-            .filter(|_| counts.torn > 0);
-        events.extend(latest.and_then(|it| Some(Event::Torn(it.first?, it.second?))));
     }
 
     /// Lets the history, the instances and the terminals react to the store.

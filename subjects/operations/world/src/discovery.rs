@@ -2,9 +2,11 @@
 //!
 //! The registry is an embedded [`EtcdWorld`], so etcdctl reads and changes the same keys and leases.
 
-use discovery::{Error, INSTANCES_MAX, Node, Service, Settings, TICK_MS};
+use discovery::{Error, EventKind, INSTANCES_MAX, Node, Service, Settings, TICK_MS};
 use etcd_world::etcd::{self, Action, EtcdWorld};
-use lesson::{Client, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{
+    Client, Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World,
+};
 
 mod command;
 pub use command::{Command, Signal};
@@ -21,6 +23,11 @@ pub mod words;
 
 /// The longest `sleep`.
 const SLEEP_MAX_MS: u64 = 300_000;
+
+/// A `sleep` of this length gets a frame half way, even if nothing happens then.
+const LONG_SLEEP_MS: u64 = 6000;
+/// The kind of that frame.
+pub const MIDWAY: &str = "midway";
 
 /// A service and its registry.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,21 +63,18 @@ impl World for DiscoveryWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let mut events = match command {
-            Command::Help(help) => return Ok(vec![Event::Help(help.answer())]),
-            Command::Status => return Ok(vec![Event::Status(words::status(self))]),
-            Command::Etcd(line) => match line.action {
-                Action::Sleep { ms } => return self.sleep(ms),
-                _ => self.run_etcd(line)?,
-            },
-            Command::Outage if self.service.is_registry_up() => self.take_registry_down(),
-            _ => self.change(command).map_err(|error| self.refusal(error))?,
-        };
-        events.extend(self.pending_events());
-        if events.is_empty() && !matches!(command, Command::Etcd(_)) {
-            events.push(Event::Unchanged);
-        }
-        Ok(events)
+        self.execute(command, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.execute(command, film)?;
+        Ok(false)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {
@@ -166,6 +170,24 @@ impl World for DiscoveryWorld {
 }
 
 impl DiscoveryWorld {
+    fn execute(&mut self, command: &Command, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
+        let mut events = match command {
+            Command::Help(help) => return Ok(vec![Event::Help(help.answer())]),
+            Command::Status => return Ok(vec![Event::Status(words::status(self))]),
+            Command::Etcd(line) => match line.action {
+                Action::Sleep { ms } => return self.sleep(ms, film),
+                _ => self.run_etcd(line)?,
+            },
+            Command::Outage if self.service.is_registry_up() => self.take_registry_down(),
+            _ => self.change(command).map_err(|error| self.refusal(error))?,
+        };
+        events.extend(self.pending_events());
+        if events.is_empty() && !matches!(command, Command::Etcd(_)) {
+            events.push(Event::Unchanged);
+        }
+        Ok(events)
+    }
+
     fn with(settings: Settings) -> Result<DiscoveryWorld, Error> {
         let mut etcd = EtcdWorld::new(0);
         let service = Service::new(settings, etcd.server_mut())?;
@@ -205,7 +227,7 @@ impl DiscoveryWorld {
         Ok(Vec::new())
     }
 
-    fn sleep(&mut self, ms: u64) -> Result<Vec<Event>, Refusal> {
+    fn sleep(&mut self, ms: u64, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
         if ms > SLEEP_MAX_MS {
             let most = SLEEP_MAX_MS / 1000;
             let message = Sentence::new(
@@ -217,14 +239,23 @@ impl DiscoveryWorld {
         let before = self.service.history().total;
         let from_ms = self.store().now_ms();
         let until_ms = from_ms + ms;
+        let midway_ms = (from_ms + ms / 2).next_multiple_of(TICK_MS);
+        let mut events = Vec::new();
         while let now_ms = self.store().now_ms()
             && now_ms < until_ms
         {
             let step_ms = (TICK_MS - now_ms % TICK_MS).min(until_ms - now_ms);
             self.etcd.advance(step_ms);
             self.service.catch_up(self.etcd.server_mut());
+            let happened = self.service.take_events();
+            let is_midway = ms >= LONG_SLEEP_MS && now_ms + step_ms == midway_ms;
+            let kind = happened.first().map(|event| beat(event.kind));
+            events.extend(happened.into_iter().map(Event::Service));
+            if let Some(kind) = kind.or(is_midway.then_some(MIDWAY)) {
+                film.offer(kind, events.len(), || self.clone());
+            }
         }
-        let mut events = self.pending_events();
+        events.extend(self.pending_events());
         let tally = self.service.history().total.since(&before);
         events.push(Event::Slept {
             from_ms,
@@ -313,5 +344,17 @@ impl DiscoveryWorld {
             }
             Error::RegistryUp => Refusal::new(["the registry is already up", "注册中心没有宕机"]),
         }
+    }
+}
+
+/// The kind of the frame that shows an event.
+fn beat(kind: EventKind) -> &'static str {
+    match kind {
+        EventKind::Listed(1, _) | EventKind::Protected(1, _) => "first-client",
+        EventKind::Listed(..) | EventKind::Protected(..) => "second-client",
+        EventKind::Expired(_) | EventKind::Revoked(_) => "lease-ended",
+        EventKind::Entered(_, phase) if phase.is_running() => "phase",
+        EventKind::Entered(..) => "exited",
+        _ => "registry",
     }
 }

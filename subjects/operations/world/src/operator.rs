@@ -9,7 +9,7 @@
 //!
 //! Every second, Raft runs, the operator makes one pass, and a client tries one write.
 
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 use raft::NodeId;
 
 mod reconcile;
@@ -117,50 +117,18 @@ impl World for OperatorWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let mut events = Vec::new();
-        match *command {
-            Command::Help(help) => return Ok(vec![Event::Help(help.answer())]),
-            Command::Status => return Ok(vec![Event::Status(self.status())]),
-            Command::Cluster(spec) => {
-                *self = Self::with(spec, self.seed);
-                events.push(Event::Built(spec));
-            }
-            Command::Apply(size) => {
-                self.spec.size = size;
-                events.push(Event::Applied(size));
-            }
-            Command::Run(seconds) => self.run(seconds, &mut events)?,
-            Command::Kill(id) => {
-                self.move_pod(id, Pod::Running, Pod::Failed)?;
-                events.push(Event::Killed(id));
-            }
-            Command::Restart(id) => {
-                self.move_pod(id, Pod::Failed, Pod::Running)?;
-                events.push(Event::Started(self.now(), id));
-            }
-            Command::Operator(is_up) => {
-                if is_up == self.is_operator_up {
-                    return Err(Refusal::new(match is_up {
-                        true => ["the operator is already running", "Operator 已在运行"],
-                        false => ["the operator is already down", "Operator 已经宕机"],
-                    }));
-                }
-                (self.is_operator_up, self.last_pass) = (is_up, None);
-                events.push(Event::Operator(is_up));
-            }
-            Command::Image { is_bad } => {
-                self.platform.is_image_bad = is_bad;
-                events.push(Event::Image { is_bad });
-            }
-            Command::Add { is_learner: true } => events.push(self.by_hand(Action::AddLearner)?),
-            Command::Add { is_learner: false } => events.push(self.by_hand(Action::AddVoter)?),
-            Command::Promote(id) => events.push(self.by_hand(Action::Promote(id))?),
-            Command::Remove(id) => events.push(self.by_hand(Action::Remove(id))?),
-        }
-        if !matches!(command, Command::Run(_)) {
-            events.push(Event::Sample(self.now(), self.status()));
-        }
-        Ok(events)
+        self.execute(command, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.execute(command, film)?;
+        Ok(false)
     }
 
     fn is_printed(event: &Event) -> bool {
@@ -196,6 +164,53 @@ impl World for OperatorWorld {
 }
 
 impl OperatorWorld {
+    fn execute(&mut self, command: &Command, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
+        let mut events = Vec::new();
+        match *command {
+            Command::Help(help) => return Ok(vec![Event::Help(help.answer())]),
+            Command::Status => return Ok(vec![Event::Status(self.status())]),
+            Command::Cluster(spec) => {
+                *self = Self::with(spec, self.seed);
+                events.push(Event::Built(spec));
+            }
+            Command::Apply(size) => {
+                self.spec.size = size;
+                events.push(Event::Applied(size));
+            }
+            Command::Run(seconds) => self.run(seconds, &mut events, film)?,
+            Command::Kill(id) => {
+                self.move_pod(id, Pod::Running, Pod::Failed)?;
+                events.push(Event::Killed(id));
+            }
+            Command::Restart(id) => {
+                self.move_pod(id, Pod::Failed, Pod::Running)?;
+                events.push(Event::Started(self.now(), id));
+            }
+            Command::Operator(is_up) => {
+                if is_up == self.is_operator_up {
+                    return Err(Refusal::new(match is_up {
+                        true => ["the operator is already running", "Operator 已在运行"],
+                        false => ["the operator is already down", "Operator 已经宕机"],
+                    }));
+                }
+                (self.is_operator_up, self.last_pass) = (is_up, None);
+                events.push(Event::Operator(is_up));
+            }
+            Command::Image { is_bad } => {
+                self.platform.is_image_bad = is_bad;
+                events.push(Event::Image { is_bad });
+            }
+            Command::Add { is_learner: true } => events.push(self.by_hand(Action::AddLearner)?),
+            Command::Add { is_learner: false } => events.push(self.by_hand(Action::AddVoter)?),
+            Command::Promote(id) => events.push(self.by_hand(Action::Promote(id))?),
+            Command::Remove(id) => events.push(self.by_hand(Action::Remove(id))?),
+        }
+        if !matches!(command, Command::Run(_)) {
+            events.push(Event::Sample(self.now(), self.status()));
+        }
+        Ok(events)
+    }
+
     fn with(spec: Spec, seed: u64) -> Self {
         OperatorWorld {
             seed,
@@ -207,7 +222,12 @@ impl OperatorWorld {
         }
     }
 
-    fn run(&mut self, seconds: u64, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    fn run(
+        &mut self,
+        seconds: u64,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<(), Refusal> {
         if seconds > TIME_MAX - self.now() {
             return Err(Refusal::new(Sentence::new(
                 format!("a simulated cluster runs for at most {TIME_MAX} s"),
@@ -215,7 +235,7 @@ impl OperatorWorld {
             ))
             .fix("cluster"));
         }
-        for _ in 0..seconds {
+        for second in 1..=seconds {
             let started = self.platform.advance();
             let now = self.now();
             events.extend(started.into_iter().map(|id| Event::Started(now, id)));
@@ -228,6 +248,9 @@ impl OperatorWorld {
             }
             self.failing = if is_committed { 0 } else { self.failing + 1 };
             events.push(Event::Sample(now, self.status()));
+            if second < seconds {
+                film.offer(beat(self.last_pass()), events.len(), || self.clone());
+            }
         }
         events.push(Event::Time(self.now(), self.status()));
         Ok(())
@@ -310,6 +333,18 @@ impl OperatorWorld {
     fn member(&self, id: NodeId) -> Result<Member, Refusal> {
         let member = self.status().member(id).copied();
         member.ok_or_else(|| about(id, "is not a member", "不是集群成员").fix("status"))
+    }
+}
+
+/// The kind of the frame that shows a pass.
+fn beat(pass: Option<&Pass>) -> &'static str {
+    match pass.and_then(|pass| pass.decision.action) {
+        Some(Action::AddLearner | Action::AddVoter) => "added",
+        Some(Action::Promote(_)) => "promoted",
+        Some(Action::Remove(_)) => "removed",
+        Some(Action::CreatePod(_)) => "pod-created",
+        Some(Action::DeletePod(_)) => "pod-deleted",
+        None => "waited",
     }
 }
 

@@ -2,5 +2,6 @@
 
 mod config;
 mod discovery;
+mod films;
 mod metrics;
 mod operator;

@@ -1,0 +1,3 @@
+//! The operator's panels.
+
+pub(super) mod reconcile;
