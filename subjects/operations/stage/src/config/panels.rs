@@ -10,6 +10,7 @@ use yew::Html;
 pub(super) mod fallback;
 pub(super) mod releases;
 pub(super) mod reload;
+mod slots;
 
 type Frame<'a> = stage_kit::Frame<'a, ConfigWorld>;
 

@@ -1,3 +1,8 @@
-//! The operator's panels.
+//! The operator's panel.
 
+use operations_world::operator::OperatorWorld;
+
+mod members;
 pub(super) mod reconcile;
+
+type Frame<'a> = stage_kit::Frame<'a, OperatorWorld>;

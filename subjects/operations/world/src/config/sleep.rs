@@ -5,18 +5,14 @@ use lesson::Film;
 
 use super::{ConfigWorld, Event};
 
-/// The frames after a change of config, one per request interval, in which the requests that crossed it finish.
+/// The frames after a change of currency, one per request interval, in which the requests that crossed it finish.
 const CROSSING: [&str; 3] = ["crossing-1", "crossing-2", "crossing-3"];
 
 impl ConfigWorld {
     pub(super) fn sleep(&mut self, ms: u64, events: &mut Vec<Event>, film: &mut Film<Self>) {
         let (start_ms, before) = (self.fleet.now_ms(), self.fleet.counts());
         let end_ms = start_ms + ms;
-        let follows_change = self
-            .fleet
-            .instances()
-            .iter()
-            .any(|it| changed_at(it, start_ms));
+        let is_at_risk = self.fleet.instances().iter().any(could_tear);
         while self.fleet.now_ms() < end_ms {
             let (now_ms, seen) = (self.fleet.now_ms(), events.len());
             self.etcd
@@ -25,7 +21,7 @@ impl ConfigWorld {
             let [was, is] = [now_ms, self.fleet.now_ms()].map(|it| (it - start_ms) / INTERVAL_MS);
             let crossing = CROSSING
                 .get(was as usize)
-                .filter(|_| follows_change && is > was);
+                .filter(|_| is_at_risk && is > was);
             if let Some(kind) = events[seen..].iter().find_map(beat).or(crossing.copied()) {
                 film.offer(kind, events.len(), || self.clone());
             }
@@ -48,9 +44,16 @@ impl ConfigWorld {
     }
 }
 
-/// Whether the instance took another version at this time.
-fn changed_at(instance: &Instance, at_ms: u64) -> bool {
-    matches!(instance.spans[..], [.., old, new] if new.from_ms == at_ms && new.version != old.version)
+/// Whether a request in flight has read a price that would be wrong in the instance's present currency.
+fn could_tear(instance: &Instance) -> bool {
+    let in_flight = instance
+        .traffic
+        .requests
+        .iter()
+        .rev()
+        .take_while(|it| !it.is_done);
+    let mut reads = in_flight.filter_map(|it| it.first.zip(instance.current()));
+    reads.any(|(old, new)| old.config.currency != new.config.currency)
 }
 
 /// The kind of the frame that shows an event.

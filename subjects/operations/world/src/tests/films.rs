@@ -34,10 +34,10 @@ fn a_dispatch_names_the_instance_that_refused_it_and_the_one_that_accepted_it() 
 }
 
 #[test]
-fn only_a_sleep_after_a_change_of_config_follows_its_requests() {
+fn only_a_sleep_after_a_change_of_currency_follows_its_requests() {
     let expected = ["crossing-1", "crossing-2", "crossing-3"];
     assert_eq!(
-        beats::<ConfigWorld>("sleep 1s\npublish price=12\nsleep 1s\nsleep 1s"),
+        beats::<ConfigWorld>("sleep 1s\npublish currency=EUR\nsleep 1s\nsleep 1s"),
         expected
     );
     assert_eq!(beats::<ConfigWorld>("restart 1"), ["stopping"]);

@@ -5,23 +5,14 @@ use config::{Change, Config, Instance, Link, Loaded, Source};
 use operations_world::config::{Command, words};
 use stage_kit::Picture;
 use stage_kit::shapes::{
-    Point, WHOLE, arrow, cross, fitted, group, headline, keyed, path, pill, rect, text, through,
-    tip, token, wall,
+    WHOLE, arrow, cross, group, headline, keyed, path, pill, rect, text, through, tip, token, wall,
 };
 use yew::Html;
 
+use super::slots::{
+    REVISIONS_MAX, Slot, chip, chip_size, empty_chip, pitch, place, revision_place,
+};
 use super::{EVENTS_MAX, Frame, changes, colour, news, price, selectable};
-
-/// The most revisions that are shown in etcd.
-const REVISIONS_MAX: usize = 4;
-
-/// The places where an instance has a config, from the top.
-#[derive(Clone, Copy)]
-enum Slot {
-    Memory,
-    Disk,
-    Defaults,
-}
 
 pub(in crate::config) fn draw(frame: &Frame) -> Picture {
     let (lang, instances) = (frame.lang, frame.world.fleet().instances());
@@ -398,63 +389,4 @@ fn up_to_date(frame: &Frame) -> usize {
         .iter()
         .filter(|it| is_up_to_date(frame, it))
         .count()
-}
-
-fn chip(frame: &Frame, class: &str, version: &str, config: Config) -> Html {
-    let size = chip_size(frame);
-    let shapes = vec![
-        pill("solid rim", (0.0, 0.0), size, 6.0),
-        text(
-            "on small",
-            (0.0, -size.1 * 0.22),
-            fitted(version, 12.0, size.0),
-        ),
-        text(
-            "on head",
-            (0.0, size.1 * 0.2),
-            fitted(&price(config), frame.pick(16.0, 13.0), size.0),
-        ),
-    ];
-    group(class, shapes)
-}
-
-/// A revision that has no usable content.
-fn empty_chip(frame: &Frame, version: &str, why: &str) -> Html {
-    let size = chip_size(frame);
-    let shapes = vec![
-        pill("hollow thin dashed", (0.0, 0.0), size, 6.0),
-        text("quiet small", (0.0, -size.1 * 0.22), version),
-        text("quiet small", (0.0, size.1 * 0.2), why),
-    ];
-    group("plain", shapes)
-}
-
-fn chip_size(frame: &Frame) -> Point {
-    frame.pick((112.0, 56.0), (70.0, 38.0))
-}
-
-fn pitch(frame: &Frame) -> f64 {
-    frame.pick(157.0, 82.0)
-}
-
-fn place(frame: &Frame, number: u8, slot: Slot) -> Point {
-    let rows = frame.pick([272.0, 372.0, 464.0], [156.0, 218.0, 276.0]);
-    (
-        frame.pick(160.0, 101.0) + pitch(frame) * f64::from(number - 1),
-        rows[slot as usize],
-    )
-}
-
-/// The place in etcd of the first release from this revision on, or else of the last.
-fn revision_place(frame: &Frame, revision: i64) -> Point {
-    let releases = frame.world.releases().all();
-    let shown = &releases[releases.len().saturating_sub(REVISIONS_MAX)..];
-    let index = shown
-        .iter()
-        .position(|it| it.revision >= revision)
-        .unwrap_or(shown.len() - 1);
-    (
-        place(frame, index as u8 + 1, Slot::Memory).0,
-        frame.pick(51.0, 26.0),
-    )
 }

@@ -66,15 +66,15 @@ pub(in crate::config) fn draw(frame: &Frame) -> Picture {
         format!("个失败，共 {total} 个请求"),
     );
     shapes.push(headline(class, at, failed.to_string(), &words));
-    let is_release = frame
+    let has_travellers = frame
         .since()
         .iter()
-        .any(|it| matches!(it, Event::Instances { .. }));
+        .any(|it| matches!(it, Event::Instances { .. } | Event::Served { .. }));
     Picture::new(
         news(frame).unwrap_or_else(|| outcome(frame, failed, total)),
         shapes,
     )
-    .slow(is_release)
+    .slow(has_travellers)
 }
 
 fn outcome(frame: &Frame, failed: usize, total: usize) -> String {
@@ -297,7 +297,7 @@ fn instance(frame: &Frame, instance: &Instance) -> Html {
 
 /// An instance's latest responses, which leave it to the right, and their error rate.
 fn requests(frame: &Frame, instance: &Instance) -> Html {
-    let (lang, (x, y)) = (frame.lang, centre(frame, instance.number));
+    let (lang, y) = (frame.lang, centre(frame, instance.number).1);
     let (left, pitch, radius, rise) =
         frame.pick((484.0, 23.0, 10.0, 14.0), (271.0, 12.2, 5.0, 9.0));
     let requests: Vec<&Request> = latest(instance).collect();
@@ -313,7 +313,7 @@ fn requests(frame: &Frame, instance: &Instance) -> Html {
         );
         shapes.push(
             token
-                .from((x, y + rise))
+                .from((left - pitch, y + rise))
                 .span(stagger(REQUESTS - 1 - index, REQUESTS, 0.6))
                 .draw(vec![mark]),
         );

@@ -34,9 +34,8 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Vec<Html> {
     for client in before.service().clients() {
         let mut events = frame.since().iter().rev().filter_map(of_service);
         let list = events.find_map(|event| match event.kind {
-            EventKind::Listed(id, list) | EventKind::Protected(id, list) if id == client.id => {
-                Some(list)
-            }
+            EventKind::Listed(id, list) if id == client.id => Some(list),
+            EventKind::Protected(id, _) if id == client.id => Some(service.registered()),
             _ => None,
         });
         let is_connected = service
@@ -110,7 +109,7 @@ fn has_renewed(instance: &Instance, world: &DiscoveryWorld, before: &DiscoveryWo
     can_renew && is_connected(world) && is_connected(before) && deadline(world) > deadline(before)
 }
 
-/// What a new list changes: `−s2`, `+s2`, or `±` for anything more.
+/// What a new list changes: `−s2` for one instance, and `−4` or `+3` for several.
 fn change(old: Members, new: Members) -> String {
     let signed = |from: Members, to: Members, sign| {
         Vec::from_iter(
@@ -121,6 +120,7 @@ fn change(old: Members, new: Members) -> String {
     };
     match &[signed(old, new, '−'), signed(new, old, '+')].concat()[..] {
         [one] => one.clone(),
-        _ => "±".to_owned(),
+        _ if new.len() < old.len() => format!("−{}", old.len() - new.len()),
+        _ => format!("+{}", new.len() - old.len()),
     }
 }
