@@ -13,10 +13,12 @@
 //! A stage holds no state, so a picture shows a whole intersection at once: the entries that each algorithm compared
 //! (dark), those that it skipped (pale) and, if there are few, the comparisons in order from top to bottom.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use search_world::search::{Event, SearchWorld};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod algorithms;
@@ -33,6 +35,8 @@ mod segments;
 mod table_sync;
 mod terms;
 
+mod panels;
+
 mod reasons;
 mod timeline;
 
@@ -45,6 +49,28 @@ pub struct SearchStage;
 
 impl Stage for SearchStage {
     type World = SearchWorld;
+
+    const PANELS: &'static [Panel<SearchWorld>] = &[
+        Panel::new("segments", "Segments", "段", panels::segments::draw),
+        Panel::new(
+            "postings",
+            "Posting lists",
+            "倒排列表",
+            panels::postings::draw,
+        ),
+        Panel::new("merge", "Merge", "归并", panels::merge::draw),
+        Panel::new("jumps", "Seek", "定位", panels::jumps::draw),
+        Panel::new("race", "Algorithms", "算法对比", panels::race::draw),
+        Panel::new("phrase", "Phrase", "短语", panels::phrase::draw),
+        Panel::new("tokens", "Tokens", "分词", panels::tokens::draw),
+        Panel::new("sync", "Sync job", "同步任务", panels::sync::draw),
+        Panel::new("query", "Query tree", "查询树", panels::query::draw),
+    ];
+
+    /// A playground is for searching your own text, and only the complete drawing lists the hits in full.
+    fn playground_panel(_: &SearchWorld, _: &[Rc<Entry<SearchWorld>>]) -> Option<&'static str> {
+        None
+    }
 
     fn draw(scene: &Scene<SearchWorld>) -> Html {
         let (segments, terms) = (segments::draw(scene), terms::draw(scene));

@@ -8,7 +8,7 @@
 //! `feed` is an alias of `sync`, and `log` of `binlog`. The clock advances only with `sleep`, so a write stays
 //! unsearchable until then, or until a `refresh`.
 
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 use postings::feed::{Feed, Table};
 use postings::index::IndexSegment;
 use postings::run;
@@ -29,6 +29,9 @@ pub use event::{AlgorithmRun, Event, PositionedHit, SyncEvent, SyncReport, seek_
 
 mod sync;
 pub use sync::{SYNC_INDEX, row_name};
+
+mod film;
+pub use film::PHASES;
 
 mod find;
 mod inspect;
@@ -271,6 +274,18 @@ impl World for SearchWorld {
             }
             Command::Sleep(ms) => Ok(self.sleep(*ms)),
         }
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.apply(command)?;
+        self.offer_phases(command, before, events.len(), film);
+        Ok(false)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {

@@ -1,0 +1,151 @@
+//! One seek, magnified: the cursor compares a few entries on its way to the target, and jumps over the rest.
+
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, WHOLE, arrow, fitted, group, headline, keyed, pill, text, text_width,
+};
+use yew::Html;
+
+use super::{Frame, empty, merge, short};
+use crate::search::strings;
+
+/// The fewest and the most entries across the picture.
+const ENTRIES: (usize, usize) = (16, 64);
+/// The most jumps that are drawn.
+const JUMPS_MAX: usize = 12;
+
+pub(in crate::search) fn draw(frame: &Frame) -> Picture {
+    let Some(walk) = merge::walk(frame) else {
+        return empty(frame, "walk gallop short long");
+    };
+    let (lang, course, state) = (frame.lang, &walk.course, walk.standing(0));
+    let first = (1.min(course.lists.len() - 1), 0, 0);
+    let (index, holder, holder_at) = state
+        .pair
+        .map_or(first, |it| (it.list, it.holder, it.holder_at));
+    let (list, probes) = (
+        &course.lists[index],
+        &state.probes[state.probes.len().saturating_sub(JUMPS_MAX)..],
+    );
+    let start = probes.iter().copied().min().unwrap_or(0);
+    let length = (probes.iter().max().map_or(0, |it| it - start) + 1)
+        .next_power_of_two()
+        .max(ENTRIES.0);
+    let ((width, _), margin) = (frame.size(), frame.pick(14.0, 8.0));
+    let (y, height, pitch) = (
+        frame.pick(330.0, 190.0),
+        frame.pick(48.0, 28.0),
+        (width - 2.0 * margin) / length as f64,
+    );
+    let x =
+        |at: usize| (margin + pitch * ((at - start) as f64 + 0.5)).clamp(margin, width - margin);
+
+    let mut shapes = target(
+        frame,
+        &course.names[holder],
+        course.lists[holder].get(holder_at),
+    );
+    let method = strings::algorithm_name(course.runs[0].way, lang);
+    let title = lang.say(
+        format!("{method} in “{}”", short(&course.names[index])),
+        format!("在 {} 中{method}", short(&course.names[index])),
+    );
+    shapes.push(text("start head", (margin, frame.pick(40.0, 20.0)), title));
+    let entries = (start..list.len()).take(length);
+    for at in entries.filter(|at| length <= ENTRIES.1 || probes.contains(at)) {
+        let (is_probed, label) = (probes.contains(&at), list[at].to_string());
+        shapes.push(pill(
+            if is_probed { "c1 solid" } else { "sunk" },
+            (x(at), y),
+            ((pitch - 2.0).max(3.0), height),
+            3.0,
+        ));
+        if text_width(&label, 12.0) < pitch {
+            shapes.push(text(
+                if is_probed {
+                    "c1 on b small"
+                } else {
+                    "quiet small"
+                },
+                (x(at), y),
+                label,
+            ));
+        }
+    }
+    for (number, jump) in probes.windows(2).enumerate() {
+        let (from, to, side) = (
+            x(jump[0]),
+            x(jump[1]),
+            if jump[1] > jump[0] { -1.0 } else { 1.0 },
+        );
+        let rise = ((to - from).abs() * 0.45).clamp(16.0, frame.pick(110.0, 56.0)) * side;
+        let base = y + side * (height / 2.0 + 2.0);
+        let point = |step: u8| {
+            let share = f64::from(step) / 16.0;
+            (
+                from + (to - from) * share,
+                base + rise * 4.0 * share * (1.0 - share),
+            )
+        };
+        let points: Vec<Point> = (0..=16).map(point).collect();
+        let key = format!("jump-{index}-{start}-{length}-{number}-{}", jump[1]);
+        shapes.push(arrow(
+            key,
+            if side < 0.0 { "c1 thick" } else { "plain" },
+            &points,
+            WHOLE,
+        ));
+        if side < 0.0 && to - from > 20.0 {
+            shapes.push(text(
+                "head",
+                (((from + to) / 2.0).min(width - 40.0), base + rise - 12.0),
+                format!("+{}", jump[1] - jump[0]),
+            ));
+        }
+    }
+    let y = frame.pick(528.0, 310.0);
+    shapes.push(headline(
+        "start",
+        (margin, y),
+        state.comparisons.to_string(),
+        lang.say("compared", "次比较"),
+    ));
+    shapes.push(headline(
+        "end",
+        (width - margin, y),
+        state.skipped.to_string(),
+        lang.say("skipped", "项被跳过"),
+    ));
+    Picture::new(merge::caption(frame, &walk, &state), shapes)
+}
+
+/// The ID that the seek is looking for.
+fn target(frame: &Frame, list: &str, id: Option<&u32>) -> Vec<Html> {
+    let (at, size) = frame.pick(
+        ((612.0, 92.0), (170.0, 60.0)),
+        ((326.0, 66.0), (116.0, 34.0)),
+    );
+    let words = frame.lang.say(
+        format!("target, from “{}”", fitted(list, 1.0, 6.0)),
+        format!("目标，来自 {}", fitted(list, 1.0, 6.0)),
+    );
+    let chip = id.map(|id| {
+        let figure = fitted(&id.to_string(), frame.pick(30.0, 20.0), size.0);
+        let body = group(
+            "c2",
+            vec![
+                pill("solid", (0.0, 0.0), size, 8.0),
+                text("on big", (0.0, 0.0), figure),
+            ],
+        );
+        keyed(format!("target-{id}"), at).draw(vec![body])
+    });
+    [text(
+        "end quiet",
+        (at.0 + size.0 / 2.0, at.1 - size.1 / 2.0 - 10.0),
+        words,
+    )]
+    .into_iter()
+    .chain(chip)
+    .collect()
+}

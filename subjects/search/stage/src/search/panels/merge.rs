@@ -1,0 +1,307 @@
+//! An AND query zips sorted posting lists together: each comparison advances a cursor, and equal IDs are hits.
+
+use std::rc::Rc;
+
+use lesson::plural;
+use search_world::search::{AlgorithmState, Event, Walk, WalkTrace};
+use small_sort::SmallSort;
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, fitted, group, headline, identity, keyed, pill, place, rect, stroke, text, tip, token,
+};
+use yew::Html;
+
+use super::{Frame, phase, postings, short};
+use crate::search::view::sign;
+
+/// The most IDs across the picture, and the most lists.
+const COLUMNS: usize = 17;
+const LISTS_MAX: usize = 3;
+/// The number of past comparisons that leave a line.
+const TRAIL: u64 = 24;
+
+pub(in crate::search) fn draw(frame: &Frame) -> Picture {
+    let Some(walk) = walk(frame) else {
+        return postings::draw(frame);
+    };
+    let (lang, state) = (frame.lang, walk.standing(0));
+    let zip = Zip::new(frame, &walk, &state);
+    let mut shapes = zip.trail();
+    for list in 0..zip.lists {
+        shapes.extend(zip.list(list));
+    }
+    shapes.extend(zip.hits());
+    let (margin, y) = frame.pick((14.0, 532.0), (4.0, 312.0));
+    let entries: usize = walk.course.lists.iter().map(Vec::len).sum();
+    let noun = if state.comparisons == 1 {
+        "comparison"
+    } else {
+        "comparisons"
+    };
+    let words = lang.say(
+        format!("{noun} for {entries} entries"),
+        format!("次比较，列表共 {entries} 项"),
+    );
+    shapes.push(headline(
+        "start",
+        (margin, y),
+        state.comparisons.to_string(),
+        &words,
+    ));
+    Picture::new(caption(frame, &walk, &state), shapes)
+}
+
+/// The walk that the command advances, or its intersection as a walk, as far as this frame has come.
+pub(super) fn walk(frame: &Frame) -> Option<Walk> {
+    match frame.last.first() {
+        Some(Event::Intersected {
+            names, lists, runs, ..
+        }) => {
+            let course = Rc::new(WalkTrace {
+                names: names.clone(),
+                lists: lists.clone(),
+                runs: runs.clone(),
+            });
+            let at = course.length() * phase(frame).map_or(5, |it| it as u64 + 1) / 5;
+            Some(Walk { course, at })
+        }
+        Some(Event::Walked(_)) | None => frame.world.walk().cloned(),
+        _ => None,
+    }
+}
+
+/// The last comparison, or the result.
+pub(super) fn caption(frame: &Frame, walk: &Walk, state: &AlgorithmState) -> String {
+    let (lang, course) = (frame.lang, &walk.course);
+    let Some(pair) = state.pair else {
+        return lang
+            .say(
+                "Each cursor starts on the first entry of its list.",
+                "每个游标都从列表的第一项开始。",
+            )
+            .into();
+    };
+    if state.is_over {
+        return lang.say(
+            format!(
+                "After {}, a list runs out, and the intersection has {}.",
+                plural(state.comparisons as usize, "comparison"),
+                plural(state.hits.len(), "hit")
+            ),
+            format!(
+                "比较 {} 次后，一个列表走到尽头，共命中 {} 篇。",
+                state.comparisons,
+                state.hits.len()
+            ),
+        );
+    }
+    let (entry, target) = (
+        course.lists[pair.list][pair.at],
+        course.lists[pair.holder][pair.holder_at],
+    );
+    let (list, holder, sign) = (
+        short(&course.names[pair.list]),
+        short(&course.names[pair.holder]),
+        sign(pair.found),
+    );
+    lang.say(
+        format!(
+            "Comparison {}: {entry} in “{list}” {sign} {target} in “{holder}”.",
+            state.comparisons
+        ),
+        format!(
+            "第 {} 次比较：{list} 的 {entry} {sign} {holder} 的 {target}。",
+            state.comparisons
+        ),
+    )
+}
+
+/// The lists above each other, with equal IDs in one column.
+struct Zip<'a> {
+    frame: &'a Frame<'a>,
+    walk: &'a Walk,
+    state: &'a AlgorithmState,
+    lists: usize,
+    /// The ID in each column.
+    ids: Vec<u32>,
+}
+
+impl<'a> Zip<'a> {
+    fn new(frame: &'a Frame<'a>, walk: &'a Walk, state: &'a AlgorithmState) -> Self {
+        let lists = &walk.course.lists[..walk.course.lists.len().min(LISTS_MAX)];
+        let cursors = lists.iter().zip(&state.cursors);
+        let reached = cursors
+            .filter_map(|(list, at)| list.get(*at).or(list.last()))
+            .min()
+            .copied()
+            .unwrap_or(0);
+        let mut ids = Vec::new();
+        for list in lists {
+            let at = list.partition_point(|id| *id < reached);
+            ids.extend(list[at.saturating_sub(COLUMNS)..].iter().take(2 * COLUMNS));
+        }
+        ids.small_sort();
+        ids.dedup();
+        let start = ids
+            .partition_point(|id| *id < reached)
+            .saturating_sub(COLUMNS - 4);
+        ids.drain(..start.min(ids.len().saturating_sub(COLUMNS)));
+        ids.truncate(COLUMNS);
+        Zip {
+            frame,
+            walk,
+            state,
+            lists: lists.len(),
+            ids,
+        }
+    }
+
+    /// A line between the two entries of each recent comparison.
+    fn trail(&self) -> Vec<Html> {
+        let (course, count) = (&self.walk.course, self.state.comparisons);
+        let line = |at: u64| {
+            let pair = Walk {
+                course: course.clone(),
+                at,
+            }
+            .standing(0)
+            .pair?;
+            let end = |list: usize, at: usize| {
+                self.place(list, *course.lists[list].get(at)?)
+                    .filter(|_| list < self.lists)
+            };
+            let class = if pair.found.is_eq() {
+                "ink band"
+            } else if at == count {
+                "ink thick"
+            } else {
+                "plain thin"
+            };
+            Some(stroke(
+                format!("comparison-{at}"),
+                class,
+                &[end(pair.list, pair.at)?, end(pair.holder, pair.holder_at)?],
+                (0.0, 0.4),
+            ))
+        };
+        (count.saturating_sub(TRAIL) + 1..=count)
+            .filter_map(line)
+            .collect()
+    }
+
+    /// A list with its name and its cursor. The entries that the cursor has passed are solid.
+    fn list(&self, index: usize) -> Vec<Html> {
+        let (frame, course, y) = (self.frame, &self.walk.course, self.y(index));
+        let (list, cursor, class) = (
+            &course.lists[index],
+            self.state.cursors[index],
+            identity(index),
+        );
+        let outwards = if index == 0 { -1.0 } else { 1.0 };
+        let (name, length) = (short(&course.names[index]), list.len());
+        let title = frame.lang.say(
+            format!("{} with “{name}”", plural(length, "document")),
+            format!("含有 {name} 的 {length} 篇文档"),
+        );
+        let aside = if self.lists > 2 {
+            frame.pick(50.0, 33.0)
+        } else {
+            frame.pick(64.0, 40.0)
+        };
+        let mut shapes = vec![text(
+            "start head halo",
+            (frame.pick(14.0, 4.0), y + outwards * aside),
+            title,
+        )];
+        for (id, at) in self
+            .ids
+            .iter()
+            .filter_map(|id| Some((*id, list.binary_search(id).ok()?)))
+        {
+            let body = token(
+                at < cursor,
+                self.radius(),
+                fitted(&id.to_string(), 11.0, 2.0 * self.radius()),
+            );
+            shapes.extend(
+                self.place(index, id)
+                    .map(|at| group(class, vec![place(at, body)])),
+            );
+        }
+        if let Some(at) = list.get(cursor).and_then(|id| self.place(index, *id)) {
+            let (reach, size) = (self.radius() + 3.0, frame.pick(20.0, 13.0));
+            let marker = vec![
+                tip((0.0, outwards * 99.0), (0.0, outwards * reach), size),
+                pill(
+                    "line thick",
+                    (0.0, 0.0),
+                    (2.0 * reach - 2.0, 2.0 * reach),
+                    6.0,
+                ),
+            ];
+            shapes.push(
+                keyed(format!("cursor-{index}"), at)
+                    .class("ink")
+                    .span((0.4, 1.0))
+                    .draw(marker),
+            );
+        }
+        shapes
+    }
+
+    fn hits(&self) -> Vec<Html> {
+        let (frame, hits) = (self.frame, &self.state.hits);
+        let (y, margin, height) = frame.pick((456.0, 8.0, 56.0), (272.0, 1.0, 32.0));
+        let title = frame.lang.say(
+            format!("AND: {}", plural(hits.len(), "hit")),
+            format!("AND：命中 {} 篇", hits.len()),
+        );
+        let mut shapes = vec![
+            rect(
+                "sunk",
+                (margin, y - height / 2.0),
+                (frame.size().0 - 2.0 * margin, height),
+                10.0,
+            ),
+            text(
+                "end head",
+                (frame.size().0 - margin - 4.0, frame.pick(412.0, 246.0)),
+                title,
+            ),
+        ];
+        for id in self.ids.iter().filter(|id| hits.binary_search(id).is_ok()) {
+            if let Some(from) = self.place(self.lists - 1, *id) {
+                let body = token(
+                    true,
+                    self.radius(),
+                    fitted(&id.to_string(), 11.0, 2.0 * self.radius()),
+                );
+                shapes.push(
+                    keyed(format!("hit-{id}"), (from.0, y))
+                        .class("ink")
+                        .from(from)
+                        .draw(body),
+                );
+            }
+        }
+        shapes
+    }
+
+    fn place(&self, list: usize, id: u32) -> Option<Point> {
+        let (column, margin) = (
+            self.ids.binary_search(&id).ok()?,
+            self.frame.pick(10.0, 3.0),
+        );
+        let pitch = (self.frame.size().0 - 2.0 * margin) / self.ids.len() as f64;
+        Some((margin + pitch * (column as f64 + 0.5), self.y(list)))
+    }
+
+    fn y(&self, list: usize) -> f64 {
+        let (top, bottom) = self.frame.pick((96.0, 306.0), (54.0, 184.0));
+        top + (bottom - top) * list as f64 / (self.lists - 1).max(1) as f64
+    }
+
+    fn radius(&self) -> f64 {
+        self.frame.pick(17.0, 10.0)
+    }
+}

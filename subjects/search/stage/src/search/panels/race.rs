@@ -1,0 +1,340 @@
+//! Algorithms race over the same lists, and every comparison leaves a footprint. Which one needs the fewest depends on how
+//! far apart the targets are, and on which list leads.
+
+use charts::grouped;
+use postings::intersect::Step;
+use search_world::search::{AlgorithmRun, Event};
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    bar, fitted, group, headline, keyed, path, rect, text, through, tick, tip,
+};
+use yew::Html;
+
+use super::{Frame, empty, phase, recent, short};
+use crate::search::strings;
+
+/// The number of ranges into which the IDs are divided.
+const BINS: usize = 120;
+const LISTS_MAX: usize = 3;
+const LANES_MAX: usize = 4;
+
+/// One algorithm's run over some lists.
+struct Lane<'a> {
+    names: &'a [String],
+    lists: &'a [Vec<u32>],
+    run: &'a AlgorithmRun,
+    /// The number of its comparisons so far.
+    done: u64,
+}
+
+pub(in crate::search) fn draw(frame: &Frame) -> Picture {
+    let lanes = lanes(frame);
+    let lists: Vec<(&String, &Vec<u32>)> = match lanes.first() {
+        Some(lane) => lane.names.iter().zip(lane.lists).take(LISTS_MAX).collect(),
+        None => defined(frame),
+    };
+    let Some(end) = lists.iter().filter_map(|it| it.1.last()).max() else {
+        return empty(frame, "list long 0..10000");
+    };
+    let axis = Axis {
+        frame,
+        end: u64::from(*end) + 1,
+    };
+    let (top, bottom) = match lanes.len() {
+        0 => frame.pick((70.0, 500.0), (34.0, 300.0)),
+        _ => (4.0, 4.0 + frame.pick(48.0, 28.0) * lists.len() as f64),
+    };
+    let pitch = (bottom - top) / lists.len() as f64;
+    let mut shapes = Vec::new();
+    for (index, (name, list)) in lists.iter().enumerate() {
+        shapes.extend(axis.list(name, list, (top + pitch * index as f64, pitch), index));
+    }
+    let (top, bottom) = (
+        bottom + frame.pick(16.0, 6.0),
+        frame.size().1 - frame.pick(22.0, 16.0),
+    );
+    let pitch = (bottom - top) / lanes.len().max(2) as f64;
+    let footprints: Vec<_> = lanes
+        .iter()
+        .map(|it| axis.footprints(it, it.done))
+        .collect();
+    let most = lanes
+        .iter()
+        .flat_map(|it| axis.footprints(it, u64::MAX).0)
+        .max()
+        .unwrap_or(1);
+    let fewest = lanes
+        .iter()
+        .map(|it| it.run.trace.counts.comparisons)
+        .min()
+        .filter(|_| lanes.len() > 1);
+    for (index, (lane, (bins, last))) in lanes.iter().zip(footprints).enumerate() {
+        let is_winner = Some(lane.done) == fewest && lane.done == lane.run.trace.counts.comparisons;
+        let (y, class) = (
+            top + pitch * index as f64,
+            if is_winner { "good" } else { "ink" },
+        );
+        shapes.push(group(
+            class,
+            axis.lane(lane, index, (y, pitch), (&bins, most, last), is_winner),
+        ));
+    }
+    let y = frame.size().1 - frame.pick(12.0, 8.0);
+    shapes.push(text("start quiet small", (axis.x(0), y), "ID 0"));
+    shapes.push(text(
+        "end quiet small",
+        (axis.x(BINS), y),
+        format!("ID {end}"),
+    ));
+    Picture::new(caption(frame, &lanes, &lists), shapes)
+}
+
+fn caption(frame: &Frame, lanes: &[Lane], lists: &[(&String, &Vec<u32>)]) -> String {
+    let (lang, cost) = (frame.lang, |it: &&Lane| it.run.trace.counts.comparisons);
+    let (Some(best), Some(worst)) = (lanes.iter().min_by_key(cost), lanes.iter().max_by_key(cost))
+    else {
+        let (name, length) = lists
+            .last()
+            .map(|it| (short(it.0), grouped(it.1.len() as u64)))
+            .unwrap_or_default();
+        return lang.say(
+            format!("The list “{name}” holds {length} sorted IDs."),
+            format!("列表 {name} 里有 {length} 个有序的 ID。"),
+        );
+    };
+    if let Some(running) = lanes.iter().find(|it| it.done < cost(it)) {
+        let (done, name) = (
+            grouped(running.done),
+            strings::algorithm_name(running.run.way, lang),
+        );
+        return lang.say(
+            format!("{name} is still searching after {done} comparisons."),
+            format!("{name}已经比较了 {done} 次，还没有结束。"),
+        );
+    }
+    let (name, least, most) = (
+        strings::algorithm_name(best.run.way, lang),
+        grouped(cost(&best)),
+        grouped(cost(&worst)),
+    );
+    let (leader, other) = (short(&best.names[0]), short(&worst.names[0]));
+    match lanes.len() {
+        1 => lang.say(
+            format!("{name} needs {least} comparisons with “{leader}” leading."),
+            format!("由 {leader} 带头，{name}比较了 {least} 次。"),
+        ),
+        _ if best.run.way == worst.run.way => lang.say(
+            format!(
+                "It takes {least} comparisons with “{leader}” leading, and {most} with “{other}”."
+            ),
+            format!("由 {leader} 带头比较 {least} 次，由 {other} 带头比较 {most} 次。"),
+        ),
+        _ => lang.say(
+            format!("{name} wins with {least} comparisons; the slowest needs {most}."),
+            format!("{name}胜出，只比较了 {least} 次；最慢的要 {most} 次。"),
+        ),
+    }
+}
+
+/// The runs of the command, after those of the commands just before it on the same lists.
+fn lanes<'a>(frame: &Frame<'a>) -> Vec<Lane<'a>> {
+    let mut lanes: Vec<Lane> = Vec::new();
+    for (age, event) in recent(frame).enumerate() {
+        let Event::Intersected {
+            names, lists, runs, ..
+        } = event
+        else {
+            break;
+        };
+        let is_same = |it: &Lane| {
+            it.names.len() == names.len() && names.iter().all(|name| it.names.contains(name))
+        };
+        if age > 0 && (!lanes.iter().all(is_same) || lanes.len() + runs.len() > LANES_MAX) {
+            break;
+        }
+        // The counts differ by orders of magnitude, so each phase multiplies them.
+        let most = runs
+            .iter()
+            .map(|it| it.trace.counts.comparisons)
+            .max()
+            .unwrap_or(0);
+        let limit = phase(frame).filter(|_| age == 0).map_or(u64::MAX, |it| {
+            most >> (most.max(1).ilog2() * (4 - it.min(3) as u32) / 5)
+        });
+        let lane = |run: &'a AlgorithmRun| Lane {
+            names,
+            lists,
+            run,
+            done: run.trace.counts.comparisons.min(limit),
+        };
+        lanes.splice(0..0, runs.iter().take(LANES_MAX).map(lane));
+    }
+    lanes
+}
+
+/// The lists that were defined last, one after the other.
+fn defined<'a>(frame: &Frame<'a>) -> Vec<(&'a String, &'a Vec<u32>)> {
+    let name = |event: &'a Event| match event {
+        Event::Listed { name, .. } => Some(name),
+        _ => None,
+    };
+    let names = recent(frame)
+        .skip_while(|it| name(it).is_none())
+        .map_while(name)
+        .take(LISTS_MAX);
+    let mut lists: Vec<_> = names
+        .filter_map(|it| frame.world.lists().get_key_value(it))
+        .collect();
+    lists.reverse();
+    lists
+}
+
+/// The document IDs from left to right.
+struct Axis<'a> {
+    frame: &'a Frame<'a>,
+    end: u64,
+}
+
+impl Axis<'_> {
+    /// A list: a mark for each range that has entries, as high as the share of its IDs that are in the list.
+    fn list(&self, name: &str, list: &[u32], (y, pitch): (f64, f64), index: usize) -> Vec<Html> {
+        let (title, height) = (
+            self.frame.pick(22.0, 15.0),
+            (pitch - self.frame.pick(26.0, 17.0)).min(self.frame.pick(80.0, 44.0)),
+        );
+        let before = |bin: usize| list.partition_point(|id| self.bin(*id) < bin);
+        let bins: Vec<u64> = (0..BINS)
+            .map(|bin| (before(bin + 1) - before(bin)) as u64)
+            .collect();
+        let length = grouped(list.len() as u64);
+        let words = self.frame.lang.say(
+            format!("{}: {length} IDs", short(name)),
+            format!("{}：{length} 个 ID", short(name)),
+        );
+        let marks = self.marks(
+            &bins,
+            self.end.div_ceil(BINS as u64),
+            y + title + height,
+            height,
+            0.5,
+        );
+        vec![
+            text("start head", (self.x(0), y + title / 2.0), words),
+            rect(
+                "sunk",
+                (self.x(0), y + title),
+                (self.x(BINS) - self.x(0), height),
+                0.0,
+            ),
+            keyed(format!("list-{index}-{}", list.len()), (0.0, 0.0))
+                .class("c2")
+                .draw(vec![marks]),
+        ]
+    }
+
+    fn lane(
+        &self,
+        lane: &Lane,
+        index: usize,
+        (y, pitch): (f64, f64),
+        (bins, most, last): (&[u64], u64, usize),
+        is_winner: bool,
+    ) -> Vec<Html> {
+        let (frame, lang) = (self.frame, self.frame.lang);
+        let (title, left, right) = (frame.pick(38.0, 24.0), self.x(0), self.x(BINS));
+        let height = (pitch - title - frame.pick(14.0, 7.0)).min(frame.pick(100.0, 56.0));
+        let (base, middle) = (y + title + height, y + title / 2.0);
+        let mut name = strings::algorithm_name(lane.run.way, lang).to_owned();
+        if lane.names.len() > 2 {
+            let leader = fitted(&lane.names[0], 1.0, 5.0);
+            name += &lang.say(format!(", {leader} leads"), format!("，{leader} 带头"));
+        }
+        let mut shapes = vec![
+            text(
+                "start head coloured",
+                (left + if is_winner { 22.0 } else { 0.0 }, middle),
+                name,
+            ),
+            headline(
+                "end coloured",
+                (right, middle),
+                grouped(lane.done),
+                lang.say("comparisons", "次比较"),
+            ),
+            rect("sunk", (left, base - height), (right - left, height), 0.0),
+            bar(
+                format!("covered-{index}"),
+                "tint",
+                (left, base - height),
+                (self.x(last) - left, height),
+            ),
+            self.marks(bins, most, base, height, 0.2),
+            keyed(format!("cursor-{index}"), (self.x(last), base))
+                .from((left, base))
+                .draw(vec![tip((0.0, 9.0), (0.0, -2.0), frame.pick(11.0, 7.0))]),
+        ];
+        shapes.extend(is_winner.then(|| tick((left + 8.0, middle), 7.0)));
+        if bins.iter().sum::<u64>() < lane.done {
+            let at = (right - 4.0, base - height + 9.0);
+            shapes.push(text(
+                "end quiet small halo",
+                at,
+                lang.say("rest not recorded", "其余未记录"),
+            ));
+        }
+        shapes
+    }
+
+    /// The first `limit` comparisons of a run by range, and the range that it has reached by then.
+    fn footprints(&self, lane: &Lane, limit: u64) -> (Vec<u64>, usize) {
+        let (mut bins, mut count, mut reached) = (vec![0; BINS], 0, 0);
+        for step in &lane.run.trace.steps {
+            match *step {
+                Step::Compare { .. } if count == limit => break,
+                Step::Compare { list, at, found } => {
+                    let bin = self.bin(lane.lists[list][at]);
+                    (bins[bin], count) = (bins[bin] + 1, count + 1);
+                    reached = if found.is_le() {
+                        reached.max(bin)
+                    } else {
+                        reached
+                    };
+                }
+                Step::Go { .. } | Step::Hit { .. } => {}
+            }
+        }
+        (
+            bins,
+            if limit >= lane.run.trace.counts.comparisons {
+                BINS
+            } else {
+                reached
+            },
+        )
+    }
+
+    /// A mark for each range that is not empty, at least `least` of the full height.
+    fn marks(&self, bins: &[u64], most: u64, base: f64, height: f64, least: f64) -> Html {
+        let mark = |(bin, count): (usize, &u64)| {
+            let share = least + (1.0 - least) * (*count as f64 / most.max(1) as f64).min(1.0);
+            let x = (self.x(bin) + self.x(bin + 1)) / 2.0;
+            through(&[(x, base), (x, base - height * share)])
+        };
+        let data: String = bins
+            .iter()
+            .enumerate()
+            .filter(|it| *it.1 > 0)
+            .map(mark)
+            .collect();
+        path(self.frame.pick("line thick", "line"), data)
+    }
+
+    fn bin(&self, id: u32) -> usize {
+        ((u64::from(id) * BINS as u64 / self.end) as usize).min(BINS - 1)
+    }
+
+    fn x(&self, bin: usize) -> f64 {
+        let margin = self.frame.pick(14.0, 6.0);
+        margin + (self.frame.size().0 - 2.0 * margin) * bin as f64 / BINS as f64
+    }
+}

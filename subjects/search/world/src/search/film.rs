@@ -1,0 +1,70 @@
+//! The frames inside a command. A query only reports, so it offers the same world once for each phase of its picture.
+
+use lesson::Film;
+
+use super::{Command, SearchWorld};
+
+/// The kinds of a command's inner frames, in order.
+pub const PHASES: [&str; 7] = [
+    "first", "second", "third", "fourth", "fifth", "sixth", "seventh",
+];
+
+impl SearchWorld {
+    /// Offers the frames of a command that has led from `before` to this world.
+    pub(super) fn offer_phases(
+        &self,
+        command: &Command,
+        before: &Self,
+        events: usize,
+        film: &mut Film<Self>,
+    ) {
+        let count = match command {
+            Command::Step(_) => return self.offer_comparisons(before, film),
+            Command::Intersect { .. } => 4,
+            Command::Find { .. } | Command::Sql(_) => 2,
+            Command::Translate(_) => 1,
+            _ => 0,
+        };
+        for kind in &PHASES[..count] {
+            film.offer(kind, events, || self.clone());
+        }
+    }
+
+    /// Offers the walk after each comparison of a step, or after some of them, evenly spread.
+    fn offer_comparisons(&self, before: &Self, film: &mut Film<Self>) {
+        let (Some(from), Some(to)) = (&before.walk, &self.walk) else {
+            return;
+        };
+        let count = to.at - from.at;
+        let frames = count.min(PHASES.len() as u64 + 1);
+        for (frame, kind) in (1..frames).zip(PHASES) {
+            film.offer(kind, 0, || {
+                let mut world = self.clone();
+                if let Some(walk) = &mut world.walk {
+                    walk.at = from.at + count * frame / frames;
+                }
+                world
+            });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lesson::Filming;
+
+    use super::*;
+
+    #[test]
+    fn a_step_is_filmed_one_comparison_at_a_time() {
+        let player = test_kit::script::player::<SearchWorld>(
+            1,
+            "load cafes\nwalk merge coffee cake\nstep 4",
+        );
+        let mut filming = Filming::new(player.branch(), 2..3, player.world_at(player.current(), 2));
+        while filming.advance() {}
+        let frames = filming.finish(filming.world().clone());
+        let comparisons = frames.iter().filter_map(|it| Some(it.world.walk()?.at));
+        assert_eq!(Vec::from_iter(comparisons), [0, 1, 2, 3, 4]);
+    }
+}
