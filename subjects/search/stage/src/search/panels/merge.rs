@@ -8,6 +8,7 @@ use small_sort::SmallSort;
 use stage_kit::Picture;
 use stage_kit::shapes::{
     Point, fitted, group, headline, identity, keyed, pill, place, rect, stroke, text, tip, token,
+    towards,
 };
 use yew::Html;
 
@@ -177,10 +178,12 @@ impl<'a> Zip<'a> {
             } else {
                 "plain thin"
             };
+            let (a, b) = (end(pair.list, pair.at)?, end(pair.holder, pair.holder_at)?);
+            let edges = [(a, b), (b, a)].map(|(from, to)| towards(from, to, self.radius(), 0.0));
             Some(stroke(
                 format!("comparison-{at}"),
                 class,
-                &[end(pair.list, pair.at)?, end(pair.holder, pair.holder_at)?],
+                &edges,
                 (0.0, 0.4),
             ))
         };

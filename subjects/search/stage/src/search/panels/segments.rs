@@ -249,14 +249,8 @@ fn document(frame: &Frame, card: &Card, key: u32) -> Html {
             ]),
         ));
     }
-    let from = (
-        card.at.0,
-        if card.is_buffered {
-            size.1 / 2.0
-        } else {
-            card.at.1
-        },
-    );
+    let rise = if card.is_buffered { size.1 * 2.0 } else { 0.0 };
+    let from = (card.at.0, card.at.1 + rise);
     keyed(format!("version-{key}"), card.at)
         .class(class)
         .from(from)

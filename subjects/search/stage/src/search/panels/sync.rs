@@ -51,7 +51,7 @@ pub(in crate::search) fn draw(frame: &Frame) -> Picture {
     ];
     shapes.extend(axis.draw());
     for lane in &lanes {
-        shapes.extend(row(frame, lane));
+        shapes.push(row(frame, lane));
         shapes.extend(axis.marks(lane));
         shapes.extend(document(frame, &axis, lane));
     }
@@ -202,7 +202,7 @@ fn state(difference: &Difference, change: &Change) -> State {
     }
 }
 
-fn row(frame: &Frame, lane: &Lane) -> [Html; 2] {
+fn row(frame: &Frame, lane: &Lane) -> Html {
     let (at, key) = (
         (table_x(frame), lane.y),
         lane.change.key.as_deref().unwrap_or("–"),
@@ -227,11 +227,8 @@ fn row(frame: &Frame, lane: &Lane) -> [Html; 2] {
             "",
         ),
     };
-    let line = path("rule", through(&[at, (index_x(frame), lane.y)]));
-    [
-        line,
-        keyed(format!("row-{}", lane.change.row), at).draw(body),
-    ]
+    let line = path("rule", through(&[(0.0, 0.0), (index_x(frame) - at.0, 0.0)]));
+    keyed(format!("row-{}", lane.change.row), at).draw([vec![line], body].concat())
 }
 
 /// The row's document, which comes from its place on the axis, or the gap where it should be.

@@ -21,7 +21,7 @@ pub(super) fn search(frame: &Frame) -> Vec<Html> {
         _ => {
             let (count, at) = (
                 frame.world.index().searchable().to_string(),
-                ((left + right) / 2.0, frame.pick(500.0, 296.0)),
+                ((left + right) / 2.0, frame.pick(532.0, 311.0)),
             );
             return vec![headline("", at, count, lang.say("searchable", "篇可搜到"))];
         }
