@@ -1,0 +1,243 @@
+//! Each lap of the loop compares the members with the spec and takes one step. The voters that are up must reach the quorum
+//! line after every step.
+
+use lesson::{Lang, Localized, plural};
+use operations_world::operator::{Command, Decision, Diff, Event, Pass, Status};
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, group, headline, keyed, path, pill, text, text_width, through, tip, token,
+};
+use yew::Html;
+
+use super::Frame;
+use super::members::Row;
+
+pub(in crate::operator) fn draw(frame: &Frame) -> Picture {
+    let row = Row::of(frame);
+    let mut shapes = row.draw();
+    shapes.extend(operator(frame, &row));
+    shapes.extend(result(frame, &row.status));
+    let has_acted = pass(frame).is_some_and(|it| it.decision.action.is_some());
+    Picture::new(caption(frame, &row.status), shapes).slow(has_acted)
+}
+
+/// The pass that has just happened. After any other command, the last one is out of date.
+fn pass<'a>(frame: &Frame<'a>) -> Option<&'a Pass> {
+    let has_run = matches!(frame.command(), Some(Command::Run(_)));
+    frame
+        .world
+        .last_pass()
+        .filter(|_| has_run && frame.refusal().is_none())
+}
+
+fn caption(frame: &Frame, status: &Status) -> String {
+    let lang = frame.lang;
+    if frame.refusal().is_some() {
+        return lang
+            .say(
+                "The command was refused, so nothing changed.",
+                "命令被拒绝，没有任何变化。",
+            )
+            .into();
+    }
+    let words = match (pass(frame), frame.last.first()) {
+        (Some(pass), _) => decided(pass, lang),
+        (
+            _,
+            Some(
+                event @ (Event::Applied(_)
+                | Event::Killed(_)
+                | Event::Operator(_)
+                | Event::Image { .. }
+                | Event::Changed(..)
+                | Event::Built(_)),
+            ),
+        ) => event.told(lang),
+        _ => status.summary(lang),
+    };
+    let words = words.replacen("the ", "The ", usize::from(words.starts_with("the ")));
+    words.replacen("new ", "New ", usize::from(words.starts_with("new "))) + lang.say(".", "。")
+}
+
+/// What a pass found, and what the operator did about it.
+fn decided(pass: &Pass, lang: Lang) -> String {
+    let Decision { diff, action } = pass.decision;
+    let (found, step) = (
+        pass.decision.diff_text(lang),
+        pass.decision.action_text(lang),
+    );
+    let lead = match diff {
+        Diff::TooFew | Diff::TooMany => "There are ",
+        Diff::NoLeader | Diff::NoQuorum => "There is ",
+        Diff::Converged => "The ",
+        _ => "",
+    };
+    let (en, zh) = match (action, diff) {
+        (Some(_), _) => (format!("decides to {step}"), format!("决定{step}")),
+        (None, Diff::NoQuorum) => ("cannot change the membership".into(), "无法变更成员".into()),
+        (None, Diff::Converged) => ("has nothing to do".into(), step),
+        (None, _) => ("waits".into(), step),
+    };
+    lang.say(
+        format!("{lead}{found}, so the operator {en}"),
+        format!("{found}，Operator {zh}"),
+    )
+}
+
+fn result(frame: &Frame, status: &Status) -> [Html; 2] {
+    let (lang, (margin, y)) = (frame.lang, frame.pick((14.0, 532.0), (5.0, 313.0)));
+    let (class, verdict) = match (status.has_quorum(), frame.world.failing()) {
+        (false, _) => (
+            "bad",
+            lang.say("no quorum: writes fail", "失去多数派，写入失败"),
+        ),
+        (true, 1..) => ("bad", lang.say("writes fail", "写入失败")),
+        (true, 0) => ("good", lang.say("has quorum", "多数派在线")),
+    };
+    let share = format!("{}/{}", status.voters_up(), status.voters().count());
+    [
+        headline(
+            "start",
+            (margin, y),
+            share,
+            lang.say("voters up", "投票成员在线"),
+        ),
+        text(
+            &format!("end head coloured {class}"),
+            (frame.size().0 - margin, y),
+            verdict,
+        ),
+    ]
+}
+
+/// The spec, and the loop that runs from the members through the operator and back.
+fn operator(frame: &Frame, row: &Row) -> Vec<Html> {
+    let (world, lang, middle) = (frame.world, frame.lang, frame.size().0 / 2.0);
+    let (y, pitch, size) = frame.pick((158.0, 232.0, (196.0, 92.0)), (92.0, 130.0, (114.0, 60.0)));
+    let steps = [-pitch, 0.0, pitch].map(|x| (middle + x, y));
+    let (spec, spec_size) = frame.pick(
+        ((middle, 34.0), (220.0, 52.0)),
+        ((middle, 18.0), (150.0, 32.0)),
+    );
+    let (upper, lower) = (y - size.1 / 2.0, y + size.1 / 2.0);
+    let (class, title) = match world.is_operator_up() {
+        true => ("ink", "Operator"),
+        false => ("bad", lang.say("Operator down", "Operator 已宕机")),
+    };
+    let link = |from: Point, to: Point| {
+        group(
+            "plain",
+            vec![path("line", through(&[from, to])), tip(from, to, 9.0)],
+        )
+    };
+    let mut shapes = vec![
+        pill("ink hollow dashed", spec, spec_size, 8.0),
+        headline(
+            "",
+            spec,
+            world.spec().size.to_string(),
+            lang.say("members in spec", "个成员（期望）"),
+        ),
+        text(
+            &format!("start head coloured {class}"),
+            (steps[0].0 - size.0 / 2.0, upper - frame.pick(16.0, 11.0)),
+            title,
+        ),
+        link((middle, spec.1 + spec_size.1 / 2.0), (middle, upper)),
+        link((steps[0].0, row.top), (steps[0].0, lower)),
+        link((steps[2].0, lower), (steps[2].0, row.top)),
+    ];
+    shapes.extend(
+        steps
+            .windows(2)
+            .map(|it| link((it[0].0 + size.0 / 2.0, y), (it[1].0 - size.0 / 2.0, y))),
+    );
+    let pass = pass(frame);
+    let titles = lang.say(["Observe", "Diff", "Act"], ["观察", "比较", "执行"]);
+    let findings = pass.map(|pass| findings(pass, lang)).unwrap_or_default();
+    for (step, (at, finding)) in steps.into_iter().zip(findings).enumerate() {
+        let edge = if world.is_operator_up() {
+            "plain hollow"
+        } else {
+            "bad hollow dashed"
+        };
+        shapes.extend([
+            pill(edge, at, size, 12.0),
+            text("head", (at.0, upper + size.1 * 0.22), titles[step]),
+        ]);
+        let line = |(index, line)| text("", (0.0, frame.pick(19.0, 15.0) * index as f64), line);
+        let lines = wrapped(&finding, size.0 - 4.0)
+            .into_iter()
+            .enumerate()
+            .map(line)
+            .collect();
+        // Each finding appears as the lap reaches it.
+        let start = 0.2 + 0.1 * step as f64;
+        let key = format!("step-{step}-{}", pass.map_or(0, |it| it.at));
+        shapes.push(
+            keyed(key, (at.0, y + 3.0))
+                .span((start, start + 0.1))
+                .draw(lines),
+        );
+    }
+    if world.is_operator_up() {
+        let words = lang.say("one step per pass", "每轮最多一步");
+        shapes.push(text(
+            "end head",
+            (steps[2].0 + size.0 / 2.0, upper - frame.pick(16.0, 11.0)),
+            words,
+        ));
+    }
+    if let Some(pass) = pass.filter(|_| frame.before().is_some()) {
+        let lane = upper + size.1 * 0.22;
+        let mut route = vec![(steps[0].0, lane), (steps[2].0, lane)];
+        let end = match pass.decision.action {
+            Some(action) => {
+                route.push((steps[2].0, row.top));
+                row.target(action)
+            }
+            None => route[1],
+        };
+        let lap = keyed(format!("pass-{}", pass.at), end)
+            .class("c2")
+            .from((steps[0].0, row.top))
+            .via(&route);
+        shapes.push(
+            lap.span((0.0, 0.8))
+                .transient()
+                .draw(token(true, frame.pick(13.0, 9.0), "")),
+        );
+    }
+    shapes
+}
+
+/// What a pass observed, found and did.
+fn findings(pass: &Pass, lang: Lang) -> [String; 3] {
+    let voters = pass.status.voters().count();
+    let observed = match pass.status.members.len() - voters {
+        0 => lang.say(plural(voters, "voter"), format!("{voters} 个投票成员")),
+        learners => lang.say(
+            format!(
+                "{}, {}",
+                plural(voters, "voter"),
+                plural(learners, "learner")
+            ),
+            format!("{voters} 个投票成员 {learners} 个学习者"),
+        ),
+    };
+    let action = match pass.decision.diff {
+        Diff::NoQuorum => lang.say("stuck", "无法操作").into(),
+        _ => pass.decision.action_text(lang),
+    };
+    [observed, pass.decision.diff_text(lang), action]
+}
+
+/// Breaks a phrase at the space nearest its middle, if it is too wide.
+fn wrapped(words: &str, width: f64) -> Vec<&str> {
+    let spaces = words.match_indices(' ').map(|it| it.0);
+    match spaces.min_by_key(|at| at.abs_diff(words.len() / 2)) {
+        Some(at) if text_width(words, 12.0) > width => vec![&words[..at], &words[at + 1..]],
+        _ if words.is_empty() => Vec::new(),
+        _ => vec![words],
+    }
+}
