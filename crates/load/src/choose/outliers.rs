@@ -96,6 +96,13 @@ impl Outliers {
         self.hosts[host].left.is_some()
     }
 
+    /// When a host was ejected, and the time of the check at which it will return.
+    pub(crate) fn ejection(&self, host: usize) -> Option<(u64, u64)> {
+        let (host, settings) = (self.hosts[host], self.settings);
+        let due = host.left? + (settings.base * host.times).min(settings.max);
+        Some((host.left?, due.next_multiple_of(settings.interval)))
+    }
+
     fn advance(&mut self, now: u64) {
         while self.next <= now {
             if self.out == 0 && self.hosts.iter().all(|host| host.times == 0) {

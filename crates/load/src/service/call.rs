@@ -97,6 +97,7 @@ impl Simulation {
                 done,
             });
         }
+        self.remember(server, request, gives_up, taken, is_degraded);
         let Some((begins, ends)) = taken else {
             self.tally.refused += 1;
             return outage.map_or(Delivery::Full, |_| Delivery::Refused);

@@ -104,7 +104,7 @@ pub(super) enum Admission {
 pub(super) struct Guards {
     limiter: Option<Limiter>,
     breaker: Option<Breaker>,
-    outliers: Option<Outliers>,
+    pub(super) outliers: Option<Outliers>,
     /// The breaker's state changes, with their times.
     pub(super) states: Vec<(u64, State)>,
 }

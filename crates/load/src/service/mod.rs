@@ -30,6 +30,7 @@ mod retry;
 mod settings;
 mod simulation;
 mod tally;
+mod watch;
 
 pub use balancer::{
     Balancer, BoundedLoadsBalancer, Call, Haproxy, MaglevBalancer, Nginx, PeakEwma, Sticky,
@@ -40,6 +41,7 @@ pub use proxy::{KeyPart, Limits, ProxyCounts, ProxySettings, client_address};
 pub use settings::{Arrivals, BalancingPolicy, Client, Fault, FaultKind, Settings, Special};
 pub use simulation::{Attempt, RequestResult, Simulation};
 pub use tally::{ClassCounts, SliceCounts, Tally, Traffic};
+pub use watch::WatchedAttempt;
 
 use fastrand::Rng;
 

@@ -15,6 +15,7 @@ use super::request::{Event, Request, ScheduledEvent};
 use super::retry::{budgets, doubling};
 use super::settings::{Arrivals, Fault, FaultKind, Settings};
 use super::tally::Tally;
+use super::watch::Watch;
 use crate::Outcome;
 use crate::breaker::State;
 use crate::budget::RetryBudget;
@@ -69,6 +70,7 @@ pub struct Simulation {
     /// How often the proxy was configured.
     pub(super) generation: u32,
     pub(super) guards: Guards,
+    pub(super) watch: Option<Box<Watch>>,
     /// One for each layer, the one next to the servers first.
     pub(super) budgets: Vec<RetryBudget>,
     pub(super) tally: Tally,
@@ -118,6 +120,7 @@ impl Simulation {
             proxy: None,
             generation: 0,
             guards: Guards::new(&settings.guard, settings.servers, 0),
+            watch: None,
             budgets: budgets(settings),
             tally: Tally::default(),
             followed: None,

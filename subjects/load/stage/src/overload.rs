@@ -1,5 +1,7 @@
 //! The stage of the overload world: charts of two services that receive the same requests.
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized};
 use load_world::overload::{Command, Event, OverloadWorld};
@@ -14,6 +16,7 @@ use yew::prelude::*;
 
 use super::nginx;
 
+mod panels;
 mod plot;
 mod policies;
 pub mod rates;
@@ -34,6 +37,15 @@ const SUMMARY_CHARS_MAX: usize = 120;
 
 impl Stage for OverloadStage {
     type World = OverloadWorld;
+
+    const PANELS: &'static [stage_kit::Panel<OverloadWorld>] = panels::ALL;
+
+    fn playground_panel(
+        world: &OverloadWorld,
+        log: &[Rc<Entry<OverloadWorld>>],
+    ) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<OverloadWorld>) -> Html {
         let (world, lang) = (scene.world, scene.lang);

@@ -7,7 +7,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 
 use ::load::breaker::State;
 use ::load::service::{
@@ -35,9 +35,12 @@ pub use policy::{Policy, Retry, about};
 mod event;
 pub use event::Event;
 
+mod film;
+use film::Camera;
+
 mod series;
 use series::Series;
-pub use series::{Interval, Levels};
+pub use series::{Burst, Interval, Levels};
 
 #[cfg(test)]
 mod tests;
@@ -56,6 +59,8 @@ pub struct OverloadWorld {
     /// The changes, with their times.
     history: Vec<(u64, Change)>,
     now_ms: u64,
+    /// In a frame of a film, when its run ends.
+    horizon_ms: u64,
     /// How far the services have been simulated; a new fault replays them from the start.
     played_ms: u64,
     done: usize,
@@ -109,6 +114,8 @@ const SLICE_MS: u64 = 100;
 const SECOND_MS: u64 = 1_000;
 /// A run longer than this counts as long.
 const LONG_MS: u64 = 5_000;
+/// The number of servers whose queued attempts are remembered for the stage.
+pub const WATCHED_SERVERS: usize = 8;
 
 /// Accessors for the stage.
 impl OverloadWorld {
@@ -223,6 +230,12 @@ impl OverloadWorld {
     pub fn queues(&self, side: usize) -> Vec<usize> {
         self.sides[side].queue_lengths()
     }
+
+    /// The simulation of a side, which knows its single attempts.
+    #[must_use]
+    pub fn side(&self, side: usize) -> &Simulation {
+        &self.sides[side]
+    }
 }
 
 impl OverloadWorld {
@@ -259,6 +272,7 @@ impl OverloadWorld {
             incidents: Vec::new(),
             history: Vec::new(),
             now_ms: 0,
+            horizon_ms: 0,
             played_ms: 0,
             done: 0,
             sides: [side.clone(), side],
@@ -295,12 +309,13 @@ impl OverloadWorld {
 
     /// Simulates up to `until`, or until the slice's budget of attempts is spent. If `may_stop`, the clock stops when a
     /// side reaches a limit.
-    fn advance(&mut self, until: u64, may_stop: bool) {
+    fn advance(&mut self, until: u64, may_stop: bool, mut camera: Option<Camera>) {
         let attempts =
             |sides: &[Simulation; 2]| budget::attempts(&sides[0]) + budget::attempts(&sides[1]);
         let enough = attempts(&self.sides) + ADVANCE_MAX_ATTEMPTS;
         let mut sample = series::next_sample_ms(self.played_ms);
         loop {
+            let filming = camera.as_mut().map(|it| (it, self.guard_counts()));
             // Retries can multiply the work within a few milliseconds.
             self.played_ms = until.min(self.played_ms + 1);
             for side in &mut self.sides {
@@ -316,6 +331,9 @@ impl OverloadWorld {
                 }
                 sample = series::next_sample_ms(self.played_ms);
             }
+            if let Some((camera, before)) = filming {
+                self.offer(camera, before);
+            }
             if is_over || attempts(&self.sides) >= enough {
                 return;
             }
@@ -323,7 +341,7 @@ impl OverloadWorld {
     }
 
     /// Applies the next change or simulates the next slice of time. Returns `true` while work remains.
-    fn run_slice(&mut self, may_stop: bool) -> bool {
+    fn run_slice(&mut self, may_stop: bool, camera: Option<Camera>) -> bool {
         if let Some((at, change)) = self.history.get(self.done)
             && *at <= self.played_ms
         {
@@ -339,7 +357,9 @@ impl OverloadWorld {
                         simulation.set_proxy(plans[side].as_deref().map(Plan::settings), false);
                     }
                     Change::Nginx(..) | Change::RunEnded => {}
-                    Change::Burst(requests) => simulation.burst(*requests),
+                    Change::Burst(requests) => {
+                        self.series[side].burst(simulation, self.played_ms, *requests);
+                    }
                     Change::Settings(settings) => simulation
                         .change(&settings[side])
                         .expect("a line allows only what can be simulated"),
@@ -349,7 +369,7 @@ impl OverloadWorld {
         } else {
             let next = self.history.get(self.done).map_or(self.now_ms, |it| it.0);
             let until = next.min(self.now_ms).min(self.played_ms + ADVANCE_MAX_MS);
-            self.advance(until, may_stop);
+            self.advance(until, may_stop, camera);
         }
         self.played_ms < self.now_ms || self.done < self.history.len()
     }
@@ -377,7 +397,7 @@ fn arrivals(start: &StartSettings, percent: u64) -> Arrivals {
 fn simulation(settings: &Settings) -> Simulation {
     let simulation = Simulation::new(settings);
     let simulation = simulation.expect("a line allows only what can be simulated");
-    simulation.by_time(SLICE_MS * MS)
+    simulation.by_time(SLICE_MS * MS).watched(WATCHED_SERVERS)
 }
 
 impl World for OverloadWorld {
@@ -405,10 +425,26 @@ impl World for OverloadWorld {
         before: &OverloadWorld,
         events: &mut Vec<Event>,
     ) -> Result<bool, Refusal> {
+        self.film_part(command, before, events, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &OverloadWorld,
+        events: &mut Vec<Event>,
+        film: &mut Film<OverloadWorld>,
+    ) -> Result<bool, Refusal> {
         if events.is_empty() {
             self.begin_command(command, events)?;
         }
-        if self.run_slice(matches!(command, Command::Run(_))) {
+        let is_run = matches!(command, Command::Run(_));
+        let camera = (is_run && film.is_recording()).then_some(Camera {
+            film,
+            from_ms: before.now_ms,
+            events: events.len(),
+        });
+        if self.run_slice(is_run, camera) {
             return Ok(true);
         }
         if let (Command::Run(asked), Some(Event::Passed(ms, figures))) =
@@ -421,7 +457,7 @@ impl World for OverloadWorld {
             }
             self.last = (**figures).clone();
             self.history.push((self.now_ms, Change::RunEnded));
-            self.run_slice(false);
+            self.run_slice(false, None);
             *ms = self.now_ms - before.now_ms;
             let exceeded = self.exceeded().filter(|_| *ms < *asked);
             let notes = [

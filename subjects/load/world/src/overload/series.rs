@@ -9,6 +9,8 @@ use super::{LONG_MS, OverloadWorld, SLICE_MS};
 
 /// How often a rate limiter's level is sampled in the first seconds, where charts show single bursts.
 const FINE_MS: u64 = 10;
+/// How many bursts are remembered.
+const BURSTS_MAX: usize = 3;
 
 /// What happened on one side during an interval.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,6 +46,20 @@ pub struct Levels {
     pub rejected_ms: Option<u64>,
 }
 
+/// What one side did with a burst when it arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Burst {
+    /// The time of its arrival, in milliseconds.
+    pub ms: u64,
+    /// Its size.
+    pub requests: u64,
+    /// The requests that the rate limiter rejected.
+    pub limited: u64,
+    /// The requests that went straight into a server's queue, and succeed.
+    pub succeeded: u64,
+}
+
 /// The samples of one side.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Series {
@@ -53,6 +69,7 @@ pub(super) struct Series {
     latest: Rc<Interval>,
     levels: Option<Levels>,
     limited: u64,
+    bursts: Vec<Burst>,
 }
 
 /// The time of the next sample after `ms`.
@@ -61,6 +78,21 @@ pub(super) fn next_sample_ms(ms: u64) -> u64 {
 }
 
 impl Series {
+    /// Sends a burst to a simulation that has reached `ms`, and remembers the result.
+    pub(super) fn burst(&mut self, simulation: &mut Simulation, ms: u64, requests: u64) {
+        let (limited, answered) = (simulation.tally().limited, simulation.tally().answered);
+        simulation.burst(requests);
+        if self.bursts.len() == BURSTS_MAX {
+            self.bursts.remove(0);
+        }
+        self.bursts.push(Burst {
+            ms,
+            requests,
+            limited: simulation.tally().limited - limited,
+            succeeded: simulation.tally().answered - answered,
+        });
+    }
+
     /// Samples a simulation that has reached `ms`.
     pub(super) fn record(&mut self, simulation: &mut Simulation, ms: u64) {
         let servers = 0..simulation.tally().traffic.len();
@@ -103,31 +135,40 @@ impl OverloadWorld {
     /// A side's history in intervals of `ms`, a multiple of 100. The last one ends now, and may be shorter.
     #[must_use]
     pub fn intervals(&self, side: usize, ms: u64) -> Vec<Interval> {
-        let (series, slices) = (&self.series[side], (ms / SLICE_MS) as usize);
-        let moments = self.sides[side].tally().moments();
-        let elapsed = self.now_ms.div_ceil(SLICE_MS) as usize;
-        let zero = Rc::default();
+        let elapsed = self.now_ms.next_multiple_of(SLICE_MS);
+        let interval = |from: u64| self.between(side, from, elapsed.min(from + ms));
+        (0..elapsed).step_by(ms as usize).map(interval).collect()
+    }
+
+    /// What happened on a side between two multiples of 100 ms.
+    #[must_use]
+    pub fn between(&self, side: usize, from_ms: u64, to_ms: u64) -> Interval {
+        let [start, end] = [from_ms, to_ms].map(|ms| (ms / SLICE_MS) as usize);
+        let (series, zero) = (&self.series[side], Rc::default());
         let total_after = |count: usize| match count {
             0 => &zero,
             _ => series.totals.get(count - 1).unwrap_or(&series.latest),
         };
-        let interval = |start: usize| {
-            let end = elapsed.min(start + slices);
-            let (before, after) = (total_after(start), total_after(end));
-            let moments = moments.iter().take(end).skip(start);
-            Interval {
-                first_attempts: after.first_attempts - before.first_attempts,
-                retries: after.retries - before.retries,
-                rejected: after.rejected - before.rejected,
-                goodput: moments.map(|it| u64::from(it.answered)).sum(),
-                succeeded: from_fn(|at| after.succeeded[at] - before.succeeded[at]),
-                failed: from_fn(|at| after.failed[at] - before.failed[at]),
-                degraded: after.degraded - before.degraded,
-                traffic: Traffic::since(&after.traffic, &before.traffic),
-                ejected: after.ejected.clone(),
-            }
-        };
-        (0..elapsed).step_by(slices).map(interval).collect()
+        let (before, after) = (total_after(start), total_after(end));
+        let moments = self.sides[side].tally().moments();
+        let moments = moments.iter().take(end).skip(start);
+        Interval {
+            first_attempts: after.first_attempts - before.first_attempts,
+            retries: after.retries - before.retries,
+            rejected: after.rejected - before.rejected,
+            goodput: moments.map(|it| u64::from(it.answered)).sum(),
+            succeeded: from_fn(|at| after.succeeded[at] - before.succeeded[at]),
+            failed: from_fn(|at| after.failed[at] - before.failed[at]),
+            degraded: after.degraded - before.degraded,
+            traffic: Traffic::since(&after.traffic, &before.traffic),
+            ejected: after.ejected.clone(),
+        }
+    }
+
+    /// The latest three bursts at a side, oldest first.
+    #[must_use]
+    pub fn bursts(&self, side: usize) -> &[Burst] {
+        &self.series[side].bursts
     }
 
     /// The level of a side's rate limiter over time; `None` without one.

@@ -1,6 +1,6 @@
 //! Former spellings, the figures that a run prints, and the series behind the charts.
 
-use lesson::World;
+use lesson::{Filming, Player, World};
 use test_kit::script;
 
 use super::{Command, OverloadWorld};
@@ -119,4 +119,62 @@ fn each_limiter_reports_its_level() {
         assert_eq!(levels.points.last(), Some(&(1050, later)), "{limit}");
         assert_eq!(levels.rejected_ms, Some(950));
     }
+}
+
+/// The frames inside the last command, as their kinds and worlds.
+fn frames(script: &str) -> Vec<(&'static str, OverloadWorld)> {
+    let player: Player<OverloadWorld> = script::player(42, &script.replace(';', "\n"));
+    let last = player.len() - 1;
+    let start = player.world_at(player.current(), last);
+    let mut filming = Filming::new(player.branch(), last..last + 1, start);
+    while filming.advance() {}
+    let frames = filming.finish(player.world().clone()).into_iter();
+    frames
+        .filter_map(|it| Some((it.beat?.kind, it.world)))
+        .collect()
+}
+
+#[test]
+fn a_run_offers_frames_only_while_something_happens() {
+    assert!(frames("run 10s").is_empty());
+    let times = |script| Vec::from_iter(frames(script).iter().map(|it| it.1.now_ms()));
+    assert_eq!(times("pause 1-4 20s;run 20s"), [500, 2_000, 10_000]);
+    let waves = "start queue=20;load 0%;retry 20 backoff=1s;burst 500;run 60s";
+    assert_eq!(times(waves), [1_000, 3_000, 7_000]);
+}
+
+#[test]
+fn every_change_of_a_breaker_is_a_frame() {
+    let frames = frames("a breaker 5 200ms;refuse all 100ms;run 400ms");
+    let kinds: Vec<_> = frames.iter().map(|it| it.0).collect();
+    assert_eq!(kinds, ["opened", "half-opened", "closed"]);
+    assert!(frames.iter().all(|it| it.1.horizon_ms() == 400));
+}
+
+#[test]
+fn the_remembered_attempts_are_those_in_the_queues() {
+    let world = play("retry 3;pause 1-4 10s;run 5s").0;
+    let remembered = (0..8).map(|server| world.side(0).queued(server).count());
+    assert_eq!(Vec::from_iter(remembered), world.queues(0));
+}
+
+#[test]
+fn a_burst_is_remembered_with_the_clients_that_back_off() {
+    let world =
+        play("start queue=20;load 0%;retry 1 backoff=1s;limit 900 fixed-window;burst 1000").0;
+    let burst = world.bursts(0)[0];
+    assert_eq!(
+        (burst.requests, burst.limited, burst.succeeded),
+        (1000, 100, 160)
+    );
+    assert_eq!(world.side(0).backing_off().count(), 840);
+}
+
+#[test]
+fn an_ejected_server_returns_when_its_countdown_ends() {
+    let script = "eject 5 2s;refuse 3 1s;run 1s";
+    let (_, until) = play(script).0.side(0).ejection(2).expect("it is ejected");
+    let left_ms = until / ::load::MS - 1_000;
+    let ejected = |ms: u64| play(&format!("{script};run {ms}ms")).0.ejected(0).len();
+    assert_eq!((ejected(left_ms - 1), ejected(left_ms)), (1, 0));
 }
