@@ -9,16 +9,21 @@
 //!
 //! The world's [`View`] says which of them the last command was about. That one is the subject.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang, Localized};
 use stage_kit::draw::{symbol, truncated};
-use stage_kit::{Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline};
+use stage_kit::{
+    Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind, Timeline,
+};
 use tracing_world::tracing::{Command, Event, TracingWorld, View, report};
 use yew::prelude::*;
 
 mod actions;
 mod description;
 mod map;
+mod panels;
 mod reasons;
 mod requests;
 mod waterfall;
@@ -32,6 +37,15 @@ pub struct TracingStage;
 
 impl Stage for TracingStage {
     type World = TracingWorld;
+
+    const PANELS: &'static [Panel<TracingWorld>] = panels::ALL;
+
+    fn playground_panel(
+        world: &TracingWorld,
+        log: &[Rc<Entry<TracingWorld>>],
+    ) -> Option<&'static str> {
+        Some(panels::for_playground(world, log))
+    }
 
     fn draw(scene: &Scene<TracingWorld>) -> Html {
         let results = match (scene.world.view(), scene.world.results()) {

@@ -7,8 +7,8 @@
 use std::fmt;
 use std::rc::Rc;
 
-use lesson::{JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World};
-use services::{Load, Run, System};
+use lesson::{Film, JudgedRun, Lang, Localized, Measurement, Refusal, Sentence, Verb, World};
+use services::{Load, Request, Run, System};
 
 mod analysis;
 pub use analysis::{Edge, Inspected, Node, Row, ServiceMap, Waterfall};
@@ -29,6 +29,9 @@ pub mod report;
 
 mod verbs;
 
+/// The kinds of the frames in which a film reveals a result, in order. The end of the command is the last step.
+pub const PHASES: [&str; 3] = ["early", "middle", "late"];
+
 /// A system of services, and the last requests that were sent through it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TracingWorld {
@@ -36,6 +39,8 @@ pub struct TracingWorld {
     system: System,
     map: Rc<ServiceMap>,
     sent: Option<(Rc<Batch>, Rc<Inspected>)>,
+    /// For each request of the last `send`, whether any of its spans passed head sampling.
+    sampled: Rc<[bool]>,
     /// Whether the header of the last `send` had the random flag.
     has_random_flag: bool,
     view: View,
@@ -100,6 +105,7 @@ impl World for TracingWorld {
             map: Rc::new(ServiceMap::of(&system)),
             system,
             sent: None,
+            sampled: Rc::default(),
             has_random_flag: false,
             view: View::Map,
         }
@@ -147,6 +153,25 @@ impl World for TracingWorld {
             }
         };
         Ok(vec![event])
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.apply(command)?;
+        if matches!(
+            command,
+            Command::Send { .. } | Command::Path | Command::Headers
+        ) {
+            for phase in PHASES {
+                film.offer(phase, events.len(), || self.clone());
+            }
+        }
+        Ok(false)
     }
 
     fn is_read_only(command: &Command) -> bool {
@@ -197,6 +222,12 @@ impl TracingWorld {
         self.sent.as_ref().map(|(batch, it)| (&**batch, &**it))
     }
 
+    /// Whether any span of this request of the last `send` passed head sampling, and so reached the collector.
+    #[must_use]
+    pub fn is_sampled(&self, request: usize) -> bool {
+        self.sampled.get(request) == Some(&true)
+    }
+
     /// What the stage shows first.
     #[must_use]
     pub fn view(&self) -> View {
@@ -218,6 +249,8 @@ impl TracingWorld {
         let has_invalid_header = header.is_some() && load.context.is_none();
         let batch = Batch::of(self.system.clone(), load, has_invalid_header, &run);
         let slowest = batch.find(Pick::Slowest).expect("a run has a request");
+        let is_sampled = |it: &Request| it.spans.iter().any(|span| span.context.sampled);
+        self.sampled = run.requests.iter().map(is_sampled).collect();
         let inspected = Inspected::of(&self.system, run, slowest);
         let mut events = Vec::new();
         if has_invalid_header {

@@ -1,10 +1,10 @@
 //! The tracing world's own guarantees.
 
-use lesson::Player;
+use lesson::{Filming, Player};
 use test_kit::script;
 use test_kit::{played, seeds};
 
-use crate::tracing::TracingWorld;
+use crate::tracing::{PHASES, TracingWorld};
 
 /// Runs a script, and returns the player with the output of its last command.
 fn run(script: &str) -> (Player<TracingWorld>, String) {
@@ -121,4 +121,19 @@ fn the_longest_request_that_the_limits_allow_does_not_overflow() {
         "clear\nservice a\nservice b work=60s slow=100% stall=60s\ncall a b times=100\npool a b 1\nsend 316 every=0ms\npath",
     );
     assert!(printed.starts_with("critical path"), "{printed}");
+}
+
+#[test]
+fn a_send_is_revealed_in_phases_and_remembers_what_head_sampling_kept() {
+    let (player, _) = run("sample all parent 10%\ntail errors=yes\nsend 1000");
+    let start = player.world_at(player.current(), 2);
+    let mut filming = Filming::new(player.branch(), 2..3, start);
+    while filming.advance() {}
+    let frames = filming.finish(player.world().clone());
+    let kinds = frames.iter().filter_map(|it| Some(it.beat?.kind));
+    assert_eq!(Vec::from_iter(kinds), PHASES);
+
+    let (batch, _) = player.world().results().expect("requests were sent");
+    let sampled = (0..1000).filter(|it| player.world().is_sampled(*it));
+    assert_eq!((7 * sampled.count(), batch.stored), (batch.exported, 0));
 }
