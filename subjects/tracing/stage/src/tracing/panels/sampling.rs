@@ -115,8 +115,7 @@ fn traces(frame: &Frame, places: &[Point], storage: impl Fn(usize) -> Storage) -
 
 fn requests(frame: &Frame, batch: &Batch, places: &[Point]) -> Html {
     if step(frame) < HEAD_STEP {
-        let dots = marks("plain band round", places.iter().copied(), 0.0);
-        return keyed("arrivals", (0.0, 0.0)).draw(vec![dots]);
+        return marks("plain band round", places.iter().copied(), 0.0);
     }
     traces(frame, places, |index| match batch.outcomes[index].storage {
         Storage::Dropped if step(frame) < LAST_STEP && frame.world.is_sampled(index) => {

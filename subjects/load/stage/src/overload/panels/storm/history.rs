@@ -34,13 +34,11 @@ pub(super) fn history(frame: &Frame, chart: &Chart, steps: &[Step]) -> Html {
     shapes.push(text("small halo start", at, lang.say("capacity", "容量")));
     // The goodput is labelled at the start, if its area has room there.
     let height = |step: &Step| chart.y(0.0) - chart.y(chart::rate(step, |it| it.goodput));
-    let high = steps.iter().take_while(|it| height(it) >= 9.0).last();
+    let high = steps.iter().take_while(|it| height(it) >= 13.0).last();
     if let Some(step) = high.filter(|it| chart.x(it.1) - chart.at.0 > 66.0) {
-        let at = (
-            chart.at.0 + 3.0,
-            chart.y(0.0) - height(step).min(frame.pick(10.0, 6.0)),
-        );
-        let class = frame.pick("c1 on small b start", "small halo start");
+        let y = chart.y(0.0) - height(step).min(18.0) / 2.0;
+        let at = (chart.at.0 + 3.0, y);
+        let class = "c1 on small b start";
         shapes.push(text(class, at, lang.say("goodput", "有效吞吐量")));
     }
     shapes.into_iter().collect()
