@@ -132,6 +132,7 @@ impl<'a> Cast<'a> {
         let size = self.frame.pick((74.0, 24.0), (60.0, 18.0));
         html! {
             <g class="go-step needs-script" role="button" tabindex="0" {onclick} {onkeydown}>
+                { pill("hit-area", at, (size.0, 30.0), 0.0) }
                 { pill("hollow thin", at, size, size.1 / 2.0) }
                 { text("coloured", at, words) }
             </g>
