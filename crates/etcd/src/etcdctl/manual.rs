@@ -1,11 +1,12 @@
 //! Inspects a command line as a version of etcdctl parses it, without running it.
 
-use mvcc::Version;
+use mvcc::{RangeRequest, TxnRequest, Version};
 
 use super::command::{Flag, GLOBAL, HELP};
 use super::find::{Lookup, find};
 use super::flags::CommandLine;
 use super::unused::Unused;
+use super::{Output, kv, txn};
 
 /// The commands and flags of a version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -34,6 +35,18 @@ impl Manual {
     #[must_use]
     pub fn words(self, argv: &[String]) -> Vec<String> {
         self.read(argv).map_or_else(Vec::new, |line| line.args)
+    }
+
+    /// The request of a `get` line; `None` if the line is invalid.
+    #[must_use]
+    pub fn range_request(self, argv: &[String]) -> Option<RangeRequest> {
+        kv::get(&self.read(argv)?).ok()
+    }
+
+    /// The request that `txn` reads from this input; `None` if the input is invalid.
+    #[must_use]
+    pub fn txn_request(self, stdin: &str) -> Option<TxnRequest> {
+        txn::read(self.0, stdin, false, &mut Output::default()).ok()
     }
 
     fn read(self, argv: &[String]) -> Option<CommandLine> {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use charts::Description;
 use etcd_world::cluster::{ClusterWorld, Event};
 use lesson::{Branch, Entry, Lang};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, history_of};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline, history_of};
 use yew::prelude::*;
 
 mod actions;
@@ -16,6 +16,7 @@ mod layout;
 mod messages;
 mod phases;
 mod picture;
+mod reads;
 mod strings;
 mod timeline;
 mod view;
@@ -32,6 +33,14 @@ const REPLAY_MAX: u64 = 5_000;
 
 impl Stage for ClusterStage {
     type World = ClusterWorld;
+
+    const PANELS: &'static [Panel<ClusterWorld>] =
+        &[Panel::new("reads", "Two reads", "两种读取", reads::draw)];
+
+    /// The playground needs the controls of the complete drawing.
+    fn playground_panel(_: &ClusterWorld, _: &[Rc<Entry<ClusterWorld>>]) -> Option<&'static str> {
+        None
+    }
 
     fn draw(scene: &Scene<ClusterWorld>) -> Html {
         html! {

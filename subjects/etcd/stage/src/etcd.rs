@@ -10,11 +10,13 @@
 //! queues come first, then the interval tree and the watcher groups. Leases are drawn below the history. Terminals come
 //! last, one column each; their output also appears beside the cells.
 
+use std::rc::Rc;
+
 use charts::Description;
 use etcd_world::etcd::{EtcdWorld, Event, WatcherView};
 use lesson::{Branch, Entry, Lang};
 use mvcc::Revision;
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod subject;
@@ -27,6 +29,8 @@ mod read_path;
 mod terminals;
 mod tree;
 mod watchers;
+
+mod panels;
 
 mod reasons;
 mod timeline;
@@ -41,6 +45,12 @@ pub struct EtcdStage;
 
 impl Stage for EtcdStage {
     type World = EtcdWorld;
+
+    const PANELS: &'static [Panel<EtcdWorld>] = panels::ALL;
+
+    fn playground_panel(etcd: &EtcdWorld, log: &[Rc<Entry<EtcdWorld>>]) -> Option<&'static str> {
+        panels::for_playground(etcd, log)
+    }
 
     fn draw(scene: &Scene<EtcdWorld>) -> Html {
         let view = view::View::of(scene.world.store());

@@ -1,14 +1,17 @@
 //! The stage of the write-ahead log: its records, and below them the keys in memory and in the backend file.
 
+use std::rc::Rc;
+
 use charts::Description;
 use etcd_world::wal::{Event, WalWorld};
 use lesson::{Branch, Entry, Lang};
 use stage_kit::{
-    Explanation, LineStyle, Reason, Scene, Selectable, Stage, Thread, TickKind, Timeline,
+    Explanation, LineStyle, Panel, Reason, Scene, Selectable, Stage, Thread, TickKind, Timeline,
     history_of,
 };
 use yew::prelude::*;
 
+mod panels;
 mod record;
 mod record_list;
 mod strings;
@@ -22,6 +25,12 @@ const REPLAY_MAX: u64 = 5_000;
 
 impl Stage for WalStage {
     type World = WalWorld;
+
+    const PANELS: &'static [Panel<WalWorld>] = panels::ALL;
+
+    fn playground_panel(world: &WalWorld, log: &[Rc<Entry<WalWorld>>]) -> Option<&'static str> {
+        Some(panels::for_playground(world, log))
+    }
 
     fn draw(scene: &Scene<WalWorld>) -> Html {
         let (world, lang) = (scene.world, scene.lang);

@@ -29,7 +29,9 @@
 
 pub use etcd::etcdctl::QueuePosition;
 use etcd::etcdctl::{Console, ExitStatus, Manual, Output, Process, Stdin};
-use lesson::{Client, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{
+    Client, Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World,
+};
 use mvcc::{Bytes, PutRequest, Server, Store, Value, Version};
 use small_sort::SmallSort;
 use std::collections::BTreeMap;
@@ -58,6 +60,11 @@ pub use watchers::{WatcherReport, WatcherSummary, WatcherView, range};
 
 mod ended_leases;
 pub use ended_leases::EndedLease;
+
+mod recent;
+pub use recent::{Call, CanceledWatch, Operation};
+
+mod film;
 
 mod version;
 
@@ -92,6 +99,7 @@ pub struct EtcdWorld {
     swept: Vec<Bytes>,
     /// Whether the stage leads with the index and the backend.
     views_index: bool,
+    recent: recent::Recent,
 }
 
 /// The first terminal's name among [`World::clients`]. No `@name` can spell it.
@@ -190,6 +198,7 @@ impl World for EtcdWorld {
         }
         let leases = ended_leases::may_end(self, command);
         let deleted = remark::deleted_at_compaction(self.store(), command);
+        let pending = self.note_before(command);
         let mut events = match &command.action {
             Action::Run { argv, stdin, quiet } => self.run(command, argv, stdin, *quiet)?,
             Action::Interrupt => self.interrupt(&command.terminal)?,
@@ -226,6 +235,7 @@ impl World for EtcdWorld {
         };
         self.ended = ended_leases::ended(leases, self.store(), command);
         self.collect(&mut events);
+        self.note_after(command, pending);
         if let Action::Run { argv, .. } = &command.action {
             let manual = Manual(self.server().version());
             let printed = events.iter().map(ToString::to_string).collect::<String>();
@@ -238,6 +248,19 @@ impl World for EtcdWorld {
             );
         }
         Ok(events)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() {
+            self.offer_frames(command, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {
@@ -332,6 +355,7 @@ impl EtcdWorld {
             ended: Vec::new(),
             swept: Vec::new(),
             views_index: false,
+            recent: recent::Recent::default(),
         }
     }
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 use wal::{Disk, File, Kind, LocatedRecord, Member, Options, Records, start};
 
 mod command;
@@ -168,6 +168,20 @@ impl World for WalWorld {
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
         self.perform(&command.0)
+    }
+
+    /// A start first reads the WAL as the crash left it, and only then repairs and replays it.
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if matches!(command.0, Action::Start(_)) {
+            film.offer("scanned", 0, || self.clone());
+        }
+        self.apply_part(command, before, events)
     }
 
     fn is_read_only(command: &Command) -> bool {

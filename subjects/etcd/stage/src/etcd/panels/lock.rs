@@ -1,0 +1,498 @@
+//! A lock is a queue of leased keys, and the lowest create revision holds it. If the holder pauses, its lease expires
+//! and the queue moves on without its knowledge, so only a write that checks the key is safe.
+
+use etcd_world::etcd::{Action, Command, Event, Operation, QueuePosition};
+use mvcc::KeyValue;
+use small_sort::SmallSort;
+use stage_kit::shapes::{
+    Point, arrow, cross, disc, down, fitted, group, headline, keyed, node, path, pill, rect, text,
+    through, tick, timer,
+};
+use stage_kit::{Picture, selectable_over};
+use yew::prelude::*;
+
+use super::super::{key_id, strings};
+use super::{Frame, call, caption, client, client_colour, empty, label, swap};
+
+const PLACES_MAX: usize = 3;
+
+/// A client in the queue, by its own account.
+struct Contender<'a> {
+    terminal: Option<&'a str>,
+    position: QueuePosition,
+    /// Its key; `None` once that is deleted.
+    key: Option<&'a KeyValue>,
+    is_paused: bool,
+    is_candidate: bool,
+}
+
+/// The contenders for the lock or election that was joined last, in order.
+fn contenders<'a>(frame: &Frame<'a>) -> Vec<Contender<'a>> {
+    let etcd = frame.world;
+    let contenders = etcd.terminals().filter_map(|(name, terminal)| {
+        let process = etcd.process(terminal)?;
+        let position = process.place()?;
+        Some(Contender {
+            terminal: name,
+            key: etcd.store().get(&position.key, 0).ok().flatten(),
+            position,
+            is_paused: terminal.stopped().is_some(),
+            is_candidate: process.argv.iter().any(|word| word == "elect"),
+        })
+    });
+    let mut contenders: Vec<_> = contenders.collect();
+    contenders.small_sort_by_key(|it| it.position.create_revision);
+    let name = contenders.last().map(|it| it.position.name.clone());
+    contenders.retain(|it| Some(&it.position.name) == name.as_ref());
+    contenders
+}
+
+struct Layout {
+    /// The place of a client whose key is gone, then the places in the queue.
+    xs: [f64; PLACES_MAX + 1],
+    clients: f64,
+    keys: f64,
+    /// The side of a client, and the radius of a key.
+    side: f64,
+    radius: f64,
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let (lang, all) = (frame.lang, contenders(frame));
+    let Some(first) = all.first() else {
+        return empty(
+            frame,
+            "No client holds a lock",
+            "没有客户端持有锁",
+            "@b lock jobs",
+        );
+    };
+    let layout = frame.pick(
+        Layout {
+            xs: [92.0, 280.0, 454.0, 628.0],
+            clients: 92.0,
+            keys: 290.0,
+            side: 80.0,
+            radius: 36.0,
+        },
+        Layout {
+            xs: [50.0, 150.0, 246.0, 342.0],
+            clients: 56.0,
+            keys: 170.0,
+            side: 40.0,
+            radius: 19.0,
+        },
+    );
+    let queue: Vec<&Contender> = all.iter().filter(|it| it.key.is_some()).collect();
+    let dropped = all.iter().rfind(|it| it.key.is_none());
+    let mut shapes = lane(frame, &layout, first, queue.len());
+    for (index, it) in queue.iter().enumerate().take(PLACES_MAX) {
+        shapes.extend(contender(frame, &layout, it, layout.xs[index + 1]));
+        if index > 0 {
+            let reach = layout.radius + frame.pick(16.0, 10.0);
+            let (from, to) = (layout.xs[index + 1] - reach, layout.xs[index] + reach);
+            let key = format!("watch-{}-{index}", it.position.create_revision);
+            shapes.push(arrow(
+                key,
+                "plain",
+                &[(from, layout.keys), (to, layout.keys)],
+                (0.6, 1.0),
+            ));
+            let words = text(
+                "quiet",
+                ((from + to) / 2.0, layout.keys - 16.0),
+                lang.say("watches", "监听"),
+            );
+            shapes.extend((!frame.is_compact()).then_some(words));
+        }
+    }
+    match (dropped, expelled(frame)) {
+        (Some(it), _) => shapes.extend(contender(frame, &layout, it, layout.xs[0])),
+        (None, Some(who)) => {
+            let at = (layout.xs[0], layout.clients);
+            shapes.push(down(at, layout.side, fitted(&who, 12.0, layout.side)));
+            let words = lang.say("session expired", "会话已过期");
+            shapes.push(text(
+                "bad coloured small",
+                (at.0, at.1 + layout.side / 2.0 + 14.0),
+                words,
+            ));
+        }
+        _ => {}
+    }
+    let believers = all.iter().filter(|it| it.position.holds).count();
+    if believers > 1 {
+        let words = match first.is_candidate {
+            true => lang.say("clients believe they lead", "个客户端都以为自己是领导者"),
+            false => lang.say(
+                "clients believe they hold the lock",
+                "个客户端都以为自己持有锁",
+            ),
+        };
+        let at = (frame.size().0 / 2.0, frame.pick(492.0, 304.0));
+        shapes.push(headline(
+            "head bad coloured",
+            at,
+            believers.to_string(),
+            words,
+        ));
+    } else {
+        shapes.extend(guarded_write(frame, &layout, &queue));
+    }
+    let is_draining = frame
+        .beat()
+        .is_some_and(|beat| beat.kind.starts_with("expir"));
+    Picture::new(caption_of(frame, &all), shapes).slow(is_draining)
+}
+
+/// The client that has just learnt that its session has ended.
+fn expelled(frame: &Frame) -> Option<String> {
+    let command = frame
+        .command()
+        .filter(|it| matches!(it.action, Action::Suspend(false) | Action::Hold(false)))?;
+    let typed = frame
+        .world
+        .terminals()
+        .find(|(name, _)| *name == command.terminal.as_deref())?;
+    let latest = typed
+        .1
+        .screen()
+        .rev()
+        .find(|line| line.starts_with("$ ") && line.split(' ').count() > 2)?;
+    let has_failed = |it: &Event| it.is_in(typed.0) && it.error().is_some();
+    let was_queued = latest
+        .split(' ')
+        .any(|word| word == "lock" || word == "elect");
+    (was_queued && frame.last.iter().any(has_failed)).then(|| client(typed.0))
+}
+
+/// The queue in etcd, with the holder's place at its head.
+fn lane(frame: &Frame, layout: &Layout, first: &Contender, length: usize) -> Vec<Html> {
+    let (lang, x, y) = (frame.lang, layout.xs[1], layout.keys);
+    let (half, height) = frame.pick((56.0, 190.0), (46.0, 124.0));
+    let (top, right) = (y - height * 0.36, frame.size().0 - frame.pick(10.0, 2.0));
+    let name = label(frame, first.position.name.as_bytes(), 70.0);
+    let title = match length.saturating_sub(PLACES_MAX) {
+        0 => lang.say(
+            format!("queue {name}, by create revision"),
+            format!("队列 {name}，按创建版本号排序"),
+        ),
+        more => lang.say(
+            format!("queue {name}: +{more}"),
+            format!("队列 {name}：+{more}"),
+        ),
+    };
+    let foot = top + height - frame.pick(20.0, 12.0);
+    let role = match first.is_candidate {
+        true => lang.say("leader", "领导者"),
+        false => lang.say("lock", "锁"),
+    };
+    let padlock = vec![
+        pill("line", (x - 30.0, foot - 5.0), (9.0, 12.0), 4.5),
+        pill("solid", (x - 30.0, foot + 1.0), (15.0, 11.0), 2.0),
+        text("head coloured start", (x - 17.0, foot), role),
+        rect("line", (x - half, top), (2.0 * half, height), 12.0),
+    ];
+    vec![
+        rect("sunk", (x - half, top), (right - x + half, height), 12.0),
+        group("good", padlock),
+        text("quiet end", (right - 8.0, top + height + 11.0), title),
+    ]
+}
+
+/// A client, and its key with the lease's remaining time.
+fn contender(frame: &Frame, layout: &Layout, it: &Contender, x: f64) -> Vec<Html> {
+    let (lang, store, revision) = (frame.lang, frame.world.store(), it.position.create_revision);
+    let (colour, side, radius) = (client_colour(it.terminal), layout.side, layout.radius);
+    let ring = radius + frame.pick(9.0, 6.0);
+    let (class, belief) = match (it.position.holds, it.key, it.is_candidate) {
+        (true, None, _) => ("bad", lang.say("“I still hold it”", "“还是我的”")),
+        (true, _, true) => ("good", lang.say("“I lead”", "“我是领导者”")),
+        (true, _, false) => ("good", lang.say("“I hold it”", "“锁是我的”")),
+        (false, ..) => ("plain", lang.say("waits", "等待")),
+    };
+    let class = if it.position.holds {
+        format!("b coloured {class}")
+    } else {
+        "quiet".into()
+    };
+    let link = [
+        (0.0, side / 2.0 + frame.pick(30.0, 20.0)),
+        (0.0, layout.keys - layout.clients - ring - 4.0),
+    ];
+    let state = match it.is_paused {
+        true => text(
+            "b waits coloured",
+            (0.0, side / 2.0 + frame.pick(16.0, 11.0)),
+            lang.say("paused", "已暂停"),
+        ),
+        false => text(
+            "quiet",
+            (0.0, side / 2.0 + frame.pick(16.0, 11.0)),
+            lang.say("renews", "续约中"),
+        ),
+    };
+    let person = vec![
+        node(
+            colour,
+            (0.0, 0.0),
+            side,
+            fitted(&client(it.terminal), 12.0, side),
+        ),
+        text(&class, (0.0, -side / 2.0 - frame.pick(18.0, 13.0)), belief),
+        state,
+        path(
+            if it.is_paused {
+                "plain line dashed"
+            } else {
+                "line"
+            },
+            through(&link),
+        ),
+    ];
+    let mut shapes = vec![
+        keyed(format!("client-{revision}"), (x, layout.clients))
+            .class(colour)
+            .draw(person),
+    ];
+    let (origin, below): (Point, Point) = ((0.0, 0.0), (0.0, ring + frame.pick(16.0, 11.0)));
+    let key = keyed(format!("key-{revision}"), (x, layout.keys)).from((x, layout.clients));
+    let Some(kv) = it.key else {
+        let has_expired = frame
+            .world
+            .ended()
+            .iter()
+            .any(|lease| lease.expired && lease.keys.contains(&it.position.key));
+        let mut ghost = vec![
+            disc("line dashed", origin, ring),
+            cross(origin, radius * 0.45),
+            text("b coloured", below, lang.say("key deleted", "键已删除")),
+        ];
+        let cause = text(
+            "b coloured",
+            (0.0, below.1 + 17.0),
+            lang.say("lease expired", "租约过期"),
+        );
+        ghost.extend(has_expired.then_some(cause));
+        shapes.push(key.class("bad").draw(ghost));
+        return shapes;
+    };
+    let number = if revision < 1000 {
+        "big on"
+    } else {
+        "small b on"
+    };
+    let mut drawing = vec![
+        disc("solid", origin, radius),
+        text(number, origin, revision.to_string()),
+    ];
+    if let Some(lease) = store.leases().get(kv.lease) {
+        let left = lease.expires_ms.saturating_sub(store.now_ms());
+        let class = if it.is_paused {
+            "waits thick"
+        } else {
+            "ink thick"
+        };
+        drawing.push(timer(
+            format!("lease-{revision}"),
+            class,
+            origin,
+            ring,
+            left as f64 / (lease.ttl.max(1) as f64 * 1000.0),
+        ));
+        let seconds = (left + 500) / 1000;
+        drawing.push(text(
+            "",
+            below,
+            lang.say(format!("lease {seconds} s"), format!("租约 {seconds} 秒")),
+        ));
+    }
+    let area = pill("hit-area", (x, layout.keys), (2.0 * ring, 2.0 * ring), ring);
+    let label = strings::in_queue(it.terminal, &it.position, frame.world, lang);
+    shapes.push(selectable_over(
+        frame,
+        key_id(&kv.key),
+        label,
+        area,
+        key.class(colour).draw(drawing),
+    ));
+    shapes
+}
+
+/// The frame's write: it either passes a check of a key in the queue, or has none.
+fn guarded_write(frame: &Frame, layout: &Layout, queue: &[&Contender]) -> Vec<Html> {
+    let (lang, y, x) = (frame.lang, frame.pick(490.0, 300.0), layout.xs[1]);
+    let Some(call) = call(frame) else {
+        return Vec::new();
+    };
+    let check = match &call.operation {
+        Operation::Txn(request, holds) => request.compare.first().map(|it| (it, *holds)),
+        _ => None,
+    };
+    if check.is_none() && !call.wrote {
+        return Vec::new();
+    }
+    let (radius, colour) = (
+        frame.pick(18.0, 12.0),
+        client_colour(call.terminal.as_deref()),
+    );
+    let (from, gate) = ((layout.xs[0] + radius + 4.0, y), (x, y));
+    let end = (
+        if call.wrote {
+            layout.xs[2] - 20.0
+        } else {
+            x - radius - 2.0
+        },
+        y,
+    );
+    let mut shapes = vec![
+        node(
+            colour,
+            (layout.xs[0], y),
+            2.0 * radius + 4.0,
+            fitted(&client(call.terminal.as_deref()), 11.0, 2.0 * radius),
+        ),
+        arrow(
+            format!("write-{}", call.number),
+            colour,
+            &[from, end],
+            (0.0, 0.8),
+        ),
+    ];
+    let row = frame
+        .world
+        .store()
+        .backend()
+        .rows_from(call.revision + 1)
+        .next()
+        .filter(|_| call.wrote);
+    let (class, outcome) = match row {
+        Some((_, row)) => (
+            "ink",
+            [&*row.kv.key, &*row.kv.value]
+                .map(|it| label(frame, it, 64.0))
+                .join(" = "),
+        ),
+        None => ("bad", lang.say("nothing written", "没有写入").into()),
+    };
+    shapes.push(text(
+        &format!("head start coloured {class}"),
+        (layout.xs[2] - 14.0, y),
+        outcome,
+    ));
+    let Some((compare, holds)) = check else {
+        return shapes;
+    };
+    let mark = if holds {
+        tick((0.0, 0.0), radius * 0.5)
+    } else {
+        cross((0.0, 0.0), radius * 0.4)
+    };
+    let (class, condition) = (if holds { "good" } else { "bad" }, swap::condition(compare));
+    let words = lang.say(format!("if {condition}"), format!("若 {condition}"));
+    let words = text(
+        "b coloured end",
+        (-8.0, -radius - 8.0),
+        fitted(&words, 12.0, x - 16.0),
+    );
+    let drawing = vec![disc("hollow", (0.0, 0.0), radius), mark, words];
+    shapes.push(
+        keyed(format!("check-{}", call.number), gate)
+            .class(class)
+            .span((0.2, 0.4))
+            .draw(drawing),
+    );
+    if queue
+        .first()
+        .is_some_and(|it| it.position.key == compare.key)
+    {
+        let lock = (x, layout.keys + frame.pick(124.0, 81.0));
+        shapes.push(arrow(
+            format!("compare-{}", call.number),
+            class,
+            &[(x, y - radius), lock],
+            (0.3, 0.6),
+        ));
+    }
+    shapes
+}
+
+fn caption_of(frame: &Frame, all: &[Contender]) -> String {
+    let lang = frame.lang;
+    let name = |it: &Contender| client(it.terminal);
+    if let Some(who) = expelled(frame) {
+        return lang.say(
+            format!("{who} resumes, and only now learns that its session has expired."),
+            format!("{who} 恢复运行，这时才知道会话已经过期。"),
+        );
+    }
+    if let Some(Operation::Txn(request, holds)) = call(frame).map(|it| &it.operation)
+        && let [compare] = &request.compare[..]
+        && let Some(owner) = all
+            .iter()
+            .find(|it| it.position.key == compare.key)
+            .map(name)
+    {
+        let [en, zh] = if *holds {
+            ["holds", "成立"]
+        } else {
+            ["fails", "不成立"]
+        };
+        return lang.say(
+            format!("The transaction checks {owner}'s key in the same step as its write, and the check {en}."),
+            format!("事务把检查 {owner} 的键和写入合为一步，检查{zh}。"),
+        );
+    }
+    let Some(head) = all.iter().find(|it| it.key.is_some()) else {
+        return caption::general(frame);
+    };
+    let (holder, revision) = (name(head), head.position.create_revision);
+    if let Some(stale) = all
+        .iter()
+        .find(|it| it.key.is_none() && it.position.holds)
+        .map(name)
+    {
+        return lang.say(
+            format!(
+                "{stale}'s key is gone and {holder} heads the queue, but {stale} doesn't know."
+            ),
+            format!("{stale} 的键已被删除，{holder} 排到队首，{stale} 却不知道。"),
+        );
+    }
+    let joined = all.iter().find(|it| {
+        let is_its_own = |command: &Command| {
+            command.terminal.as_deref() == it.terminal
+                && matches!(command.action, Action::Run { .. })
+        };
+        !it.position.holds && frame.refusal().is_none() && frame.command().is_some_and(is_its_own)
+    });
+    match joined {
+        Some(it) => lang.say(
+            format!(
+                "{} joins with create revision {}, and watches the key before its own.",
+                name(it),
+                it.position.create_revision
+            ),
+            format!(
+                "{} 以创建版本号 {} 入队，监听前一个键。",
+                name(it),
+                it.position.create_revision
+            ),
+        ),
+        None if head.is_paused => lang.say(
+            format!("{holder} is paused at the head of the queue, and can't renew its lease."),
+            format!("队首的 {holder} 已暂停，无法续约。"),
+        ),
+        None => {
+            let [en, zh] = if head.is_candidate {
+                ["is the leader", "成为领导者"]
+            } else {
+                ["holds the lock", "持有锁"]
+            };
+            lang.say(
+                format!("{holder} {en}: its key has the lowest create revision, {revision}."),
+                format!("{holder} 的键创建版本号最小（{revision}），所以它{zh}。"),
+            )
+        }
+    }
+}

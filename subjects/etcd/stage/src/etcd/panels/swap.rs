@@ -1,0 +1,462 @@
+//! A plain write that is based on a stale read silently overwrites another client's update. A transaction first compares
+//! the key's mod revision, so the stale write bounces off and the retry gets through.
+
+use etcd_world::etcd::{Call, Operation};
+use mvcc::{Bytes, Compare, CompareResult, CompareWith, KeyValue, Op, Store, TxnRequest};
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, bar, cross, disc, fitted, keyed, path, pill, text, through, tick, tip, token,
+};
+use yew::prelude::*;
+
+use super::super::strings::escaped;
+use super::{Frame, call, caption, client, client_colour, empty, label, read_revision, shortened};
+
+const STEPS_MAX: usize = 6;
+
+/// A call that concerns the key.
+struct Step<'a> {
+    call: &'a Call,
+    /// The key as the call found it.
+    found: Option<&'a KeyValue>,
+    /// The version that it wrote.
+    written: Option<&'a KeyValue>,
+    /// Whether it overwrote a version that is newer than the one its client had read.
+    is_blind: bool,
+}
+
+/// The key that a call is mainly about.
+fn key_of<'a>(store: &'a Store, call: &'a Call) -> Option<&'a Bytes> {
+    match &call.operation {
+        Operation::Get(request) if request.range_end.is_empty() => Some(&request.key),
+        Operation::Txn(request, _) if !request.compare.is_empty() => Some(&request.compare[0].key),
+        _ if call.wrote => {
+            let (_, row) = store.backend().rows_from(call.revision + 1).next()?;
+            (row.kv.mod_revision == call.revision + 1).then_some(&row.kv.key)
+        }
+        _ => None,
+    }
+}
+
+/// The latest calls about a key, from the read that began the present round of writes.
+fn steps<'a>(frame: &Frame<'a>, key: &[u8]) -> Vec<Step<'a>> {
+    let store = frame.world.store();
+    let mut steps: Vec<Step> = Vec::new();
+    for call in frame.world.calls() {
+        let at = match &call.operation {
+            Operation::Get(request) => read_revision(request, call.revision),
+            _ => call.revision,
+        };
+        let Ok(found) = store.get(key, at) else {
+            continue;
+        };
+        let written = store
+            .index()
+            .get(key)
+            .filter(|_| call.wrote)
+            .and_then(|it| it.since(at + 1).next());
+        let written = written.filter(|it| it.revision().main == at + 1);
+        let written = written
+            .and_then(|it| store.backend().row(it.row()))
+            .map(|row| &row.kv);
+        if written.is_none() && key_of(store, call).is_none_or(|it| **it != *key) {
+            continue;
+        }
+        let own = steps.iter().rfind(|it| it.call.terminal == call.terminal);
+        let is_stale = own.is_some_and(|it| it.is_read() && it.found != found);
+        let is_blind = is_stale && call.operation == Operation::Write;
+        let step = Step {
+            call,
+            found,
+            written,
+            is_blind,
+        };
+        let is_repeat =
+            |it: &Step| it.is_read() && it.call.terminal == call.terminal && it.found == found;
+        if !(step.is_read() && steps.last().is_some_and(is_repeat)) {
+            steps.push(step);
+        }
+    }
+    let last_txn = steps.iter().rposition(|it| it.txn().is_some());
+    let read = last_txn.and_then(|at| steps[..at].iter().rposition(Step::is_read));
+    let blind = steps
+        .iter()
+        .rposition(|it| it.is_blind)
+        .unwrap_or(steps.len());
+    let last_write = steps.iter().rposition(|it| !it.is_read()).unwrap_or(0);
+    let read = read.or((blind..last_write).find(|at| steps[*at].is_read()));
+    steps.split_off(read.unwrap_or(0).max(steps.len().saturating_sub(STEPS_MAX)))
+}
+
+impl Step<'_> {
+    fn is_read(&self) -> bool {
+        matches!(self.call.operation, Operation::Get(_))
+    }
+
+    /// Its request and whether the comparisons held, if it is a transaction that compares anything.
+    fn txn(&self) -> Option<(&TxnRequest, bool)> {
+        match &self.call.operation {
+            Operation::Txn(request, holds) if !request.compare.is_empty() => {
+                Some((request, *holds))
+            }
+            _ => None,
+        }
+    }
+
+    fn is_rejected(&self) -> bool {
+        self.txn().is_some_and(|(_, holds)| !holds) && !self.call.wrote
+    }
+
+    fn client(&self) -> String {
+        client(self.call.terminal.as_deref())
+    }
+}
+
+/// A comparison's field, operator and wanted value, and the field's actual value.
+fn terms(compare: &Compare, found: Option<&KeyValue>) -> [String; 4] {
+    let number = |name, wanted: &i64, field: fn(&KeyValue) -> i64| {
+        (name, wanted.to_string(), found.map_or(0, field).to_string())
+    };
+    let (field, wanted, actual) = match &compare.with {
+        CompareWith::Mod(it) => number("mod", it, |kv| kv.mod_revision),
+        CompareWith::Create(it) => number("create", it, |kv| kv.create_revision),
+        CompareWith::Version(it) => number("version", it, |kv| kv.version),
+        CompareWith::Lease(it) => number("lease", it, |kv| kv.lease),
+        CompareWith::Value(it) => (
+            "value",
+            escaped(it),
+            found.map_or("–".into(), |kv| escaped(&kv.value)),
+        ),
+    };
+    let operator = match compare.result {
+        CompareResult::Equal => "=",
+        CompareResult::Greater => ">",
+        CompareResult::Less => "<",
+        CompareResult::NotEqual => "≠",
+    };
+    [field, operator, &wanted, &actual].map(|it| fitted(it, 12.0, 60.0))
+}
+
+/// A comparison as a client would say it: `mod = 4`.
+pub(super) fn condition(compare: &Compare) -> String {
+    terms(compare, None)[..3].join(" ")
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let (lang, store) = (frame.lang, frame.world.store());
+    let key = frame
+        .world
+        .calls()
+        .rev()
+        .find_map(|call| key_of(store, call));
+    let steps = key.map(|key| steps(frame, key)).unwrap_or_default();
+    let (Some(key), Some(last)) = (key, steps.last()) else {
+        return empty(
+            frame,
+            "No recent request for a key",
+            "最近没有针对某个键的请求",
+            "put tickets 10",
+        );
+    };
+    let (middle, (top, bottom)) = (
+        frame.size().0 / 2.0,
+        frame.pick((56.0, 508.0), (28.0, 304.0)),
+    );
+    let pitch = (bottom - top)
+        / if steps[0].call.number == first_number(frame) || steps.len() > 4 {
+            6.0
+        } else {
+            4.0
+        };
+    let y = |index: usize| top + (index as f64 + 0.5) * pitch;
+    let name = shortened(&escaped(key), 16.0, 200.0);
+    let mut shapes = vec![
+        text("head", (middle, top - frame.pick(28.0, 16.0)), name),
+        bar(
+            "key",
+            "sunk",
+            (middle - 7.0, top - 6.0),
+            (14.0, bottom - top + 4.0),
+        ),
+    ];
+    for (index, step) in steps.iter().enumerate() {
+        shapes.extend(exchange(frame, step, y(index)));
+    }
+    for (index, step) in steps.iter().enumerate() {
+        let next = steps[index + 1..].iter().find(|it| it.written.is_some());
+        let shown = step.written.or(step.found.filter(|_| index == 0));
+        let is_lost = next.is_some_and(|it| it.is_blind);
+        shapes.extend(shown.map(|kv| version(frame, step, kv, (middle, y(index)), is_lost)));
+    }
+    let blind = steps.iter().rposition(|it| it.is_blind);
+    let verdict = match blind.map(|at| &steps[at]) {
+        Some(step) => Some((
+            "bad",
+            lang.say(
+                format!("Lost update: {} wrote from a stale read", step.client()),
+                format!("更新丢失：{} 依据过时的值写入", step.client()),
+            ),
+        )),
+        None if steps.iter().any(Step::is_rejected) => Some((
+            "good",
+            lang.say(
+                "Conflicting write rejected: no update is lost",
+                "冲突的写入被拒绝，没有丢失更新",
+            )
+            .into(),
+        )),
+        None => None,
+    };
+    let foot = (middle, bottom + frame.pick(28.0, 13.0));
+    shapes.extend(
+        verdict.map(|(colour, words)| text(&format!("head coloured {colour}"), foot, words)),
+    );
+    let is_current = call(frame).is_some_and(|it| it.number == last.call.number);
+    let caption = is_current.then(|| caption_of(frame, last)).flatten();
+    let caption = caption.unwrap_or_else(|| caption::general(frame));
+    Picture::new(caption, shapes).slow(last.txn().is_some())
+}
+
+/// The number of the oldest call that is remembered. Steps that begin there leave room for all that may follow.
+fn first_number(frame: &Frame) -> u64 {
+    frame.world.calls().next().map_or(0, |call| call.number)
+}
+
+/// A version on the key's line, tagged with its mod revision.
+fn version(frame: &Frame, step: &Step, kv: &KeyValue, at: Point, is_lost: bool) -> Html {
+    let (size, gap) = frame.pick(((92.0, 52.0), 10.0), ((62.0, 36.0), 8.0));
+    let colour = match step.written {
+        _ if is_lost => "bad",
+        Some(_) => client_colour(step.call.terminal.as_deref()),
+        None => "plain",
+    };
+    let (shape, letters) = if is_lost {
+        ("hollow dashed", "coloured")
+    } else {
+        ("solid", "on")
+    };
+    let value = match kv.is_tombstone() {
+        true => frame.lang.say("deleted", "已删除").into(),
+        false => label(frame, &kv.value, size.0 - 16.0),
+    };
+    let mut shapes = vec![
+        pill(shape, (0.0, 0.0), size, 10.0),
+        text(&format!("head {letters}"), (0.0, -gap), value),
+        text(
+            &format!("small {letters}"),
+            (0.0, gap),
+            format!("mod {}", kv.mod_revision),
+        ),
+    ];
+    if is_lost {
+        let x = -side(step) * (size.0 / 2.0 + 12.0);
+        let class = if x > 0.0 {
+            "b coloured start"
+        } else {
+            "b coloured end"
+        };
+        shapes.push(cross((x, 0.0), 6.0));
+        shapes.push(text(
+            class,
+            (x + x.signum() * 12.0, 0.0),
+            frame.lang.say("overwritten", "被覆盖"),
+        ));
+    }
+    keyed(format!("version-{}", kv.mod_revision), at)
+        .class(colour)
+        .span((0.7, 1.0))
+        .draw(shapes)
+}
+
+/// -1 if a step's client is on the left, and 1 if it is on the right.
+fn side(step: &Step) -> f64 {
+    if step.call.terminal.as_deref() == Some("b") {
+        1.0
+    } else {
+        -1.0
+    }
+}
+
+/// A client's card, and the message between it and the key.
+fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
+    let (lang, side, number) = (frame.lang, side(step), step.call.number);
+    let (size, badge, gap) = frame.pick(((190.0, 58.0), 40.0, 11.0), ((112.0, 40.0), 26.0, 8.0));
+    let middle = frame.size().0 / 2.0;
+    let x = side * (middle - frame.pick(12.0, 3.0) - size.0 / 2.0);
+    let (near, far) = (x - side * size.0 / 2.0, side * frame.pick(48.0, 32.0));
+    let room = size.0 - badge - 6.0;
+    let value =
+        |kv: Option<&KeyValue>| kv.map_or("–".into(), |kv| label(frame, &kv.value, room / 2.0));
+    let put = |value: String| lang.say(format!("write {value}"), format!("写入 {value}"));
+    let (first, second, carried) = match step.txn() {
+        Some((request, _)) => {
+            let wanted = request.success.iter().find_map(|op| match op {
+                Op::Put(it) if it.key == request.compare[0].key => {
+                    Some(label(frame, &it.value, room / 2.0))
+                }
+                _ => None,
+            });
+            let condition = condition(&request.compare[0]);
+            let first = lang.say(format!("if {condition}"), format!("若 {condition}"));
+            (first, wanted.clone().map(put), wanted.unwrap_or_default())
+        }
+        None if step.is_read() => {
+            let (read, tag) = (
+                value(step.found),
+                step.found.map(|kv| format!("mod {}", kv.mod_revision)),
+            );
+            (
+                lang.say(format!("read {read}"), format!("读到 {read}")),
+                tag,
+                read,
+            )
+        }
+        None if step.written.is_some_and(KeyValue::is_tombstone) => {
+            (lang.say("delete", "删除").into(), None, String::new())
+        }
+        None => (put(value(step.written)), None, value(step.written)),
+    };
+    let (centre, corner) = (x + badge / 2.0, x - size.0 / 2.0 + badge / 2.0);
+    let lift = if second.is_some() { gap } else { 0.0 };
+    let mut card = vec![
+        pill("tint", (x, 0.0), size, 8.0),
+        pill("solid", (corner, 0.0), (badge, size.1), 8.0),
+        text("on b", (corner, 0.0), fitted(&step.client(), 11.0, badge)),
+        text(
+            frame.pick("head", "b"),
+            (centre, -lift),
+            fitted(&first, frame.pick(14.0, 10.5), room),
+        ),
+    ];
+    card.extend(second.map(|words| text("", (centre, gap), words)));
+    let colour = client_colour(step.call.terminal.as_deref());
+    let (near, far, line) = ((near, 0.0), (far, 0.0), (side * 9.0, 0.0));
+    let gate = ((near.0 + far.0) / 2.0 - side * frame.pick(10.0, 0.0), 0.0);
+    let route = match step.written {
+        _ if step.is_rejected() => vec![near, (gate.0 + side * frame.pick(16.0, 10.0), 0.0), near],
+        Some(_) => vec![near, far],
+        None if step.is_read() => vec![line, near],
+        None => vec![near, line],
+    };
+    let head = route[1];
+    card.push(path("line", through(&route[..2])));
+    card.push(tip(route[0], head, 9.0));
+    let step_key = keyed(format!("call-{number}"), (middle, y)).class(colour);
+    let is_new = frame
+        .before()
+        .is_some_and(|it| it.calls().all(|call| call.number != number));
+    let mut shapes = vec![step_key.span((0.0, 0.3)).draw(card)];
+    if let Some((request, holds)) = step.txn() {
+        let check =
+            keyed(format!("gate-{number}"), (middle, y)).class(if holds { "good" } else { "bad" });
+        shapes.push(check.span((0.45, 0.55)).draw(comparison(
+            frame,
+            step,
+            &request.compare,
+            holds,
+            gate,
+        )));
+    }
+    if is_new {
+        let route: Vec<Point> = route.iter().map(|it| (middle + it.0, y)).collect();
+        let message = keyed(format!("message-{number}"), route[route.len() - 1]).from(route[0]);
+        let message = message
+            .via(&route[1..route.len() - 1])
+            .class(colour)
+            .span((0.25, 0.9));
+        let body = token(
+            !step.is_read(),
+            frame.pick(16.0, 12.0),
+            fitted(&carried, 12.0, 26.0),
+        );
+        shapes.push(message.transient().draw(body));
+    }
+    shapes
+}
+
+/// The gate where etcd compares, with what it found.
+fn comparison(frame: &Frame, step: &Step, all: &[Compare], holds: bool, at: Point) -> Vec<Html> {
+    let radius = frame.pick(15.0, 9.0);
+    let [field, _, _, actual] = terms(&all[0], step.found);
+    let mark = if holds {
+        tick(at, radius * 0.5)
+    } else {
+        cross(at, radius * 0.4)
+    };
+    let mut gate = vec![disc("hollow", at, radius), mark];
+    let words = frame.lang.say(
+        format!("{field} is {actual}"),
+        format!("{field} 是 {actual}"),
+    );
+    if !frame.is_compact() {
+        gate.push(text("b coloured", (at.0, -radius - 11.0), words));
+    } else if step.written.is_none() {
+        let class = if at.0 < 0.0 {
+            "b coloured start"
+        } else {
+            "b coloured end"
+        };
+        gate.push(text(class, (-at.0.signum() * 14.0, 0.0), words));
+    }
+    gate
+}
+
+fn caption_of(frame: &Frame, step: &Step) -> Option<String> {
+    let (lang, who) = (frame.lang, step.client());
+    let value = |kv: &KeyValue| label(frame, &kv.value, 80.0);
+    if let Some((request, holds)) = step.txn() {
+        let [field, operator, wanted, actual] = terms(
+            request
+                .compare
+                .first()
+                .filter(|_| request.compare.len() == 1)?,
+            step.found,
+        );
+        return Some(match holds {
+            true => lang.say(
+                format!("The comparison {field} {operator} {wanted} holds, so etcd runs the success branch."),
+                format!("比较 {field} {operator} {wanted} 成立，etcd 执行成功分支。"),
+            ),
+            false => lang.say(
+                format!("The comparison {field} {operator} {wanted} fails, because {field} is {actual}: etcd skips the success branch."),
+                format!("{field} 是 {actual}，比较 {field} {operator} {wanted} 不成立，跳过成功分支。"),
+            ),
+        });
+    }
+    Some(match step.written.filter(|kv| !kv.is_tombstone()) {
+        Some(kv) if step.is_blind => lang.say(
+            format!(
+                "{who} writes {} from a stale read, over an update that it never saw.",
+                value(kv)
+            ),
+            format!("{who} 依据过时的值写入 {}，覆盖了没读到的更新。", value(kv)),
+        ),
+        Some(kv) => lang.say(
+            format!(
+                "{who} writes {}, and the key's mod revision becomes {}.",
+                value(kv),
+                kv.mod_revision
+            ),
+            format!(
+                "{who} 写入 {}，键的修改版本号变为 {}。",
+                value(kv),
+                kv.mod_revision
+            ),
+        ),
+        None => {
+            let kv = step.found.filter(|_| step.is_read())?;
+            lang.say(
+                format!(
+                    "{who} reads {}, at mod revision {}.",
+                    value(kv),
+                    kv.mod_revision
+                ),
+                format!(
+                    "{who} 读到 {}，修改版本号是 {}。",
+                    value(kv),
+                    kv.mod_revision
+                ),
+            )
+        }
+    })
+}

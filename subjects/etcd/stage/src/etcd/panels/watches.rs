@@ -1,0 +1,428 @@
+//! A read covers the history up to its revision, and a watch covers it from its start. A write in the gap between them
+//! never reaches the client, unless the watch starts right after the read.
+
+use etcd_world::etcd::{Call, Operation, WatcherView};
+use lesson::plural;
+use mvcc::{Row, Span};
+use stage_kit::shapes::{
+    Point, arrow, bar, cross, disc, group, identity, keyed, path, pill, place, stroke, text,
+    through, tip, token,
+};
+use stage_kit::{Picture, selectable_over};
+use yew::prelude::*;
+
+use super::super::{strings, watcher_id};
+use super::{Frame, call, caption, chip, client, empty, label, latest_rows, read_revision, span};
+
+const CLIENTS_MAX: usize = 3;
+const WRITES_MAX: usize = 7;
+
+/// A client that has read the keys, watches them, or both.
+struct Lane<'a> {
+    terminal: Option<&'a str>,
+    /// The revision that its read reflects.
+    listed: Option<i64>,
+    watch: Option<WatcherView<'a>>,
+    /// Whether the frame's command started the watch, so that a gap has not had consequences yet.
+    is_new: bool,
+}
+
+impl Lane<'_> {
+    fn has_received(&self, row: &Row) -> bool {
+        self.watch.as_ref().is_some_and(|it| {
+            let request = &it.watcher.request;
+            let is_filtered = if row.kv.is_tombstone() {
+                request.no_delete
+            } else {
+                request.no_put
+            };
+            let is_watched = watched(it).contains(&row.kv.key) && !is_filtered;
+            is_watched && (it.watcher.began..it.first_unread()).contains(&row.kv.mod_revision)
+        })
+    }
+
+    fn has_listed(&self, row: &Row) -> bool {
+        self.listed.is_some_and(|at| row.kv.mod_revision <= at)
+    }
+
+    /// Whether a write came after the read and before the watch's start.
+    fn has_skipped(&self, row: &Row) -> bool {
+        let bounds = self.listed.zip(self.watch.as_ref());
+        bounds.is_some_and(|(listed, it)| {
+            (listed + 1..it.watcher.began).contains(&row.kv.mod_revision)
+        })
+    }
+}
+
+fn watched<'a>(it: &WatcherView<'a>) -> Span<'a> {
+    Span::new(&it.watcher.request.key, &it.watcher.request.range_end)
+}
+
+/// The keys that were read or watched last.
+fn focus<'a>(frame: &Frame<'a>, watching: &[WatcherView<'a>]) -> Option<Span<'a>> {
+    let of_call = |call: &'a Call| match &call.operation {
+        Operation::Get(request) => Some(span(request)),
+        Operation::Watch => watching
+            .iter()
+            .rfind(|it| it.terminal == call.terminal.as_deref())
+            .map(watched),
+        _ => None,
+    };
+    frame
+        .world
+        .calls()
+        .rev()
+        .find_map(of_call)
+        .or(watching.last().map(watched))
+}
+
+fn start(span: Span<'_>) -> &[u8] {
+    let (Span::Key(key) | Span::Range(key, _) | Span::From(key)) = span;
+    key
+}
+
+fn lanes<'a>(frame: &Frame<'a>, watching: Vec<WatcherView<'a>>, focus: Span) -> Vec<Lane<'a>> {
+    let overlaps = |other: Span| other.contains(start(focus)) || focus.contains(start(other));
+    let started = call(frame).filter(|it| it.operation == Operation::Watch);
+    let lane = |it: WatcherView<'a>| Lane {
+        terminal: it.terminal,
+        listed: None,
+        is_new: started.is_some_and(|call| call.terminal.as_deref() == it.terminal),
+        watch: Some(it),
+    };
+    let mut lanes: Vec<Lane> = watching
+        .into_iter()
+        .filter(|it| overlaps(watched(it)))
+        .map(lane)
+        .collect();
+    lanes.dedup_by_key(|it| it.terminal);
+    for call in frame.world.calls() {
+        let (Operation::Get(request), terminal) = (&call.operation, call.terminal.as_deref())
+        else {
+            continue;
+        };
+        let listed = Some(read_revision(request, call.revision));
+        match lanes.iter_mut().find(|it| it.terminal == terminal) {
+            _ if !overlaps(span(request)) => {}
+            Some(lane) => lane.listed = listed,
+            None => lanes.push(Lane {
+                terminal,
+                listed,
+                watch: None,
+                is_new: false,
+            }),
+        }
+    }
+    lanes.split_off(lanes.len().saturating_sub(CLIENTS_MAX))
+}
+
+/// The writes, one column each.
+struct Columns<'a> {
+    rows: Vec<&'a Row>,
+    left: f64,
+    right: f64,
+    width: f64,
+    /// The height of the store's line.
+    y: f64,
+}
+
+impl Columns<'_> {
+    fn x(&self, index: usize) -> f64 {
+        self.left + (index as f64 + 0.5) * self.width
+    }
+
+    /// The boundary before the first write at or after a revision.
+    fn before(&self, revision: i64) -> f64 {
+        let count = self
+            .rows
+            .partition_point(|row| row.kv.mod_revision < revision);
+        self.left + count as f64 * self.width
+    }
+}
+
+fn value(frame: &Frame, row: &Row, width: f64) -> String {
+    match row.kv.is_tombstone() {
+        true => frame.lang.say("del", "删除").into(),
+        false => label(frame, &row.kv.value, width),
+    }
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let (lang, watching) = (frame.lang, frame.world.watching());
+    let Some(focus) = focus(frame, &watching) else {
+        return empty(
+            frame,
+            "No client is watching",
+            "没有客户端在监听",
+            "@live watch svc/db",
+        );
+    };
+    let lanes = lanes(frame, watching, focus);
+    let rows = latest_rows(frame.world.store(), 400)
+        .into_iter()
+        .map(|(_, row)| row);
+    let mut rows: Vec<&Row> = rows.filter(|row| focus.contains(&row.kv.key)).collect();
+    rows.drain(..rows.len().saturating_sub(WRITES_MAX));
+    let (left, right, y) = frame.pick((104.0, 590.0, 84.0), (70.0, 310.0, 48.0));
+    let width = (right - left - frame.pick(40.0, 16.0)) / rows.len().max(3) as f64;
+    let columns = Columns {
+        rows,
+        left,
+        right,
+        width,
+        y,
+    };
+    // The first client is at the bottom, so that the picture fills its box and no lane ever moves.
+    let (bottom, pitch) = frame.pick((484.0, 134.0), (284.0, 76.0));
+    let is_single = matches!(focus, Span::Key(_));
+    let mut shapes = vec![
+        text("head start", (frame.pick(12.0, 4.0), y), "etcd"),
+        arrow("time", "plain", &[(left, y), (right, y)], (0.0, 0.2)),
+        text(
+            "b",
+            (cache_x(frame), y),
+            label(frame, start(focus), frame.pick(110.0, 72.0)),
+        ),
+    ];
+    for (index, row) in columns.rows.iter().enumerate() {
+        let (revision, size) = (row.revision(), (width - 8.0, frame.pick(40.0, 26.0)));
+        let mut write = chip(
+            true,
+            (size.0.min(110.0), size.1),
+            "b",
+            value(frame, row, size.0.min(110.0)),
+        );
+        let number = match width > 56.0 {
+            true => lang.say(
+                format!("rev {}", revision.main),
+                format!("版本号 {}", revision.main),
+            ),
+            false => label(frame, revision.main.to_string().as_bytes(), width),
+        };
+        write.push(text("b", (0.0, frame.pick(-36.0, -25.0)), number));
+        if !is_single {
+            write.push(text(
+                "quiet small halo",
+                (0.0, size.1 / 2.0 + 10.0),
+                label(frame, &row.kv.key, width - 4.0),
+            ));
+        }
+        let write = keyed(format!("write-{revision}"), (columns.x(index), y))
+            .class("ink")
+            .span((0.0, 0.3))
+            .draw(write);
+        let fall = [
+            (columns.x(index), y + frame.pick(40.0, 30.0)),
+            (columns.x(index), bottom),
+        ];
+        shapes.extend([path("rule", through(&fall)), write]);
+    }
+    for (index, lane) in lanes.iter().enumerate() {
+        let (y, colour) = (bottom - pitch * index as f64, identity(index));
+        shapes.push(name(frame, lane, colour, y));
+        shapes.extend(coverage(frame, lane, &columns, colour, y));
+        shapes.extend(events(frame, lane, &columns, colour, y));
+        shapes.extend(cache(frame, lane, &columns.rows, is_single, y));
+    }
+    let is_catching_up = lanes.iter().any(|lane| lane.is_new);
+    Picture::new(caption_of(frame, &lanes, &columns.rows), shapes).slow(is_catching_up)
+}
+
+fn cache_x(frame: &Frame) -> f64 {
+    frame.pick(654.0, 350.0)
+}
+
+fn name(frame: &Frame, lane: &Lane, colour: &str, y: f64) -> Html {
+    let (x, size) = frame.pick((50.0, (84.0, 44.0)), (34.0, (64.0, 32.0)));
+    let who = client(lane.terminal);
+    let key = format!("client {}", strings::client(lane.terminal));
+    let drawing = keyed(key, (x, y))
+        .class(colour)
+        .span((0.0, 0.2))
+        .draw(chip(true, size, "b", who));
+    let Some(it) = &lane.watch else {
+        return drawing;
+    };
+    let label = strings::watcher_label(it, frame.world.store().revision(), frame.lang);
+    selectable_over(
+        frame,
+        watcher_id(it),
+        label,
+        pill("hit-area", (x, y), size, 10.0),
+        drawing,
+    )
+}
+
+/// The part of the history that the read covers, the part that the watch covers, and the gap between them.
+fn coverage(frame: &Frame, lane: &Lane, columns: &Columns, colour: &str, y: f64) -> Vec<Html> {
+    let (lang, who) = (frame.lang, strings::client(lane.terminal));
+    let (height, above) = frame.pick((44.0, 36.0), (28.0, 24.0));
+    let mut shapes = Vec::new();
+    let listed = lane.listed.map(|at| (at, columns.before(at + 1)));
+    if let Some((at, x)) = listed {
+        let size = (x - columns.left, height);
+        shapes.push(bar(
+            format!("read {who}"),
+            &format!("{colour} solid faint"),
+            (columns.left, y - height / 2.0),
+            size,
+        ));
+        let words = lang.say(format!("read up to {at}"), format!("读到版本号 {at}"));
+        shapes.push(text("b start halo", (columns.left + 2.0, y - above), words));
+    }
+    let Some(it) = &lane.watch else { return shapes };
+    let (began, x) = (it.watcher.began, columns.before(it.watcher.began));
+    // The line is drawn from the present back to the start, which shows a watch reaching into the past.
+    let (key, class) = (
+        format!("watch-{}-{}", it.number, columns.width as u32),
+        format!("{colour} band"),
+    );
+    shapes.push(stroke(
+        key,
+        &class,
+        &[(columns.right - 10.0, y), (x, y)],
+        (0.05, 0.45),
+    ));
+    let ends = vec![
+        tip((0.0, y), (columns.right + 2.0, y), frame.pick(18.0, 13.0)),
+        path(
+            "line thick",
+            through(&[(x, y - height / 2.0), (x, y + height / 2.0)]),
+        ),
+    ];
+    shapes.push(group(colour, ends));
+    let words = lang.say(format!("watch from {began}"), format!("从 {began} 起监听"));
+    let (class, at) = match x > columns.right - 100.0 {
+        true => ("b end halo", columns.right),
+        false => ("b start halo", x + 2.0),
+    };
+    shapes.push(text(class, (at, y - above), words));
+    if let Some((_, from)) = listed.filter(|(_, from)| *from < x) {
+        let colour = if lane.is_new { "waits" } else { "bad" };
+        let size = (x - from - 6.0, height);
+        let gap = vec![
+            pill("tint", (0.0, 0.0), size, 4.0),
+            pill("line dashed", (0.0, 0.0), size, 4.0),
+        ];
+        shapes.push(
+            keyed(format!("gap {who}"), ((from + x) / 2.0, y))
+                .class(colour)
+                .span((0.4, 0.7))
+                .draw(gap),
+        );
+        let words = match lane.is_new {
+            true => lang.say("gap", "间隙"),
+            false => lang.say("gap: missed", "间隙：漏掉了"),
+        };
+        shapes.push(text(
+            &format!("{colour} b coloured halo"),
+            ((from + x) / 2.0, y + above),
+            words,
+        ));
+    }
+    shapes
+}
+
+/// The changes that reached a client, each falling from its write.
+fn events(frame: &Frame, lane: &Lane, columns: &Columns, colour: &str, y: f64) -> Vec<Html> {
+    let (who, radius) = (strings::client(lane.terminal), frame.pick(17.0, 11.0));
+    let mut shapes = Vec::new();
+    for (index, row) in columns.rows.iter().enumerate() {
+        let at: Point = (columns.x(index), y);
+        let is_event = lane.has_received(row);
+        if is_event || lane.has_listed(row) {
+            let number = (row.kv.mod_revision % 1000).to_string();
+            let key = format!("seen {who} {} {is_event}", row.revision());
+            let event = keyed(key, at)
+                .class(colour)
+                .from((at.0, columns.y))
+                .span((0.35, 1.0));
+            shapes.push(event.draw(token(is_event, radius, number)));
+        } else if lane.has_skipped(row) && !lane.is_new {
+            let mark = vec![
+                disc("hollow dashed", (0.0, 0.0), radius),
+                cross((0.0, 0.0), radius * 0.45),
+            ];
+            let missed = keyed(format!("missed {who} {}", row.revision()), at).class("bad");
+            shapes.push(missed.span((0.0, 0.2)).draw(mark));
+        }
+    }
+    shapes
+}
+
+/// What a client now believes: the value of a single key, and whether it lacks any write.
+fn cache(frame: &Frame, lane: &Lane, rows: &[&Row], is_single: bool, y: f64) -> Vec<Html> {
+    let (lang, x) = (frame.lang, cache_x(frame));
+    let knows = |row: &Row| lane.has_received(row) || lane.has_listed(row);
+    let Some(known) = rows.iter().rposition(|row| knows(row)) else {
+        return Vec::new();
+    };
+    let is_stale =
+        known + 1 < rows.len() || (!is_single && rows.iter().any(|row| lane.has_skipped(row)));
+    let (colour, state) = match is_stale {
+        true => ("bad", lang.say("stale", "已过时")),
+        false => ("good", lang.say("up to date", "最新")),
+    };
+    let (size, below) = frame.pick(((104.0, 44.0), 36.0), ((72.0, 28.0), 24.0));
+    let words = match is_single {
+        true => value(frame, rows[known], size.0 - 4.0),
+        false => lang.say(
+            format!("rev {}", rows[known].kv.mod_revision),
+            format!("截至 {}", rows[known].kv.mod_revision),
+        ),
+    };
+    let mut shapes = chip(false, size, "b", words);
+    shapes.push(text("quiet", (0.0, -below), lang.say("cache", "缓存")));
+    shapes.push(text("b coloured", (0.0, below), state));
+    vec![group(colour, vec![place((x, y), shapes)])]
+}
+
+fn caption_of(frame: &Frame, lanes: &[Lane], rows: &[&Row]) -> String {
+    let lang = frame.lang;
+    if let Some((lane, it)) = lanes
+        .iter()
+        .find_map(|lane| Some((lane, lane.watch.as_ref().filter(|_| lane.is_new)?)))
+    {
+        let (who, began) = (client(lane.terminal), it.watcher.began);
+        let past = rows.iter().filter(|row| lane.has_received(row)).count();
+        match lane.listed {
+            _ if past > 0 && past < WRITES_MAX => {
+                return lang.say(
+                    format!(
+                        "{who} watches from revision {began}, so etcd replays {} from its history.",
+                        plural(past, "write")
+                    ),
+                    format!("{who} 从版本号 {began} 开始监听，etcd 从历史中补发 {past} 次写入。"),
+                );
+            }
+            Some(listed) if listed + 1 < began => {
+                return lang.say(
+                    format!(
+                        "{who} read at revision {listed}, but its watch starts only from {began}."
+                    ),
+                    format!("{who} 读到的是版本号 {listed}，监听却从 {began} 才开始。"),
+                );
+            }
+            _ => {}
+        }
+    }
+    let written = call(frame).filter(|it| it.wrote).map(|it| it.revision + 1);
+    let row = rows.iter().find(|row| Some(row.kv.mod_revision) == written);
+    let told = lanes
+        .iter()
+        .filter(|lane| row.is_some_and(|row| lane.has_received(row)));
+    let told: Vec<String> = told.map(|lane| client(lane.terminal)).collect();
+    match written {
+        Some(at) if !told.is_empty() => lang.say(
+            format!(
+                "etcd sends the write at revision {at} to {} as an event.",
+                told.join(", ")
+            ),
+            format!(
+                "etcd 把版本号 {at} 的写入作为事件发给 {}。",
+                told.join("、")
+            ),
+        ),
+        _ => caption::general(frame),
+    }
+}
