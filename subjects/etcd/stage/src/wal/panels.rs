@@ -93,20 +93,34 @@ fn result(frame: &Frame) -> Option<Html> {
         ),
         Some(_) if lost > 0 => {
             let words = lang.say("acknowledged, but silently lost", "次已确认的写入悄悄丢失");
-            headline("start b bad coloured", origin, lost.to_string(), words)
+            headline("head start bad coloured", origin, lost.to_string(), words)
         }
         Some(_) if !world.replayed().is_empty() => {
+            let skipped = world.replayed().start - 1;
             let words = match has_repaired(frame) {
-                true => lang.say(
-                    "replayed, and the torn write cut off",
-                    "个条目已重放，不完整写入被截断",
+                true => lang
+                    .say(
+                        "replayed, and the torn write cut off",
+                        "个条目已重放，不完整写入被截断",
+                    )
+                    .into(),
+                false if skipped > 0 => lang.say(
+                    format!("replayed, {skipped} skipped by the snapshot"),
+                    format!("个条目已重放，快照跳过了 {skipped} 个"),
                 ),
-                false => lang.say(
-                    "entries replayed at the last start",
-                    "个条目在上次启动时重放",
-                ),
+                false => lang
+                    .say(
+                        "entries replayed at the last start",
+                        "个条目在上次启动时重放",
+                    )
+                    .into(),
             };
-            headline("start b good coloured", origin, replayed.to_string(), words)
+            headline(
+                frame.pick("head start good coloured", "b start good coloured"),
+                origin,
+                replayed.to_string(),
+                &words,
+            )
         }
         _ => return None,
     };
@@ -126,9 +140,9 @@ fn caption(frame: &Frame) -> String {
     let name = |words: &str| fitted(words, 12.0, 100.0);
     match (frame.command().map(|it| &it.0), frame.last.last()) {
         _ if frame.refusal().is_some() => say("The command fails, and nothing changes.", "命令执行失败，没有任何改变。"),
-        (_, Some(Event::Again(_))) if !world.just_lost().is_empty() => lang.say(
-            format!("The member starts, but without {}.", plural(world.just_lost().len(), "acknowledged write")),
-            format!("成员启动了，却少了 {} 次已确认的写入。", world.just_lost().len()),
+        (_, Some(Event::Again(_) | Event::Status { .. })) if world.member().is_some() && !world.just_lost().is_empty() => lang.say(
+            format!("The member is running, but without {}.", plural(world.just_lost().len(), "acknowledged write")),
+            format!("成员正在运行，却少了 {} 次已确认的写入。", world.just_lost().len()),
         ),
         (_, Some(Event::Again(_))) if has_repaired(frame) => say(
             "The member truncates the WAL at the torn record, replays the rest and starts.",
@@ -140,14 +154,18 @@ fn caption(frame: &Frame) -> String {
                 format!("成员重放整个 WAL，共 {count} 个条目，然后启动。"),
             ),
             index => lang.say(
-                format!("The member loads the backend file, and replays only what follows entry {index}: {count} of them."),
+                format!("The member loads the backend file, skips {index} entries, and replays only {count}."),
                 format!("成员加载后端文件，只重放条目 {index} 之后的 {count} 个条目。"),
             ),
         },
-        (Some(Action::Put(key, _)), Some(Event::Printed(_))) => lang.say(
-            format!("etcd appends the write to {} to the WAL, and fsyncs it before it responds.", name(key)),
-            format!("etcd 把对 {} 的写入追加到 WAL，fsync 之后才响应。", name(key)),
+        (Some(Action::Put(key, value)), Some(Event::Printed(_))) => lang.say(
+            format!("etcd appends {}={} to the WAL, and fsyncs it before it responds.", name(key), name(value)),
+            format!("etcd 把 {}={} 追加到 WAL，fsync 之后才响应。", name(key), name(value)),
         ),
+        (Some(Action::Get(key)), Some(Event::Printed(text))) if text.contains('\n') => {
+            let (key, value) = (name(key), name(text.split_once('\n').map_or("", |it| it.1)));
+            lang.say(format!("The member finds {key}={value} in memory."), format!("成员在内存里读到 {key}={value}。"))
+        }
         (_, Some(Event::Failed(None))) => say("The power fails: memory is wiped, and the files remain.", "断电：内存被清空，文件还在。"),
         (_, Some(Event::Failed(Some(_)))) => say(
             "The power fails during an append, and leaves a torn record.",

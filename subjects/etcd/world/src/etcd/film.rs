@@ -24,7 +24,7 @@ impl EtcdWorld {
         }
     }
 
-    /// Offers a frame whenever a watcher changes its group, and on both sides of a lease's expiry.
+    /// Offers a frame whenever a watcher changes its group, and on both sides of an expiry that deletes keys.
     fn offer_changes(&self, ms: u64, film: &mut Film<Self>) {
         let step = ms.div_ceil(SAMPLES_MAX).max(LINE_MS);
         let sleep = Command {
@@ -38,7 +38,8 @@ impl EtcdWorld {
             let may_expire = first.is_some_and(|(_, lease)| lease.expires_ms <= soon);
             let (earlier, groups) = (may_expire.then(|| world.clone()), world.watcher_groups());
             world.apply(&sleep).expect("a sleep is never refused");
-            if let Some(earlier) = earlier.filter(|_| !world.ended.is_empty()) {
+            let has_deleted = world.ended.iter().any(|lease| !lease.keys.is_empty());
+            if let Some(earlier) = earlier.filter(|_| has_deleted) {
                 film.offer("expiring", 0, || earlier);
                 film.offer("expired", 0, || world.clone());
             } else if world.watcher_groups() != groups {

@@ -1,17 +1,16 @@
 //! A stalled watcher never holds back the store. It falls behind, with a bounded channel, and later catches up from the
 //! history, unless compaction has overtaken it.
 
-use etcd_world::etcd::{Action, EtcdWorld, WatcherView};
-use mvcc::watch::{Stream, WatcherState};
-use stage_kit::shapes::{
-    bar, cross, disc, group, identity, keyed, path, pill, rect, stagger, text, text_width, through,
-    token,
-};
-use stage_kit::{Picture, selectable_over};
+use etcd_world::etcd::{Action, WatcherView};
+use mvcc::watch::WatcherState;
+use stage_kit::Picture;
+use stage_kit::shapes::{bar, identity, keyed, path, rect, text, text_width, through};
 use yew::prelude::*;
 
-use super::super::{strings, watcher_id};
-use super::{Frame, caption, chip, client, empty, hatching};
+use super::{Frame, caption, client, empty, hatching};
+
+mod progress;
+use progress::{lane, title};
 
 const RUNNERS_MAX: usize = 3;
 /// The axis grows in steps of this many revisions, so that it seldom changes during a film.
@@ -195,189 +194,6 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         .command()
         .is_some_and(|it| matches!(it.action, Action::Fill { .. }));
     Picture::new(caption_of(frame, &runners), shapes).slow(is_filling)
-}
-
-/// A watcher's name and group.
-fn title(frame: &Frame, runner: &Runner, colour: &str, (x, y): (f64, f64)) -> Html {
-    let lang = frame.lang;
-    let (class, state) = match runner.group() {
-        Some(WatcherState::Synced) => ("good", "synced"),
-        Some(WatcherState::Unsynced) => ("waits", "unsynced"),
-        Some(WatcherState::Victim) => ("waits", "victim"),
-        None => ("bad", lang.say("canceled with an error", "已报错取消")),
-    };
-    let mut terminals = frame.world.terminals();
-    let is_paused = terminals.any(|(name, it)| name == runner.terminal && it.stopped().is_some());
-    let state = format!(
-        "watcher {state}{}",
-        if is_paused {
-            lang.say(", client paused", "，客户端已暂停")
-        } else {
-            ""
-        }
-    );
-    let size = frame.pick((84.0, 32.0), (66.0, 22.0));
-    let at = (x + size.0 / 2.0, y);
-    let name = keyed(format!("client {}", strings::client(runner.terminal)), at).class(colour);
-    let drawing = [
-        name.draw(chip(!is_paused, size, "b", client(runner.terminal))),
-        text(
-            &format!("head start coloured halo {class}"),
-            (x + size.0 + 10.0, y),
-            state,
-        ),
-    ];
-    let drawing = drawing.into_iter().collect();
-    let Some(it) = &runner.watch else {
-        return drawing;
-    };
-    let label = strings::watcher_label(it, frame.world.store().revision(), lang);
-    selectable_over(
-        frame,
-        watcher_id(it),
-        label,
-        pill("hit-area", at, (size.0, 32.0), 10.0),
-        drawing,
-    )
-}
-
-/// What a client has received, what is queued for it, and what only the history has.
-fn lane(frame: &Frame, track: &Track, runner: &Runner, colour: &str, y: f64) -> Vec<Html> {
-    let (lang, store, who) = (
-        frame.lang,
-        frame.world.store(),
-        strings::client(runner.terminal),
-    );
-    let (head, compacted) = (store.revision() + 1, store.compact_revision());
-    let (unread, needed) = (runner.unread.min(head), runner.needed.min(head));
-    let readable = needed.max(compacted);
-    let began = runner.watch.as_ref().map_or(1, |it| it.watcher.began);
-    let mut shapes = vec![
-        track.part(format!("behind {who}"), "sunk", (needed, head), y),
-        track.part(
-            format!("overtaken {who}"),
-            "bad solid faint",
-            (needed, readable),
-            y,
-        ),
-        track.part(
-            format!("queued {who}"),
-            "waits solid faint",
-            (unread, needed),
-            y,
-        ),
-        track.part(
-            format!("received {who}"),
-            &format!("{colour} solid"),
-            (began, unread),
-            y,
-        ),
-    ];
-    let (middle, below) = (
-        |from, to| (track.x(from) + track.x(to)) / 2.0,
-        y + track.height / 2.0 + frame.pick(16.0, 11.0),
-    );
-    if track.x(unread) - track.x(began) > 90.0 {
-        shapes.push(group(
-            colour,
-            vec![text(
-                "on b",
-                (middle(began, unread), y),
-                lang.say("received", "已收到"),
-            )],
-        ));
-    }
-    let mut taken = 0.0;
-    if runner.queued() > 0 {
-        let (queued, capacity) = (runner.queued(), Stream::CAPACITY);
-        let words = lang.say(
-            format!("channel: {queued} of {capacity}"),
-            format!("通道：{queued}/{capacity}"),
-        );
-        taken = middle(unread, needed).max(track.left + 70.0) + text_width(&words, 12.0) / 2.0;
-        shapes.push(track.label(
-            "waits b coloured halo",
-            (middle(unread, needed), below),
-            words,
-        ));
-    }
-    let note = match readable - needed {
-        0 if needed == head => None,
-        0 => Some((
-            "b halo",
-            head,
-            lang.say(
-                format!("{} not sent", head - needed),
-                format!("{} 个未发送", head - needed),
-            ),
-        )),
-        lost => Some((
-            "bad b coloured halo",
-            readable,
-            lang.say(
-                format!("{lost} unsent, compacted"),
-                format!("{lost} 个未发送，已压缩"),
-            ),
-        )),
-    };
-    if let Some((class, end, words)) = note {
-        let is_crowded =
-            middle(needed, end).min(track.right - 40.0) - text_width(&words, 12.0) / 2.0 < taken;
-        let y = below + if is_crowded { 15.0 } else { 0.0 };
-        shapes.push(track.label(class, (middle(needed, end), y), words));
-    }
-    shapes.extend(deliveries(frame, track, runner, colour, y));
-    let radius = track.height / 2.0 + 3.0;
-    let mark = match runner.watch {
-        Some(_) => text(
-            "small b",
-            (0.0, 0.0),
-            if unread <= 1000 {
-                (unread - 1).to_string()
-            } else {
-                String::new()
-            },
-        ),
-        None => cross((0.0, 0.0), radius * 0.4),
-    };
-    let client = keyed(
-        format!("runner {who}"),
-        (track.x(unread).max(radius + 2.0), y),
-    );
-    let client = client.class(if runner.watch.is_some() {
-        colour
-    } else {
-        "bad"
-    });
-    shapes.push(client.draw(vec![disc("hollow", (0.0, 0.0), radius), mark]));
-    shapes
-}
-
-/// A sample of the revisions that the server has sent since the previous frame, each falling from the store.
-fn deliveries(frame: &Frame, track: &Track, runner: &Runner, colour: &str, y: f64) -> Vec<Html> {
-    const SAMPLES: i64 = 10;
-    let earlier = frame.before().map(EtcdWorld::watching).unwrap_or_default();
-    let (Some(before), Some(now)) = (
-        earlier.iter().find(|it| it.terminal == runner.terminal),
-        &runner.watch,
-    ) else {
-        return Vec::new();
-    };
-    let sent = now.next - before.next;
-    let delivery = |index: i64| {
-        let revision = before.next + sent * index / sent.min(SAMPLES);
-        let (x, span) = (
-            track.x(revision),
-            stagger(index as usize, sent.min(SAMPLES) as usize, 0.45),
-        );
-        let event = keyed(format!("event-{}-{revision}", now.number), (x, y)).from((x, track.y));
-        event
-            .class(colour)
-            .span(span)
-            .transient()
-            .draw(token(true, frame.pick(8.0, 5.0), ""))
-    };
-    (0..sent.min(SAMPLES)).map(delivery).collect()
 }
 
 fn caption_of(frame: &Frame, runners: &[Runner]) -> String {

@@ -3,20 +3,21 @@
 
 use etcd_world::etcd::Operation;
 use lesson::noun;
-use mvcc::{KeyIndex, RangeRequest, Row};
+use mvcc::{KeyIndex, RangeRequest};
 use small_sort::SmallSort;
 use stage_kit::Picture;
 use stage_kit::shapes::{
-    Point, bar, cross, disc, fitted, group, headline, identity, keyed, path, pill, rect, text,
-    text_width, through, tip,
+    Keyed, Point, bar, headline, keyed, path, pill, text, text_width, through, tip,
 };
 use yew::prelude::*;
 
-use super::super::strings::escaped;
-use super::{
-    Frame, call, caption, chip, empty, hatching, label, latest_rows, read, read_revision,
-    selectable_row, shortened, span,
-};
+use super::{Frame, call, caption, empty, hatching, latest_rows, read, read_revision, span};
+
+mod client;
+use client::tray;
+
+mod lane;
+use lane::{lifetimes, versions};
 
 const KEYS_MAX: usize = 4;
 const COLUMNS_MAX: i64 = 10;
@@ -190,7 +191,13 @@ fn zones(frame: &Frame, grid: &Grid) -> Vec<Html> {
     let foot = grid.bottom - frame.pick(13.0, 8.0);
     if later > 70.0 && grid.keys.len() < KEYS_MAX {
         let words = lang.say("written later", "之后的写入");
-        shapes.push(text("quiet end", (end - 4.0, foot), words));
+        shapes.push(
+            on_arrival(format!("later-{}", grid.last), (end - 4.0, foot)).draw(vec![text(
+                "quiet end",
+                (0.0, 0.0),
+                words,
+            )]),
+        );
     }
     if wall > grid.left {
         shapes.push(hatching((grid.left, grid.top), (wall - grid.left, height)));
@@ -210,6 +217,11 @@ fn zones(frame: &Frame, grid: &Grid) -> Vec<Html> {
         shapes.push(text("b start halo", (grid.left + 2.0, foot), words));
     }
     shapes
+}
+
+/// Something that appears when the read line has reached its revision.
+fn on_arrival(key: String, at: Point) -> Keyed {
+    keyed(key, at).span((0.3, 0.42))
 }
 
 /// The revisions, and the line at the one that is read.
@@ -237,16 +249,22 @@ fn axis(frame: &Frame, grid: &Grid, is_read: bool) -> Vec<Html> {
     };
     let size = (text_width(&words, 12.0) + size.0, size.1);
     let shift = x.min(grid.right - size.0 / 2.0) - x;
-    let end = if is_read { grid.tray } else { grid.bottom };
-    let mut line = vec![
-        path(
-            "line thick",
-            through(&[(0.0, grid.top - 4.0), (0.0, end - 6.0)]),
-        ),
+
+    let line = vec![path(
+        "line thick",
+        through(&[(0.0, grid.top - 4.0), (0.0, grid.bottom)]),
+    )];
+    let mut ends = vec![
         pill("solid", (shift, flag), size, 6.0),
         text("on b", (shift, flag), words),
     ];
-    line.extend(is_read.then(|| tip((0.0, 0.0), (0.0, end), 12.0)));
+    if is_read {
+        ends.push(path(
+            "line thick",
+            through(&[(0.0, grid.bottom), (0.0, grid.tray - 6.0)]),
+        ));
+        ends.push(tip((0.0, 0.0), (0.0, grid.tray), 12.0));
+    }
     let colour = if is_read && frame.refusal().is_some() {
         "bad"
     } else {
@@ -255,271 +273,22 @@ fn axis(frame: &Frame, grid: &Grid, is_read: bool) -> Vec<Html> {
     shapes.push(
         keyed("read-line", (x, 0.0))
             .class(colour)
-            .span((0.0, 0.45))
+            .span((0.0, 0.4))
             .draw(line),
     );
+    shapes.push(
+        on_arrival(format!("flag-{at}-{is_read}"), (x, 0.0))
+            .class(colour)
+            .draw(ends),
+    );
     if grid.last == now && grid.x(now) - x > size.0 / 2.0 + 20.0 {
-        shapes.push(text("quiet", (grid.x(now), flag), lang.say("now", "现在")));
-    }
-    shapes
-}
-
-/// A key's name, and a band for each version that lasts until the next one.
-fn lifetimes(frame: &Frame, grid: &Grid, lane: usize) -> Vec<Html> {
-    let (key, y) = (grid.keys[lane], grid.y(lane));
-    let (id, colour, entries) = (escaped(key.key()), identity(lane), key.entries());
-    let name = shortened(
-        &id,
-        frame.pick(16.0, 13.0),
-        grid.left - frame.pick(16.0, 8.0),
-    );
-    let name = vec![text("head start", (0.0, 0.0), name)];
-    let mut shapes = vec![keyed(format!("key {id}"), (frame.pick(12.0, 4.0), y)).draw(name)];
-    let from = entries
-        .partition_point(|it| it.revision().main <= grid.first)
-        .saturating_sub(1);
-    let height = frame.pick(14.0, 10.0);
-    for (index, entry) in entries
-        .iter()
-        .enumerate()
-        .skip(from)
-        .take(2 * COLUMNS_MAX as usize)
-    {
-        let until = entries
-            .get(index + 1)
-            .map_or(i64::MAX, |it| it.revision().main);
-        let overlap = if until > grid.last { -8.0 } else { 8.0 };
-        let (start, end) = (
-            grid.edge(entry.revision().main) + 8.0,
-            grid.edge(until) + overlap,
+        shapes.push(
+            on_arrival(format!("now-{now}"), (grid.x(now), flag)).draw(vec![text(
+                "quiet",
+                (0.0, 0.0),
+                lang.say("now", "现在"),
+            )]),
         );
-        if !entry.is_tombstone() && end > start {
-            let (key, class) = (
-                format!("life-{}", entry.row()),
-                format!("{colour} solid faint"),
-            );
-            shapes.push(bar(
-                key,
-                &class,
-                (start, y - height / 2.0),
-                (end - start, height),
-            ));
-        }
-    }
-    shapes
-}
-
-/// A key's versions, including discarded ones. The one at the read line is solid if the key `is_asked` for.
-fn versions(frame: &Frame, grid: &Grid, lane: usize, is_asked: bool) -> Vec<Html> {
-    let (lang, store, key) = (frame.lang, frame.world.store(), grid.keys[lane]);
-    let kept = key
-        .since(grid.first)
-        .take_while(|it| it.revision().main <= grid.last);
-    let kept = kept.filter_map(|it| store.backend().row(it.row()));
-    let gone = frame.world.discarded().iter().filter(|row| {
-        row.kv.key == *key.key() && (grid.first..=grid.last).contains(&row.kv.mod_revision)
-    });
-    let mut rows: Vec<(&Row, bool)> = gone
-        .map(|it| (it, false))
-        .chain(kept.map(|it| (it, true)))
-        .collect();
-    rows.dedup_by_key(|(row, _)| row.kv.mod_revision);
-    let seen = key
-        .get(grid.at)
-        .filter(|_| is_asked)
-        .map(|it| it.revision());
-    let (height, font) = (
-        (grid.lane() * 0.45).clamp(30.0, 64.0),
-        frame.pick(16.0, 13.0),
-    );
-    let mut shapes = Vec::new();
-    for (index, &(row, is_kept)) in rows.iter().enumerate() {
-        let (revision, value) = (row.revision(), escaped(&row.kv.value));
-        let until = rows
-            .get(index + 1)
-            .map_or(grid.right, |(it, _)| grid.edge(it.kv.mod_revision));
-        let (start, gap) = (grid.edge(revision.main), frame.pick(6.0, 1.5));
-        let wanted = (text_width(&value, font) + frame.pick(14.0, 4.0)).min(2.0 * grid.column);
-        let width = wanted
-            .max(grid.column - 2.0 * gap)
-            .min(until - start - 2.0 * gap);
-        let (at, size) = ((start + gap + width / 2.0, grid.y(lane)), (width, height));
-        let value = shortened(&value, font, width);
-        let note = |class: &str, words: &str| {
-            let has_room = text_width(words, 12.0) < width + 14.0 && grid.lane() > 70.0;
-            let note = text(class, (at.0, at.1 + height / 2.0 + 11.0), words);
-            has_room.then_some(note)
-        };
-        if !is_kept {
-            let corner = (width / 2.0 - 5.0, -height / 2.0);
-            let ghost = vec![
-                pill("hollow dashed", (0.0, 0.0), size, 10.0),
-                text("quiet", (0.0, 0.0), value.clone()),
-                disc("paper", corner, 8.0),
-                cross(corner, 5.0),
-            ];
-            shapes.push(
-                keyed(format!("discarded-{revision}"), at)
-                    .class("plain")
-                    .span((0.4, 0.6))
-                    .draw(ghost),
-            );
-            shapes.extend(note(
-                "bad coloured b halo small",
-                lang.say("discarded", "已丢弃"),
-            ));
-            if frame
-                .before()
-                .is_some_and(|it| !it.discarded().contains(row))
-            {
-                let falling = keyed(format!("falling-{revision}"), (at.0, grid.tray)).from(at);
-                let falling = falling.class("bad").span((0.2, 0.9)).transient();
-                shapes.push(falling.draw(chip(false, size, "head", value)));
-            }
-            continue;
-        }
-        let has_room = text_width(&value, frame.pick(30.0, 20.0)) + 12.0 < width
-            && height >= frame.pick(50.0, 36.0);
-        let mut drawing = chip(
-            seen == Some(revision),
-            size,
-            if has_room { "big" } else { "head" },
-            value,
-        );
-        if row.kv.is_tombstone() {
-            drawing.push(cross((0.0, 0.0), height.min(width) / 5.0));
-            shapes.extend(note("b halo small", lang.say("tombstone", "墓碑")));
-        } else if revision.main < store.compact_revision() {
-            shapes.extend(note(
-                "good coloured b halo small",
-                lang.say("still needed", "仍然需要"),
-            ));
-        }
-        let colour = if row.kv.is_tombstone() {
-            "ink"
-        } else {
-            identity(lane)
-        };
-        let version = keyed(format!("version-{revision}"), at).class(colour);
-        let version = version.from((at.0, grid.tray + height / 2.0)).draw(drawing);
-        shapes.push(selectable_row(frame, row, at, size, version));
-    }
-    shapes
-}
-
-/// The client's box: its command, and what a read returned.
-fn tray(frame: &Frame, grid: &Grid, request: Option<&RangeRequest>) -> Vec<Html> {
-    let (lang, store) = (frame.lang, frame.world.store());
-    let (margin, (width, height)) = (frame.pick(12.0, 4.0), frame.size());
-    let size = (width - 2.0 * margin, height - margin - grid.tray);
-    let (line, y) = frame.pick(
-        (grid.tray + 22.0, grid.tray + 68.0),
-        (grid.tray + 14.0, grid.tray + 43.0),
-    );
-    let typed = frame.command().map(ToString::to_string).unwrap_or_default();
-    let typed = fitted(
-        typed.lines().next().unwrap_or_default(),
-        frame.pick(15.0, 12.0),
-        size.0 - 16.0,
-    );
-    let typed = keyed(
-        format!("command-{}", frame.earlier().len()),
-        (margin + 10.0, line),
-    )
-    .span((0.25, 0.4))
-    .draw(vec![text("head mono start", (0.0, 0.0), typed)]);
-    let mut shapes = vec![
-        rect("plain line thin", (margin, grid.tray), size, 10.0),
-        typed,
-    ];
-    let reply = |class: &str, words: String| {
-        let reply = keyed(format!("reply-{}", frame.earlier().len()), (width / 2.0, y));
-        reply
-            .span((0.7, 1.0))
-            .draw(vec![text(class, (0.0, 0.0), words)])
-    };
-    match (request, call(frame)) {
-        (Some(_), None) if grid.at < store.compact_revision() => {
-            let words = lang.say(
-                "Error: revision has been compacted",
-                "错误：该版本号已被压缩",
-            );
-            shapes.push(reply("head bad coloured", words.into()));
-        }
-        (Some(request), Some(call)) => match results(frame, grid, request, call.number, y) {
-            found if found.is_empty() => {
-                shapes.push(reply("head", lang.say("no value", "没有值").into()))
-            }
-            found => shapes.extend(found),
-        },
-        (None, Some(call)) if call.wrote => {
-            let new = call.revision + 1;
-            shapes.push(reply(
-                "head",
-                lang.say(format!("new revision: {new}"), format!("新版本号：{new}")),
-            ));
-        }
-        _ => {}
-    }
-    shapes
-}
-
-/// Copies of the versions that a read found. Each follows its band to the read line, and the line down to the client.
-fn results(frame: &Frame, grid: &Grid, request: &RangeRequest, number: u64, y: f64) -> Vec<Html> {
-    let (lang, store, x) = (frame.lang, frame.world.store(), grid.x(grid.at));
-    let asked = grid
-        .keys
-        .iter()
-        .enumerate()
-        .filter(|(_, key)| span(request).contains(key.key()));
-    let found =
-        asked.filter_map(|(lane, key)| Some((lane, store.backend().row(key.get(grid.at)?.row())?)));
-    let found: Vec<_> = found.collect();
-    let (room, count) = (frame.size().0 - frame.pick(48.0, 20.0), found.len() as f64);
-    let pitch = (room / count.max(1.0)).min(frame.pick(190.0, 124.0));
-    let size: Point = (pitch - 8.0, frame.pick(46.0, 30.0));
-    let reach = (room - pitch * count).max(0.0) / 2.0;
-    let middle = frame.size().0 / 2.0 + (x - frame.size().0 / 2.0).clamp(-reach, reach);
-    let mut shapes = Vec::new();
-    for (index, &(lane, row)) in found.iter().enumerate() {
-        let at = (middle + (index as f64 - (count - 1.0) / 2.0) * pitch, y);
-        let words = format!("{} = {}", escaped(&row.kv.key), escaped(&row.kv.value));
-        let words = shortened(&words, frame.pick(16.0, 13.0), size.0 - 4.0);
-        let copy = keyed(format!("result-{number}-{lane}"), at).class(identity(lane));
-        let copy = copy.from((grid.x(row.kv.mod_revision.min(grid.last)), grid.y(lane)));
-        let copy = copy
-            .via(&[(x, grid.y(lane)), (x, grid.tray)])
-            .span((0.4, 1.0));
-        shapes.push(copy.draw(chip(true, size, "head", words)));
-        shapes.push(group(
-            identity(lane),
-            vec![disc("solid rim", (x, grid.y(lane)), frame.pick(9.0, 6.0))],
-        ));
-    }
-    // The present value is the contrast to a read of the past.
-    if let [(lane, row)] = found[..]
-        && grid.keys[lane].modified() != row.revision()
-    {
-        let present = store.get(&row.kv.key, 0).ok().flatten();
-        let present = present.map_or(lang.say("deleted", "已删除").into(), |kv| {
-            label(frame, &kv.value, 56.0)
-        });
-        let side = if middle > frame.size().0 / 2.0 {
-            -1.0
-        } else {
-            1.0
-        };
-        let class = if side < 0.0 {
-            "quiet end"
-        } else {
-            "quiet start"
-        };
-        let words = lang.say(format!("now: {present}"), format!("现在：{present}"));
-        shapes.push(text(
-            &format!("head {class}"),
-            (middle + side * (pitch / 2.0 + 8.0), y),
-            words,
-        ));
     }
     shapes
 }

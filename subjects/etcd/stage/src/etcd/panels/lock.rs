@@ -1,18 +1,24 @@
 //! A lock is a queue of leased keys, and the lowest create revision holds it. If the holder pauses, its lease expires
 //! and the queue moves on without its knowledge, so only a write that checks the key is safe.
 
-use etcd_world::etcd::{Action, Command, Event, Operation, QueuePosition};
+use etcd_world::etcd::{Action, Event, QueuePosition};
 use mvcc::KeyValue;
 use small_sort::SmallSort;
 use stage_kit::shapes::{
     Point, arrow, cross, disc, down, fitted, group, headline, keyed, node, path, pill, rect, text,
-    through, tick, timer,
+    through, timer,
 };
 use stage_kit::{Picture, selectable_over};
 use yew::prelude::*;
 
 use super::super::{key_id, strings};
-use super::{Frame, call, caption, client, client_colour, empty, label, swap};
+use super::{Frame, client, client_colour, empty, label};
+
+mod guard;
+use guard::guarded_write;
+
+mod sentence;
+use sentence::caption_of;
 
 const PLACES_MAX: usize = 3;
 
@@ -317,182 +323,4 @@ fn contender(frame: &Frame, layout: &Layout, it: &Contender, x: f64) -> Vec<Html
         key.class(colour).draw(drawing),
     ));
     shapes
-}
-
-/// The frame's write: it either passes a check of a key in the queue, or has none.
-fn guarded_write(frame: &Frame, layout: &Layout, queue: &[&Contender]) -> Vec<Html> {
-    let (lang, y, x) = (frame.lang, frame.pick(490.0, 300.0), layout.xs[1]);
-    let Some(call) = call(frame) else {
-        return Vec::new();
-    };
-    let check = match &call.operation {
-        Operation::Txn(request, holds) => request.compare.first().map(|it| (it, *holds)),
-        _ => None,
-    };
-    if check.is_none() && !call.wrote {
-        return Vec::new();
-    }
-    let (radius, colour) = (
-        frame.pick(18.0, 12.0),
-        client_colour(call.terminal.as_deref()),
-    );
-    let (from, gate) = ((layout.xs[0] + radius + 4.0, y), (x, y));
-    let end = (
-        if call.wrote {
-            layout.xs[2] - 20.0
-        } else {
-            x - radius - 2.0
-        },
-        y,
-    );
-    let mut shapes = vec![
-        node(
-            colour,
-            (layout.xs[0], y),
-            2.0 * radius + 4.0,
-            fitted(&client(call.terminal.as_deref()), 11.0, 2.0 * radius),
-        ),
-        arrow(
-            format!("write-{}", call.number),
-            colour,
-            &[from, end],
-            (0.0, 0.8),
-        ),
-    ];
-    let row = frame
-        .world
-        .store()
-        .backend()
-        .rows_from(call.revision + 1)
-        .next()
-        .filter(|_| call.wrote);
-    let (class, outcome) = match row {
-        Some((_, row)) => (
-            "ink",
-            [&*row.kv.key, &*row.kv.value]
-                .map(|it| label(frame, it, 64.0))
-                .join(" = "),
-        ),
-        None => ("bad", lang.say("nothing written", "没有写入").into()),
-    };
-    shapes.push(text(
-        &format!("head start coloured {class}"),
-        (layout.xs[2] - 14.0, y),
-        outcome,
-    ));
-    let Some((compare, holds)) = check else {
-        return shapes;
-    };
-    let mark = if holds {
-        tick((0.0, 0.0), radius * 0.5)
-    } else {
-        cross((0.0, 0.0), radius * 0.4)
-    };
-    let (class, condition) = (if holds { "good" } else { "bad" }, swap::condition(compare));
-    let words = lang.say(format!("if {condition}"), format!("若 {condition}"));
-    let words = text(
-        "b coloured end",
-        (-8.0, -radius - 8.0),
-        fitted(&words, 12.0, x - 16.0),
-    );
-    let drawing = vec![disc("hollow", (0.0, 0.0), radius), mark, words];
-    shapes.push(
-        keyed(format!("check-{}", call.number), gate)
-            .class(class)
-            .span((0.2, 0.4))
-            .draw(drawing),
-    );
-    if queue
-        .first()
-        .is_some_and(|it| it.position.key == compare.key)
-    {
-        let lock = (x, layout.keys + frame.pick(124.0, 81.0));
-        shapes.push(arrow(
-            format!("compare-{}", call.number),
-            class,
-            &[(x, y - radius), lock],
-            (0.3, 0.6),
-        ));
-    }
-    shapes
-}
-
-fn caption_of(frame: &Frame, all: &[Contender]) -> String {
-    let lang = frame.lang;
-    let name = |it: &Contender| client(it.terminal);
-    if let Some(who) = expelled(frame) {
-        return lang.say(
-            format!("{who} resumes, and only now learns that its session has expired."),
-            format!("{who} 恢复运行，这时才知道会话已经过期。"),
-        );
-    }
-    if let Some(Operation::Txn(request, holds)) = call(frame).map(|it| &it.operation)
-        && let [compare] = &request.compare[..]
-        && let Some(owner) = all
-            .iter()
-            .find(|it| it.position.key == compare.key)
-            .map(name)
-    {
-        let [en, zh] = if *holds {
-            ["holds", "成立"]
-        } else {
-            ["fails", "不成立"]
-        };
-        return lang.say(
-            format!("The transaction checks {owner}'s key in the same step as its write, and the check {en}."),
-            format!("事务把检查 {owner} 的键和写入合为一步，检查{zh}。"),
-        );
-    }
-    let Some(head) = all.iter().find(|it| it.key.is_some()) else {
-        return caption::general(frame);
-    };
-    let (holder, revision) = (name(head), head.position.create_revision);
-    if let Some(stale) = all
-        .iter()
-        .find(|it| it.key.is_none() && it.position.holds)
-        .map(name)
-    {
-        return lang.say(
-            format!(
-                "{stale}'s key is gone and {holder} heads the queue, but {stale} doesn't know."
-            ),
-            format!("{stale} 的键已被删除，{holder} 排到队首，{stale} 却不知道。"),
-        );
-    }
-    let joined = all.iter().find(|it| {
-        let is_its_own = |command: &Command| {
-            command.terminal.as_deref() == it.terminal
-                && matches!(command.action, Action::Run { .. })
-        };
-        !it.position.holds && frame.refusal().is_none() && frame.command().is_some_and(is_its_own)
-    });
-    match joined {
-        Some(it) => lang.say(
-            format!(
-                "{} joins with create revision {}, and watches the key before its own.",
-                name(it),
-                it.position.create_revision
-            ),
-            format!(
-                "{} 以创建版本号 {} 入队，监听前一个键。",
-                name(it),
-                it.position.create_revision
-            ),
-        ),
-        None if head.is_paused => lang.say(
-            format!("{holder} is paused at the head of the queue, and can't renew its lease."),
-            format!("队首的 {holder} 已暂停，无法续约。"),
-        ),
-        None => {
-            let [en, zh] = if head.is_candidate {
-                ["is the leader", "成为领导者"]
-            } else {
-                ["holds the lock", "持有锁"]
-            };
-            lang.say(
-                format!("{holder} {en}: its key has the lowest create revision, {revision}."),
-                format!("{holder} 的键创建版本号最小（{revision}），所以它{zh}。"),
-            )
-        }
-    }
 }

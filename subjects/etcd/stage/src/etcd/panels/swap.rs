@@ -2,15 +2,16 @@
 //! the key's mod revision, so the stale write bounces off and the retry gets through.
 
 use etcd_world::etcd::{Call, Operation};
-use mvcc::{Bytes, Compare, CompareResult, CompareWith, KeyValue, Op, Store, TxnRequest};
+use mvcc::{Bytes, Compare, CompareResult, CompareWith, KeyValue, Store, TxnRequest};
 use stage_kit::Picture;
-use stage_kit::shapes::{
-    Point, bar, cross, disc, fitted, keyed, path, pill, text, through, tick, tip, token,
-};
+use stage_kit::shapes::{Point, bar, cross, fitted, keyed, pill, text};
 use yew::prelude::*;
 
 use super::super::strings::escaped;
 use super::{Frame, call, caption, client, client_colour, empty, label, read_revision, shortened};
+
+mod message;
+use message::exchange;
 
 const STEPS_MAX: usize = 6;
 
@@ -73,9 +74,10 @@ fn steps<'a>(frame: &Frame<'a>, key: &[u8]) -> Vec<Step<'a>> {
         };
         let is_repeat =
             |it: &Step| it.is_read() && it.call.terminal == call.terminal && it.found == found;
-        if !(step.is_read() && steps.last().is_some_and(is_repeat)) {
-            steps.push(step);
+        if step.is_read() && steps.last().is_some_and(is_repeat) {
+            steps.pop();
         }
+        steps.push(step);
     }
     let last_txn = steps.iter().rposition(|it| it.txn().is_some());
     let read = last_txn.and_then(|at| steps[..at].iter().rposition(Step::is_read));
@@ -275,130 +277,6 @@ fn side(step: &Step) -> f64 {
     } else {
         -1.0
     }
-}
-
-/// A client's card, and the message between it and the key.
-fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
-    let (lang, side, number) = (frame.lang, side(step), step.call.number);
-    let (size, badge, gap) = frame.pick(((190.0, 58.0), 40.0, 11.0), ((112.0, 40.0), 26.0, 8.0));
-    let middle = frame.size().0 / 2.0;
-    let x = side * (middle - frame.pick(12.0, 3.0) - size.0 / 2.0);
-    let (near, far) = (x - side * size.0 / 2.0, side * frame.pick(48.0, 32.0));
-    let room = size.0 - badge - 6.0;
-    let value =
-        |kv: Option<&KeyValue>| kv.map_or("–".into(), |kv| label(frame, &kv.value, room / 2.0));
-    let put = |value: String| lang.say(format!("write {value}"), format!("写入 {value}"));
-    let (first, second, carried) = match step.txn() {
-        Some((request, _)) => {
-            let wanted = request.success.iter().find_map(|op| match op {
-                Op::Put(it) if it.key == request.compare[0].key => {
-                    Some(label(frame, &it.value, room / 2.0))
-                }
-                _ => None,
-            });
-            let condition = condition(&request.compare[0]);
-            let first = lang.say(format!("if {condition}"), format!("若 {condition}"));
-            (first, wanted.clone().map(put), wanted.unwrap_or_default())
-        }
-        None if step.is_read() => {
-            let (read, tag) = (
-                value(step.found),
-                step.found.map(|kv| format!("mod {}", kv.mod_revision)),
-            );
-            (
-                lang.say(format!("read {read}"), format!("读到 {read}")),
-                tag,
-                read,
-            )
-        }
-        None if step.written.is_some_and(KeyValue::is_tombstone) => {
-            (lang.say("delete", "删除").into(), None, String::new())
-        }
-        None => (put(value(step.written)), None, value(step.written)),
-    };
-    let (centre, corner) = (x + badge / 2.0, x - size.0 / 2.0 + badge / 2.0);
-    let lift = if second.is_some() { gap } else { 0.0 };
-    let mut card = vec![
-        pill("tint", (x, 0.0), size, 8.0),
-        pill("solid", (corner, 0.0), (badge, size.1), 8.0),
-        text("on b", (corner, 0.0), fitted(&step.client(), 11.0, badge)),
-        text(
-            frame.pick("head", "b"),
-            (centre, -lift),
-            fitted(&first, frame.pick(14.0, 10.5), room),
-        ),
-    ];
-    card.extend(second.map(|words| text("", (centre, gap), words)));
-    let colour = client_colour(step.call.terminal.as_deref());
-    let (near, far, line) = ((near, 0.0), (far, 0.0), (side * 9.0, 0.0));
-    let gate = ((near.0 + far.0) / 2.0 - side * frame.pick(10.0, 0.0), 0.0);
-    let route = match step.written {
-        _ if step.is_rejected() => vec![near, (gate.0 + side * frame.pick(16.0, 10.0), 0.0), near],
-        Some(_) => vec![near, far],
-        None if step.is_read() => vec![line, near],
-        None => vec![near, line],
-    };
-    let head = route[1];
-    card.push(path("line", through(&route[..2])));
-    card.push(tip(route[0], head, 9.0));
-    let step_key = keyed(format!("call-{number}"), (middle, y)).class(colour);
-    let is_new = frame
-        .before()
-        .is_some_and(|it| it.calls().all(|call| call.number != number));
-    let mut shapes = vec![step_key.span((0.0, 0.3)).draw(card)];
-    if let Some((request, holds)) = step.txn() {
-        let check =
-            keyed(format!("gate-{number}"), (middle, y)).class(if holds { "good" } else { "bad" });
-        shapes.push(check.span((0.45, 0.55)).draw(comparison(
-            frame,
-            step,
-            &request.compare,
-            holds,
-            gate,
-        )));
-    }
-    if is_new {
-        let route: Vec<Point> = route.iter().map(|it| (middle + it.0, y)).collect();
-        let message = keyed(format!("message-{number}"), route[route.len() - 1]).from(route[0]);
-        let message = message
-            .via(&route[1..route.len() - 1])
-            .class(colour)
-            .span((0.25, 0.9));
-        let body = token(
-            !step.is_read(),
-            frame.pick(16.0, 12.0),
-            fitted(&carried, 12.0, 26.0),
-        );
-        shapes.push(message.transient().draw(body));
-    }
-    shapes
-}
-
-/// The gate where etcd compares, with what it found.
-fn comparison(frame: &Frame, step: &Step, all: &[Compare], holds: bool, at: Point) -> Vec<Html> {
-    let radius = frame.pick(15.0, 9.0);
-    let [field, _, _, actual] = terms(&all[0], step.found);
-    let mark = if holds {
-        tick(at, radius * 0.5)
-    } else {
-        cross(at, radius * 0.4)
-    };
-    let mut gate = vec![disc("hollow", at, radius), mark];
-    let words = frame.lang.say(
-        format!("{field} is {actual}"),
-        format!("{field} 是 {actual}"),
-    );
-    if !frame.is_compact() {
-        gate.push(text("b coloured", (at.0, -radius - 11.0), words));
-    } else if step.written.is_none() {
-        let class = if at.0 < 0.0 {
-            "b coloured start"
-        } else {
-            "b coloured end"
-        };
-        gate.push(text(class, (-at.0.signum() * 14.0, 0.0), words));
-    }
-    gate
 }
 
 fn caption_of(frame: &Frame, step: &Step) -> Option<String> {

@@ -48,7 +48,7 @@ impl Strip {
             (8.0, 382.0, [46.0, 95.0, 144.0], 32.0),
         );
         let units = if numbering == Numbering::Records {
-            16
+            12
         } else {
             10
         };
@@ -175,9 +175,18 @@ impl Strip {
             Content::Snapshot(1..) => ("c2", Some(lang.say("snapshot", "快照"))),
             _ => ("plain", None),
         };
+        let first_replayed = frame
+            .world
+            .member()
+            .map_or(0, |_| frame.world.replayed().start);
+        let is_skipped = slot
+            .content
+            .index()
+            .is_some_and(|index| index < first_replayed);
         let (shape, letters) = match words {
             _ if is_unread || harm == Some(Damage::Torn) => ("hollow dashed", ""),
             _ if harm.is_some() => ("hollow thick", ""),
+            _ if is_skipped => ("hollow dashed", "quiet"),
             Some(_) => ("solid", "on"),
             None if slot.content.index().is_some() => ("hollow", ""),
             None => ("paper", "quiet"),
