@@ -51,7 +51,7 @@ function compose({ cell, isBlind }) {
     for (const fault of globalThis.layoutFaults(section)) faults.set(fault, `#${id} ${still.lang} ${compact === 'true' ? 'compact' : 'wide'} at ${end}`);
     section.remove();
   }
-  const of = (lang, compact) => stills.filter((it) => (!cell || it.dataset.cell === cell) && it.lang === lang && it.dataset.compact === `${compact}`);
+  const of = (lang, compact) => stills.filter((it) => (!cell || it.dataset.cell === cell) && it.lang.startsWith(lang) && it.dataset.compact === `${compact}`);
   const wide = of('en', false);
   if (wide.length === 0) return [`no cell ${cell} shows a panel`];
   if (!cell) {

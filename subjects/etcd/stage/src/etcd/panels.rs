@@ -133,7 +133,7 @@ fn client_colour(terminal: Option<&str>) -> &'static str {
 /// A labelled pill around the origin.
 fn chip(is_solid: bool, size: Point, class: &str, words: String) -> Vec<Html> {
     let (shape, letters) = if is_solid {
-        ("solid", "on")
+        ("solid rim", "on")
     } else {
         ("hollow", "")
     };

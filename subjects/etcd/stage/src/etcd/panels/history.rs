@@ -130,7 +130,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         shapes.extend(lifetimes(frame, &grid, lane));
     }
     shapes.extend(axis(frame, &grid, request.is_some()));
-    shapes.extend(tray(frame, &grid, request.as_ref()));
+
     for lane in 0..grid.keys.len() {
         let is_asked = |it: &RangeRequest| {
             frame.refusal().is_none() && span(it).contains(grid.keys[lane].key())
@@ -142,6 +142,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
             request.as_ref().is_none_or(is_asked),
         ));
     }
+    shapes.extend(tray(frame, &grid, request.as_ref()));
     let is_compaction = call(frame).is_some_and(|it| it.operation == Operation::Compaction);
     Picture::new(caption::general(frame), shapes).slow(request.is_some() || is_compaction)
 }

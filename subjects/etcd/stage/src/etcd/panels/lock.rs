@@ -104,11 +104,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
                 &[(from, layout.keys), (to, layout.keys)],
                 (0.6, 1.0),
             ));
-            let words = text(
-                "quiet",
-                ((from + to) / 2.0, layout.keys - 16.0),
-                lang.say("watches", "监听"),
-            );
+            let words = text("quiet", (0.0, 0.0), lang.say("watches", "监听"));
+            let key = format!("watches-{}-{index}", it.position.create_revision);
+            let words = keyed(key, ((from + to) / 2.0, layout.keys - 16.0))
+                .span((0.6, 1.0))
+                .draw(vec![words]);
             shapes.extend((!frame.is_compact()).then_some(words));
         }
     }

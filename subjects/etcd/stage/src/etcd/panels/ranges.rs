@@ -81,7 +81,7 @@ impl Outcome {
     fn colour(self) -> &'static str {
         match self {
             Outcome::Match => "good",
-            Outcome::NotSearched => "ink",
+            Outcome::NotSearched => "c3",
             _ => "plain",
         }
     }

@@ -61,12 +61,12 @@ impl Shelf {
     }
 
     /// Says why the box is empty.
-    fn failure(&self, words: &str) -> [Html; 2] {
-        let (x, y) = self.middle();
-        [
-            cross((x, y - 14.0), 10.0),
-            text("head bad coloured", (x, y + 16.0), words),
-        ]
+    fn failure(&self, key: &str, words: &str) -> Html {
+        let shapes = vec![
+            cross((0.0, -14.0), 10.0),
+            text("head bad coloured", (0.0, 16.0), words),
+        ];
+        keyed(key, self.middle()).span((0.2, 0.5)).draw(shapes)
     }
 }
 
@@ -116,7 +116,7 @@ pub(super) fn draw(frame: &Frame, strip: &Strip) -> Vec<Html> {
         .map(|it| latest(it, WRITES_MAX, |id| it.is_committed(id)))
         .unwrap_or_default();
     match backend {
-        None => shapes.extend(file.failure(lang.say("deleted", "已删除"))),
+        None => shapes.push(file.failure("deleted", lang.say("deleted", "已删除"))),
         Some(_) if stored.is_empty() => shapes.push(text(
             "quiet",
             file.middle(),
@@ -131,7 +131,7 @@ pub(super) fn draw(frame: &Frame, strip: &Strip) -> Vec<Html> {
         shapes.push(copy.draw(file.write(frame, ("solid", "on"), pair)));
     }
     let Some(running) = running else {
-        shapes.extend(memory.failure(lang.say("wiped", "已清空")));
+        shapes.push(memory.failure("wiped", lang.say("wiped", "已清空")));
         return shapes;
     };
     let lost = &world.just_lost()[..world.just_lost().len().min(WRITES_MAX / 2)];

@@ -177,7 +177,11 @@ pub(super) fn lane(
     shapes.push(client.draw(vec![disc("hollow", (0.0, 0.0), radius)]));
     // The number is an object of its own, so that an old one does not travel with the client.
     let number = keyed(
-        format!("progress {who} {unread} {}", runner.watch.is_some()),
+        format!(
+            "progress {who} {unread} {} {}",
+            track.ends.1,
+            runner.watch.is_some()
+        ),
         (track.x(unread).max(radius + 2.0), y),
     );
     shapes.push(number.span((0.85, 1.0)).draw(vec![mark]));

@@ -90,7 +90,7 @@ fn results(frame: &Frame, grid: &Grid, request: &RangeRequest, number: u64, y: f
         let copy = copy.from((grid.x(row.kv.mod_revision.min(grid.last)), grid.y(lane)));
         let copy = copy
             .via(&[(x, grid.y(lane)), (x, grid.tray)])
-            .span((0.4, 1.0));
+            .span((0.33, 0.9));
         shapes.push(copy.draw(chip(true, size, "head", words)));
         if row.kv.mod_revision < grid.at {
             let cut =

@@ -2,7 +2,9 @@
 
 use etcd_world::etcd::WatcherView;
 use mvcc::watch::interval_tree::UpperBound;
-use stage_kit::shapes::{Point, fitted, group, keyed, path, pill, stroke, text, through, token};
+use stage_kit::shapes::{
+    Point, fitted, group, keyed, mix, path, pill, stroke, text, through, token,
+};
 use yew::prelude::*;
 
 use super::super::{Frame, label};
@@ -30,16 +32,15 @@ pub(super) fn tree(
         let is_reached = !matches!(it.outcome, Outcome::NotSearched | Outcome::Skipped);
         let span = (0.3 * it.depth as f64, 0.3 * (it.depth + 1) as f64);
         let above = it.parent.map_or((here.0, 0.0), |x| at(x, it.depth - 1));
+        // An edge runs between the borders of its nodes, because a travelling line is drawn on top of them.
+        let border = it.parent.map_or(0.0, |_| size.1 / 2.0 / level);
+        let edge = [mix(above, here, border), mix(here, above, border)];
         if it.parent.is_some() {
-            edges.push(path("plain line thin", through(&[above, here])));
-            edges.extend(is_reached.then(|| {
-                stroke(
-                    format!("search-{search}-{first}"),
-                    "ink thick",
-                    &[above, here],
-                    span,
-                )
-            }));
+            edges.push(path("plain line thin", through(&edge)));
+            edges.extend(
+                is_reached
+                    .then(|| stroke(format!("search-{search}-{first}"), "ink thick", &edge, span)),
+            );
         }
         let max = match &it.node.max_end {
             UpperBound::Before(key) => label(frame, key, size.0 - 40.0),
@@ -103,8 +104,8 @@ pub(super) fn tree(
             .before()
             .is_some_and(|it| it.store().revision() < search)
         {
-            let probe = keyed(format!("probe-{first}"), here)
-                .from(above)
+            let probe = keyed(format!("probe-{first}"), edge[1])
+                .from(edge[0])
                 .class("ink")
                 .span(span);
             nodes.push(
