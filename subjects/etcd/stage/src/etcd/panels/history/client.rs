@@ -91,12 +91,12 @@ fn results(frame: &Frame, grid: &Grid, request: &RangeRequest, number: u64, y: f
         let copy = copy
             .via(&[(x, grid.y(lane)), (x, grid.tray)])
             .span((0.33, 0.9));
-        shapes.push(copy.draw(chip(true, size, "head", words)));
         if row.kv.mod_revision < grid.at {
             let cut =
                 on_arrival(format!("cut-{number}-{lane}"), (x, grid.y(lane))).class(identity(lane));
             shapes.push(cut.draw(vec![disc("solid rim", (0.0, 0.0), frame.pick(9.0, 6.0))]));
         }
+        shapes.push(copy.draw(chip(true, size, "head", words)));
     }
     // The present value is the contrast to a read of the past.
     if let [(lane, row)] = found[..]
