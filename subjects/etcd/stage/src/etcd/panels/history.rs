@@ -1,0 +1,295 @@
+//! Writes add versions and overwrite nothing, so a read at any revision cuts through the history and finds what each key
+//! held then. Compaction discards only the versions that no later read can find.
+
+use etcd_world::etcd::Operation;
+use lesson::noun;
+use mvcc::{KeyIndex, RangeRequest};
+use small_sort::SmallSort;
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Keyed, Point, bar, headline, keyed, path, pill, text, text_width, through, tip,
+};
+use yew::prelude::*;
+
+use super::{Frame, call, caption, empty, hatching, latest_rows, read, read_revision, span};
+
+mod client;
+use client::tray;
+
+mod lane;
+use lane::{lifetimes, versions};
+
+const KEYS_MAX: usize = 4;
+const COLUMNS_MAX: i64 = 10;
+
+/// The visible revisions and keys, and where they are.
+struct Grid<'a> {
+    keys: Vec<&'a KeyIndex>,
+    first: i64,
+    last: i64,
+    /// The revision of the read line.
+    at: i64,
+    left: f64,
+    right: f64,
+    column: f64,
+    axis: f64,
+    top: f64,
+    bottom: f64,
+    /// The top of the client's box.
+    tray: f64,
+}
+
+impl<'a> Grid<'a> {
+    fn of(frame: &Frame<'a>, request: Option<&RangeRequest>) -> Self {
+        let now = frame.world.store().revision();
+        let at = request.map_or(now, |it| read_revision(it, now)).min(now);
+        let first = (now - COLUMNS_MAX + 1).max(2).min(at);
+        let last = now.min(first + COLUMNS_MAX - 1);
+        let columns = [4, 6].into_iter().find(|it| last - first < *it);
+        let (left, right) = frame.pick((88.0, 704.0), (54.0, 386.0));
+        let (axis, top, bottom, tray) =
+            frame.pick((104.0, 128.0, 420.0, 444.0), (62.0, 76.0, 248.0, 260.0));
+        Grid {
+            keys: keys(frame, request),
+            first,
+            last,
+            at,
+            left,
+            right,
+            column: (right - left) / columns.unwrap_or(COLUMNS_MAX) as f64,
+            axis,
+            top,
+            bottom,
+            tray,
+        }
+    }
+
+    /// The left edge of a revision's column.
+    fn edge(&self, revision: i64) -> f64 {
+        self.left + (revision.clamp(self.first, self.last + 1) - self.first) as f64 * self.column
+    }
+
+    fn x(&self, revision: i64) -> f64 {
+        self.edge(revision) + self.column / 2.0
+    }
+
+    fn lane(&self) -> f64 {
+        (self.bottom - self.top) / self.keys.len().max(2) as f64
+    }
+
+    fn y(&self, lane: usize) -> f64 {
+        self.top + (lane as f64 + 0.45) * self.lane()
+    }
+}
+
+/// The keys that were read or written last, in order of creation.
+fn keys<'a>(frame: &Frame<'a>, request: Option<&RangeRequest>) -> Vec<&'a KeyIndex> {
+    let store = frame.world.store();
+    let asked = request.into_iter().flat_map(|request| {
+        let found = store
+            .index()
+            .range(span(request), read_revision(request, store.revision()));
+        found
+            .take(KEYS_MAX)
+            .filter_map(|it| store.backend().row(it.row()))
+    });
+    let written = latest_rows(store, 64).into_iter().rev().map(|(_, row)| row);
+    let named = asked
+        .chain(written)
+        .filter_map(|row| store.index().get(&row.kv.key));
+    let mut keys: Vec<&KeyIndex> = Vec::new();
+    for key in named.chain(store.index().iter().take(KEYS_MAX).map(|(_, key)| key)) {
+        if keys.len() < KEYS_MAX && !keys.iter().any(|it| it.key() == key.key()) {
+            keys.push(key);
+        }
+    }
+    keys.small_sort_by_key(|key| {
+        let oldest = key
+            .entries()
+            .first()
+            .and_then(|it| store.backend().row(it.row()));
+        (oldest.map(|row| row.kv.create_revision), key.key().clone())
+    });
+    keys
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let request = read(frame);
+    let grid = Grid::of(frame, request.as_ref());
+    if grid.keys.is_empty() {
+        return empty(
+            frame,
+            "The store has no keys",
+            "存储里没有键",
+            "put limit 100",
+        );
+    }
+    let mut shapes = vec![totals(frame, &grid)];
+    shapes.extend(zones(frame, &grid));
+    for lane in 0..grid.keys.len() {
+        shapes.extend(lifetimes(frame, &grid, lane));
+    }
+    shapes.extend(axis(frame, &grid, request.is_some()));
+
+    for lane in 0..grid.keys.len() {
+        let is_asked = |it: &RangeRequest| {
+            frame.refusal().is_none() && span(it).contains(grid.keys[lane].key())
+        };
+        shapes.extend(versions(
+            frame,
+            &grid,
+            lane,
+            request.as_ref().is_none_or(is_asked),
+        ));
+    }
+    shapes.extend(tray(frame, &grid, request.as_ref()));
+    let is_compaction = call(frame).is_some_and(|it| it.operation == Operation::Compaction);
+    Picture::new(caption::general(frame), shapes).slow(request.is_some() || is_compaction)
+}
+
+fn totals(frame: &Frame, grid: &Grid) -> Html {
+    let (lang, store) = (frame.lang, frame.world.store());
+    let (rows, keys) = (store.backend().len(), store.index().len());
+    let mut words = lang.say(
+        format!("{} of {keys} {}", noun(rows, "version"), noun(keys, "key")),
+        format!("个版本，属于 {keys} 个键"),
+    );
+    if keys > grid.keys.len() {
+        let shown = grid.keys.len();
+        words += &lang.say(format!(" ({shown} shown)"), format!("（显示 {shown} 个）"));
+    } else if store.compact_revision() > 0 {
+        words += lang.say(" left after compaction", "，这是压缩后剩下的");
+    } else if rows > keys {
+        words += lang.say(": nothing is overwritten", "：写入从不覆盖");
+    }
+    headline(
+        "head start",
+        frame.pick((12.0, 26.0), (6.0, 15.0)),
+        rows.to_string(),
+        &words,
+    )
+}
+
+/// The compacted past, and the writes that are too late for the read.
+fn zones(frame: &Frame, grid: &Grid) -> Vec<Html> {
+    let (lang, height) = (frame.lang, grid.bottom - grid.top);
+    let (from, end) = (grid.edge(grid.at + 1), grid.edge(grid.last + 1));
+    let later = if frame.refusal().is_some() {
+        0.0
+    } else {
+        end - from
+    };
+    let wall = grid.edge(frame.world.store().compact_revision());
+    let mut shapes = vec![
+        bar("later", "sunk", (end - later, grid.top), (later, height)),
+        bar(
+            "compacted",
+            "plain tint",
+            (grid.left, grid.top),
+            (wall - grid.left, height),
+        ),
+    ];
+    let foot = grid.bottom - frame.pick(13.0, 8.0);
+    if later > 70.0 && grid.keys.len() < KEYS_MAX {
+        let words = lang.say("written later", "之后的写入");
+        shapes.push(
+            on_arrival(format!("later-{}", grid.last), (end - 4.0, foot)).draw(vec![text(
+                "quiet end",
+                (0.0, 0.0),
+                words,
+            )]),
+        );
+    }
+    if wall > grid.left {
+        shapes.push(hatching((grid.left, grid.top), (wall - grid.left, height)));
+        let edge = path(
+            "line thick",
+            through(&[(0.0, grid.top), (0.0, grid.bottom)]),
+        );
+        shapes.push(
+            keyed("compaction", (wall, 0.0))
+                .class("ink")
+                .from((grid.left, 0.0))
+                .draw(vec![edge]),
+        );
+    }
+    if wall - grid.left > 64.0 && grid.keys.len() < KEYS_MAX {
+        let words = lang.say("compacted", "已压缩");
+        shapes.push(text("b start halo", (grid.left + 2.0, foot), words));
+    }
+    shapes
+}
+
+/// Something that appears when the read line has reached its revision.
+fn on_arrival(key: String, at: Point) -> Keyed {
+    keyed(key, at).span((0.3, 0.42))
+}
+
+/// The revisions, and the line at the one that is read.
+fn axis(frame: &Frame, grid: &Grid, is_read: bool) -> Vec<Html> {
+    let (lang, now) = (frame.lang, frame.world.store().revision());
+    let (x, at) = (grid.x(grid.at), grid.at);
+    let name = frame.pick(lang.say("revision", "版本号"), lang.say("rev", "版本号"));
+    let mut shapes = vec![text(
+        "quiet start",
+        (frame.pick(12.0, 6.0), grid.axis),
+        name,
+    )];
+    // Long numbers need more than one column.
+    let every =
+        (text_width(&grid.last.to_string(), frame.pick(16.0, 13.0)) / grid.column) as i64 + 1;
+    for revision in (grid.first..=grid.last).filter(|it| (it - at) % every == 0) {
+        let number = text("head", (0.0, 0.0), revision.to_string());
+        let place = (grid.x(revision), grid.axis);
+        shapes.push(keyed(format!("revision-{revision}"), place).draw(vec![number]));
+    }
+    let (flag, size) = frame.pick((68.0, (28.0, 28.0)), (39.0, (10.0, 20.0)));
+    let words = match is_read {
+        true => lang.say(format!("read at {at}"), format!("按 {at} 读取")),
+        false => lang.say("now", "现在").into(),
+    };
+    let size = (text_width(&words, 12.0) + size.0, size.1);
+    let shift = x.min(grid.right - size.0 / 2.0) - x;
+
+    let line = vec![path(
+        "line thick",
+        through(&[(0.0, grid.top - 4.0), (0.0, grid.bottom)]),
+    )];
+    let mut ends = vec![
+        pill("solid", (shift, flag), size, 6.0),
+        text("on b", (shift, flag), words),
+    ];
+    if is_read {
+        ends.push(path(
+            "line thick",
+            through(&[(0.0, grid.bottom), (0.0, grid.tray - 6.0)]),
+        ));
+        ends.push(tip((0.0, 0.0), (0.0, grid.tray), 12.0));
+    }
+    let colour = if is_read && frame.refusal().is_some() {
+        "bad"
+    } else {
+        "ink"
+    };
+    shapes.push(
+        keyed("read-line", (x, 0.0))
+            .class(colour)
+            .span((0.0, 0.4))
+            .draw(line),
+    );
+    shapes.push(
+        on_arrival(format!("flag-{at}-{is_read}"), (x, 0.0))
+            .class(colour)
+            .draw(ends),
+    );
+    if grid.last == now && grid.x(now) - x > size.0 / 2.0 + 20.0 {
+        shapes.push(
+            on_arrival(format!("now-{now}"), (grid.x(now), flag)).draw(vec![text(
+                "quiet",
+                (0.0, 0.0),
+                lang.say("now", "现在"),
+            )]),
+        );
+    }
+    shapes
+}
