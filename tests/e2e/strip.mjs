@@ -1,10 +1,4 @@
-// Screenshots of a lesson's films, for drawing a panel without building the site.
-//
-//   UPDATE=1 cargo xtask test raft                      films the lessons into target/films/
-//   node tests/e2e/strip.mjs new-leader split-vote#tie  writes a PNG for each beside them, and prints layout faults
-//
-// A lesson gives the last frame of each cell. `lesson#cell` gives each frame of that cell, caught in the middle of its travel, and
-// then the picture at rest in both layouts, themes and languages. With `--blind` it gives four frames without captions.
+// Screenshots of a lesson's films, for `cargo xtask strip`, whose help describes the arguments.
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -59,7 +53,7 @@ function compose({ cell, isBlind }) {
   } else {
     const last = wide.length - 2;
     const poses = isBlind
-      ? [1, 2, 3].map((third) => (last < 3 ? [[0, 0], [Math.min(1, last), 0.5], [last, last > 1 ? 0.5 : 0.85]][third - 1] : [Math.round((third * last) / 4), 0.55]))
+      ? [1, 2, 3].map((third) => (last < 3 ? [[0, 0], [Math.min(1, last), 0.5], [last, last > 1 ? 0.5 : 0.85]][third - 1] : [Math.round((third * last) / 3.5), 0.55]))
       : wide.slice(0, -1).map((_, index) => [index, 0.55]);
     for (const [index, share] of poses) {
       const box = add(wide[index], index ? `${wide[index].dataset.end} ms: ` : 'before: ').firstChild;

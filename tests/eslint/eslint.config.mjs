@@ -13,6 +13,6 @@ export default [
   { ignores: ['target/', 'dist/', ...UNLINTED] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
-  // Tests run in Node, and pass functions to the page.
-  { files: ['tests/**'], languageOptions: { globals: globals.node }, rules: { 'no-unused-vars': ['error', { ignoreRestSiblings: true }] } },
+  // Tests and the docs' scripts run in Node, and pass functions to the page.
+  { files: ['tests/**', 'docs/**'], languageOptions: { globals: globals.node }, rules: { 'no-unused-vars': ['error', { ignoreRestSiblings: true }] } },
 ];

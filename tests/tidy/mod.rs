@@ -8,6 +8,7 @@ use std::process::Command;
 
 mod imports;
 mod pages;
+mod panels;
 mod profiles;
 mod styles;
 mod targets;

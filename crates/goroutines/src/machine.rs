@@ -30,9 +30,9 @@ mod vector_clock;
 mod view;
 
 pub use channel::ChannelView;
+pub use channel::{ChannelRole, Intent};
 pub(crate) use memory::CELLS_MAX;
 pub(crate) use race::RACES_MAX;
-pub use channel::{ChannelRole, Intent};
 pub use race::Race;
 pub use view::{GoroutineView, Leak, Snapshot, Status};
 

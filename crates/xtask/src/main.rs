@@ -14,6 +14,7 @@
 //! conform  an engine against recorded cases
 //! lessons  check, record, new
 //! play     run a world's commands natively
+//! strip    screenshots of a lesson's films
 //! ```
 
 mod assets;
@@ -28,6 +29,7 @@ mod bench;
 mod conform;
 mod lessons;
 mod play;
+mod strip;
 
 mod browser;
 mod cpu;
@@ -103,6 +105,12 @@ const COMMANDS: &[Command] = &[
         about: "run a world's commands, as a cell does",
         help: play::HELP,
         run: play::run,
+    },
+    Command {
+        name: "strip",
+        about: "take screenshots of a lesson's films",
+        help: strip::HELP,
+        run: strip::run,
     },
 ];
 

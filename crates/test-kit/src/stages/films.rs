@@ -1,7 +1,7 @@
 //! Films every cell that shows a panel, without a browser.
 //!
 //! A lesson's golden file `film.txt` lists each frame's caption, and the keys that enter, move and leave. `UPDATE=1` also
-//! saves the frames in `target/films/`, from which `tests/e2e/strip.mjs` makes screenshots.
+//! saves the frames in `target/films/`, from which `cargo xtask strip` makes screenshots.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

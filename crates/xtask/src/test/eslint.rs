@@ -23,5 +23,7 @@ pub fn eslint(_: Options) -> Result<Outcome> {
     prettier.arg("tests/eslint/node_modules/prettier/bin/prettier.cjs");
     prettier.args(["--check", "{crates,subjects,web}/**/*.css"]);
     let passes = |command: &mut Command| Outcome::of(run(command).is_ok());
-    Ok(passes(&mut eslint).and(passes(&mut types)).and(passes(&mut prettier)))
+    Ok(passes(&mut eslint)
+        .and(passes(&mut types))
+        .and(passes(&mut prettier)))
 }

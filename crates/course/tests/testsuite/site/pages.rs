@@ -100,3 +100,30 @@ fn our_own_notebook_keeps_its_pages_and_its_storage_keys() {
     assert_eq!(site.file("lessons/wheel").unwrap(), None);
     assert_eq!(site.file("../assets.json").unwrap(), None);
 }
+
+#[test]
+fn a_cell_shows_the_panel_that_it_names_and_an_unknown_name_lists_the_valid_ones() {
+    let lesson = |attributes: &str| {
+        format!(
+            "---\nworld: raft\n---\n# Votes\n\nElect.\n\n```raft #a {attributes}\nstart 3\n```\n"
+        )
+    };
+    let page = |attributes| text(&site(&[(EN, &lesson(attributes))]), "lessons/swap/");
+    assert!(page("show=election").contains("election-panel"));
+    assert!(page("show=election mark=n2").contains("data-marked"));
+    assert!(page("mark=n2").contains("data-marked"));
+    assert!(!page("").contains("class=\"scenes\""));
+
+    let errors = |attributes| {
+        let course = course(&[(EN, &lesson(attributes))]);
+        lines(&course.check_staging(course.own_lessons()))
+    };
+    assert_eq!(errors("show=election mark=n2"), "");
+    let unknown = "lessons/swap/en.md:8: the world `raft` has no panel `ring`; it has: election, ";
+    assert!(errors("show=ring").starts_with(unknown));
+    let missing = errors("show=election mark=n4");
+    assert!(
+        missing.contains("has no `n4`") && missing.contains("n3"),
+        "{missing}"
+    );
+}

@@ -1,0 +1,51 @@
+//! docs/panels.md lists every panel. `UPDATE=1` rewrites it.
+
+use lesson::{Lang, Staging};
+use web::stages::{Stage, Visitor, with_stage};
+
+use super::{book, read, root};
+
+const HEAD: &str = "\
+# Panels
+
+The names that a block's [`show=`](pictures.md#choosing-the-picture) accepts, besides `all`. Open the lessons to see them.
+This page is generated: `UPDATE=1 cargo xtask test native` rewrites it.
+
+| World | Panel | Title | Lessons |
+| --- | --- | --- | --- |
+";
+
+/// The name and the title of each of a stage's panels.
+struct Panels;
+
+impl Visitor for Panels {
+    type Out = Vec<(&'static str, &'static str)>;
+
+    fn run<R: Stage>(self) -> Self::Out {
+        let panels = R::PANELS.iter();
+        panels.map(|it| (it.name(), it.title(Lang::En))).collect()
+    }
+}
+
+#[test]
+fn the_manual_lists_every_panel_and_a_lesson_shows_each() {
+    let lessons = book().lessons.into_iter().map(|[lesson, _]| {
+        let staging = Staging::parse(&read(format!("lessons/{}", lesson.file)));
+        (lesson, staging)
+    });
+    let lessons: Vec<_> = lessons.collect();
+    let (mut page, mut unused) = (HEAD.to_owned(), Vec::new());
+    for world in labs::worlds::NAMES {
+        for (name, title) in with_stage(world, Panels).expect("every world has a stage") {
+            let showing = lessons.iter().filter(|(lesson, staging)| {
+                let mut shown = staging.blocks().iter().flat_map(|it| &it.panels);
+                lesson.world == world && shown.any(|panel| panel == name)
+            });
+            let ids: Vec<&str> = showing.map(|(lesson, _)| lesson.id.as_str()).collect();
+            unused.extend(ids.is_empty().then_some((world, name)));
+            page += &format!("| `{world}` | `{name}` | {title} | {} |\n", ids.join(", "));
+        }
+    }
+    test_kit::golden::assert_matches(&root().join("docs/panels.md"), &page);
+    assert_eq!(unused, [], "no lesson shows these panels");
+}
