@@ -10,10 +10,12 @@
 //!   fenced store      2   ×    from-b
 //! ```
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use redis_world::redis::{Event, RedisWorld};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod actions;
@@ -23,6 +25,8 @@ mod requests;
 mod scale;
 mod servers;
 mod stores;
+
+mod panels;
 
 mod reasons;
 mod timeline;
@@ -36,6 +40,17 @@ pub struct RedisStage;
 
 impl Stage for RedisStage {
     type World = RedisWorld;
+
+    const PANELS: &'static [Panel<RedisWorld>] = &[
+        Panel::new("ttl", "Lock and TTL", "锁与 TTL", panels::ttl::draw),
+        Panel::new("owner", "Owner token", "持有者标识", panels::owner::draw),
+        Panel::new("fence", "Fencing", "防护令牌", panels::fence::draw),
+        Panel::new("gateways", "Rate limit", "限流", panels::gateways::draw),
+    ];
+
+    fn playground_panel(world: &RedisWorld, log: &[Rc<Entry<RedisWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<RedisWorld>) -> Html {
         html! {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
 use redis::{Cli, Network};
 
 mod advice;
@@ -27,6 +27,8 @@ pub use world_kit::line::seconds;
 
 mod files;
 use files::Files;
+
+mod filming;
 
 mod key_metrics;
 
@@ -224,6 +226,19 @@ impl World for RedisWorld {
         let events = next.step(by, &command.action)?;
         *self = next;
         Ok(events)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() {
+            self.offer_frames(command, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     /// The output of `redis-cli` is printed verbatim; its effect on locks is shown only on the stage.

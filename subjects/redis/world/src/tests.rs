@@ -2,6 +2,7 @@
 
 mod challenges;
 mod fencing;
+mod filming;
 mod input;
 mod metrics;
 mod redis;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::scale::WIDTH;
 
-const PORTS: [u16; 2] = [6379, 6380];
+pub(super) const PORTS: [u16; 2] = [6379, 6380];
 const BOX: (f64, f64) = (140.0, 52.0);
 /// The most keys that are listed for a server.
 const KEYS: usize = 2;
@@ -66,7 +66,7 @@ fn link(world: &RedisWorld, lang: Lang) -> &'static str {
     }
 }
 
-fn is_linked(world: &RedisWorld) -> bool {
+pub(super) fn is_linked(world: &RedisWorld) -> bool {
     let network = world.network();
     is_replicating(world) && !network.is_cut() && network.server(world.port()).is_some()
 }
