@@ -1,15 +1,19 @@
 //! The ZooKeeper stage: its nodes with their owners and watches, and a lock's queue under both watch strategies.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use small_sort::SmallSort;
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline, queue};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline, queue};
 use yew::prelude::*;
 use zookeeper_world::zookeeper::{Event, ZooKeeperWorld};
 
 mod nodes;
 mod queues;
 mod totals;
+
+mod panels;
 
 mod reasons;
 mod timeline;
@@ -22,6 +26,18 @@ pub struct ZooKeeperStage;
 
 impl Stage for ZooKeeperStage {
     type World = ZooKeeperWorld;
+
+    const PANELS: &'static [Panel<ZooKeeperWorld>] = &[
+        Panel::new("queue", "Lock queue", "锁队列", panels::queue::draw),
+        Panel::new("herd", "Wake-ups", "唤醒次数", panels::herd::draw),
+    ];
+
+    fn playground_panel(
+        world: &ZooKeeperWorld,
+        log: &[Rc<Entry<ZooKeeperWorld>>],
+    ) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<ZooKeeperWorld>) -> Html {
         let (world, lang) = (scene.world, scene.lang);

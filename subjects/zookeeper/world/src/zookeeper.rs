@@ -6,7 +6,9 @@
 
 use std::collections::BTreeMap;
 
-use lesson::{Client, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World};
+use lesson::{
+    Client, Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, Verb, World,
+};
 use small_sort::SmallSort;
 use zookeeper::recipe::{Recipe, Step, WatchStrategy};
 use zookeeper::{Cli, CliOutput, Options, Server};
@@ -17,6 +19,7 @@ pub use command::{Action, Command};
 mod event;
 pub use event::Event;
 
+mod filming;
 mod metrics;
 mod pasted;
 mod reference;
@@ -39,6 +42,9 @@ pub struct ZooKeeperWorld {
     server: Server,
     clients: BTreeMap<String, Cli>,
     queues: Option<[LockQueue; 2]>,
+    /// How often each waiter has woken in each queue, starting with `w1`.
+    wake_ups: Vec<[usize; 2]>,
+    last_to_leave: Option<String>,
     /// How many lines of zkCli have failed. It prints an error like any other output, so that is no refusal.
     failed_lines: usize,
     has_last_line_failed: bool,
@@ -123,6 +129,18 @@ impl ZooKeeperWorld {
         self.queues.as_ref()
     }
 
+    /// How often each waiter has woken in each of the [queues](Self::queues), starting with `w1`.
+    #[must_use]
+    pub fn wake_ups(&self) -> &[[usize; 2]] {
+        &self.wake_ups
+    }
+
+    /// The waiter that left the queues last.
+    #[must_use]
+    pub fn last_to_leave(&self) -> Option<&str> {
+        self.last_to_leave.as_deref()
+    }
+
     /// The client that owns a session.
     #[must_use]
     pub fn owner(&self, session: u64) -> Option<&str> {
@@ -149,6 +167,8 @@ impl World for ZooKeeperWorld {
             server: Server::with(options),
             clients: BTreeMap::new(),
             queues: None,
+            wake_ups: Vec::new(),
+            last_to_leave: None,
             failed_lines: 0,
             has_last_line_failed: false,
         }
@@ -156,6 +176,19 @@ impl World for ZooKeeperWorld {
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
         self.perform(&command.client, &command.action)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() {
+            self.offer_frames(&command.action, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {
@@ -314,6 +347,8 @@ impl ZooKeeperWorld {
                     }
                 }
                 self.queues = Some(queues);
+                self.wake_ups = vec![[0; 2]; count];
+                self.last_to_leave = None;
                 vec![Event::Stands(count)]
             }
             &Action::Release(times) => {
@@ -425,6 +460,15 @@ impl ZooKeeperWorld {
             queue.note(step);
         }
         let woken = queues.each_ref().map(|queue| queue.just_woken.clone());
+        for (strategy, names) in woken.iter().enumerate() {
+            for number in names
+                .iter()
+                .filter_map(|name| name[1..].parse::<usize>().ok())
+            {
+                self.wake_ups[number - 1][strategy] += 1;
+            }
+        }
+        self.last_to_leave = Some(name.clone());
         let next = queues[0].holder().map(str::to_string);
         Ok(vec![Event::Left {
             name,
