@@ -37,7 +37,7 @@ mod delivery;
 mod hourly;
 
 mod rebalance;
-pub use rebalance::{moved_by_modulo, moved_by_slots};
+pub use rebalance::{moved_by_modulo, moved_by_slots, slot_owners};
 
 mod inspect;
 

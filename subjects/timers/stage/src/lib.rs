@@ -2,6 +2,7 @@
 
 #![warn(unreachable_pub)]
 
+mod labels;
 mod tasks;
 pub use self::tasks::TaskStage;
 

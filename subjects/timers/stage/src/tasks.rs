@@ -10,9 +10,11 @@
 //! double border, so a shard can have two, and the epochs show which is current. Arrows show what the last command
 //! moved.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use timers_world::tasks::{Event, TaskWorld};
 use yew::prelude::*;
 
@@ -22,6 +24,7 @@ mod rebalancing;
 mod score;
 mod windows;
 
+mod panels;
 mod reasons;
 mod timeline;
 
@@ -36,6 +39,17 @@ pub struct TaskStage;
 
 impl Stage for TaskStage {
     type World = TaskWorld;
+
+    const PANELS: &'static [Panel<TaskWorld>] = &[
+        Panel::new("shards", "Shards", "分片", panels::shards::draw),
+        Panel::new("moved", "Adding nodes", "扩容", panels::moved::draw),
+        Panel::new("windows", "Prefetching", "预取", panels::windows::draw),
+        Panel::new("deliveries", "Deliveries", "投递", panels::deliveries::draw),
+    ];
+
+    fn playground_panel(world: &TaskWorld, log: &[Rc<Entry<TaskWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<TaskWorld>) -> Html {
         let lead = rebalancing::draw(scene).or_else(|| windows::draw(scene));

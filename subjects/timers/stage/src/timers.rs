@@ -9,9 +9,11 @@
 //! a dial, new timers and those that cascaded to a finer level. With thousands of timers, a heap shows its first levels
 //! and a dial shows a bar per slot.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use timers_world::timers::{Event, TimerWorld};
 use yew::prelude::*;
 
@@ -25,6 +27,7 @@ mod geometry;
 mod rounding;
 
 mod location;
+mod panels;
 mod reasons;
 mod timeline;
 
@@ -37,6 +40,25 @@ pub struct TimerStage;
 
 impl Stage for TimerStage {
     type World = TimerWorld;
+
+    const PANELS: &'static [Panel<TimerWorld>] = &[
+        Panel::new("heap", "Binary heap", "二叉堆", panels::heap::draw),
+        Panel::new("arity", "Two heaps", "两种堆", panels::arity::draw),
+        Panel::new("hashed", "Hashed wheel", "单级时间轮", panels::hashed::draw),
+        Panel::new(
+            "levels",
+            "Hierarchical wheel",
+            "多级时间轮",
+            panels::levels::draw,
+        ),
+        Panel::new("costs", "Operations", "操作次数", panels::costs::draw),
+        Panel::new("rounding", "Rounding", "取整", panels::rounding::draw),
+        Panel::new("firings", "Firings", "触发时刻", panels::firings::draw),
+    ];
+
+    fn playground_panel(world: &TimerWorld, log: &[Rc<Entry<TimerWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<TimerWorld>) -> Html {
         let world = scene.world;

@@ -1,7 +1,7 @@
 //! The task world: delayed tasks on shards and replicas, nodes that crash or are partitioned, and a consumer that
 //! counts effects. [`World::verbs`] lists the commands.
 
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 use timers::tasks::{self, Cluster, Settings};
 
 mod command;
@@ -9,6 +9,9 @@ pub use command::Command;
 
 mod event;
 pub use event::{Event, MOVED_OF, MOVED_SLOTS, NodeState};
+
+mod filming;
+pub use filming::significance;
 
 mod metrics;
 
@@ -102,6 +105,19 @@ impl World for TaskWorld {
         }
         *events = self.run_events();
         Ok(false)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() && self.cluster.now() == before.cluster.now() {
+            self.offer_frames(command, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     fn cost(command: &Command) -> u64 {

@@ -3,7 +3,7 @@
 //!
 //! All four must fire the same timers at the same ticks, which the world asserts.
 
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 use timers::{Counts, HashedWheel, Heap, TimerEntry, Timers, Wheel};
 
 mod command;
@@ -11,6 +11,9 @@ pub use command::Command;
 
 mod event;
 pub use event::Event;
+
+mod filming;
+pub use filming::{SIFT_BEATS, START_BEATS};
 
 mod structure;
 pub use structure::{STRUCTURES, structure};
@@ -156,6 +159,19 @@ impl World for TimerWorld {
             _ => before,
         };
         Ok(events)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        if film.is_recording() {
+            self.offer_frames(command, film);
+        }
+        self.apply_part(command, before, events)
     }
 
     fn cost(command: &Command) -> u64 {

@@ -1,0 +1,83 @@
+//! The timer panels. Each shows one structure, or one comparison of them.
+
+use std::rc::Rc;
+
+use lesson::Entry;
+use stage_kit::selectable_over;
+use stage_kit::shapes::{Point, disc, pill, text};
+use timers::TimerEntry;
+use timers_world::timers::{Command, Event, TimerWorld};
+use yew::Html;
+
+use super::location::Location;
+use super::strings;
+
+pub(super) mod arity;
+pub(super) mod costs;
+pub(super) mod firings;
+pub(super) mod hashed;
+pub(super) mod heap;
+pub(super) mod levels;
+pub(super) mod rounding;
+
+type Frame<'a> = stage_kit::Frame<'a, TimerWorld>;
+
+/// The panel of the last query, or else of the structure that was printed last. None draws the 4-ary heap.
+pub(super) fn for_playground(
+    world: &TimerWorld,
+    log: &[Rc<Entry<TimerWorld>>],
+) -> Option<&'static str> {
+    match log.last().map(|entry| &entry.command) {
+        Some(Command::Coarse { .. }) => Some("rounding"),
+        Some(Command::Counts | Command::Budget { .. }) => Some("costs"),
+        _ => [Some("heap"), None, Some("hashed"), Some("levels")][world.inspected()],
+    }
+}
+
+/// The key of a timer, which lasts until it is reset or fires.
+fn timer_key(timer: &TimerEntry) -> String {
+    format!("timer-{}-{}", timer.id, timer.deadline)
+}
+
+/// A timer around the origin, labelled with its deadline.
+fn face(deadline: u64, radius: f64, is_solid: bool) -> Vec<Html> {
+    let label = strings::deadline(deadline);
+    let size = if radius >= 20.0 && label.len() <= 3 {
+        "head"
+    } else {
+        "small b"
+    };
+    let (shape, ink) = if is_solid {
+        ("solid rim", "on")
+    } else {
+        ("hollow", "")
+    };
+    vec![
+        disc(shape, (0.0, 0.0), radius),
+        text(&format!("{size} {ink}"), (0.0, 0.0), label),
+    ]
+}
+
+/// The timers that the frame's command has fired so far, as their IDs and deadlines.
+fn fired<'a>(frame: &Frame<'a>) -> impl DoubleEndedIterator<Item = TimerEntry> + use<'a> {
+    frame.last.iter().filter_map(|event| match *event {
+        Event::Fired { at, id } => Some(TimerEntry {
+            deadline: at,
+            id,
+            stamp: 0,
+        }),
+        _ => None,
+    })
+}
+
+/// Makes a location selectable.
+fn selectable(frame: &Frame, location: Location, at: Point, size: Point, drawing: Html) -> Html {
+    let label = strings::place(frame.world, location, frame.lang);
+    selectable_over(
+        frame,
+        location.to_string(),
+        label,
+        pill("hit-area", at, size, 8.0),
+        drawing,
+    )
+}

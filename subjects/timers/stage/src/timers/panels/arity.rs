@@ -1,0 +1,105 @@
+//! A 4-ary heap is half as deep as a binary one, so it needs fewer moves, but about as many comparisons.
+
+use stage_kit::Picture;
+use stage_kit::shapes::{bar, disc, group, path, text, through};
+use timers_world::timers::structure;
+use yew::Html;
+
+use super::Frame;
+use crate::labels::grouped;
+
+const COLOURS: [&str; 2] = ["c1", "c2"];
+
+pub(crate) fn draw(frame: &Frame) -> Picture {
+    let (lang, [binary, four, ..]) = (frame.lang, frame.world.counts());
+    let mut shapes = vec![tree(frame, 0, 2), tree(frame, 1, 4)];
+    let rows = [
+        (
+            lang.say("comparisons", "比较次数"),
+            [binary.comparisons, four.comparisons],
+        ),
+        (lang.say("moves", "移动次数"), [binary.moves, four.moves]),
+    ];
+    let most = rows.iter().flat_map(|it| it.1).max().unwrap_or(0).max(1);
+    let (left, length, height) = frame.pick((20.0, 590.0, 34.0), (8.0, 305.0, 19.0));
+    for (row, (title, counts)) in rows.into_iter().enumerate() {
+        let top = frame.pick(300.0, 176.0) + frame.pick(130.0, 78.0) * row as f64;
+        let change = match counts[0] {
+            0 => String::new(),
+            base => {
+                let percent = (100.0 * (counts[1] as f64 / base as f64 - 1.0)).round() as i64;
+                let (sign, percent) = (if percent < 0 { "−" } else { "+" }, percent.abs());
+                lang.say(
+                    format!(": {sign}{percent}% with four children"),
+                    format!("：四叉堆 {sign}{percent}%"),
+                )
+            }
+        };
+        shapes.push(text("start head", (left, top), format!("{title}{change}")));
+        for (heap, count) in counts.into_iter().enumerate() {
+            let (y, width) = (
+                top + frame.pick(18.0, 12.0) + (height + 4.0) * heap as f64,
+                length * count as f64 / most as f64,
+            );
+            shapes.push(bar(
+                format!("count-{row}-{heap}"),
+                &format!("{} solid", COLOURS[heap]),
+                (left, y),
+                (width, height),
+            ));
+            shapes.push(text(
+                "start b",
+                (left + width + 6.0, y + height / 2.0),
+                grouped(count),
+            ));
+        }
+    }
+    let (two, four) = (grouped(binary.moves), grouped(four.moves));
+    let caption = lang.say(
+        format!("So far, the binary heap has made {two} moves, and the 4-ary heap {four}."),
+        format!("到目前为止，二叉堆移动了 {two} 次，四叉堆 {four} 次。"),
+    );
+    Picture::new(caption, shapes)
+}
+
+/// The top of a heap down to the level that has 16 nodes, with one path through it.
+fn tree(frame: &Frame, heap: usize, arity: usize) -> Html {
+    let width = frame.size().0 / 2.0;
+    let (top, height, radius) = frame.pick((64.0, 186.0, 8.0), (38.0, 108.0, 4.5));
+    let depth = 16_usize.ilog(arity);
+    let place = |level: u32, index: usize| {
+        let share = (index as f64 + 0.5) / arity.pow(level) as f64;
+        (
+            width * (heap as f64 + 0.04 + 0.92 * share),
+            top + height * f64::from(level) / f64::from(depth),
+        )
+    };
+    let (mut edges, mut nodes) = (Vec::new(), Vec::new());
+    for level in 0..=depth {
+        for index in 0..arity.pow(level) {
+            let is_on_path = index == 5 / arity.pow(depth - level);
+            nodes.push(disc(
+                if is_on_path { "solid" } else { "hollow" },
+                place(level, index),
+                radius,
+            ));
+            if level > 0 {
+                let class = if is_on_path {
+                    "line band"
+                } else {
+                    "plain line thin"
+                };
+                edges.push(path(
+                    class,
+                    through(&[place(level, index), place(level - 1, index / arity)]),
+                ));
+            }
+        }
+    }
+    let title = text(
+        "head",
+        (width * (heap as f64 + 0.5), frame.pick(26.0, 14.0)),
+        structure(heap, frame.lang),
+    );
+    group(COLOURS[heap], [edges, nodes, vec![title]].concat())
+}

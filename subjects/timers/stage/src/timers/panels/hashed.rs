@@ -1,0 +1,243 @@
+//! A hashed wheel files a timer under its deadline modulo the slots. Each tick visits one slot, fires what is due, and
+//! skips the timers of later rotations.
+
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, arc, arrow, disc, group, headline, keyed, path, polar, text, through,
+};
+use timers_world::timers::Event;
+use yew::Html;
+
+use super::{Frame, face, fired, selectable, timer_key};
+use crate::labels::{clock, grouped, head, refused};
+use crate::timers::location::{Location, SLOTS_MAX};
+use crate::timers::strings::deadline;
+
+/// The most timers that are drawn in a slot, and in the list of fired ones.
+const CHAIN_MAX: usize = 3;
+/// The most bars of a wheel that has too many slots to draw them singly.
+const BARS_MAX: usize = 64;
+
+struct Dial {
+    centre: Point,
+    radius: f64,
+    slots: usize,
+    /// The radius of a timer.
+    timer: f64,
+}
+
+impl Dial {
+    fn angle(&self, tick: u64) -> f64 {
+        360.0 * (tick % self.slots as u64) as f64 / self.slots as f64
+    }
+
+    /// The place of the `rank`th timer of a slot.
+    fn chain(&self, slot: u64, rank: usize) -> Point {
+        polar(
+            self.centre,
+            self.radius + self.timer * (2.6 + 2.05 * rank as f64),
+            self.angle(slot),
+        )
+    }
+}
+
+pub(crate) fn draw(frame: &Frame) -> Picture {
+    let (world, lang, now) = (frame.world, frame.lang, frame.world.now());
+    let slots = world.hashed().queue().slots();
+    let (centre, radius, timer) =
+        frame.pick(((358.0, 294.0), 132.0, 23.0), ((195.0, 176.0), 69.0, 14.0));
+    let dial = Dial {
+        centre,
+        radius,
+        slots: slots.len(),
+        timer,
+    };
+    let mut shapes = vec![clock(frame, now), disc("plain line", centre, radius)];
+    if dial.slots <= SLOTS_MAX {
+        shapes.extend((0..dial.slots).map(|index| slot(frame, &dial, index)));
+    } else {
+        let counts: Vec<usize> = slots
+            .chunks(dial.slots.div_ceil(BARS_MAX))
+            .map(|run| run.iter().map(Vec::len).sum())
+            .collect();
+        let most = counts.iter().copied().max().unwrap_or(0).max(4);
+        for (index, count) in counts.iter().enumerate() {
+            let angle = 360.0 * index as f64 / counts.len() as f64;
+            let end = radius + 5.0 + timer * 5.0 * *count as f64 / most as f64;
+            shapes.push(path(
+                if *count > 0 {
+                    "c1 line band"
+                } else {
+                    "plain line thin"
+                },
+                through(&[polar(centre, radius, angle), polar(centre, end, angle)]),
+            ));
+        }
+    }
+    let reach = radius - timer * 1.6;
+    let from = frame.before().map_or(now, |it| it.now()).min(now);
+    let turn = 360.0 * (now - from).min(dial.slots as u64) as f64 / dial.slots as f64;
+    let cursor = keyed("cursor", polar(centre, radius, dial.angle(now))).via(&arc(
+        centre,
+        radius,
+        dial.angle(now) - turn,
+        dial.angle(now),
+    ));
+    shapes.push(cursor.draw(vec![disc(
+        "ink line thick",
+        (0.0, 0.0),
+        if dial.slots <= 8 {
+            timer * 1.3
+        } else {
+            timer * 0.85
+        },
+    )]));
+    shapes.push(arrow(
+        format!("hand-{now}"),
+        "ink thick",
+        &[centre, polar(centre, reach, dial.angle(now))],
+        (0.6, 1.0),
+    ));
+    shapes.push(disc("ink solid", centre, 5.0));
+    let x = frame.size().0 - frame.pick(46.0, 24.0);
+    for (rank, entry) in fired(frame).rev().take(CHAIN_MAX).enumerate() {
+        let at = (x, frame.pick(104.0, 66.0) + timer * 2.2 * rank as f64);
+        shapes.extend((rank == 0).then(|| {
+            text(
+                "b good coloured",
+                (x, at.1 - timer - 12.0),
+                lang.say("fired", "已触发"),
+            )
+        }));
+        shapes.push(
+            keyed(timer_key(&entry), at)
+                .class("good")
+                .span((0.5, 1.0))
+                .draw(face(entry.deadline, timer, true)),
+        );
+    }
+    let skips = world.hashed().counts().passed_over;
+    if skips > 0 {
+        let at = (
+            frame.size().0 - frame.pick(14.0, 6.0),
+            frame.size().1 - frame.pick(28.0, 18.0),
+        );
+        shapes.push(headline(
+            "end waits coloured",
+            at,
+            grouped(skips),
+            lang.say("skipped", "次跳过"),
+        ));
+    }
+    let count = dial.slots;
+    shapes.push(head(
+        frame,
+        "ink",
+        lang.say(
+            format!("slot = deadline mod {count}"),
+            format!("槽号 = 到期时间 mod {count}"),
+        ),
+    ));
+    Picture::new(caption(frame, &dial), shapes)
+}
+
+/// A slot and its timers: solid if due in this rotation, and marked if the last advance skipped them.
+fn slot(frame: &Frame, dial: &Dial, index: usize) -> Html {
+    let (world, slots, now) = (frame.world, dial.slots as u64, frame.world.now());
+    let (timers, tick) = (&world.hashed().queue().slots()[index], index as u64);
+    let at = polar(dial.centre, dial.radius, dial.angle(tick));
+    let size = dial.timer * if slots <= 8 { 1.2 } else { 0.8 };
+    let was_visited = (now + slots - tick) % slots < now - world.before().now.min(now);
+    // The box is wider than it is high.
+    let room = CHAIN_MAX - usize::from((at.1 - dial.centre.1).abs() > 0.75 * dial.radius);
+    let shown = if timers.len() > room {
+        room - 1
+    } else {
+        timers.len()
+    };
+    let mut shapes = Vec::new();
+    shapes.extend((shown > 0).then(|| {
+        path(
+            "plain line thin",
+            through(&[at, dial.chain(tick, shown - 1)]),
+        )
+    }));
+    let label = group(
+        "",
+        vec![disc("sunk", at, size), text("b", at, index.to_string())],
+    );
+    shapes.push(match slots <= 8 {
+        true => selectable(
+            frame,
+            Location::Hashed(index),
+            at,
+            (size * 2.0 + 1.0, size * 2.0 + 1.0),
+            label,
+        ),
+        false => label,
+    });
+    for (rank, timer) in timers.iter().take(shown).enumerate() {
+        let (class, key) = match world.is_live(timer) {
+            false => (
+                "plain dashed",
+                format!("cancelled-{}-{}", timer.id, timer.stamp),
+            ),
+            true if was_visited => ("waits", timer_key(timer)),
+            true => ("c1", timer_key(timer)),
+        };
+        let is_next = world.is_live(timer) && !was_visited && timer.deadline <= now + slots;
+        let object = keyed(key, dial.chain(tick, rank))
+            .class(class)
+            .from(dial.centre);
+        shapes.push(object.draw(face(timer.deadline, dial.timer, is_next)));
+    }
+    if timers.len() > shown {
+        shapes.push(text(
+            "small b",
+            dial.chain(tick, shown),
+            format!("+{}", deadline((timers.len() - shown) as u64)),
+        ));
+    }
+    if was_visited && shown > 0 && slots <= 8 && !frame.is_compact() {
+        let at = dial.chain(tick, shown - 1);
+        let aside = if index.is_multiple_of(4) {
+            (at.0 + 56.0, at.1)
+        } else {
+            (at.0, at.1 + if at.1 < dial.centre.1 { -36.0 } else { 36.0 })
+        };
+        shapes.push(text(
+            "b waits coloured",
+            aside,
+            frame.lang.say("not yet", "还没到"),
+        ));
+    }
+    group("", shapes)
+}
+
+fn caption(frame: &Frame, dial: &Dial) -> String {
+    let (world, lang, now, slots) = (
+        frame.world,
+        frame.lang,
+        frame.world.now(),
+        dial.slots as u64,
+    );
+    let (slot, pending) = (now % slots, world.hashed().pending());
+    let waiting = world.hashed().queue().slots()[slot as usize]
+        .iter()
+        .filter(|it| world.is_live(it))
+        .count();
+    match frame.last.first() {
+        _ if frame.refusal().is_some() => refused(lang),
+        Some(Event::Armed { deadline, .. }) => {
+            let slot = deadline % slots;
+            lang.say(format!("{deadline} mod {slots} is {slot}, so the timer goes into slot {slot}."), format!("{deadline} mod {slots} 等于 {slot}，定时器放进 {slot} 号槽。"))
+        }
+        Some(Event::Fired { .. } | Event::Time { .. }) | None if now > world.before().now => match fired(frame).any(|it| it.deadline == now) {
+            true => lang.say(format!("At tick {now}, the wheel fires what is due in slot {slot}, and skips {waiting} more."), format!("刻度 {now}，时间轮触发 {slot} 号槽里到期的定时器，跳过另外 {waiting} 个。")),
+            false if waiting > 0 => lang.say(format!("At tick {now}, the wheel checks slot {slot}, and skips {waiting} due in a later rotation."), format!("刻度 {now}，时间轮检查 {slot} 号槽，跳过以后几圈才到期的 {waiting} 个。")),
+            false => lang.say(format!("At tick {now}, the pointer is at slot {slot}, which is empty."), format!("刻度 {now}，指针指向 {slot} 号槽，槽是空的。")),
+        },
+        _ if pending == 0 => lang.say("The wheel is empty. Add a timer with add 1 5.", "时间轮是空的，请用 add 1 5 添加定时器。").into(),
+        _ => lang.say(format!("The wheel has {pending} pending, and deadlines that differ by a multiple of {slots} share a slot."), format!("有 {pending} 个定时器在等待，到期时间相差 {slots} 的整数倍就共用一个槽。")),
+    }
+}

@@ -1,0 +1,316 @@
+//! One slot of a coarse level spans the whole level below. When it comes due, its timers cascade down, so none is skipped.
+
+use stage_kit::Picture;
+use stage_kit::shapes::{
+    Point, arrow, bar, group, headline, keyed, path, pill, rect, text, text_width, through,
+};
+use timers::TimerEntry;
+use timers::wheel::SlotPosition;
+use yew::Html;
+
+use super::{Frame, face, fired, timer_key};
+use crate::labels::{clock, grouped, head, refused};
+use crate::timers::location::{LEVELS_MAX, SLOTS_MAX};
+use crate::timers::strings::deadline;
+
+/// One level, unrolled into a row. A column stands for several slots if the level has many.
+struct Row {
+    level: usize,
+    slots: usize,
+    /// The ticks per slot.
+    span: u64,
+    left: f64,
+    width: f64,
+    top: f64,
+    height: f64,
+}
+
+impl Row {
+    fn columns(&self) -> usize {
+        self.slots.min(SLOTS_MAX)
+    }
+
+    fn pitch(&self) -> f64 {
+        self.width / self.columns() as f64
+    }
+
+    fn centre(&self, slot: usize) -> Point {
+        let column = slot * self.columns() / self.slots;
+        (
+            self.left + self.pitch() * (column as f64 + 0.5),
+            self.top + self.height / 2.0,
+        )
+    }
+
+    fn slot_at(&self, tick: u64) -> usize {
+        (tick / self.span % self.slots as u64) as usize
+    }
+}
+
+pub(crate) fn draw(frame: &Frame) -> Picture {
+    let (world, lang, now) = (frame.world, frame.lang, frame.world.now());
+    let shape = world.wheel().queue().shape();
+    let count = shape.len().min(LEVELS_MAX);
+    let (left, first, room) = frame.pick((12.0, 76.0, 462.0), (5.0, 46.0, 270.0));
+    let pitch = room / count.max(2) as f64;
+    let row = |index: usize| Row {
+        level: index + 1,
+        slots: shape[index],
+        span: shape[..index].iter().map(|it| *it as u64).product(),
+        left,
+        width: frame.size().0 - 2.0 * left,
+        top: first + pitch * (count - 1 - index) as f64,
+        height: frame.pick(96.0, 60.0),
+    };
+    let rows: Vec<Row> = (0..count).map(row).collect();
+    let mut shapes = vec![clock(frame, now)];
+    for pair in rows.windows(2) {
+        let (fine, coarse) = (&pair[0], &pair[1]);
+        let (x, half, y) = (
+            coarse.centre(coarse.slot_at(now)).0,
+            coarse.pitch() / 2.0,
+            coarse.top + coarse.height,
+        );
+        shapes.push(path(
+            "c1 tint",
+            through(&[
+                (x - half, y),
+                (x + half, y),
+                (left + fine.width, fine.top),
+                (left, fine.top),
+            ]) + "Z",
+        ));
+    }
+    shapes.extend(rows.iter().map(|row| slots(frame, row)));
+    shapes.extend(rows.iter().map(|row| timers(frame, &rows, row)));
+    let (radius, bottom) = frame.pick((18.0, 522.0), (11.0, 308.0));
+    for (rank, timer) in fired(frame).rev().take(3).enumerate() {
+        let at = (
+            frame.size().0 - left - radius * (1.2 + 2.3 * rank as f64),
+            bottom,
+        );
+        shapes.push(
+            keyed(timer_key(&timer), at)
+                .class("good")
+                .span((0.4, 1.0))
+                .draw(face(timer.deadline, radius, true)),
+        );
+    }
+    let shown = fired(frame).take(3).count();
+    shapes.extend((shown > 0).then(|| {
+        text(
+            "end b good coloured",
+            (
+                frame.size().0 - left - radius * 2.3 * shown as f64 - 6.0,
+                bottom,
+            ),
+            lang.say("fired", "已触发"),
+        )
+    }));
+    let counts = world.wheel().counts();
+    shapes.push(headline(
+        "start c2",
+        (left, bottom),
+        grouped(counts.cascades),
+        lang.say("cascaded", "次降级"),
+    ));
+    let (slots, operations) = (
+        grouped(shape.iter().sum::<usize>() as u64),
+        grouped(counts.operations()),
+    );
+    shapes.push(head(
+        frame,
+        "ink",
+        match rows[0].slots > 8 {
+            true => lang.say(
+                format!("{slots} slots, {operations} operations"),
+                format!("{slots} 个槽，{operations} 次操作"),
+            ),
+            false => lang
+                .say(
+                    "A coarse slot cascades to finer ones",
+                    "粗粒度的槽到期后，定时器降级",
+                )
+                .to_owned(),
+        },
+    ));
+    Picture::new(caption(frame), shapes).slow(frame.beat().is_none() && !cascaded(frame).is_empty())
+}
+
+/// The slots of a level, each with the ticks that it stands for, and the level's pointer.
+fn slots(frame: &Frame, row: &Row) -> Html {
+    let (now, lang, level, span) = (frame.world.now(), frame.lang, row.level, grouped(row.span));
+    let plural = if row.span == 1 { "" } else { "s" };
+    let title = match frame.is_compact() {
+        true => lang.say(format!("level {level}"), format!("第 {level} 级")),
+        false => lang.say(
+            format!("level {level}: {span} tick{plural} per slot"),
+            format!("第 {level} 级：每槽 {span} 个刻度"),
+        ),
+    };
+    let mut shapes = vec![text(
+        "start b",
+        (row.left + 2.0, row.top - frame.pick(14.0, 10.0)),
+        title,
+    )];
+    for column in 0..row.columns() {
+        let x = row.left + row.pitch() * column as f64;
+        shapes.push(rect(
+            "sunk",
+            (x + 2.0, row.top),
+            (row.pitch() - 4.0, row.height),
+            6.0,
+        ));
+        let ahead = (column + row.slots - row.slot_at(now)) % row.slots;
+        let from = (now / row.span + ahead as u64) * row.span;
+        let labels = [
+            format!("{from}–{}", from + row.span - 1),
+            format!("{from}…"),
+            from.to_string(),
+        ];
+        let label = labels
+            .into_iter()
+            .skip(if row.span == 1 { 2 } else { 0 })
+            .find(|it| text_width(it, 12.0) < row.pitch() - 2.0);
+        shapes.extend(label.filter(|_| row.slots <= SLOTS_MAX).map(|it| {
+            text(
+                "small quiet",
+                (x + row.pitch() / 2.0, row.top + row.height - 10.0),
+                it,
+            )
+        }));
+    }
+    let cursor = keyed(format!("cursor-{level}"), row.centre(row.slot_at(now))).span((0.0, 0.4));
+    shapes.push(cursor.draw(vec![pill(
+        "ink line thick",
+        (0.0, 0.0),
+        (row.pitch() - 4.0, row.height),
+        6.0,
+    )]));
+    group("", shapes)
+}
+
+/// The timers of a level, with an arrow to each that has just cascaded; or a bar per column if there are many.
+fn timers(frame: &Frame, rows: &[Row], row: &Row) -> Html {
+    let (world, level) = (frame.world, row.level);
+    let held = |slot: usize| world.wheel().queue().slot(SlotPosition { level, slot });
+    let run = row.slots / row.columns();
+    let mut shapes = Vec::new();
+    for column in 0..row.columns() {
+        let slots = column * run..(column + 1) * run;
+        let (count, (x, _)) = (
+            slots.clone().map(|it| held(it).len()).sum::<usize>(),
+            row.centre(slots.start),
+        );
+        if count > 2 {
+            let height = ((count as f64).sqrt() / 14.0).min(1.0) * (row.height - 38.0);
+            shapes.push(bar(
+                format!("pile-{level}-{column}"),
+                "c1 solid",
+                (x - row.pitch() * 0.3, row.top + row.height - 20.0 - height),
+                (row.pitch() * 0.6, height),
+            ));
+            let label = deadline(count as u64);
+            shapes.extend(
+                (text_width(&label, 12.0) < row.pitch())
+                    .then(|| text("small b", (x, row.top + 10.0), label)),
+            );
+            continue;
+        }
+        let radius = frame.pick(18.5, 11.0);
+        for (rank, timer) in slots
+            .flat_map(held)
+            .enumerate()
+            .filter(|it| world.is_live(it.1))
+        {
+            let at = (
+                x,
+                row.top
+                    + radius
+                    + 2.0
+                    + (2.0 * radius) * if count == 1 { 0.5 } else { rank as f64 },
+            );
+            let origin = world.before().place(timer).filter(|it| it.level > level);
+            if let Some(from) = origin.and_then(|it| Some((rows.get(it.level - 1)?, it.slot))) {
+                let start = (from.0.centre(from.1).0, from.0.top + from.0.height);
+                shapes.push(arrow(
+                    format!("cascade-{}", timer_key(timer)),
+                    "c2 thick",
+                    &[start, (x, row.top - 2.0)],
+                    (0.4, 1.0),
+                ));
+            }
+            let class = if origin.is_some() { "c2" } else { "c1" };
+            let mut body = face(timer.deadline, radius, true);
+            body.truncate(
+                if text_width(&deadline(timer.deadline), 12.0) < row.pitch() {
+                    2
+                } else {
+                    1
+                },
+            );
+            shapes.push(
+                keyed(timer_key(timer), at)
+                    .class(class)
+                    .span((0.4, 1.0))
+                    .draw(body),
+            );
+        }
+    }
+    group("", shapes)
+}
+
+/// The pending timers that the last advance moved to a finer level, with that level.
+fn cascaded(frame: &Frame) -> Vec<(TimerEntry, usize)> {
+    let (world, wheel) = (frame.world, frame.world.wheel().queue());
+    if world.before().counts[3].cascades == world.wheel().counts().cascades {
+        return Vec::new();
+    }
+    let moved = |(timer, from): &(TimerEntry, SlotPosition)| {
+        Some((
+            *timer,
+            wheel.find(*timer).filter(|to| to.level < from.level)?.level,
+        ))
+    };
+    world
+        .before()
+        .places
+        .iter()
+        .filter_map(moved)
+        .take(3)
+        .collect()
+}
+
+fn caption(frame: &Frame) -> String {
+    let (world, lang, now) = (frame.world, frame.lang, frame.world.now());
+    let (pending, moved) = (world.wheel().pending(), cascaded(frame));
+    if frame.refusal().is_some() {
+        refused(lang)
+    } else if fired(frame).any(|it| it.deadline == now) {
+        lang.say(
+            format!("At tick {now}, a timer fires from level 1."),
+            format!("刻度 {now}，一个定时器从第 1 级触发。"),
+        )
+    } else if let Some((_, level)) = moved.first() {
+        let deadlines: Vec<String> = moved
+            .iter()
+            .filter(|it| it.1 == *level)
+            .map(|it| deadline(it.0.deadline))
+            .collect();
+        let (list, plural) = (
+            deadlines.join(lang.say(" and ", "、")),
+            if deadlines.len() == 1 { "s" } else { "" },
+        );
+        lang.say(
+            format!("A coarse slot has come due, so {list} cascade{plural} down to level {level}."),
+            format!("粗粒度的槽到期，{list} 降级到第 {level} 级。"),
+        )
+    } else if pending == 0 {
+        lang.say(
+            format!("At tick {now}, no timer is pending."),
+            format!("刻度 {now}，没有定时器在等待。"),
+        )
+    } else {
+        lang.say(format!("At tick {now}, the wheel has {pending} pending, and the later ones wait in coarser slots."), format!("刻度 {now}，有 {pending} 个定时器在等待，到期越晚，所在的槽越粗。"))
+    }
+}

@@ -1,0 +1,43 @@
+//! The frames that commands offer.
+
+use lesson::{Filming, Player, World};
+
+use crate::tasks::TaskWorld;
+use crate::timers::TimerWorld;
+
+/// The kinds of the frames inside the last command.
+fn kinds<W: World>(lines: &str) -> Vec<&'static str> {
+    let mut player: Player<W> = Player::new(1);
+    for line in lines.lines() {
+        player.act(line.parse().expect("it is a command"));
+    }
+    let end = player.len();
+    let start = player.world_at(player.current(), end - 1);
+    let mut filming = Filming::new(player.branch(), end - 1..end, start);
+    while filming.advance() {}
+    let frames = filming.finish(player.world().clone());
+    frames.iter().filter_map(|it| Some(it.beat?.kind)).collect()
+}
+
+#[test]
+fn a_sift_has_a_frame_before_each_swap() {
+    let heap = "add 1 20\nadd 2 30\nadd 3 40\n";
+    assert_eq!(
+        kinds::<TimerWorld>(&format!("{heap}add 4 10")),
+        ["placed", "swapped"]
+    );
+    assert_eq!(kinds::<TimerWorld>(&format!("{heap}add 4 50")), [""; 0]);
+    assert_eq!(kinds::<TimerWorld>(&format!("{heap}next")), ["placed"]);
+}
+
+#[test]
+fn only_ticks_in_which_something_happens_are_filmed() {
+    assert_eq!(
+        kinds::<TimerWorld>("new slots=8\nadd 1 11\nadvance 20"),
+        ["visited", "fired"]
+    );
+    assert_eq!(
+        kinds::<TaskWorld>("schedule 0 5\nlose 1\nrun 30"),
+        ["sent", "executed", "timed-out", "duplicated"]
+    );
+}
