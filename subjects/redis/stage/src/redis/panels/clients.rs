@@ -157,9 +157,11 @@ fn client(frame: &Frame, lock: &Lock, floor: &Floor, at: Point, name: &str) -> H
     let delay = state.map_or(0, |it| it.delay);
     let (class, status) = match lock.belief(name) {
         _ if is_paused => ("waits", lang.say("paused", "停顿中").to_owned()),
-        Some((_, grant)) if grant.ended.is_some() => {
-            ("bad", lang.say("lost the lock", "已失去锁").to_owned())
-        }
+        Some((_, grant)) if grant.ended.is_some() => (
+            "bad",
+            lang.say(frame.pick("lost the lock", "stale"), "已失去锁")
+                .to_owned(),
+        ),
         _ if delay > 0 => ("waits", format!("+{} s", seconds(delay))),
         Some(_) => ("ink", lang.say("holder", "持有者").to_owned()),
         None => ("", String::new()),

@@ -135,7 +135,7 @@ pub(super) fn draw(frame: &Frame, lock: &Lock, top: f64) -> Html {
             }
             shapes.extend(label(
                 "bad coloured",
-                lang.say("only believes so", "自以为持有"),
+                lang.say(frame.pick("only believes so", "believes"), "自以为持有"),
                 stale,
                 middle,
                 height,

@@ -88,7 +88,7 @@ impl Storage<'_> {
             shapes.push(text(
                 "b bad coloured",
                 (x, y + step * 1.55),
-                frame.lang.say("overwritten", "被覆盖"),
+                frame.lang.say(frame.pick("overwritten", "lost"), "被覆盖"),
             ));
         }
         let drawing = group("", shapes);
