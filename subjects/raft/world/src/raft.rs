@@ -37,7 +37,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use lesson::{JudgedRun, Measurement, Refusal, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Verb, World};
 use raft::trace::interaction::Environment;
 use raft::{ConfState, Index, Message, Node, NodeId, Rules, Term};
 use sim::{Action, Cluster, Link, Violation};
@@ -82,6 +82,11 @@ pub use setup::{NODES_MAX, Setup, StorageMode};
 
 mod time;
 
+mod film;
+
+mod periods;
+pub use periods::Period;
+
 mod trace;
 pub use trace::{PART as TRACE_PART, TraceCommand, TraceError, TraceFile, link_trace};
 
@@ -105,6 +110,8 @@ pub struct RaftWorld {
     sent_count: u64,
     /// The ticks elapsed in `run` and `settle`.
     clock: u64,
+    /// The latest election timeouts and leaderships.
+    periods: Vec<Period>,
     /// The state machine after each entry that was applied anywhere.
     machines: BTreeMap<(Index, Term), Rc<Machine>>,
     /// For each operation whose ID a read reused (`as=`), the latest such read.
@@ -272,9 +279,6 @@ impl RaftWorld {
     }
 }
 
-/// The ticks in one part of `run`: a few milliseconds of work with nine nodes.
-const TICKS_PER_PART: u64 = 10;
-
 impl World for RaftWorld {
     type Command = Command;
     type Event = Event;
@@ -290,33 +294,30 @@ impl World for RaftWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let had_violation = self.cluster.violation().is_some();
-        let mut events = Vec::new();
-        self.perform(command, &mut events)?;
-        self.report_violation(had_violation, &mut events);
-        Ok(events)
+        self.execute(command, &mut Film::off())
     }
 
-    /// Executes `run` a few ticks at a time.
     fn apply_part(
         &mut self,
         command: &Command,
         before: &Self,
         events: &mut Vec<Event>,
     ) -> Result<bool, Refusal> {
+        self.film_part(command, before, events, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
         let (&Command::Run(ticks), None) = (command, &self.trace) else {
-            *events = self.apply(command)?;
+            *events = self.execute(command, film)?;
             return Ok(false);
         };
-        let left = before.clock + ticks - self.clock;
-        let now = left.min(TICKS_PER_PART);
-        self.run(now, events);
-        let is_endless = matches!(events.last(), Some(Event::Endless(_)));
-        if now < left && !is_endless {
-            return Ok(true);
-        }
-        self.report_violation(before.cluster.violation().is_some(), events);
-        Ok(false)
+        Ok(self.run_part(ticks, before, events, film))
     }
 
     fn cost(command: &Command) -> u64 {
@@ -362,12 +363,6 @@ impl World for RaftWorld {
 }
 
 impl RaftWorld {
-    /// Reports an invariant violation at the end of the command that caused it.
-    fn report_violation(&self, had_one: bool, events: &mut Vec<Event>) {
-        let violation = self.cluster.violation().filter(|_| !had_one);
-        events.extend(violation.cloned().map(Event::Violated));
-    }
-
     /// Creates a world. The nodes' startup log lines are discarded, because they repeat the output of `start`.
     fn started(seed: u64, setup: Setup) -> RaftWorld {
         let mut cluster = setup.cluster(setup.seed.unwrap_or(seed));
@@ -387,6 +382,7 @@ impl RaftWorld {
             sent: BTreeMap::new(),
             sent_count: 0,
             clock: 0,
+            periods: Vec::new(),
             named: BTreeMap::new(),
             machines: BTreeMap::new(),
             live: BTreeMap::new(),

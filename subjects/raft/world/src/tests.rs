@@ -1,6 +1,7 @@
 //! Tests of the subject's own guarantees. `declare!` adds the properties of all worlds.
 
 mod challenges;
+mod film;
 mod input;
 mod metrics;
 mod raft;

@@ -101,6 +101,7 @@ impl RaftWorld {
         let mut rest = happenings.into_iter().peekable();
         while let Some(happening) = rest.next() {
             let sent = just_sent.take();
+            self.note_leadership(&happening);
             events.push(if is_redundant(&happening, rest.peek()) {
                 Event::Passed(happening.clone())
             } else {

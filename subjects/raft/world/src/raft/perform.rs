@@ -1,6 +1,6 @@
 //! Executes commands. A refused command changes nothing.
 
-use lesson::Refusal;
+use lesson::{Film, Refusal};
 use raft::NodeId;
 use sim::Action;
 
@@ -12,10 +12,30 @@ use super::history::Request;
 use super::refusal;
 
 impl RaftWorld {
-    pub(super) fn perform(
+    /// Executes a whole command, and returns its events.
+    pub(super) fn execute(
+        &mut self,
+        command: &Command,
+        film: &mut Film<Self>,
+    ) -> Result<Vec<Event>, Refusal> {
+        let had_violation = self.cluster.violation().is_some();
+        let mut events = Vec::new();
+        self.perform(command, &mut events, film)?;
+        self.report_violation(had_violation, &mut events);
+        Ok(events)
+    }
+
+    /// Reports an invariant violation at the end of the command that caused it.
+    pub(super) fn report_violation(&self, had_one: bool, events: &mut Vec<Event>) {
+        let violation = self.cluster.violation().filter(|_| !had_one);
+        events.extend(violation.cloned().map(Event::Violated));
+    }
+
+    fn perform(
         &mut self,
         command: &Command,
         events: &mut Vec<Event>,
+        film: &mut Film<Self>,
     ) -> Result<(), Refusal> {
         let is_of_cluster = !matches!(
             command,
@@ -37,9 +57,9 @@ impl RaftWorld {
                 }
                 Ok(())
             }
-            Command::Tick { node, times } => self.tick(command, *node, *times, events),
+            Command::Tick { node, times } => self.tick(command, *node, *times, events, film),
             Command::Deliver(MessageSelector::All) => {
-                self.deliver_all(events);
+                self.deliver_all(events, film);
                 Ok(())
             }
             Command::Deliver(pick) => {
@@ -149,12 +169,12 @@ impl RaftWorld {
                 Ok(())
             }
             Command::Run(ticks) => {
-                self.run(*ticks, events);
+                self.run(*ticks, events, film);
                 Ok(())
             }
             Command::Trace(traced) => self.run_traced(traced, events),
             Command::Settle => {
-                self.settle(events);
+                self.settle(events, film);
                 Ok(())
             }
             Command::Show => {
@@ -201,7 +221,7 @@ impl RaftWorld {
     fn on_every_node(&mut self, deed: &NodeAction, events: &mut Vec<Event>) -> Result<(), Refusal> {
         let mut refusals = Vec::new();
         for id in 1..=self.setup.nodes {
-            let done = self.perform(&deed.with(id), events);
+            let done = self.perform(&deed.with(id), events, &mut Film::off());
             refusals.extend(done.err());
         }
         match refusals.len() as NodeId == self.setup.nodes {

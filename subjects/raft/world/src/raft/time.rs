@@ -1,6 +1,6 @@
 //! Advances time: ticks nodes, and delivers the messages that become due.
 
-use lesson::{Refusal, Sentence};
+use lesson::{Film, Refusal, Sentence};
 use raft::progress::ProgressState;
 use raft::{EventKind, NodeId};
 use sim::{Action, ActionError, Link, SimEvent};
@@ -19,6 +19,9 @@ pub(super) const SETTLE_TICKS: u64 = 500;
 /// `tick` is refused while this many messages are in flight.
 pub(super) const IN_FLIGHT_MAX: usize = 20_000;
 
+/// The ticks in one part of `run`: a few milliseconds of work with nine nodes.
+const TICKS_PER_PART: u64 = 10;
+
 impl RaftWorld {
     pub(super) fn tick(
         &mut self,
@@ -26,6 +29,7 @@ impl RaftWorld {
         node: Option<NodeId>,
         times: u64,
         events: &mut Vec<Event>,
+        film: &mut Film<Self>,
     ) -> Result<(), Refusal> {
         if let Some(id) = node {
             self.check_node(id)?;
@@ -43,10 +47,13 @@ impl RaftWorld {
             .fix("drop all"));
         }
         for _ in 0..times {
+            let start = events.len();
+            self.offer_wait(node, start, film);
             match node {
                 Some(id) => self.tick_one(id, events),
                 None => (1..=self.setup.nodes).for_each(|id| self.tick_one(id, events)),
             }
+            self.offer_wave(events, start, film);
         }
         Ok(())
     }
@@ -60,8 +67,8 @@ impl RaftWorld {
     }
 
     /// Delivers messages in send order until none is deliverable. Manual work stays pending.
-    pub(super) fn deliver_all(&mut self, events: &mut Vec<Event>) {
-        self.deliver_until_quiet(false, RaftWorld::first_to_arrive, events);
+    pub(super) fn deliver_all(&mut self, events: &mut Vec<Event>, film: &mut Film<Self>) {
+        self.deliver_until_quiet(false, RaftWorld::first_to_arrive, events, film);
     }
 
     fn first_to_arrive(&self) -> Option<Link> {
@@ -74,10 +81,19 @@ impl RaftWorld {
         by_hand_too: bool,
         next: fn(&RaftWorld) -> Option<Link>,
         events: &mut Vec<Event>,
+        film: &mut Film<Self>,
     ) -> bool {
+        // A wave consists of the messages that were in flight when it began.
+        let (mut start, mut last_of_wave) = (events.len(), self.sent_count);
         for _ in 0..DELIVERIES_MAX {
             self.work(by_hand_too, events);
-            let Some(link) = next(self) else {
+            let link = next(self);
+            if film.is_recording() && link.is_none_or(|it| self.sent[&it][0].number > last_of_wave)
+            {
+                self.offer_wave(events, start, film);
+                (start, last_of_wave) = (events.len(), self.sent_count);
+            }
+            let Some(link) = link else {
                 return true;
             };
             self.act(&Command::Show, &Action::Deliver(link, 0), events)
@@ -87,9 +103,28 @@ impl RaftWorld {
         false
     }
 
-    pub(super) fn run(&mut self, ticks: u64, events: &mut Vec<Event>) {
+    /// Executes the next few ticks of a `run` that began in `before`. Returns true while ticks remain.
+    pub(super) fn run_part(
+        &mut self,
+        ticks: u64,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> bool {
+        let left = before.clock + ticks - self.clock;
+        let now = left.min(TICKS_PER_PART);
+        self.run(now, events, film);
+        let is_endless = matches!(events.last(), Some(Event::Endless(_)));
+        if now < left && !is_endless {
+            return true;
+        }
+        self.report_violation(before.cluster.violation().is_some(), events);
+        false
+    }
+
+    pub(super) fn run(&mut self, ticks: u64, events: &mut Vec<Event>, film: &mut Film<Self>) {
         for _ in 0..ticks {
-            if !self.run_one(events) {
+            if !self.run_one(events, film) {
                 return;
             }
         }
@@ -97,14 +132,22 @@ impl RaftWorld {
 
     /// Ticks all nodes once, and delivers every message that is or becomes due, without printing network events.
     /// Returns `false` if `DELIVERIES_MAX` is reached.
-    fn run_one(&mut self, events: &mut Vec<Event>) -> bool {
+    fn run_one(&mut self, events: &mut Vec<Event>, film: &mut Film<Self>) -> bool {
+        let start = events.len();
+        self.offer_wait(None, start, film);
         self.clock += 1;
-        let mut seen = Vec::new();
         for id in 1..=self.setup.nodes {
-            self.tick_one(id, &mut seen);
+            let (timeout, told) = (self.expiring_timeout(id), events.len());
+            self.tick_one(id, events);
+            // A node that may not campaign lets its timeout pass in silence.
+            if let Some(ticks) = timeout.filter(|_| events.len() > told) {
+                self.note_timeout(id, ticks);
+            }
         }
-        let is_quiet = self.deliver_until_quiet(true, RaftWorld::first_due, &mut seen);
+        self.offer_wave(events, start, film);
+        let is_quiet = self.deliver_until_quiet(true, RaftWorld::first_due, events, film);
         self.drop_messages_to_crashed_nodes();
+        let seen = events.split_off(start);
         events.extend(seen.into_iter().map(hide_network_event));
         is_quiet
     }
@@ -121,7 +164,7 @@ impl RaftWorld {
     }
 
     /// Heals all links, restarts crashed nodes and runs until all members have caught up.
-    pub(super) fn settle(&mut self, events: &mut Vec<Event>) {
+    pub(super) fn settle(&mut self, events: &mut Vec<Event>, film: &mut Film<Self>) {
         for link in self.cuts().collect::<Vec<_>>() {
             self.act(&Command::Settle, &Action::Heal(link), events)
                 .expect("a link can always be healed");
@@ -134,7 +177,7 @@ impl RaftWorld {
             }
         }
         for ticks in 1..=SETTLE_TICKS {
-            if !self.run_one(events) {
+            if !self.run_one(events, film) {
                 return;
             }
             if self.is_settled() {
@@ -154,7 +197,7 @@ impl RaftWorld {
         self.act(&Command::Settle, &Action::Campaign(leader), &mut seen)
             .expect("a fresh node is up");
         while !self.is_settled() && self.clock < SETTLE_TICKS {
-            self.run_one(&mut seen);
+            self.run_one(&mut seen, &mut Film::off());
         }
         let became = |event: &Event| match event {
             Event::Happened(SimEvent::Node(event)) => matches!(

@@ -1,0 +1,97 @@
+//! A short record of when election timeouts expired and who led, for drawing them along the clock. Events carry no time.
+
+use raft::{EventKind, NodeId, Term};
+use sim::SimEvent;
+
+use super::RaftWorld;
+
+/// Older periods are forgotten.
+const PERIODS_MAX: usize = 32;
+
+/// An election timeout that has expired, or a node's time as leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Period {
+    /// The node that waited or led.
+    pub node: NodeId,
+    /// The term that it led, or its term after the timeout.
+    pub term: Term,
+    /// Whether it led.
+    pub is_leadership: bool,
+    /// The tick at which the period began.
+    pub start: u64,
+    /// The tick at which it ended; `None` while the node still leads.
+    pub end: Option<u64>,
+    /// The length of the timeout that the node picked when this one expired; 0 for a leadership.
+    pub next_timeout: u64,
+}
+
+impl RaftWorld {
+    /// The ticks elapsed in `run` and `settle`.
+    #[must_use]
+    pub fn clock(&self) -> u64 {
+        self.clock
+    }
+
+    /// The latest periods, in the order in which they were recorded.
+    #[must_use]
+    pub fn periods(&self) -> &[Period] {
+        match self.trace {
+            Some(_) => &[],
+            None => &self.periods,
+        }
+    }
+
+    /// Whether a node was the leader of a term, as far as the periods go back.
+    #[must_use]
+    pub fn has_led(&self, node: NodeId, term: Term) -> bool {
+        let mut periods = self.periods().iter();
+        periods.any(|it| it.is_leadership && (it.node, it.term) == (node, term))
+    }
+
+    /// Records that a timeout of this length has just expired.
+    pub(super) fn note_timeout(&mut self, node: NodeId, ticks: u64) {
+        self.push_period(Period {
+            node,
+            term: self.cluster.node(node).map_or(0, raft::Node::term),
+            is_leadership: false,
+            start: self.clock.saturating_sub(ticks),
+            end: Some(self.clock),
+            next_timeout: self
+                .cluster
+                .node(node)
+                .map_or(0, |it| it.election_timer().1),
+        });
+    }
+
+    /// Records the start or the end of a leadership, if the event is one.
+    pub(super) fn note_leadership(&mut self, happening: &SimEvent) {
+        let former = match happening {
+            SimEvent::Node(event) if matches!(event.kind, EventKind::BecameLeader) => {
+                return self.push_period(Period {
+                    node: event.node,
+                    term: event.term,
+                    is_leadership: true,
+                    start: self.clock,
+                    end: None,
+                    next_timeout: 0,
+                });
+            }
+            SimEvent::Node(event) if matches!(event.kind, EventKind::BecameFollower) => event.node,
+            SimEvent::Crashed(node) => *node,
+            _ => return,
+        };
+        for period in self.periods.iter_mut().filter(|it| it.node == former) {
+            period.end.get_or_insert(self.clock);
+        }
+    }
+
+    fn push_period(&mut self, period: Period) {
+        if self.periods.len() >= PERIODS_MAX
+            && let Some(oldest) = self.periods.iter().position(|it| it.end.is_some())
+        {
+            self.periods.remove(oldest);
+        }
+        self.periods.push(period);
+    }
+}
