@@ -11,13 +11,17 @@
 //! square for a learner, hatched when it is down. Its colour and number show its term. Only the world's state is drawn.
 //! A message in flight has no position, so the messages of a link queue up in front of their receiver, oldest first.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use raft_world::raft::{Event, RaftWorld};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 use self::subject::Subject;
+
+mod panels;
 
 mod subject;
 mod view;
@@ -52,6 +56,38 @@ pub struct RaftStage;
 
 impl Stage for RaftStage {
     type World = RaftWorld;
+
+    const PANELS: &'static [Panel<RaftWorld>] = &[
+        Panel::new("election", "Election", "选举", panels::election::draw),
+        Panel::new("timeouts", "Timeouts", "选举超时", panels::timeouts::draw),
+        Panel::new("terms", "Terms", "任期", panels::terms::draw),
+        Panel::new(
+            "check-quorum",
+            "CheckQuorum",
+            "CheckQuorum",
+            panels::check_quorum::draw,
+        ),
+        Panel::new(
+            "partition",
+            "Partition",
+            "网络分区",
+            panels::partition::draw,
+        ),
+        Panel::new("voters", "Voters", "投票者", panels::voters::draw),
+        Panel::new("logs", "Logs", "日志", panels::logs::draw),
+        Panel::new(
+            "restriction",
+            "Election restriction",
+            "选举限制",
+            panels::restriction::draw,
+        ),
+        Panel::new("reads", "Reads", "读取", panels::reads::draw),
+        Panel::new("ready", "Ready loop", "Ready 循环", panels::ready::draw),
+    ];
+
+    fn playground_panel(world: &RaftWorld, log: &[Rc<Entry<RaftWorld>>]) -> Option<&'static str> {
+        panels::for_playground(world, log)
+    }
 
     fn draw(scene: &Scene<RaftWorld>) -> Html {
         let view = view::View::of(scene.world);

@@ -1,0 +1,145 @@
+//! What every panel starts from: the frame, the nodes, and the recent events of this cluster.
+
+use lesson::Lang;
+use raft::NodeId;
+use raft_world::raft::{Event, NODES_MAX, RaftWorld};
+use sim::{Link, SimEvent};
+use stage_kit::Frame;
+use stage_kit::shapes::{identity, text};
+use yew::Html;
+
+use crate::raft::label;
+use crate::raft::view::{NodeView, View};
+
+/// Older events leave no trace in a picture.
+pub(super) const EVENTS_MAX: usize = 3000;
+
+/// A frame, prepared for drawing.
+pub(super) struct Context<'a> {
+    pub frame: &'a Frame<'a, RaftWorld>,
+    pub view: View<'a>,
+    pub lang: Lang,
+    /// The latest events since the cluster started, oldest first.
+    pub events: Vec<&'a Event>,
+    /// The links that are cut.
+    pub cuts: Vec<Link>,
+}
+
+/// A picture's result in a few words, and its colour.
+pub(super) struct Heading(pub &'static str, pub String);
+
+impl<'a> Context<'a> {
+    pub(super) fn of(frame: &'a Frame<'a, RaftWorld>) -> Self {
+        let is_start =
+            |event: &Event| matches!(event, Event::Began(_) | Event::Traced { begins: true, .. });
+        let recent = frame.history().take(EVENTS_MAX);
+        let mut events = Vec::from_iter(recent.take_while(|event| !is_start(event)));
+        events.reverse();
+        let mut view = View::of(frame.world);
+        // Only a trace can have more.
+        view.nodes.truncate(NODES_MAX as usize);
+        Context {
+            frame,
+            view,
+            lang: frame.lang,
+            events,
+            cuts: frame.world.cuts().collect(),
+        }
+    }
+
+    pub(super) fn pick<T>(&self, wide: T, compact: T) -> T {
+        self.frame.pick(wide, compact)
+    }
+
+    pub(super) fn say<T>(&self, en: T, zh: T) -> T {
+        self.lang.say(en, zh)
+    }
+
+    pub(super) fn node(&self, id: NodeId) -> Option<&NodeView<'a>> {
+        self.view.nodes.iter().find(|node| node.seen.id == id)
+    }
+
+    pub(super) fn ids(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.view.nodes.iter().map(|node| node.seen.id)
+    }
+
+    pub(super) fn is_up(&self, id: NodeId) -> bool {
+        self.node(id).is_some_and(|node| node.node.is_some())
+    }
+
+    pub(super) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cuts.contains(&Link { from, to })
+    }
+
+    /// Whether `to` is up, and can both hear `from` and respond.
+    pub(super) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+        self.is_up(to) && !self.is_cut(from, to) && !self.is_cut(to, from)
+    }
+
+    /// The highest term of a running node.
+    pub(super) fn term(&self) -> u64 {
+        let running = self.view.nodes.iter().filter(|it| it.node.is_some());
+        running.map(|it| it.seen.term).max().unwrap_or(0)
+    }
+
+    /// The groups of nodes that no working link joins to the largest group.
+    pub(super) fn islands(&self) -> Vec<Vec<NodeId>> {
+        let mut groups: Vec<Vec<NodeId>> = Vec::new();
+        for id in self.ids() {
+            let is_linked = |other: &NodeId| !self.is_cut(id, *other) || !self.is_cut(*other, id);
+            let (linked, others): (Vec<_>, _) =
+                groups.into_iter().partition(|it| it.iter().any(is_linked));
+            let joined = linked.concat();
+            groups = others;
+            groups.push(
+                self.ids()
+                    .filter(|it| *it == id || joined.contains(it))
+                    .collect(),
+            );
+        }
+        if let Some(largest) = (0..groups.len()).max_by_key(|at| groups[*at].len()) {
+            groups.remove(largest);
+        }
+        groups
+    }
+
+    pub(super) fn happenings(&self) -> impl DoubleEndedIterator<Item = &'a SimEvent> + '_ {
+        self.events.iter().filter_map(|event| event.happening())
+    }
+
+    /// The events inside nodes, oldest first.
+    pub(super) fn node_events(&self) -> impl DoubleEndedIterator<Item = &'a raft::Event> + '_ {
+        self.happenings().filter_map(|happening| match happening {
+            SimEvent::Node(event) => Some(event),
+            _ => None,
+        })
+    }
+
+    /// Whether the frame shows the timers running down.
+    pub(super) fn is_wait(&self) -> bool {
+        self.frame
+            .beat()
+            .is_some_and(|it| ["waited", "tied"].contains(&it.kind))
+    }
+
+    /// `n1 and n2`, or `5 nodes` if there are too many to list.
+    pub(super) fn names(&self, ids: &[NodeId]) -> String {
+        match ids.len() {
+            ..=3 => label::listed(ids.iter().map(|id| label::node_id(*id)), self.lang),
+            count => self.say(format!("{count} nodes"), format!("{count} 个节点")),
+        }
+    }
+
+    pub(super) fn heading(&self, Heading(colour, words): Heading) -> Html {
+        let at = (self.frame.size().0 / 2.0, self.pick(22.0, 12.0));
+        text(&format!("head coloured {colour}"), at, words)
+    }
+}
+
+/// The colour of a node or a term. It repeats after four, so the number is always shown too.
+pub(super) fn colour_of(number: u64) -> &'static str {
+    match number {
+        0 => "plain",
+        _ => identity(((number - 1) % 4) as usize),
+    }
+}

@@ -1,0 +1,169 @@
+//! A partition: each side may have a leader, but only the one that reaches a majority can commit.
+
+use raft::{Message, MessageKind, NodeId};
+use raft_world::raft::{EntrySummary, RaftWorld};
+use stage_kit::{Frame, Picture};
+use yew::Html;
+
+use super::captions::{self, Topic};
+use super::context::{Context, Heading, colour_of};
+use super::entries::{content, holders};
+use super::ring::Ring;
+use super::tally::{self, Tally};
+use super::{ballots, election, messages};
+use crate::raft::view::NodeView;
+
+pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
+    let context = &Context::of(frame);
+    let ring = Ring::new(context, frame.size().0);
+    let (mut shapes, mut notes, mut tallies) = (Vec::new(), Vec::new(), Vec::new());
+    // The outcomes are spelled out once there are two to compare.
+    let leaders = context.view.leaders();
+    let is_contrast = leaders.len() > 1 && leaders.iter().any(|it| has_committed_write(it));
+    for leader in context.view.nodes.iter().filter(|it| it.leads()) {
+        let id = leader.seen.id;
+        let follows = |it: &NodeId| {
+            context.reaches(id, *it) && context.node(*it).is_some_and(|it| it.seen.leader == id)
+        };
+        let side = Vec::from_iter(context.ids().filter(follows));
+        let voters = voters(leader);
+        let has_majority = side.iter().filter(|it| voters.contains(it)).count() > voters.len() / 2;
+        shapes.push(ring.outline(
+            format!("side-{id}-{}", side.len()),
+            colour_of(id),
+            &side,
+            has_majority,
+            false,
+        ));
+        let Some(entry) = leader.seen.log.last() else {
+            continue;
+        };
+        tallies.push(copies(context, id, entry, &voters));
+        match entry.index <= leader.seen.committed {
+            _ if entry.text.is_empty() || !is_contrast => {}
+            true => notes.push(ring.note(id, "good", context.say("committed", "已提交"))),
+            false if has_majority => {}
+            false => notes.push(ring.note(id, "bad", context.say("cannot commit", "无法提交"))),
+        }
+    }
+    let colour = |it: &Message| {
+        colour_of(if it.kind.is_response() {
+            it.to
+        } else {
+            it.from
+        })
+    };
+    shapes.extend([
+        ring.links(),
+        ring.nodes(),
+        replication(context, &ring, &colour),
+    ]);
+    shapes.extend(notes);
+    shapes.extend([
+        tally::draw(context, &ring, &tallies),
+        context.heading(heading(context)),
+    ]);
+    Picture::new(captions::caption(context, Topic::Logs), shapes)
+}
+
+/// The messages that carry entries, snapshots or votes, and the responses to them.
+pub(super) fn replication(
+    context: &Context,
+    ring: &Ring,
+    colour: &dyn Fn(&Message) -> &'static str,
+) -> Html {
+    let wanted = |it: &Message| {
+        context.is_up(it.to)
+            && (!it.entries.is_empty()
+                || it.kind == MessageKind::Snap
+                || messages::is_new_acknowledgement(context, it)
+                || messages::is_about_votes(it))
+    };
+    let waiting = Vec::from_iter(
+        messages::first_of_links(context, &wanted)
+            .into_iter()
+            .map(|it| it.1),
+    );
+    messages::draw(context, &waiting, &wanted, &|it| ring.route(it), colour)
+}
+
+fn has_committed_write(leader: &NodeView) -> bool {
+    leader
+        .seen
+        .log
+        .last()
+        .is_some_and(|last| !last.text.is_empty() && last.index <= leader.seen.committed)
+}
+
+fn voters(leader: &NodeView) -> Vec<NodeId> {
+    leader.node.map_or(Vec::new(), |it| {
+        it.tracker().configuration.voters.incoming.iter().collect()
+    })
+}
+
+fn copies(context: &Context, leader: NodeId, entry: &EntrySummary, voters: &[NodeId]) -> Tally {
+    let what = content(context, &entry.text);
+    let mut yes = holders(context, entry);
+    yes.retain(|it| voters.contains(it));
+    Tally {
+        key: format!("copy-{leader}-{}", entry.index),
+        colour: colour_of(leader),
+        titles: vec![
+            context.say(
+                format!("n{leader}: copies of “{what}”"),
+                format!("n{leader}：“{what}”的副本"),
+            ),
+            format!("n{leader}: {what}"),
+            format!("n{leader}"),
+        ],
+        seats: voters.len(),
+        needed: Some(voters.len() / 2 + 1),
+        no: voters
+            .iter()
+            .copied()
+            .filter(|it| !yes.contains(it) && !context.reaches(leader, *it))
+            .collect(),
+        yes,
+        source: None,
+    }
+}
+
+fn heading(context: &Context) -> Heading {
+    let leaders = context.view.leaders();
+    let committers = Vec::from_iter(leaders.iter().filter(|it| has_committed_write(it)));
+    let (count, is_split) = (leaders.len(), !context.islands().is_empty());
+    match (&leaders[..], &committers[..]) {
+        ([first, second, ..], _) if first.seen.term == second.seen.term => {
+            election::heading(context, &[])
+        }
+        ([first, _, ..], [only]) if first.seen.id == only.seen.id => {
+            let id = only.seen.id;
+            Heading(
+                "ink",
+                context.say(
+                    format!("{count} leaders, but only n{id} commits"),
+                    format!("{count} 个领导者，只有 n{id} 能提交"),
+                ),
+            )
+        }
+        ([_, _, ..], _) => Heading(
+            "ink",
+            context.say(
+                format!("{count} leaders, in different terms"),
+                format!("{count} 个领导者，任期各不相同"),
+            ),
+        ),
+        ([only], _) if is_split && only.seen.term == context.term() => {
+            let (id, all) = (only.seen.id, context.view.nodes.len());
+            let reached = context.ids().filter(|it| context.reaches(id, *it)).count();
+            Heading(
+                "ink",
+                context.say(
+                    format!("The leader n{id} reaches {reached} of {all} nodes"),
+                    format!("领导者 n{id} 能联系到 {all} 个节点中的 {reached} 个"),
+                ),
+            )
+        }
+        _ => election::heading(context, &ballots::current(context)),
+    }
+}

@@ -1,0 +1,408 @@
+//! The logs: a row per node, with its messages on the left and its register on the right.
+//!
+//! An entry has the colour of its term. It is dashed until its node knows that it is committed.
+
+use raft::{Index, NodeId};
+use raft_world::raft::EntrySummary;
+use sim::SimEvent;
+use stage_kit::selectable_over;
+use stage_kit::shapes::{
+    Point, cross, disc, fitted, group, keyed, path, pill, rect, text, through, wall,
+};
+use yew::Html;
+
+use super::context::{Context, colour_of};
+use super::entries::{self, Overwritten, content, request_id, value};
+use super::ring::{crown, role};
+use crate::raft::label;
+use crate::raft::view::NodeView;
+
+mod traffic;
+
+const ORIGIN: Point = (0.0, 0.0);
+
+/// Where the rows and columns are.
+pub(super) struct Rows<'a> {
+    context: &'a Context<'a>,
+    /// The indexes of the first and the last column.
+    pub first: Index,
+    pub last: Index,
+    pub overwritten: Vec<Overwritten>,
+    /// The size of an entry.
+    pub cell: Point,
+    pitch: Point,
+    corner: Point,
+    pub bottom: f64,
+}
+
+impl<'a> Rows<'a> {
+    /// Lays out the rows above a footer of this height.
+    pub(super) fn new(context: &'a Context<'a>, footer: f64) -> Self {
+        let overwritten = entries::overwritten(context);
+        let extra = u64::from(!overwritten.is_empty());
+        let first = (context.view.last + 1 + extra)
+            .saturating_sub(context.pick(6, 5))
+            .max(2);
+        let last = context.view.last.max(first + 3 - extra);
+        let (corner, right) = context.pick(((214.0, 68.0), 630.0), ((110.0, 42.0), 342.0));
+        let bottom = context.frame.size().1 - footer;
+        let pitch = (
+            (right - corner.0) / (last + 1 + extra - first) as f64,
+            (bottom - corner.1) / context.view.nodes.len().max(1) as f64,
+        );
+        let cell = (
+            pitch.0 - context.pick(10.0, 5.0),
+            (pitch.1 * 0.78).min(context.pick(64.0, 42.0)),
+        );
+        Rows {
+            context,
+            first,
+            last,
+            overwritten,
+            cell,
+            pitch,
+            corner,
+            bottom,
+        }
+    }
+
+    pub(super) fn x(&self, index: Index) -> f64 {
+        self.corner.0
+            + (index.clamp(self.first, self.last + 1) - self.first) as f64 * self.pitch.0
+            + self.pitch.0 / 2.0
+    }
+
+    pub(super) fn y(&self, id: NodeId) -> f64 {
+        self.corner.1
+            + (id.clamp(1, self.context.view.nodes.len().max(1) as NodeId) as f64 - 0.5)
+                * self.pitch.1
+    }
+
+    pub(super) fn register_at(&self, id: NodeId) -> Point {
+        (self.context.pick(675.0, 366.0), self.y(id))
+    }
+
+    /// The left and right edge of a node.
+    fn node_edges(&self) -> (f64, f64) {
+        self.context.pick((90.0, 202.0), (65.0, 105.0))
+    }
+
+    fn has_two_lines(&self) -> bool {
+        self.cell.1 >= self.context.pick(38.0, 31.0)
+    }
+
+    /// A tinted column behind an entry.
+    pub(super) fn highlight(&self, entry: &EntrySummary, below: f64) -> Html {
+        let size = (self.pitch.0, self.bottom - self.corner.1 + below);
+        keyed("column", (self.x(entry.index), self.corner.1))
+            .class(colour_of(entry.term))
+            .draw(vec![rect("tint", (-size.0 / 2.0, 0.0), size, 6.0)])
+    }
+
+    pub(super) fn draw(&self) -> Html {
+        let context = self.context;
+        let y = self.corner.1 - context.pick(12.0, 9.0);
+        let (left, right) = self.node_edges();
+        let mut shapes = vec![
+            text(
+                "small quiet",
+                ((left + right) / 2.0, y),
+                context.say("index", "索引"),
+            ),
+            text(
+                "small quiet",
+                (self.register_at(1).0, y),
+                context.say(context.pick("register", "value"), "寄存器"),
+            ),
+        ];
+        shapes.extend(
+            (self.first..=self.last)
+                .map(|index| text("small quiet", (self.x(index), y), index.to_string())),
+        );
+        if !self.overwritten.is_empty() {
+            shapes.push(text(
+                "small b bad coloured",
+                (self.x(self.last + 1), y),
+                context.say("lost", "丢弃"),
+            ));
+        }
+        shapes.push(self.walls());
+        for node in &context.view.nodes {
+            shapes.extend([self.node(node), self.log(node), self.register(node)]);
+        }
+        shapes.extend(self.overwritten.iter().map(|it| self.ghost(it)));
+        shapes.push(self.messages());
+        shapes.into_iter().collect()
+    }
+
+    /// A wall beside each island. One in the middle is closed on the left, where messages pass it.
+    fn walls(&self) -> Html {
+        let (count, right) = (
+            self.context.view.nodes.len() as NodeId,
+            self.context.frame.size().0 - 4.0,
+        );
+        let mut shapes = Vec::new();
+        for island in self.context.islands() {
+            for run in island.chunk_by(|a, b| a + 1 == *b) {
+                let (first, last) = (run[0], run[run.len() - 1]);
+                let (top, bottom) = (
+                    self.y(first) - self.pitch.1 / 2.0,
+                    self.y(last) + self.pitch.1 / 2.0,
+                );
+                let left = if first > 1 && last < count {
+                    self.node_edges().0 - 5.0
+                } else {
+                    4.0
+                };
+                let mut lines = Vec::new();
+                lines.extend((first > 1).then(|| wall((left, top), (right, top))));
+                lines.extend((last < count).then(|| wall((left, bottom), (right, bottom))));
+                lines.extend((lines.len() == 2).then(|| wall((left, top), (left, bottom))));
+                shapes.push(keyed(format!("wall-{first}-{last}"), ORIGIN).draw(lines));
+            }
+        }
+        shapes.into_iter().collect()
+    }
+
+    fn node(&self, node: &NodeView) -> Html {
+        let (context, seen) = (self.context, &node.seen);
+        let (left, right) = self.node_edges();
+        let (id, term) = (seen.id, seen.term);
+        let (at, size) = (
+            ((left + right) / 2.0, self.y(id)),
+            (right - left, self.cell.1),
+        );
+        let (shape, ink) = match seen.role {
+            None => ("plain hollow dashed", "quiet"),
+            _ if node.leads() => ("ink solid", "ink on"),
+            _ if node.campaigns() => ("ink hollow dashed", ""),
+            _ => ("plain hollow", ""),
+        };
+        let mut shapes = vec![pill(shape, at, size, context.pick(18.0, 10.0))];
+        let line = if self.has_two_lines() {
+            context.pick(10.0, 7.5)
+        } else {
+            0.0
+        };
+        let name = context.pick(format!("n{id} {}", role(context, node)), format!("n{id}"));
+        shapes.push(text(&format!("b small {ink}"), (at.0, at.1 - line), name));
+        if self.has_two_lines() {
+            shapes.push(text(
+                &format!("small {ink}"),
+                (at.0, at.1 + line),
+                self.term(term),
+            ));
+        }
+        let corner = (at.0, at.1 - size.1 / 2.0);
+        let room = (self.pitch.1 - size.1) * 0.7;
+        if node.leads() {
+            shapes.push(
+                keyed(format!("crown-{id}"), corner)
+                    .class("ink")
+                    .draw(vec![crown(room.min(context.pick(13.0, 8.0)))]),
+            );
+        } else if seen.role.is_none() {
+            let mark = vec![disc("paper", ORIGIN, 8.0), cross(ORIGIN, 5.0)];
+            shapes.push(keyed(format!("down-{id}"), (left + 3.0, corner.1 + 3.0)).draw(mark));
+        }
+        let drawing = shapes.into_iter().collect();
+        match size.1 >= 30.0 {
+            true => selectable_over(
+                context.frame,
+                label::node_id(id),
+                label::node(node, context.lang),
+                pill("hit-area", at, size, 10.0),
+                drawing,
+            ),
+            false => drawing,
+        }
+    }
+
+    fn term(&self, term: u64) -> String {
+        match self.context.frame.is_compact() || term > 99 {
+            true => format!("t{term}"),
+            false => self
+                .context
+                .say(format!("term {term}"), format!("任期 {term}")),
+        }
+    }
+
+    /// An entry's box around the origin.
+    fn entry(&self, shape: &str, ink: &str, above: &str, what: &str) -> Vec<Html> {
+        let fit = |words: &str| fitted(words, self.context.pick(12.5, 10.5), self.cell.0);
+        let line = if self.has_two_lines() {
+            self.context.pick(10.0, 7.5)
+        } else {
+            0.0
+        };
+        let mut shapes = vec![
+            pill(shape, ORIGIN, self.cell, 5.0),
+            text(&format!("b {ink}"), (0.0, line), fit(what)),
+        ];
+        shapes.extend(
+            self.has_two_lines()
+                .then(|| text(&format!("small {ink}"), (0.0, -line), fit(above))),
+        );
+        shapes
+    }
+
+    fn log(&self, node: &NodeView) -> Html {
+        let (context, seen) = (self.context, &node.seen);
+        let (id, y) = (seen.id, self.y(seen.id));
+        let source = context.node(seen.leader).filter(|_| !node.leads());
+        let duplicate = entries::duplicate(context);
+        let mut shapes = vec![rect(
+            "sunk",
+            (self.corner.0, y - 3.0),
+            (self.pitch.0 * (self.last + 1 - self.first) as f64, 6.0),
+            3.0,
+        )];
+        if seen.compacted >= self.first {
+            shapes.push(self.snapshot(node));
+        }
+        for entry in seen.log.iter().filter(|it| it.index >= self.first) {
+            let at = (self.x(entry.index), y);
+            let is_repeated = duplicate.is_some_and(|[first, _]| first.text == entry.text);
+            let above = match request_id(&entry.text).filter(|_| is_repeated) {
+                Some(request) => request.to_owned(),
+                None => self.term(entry.term),
+            };
+            let is_skipped = context.view.skipped(node, entry);
+            let what = if is_skipped {
+                context.say("skip", "跳过").to_owned()
+            } else {
+                content(context, &entry.text)
+            };
+            let (shape, ink) = match entry.index <= seen.committed {
+                _ if is_skipped => ("good hollow", "good coloured"),
+                true => ("solid", "on"),
+                false => ("hollow dashed", ""),
+            };
+            let colour = match duplicate.filter(|_| is_repeated) {
+                Some([first, _]) if first != entry && !context.frame.world.setup().sessions => {
+                    "bad"
+                }
+                Some(_) => "waits",
+                None => colour_of(entry.term),
+            };
+            let from = source.map_or((self.node_edges().1, y), |it| (at.0, self.y(it.seen.id)));
+            let object = keyed(entry_key(id, entry.index, entry.term), at)
+                .class(colour)
+                .from(from);
+            shapes.push(object.draw(self.entry(shape, ink, &above, &what)));
+        }
+        let x = if seen.committed < self.first {
+            self.corner.0
+        } else {
+            self.x(seen.committed.min(self.last)) + self.pitch.0 / 2.0
+        };
+        let reach = self.cell.1 / 2.0 + 3.0;
+        let mut line = vec![path(
+            "ink line thick",
+            through(&[(0.0, -reach), (0.0, reach)]),
+        )];
+        if node.leads() && self.pitch.1 - self.cell.1 >= 38.0 {
+            line.push(text(
+                "small",
+                (0.0, -reach - 9.0),
+                context.say("commit index", "提交索引"),
+            ));
+        }
+        shapes.push(
+            keyed(format!("commit-{id}"), (x, y))
+                .span((0.5, 1.0))
+                .draw(line),
+        );
+        shapes.into_iter().collect()
+    }
+
+    /// One parcel in place of the compacted entries.
+    fn snapshot(&self, node: &NodeView) -> Html {
+        let (context, id, index) = (self.context, node.seen.id, node.seen.compacted);
+        let (left, right) = (self.x(self.first), self.x(index));
+        let (x, size) = (
+            (left + right) / 2.0,
+            (right - left + self.cell.0, self.cell.1),
+        );
+        let sender = context
+            .happenings()
+            .rev()
+            .find_map(|happening| match happening {
+                SimEvent::Delivered(it) if it.to == id && it.snapshot.as_ref()?.index == index => {
+                    Some(it.from)
+                }
+                _ => None,
+            });
+        let words = match sender {
+            _ if size.0 < 125.0 => format!("≤{index}"),
+            Some(sender) => context.say(
+                format!("snapshot from n{sender}"),
+                format!("来自 n{sender} 的快照"),
+            ),
+            None => context.say(
+                format!("snapshot to {index}"),
+                format!("快照，到索引 {index}"),
+            ),
+        };
+        let mut parcel = keyed(format!("snapshot-{id}-{index}"), (x, self.y(id))).class("c4");
+        if let Some(sender) = sender {
+            parcel = parcel.from((x, self.y(sender)));
+        }
+        parcel.draw(vec![
+            pill("solid rim", ORIGIN, size, 12.0),
+            text("on b", ORIGIN, words),
+        ])
+    }
+
+    /// An overwritten entry. It keeps its key, so it slides out of the log.
+    fn ghost(&self, lost: &Overwritten) -> Html {
+        let what = lost
+            .text
+            .as_ref()
+            .map_or("?".to_owned(), |it| content(self.context, it));
+        let what = if lost.more > 0 {
+            self.context
+                .pick(format!("{what} (+{})", lost.more), format!("{what},…"))
+        } else {
+            what
+        };
+        let mut shapes = self.entry("hollow dashed", "coloured", &self.term(lost.term), &what);
+        let corner = (self.cell.0 / 2.0 - 2.0, 1.0 - self.cell.1 / 2.0);
+        shapes.push(cross(corner, self.context.pick(6.0, 3.5)));
+        let log = self
+            .context
+            .node(lost.node)
+            .map_or(&[][..], |it| &it.seen.log);
+        let is_back = log
+            .iter()
+            .any(|it| (it.index, it.term) == (lost.index, lost.term));
+        let key = entry_key(lost.node, lost.index, lost.term) + if is_back { "-lost" } else { "" };
+        keyed(key, (self.x(self.last + 1), self.y(lost.node)))
+            .class("bad")
+            .draw(shapes)
+    }
+
+    fn register(&self, node: &NodeView) -> Html {
+        let (at, width) = (
+            self.register_at(node.seen.id),
+            self.context.pick(66.0, 44.0),
+        );
+        let held = if node.node.is_some() {
+            value(&node.seen.register)
+        } else {
+            "–".to_owned()
+        };
+        let size = (width, self.cell.1.min(self.context.pick(44.0, 30.0)));
+        group(
+            "",
+            vec![
+                pill("sunk", at, size, 8.0),
+                text("b", at, fitted(&held, self.context.pick(12.5, 10.5), width)),
+            ],
+        )
+    }
+}
+
+fn entry_key(node: NodeId, index: Index, term: u64) -> String {
+    format!("entry-{node}-{index}-{term}")
+}
