@@ -105,7 +105,7 @@ impl<'a> Ring<'a> {
     pub(super) fn lost_at(&self, from: NodeId, to: NodeId) -> Point {
         let short = self
             .wall_between(from, to)
-            .map_or(0.0, |_| self.context.pick(16.0, 10.0));
+            .map_or(0.0, |_| self.context.pick(28.0, 17.0));
         self.lane(from, to, self.break_of(from, to) - short)
     }
 

@@ -4,7 +4,6 @@
 
 use raft::{Index, NodeId};
 use raft_world::raft::EntrySummary;
-use sim::SimEvent;
 use stage_kit::selectable_over;
 use stage_kit::shapes::{
     Point, cross, disc, fitted, group, keyed, path, pill, rect, text, through, wall,
@@ -17,6 +16,7 @@ use super::ring::{crown, role};
 use crate::raft::label;
 use crate::raft::view::NodeView;
 
+mod snapshot;
 mod traffic;
 
 const ORIGIN: Point = (0.0, 0.0);
@@ -314,44 +314,6 @@ impl<'a> Rows<'a> {
                 .draw(line),
         );
         shapes.into_iter().collect()
-    }
-
-    /// One parcel in place of the compacted entries.
-    fn snapshot(&self, node: &NodeView) -> Html {
-        let (context, id, index) = (self.context, node.seen.id, node.seen.compacted);
-        let (left, right) = (self.x(self.first), self.x(index));
-        let (x, size) = (
-            (left + right) / 2.0,
-            (right - left + self.cell.0, self.cell.1),
-        );
-        let sender = context
-            .happenings()
-            .rev()
-            .find_map(|happening| match happening {
-                SimEvent::Delivered(it) if it.to == id && it.snapshot.as_ref()?.index == index => {
-                    Some(it.from)
-                }
-                _ => None,
-            });
-        let words = match sender {
-            _ if size.0 < 125.0 => format!("≤{index}"),
-            Some(sender) => context.say(
-                format!("snapshot from n{sender}"),
-                format!("来自 n{sender} 的快照"),
-            ),
-            None => context.say(
-                format!("snapshot to {index}"),
-                format!("快照，到索引 {index}"),
-            ),
-        };
-        let mut parcel = keyed(format!("snapshot-{id}-{index}"), (x, self.y(id))).class("c4");
-        if let Some(sender) = sender {
-            parcel = parcel.from((x, self.y(sender)));
-        }
-        parcel.draw(vec![
-            pill("solid rim", ORIGIN, size, 12.0),
-            text("on b", ORIGIN, words),
-        ])
     }
 
     /// An overwritten entry. It keeps its key, so it slides out of the log.
