@@ -151,6 +151,8 @@ fn track(
             ));
         }
     }
+    // The gates must appear before the read reaches them.
+    let mut shapes = vec![keyed("gates", (0.0, 0.0)).span((0.0, 0.1)).draw(shapes)];
     let at = (
         stop.map_or(end - radius - 4.0, |stop| x(stop) - radius - 8.0),
         y,
