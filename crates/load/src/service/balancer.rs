@@ -40,6 +40,11 @@ pub trait Balancer: fmt::Debug {
     /// Records the outcome of a call.
     fn ended(&mut self, now: u64, call: Call, server: usize, outcome: Outcome);
 
+    /// The server of a client's long-lived connection, and when it was opened. Most balancers keep none.
+    fn connection(&self, _client: u64) -> Option<(usize, u64)> {
+        None
+    }
+
     /// Clones the balancer with its state.
     fn copy(&self) -> Box<dyn Balancer>;
 }
@@ -290,8 +295,8 @@ pub struct Sticky {
     /// How many servers a connecting client samples.
     of: usize,
     max_age: Option<u64>,
-    /// Each client's server, and when its connection expires.
-    homes: BTreeMap<u64, (usize, u64)>,
+    /// Each client's server, and when its connection was opened and expires.
+    homes: BTreeMap<u64, (usize, u64, u64)>,
     clients: Vec<usize>,
 }
 
@@ -315,7 +320,7 @@ impl Sticky {
     }
 
     fn disconnect(&mut self, client: u64) {
-        if let Some((server, _)) = self.homes.remove(&client) {
+        if let Some((server, ..)) = self.homes.remove(&client) {
             self.clients[server] -= 1;
         }
     }
@@ -324,7 +329,7 @@ impl Sticky {
 impl Balancer for Sticky {
     fn choose(&mut self, call: Call, random: &mut Rng) -> Option<usize> {
         match self.homes.get(&call.client) {
-            Some(&(home, expires)) if call.now < expires => return Some(home),
+            Some(&(home, _, expires)) if call.now < expires => return Some(home),
             _ => self.disconnect(call.client),
         }
         let drawn = (0..self.of).map(|_| below(random, self.servers));
@@ -332,16 +337,21 @@ impl Balancer for Sticky {
         let expires = self.max_age.map_or(u64::MAX, |age| {
             call.now + age - age / 10 + random.u64(..=age / 5)
         });
-        self.homes.insert(call.client, (server, expires));
+        self.homes.insert(call.client, (server, call.now, expires));
         self.clients[server] += 1;
         Some(server)
     }
 
     fn ended(&mut self, _: u64, call: Call, server: usize, outcome: Outcome) {
-        let home = self.homes.get(&call.client).map(|(home, _)| *home);
+        let home = self.homes.get(&call.client).map(|(home, ..)| *home);
         if outcome == Outcome::Refused && home == Some(server) {
             self.disconnect(call.client);
         }
+    }
+
+    fn connection(&self, client: u64) -> Option<(usize, u64)> {
+        let &(server, opened, _) = self.homes.get(&client)?;
+        Some((server, opened))
     }
 
     fn copy(&self) -> Box<dyn Balancer> {

@@ -73,6 +73,7 @@ impl Simulation {
     pub(super) fn deliver(&mut self, server: usize, request: &Request, gives_up: u64) -> Delivery {
         let now = self.now;
         self.tally.routed(server);
+        self.routed[server] += 1;
         let brief = self.settings.guard.brief;
         let is_degraded = brief.is_some_and(|(most, _)| self.queues[server].len(now) >= most);
         let too_late = if self.settings.deadlines {

@@ -12,6 +12,8 @@ pub(super) struct Chooser {
     last: usize,
     /// The servers sampled for the current call.
     drawn: Vec<usize>,
+    /// The same for two choices, whose fast path does without a list.
+    pair: [usize; 2],
 }
 
 impl Chooser {
@@ -19,6 +21,18 @@ impl Chooser {
         Chooser {
             last: servers.saturating_sub(1),
             drawn: Vec::new(),
+            pair: [0; 2],
+        }
+    }
+
+    /// The servers whose queues the latest choice among `all` compared.
+    pub(super) fn compared(&self, choice: BalancingPolicy, all: usize) -> Vec<usize> {
+        match choice {
+            _ if all == 1 => Vec::new(),
+            BalancingPolicy::Random | BalancingPolicy::RoundRobin => Vec::new(),
+            BalancingPolicy::Best(2) => self.pair.to_vec(),
+            BalancingPolicy::Best(_) => self.drawn.clone(),
+            BalancingPolicy::Least => (0..all).collect(),
         }
     }
 
@@ -55,6 +69,7 @@ impl Chooser {
                 let one = below(random, all);
                 let other = below(random, all - 1);
                 let other = other + usize::from(other >= one);
+                self.pair = [one, other];
                 match queues[other].len(now) < queues[one].len(now) {
                     true => other,
                     false => one,

@@ -26,6 +26,28 @@ impl Simulation {
         self.queues.iter().map(|it| it.count(self.now)).collect()
     }
 
+    /// The calls routed to each server so far, including those that it refused.
+    #[must_use]
+    pub fn routed(&self) -> &[u64] {
+        &self.routed
+    }
+
+    /// The servers whose queues were compared for the latest ordinary call. Empty with a custom balancer or a proxy.
+    #[must_use]
+    pub fn compared(&self) -> Vec<usize> {
+        if self.balancer.is_some() || self.proxy.is_some() || self.tally.calls == 0 {
+            return Vec::new();
+        }
+        let servers = self.settings.servers - self.settings.guard.pool;
+        self.choosers[0].compared(self.settings.choice, servers)
+    }
+
+    /// The server of a client's long-lived connection, and when it was opened.
+    #[must_use]
+    pub fn connection(&self, client: u64) -> Option<(usize, u64)> {
+        self.balancer.as_ref()?.connection(client)
+    }
+
     /// How many timeouts, retries, delays and responses are scheduled. Memory grows with this number.
     #[must_use]
     pub fn pending(&self) -> usize {

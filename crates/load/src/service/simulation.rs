@@ -76,6 +76,8 @@ pub struct Simulation {
     pub(super) is_plain: bool,
     /// The followed request, and its attempts.
     pub(super) followed: Option<(u64, Vec<Attempt>)>,
+    /// The calls routed to each server.
+    pub(super) routed: Vec<u64>,
 }
 
 impl Simulation {
@@ -121,6 +123,7 @@ impl Simulation {
             budgets: budgets(settings),
             tally: Tally::default(),
             followed: None,
+            routed: vec![0; settings.servers],
             is_plain: is_plain(settings),
             settings: settings.clone(),
         };

@@ -1,17 +1,20 @@
 //! The stage of the world `load`: the queues of two services and their latencies, or the answer to the last query.
 
+use std::rc::Rc;
+
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized, plural};
 use load_world::load::{Command, Event, LISTED_MAX, LoadWorld, Policy};
 use load_world::simulation::ms;
 use stage_kit::{
-    Band, Explanation, LineStyle, Scene, Selectable, Stage, Thread, TickKind, Timeline, Tone,
-    history_of,
+    Band, Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind, Timeline,
+    Tone, history_of,
 };
 use yew::prelude::*;
 
 use super::nginx;
 
+mod panels;
 mod ring;
 mod routing;
 mod towers;
@@ -23,9 +26,17 @@ pub struct LoadStage;
 /// The highest total cost of the commands that the inspector replays.
 const REPLAY_MAX: u64 = 30_000;
 const SIDES: [char; 2] = ['A', 'B'];
+/// The utilisation of a new world.
+const INITIAL_PERCENT: u64 = 95;
 
 impl Stage for LoadStage {
     type World = LoadWorld;
+
+    const PANELS: &'static [Panel<LoadWorld>] = panels::ALL;
+
+    fn playground_panel(world: &LoadWorld, log: &[Rc<Entry<LoadWorld>>]) -> Option<&'static str> {
+        panels::suited(world, log.last().map(|entry| &entry.command))
+    }
 
     fn draw(scene: &Scene<LoadWorld>) -> Html {
         let picture = match scene.last.last() {
@@ -102,7 +113,7 @@ impl Stage for LoadStage {
 
     fn timeline(branch: &Branch<LoadWorld>, lang: Lang) -> Timeline {
         let mut timeline = Timeline::of(branch);
-        let mut loads = vec![(0.0, 95)];
+        let mut loads = vec![(0.0, INITIAL_PERCENT)];
         for (i, entry) in branch.log().iter().enumerate() {
             let x = (i + 1) as f64;
             for event in entry.events() {

@@ -6,7 +6,7 @@
 
 use std::ops::Range;
 
-use lesson::{JudgedRun, Measurement, Offer, Reference, Refusal, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Offer, Reference, Refusal, Verb, World};
 
 use ::load::backoff::Jitter;
 use ::load::exact::MmcQueue;
@@ -27,7 +27,11 @@ pub use policy::{Policy, SAMPLED_CLIENTS};
 mod ring;
 pub use ring::Ring;
 
+mod routing;
+pub use routing::Routing;
+
 mod effects;
+mod film;
 mod metrics;
 mod proxied;
 mod reference;
@@ -58,9 +62,11 @@ pub struct LoadWorld {
     /// How far the services have been simulated; a new fault replays them from the start.
     played_ms: u64,
     sides: [Simulation; 2],
+    /// Where each side sent its latest requests, oldest first.
+    recent: [Vec<Routing>; 2],
 }
 
-/// Ignores the simulations, which the other fields determine.
+/// Ignores the simulations and their latest requests, which the other fields determine.
 impl PartialEq for LoadWorld {
     fn eq(&self, other: &LoadWorld) -> bool {
         let all = |it: &LoadWorld| {
@@ -181,7 +187,8 @@ impl LoadWorld {
     }
 
     /// The speed of each server.
-    fn speeds(&self) -> Vec<u64> {
+    #[must_use]
+    pub fn speeds(&self) -> Vec<u64> {
         let speed = |server| self.sizes.get(server).copied().unwrap_or(1);
         (0..self.servers).map(speed).collect()
     }
@@ -199,10 +206,10 @@ impl LoadWorld {
 impl LoadWorld {
     /// Resets the simulation to time 0.
     fn reset(&mut self) {
-        (self.now_ms, self.played_ms) = (0, 0);
+        self.now_ms = 0;
         self.stops.clear();
         self.restarts.clear();
-        self.sides = [0, 1].map(|side| self.simulation(side));
+        self.replay();
     }
 
     fn simulation(&self, side: usize) -> Simulation {
@@ -274,6 +281,7 @@ impl LoadWorld {
     /// Replays from the start, because a new fault also delays requests that are already queued.
     fn replay(&mut self) {
         self.sides = [0, 1].map(|side| self.simulation(side));
+        self.recent = Default::default();
         self.played_ms = 0;
     }
 
@@ -282,14 +290,10 @@ impl LoadWorld {
         budget::exceeded(&self.sides, self.plans.each_ref().map(Option::is_some))
     }
 
-    /// Simulates the next slice of time. Returns `true` while time remains.
-    fn run_slice(&mut self) -> bool {
+    /// The end of the next slice of time.
+    fn slice_end_ms(&self) -> u64 {
         let part = (REQUESTS_PER_SLICE * 1000 / self.requests_per_second().max(1)).max(1);
-        self.played_ms = self.now_ms.min(self.played_ms + part);
-        for side in &mut self.sides {
-            side.run_until(self.played_ms * MS);
-        }
-        self.played_ms < self.now_ms
+        self.now_ms.min(self.played_ms + part)
     }
 }
 
@@ -325,6 +329,7 @@ impl World for LoadWorld {
             now_ms: 0,
             played_ms: 0,
             sides: [placeholder.clone(), placeholder],
+            recent: Default::default(),
         };
         world.reset();
         world
@@ -340,10 +345,26 @@ impl World for LoadWorld {
         before: &LoadWorld,
         events: &mut Vec<Event>,
     ) -> Result<bool, Refusal> {
+        self.film_part(command, before, events, &mut Film::off())
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &LoadWorld,
+        events: &mut Vec<Event>,
+        film: &mut Film<LoadWorld>,
+    ) -> Result<bool, Refusal> {
         if events.is_empty() {
             self.begin_command(command, events)?;
         }
-        let is_unfinished = self.run_slice();
+        let until_ms = self.slice_end_ms();
+        if film.is_recording() {
+            self.film_slice(command, before.now_ms..until_ms, events.len(), film);
+        }
+        self.play_until(until_ms * MS);
+        self.played_ms = until_ms;
+        let is_unfinished = self.played_ms < self.now_ms;
         let Some(Event::Passed(ms, times)) = events.last_mut() else {
             return Ok(is_unfinished);
         };

@@ -197,32 +197,43 @@ impl Policy {
         tuning: &Tuning,
         without: usize,
     ) -> Option<usize> {
-        let clients = 0..SAMPLED_CLIENTS;
+        let before = self.placement(speeds, tuning, SAMPLED_CLIENTS, None)?;
+        if self != Policy::Hash {
+            // On a ring, the other servers keep their virtual nodes, and so their clients.
+            return Some(before.iter().filter(|it| **it == without).count());
+        }
+        let after = self.placement(speeds, tuning, SAMPLED_CLIENTS, Some(without))?;
+        Some(before.iter().zip(&after).filter(|(a, b)| a != b).count())
+    }
+
+    /// The servers that the first `clients` clients hash to, with one server removed or none; `None` if the algorithm does
+    /// not hash.
+    pub(super) fn placement(
+        self,
+        speeds: &[u64],
+        tuning: &Tuning,
+        clients: u64,
+        without: Option<usize>,
+    ) -> Option<Vec<usize>> {
         match self {
             Policy::Hash => {
-                let mut maps = [None, Some(without)].map(|removed| {
-                    let servers = upstream_servers(tuning.weights(speeds), removed);
-                    let next = nginx::NextUpstream::default();
-                    let upstream = nginx::Upstream::new(nginx::Method::Hash, next, &servers);
-                    (upstream, servers)
-                });
-                let is_remapped = |client: &u64| {
+                let servers = upstream_servers(tuning.weights(speeds), without);
+                let next = nginx::NextUpstream::default();
+                let mut upstream = nginx::Upstream::new(nginx::Method::Hash, next, &servers);
+                let server = |client: u64| {
                     let key = client.to_string();
-                    let [before, after] = maps.each_mut().map(|(upstream, servers)| {
-                        let mut request = upstream.begin(true);
-                        let key = Key::Text(key.as_bytes());
-                        let server = upstream.choose(0, &mut request, key, &mut || 0)?;
-                        upstream.ended(0, &mut request, Outcome::Status(200));
-                        Some(&servers[server].name)
-                    });
-                    before != after
+                    let mut request = upstream.begin(true);
+                    let key = Key::Text(key.as_bytes());
+                    let index = upstream.choose(0, &mut request, key, &mut || 0)?;
+                    upstream.ended(0, &mut request, Outcome::Status(200));
+                    Some(index + usize::from(without.is_some_and(|gone| index >= gone)))
                 };
-                Some(clients.filter(is_remapped).count())
+                (0..clients).map(server).collect()
             }
-            // The other servers keep their virtual nodes, and so their clients.
             Policy::Ring | Policy::Bounded(_) => {
                 let ring = tuning.ring(speeds);
-                Some(clients.filter(|it| ring.server(*it) == without).count())
+                let server = |client| ring.clockwise(client).find(|it| Some(*it) != without);
+                (0..clients).map(server).collect()
             }
             _ => None,
         }

@@ -61,6 +61,18 @@ impl Ring {
         self.nodes[self.next_node(client) % self.nodes.len()].1
     }
 
+    /// The servers of all virtual nodes, clockwise from a client's position.
+    pub(super) fn clockwise(&self, client: u64) -> impl Iterator<Item = usize> {
+        let (before, after) = self.nodes.split_at(self.next_node(client));
+        after.iter().chain(before).map(|(_, server)| *server)
+    }
+
+    /// A client's position, as a fraction of the ring.
+    #[must_use]
+    pub fn position_of(client: u64) -> f64 {
+        f64::from(position(client)) / POSITIONS
+    }
+
     fn next_node(&self, client: u64) -> usize {
         let key = position(client);
         self.nodes.partition_point(|(at, _)| *at < key)
@@ -80,7 +92,8 @@ impl Ring {
     }
 
     /// The percentage of the ring that each server owns.
-    pub(super) fn shares(&self, servers: usize) -> Vec<f64> {
+    #[must_use]
+    pub fn shares(&self, servers: usize) -> Vec<f64> {
         let mut shares = vec![0.0; servers];
         for (server, _, length) in self.arcs() {
             shares[server] += length * 100.0;
@@ -112,9 +125,7 @@ impl Balancer for Ring {
         if (0..self.servers).all(is_down) {
             return Some(self.server(call.client));
         }
-        let (before, after) = self.nodes.split_at(self.next_node(call.client));
-        let mut clockwise = after.iter().chain(before).map(|(_, server)| *server);
-        clockwise.find(|server| !is_down(*server))
+        self.clockwise(call.client).find(|server| !is_down(*server))
     }
 
     fn ended(&mut self, _: u64, _: Call, _: usize, _: Outcome) {}

@@ -1,0 +1,280 @@
+//! A balancer that ignores the queues lets some grow while other servers idle. One that compares even two keeps them all
+//! short, and so cuts the tail latency.
+
+use load_world::load::Routing;
+use stage_kit::Picture;
+use stage_kit::shapes::*;
+use yew::Html;
+
+use super::Frame;
+use super::parts::{self, Columns, Server};
+use crate::load::SIDES;
+
+/// The queue lengths that can fill the height. With few steps, the scale seldom changes during a film.
+const SCALES: [usize; 9] = [8, 16, 32, 64, 125, 250, 1000, 5000, 25_000];
+
+/// One side's queues.
+struct Lanes {
+    columns: Columns,
+    lengths: Vec<usize>,
+    /// Where requests leave the balancer.
+    source: Point,
+    /// The height at which a request turns into its lane.
+    mouth: f64,
+    floor: f64,
+    /// The height of one request.
+    unit: f64,
+    radius: f64,
+}
+
+impl Lanes {
+    fn mouth_of(&self, server: usize) -> Point {
+        (self.columns.x(server), self.mouth)
+    }
+
+    fn top_of(&self, server: usize) -> f64 {
+        let length = self.lengths[server];
+        self.floor - (length as f64 * self.unit).max(length.min(2) as f64)
+    }
+
+    fn width(&self) -> f64 {
+        (self.columns.pitch() * 0.8).min(48.0)
+    }
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let queues = [0, 1].map(|side| frame.world.queues(side));
+    let longest = queues.iter().flatten().copied().max().unwrap_or(0);
+    let scale = SCALES.into_iter().find(|it| *it >= longest);
+    let mut shapes = vec![parts::divider(frame, frame.size().0 / 2.0)];
+    for (side, lengths) in queues.into_iter().enumerate() {
+        let columns = Columns::half(frame, side);
+        let (balancer, source) = parts::balancer(frame, columns);
+        let lanes = Lanes {
+            columns,
+            lengths,
+            source,
+            mouth: frame.pick(128.0, 78.0),
+            floor: frame.pick(420.0, 240.0),
+            unit: frame.pick(240.0, 130.0) / scale.unwrap_or(longest) as f64,
+            radius: (columns.pitch() * 0.44).min(frame.pick(13.0, 10.0)),
+        };
+        shapes.push(parts::title(frame, columns));
+        shapes.extend((0..columns.count).map(|server| lane(frame, &lanes, server)));
+        shapes.extend(requests(frame, &lanes));
+        shapes.extend(counts(&lanes));
+        shapes.extend([
+            balancer,
+            tail(frame, columns),
+            parts::result(frame, columns),
+        ]);
+    }
+    Picture::new(caption(frame), shapes)
+}
+
+/// A server, and its requests as a pile of bricks.
+fn lane(frame: &Frame, lanes: &Lanes, server: usize) -> Html {
+    let (columns, length, width) = (lanes.columns, lanes.lengths[server], lanes.width());
+    let (x, top) = (columns.x(server), lanes.top_of(server));
+    let total: usize = lanes.lengths.iter().sum();
+    let is_backlog = length >= 10 && length * columns.count >= 2 * total;
+    let class = if is_backlog { "bad solid" } else { "c1 solid" };
+    let (left, key) = (x - width / 2.0, columns.key("queue", server + 1));
+    let mut shapes = vec![
+        path(
+            "rule",
+            through(&[lanes.source, lanes.mouth_of(server), (x, lanes.floor)]),
+        ),
+        bar(key, class, (left, top), (width, lanes.floor - top)),
+    ];
+    if lanes.unit >= 3.5 {
+        let joint = |brick: usize| {
+            let y = lanes.floor - brick as f64 * lanes.unit;
+            through(&[(left, y), (left + width, y)])
+        };
+        shapes.push(path("rim", (1..length).map(joint).collect::<String>()));
+    }
+    let height = frame.pick(32.0, 20.0);
+    let at = (x, lanes.floor + 3.0 + height / 2.0);
+    let state = if length == 0 {
+        Server::Idle
+    } else {
+        Server::Busy("plain")
+    };
+    let node = state
+        .unless_stopped(frame.world, server)
+        .draw(server, at, (width, height));
+    let area = (at, (columns.pitch() - 2.0, height + 6.0));
+    shapes.push(parts::selectable_server(
+        frame,
+        (columns.side, server),
+        area,
+        node,
+    ));
+    group("", shapes)
+}
+
+/// Each queue's length above it. Where they do not all fit, the longest has priority.
+fn counts(lanes: &Lanes) -> Vec<Html> {
+    let columns = lanes.columns;
+    let longest = (0..columns.count)
+        .max_by_key(|it| lanes.lengths[*it])
+        .unwrap_or(0);
+    let words = |server: usize| lanes.lengths[server].to_string();
+    let x = |server: usize| columns.keep_inside(columns.x(server), &words(server));
+    let width = |server: usize| text_width(&words(server), 13.0);
+    let fits = |server: usize| {
+        let is_clear = (x(server) - x(longest)).abs() * 2.0 >= width(server) + width(longest)
+            || lanes.top_of(server) - lanes.top_of(longest) > 14.0;
+        server == longest || (width(server) <= columns.pitch() && is_clear)
+    };
+    let shown = (0..columns.count).filter(|it| lanes.lengths[*it] > 0 && fits(*it));
+    let count = |server| {
+        let class = if server == longest {
+            "b halo"
+        } else {
+            "quiet halo"
+        };
+        text(
+            class,
+            (x(server), lanes.top_of(server) - 10.0),
+            words(server),
+        )
+    };
+    shown.map(count).collect()
+}
+
+/// The latest requests: a stream of them in a time lapse, and otherwise the last one with its choice.
+fn requests(frame: &Frame, lanes: &Lanes) -> Vec<Html> {
+    let recent = frame.world.recent(lanes.columns.side);
+    let fall = |routing: &Routing, span| {
+        let (key, server) = (lanes.columns.key("request", routing.number), routing.server);
+        let end = (lanes.columns.x(server), lanes.top_of(server));
+        let request = keyed(key, end).class("c2").from(lanes.source);
+        let request = request.via(&[lanes.mouth_of(server)]).span(span);
+        request
+            .transient()
+            .draw(token(true, lanes.radius * 0.8, ""))
+    };
+    if frame.beat().is_some() && !is_following(frame) {
+        let falling = recent.iter().enumerate();
+        return falling
+            .map(|(at, it)| fall(it, stagger(at, recent.len(), 0.5)))
+            .collect();
+    }
+    let Some(latest) = recent.last() else {
+        return Vec::new();
+    };
+    let mut shapes = choice(lanes, latest);
+    if let [(one, first), (other, second)] = latest.compared[..]
+        && first != second
+        && !frame.is_compact()
+    {
+        let words = frame.lang.say("the shorter queue wins", "较短的队列胜出");
+        let x = (lanes.columns.x(one) + lanes.columns.x(other)) / 2.0;
+        let at = (lanes.columns.keep_inside(x, words), lanes.mouth + 24.0);
+        shapes.push(text("b halo", at, words));
+    }
+    shapes.extend(parts::is_running(frame).then(|| fall(latest, (0.35, 0.94))));
+    shapes
+}
+
+/// The probes that a request sent, with the lengths that they found, and the route that it took.
+fn choice(lanes: &Lanes, routing: &Routing) -> Vec<Html> {
+    let key = lanes.columns.key("route", routing.number);
+    let mouth = lanes.mouth_of(routing.server);
+    let end = (mouth.0, lanes.top_of(routing.server) - 20.0);
+    let route = [lanes.source, mouth, end];
+    let mut shapes = vec![arrow(key.clone(), "c2 thick", &route, (0.35, 0.94))];
+    for &(server, length) in &routing.compared {
+        let (at, key) = (
+            lanes.mouth_of(server),
+            format!("{key}-probe-{}", server + 1),
+        );
+        let is_chosen = server == routing.server;
+        let found = length.to_string();
+        let fits = text_width(&found, 12.0) <= 2.0 * lanes.radius;
+        let mut probe = token(
+            is_chosen,
+            lanes.radius,
+            if fits { found } else { String::new() },
+        );
+        let line = through(&[(lanes.source.0 - at.0, lanes.source.1 - at.1), (0.0, 0.0)]);
+        probe.insert(0, path("line dashed", line));
+        shapes.push(keyed(key, at).class("c2").span((0.05, 0.3)).draw(probe));
+    }
+    if !routing.is_accepted {
+        shapes.push(cross(end, 6.0));
+    }
+    shapes
+}
+
+/// The p99 latency as a bar, on one scale for both sides.
+fn tail(frame: &Frame, columns: Columns) -> Html {
+    let p99 = |side| frame.world.times(side).us[1] as f64;
+    let (own, other) = (p99(columns.side), p99(1 - columns.side));
+    let (at, height) = (
+        (columns.left, frame.pick(478.0, 274.0)),
+        frame.pick(14.0, 8.0),
+    );
+    let class = if own > 2.0 * other {
+        "bad solid"
+    } else {
+        "plain solid"
+    };
+    let width = columns.width * own / own.max(other).max(1.0);
+    let track = rect("sunk", at, (columns.width, height), 0.0);
+    group(
+        "",
+        vec![
+            track,
+            bar(columns.key("latency", "p99"), class, at, (width, height)),
+        ],
+    )
+}
+
+/// Whether the frame shows a single request of a run.
+fn is_following(frame: &Frame) -> bool {
+    frame
+        .beat()
+        .is_some_and(|beat| beat.kind.starts_with("request"))
+}
+
+fn caption(frame: &Frame) -> String {
+    let (world, lang) = (frame.world, frame.lang);
+    if let Some(server) = (0..world.servers()).find(|it| world.is_stopped(*it)) {
+        let ([a, b], number) = ([0, 1].map(|side| world.queues(side)[server]), server + 1);
+        return lang.say(
+            format!("Server {number} has stopped working; its queue is {a} at A and {b} at B."),
+            format!("服务器 {number} 停止了工作；它的队列在 A 有 {a} 个请求，在 B 有 {b} 个。"),
+        );
+    }
+    let step = |side: usize| {
+        let (routing, name) = (world.recent(side).last()?, SIDES[side]);
+        let (ahead, number) = (routing.ahead, routing.server + 1);
+        Some(match routing.compared[..] {
+            [] => lang.say(
+                format!("{name} picks server {number}, with {ahead} in flight"),
+                format!("{name} 选中服务器 {number}，前面有 {ahead} 个请求"),
+            ),
+            [(_, one), (_, other)] => lang.say(
+                format!("{name} compares queues of {one} and {other}, and picks server {number}"),
+                format!("{name} 比较队列长度 {one} 和 {other}，选中服务器 {number}"),
+            ),
+            ref all => lang.say(
+                format!(
+                    "{name} compares {} queues, and picks server {number}",
+                    all.len()
+                ),
+                format!("{name} 比较 {} 个队列，选中服务器 {number}", all.len()),
+            ),
+        })
+    };
+    match (frame.beat(), step(0), step(1)) {
+        (_, Some(a), Some(b)) if is_following(frame) => {
+            lang.say(format!("{a}; {b}."), format!("{a}；{b}。"))
+        }
+        (Some(_), ..) => parts::longest_queues(frame),
+        (None, ..) => parts::latencies(frame),
+    }
+}

@@ -1,0 +1,166 @@
+//! Where requests and clients go, for the stage.
+
+use ::load::service::Simulation;
+use ::load::{MS, SECOND};
+
+use super::LoadWorld;
+
+/// How many of its latest requests a side remembers.
+const RECENT_MAX: usize = 7;
+/// How many requests are expected in the time that is simulated one request at a time.
+const WINDOW_REQUESTS: u64 = 20;
+
+/// The choice of a server for one request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Routing {
+    /// The request's number, which is the same at A and B.
+    pub number: u64,
+    /// The chosen server.
+    pub server: usize,
+    /// Whether the request joined that server's queue.
+    pub is_accepted: bool,
+    /// The requests in flight that it found there.
+    pub ahead: usize,
+    /// The servers that the algorithm compared, each with its requests in flight.
+    pub compared: Vec<(usize, usize)>,
+}
+
+impl LoadWorld {
+    /// Where a side sent its latest requests, oldest first.
+    #[must_use]
+    pub fn recent(&self, side: usize) -> &[Routing] {
+        &self.recent[side]
+    }
+
+    /// The attempts that a side has routed to each server since the last reset.
+    #[must_use]
+    pub fn routed(&self, side: usize) -> &[u64] {
+        self.sides[side].routed()
+    }
+
+    /// The number of clients.
+    #[must_use]
+    pub fn clients(&self) -> u64 {
+        self.tuning.clients
+    }
+
+    /// The queue capacity per server, if it is bounded.
+    #[must_use]
+    pub fn queue_capacity(&self) -> Option<usize> {
+        self.room
+    }
+
+    /// The servers that the first `clients` clients hash to, with one server removed or none. `None` if the side does not
+    /// hash, or leaves that to nginx.
+    #[must_use]
+    pub fn placement(
+        &self,
+        side: usize,
+        clients: u64,
+        without: Option<usize>,
+    ) -> Option<Vec<usize>> {
+        self.ways()[side].placement(&self.speeds(), &self.tuning, clients, without)
+    }
+
+    /// The server of a client's long-lived connection, and the millisecond in which it was opened.
+    #[must_use]
+    pub fn connection(&self, side: usize, client: u64) -> Option<(usize, u64)> {
+        let (server, opened) = self.sides[side].connection(client)?;
+        Some((server, opened / MS))
+    }
+
+    /// The server that began to restart most recently, and the millisecond in which it did.
+    #[must_use]
+    pub fn latest_restart(&self) -> Option<(usize, u64)> {
+        let starts = self.restarts.iter().map(|it| (it.0, it.1));
+        let begun = starts.filter(|(_, from)| *from <= self.now_ms);
+        begun.max_by_key(|(_, from)| *from)
+    }
+
+    /// The nanoseconds before a stop in which requests are recorded.
+    pub(super) fn window(&self) -> u64 {
+        WINDOW_REQUESTS * SECOND / self.requests_per_second().max(1)
+    }
+
+    /// Simulates both sides up to a time in nanoseconds, and records the last requests before it.
+    pub(super) fn play_until(&mut self, until: u64) {
+        let window_start = until.saturating_sub(self.window());
+        for (side, recent) in self.sides.iter_mut().zip(&mut self.recent) {
+            side.run_until(window_start);
+            while let Some(at) = side.next_request().filter(|at| *at <= until) {
+                recent.extend(route_next(side, at));
+            }
+            recent.drain(..recent.len().saturating_sub(RECENT_MAX));
+            side.run_until(until);
+        }
+    }
+}
+
+/// Simulates up to the request that arrives `at` this time. `None` if nginx does not pass it on at once.
+fn route_next(side: &mut Simulation, at: u64) -> Option<Routing> {
+    side.run_until(at.saturating_sub(1));
+    let (lengths, routed) = (side.queue_lengths(), side.routed().to_vec());
+    let (number, refused) = (side.tally().requests, side.tally().refused);
+    side.run_until(at);
+    let server = (0..routed.len()).find(|&server| side.routed()[server] > routed[server])?;
+    let compared = side.compared().into_iter();
+    Some(Routing {
+        number,
+        server,
+        is_accepted: side.tally().refused == refused,
+        ahead: lengths[server],
+        compared: compared.map(|server| (server, lengths[server])).collect(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use lesson::World;
+    use test_kit::script;
+
+    use super::*;
+
+    fn played(lines: &str) -> LoadWorld {
+        let mut world = LoadWorld::new(2);
+        script::events(&mut world, lines);
+        world
+    }
+
+    #[test]
+    fn two_choices_send_a_request_to_the_shorter_of_the_compared_queues() {
+        let world = played("b p2c\nrun 5s");
+        assert_eq!(world.recent(1).len(), RECENT_MAX);
+        for (a, b) in world.recent(0).iter().zip(world.recent(1)) {
+            assert_eq!((a.number, a.compared.len()), (b.number, 0));
+            assert_eq!(b.compared.len(), 2);
+            assert!(b.compared.contains(&(b.server, b.ahead)), "{b:?}");
+            assert!(b.compared.iter().all(|it| it.1 >= b.ahead), "{b:?}");
+        }
+        assert_eq!(world.routed(1).iter().sum::<u64>(), world.times(1).requests);
+    }
+
+    #[test]
+    fn clients_are_placed_where_their_requests_go_and_never_on_a_removed_server() {
+        let world = played("a hash\nb consistent-hash");
+        for side in 0..2 {
+            assert_eq!(world.placement(side, 50, None), Some(world.next(side, 50)));
+            let without = world.placement(side, 50, Some(2)).expect("it hashes");
+            assert!(!without.contains(&2) && without.contains(&7), "{without:?}");
+        }
+    }
+
+    #[test]
+    fn a_restart_makes_only_the_clients_of_that_server_reconnect() {
+        let before = played("a sticky\nrun 2s");
+        let after = played("a sticky\nrun 2s\nrestart 2s\nrun 1s");
+        assert_eq!(after.latest_restart(), Some((0, 2000)));
+        for client in 0..after.clients() {
+            let [old, new] = [&before, &after].map(|it| it.connection(0, client).unwrap());
+            match old.0 {
+                0 => assert!(new.0 != 0 && new.1 >= 2000, "{new:?}"),
+                _ => assert_eq!(old, new),
+            }
+        }
+    }
+}
