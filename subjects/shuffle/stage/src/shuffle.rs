@@ -1,11 +1,14 @@
 //! The shuffle stage: the list, the threads of the running trial, and the answer to the last query.
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use shuffle_world::shuffle::{Event, Move, ShuffleWorld};
-use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
+mod panels;
 mod row;
 mod threads;
 
@@ -26,6 +29,15 @@ pub struct ShuffleStage;
 
 impl Stage for ShuffleStage {
     type World = ShuffleWorld;
+
+    const PANELS: &'static [Panel<ShuffleWorld>] = panels::ALL;
+
+    fn playground_panel(
+        world: &ShuffleWorld,
+        _: &[Rc<Entry<ShuffleWorld>>],
+    ) -> Option<&'static str> {
+        panels::suited(world)
+    }
 
     fn draw(scene: &Scene<ShuffleWorld>) -> Html {
         let answer = scene.world.answer();

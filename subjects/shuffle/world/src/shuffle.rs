@@ -20,7 +20,7 @@ use std::rc::Rc;
 use balance::generator::{Generator, Kind};
 use balance::trial::Operation;
 use balance::{Shuffle, Square, Trial};
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 
 mod command;
 pub use command::{Command, ExactQuery, Seeds, Test};
@@ -32,6 +32,7 @@ mod answer;
 pub use answer::{Answer, Clients, PermutationStats, Probability, ServerLoad, Verdict, row};
 pub use balance::run::{Counts, Settings};
 
+mod film;
 mod metrics;
 
 mod offers;
@@ -154,9 +155,9 @@ impl World for ShuffleWorld {
             Command::New(n) => self.new_list(n),
             Command::Shuffle { name, swaps } => self.choose_shuffle(name, swaps),
             Command::Generator { kind, seed } => Ok(self.choose_generator(kind, seed)),
-            Command::Draw => self.advance(|_| true),
-            Command::Step => self.advance(|event| matches!(event, Event::Moved(..))),
-            Command::Trial => self.advance(|_| false),
+            Command::Draw => self.advance(|_| true, &mut Film::off()),
+            Command::Step => self.advance(is_move, &mut Film::off()),
+            Command::Trial => self.advance(|_| false, &mut Film::off()),
             Command::Swap(a, b) => self.swap(a, b),
             Command::Reset => {
                 self.reset();
@@ -197,6 +198,17 @@ impl World for ShuffleWorld {
                 Ok(self.respond(Rc::new(Reply::now(answer))))
             }
         }
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        _: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        *events = self.film(command, film)?;
+        Ok(false)
     }
 
     fn precompute(event: &Event) -> bool {
@@ -280,7 +292,11 @@ impl ShuffleWorld {
 impl ShuffleWorld {
     /// Continues the running trial, or starts one, until it ends or a draw produces an event for which `enough` holds.
     /// Returns all events of that draw too.
-    fn advance(&mut self, enough: impl Fn(&Event) -> bool) -> Result<Vec<Event>, Refusal> {
+    fn advance(
+        &mut self,
+        enough: impl Fn(&Event) -> bool,
+        film: &mut Film<Self>,
+    ) -> Result<Vec<Event>, Refusal> {
         let mut events = Vec::new();
         let mut trial = match self.running.take() {
             Some(trial) => trial,
@@ -313,6 +329,13 @@ impl ShuffleWorld {
             );
             self.acts.extend(acts);
             done = events[before..].iter().any(&enough);
+            if trial.bound().is_some() && events[before..].iter().any(is_move) {
+                film.offer("moved", events.len(), || ShuffleWorld {
+                    order,
+                    running: Some(trial.clone()),
+                    ..self.clone()
+                });
+            }
         }
         self.order = trial.order().to_vec();
         if trial.bound().is_some() {
@@ -390,6 +413,10 @@ impl ShuffleWorld {
         events.extend(self.counts.clone().map(Event::Answer));
         events
     }
+}
+
+fn is_move(event: &Event) -> bool {
+    matches!(event, Event::Moved(..))
 }
 
 /// Applies an action to `order` and returns its event.

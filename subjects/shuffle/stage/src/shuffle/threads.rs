@@ -58,20 +58,24 @@ pub(super) fn draw(scene: &Scene<ShuffleWorld>) -> Html {
 }
 
 /// The list before the first move and after each move.
-fn rows(world: &ShuffleWorld) -> Vec<Vec<u8>> {
+pub(super) fn rows(world: &ShuffleWorld) -> Vec<Vec<u8>> {
     let mut order: Vec<u8> = (0..world.order().len() as u8).collect();
     let mut rows = vec![order.clone()];
-    for act in world.acts() {
-        let how = match *act {
-            Operation::Swap { i, j } => Move::Swap(i, j),
-            Operation::Insert { from, to } => Move::Insert(from, to),
-            Operation::Reverse { from, to } => Move::Reverse(from, to),
-            Operation::Draw { .. } | Operation::Compare { .. } => continue,
-        };
+    for how in moves(world) {
         apply(how, &mut order);
         rows.push(order.clone());
     }
     rows
+}
+
+/// The moves of the last trial so far.
+pub(super) fn moves(world: &ShuffleWorld) -> impl Iterator<Item = Move> {
+    world.acts().iter().filter_map(|act| match *act {
+        Operation::Swap { i, j } => Some(Move::Swap(i, j)),
+        Operation::Insert { from, to } => Some(Move::Insert(from, to)),
+        Operation::Reverse { from, to } => Some(Move::Reverse(from, to)),
+        Operation::Draw { .. } | Operation::Compare { .. } => None,
+    })
 }
 
 pub(super) fn apply(how: Move, order: &mut [u8]) {
@@ -94,7 +98,7 @@ pub(super) fn places(rows: &[Vec<u8>], element: u8) -> Vec<usize> {
 }
 
 /// The number of moves in a whole trial, so that the picture does not shrink while it runs.
-fn expected_moves(world: &ShuffleWorld) -> usize {
+pub(super) fn expected_moves(world: &ShuffleWorld) -> usize {
     use balance::Shuffle;
     let setup = world.settings();
     match setup.shuffle {

@@ -1,0 +1,119 @@
+//! The latest runs side by side, on one scale. Each shuffle that is not exactly fair has its own pattern of bias.
+
+use shuffle_world::shuffle::{Counts, Event};
+use stage_kit::Picture;
+use stage_kit::shapes::*;
+use yew::Html;
+
+use super::Frame;
+use super::shares::{self, Chart, Shares, percent};
+use crate::shuffle::strings;
+
+const RUNS_MAX: usize = 4;
+/// How far back runs are looked for, in events.
+const HISTORY_MAX: usize = 200;
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let runs = runs(frame);
+    let all: Vec<Shares> = runs.iter().map(|it| Shares::of(it)).collect();
+    let Some(latest) = all.last() else {
+        let words = frame.lang.say("no runs to compare", "还没有可比较的结果");
+        let hint = text("quiet", mix((0.0, 0.0), frame.size(), 0.5), words);
+        return Picture::new(shares::nothing_counted(frame), vec![hint]);
+    };
+
+    let most = all.iter().map(Shares::tallest).fold(0.0, f64::max);
+    // Up to three runs stand in a row, and four in a square.
+    let columns = if runs.len() == RUNS_MAX {
+        2
+    } else {
+        runs.len().max(2)
+    };
+    let cell = (
+        frame.size().0 / columns as f64,
+        frame.size().1 / runs.len().div_ceil(columns) as f64,
+    );
+    let mut shapes = Vec::new();
+    for (index, (counts, shares)) in runs.iter().zip(&all).enumerate() {
+        let corner = (
+            (index % columns) as f64 * cell.0,
+            (index / columns) as f64 * cell.1,
+        );
+        let (margin, above, below) = frame.pick((20.0, 96.0, 34.0), (7.0, 58.0, 20.0));
+        let chart = Chart {
+            origin: (corner.0 + margin, corner.1 + cell.1 - below),
+            size: (cell.0 - 2.0 * margin, cell.1 - above - below),
+            most,
+        };
+        shapes.extend(run(frame, counts, shares, &chart, corner.1));
+        if index + 1 == runs.len() && shares.is_unfair(shares.outlier().1) {
+            let at = (
+                chart.origin.0 + chart.size.0,
+                chart.at(0, 1, shares.fair()).1 - 10.0,
+            );
+            shapes.push(text("end halo", at, frame.lang.say("fair", "公平")));
+        }
+    }
+    Picture::new(latest.caption(frame), shapes)
+}
+
+/// The latest runs with different settings, oldest first.
+fn runs<'a>(frame: &Frame<'a>) -> Vec<&'a Counts> {
+    let mut runs: Vec<&Counts> = Vec::new();
+    for event in frame.history().take(HISTORY_MAX) {
+        if let Event::Answer(reply) = event
+            && let Some((counts, _)) = reply.counted()
+            && runs.iter().all(|it| it.settings() != counts.settings())
+        {
+            runs.insert(0, counts);
+        }
+        if runs.len() == RUNS_MAX {
+            break;
+        }
+    }
+    runs
+}
+
+/// One run: its shuffle, its bars, and the share that is furthest from fair.
+fn run(frame: &Frame, counts: &Counts, shares: &Shares, chart: &Chart, top: f64) -> Vec<Html> {
+    let (settings, lang, n) = (counts.settings(), frame.lang, counts.n());
+    // With a length of 0, the name always includes the number of swaps.
+    let name = strings::shuffle_name(settings.shuffle, 0, lang);
+    let key =
+        format!("{name}-{n}-{}-{}", settings.generator.name(), settings.seed).replace(' ', "-");
+    let middle = chart.origin.0 + chart.size.0 / 2.0;
+    let mut shapes = shares.bars(chart, &key);
+    let lines = match name.split_once([',', '（']) {
+        Some((kind, detail)) => vec![kind, detail.trim_matches([' ', '）'])],
+        None => vec![name.as_str()],
+    };
+    for (index, line) in lines.into_iter().enumerate() {
+        let at = (
+            middle,
+            top + frame.pick(22.0, 11.0) + index as f64 * frame.pick(20.0, 14.0),
+        );
+        let line = fitted(line, frame.pick(15.0, 11.0), chart.size.0 + 12.0);
+        shapes.push(text([frame.pick("head", "b"), "quiet"][index], at, line));
+    }
+    let pitch = chart.size.0 / n as f64;
+    for server in (0..n).filter(|it| pitch >= 16.0 && *it < 10) {
+        let at = (
+            chart.at(server, n, 0.0).0,
+            chart.origin.1 + frame.pick(14.0, 10.0),
+        );
+        shapes.push(text("quiet small", at, format!("s{server}")));
+    }
+    let (outlier, share) = shares.outlier();
+    let (x, y) = chart.at(outlier, n, shares.tallest());
+    let (class, words) = match shares.is_unfair(share) {
+        true => ("bad coloured big start halo", percent(share)),
+        false => (
+            "good coloured big start halo",
+            lang.say("fair", "公平").to_owned(),
+        ),
+    };
+    let right = chart.origin.0 + chart.size.0 - frame.pick(120.0, 82.0);
+    let at = ((x - pitch / 2.0).min(right), y - frame.pick(20.0, 13.0));
+    shapes.push(keyed(format!("{key}-verdict"), at).draw(vec![text(class, (0.0, 0.0), words)]));
+    shapes
+}

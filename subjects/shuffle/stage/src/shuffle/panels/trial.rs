@@ -1,0 +1,196 @@
+//! One shuffle, move by move. Each server leaves a line, so you can see which ones no move has touched.
+
+use shuffle_world::shuffle::Move;
+use stage_kit::shapes::*;
+use stage_kit::{Picture, selectable_over};
+use yew::Html;
+
+use super::Frame;
+use crate::shuffle::{point_id, strings, threads, touches};
+
+/// The most moves that are drawn; earlier ones are left out.
+const MOVES_MAX: usize = 14;
+
+struct Grid {
+    corner: Point,
+    pitch: Point,
+    /// The side of a server's square.
+    side: f64,
+}
+
+impl Grid {
+    fn at(&self, row: usize, position: usize) -> Point {
+        let x = self.corner.0 + (position as f64 + 0.5) * self.pitch.0;
+        (x, self.corner.1 + row as f64 * self.pitch.1)
+    }
+
+    /// The curve from one position to another in the next row.
+    fn bend(&self, row: usize, from: usize, to: usize) -> Vec<Point> {
+        let (start, end) = (self.at(row, from), self.at(row + 1, to));
+        let steps: u8 = if from == to { 1 } else { 12 };
+        let point = |step| {
+            let t = f64::from(step) / f64::from(steps);
+            (
+                mix(start, end, t * t * (3.0 - 2.0 * t)).0,
+                mix(start, end, t).1,
+            )
+        };
+        (0..=steps).map(point).collect()
+    }
+}
+
+pub(super) fn draw(frame: &Frame) -> Picture {
+    let (world, lang, n) = (frame.world, frame.lang, frame.world.order().len());
+    let moves: Vec<Move> = threads::moves(world).collect();
+    let skipped = moves.len().saturating_sub(MOVES_MAX);
+    let rows = &threads::rows(world)[skipped..];
+    let room = threads::expected_moves(world)
+        .max(moves.len())
+        .clamp(7, MOVES_MAX);
+    let (width, height) = frame.pick((570.0, 400.0), (306.0, 222.0));
+    let grid = Grid {
+        corner: frame.pick((130.0, 92.0), (78.0, 58.0)),
+        pitch: (width / n as f64, height / room as f64),
+        side: (width / n as f64 * 0.85).min(frame.pick(44.0, 30.0)),
+    };
+    let name = strings::shuffle_name(world.settings().shuffle, n, lang);
+    let (top, band) = (
+        grid.corner.1 - grid.side / 2.0 - 8.0,
+        grid.pitch.0.min(76.0),
+    );
+    let first = (
+        grid.at(0, 0).0,
+        top + height + grid.side + frame.pick(32.0, 24.0),
+    );
+    let mut shapes = vec![
+        text("head", (frame.size().0 / 2.0, frame.pick(26.0, 14.0)), name),
+        rect(
+            "sunk",
+            (first.0 - band / 2.0, top),
+            (band, height + grid.side + 16.0),
+            10.0,
+        ),
+        text("b", first, lang.say("gets the request", "收到请求")),
+    ];
+    for (row, &how) in moves[skipped..].iter().enumerate() {
+        let at = (
+            frame.pick(20.0, 4.0),
+            grid.corner.1 + (row as f64 + 0.5) * grid.pitch.1,
+        );
+        shapes.push(text("quiet start", at, move_name(frame, how)));
+    }
+    let mut squares = Vec::new();
+    // s0 comes last, so that it is on top.
+    for server in (0..n as u8).rev() {
+        let [line, square] = thread(
+            frame,
+            &grid,
+            &threads::places(rows, server),
+            server,
+            skipped,
+        );
+        shapes.push(line);
+        squares.push(square);
+    }
+    shapes.extend(squares);
+    for (position, &server) in world.order().iter().enumerate() {
+        let (at, label) = (
+            grid.at(rows.len() - 1, position),
+            strings::place(position, server, lang),
+        );
+        if grid.side >= 30.0 {
+            let area = pill("hit-area", at, (grid.side + 4.0, grid.side + 4.0), 8.0);
+            shapes.push(selectable_over(
+                frame,
+                point_id(position),
+                label,
+                area,
+                Html::default(),
+            ));
+        }
+    }
+    Picture::new(caption(frame, &moves), shapes)
+}
+
+fn move_name(frame: &Frame, how: Move) -> String {
+    match how {
+        Move::Swap(a, b) => format!("{} {a} {b}", frame.lang.say("swap", "交换")),
+        Move::Insert(from, to) => format!("{from} → {to}"),
+        Move::Reverse(..) => frame.lang.say("reverse", "反转").to_owned(),
+    }
+}
+
+/// A server's line through these positions, from an outline where it began; and the server itself.
+fn thread(frame: &Frame, grid: &Grid, places: &[usize], server: u8, skipped: usize) -> [Html; 2] {
+    let (colour, line) = if server == 0 {
+        ("c1", "c1 thick")
+    } else {
+        ("plain", "plain")
+    };
+    let bends = places
+        .windows(2)
+        .enumerate()
+        .map(|(row, it)| grid.bend(row, it[0], it[1]));
+    let bends: Vec<Vec<Point>> = bends.collect();
+    let mut shapes = Vec::new();
+    let (name, size) = (format!("s{server}"), (grid.side, grid.side));
+    let name = if text_width(&name, 13.0) <= grid.side {
+        name
+    } else {
+        String::new()
+    };
+    // Only the newest piece draws itself; a long list has too many for that.
+    let is_animated = frame.world.order().len() <= super::NAMED_MAX;
+    let (old, new) = bends.split_at(bends.len().saturating_sub(usize::from(is_animated)));
+    shapes.push(path(&format!("{line} line"), through(&old.concat())));
+    for bend in new {
+        let key = format!("line-{server}-{}", skipped + bends.len());
+        shapes.push(stroke(key, line, bend, WHOLE));
+    }
+    if bends.len() as f64 * grid.pitch.1 >= grid.side / 2.0 {
+        let start = grid.at(0, places[0]);
+        let outline = vec![
+            pill("hollow", start, size, 6.0),
+            text("quiet", start, name.clone()),
+        ];
+        shapes.push(group(colour, outline));
+    }
+    let at = grid.at(bends.len(), places[bends.len()]);
+    let has_moved = frame
+        .before()
+        .is_some_and(|it| threads::moves(it).count() + 1 == skipped + bends.len());
+    let via = new.first().filter(|_| has_moved).map_or(&[][..], |it| it);
+    let square = node(colour, (0.0, 0.0), grid.side, name);
+    let square = keyed(format!("server-{server}"), at)
+        .via(via)
+        .draw(vec![square]);
+    [group("", shapes), square]
+}
+
+fn caption(frame: &Frame, moves: &[Move]) -> String {
+    let (lang, first, count) = (frame.lang, frame.world.order()[0], moves.len());
+    let Some(&last) = moves.last() else {
+        let words = lang.say(
+            "The servers are in their configured order; a trial shuffles them once.",
+            "服务器按配置的顺序排列；一次试验就是洗一次牌。",
+        );
+        return words.to_owned();
+    };
+    if frame.world.running().is_some() || frame.world.trial() == 0 {
+        let how = strings::moved(last, lang);
+        return lang.say(
+            format!("In move {count}, {how}."),
+            format!("第 {count} 步：{how}。"),
+        );
+    }
+    match moves.iter().any(|how| touches(*how, 0)) {
+        true => lang.say(
+            format!("The shuffle puts s{first} first, so s{first} gets the request."),
+            format!("洗牌后 s{first} 排第一，请求发给 s{first}。"),
+        ),
+        false => lang.say(
+            "No move touched position 0, so s0 is still first and gets the request.".to_owned(),
+            "没有一步碰到位置 0，s0 仍排第一，请求发给它。".to_owned(),
+        ),
+    }
+}
