@@ -2,6 +2,7 @@
 //!
 //! | Kind | Offered |
 //! | --- | --- |
+//! | `started` | just after unequal servers get their first requests |
 //! | `elapsed` | at even intervals of a run |
 //! | `restart-1` .. | instead, once a restarting server has lost its clients |
 //! | `request-1` .. | after each of the last few requests of a long run; the very last is the command's end |
@@ -75,6 +76,10 @@ impl LoadWorld {
             }
         }
         if stops.is_empty() {
+            // Unequal servers are drawn with their shares of the traffic, which should be there before the queues grow.
+            if start_ms == 0 && !self.sizes.is_empty() {
+                stops.push((self.now_ms / 1000, "started"));
+            }
             let at_ms = |step| start_ms + (self.now_ms - start_ms) * step / INTERVALS;
             stops.extend((1..INTERVALS).map(|step| (at_ms(step), "elapsed")));
         }

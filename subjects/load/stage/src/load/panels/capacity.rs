@@ -167,14 +167,26 @@ fn backlog(frame: &Frame, columns: Columns, course: &Course) -> Html {
     // The word goes inside a tall pile, and beside the count of a low one.
     let is_inside = height >= 24.0 && text_width(word, 11.0) <= width;
     if is_inside {
-        shapes.push(text("on small", (course.x, at.1 + 12.0), word));
+        let key = columns.key("queued", course.server + 1);
+        shapes.push(parts::riding(
+            key,
+            "on small",
+            (course.x, at.1 + 12.0),
+            word.to_owned(),
+        ));
     }
     let wordings = (!is_inside).then(|| format!("{count} {word}")).into_iter();
     let words = wordings
         .chain([count])
         .find(|it| text_width(it, 12.0) <= course.room);
     if let Some(words) = words.filter(|_| length > 0) {
-        shapes.push(text("b small halo", (course.x, at.1 - 10.0), words));
+        let key = columns.key("length", course.server + 1);
+        shapes.push(parts::riding(
+            key,
+            "b small halo",
+            (course.x, at.1 - 10.0),
+            words,
+        ));
     }
     group(course.stream.colour(), shapes)
 }

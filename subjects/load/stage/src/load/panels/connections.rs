@@ -24,7 +24,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         count,
     });
     let spreads = columns.map(|it| Spread::new(frame, it));
-    let scale = Scale::new(frame.pick(66.0, 40.0), frame.pick(410.0, 226.0), &spreads);
+    let scale = Scale::new(frame.pick(90.0, 56.0), frame.pick(410.0, 226.0), &spreads);
     let mut shapes = vec![parts::divider(frame, split)];
     for (columns, spread) in columns.into_iter().zip(&spreads) {
         shapes.extend(heading(frame, columns));
@@ -75,13 +75,19 @@ fn restart(frame: &Frame, columns: Columns, spread: &Spread, scale: Scale) -> Ve
         ),
         head.draw(vec![tip((-1.0, 0.0), (0.0, 0.0), 10.0)]),
     ];
-    shapes.push(text(
-        "b halo",
+    let (at, words) = (
         (columns.middle(), y),
         lang.say("rolling restart", "滚动重启"),
+    );
+    shapes.push(pill(
+        "paper",
+        at,
+        (text_width(words, 13.0) + 12.0, 12.0),
+        0.0,
     ));
+    shapes.push(text("b", at, words));
     if spread.homes.iter().flatten().any(|home| home.1 >= from) {
-        let (right, y) = (columns.left + columns.width, frame.pick(76.0, 46.0));
+        let (right, y) = (columns.left + columns.width, frame.pick(72.0, 45.0));
         shapes.push(disc("c2 solid", (right - 8.0, y), frame.pick(7.0, 5.0)));
         shapes.push(text(
             "end halo",

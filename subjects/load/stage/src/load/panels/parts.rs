@@ -162,6 +162,11 @@ pub(super) fn result(frame: &Frame, columns: Columns) -> Html {
     group("", shapes)
 }
 
+/// A label that travels with the end of its bar.
+pub(super) fn riding(key: String, class: &str, at: Point, words: String) -> Html {
+    keyed(key, at).draw(vec![text(class, (0.0, 0.0), words)])
+}
+
 /// Whether simulated time passes on the way to this frame.
 pub(super) fn is_running(frame: &Frame) -> bool {
     matches!(frame.command(), Some(Command::Run(_))) && frame.refusal().is_none()

@@ -135,11 +135,8 @@ fn counts(lanes: &Lanes) -> Vec<Html> {
         } else {
             "quiet halo"
         };
-        text(
-            class,
-            (x(server), lanes.top_of(server) - 10.0),
-            words(server),
-        )
+        let at = (x(server), lanes.top_of(server) - 10.0);
+        parts::riding(columns.key("length", server + 1), class, at, words(server))
     };
     shown.map(count).collect()
 }

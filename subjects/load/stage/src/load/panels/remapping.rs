@@ -43,7 +43,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         let done = removal.filter(|it| side < it.sides_done);
         let seats = seats(frame, side, gone);
         shapes.push(parts::title(frame, columns));
-        shapes.extend(rule(frame, columns, &seats, gone, done.is_some()));
+        shapes.extend(rule(frame, columns, &seats, gone));
         shapes.extend(trays(frame, columns, gone));
         shapes.extend(clients(frame, columns, &seats, gone, done.is_some()));
         if let Some(count) = done.and_then(|it| it.remapped[side]) {
@@ -101,19 +101,13 @@ fn circle(frame: &Frame, columns: Columns) -> (Point, f64) {
 }
 
 /// How a side maps clients: its formula, or its ring with the clients on it.
-fn rule(
-    frame: &Frame,
-    columns: Columns,
-    seats: &[Seats],
-    gone: Option<usize>,
-    is_done: bool,
-) -> Vec<Html> {
+fn rule(frame: &Frame, columns: Columns, seats: &[Seats], gone: Option<usize>) -> Vec<Html> {
     let (world, lang, (centre, radius)) = (frame.world, frame.lang, circle(frame, columns));
     match world.ways()[columns.side] {
         Policy::Hash => {
             let weights = parts::weights(world);
             let total: u64 = weights.iter().sum();
-            let Some(server) = gone.filter(|_| is_done) else {
+            let Some(server) = gone else {
                 return vec![text("big mono", centre, format!("hash % {total}"))];
             };
             let (above, reach) = ((centre.0, centre.1 - radius * 0.5), radius * 0.7);
@@ -128,6 +122,7 @@ fn rule(
                     centre,
                     format!("hash % {}", total - weights[server]),
                 ),
+                legend(frame, (centre.0, centre.1 + radius * 0.85)),
             ]
         }
         Policy::Ring | Policy::Bounded(_) => {
@@ -160,6 +155,19 @@ fn rule(
             lang.say("does not hash", "不使用哈希"),
         )],
     }
+}
+
+/// What solid and hollow clients mean.
+fn legend(frame: &Frame, at: Point) -> Html {
+    let entry = |x: f64, class: &str, words: &str| {
+        [
+            disc(class, (x, 0.0), 6.0),
+            text("start", (x + 11.0, 0.0), words),
+        ]
+    };
+    let moves = entry(-64.0, "bad solid", frame.lang.say("moves", "迁移"));
+    let stays = entry(16.0, "c1 hollow", frame.lang.say("stays", "不动"));
+    place(at, [moves, stays].concat())
 }
 
 /// The top and the height of the trays, below the servers.
@@ -207,7 +215,7 @@ fn clients(
         let at = (columns.x(server), top + 3.0 + (row as f64 + 0.5) * pitch);
         let colour = match before.0 {
             first if Some(first) == gone => "c2",
-            first if first != server => "bad",
+            first if first != after.0 => "bad",
             _ => "c1",
         };
         let label = if radius >= 7.5 {

@@ -284,11 +284,8 @@ fn bars(frame: &Frame, circle: &Circle, shares: &[f64]) -> Vec<Html> {
             } else {
                 "b start"
             };
-            shapes.push(text(
-                class,
-                (left + size.0 + 5.0, y),
-                parts::percent(*share),
-            ));
+            let (key, at) = (format!("percent-{}", server + 1), (left + size.0 + 5.0, y));
+            shapes.push(parts::riding(key, class, at, parts::percent(*share)));
         }
     }
     shapes

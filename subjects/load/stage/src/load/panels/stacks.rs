@@ -131,9 +131,13 @@ impl Spread {
                 (_, true) => Server::Idle,
                 _ => Server::Busy("plain"),
             };
-            let node = state
-                .unless_stopped(frame.world, server)
-                .draw(server, at, (width, height));
+            let mut node = state.draw(server, at, (width, height));
+            if frame.world.is_stopped(server) {
+                // The server goes down first, and then its clients leave. The outline remains while the fault fades.
+                shapes.push(pill("plain line thin faint", at, (width, height), 6.0));
+                let outage = keyed(columns.key("down", server + 1), at).span((0.0, 0.1));
+                node = outage.draw(vec![Server::Down.draw(server, (0.0, 0.0), (width, height))]);
+            }
             let area = (at, (pitch - 1.0, height + 10.0));
             shapes.push(parts::selectable_server(
                 frame,
@@ -199,9 +203,11 @@ impl Spread {
                 None if (rank + 1) as f64 > capacities[server] * count as f64 => "bad",
                 _ => "c1",
             };
-            let mut object = keyed(key, at)
-                .class(colour)
-                .span(stagger(client, count, 0.6));
+            let mut object = keyed(key, at).class(colour).span(stagger(
+                client + count / 3,
+                count + count / 3,
+                0.65,
+            ));
             let earlier = frame
                 .before()
                 .and_then(|it| it.connection(columns.side, client as u64));
