@@ -30,7 +30,7 @@ mod cue;
 use cue::Cue;
 
 /// A film that starts by itself waits this long for its replay. It then goes straight from its first frame to its last.
-const PATIENCE_MS: f64 = 600.0;
+const PATIENCE_MS: f64 = 2_000.0;
 
 /// The value of the slider at the end of a film.
 const SLIDER_MAX: u32 = 1_000;

@@ -61,7 +61,8 @@ fn hidden_answers<R: Stage>(lesson: &Lesson, staging: &Staging) -> Vec<String> {
         for is_compact in [false, true] {
             view.is_compact = is_compact;
             let html = rendered(at_rest::<R>(&player, &view, Lang::En).html);
-            if !html.contains(&format!("data-point=\"{thing}\"")) {
+            let escaped = thing.replace('>', "&gt;");
+            if !html.contains(&format!("data-point=\"{escaped}\"")) {
                 let (lesson, id) = (&lesson.id, &predict.id);
                 errors.push(format!("{lesson}: the panel of #{id} lacks `{thing}`"));
             }
