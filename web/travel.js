@@ -78,7 +78,9 @@ function movesOf(old, scene) {
 function movesOfKnown(element, target) {
   if (target.dataset.draw === 'bar') return morph(element, target, ['x', 'y', 'width', 'height'], EASE);
   if (target.dataset.draw) return morph(element, target, ['stroke-dashoffset'], 'linear');
-  return journey(element, numbersIn(element.getAttribute('transform')), target);
+  // An object that keeps its place and its route has already made that journey.
+  const isSettled = ['transform', 'data-via', 'data-transient'].every((name) => element.getAttribute(name) === target.getAttribute(name));
+  return isSettled ? [] : journey(element, numbersIn(element.getAttribute('transform')), target);
 }
 
 /**
