@@ -36,8 +36,9 @@ export function travel(overlay, picture, ms) {
   if (moves.length > ANIMATIONS_MAX) moves = [];
   travelling = moves.map(({ element, keyframes, span: [start, end], easing }) =>
     element.animate(keyframes, { delay: start * ms, duration: Math.max(1, (end - start) * ms), easing, fill: 'both' }));
-  const fade = moves.length > 0 ? { delay: ms, duration: FADE_MS } : { duration: ms + FADE_MS };
-  travelling.push(overlay.animate({ opacity: [1, 0] }, { ...fade, fill: 'both' }));
+  // If nothing travels, the new frame appears at once. A slow fade would print one text over the other.
+  const delay = moves.length > 0 ? ms : 0;
+  travelling.push(overlay.animate({ opacity: [1, 0] }, { delay, duration: FADE_MS, fill: 'both' }));
   for (const animation of travelling) animation.pause();
   if (after.length === 0) copyScrolling(picture, overlay);
 }

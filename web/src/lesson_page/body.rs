@@ -85,7 +85,8 @@ pub fn LessonBody(props: &LessonBodyProps) -> Html {
         .as_ref()
         .filter(|it| **it != Notice::Opened && !super::notice::is_waiting(notebook_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
-    point_marks::use_marks(point_marks::Marks::of(&context), notebook_state.beside);
+    let drawing = (notebook_state.beside, projector.view(), frame);
+    point_marks::use_marks(point_marks::Marks::of(&context), drawing);
 
     let lang = page.lang;
     // Use the last entry as the cache key of the whole log, so that typing or seeking does not rebuild the timeline.

@@ -50,6 +50,7 @@ pub fn DescriptionView(props: &DescriptionViewProps) -> Html {
                     if is_captioned { <b>{ caption }</b> } else { { finding.clone() } }
                 </p>
                 if let Some(passing) = passing { <p aria-hidden="true"><b>{ passing }</b></p> }
+                if is_captioned { <div class="printed-finding">{ finding.clone() }</div> }
                 if is_captioned || !description.table.rows.is_empty() {
                     <details class="numbers">
                         <summary>{ lang.say("The numbers", "数字") }</summary>

@@ -70,6 +70,8 @@ struct State {
 
 struct Film {
     serial: u32,
+    /// The positions that it leads from and to.
+    range: Range<usize>,
     subject: Subject,
     /// Only the first still, while an action is pending.
     reel: Reel,
@@ -182,7 +184,18 @@ impl Projector {
 
     fn dispatch(&self, message: Message, send: &Callback<Message>) {
         // Playback and the playground's clock wait for the film. The learner's input never does.
-        if matches!(message, Message::Tick | Message::Elapse(_)) && self.is_playing() {
+        let waits = match message {
+            Message::Tick => self.is_playing(),
+            Message::Elapse(_) => self
+                .0
+                .state
+                .borrow()
+                .film
+                .as_ref()
+                .is_some_and(Film::is_watched),
+            _ => false,
+        };
+        if waits {
             return;
         }
         let cue = Cue::of(&message, &*self.0.session.borrow());
@@ -217,14 +230,18 @@ impl Projector {
         }
     }
 
-    /// Changes the view.
+    /// Changes the view. A film that is playing starts again in the new one.
     fn change(&self, change: impl FnOnce(&mut State)) {
-        let before = self.view();
+        let (before, is_playing) = (self.view(), self.is_playing());
         change(&mut self.0.state.borrow_mut());
-        if self.view() != before {
-            self.drop_outdated_film();
-            self.0.redraw.force_update();
+        if self.view() == before {
+            return;
         }
+        let film = self.0.state.borrow_mut().film.take();
+        if let Some(film) = film.filter(|_| is_playing) {
+            self.load(film.range, Action::Play, PATIENCE_MS);
+        }
+        self.0.redraw.force_update();
     }
 
     /// Applies an action to the film, which is that of the current step if there is none yet.
@@ -251,11 +268,17 @@ impl Projector {
         let (subject, start) = (self.subject(), now());
         let mut state = self.0.state.borrow_mut();
         let session = self.0.session.borrow();
-        let mut builder = session.film(range, subject.view.clone(), self.0.lang, &state.send);
+        let mut builder = session.film(
+            range.clone(),
+            subject.view.clone(),
+            self.0.lang,
+            &state.send,
+        );
         state.serial += 1;
         let serial = state.serial;
         state.film = Some(Film {
             serial,
+            range,
             subject,
             reel: builder.opening(),
             pending: Some(action),
@@ -364,6 +387,11 @@ impl Film {
             Some(action) => action != Action::Play,
             None => self.time >= self.reel.duration(),
         }
+    }
+
+    /// Whether it is playing, paused before its end, or being built.
+    fn is_watched(&self) -> bool {
+        self.pending.is_some() || !self.is_over()
     }
 
     fn travel_key(&self) -> String {

@@ -3,6 +3,7 @@
 //! The marks are attributes that an effect sets on the drawing, so no stage has to know about them.
 
 use lesson::{Answer, Block};
+use stage_kit::View;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -51,10 +52,11 @@ impl Marks {
     }
 }
 
-/// Sets the attribute `data-mark` on the marked items. `beside` is the run beside this one, with which the drawing changes.
+/// Sets the attribute `data-mark` on the marked items. `drawing` is what the drawing changes with at one position: the run
+/// beside this one, the view, and the frame of a film.
 #[hook]
-pub fn use_marks(marks: Option<Marks>, beside: Option<usize>) {
-    use_effect_with((marks, beside), |(marks, _)| {
+pub fn use_marks(marks: Option<Marks>, drawing: (Option<usize>, View, Option<usize>)) {
+    use_effect_with((marks, drawing), |(marks, _)| {
         let marked = marks.as_ref().and_then(mark).unwrap_or_default();
         move || {
             for item in marked {

@@ -32,9 +32,10 @@ pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
         Some(projection) => (projection.still.html, projection.previous),
         None => (here.html, None),
     };
+    // Not on the click, which may be a control's and start the next film.
     let skip = {
         let projector = context.projector.clone();
-        Callback::from(move |_: MouseEvent| projector.skip())
+        Callback::from(move |_: PointerEvent| projector.skip())
     };
     let layout = match notebook_state.beside {
         Some(_) => Some("two"),
@@ -63,7 +64,7 @@ pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
                     onclick={context.on(Message::Trace)}>{ lang.say("Trace", "运行记录") }</button>
             </div>
             <div class={classes!("stage-body", notebook_state.drawer.is_none().then_some("wide"))}>
-                <div class={classes!("pics", layout)} id="stage-panel" role="tabpanel" onclick={skip}>
+                <div class={classes!("pics", layout)} id="stage-panel" role="tabpanel" onpointerdown={skip}>
                     if let Some(id) = &notebook_state.pointing { { pointing_banner(context, id) } }
                     else if let Some(marks) = Marks::of(context) { { marks.banner(context) } }
                     else { { run_banner(context) } }

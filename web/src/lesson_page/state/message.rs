@@ -242,6 +242,7 @@ impl NotebookState {
             Message::Unrestore(cell) => self.unrestore(cell),
             Message::Forget(id) => {
                 self.work += 1;
+                self.marked = None;
                 self.predictions.remove(&id);
             }
             Message::Pointing(id) => (self.pointing, self.picked) = (id, None),
@@ -381,6 +382,7 @@ impl<W: World> State<W> {
             Message::Redo => drop(self.player.redo()),
             Message::Run(cell) => {
                 self.sheet.work += 1;
+                self.sheet.marked = None;
                 self.run_cell(cell);
             }
             Message::Stop(cell) => self.stop_cell(cell),
