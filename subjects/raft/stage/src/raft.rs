@@ -74,6 +74,12 @@ impl Stage for RaftStage {
             panels::partition::draw,
         ),
         Panel::new("voters", "Voters", "投票者", panels::voters::draw),
+        Panel::new(
+            "majorities",
+            "Two majorities",
+            "新旧多数派",
+            panels::majorities::draw,
+        ),
         Panel::new("logs", "Logs", "日志", panels::logs::draw),
         Panel::new(
             "restriction",

@@ -8,6 +8,7 @@ use raft_world::raft::{Command, RaftWorld, ReadMode, StorageMode};
 pub(super) mod check_quorum;
 pub(super) mod election;
 pub(super) mod logs;
+pub(super) mod majorities;
 pub(super) mod partition;
 pub(super) mod reads;
 pub(super) mod ready;

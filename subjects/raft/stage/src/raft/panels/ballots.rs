@@ -179,7 +179,7 @@ impl Ballot {
             colour: colour_of(candidate),
             titles: vec![title, short, format!("n{candidate}")],
             seats: self.voters.len(),
-            // A joint configuration needs two majorities, which one line cannot show.
+            // A joint configuration needs two majorities, which one frame cannot show.
             needed: Some(self.needed()).filter(|_| !is_joint),
             yes: self.granted.clone(),
             no: self.rejected.iter().chain(silent).copied().collect(),

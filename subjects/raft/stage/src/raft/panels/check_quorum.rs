@@ -30,7 +30,13 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         );
         if node.leader() == id {
             let left = period.saturating_sub(elapsed);
-            let words = context.say(format!("check in {left}"), format!("{left} 刻度后检查"));
+            let words = match id == 1 && context.view.nodes.len() > 2 {
+                true => context.say(
+                    format!("quorum check in {left}"),
+                    format!("{left} 刻度后检查多数派"),
+                ),
+                false => context.say(format!("check in {left}"), format!("{left} 刻度后检查")),
+            };
             let words = if id == 1 || !frame.is_compact() && context.view.nodes.len() <= 3 {
                 words
             } else {
@@ -55,14 +61,19 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         if resigned == Some(id) {
             marks.push(ring.note(id, "bad", context.say("stepped down", "已退位")));
         } else if let Some(Ballot { candidate, .. }) = ignored {
-            marks.push(ring.note(
-                id,
-                "ink",
-                &context.say(
-                    format!("ignores n{candidate}"),
-                    format!("忽略 n{candidate}"),
+            let reason = match node.leader() {
+                leader if frame.is_compact() || leader == raft::NOBODY => String::new(),
+                leader if leader == id => context.say("leads, so ", "仍在领导，").to_owned(),
+                leader => context.say(
+                    format!("hears n{leader}, so "),
+                    format!("能收到 n{leader} 的消息，"),
                 ),
-            ));
+            };
+            let words = context.say(
+                format!("{reason}ignores n{candidate}"),
+                format!("{reason}忽略 n{candidate}"),
+            );
+            marks.push(ring.note(id, "ink", &words));
         }
     }
     let heading = heading(context, &ballots, resigned);
@@ -111,7 +122,7 @@ fn responses(context: &Context, node: &Node) -> Tally {
             ],
             [
                 format!("上次检查后响应 n{id} 的节点"),
-                format!("响应 n{id} 的"),
+                format!("n{id} 收到的响应"),
             ],
         ),
         false => context.say(

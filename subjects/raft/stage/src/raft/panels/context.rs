@@ -5,7 +5,7 @@ use raft::NodeId;
 use raft_world::raft::{Event, NODES_MAX, RaftWorld};
 use sim::{Link, SimEvent};
 use stage_kit::Frame;
-use stage_kit::shapes::{identity, text};
+use stage_kit::shapes::{Point, group, identity, pill, text};
 use yew::Html;
 
 use crate::raft::label;
@@ -128,6 +128,15 @@ impl<'a> Context<'a> {
             ..=3 => label::listed(ids.iter().map(|id| label::node_id(*id)), self.lang),
             count => self.say(format!("{count} nodes"), format!("{count} 个节点")),
         }
+    }
+
+    /// The name of a horizontal wall, in a gap of it.
+    pub(super) fn wall_label(&self, at: Point) -> Html {
+        let gap = pill("paper", at, (60.0, 12.0), 0.0);
+        group(
+            "",
+            vec![gap, text("small", at, self.say("partition", "网络分区"))],
+        )
     }
 
     pub(super) fn heading(&self, Heading(colour, words): Heading) -> Html {

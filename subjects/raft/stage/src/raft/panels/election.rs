@@ -2,7 +2,8 @@
 
 use raft::{Message, MessageKind};
 use raft_world::raft::RaftWorld;
-use stage_kit::shapes::{arrow, cross, keyed};
+use small_sort::SmallSort;
+use stage_kit::shapes::{arrow, cross, keyed, text};
 use stage_kit::{Frame, Picture};
 use yew::Html;
 
@@ -15,7 +16,8 @@ use super::{messages, tally};
 pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
     let context = &Context::of(frame);
     let ring = Ring::new(context, frame.size().0);
-    let ballots = ballots::current(context);
+    let mut ballots = ballots::current(context);
+    ballots.small_sort_by_key(|it| ring.middle(&[it.candidate]));
     let tallies = Vec::from_iter(ballots.iter().map(|it| it.tally(context)));
     let majority = |it: &Ballot| {
         let key = format!("majority-{}-{}", it.candidate, it.term);
@@ -29,7 +31,7 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         cluster(context, &ring, &ballots, false),
         winners
             .iter()
-            .filter_map(|it| expired_timer(context, &ring, it))
+            .filter_map(|it| first_timer(context, &ring, it))
             .collect(),
         tally::draw(context, &ring, &tallies),
         context.heading(heading(context, &ballots)),
@@ -37,23 +39,24 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
     Picture::new(captions::caption(context, Topic::Elections), shapes).slow(context.is_wait())
 }
 
-/// An empty timer around a winner whose own timeout began the election. A phone has no room for its label.
-fn expired_timer(context: &Context, ring: &Ring, ballot: &Ballot) -> Option<Html> {
-    let mut timeouts = context
-        .frame
-        .world
-        .periods()
-        .iter()
-        .filter(|it| !it.is_leadership);
-    let has_timed_out = timeouts.any(|it| (it.node, it.term) == (ballot.candidate, ballot.term));
-    let words = context.say("timed out", "已超时").to_owned();
-    (has_timed_out && !context.frame.is_compact()).then(|| {
-        ring.timer(
-            format!("expired-{}", ballot.candidate),
-            ballot.candidate,
-            0.0,
-            words,
-        )
+/// A label beside a winner whose timer alone began the election. A phone has no room for it.
+fn first_timer(context: &Context, ring: &Ring, ballot: &Ballot) -> Option<Html> {
+    let periods = context.frame.world.periods().iter();
+    let timeouts = periods.filter(|it| !it.is_leadership && it.term == ballot.term);
+    let is_first = timeouts.map(|it| it.node).eq([ballot.candidate]);
+    let (x, y) = ring.at(ballot.candidate);
+    let (class, x) = match ring.middle(&[ballot.candidate]) < 0 {
+        true => ("small halo end", x - ring.radius - 10.0),
+        false => ("small halo start", x + ring.radius + 10.0),
+    };
+    let [above, below] = context.say(["its timer", "ran out first"], ["定时器", "最先到期"]);
+    (is_first && !context.frame.is_compact()).then(|| {
+        keyed(format!("first-{}", ballot.candidate), (x, y))
+            .span((0.8, 1.0))
+            .draw(vec![
+                text(class, (0.0, -8.0), above),
+                text(class, (0.0, 8.0), below),
+            ])
     })
 }
 
@@ -94,7 +97,10 @@ pub(super) fn cluster(
     let reaches = |it: &Message| travels(it) && context.is_up(it.to);
     let shapes = [
         ring.links(),
-        ballots.iter().map(|it| votes(context, ring, it)).collect(),
+        ballots
+            .iter()
+            .map(|it| votes(context, ring, it, colour_of(it.candidate)))
+            .collect(),
         ring.timers(),
         ring.nodes(),
         messages::draw(context, &waiting, &reaches, &|it| ring.route(it), &colour),
@@ -103,11 +109,10 @@ pub(super) fn cluster(
 }
 
 /// An arrow for each vote that has arrived, and a cross for each request that a partition stops.
-fn votes(context: &Context, ring: &Ring, ballot: &Ballot) -> Html {
+pub(super) fn votes(context: &Context, ring: &Ring, ballot: &Ballot, colour: &str) -> Html {
     let (candidate, term, round) = (ballot.candidate, ballot.term, u8::from(ballot.is_pre_vote));
     let class = format!(
-        "{} {}",
-        colour_of(candidate),
+        "{colour} {}",
         if ballot.is_pre_vote { "thin" } else { "thick" }
     );
     let gap = context.pick(13.0, 8.0);

@@ -1,6 +1,6 @@
-//! Log replication: an entry is committed once a majority has it, and until then a new leader can overwrite it.
+//! Log replication: an entry is committed once its leader hears that a majority has it, and until then a new leader can overwrite it.
 
-use raft::{EventKind, Index};
+use raft::{EventKind, Index, NodeId};
 use raft_world::raft::{EntrySummary, Event, RaftWorld, Request};
 use sim::{Invariant, SimEvent};
 use stage_kit::shapes::{arrow, text};
@@ -23,6 +23,11 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         write
             .map(|it| rows.highlight(it, below - 2.0))
             .unwrap_or_default(),
+        write
+            .and_then(|it| Acks::of(context, it))
+            .filter(|it| it.is_recent)
+            .map(|it| rows.acks(it.leader, &it.followers))
+            .unwrap_or_default(),
         rows.draw(),
         match duplicate {
             Some(pair) => retry(context, &rows, pair, below),
@@ -35,6 +40,65 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         .beat()
         .is_some_and(|it| ["overwritten", "installed"].contains(&it.kind));
     Picture::new(captions::caption(context, Topic::Logs), shapes).slow(is_slow)
+}
+
+/// What the newest leader has heard about one of its entries.
+struct Acks {
+    leader: NodeId,
+    /// The followers whose acknowledgement has arrived.
+    followers: Vec<NodeId>,
+    /// The copies that the leader knows of, with its own.
+    known: usize,
+    /// Whether one of those followers has yet to hear of a commit.
+    is_recent: bool,
+}
+
+impl Acks {
+    fn of(context: &Context, entry: &EntrySummary) -> Option<Self> {
+        let leaders = context.view.leaders();
+        let leader = leaders
+            .first()
+            .filter(|it| it.seen.term == entry.term)?
+            .node?;
+        let has_entry = |id: &NodeId| {
+            let progress = leader.tracker().progress.get(*id);
+            progress.is_some_and(|it| it.matched >= entry.index)
+        };
+        let mut followers = Vec::from_iter(context.ids().filter(has_entry));
+        let known = followers.len();
+        followers.retain(|id| *id != leader.id());
+        let mut nodes = followers.iter().filter_map(|id| context.node(*id));
+        let is_recent = nodes
+            .any(|it| context.reaches(leader.id(), it.seen.id) && it.seen.committed < entry.index);
+        Some(Acks {
+            leader: leader.id(),
+            followers,
+            known,
+            is_recent,
+        })
+    }
+
+    /// Why the entry is committed or not, if its number of copies does not say.
+    fn heading(&self, context: &Context, entry: &EntrySummary) -> Option<Heading> {
+        let Acks { leader, known, .. } = *self;
+        let (copies, nodes) = (holders(context, entry).len(), context.view.nodes.len());
+        if !is_committed(context, entry) {
+            let words = context.say(
+                format!("n{leader} knows of {known} of the {copies} copies: uncommitted"),
+                format!("已有 {copies} 个副本，n{leader} 只知道 {known} 个：未提交"),
+            );
+            return (known < copies).then_some(Heading("waits", words));
+        }
+        let (en, zh) = match self.followers[..] {
+            [id] => (format!("n{id}’s ack"), format!("n{id} 的")),
+            ref all => (format!("{} acks", all.len()), format!("{} 个", all.len())),
+        };
+        let words = context.say(
+            format!("n{leader} hears {en}: {known} of {nodes}, committed"),
+            format!("n{leader} 收到 {zh}确认：{known}/{nodes} 个副本，已提交"),
+        );
+        self.is_recent.then_some(Heading("good", words))
+    }
 }
 
 fn all_entries<'a>(context: &'a Context) -> impl Iterator<Item = &'a EntrySummary> {
@@ -138,8 +202,11 @@ pub(super) fn heading(context: &Context, rows: &Rows) -> Heading {
             (_, Some(SimEvent::Installed(id, _))) => {
                 return say(
                     "good",
-                    format!("n{id} catches up from a snapshot"),
-                    format!("n{id} 靠快照追上进度"),
+                    context.pick(
+                        format!("The entries it lacked are compacted, so n{id} gets a snapshot"),
+                        format!("n{id} catches up from a snapshot"),
+                    ),
+                    format!("缺少的条目已被压缩，n{id} 靠快照追上进度"),
                 );
             }
             (
@@ -181,6 +248,9 @@ pub(super) fn heading(context: &Context, rows: &Rows) -> Heading {
     let Some(write) = latest_write(context) else {
         return election::heading(context, &ballots::current(context));
     };
+    if let Some(heading) = Acks::of(context, write).and_then(|it| it.heading(context, write)) {
+        return heading;
+    }
     let (what, count, nodes) = (
         content(context, &write.text),
         holders(context, write).len(),
@@ -229,8 +299,8 @@ fn repetition(context: &Context) -> Option<Heading> {
         false => Heading(
             "bad",
             context.say(
-                format!("The retry applies {request} a second time"),
-                format!("重试让 {request} 再次生效"),
+                format!("The retry applies request {request} again"),
+                format!("重试让请求 {request} 再次生效"),
             ),
         ),
     })

@@ -1,11 +1,12 @@
 //! Messages: one in flight waits on its link, and one that was delivered or lost since the previous frame travels on.
 //!
 //! A vote request is a triangle, an append a square, a heartbeat a dot, and a response a tick or a cross.
+//! Where there is room, one message of each kind carries its name.
 
 use raft::{Message, MessageKind};
 use raft_world::raft::RaftWorld;
 use sim::SimEvent;
-use stage_kit::shapes::{Point, WHOLE, cross, disc, keyed, path, pill, through, tick};
+use stage_kit::shapes::{Point, WHOLE, cross, disc, keyed, path, pill, text, through, tick};
 use yew::Html;
 
 use super::context::{Context, EVENTS_MAX};
@@ -64,6 +65,28 @@ pub(super) fn draw(
     let is_second_leg = |message: &Message| message.kind.is_response() && is_new(message);
     let has_arrivals = ended.iter().any(|(_, is_lost)| !is_lost);
     let size = context.pick(13.0, 9.0);
+    let mut all = Vec::from_iter(ended.iter().map(|it| it.0));
+    all.extend(waiting);
+    let drawing = |message: &Message| {
+        let words = name(context, message);
+        let alike = all.iter().filter(|it| name(context, it) == words);
+        let first = alike.min_by_key(|it| (it.from, it.to));
+        let is_named = !context.frame.is_compact() && first.is_some_and(|it| *it == message);
+        // On a straight link the name trails, so that it stays clear of the receiver.
+        let way = route(message);
+        let is_below = match way.corners {
+            Some(_) => message.kind.is_response(),
+            None => way.end.1 < way.start.1,
+        };
+        let y = if is_below { 22.0 } else { -22.0 };
+        let mut shapes = symbol(message, size);
+        shapes.extend(
+            words
+                .filter(|_| is_named)
+                .map(|it| text("small halo", (0.0, y), it)),
+        );
+        shapes
+    };
     let mut shapes = Vec::new();
     for (message, is_lost) in ended {
         let way = route(message);
@@ -85,7 +108,7 @@ pub(super) fn draw(
             .class(colour(message))
             .from(way.start)
             .via(corners);
-        shapes.push(token.span(span).transient().draw(symbol(message, size)));
+        shapes.push(token.span(span).transient().draw(drawing(message)));
         if is_lost {
             let mark = keyed(format!("{}-lost", key(message)), end)
                 .from(end)
@@ -103,7 +126,7 @@ pub(super) fn draw(
         shapes.push(
             token
                 .span(if has_arrivals { (0.55, 1.0) } else { WHOLE })
-                .draw(symbol(message, size)),
+                .draw(drawing(message)),
         );
     }
     shapes.into_iter().collect()
@@ -149,6 +172,21 @@ fn key(message: &Message) -> String {
     format!("{kind}-{from}-{to}-{term}-{index}")
 }
 
+fn name(context: &Context, message: &Message) -> Option<&'static str> {
+    let (en, zh) = match message.kind {
+        _ if message.is_rejection => ("reject", "拒绝"),
+        MessageKind::Vote => ("vote?", "请求投票"),
+        MessageKind::PreVote => ("pre-vote?", "预投票"),
+        MessageKind::VoteResp | MessageKind::PreVoteResp => ("yes", "同意"),
+        MessageKind::App => ("append", "追加"),
+        MessageKind::AppResp => ("ack", "确认"),
+        MessageKind::Heartbeat => ("heartbeat", "心跳"),
+        MessageKind::Snap => ("snapshot", "快照"),
+        _ => return None,
+    };
+    Some(context.say(en, zh))
+}
+
 fn symbol(message: &Message, size: f64) -> Vec<Html> {
     let triangle = |class| {
         path(
@@ -165,7 +203,7 @@ fn symbol(message: &Message, size: f64) -> Vec<Html> {
         MessageKind::PreVote => vec![triangle("hollow")],
         MessageKind::Heartbeat => vec![disc("solid rim", ORIGIN, size * 0.6)],
         MessageKind::HeartbeatResp => vec![disc("hollow", ORIGIN, size * 0.5)],
-        MessageKind::Snap => vec![pill("ink solid rim", ORIGIN, (size * 2.6, size * 2.0), 3.0)],
+        MessageKind::Snap => vec![pill("c4 solid rim", ORIGIN, (size * 2.6, size * 2.0), 3.0)],
         _ if message.is_rejection => {
             vec![disc("bad hollow", ORIGIN, size), cross(ORIGIN, size * 0.38)]
         }

@@ -2,6 +2,7 @@
 
 use raft::{Message, MessageKind, NodeId};
 use raft_world::raft::{EntrySummary, RaftWorld};
+use small_sort::SmallSort;
 use stage_kit::{Frame, Picture};
 use yew::Html;
 
@@ -38,13 +39,23 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         let Some(entry) = leader.seen.log.last() else {
             continue;
         };
-        tallies.push(copies(context, id, entry, &voters));
+        let mut tally = copies(context, id, entry, &voters);
         match entry.index <= leader.seen.committed {
             _ if entry.text.is_empty() || !is_contrast => {}
-            true => notes.push(ring.note(id, "good", context.say("committed", "已提交"))),
+            true => {
+                let what = content(context, &entry.text);
+                tally.titles = vec![
+                    context.say(
+                        format!("n{id}: “{what}” is committed"),
+                        format!("n{id}：“{what}”已提交"),
+                    ),
+                    context.say(format!("n{id}: committed"), format!("n{id}：已提交")),
+                ];
+            }
             false if has_majority => {}
             false => notes.push(ring.note(id, "bad", context.say("cannot commit", "无法提交"))),
         }
+        tallies.push((ring.middle(&side), tally));
     }
     let colour = |it: &Message| {
         colour_of(if it.kind.is_response() {
@@ -59,6 +70,9 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
         replication(context, &ring, &colour),
     ]);
     shapes.extend(notes);
+    // Each tally is below its own side.
+    tallies.small_sort_by_key(|it| it.0);
+    let tallies = Vec::from_iter(tallies.into_iter().map(|it| it.1));
     shapes.extend([
         tally::draw(context, &ring, &tallies),
         context.heading(heading(context)),

@@ -56,6 +56,12 @@ impl<'a> Ring<'a> {
         place.copied().unwrap_or((self.width / 2.0, 150.0))
     }
 
+    /// How far to the right some nodes are, as a key for sorting.
+    pub(super) fn middle(&self, ids: &[NodeId]) -> i64 {
+        let offsets = ids.iter().map(|id| self.at(*id).0 - self.width / 2.0);
+        (offsets.sum::<f64>() / ids.len().max(1) as f64) as i64
+    }
+
     /// The point just outside a node, on the way to `target`.
     pub(super) fn edge(&self, id: NodeId, target: Point, gap: f64) -> Point {
         towards(self.at(id), target, self.radius + gap, 0.0)

@@ -150,7 +150,7 @@ impl<'a> Rows<'a> {
                     self.y(last) + self.pitch.1 / 2.0,
                 );
                 let left = if first > 1 && last < count {
-                    self.node_edges().0 - 5.0
+                    self.node_edges().0 - self.context.pick(10.0, 6.0)
                 } else {
                     4.0
                 };
@@ -158,6 +158,10 @@ impl<'a> Rows<'a> {
                 lines.extend((first > 1).then(|| wall((left, top), (right, top))));
                 lines.extend((last < count).then(|| wall((left, bottom), (right, bottom))));
                 lines.extend((lines.len() == 2).then(|| wall((left, top), (left, bottom))));
+                if shapes.is_empty() && self.pitch.1 - self.cell.1 >= 16.0 {
+                    let y = if last < count { bottom } else { top };
+                    lines.push(self.context.wall_label((right - 30.0, y)));
+                }
                 shapes.push(keyed(format!("wall-{first}-{last}"), ORIGIN).draw(lines));
             }
         }
@@ -322,13 +326,17 @@ impl<'a> Rows<'a> {
             .text
             .as_ref()
             .map_or("?".to_owned(), |it| content(self.context, it));
-        let what = if lost.more > 0 {
-            self.context
-                .pick(format!("{what} (+{})", lost.more), format!("{what},…"))
-        } else {
-            what
+        let (term, count) = (self.term(lost.term), lost.more + 1);
+        let (above, what) = match count {
+            1 => (term, what),
+            _ => {
+                let entries = self
+                    .context
+                    .say(format!("{count} entries"), format!("{count} 个条目"));
+                (self.context.pick(entries, term), format!("{what},…"))
+            }
         };
-        let mut shapes = self.entry("hollow dashed", "coloured", &self.term(lost.term), &what);
+        let mut shapes = self.entry("hollow dashed", "coloured", &above, &what);
         let corner = (self.cell.0 / 2.0 - 2.0, 1.0 - self.cell.1 / 2.0);
         shapes.push(cross(corner, self.context.pick(6.0, 3.5)));
         let log = self
@@ -349,17 +357,23 @@ impl<'a> Rows<'a> {
             self.register_at(node.seen.id),
             self.context.pick(66.0, 44.0),
         );
-        let held = if node.node.is_some() {
-            value(&node.seen.register)
-        } else {
-            "–".to_owned()
+        let (class, held) = match node.seen.register.as_str() {
+            _ if node.node.is_none() => {
+                ("small quiet", self.context.say("down", "宕机").to_owned())
+            }
+            "" => ("small quiet", self.context.say("empty", "无值").to_owned()),
+            held => ("b", value(held)),
         };
         let size = (width, self.cell.1.min(self.context.pick(44.0, 30.0)));
         group(
             "",
             vec![
                 pill("sunk", at, size, 8.0),
-                text("b", at, fitted(&held, self.context.pick(12.5, 10.5), width)),
+                text(
+                    class,
+                    at,
+                    fitted(&held, self.context.pick(12.5, 10.5), width),
+                ),
             ],
         )
     }

@@ -1,8 +1,8 @@
-//! Tallies: a seat per voter, filled from the left towards the majority line.
+//! Tallies: a seat per voter, filled from the left into a frame that holds a majority.
 
 use raft::NodeId;
 use stage_kit::shapes::{
-    Point, cross, disc, fitted, group, keyed, path, rect, text, text_width, through, token,
+    Point, cross, disc, fitted, group, keyed, rect, text, text_width, tick, token,
 };
 use yew::Html;
 
@@ -19,7 +19,7 @@ pub(super) struct Tally {
     /// The title, and shorter ones for when it does not fit.
     pub titles: Vec<String>,
     pub seats: usize,
-    /// The seats before the majority line.
+    /// The seats inside the majority frame.
     pub needed: Option<usize>,
     pub yes: Vec<NodeId>,
     pub no: Vec<NodeId>,
@@ -48,7 +48,7 @@ pub(super) fn draw(context: &Context, ring: &Ring, tallies: &[Tally]) -> Html {
 
 fn card(context: &Context, ring: &Ring, tally: &Tally, (x, y): Point, width: f64) -> Html {
     let (pad, height) = context.pick((16.0, 108.0), (7.0, 68.0));
-    let (title_y, seat_y) = context.pick((y + 22.0, y + 62.0), (y + 13.0, y + 38.0));
+    let (title_y, seat_y) = context.pick((y + 22.0, y + 62.0), (y + 12.0, y + 37.0));
     let room = width - 2.0 * pad - context.pick(58.0, 38.0);
     let size = context.pick(13.0, 12.0);
     let title = tally.titles.iter().find(|it| text_width(it, size) <= room);
@@ -57,7 +57,7 @@ fn card(context: &Context, ring: &Ring, tally: &Tally, (x, y): Point, width: f64
         .map(|it| fitted(it, size, room));
     let seats = tally.seats.clamp(1, 9);
     let pitch = ((width - 2.0 * pad) / seats as f64).min(context.pick(78.0, 52.0));
-    let radius = (pitch / 2.0 - 3.0).min(context.pick(19.0, 12.0));
+    let radius = (pitch / 2.0 - 3.0).min(context.pick(19.0, 11.0));
     let first = x + (width - pitch * seats as f64) / 2.0;
     let seat = |at: usize| (first + (at as f64 + 0.5) * pitch, seat_y);
     let mut shapes = vec![
@@ -87,18 +87,22 @@ fn card(context: &Context, ring: &Ring, tally: &Tally, (x, y): Point, width: f64
         shapes.push(no.draw(vec![cross((0.0, 0.0), radius * 0.42)]));
     }
     if let Some(needed) = tally.needed {
-        let line = first + needed as f64 * pitch;
-        let reach = context.pick(22.0, 13.0);
-        let words = context.say("majority", "多数派");
-        shapes.push(path(
-            "ink line thick",
-            through(&[(line, seat_y - reach), (line, seat_y + reach)]),
-        ));
+        let span = needed.min(seats) as f64 * pitch;
+        let reach = context.pick(24.0, 14.0);
+        let is_reached = tally.yes.len() >= needed;
+        let (edge, weight) = match is_reached {
+            true => ("line", "small b"),
+            false => ("line thin dashed", "small"),
+        };
         let at = (
-            line.min(x + width - 32.0),
-            y + height - context.pick(13.0, 9.0),
+            (first + span / 2.0).max(x + 32.0),
+            y + height - context.pick(12.0, 8.0),
         );
-        shapes.push(text("small", at, words));
+        shapes.extend([
+            rect(edge, (first, seat_y - reach), (span, 2.0 * reach), reach),
+            text(weight, at, context.say("majority", "多数派")),
+        ]);
+        shapes.extend(is_reached.then(|| tick((at.0 + context.say(39.0, 28.0), at.1), 4.5)));
     }
     group(tally.colour, shapes)
 }

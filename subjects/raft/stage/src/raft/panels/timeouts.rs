@@ -202,12 +202,12 @@ impl<'a> Lanes<'a> {
                 0.0,
             ));
             let words = context.pick(
-                context.say("leads until check", "领导到下次检查"),
+                context.say("until quorum check", "领导到下次检查"),
                 context.say("leads", "领导"),
             );
             shapes.extend(
-                (width > context.pick(120.0, 45.0))
-                    .then(|| text("", (left + width / 2.0, y), words)),
+                (width > context.pick(135.0, 50.0))
+                    .then(|| text("small start", (left + 14.0, y), words)),
             );
         }
         // Later periods are drawn first, so that none covers the dot at the end of an earlier one.
@@ -238,10 +238,10 @@ impl<'a> Lanes<'a> {
                 .any(|it| it.contains(&id) != it.contains(&(id + 1)))
         {
             let y = y + self.pitch() / 2.0;
-            shapes.push(
-                keyed(format!("wall-{id}"), (0.0, y))
-                    .draw(vec![wall((6.0, 0.0), (self.right, 0.0))]),
-            );
+            shapes.push(keyed(format!("wall-{id}"), (0.0, y)).draw(vec![
+                wall((6.0, 0.0), (self.right, 0.0)),
+                context.wall_label((self.right - 30.0, 0.0)),
+            ]));
         }
         group(colour_of(id), shapes)
     }
@@ -333,6 +333,13 @@ impl<'a> Lanes<'a> {
                 ((left + width + 10.0).min(self.right), y),
                 side * 0.17,
             ));
+            let mut periods = context.frame.world.periods().iter();
+            let last = periods.rfind(|it| it.node == period.node);
+            if last.is_some_and(|it| it.start == period.start) && left + width + 125.0 < self.right
+            {
+                let words = context.say("leader crashed", "领导者宕机");
+                shapes.push(text("small start halo", (left + width + 24.0, y), words));
+            }
         }
         shapes.into_iter().collect()
     }

@@ -1,11 +1,11 @@
 //! The messages beside the logs, each on a bracket from its sender's row to its receiver's.
 
-use raft::{Context as ReadContext, Message, MessageKind};
+use raft::{Context as ReadContext, Message, MessageKind, NodeId};
 use stage_kit::selectable_over;
-use stage_kit::shapes::{group, path, pill, through, tip};
+use stage_kit::shapes::{arrow, disc, group, keyed, path, pill, text, through, tick, tip};
 use yew::Html;
 
-use super::Rows;
+use super::{ORIGIN, Rows};
 use crate::raft::label;
 use crate::raft::panels::context::colour_of;
 use crate::raft::panels::messages::{self, Route};
@@ -14,16 +14,15 @@ use crate::raft::view::WAITING_MAX;
 impl Rows<'_> {
     /// A request waits in its receiver's row, and a response in its sender's.
     fn route(&self, message: &Message) -> Route {
-        let (from, to, edge) = (
-            self.y(message.from),
-            self.y(message.to),
-            self.node_edges().0,
-        );
-        let is_response = message.kind.is_response();
+        self.bracket(message.from, message.to, message.kind.is_response())
+    }
+
+    fn bracket(&self, from: NodeId, to: NodeId, is_response: bool) -> Route {
+        let (from, to, edge) = (self.y(from), self.y(to), self.node_edges().0);
         let x = if is_response {
-            self.context.pick(62.0, 47.0)
+            self.context.pick(66.0, 47.0)
         } else {
-            self.context.pick(24.0, 16.0)
+            self.context.pick(33.0, 16.0)
         };
         let shift = self.cell.1 * if is_response { 0.2 } else { -0.2 };
         let (from, to) = (from + shift, to + shift);
@@ -34,6 +33,44 @@ impl Rows<'_> {
             lost: (x, to + (from - to).signum() * self.pitch.1 * 0.6),
             corners: Some([(x, from), (x, to)]),
         }
+    }
+
+    /// The trace of the acknowledgements that have reached a leader.
+    pub(in crate::raft::panels) fn acks(&self, leader: NodeId, followers: &[NodeId]) -> Html {
+        let context = self.context;
+        let Some(&nearest) = followers.iter().min_by_key(|it| it.abs_diff(leader)) else {
+            return Html::default();
+        };
+        let trace = |&id: &NodeId| {
+            let way = self.bracket(id, leader, true);
+            let [first, second] = way.corners.unwrap_or([way.rest; 2]);
+            let points = [way.start, first, second, way.end];
+            arrow(
+                format!("ack-{id}-{leader}"),
+                "good thick",
+                &points,
+                (0.0, 0.55),
+            )
+        };
+        let side = if nearest > leader { 0.5 } else { -0.5 };
+        let at = (
+            self.bracket(nearest, leader, true).rest.0,
+            self.y(leader) + side * self.pitch.1,
+        );
+        let size = context.pick(13.0, 9.0);
+        let mut shapes = vec![disc("hollow", ORIGIN, size), tick(ORIGIN, size * 0.48)];
+        if self.pitch.1 - self.cell.1 >= context.pick(48.0, 28.0) {
+            let words = context.say("ack received", "已收到确认");
+            shapes.push(text("start b coloured halo", (size + 5.0, 0.0), words));
+        }
+        let mark = keyed(format!("acked-{leader}"), at)
+            .class("good")
+            .span((0.55, 0.8));
+        followers
+            .iter()
+            .map(trace)
+            .chain([mark.draw(shapes)])
+            .collect()
     }
 
     pub(super) fn messages(&self) -> Html {
