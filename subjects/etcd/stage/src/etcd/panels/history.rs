@@ -7,7 +7,7 @@ use mvcc::{KeyIndex, RangeRequest};
 use small_sort::SmallSort;
 use stage_kit::Picture;
 use stage_kit::shapes::{
-    Keyed, Point, bar, headline, keyed, path, pill, text, text_width, through, tip,
+    Keyed, Point, bar, cross, disc, headline, keyed, path, pill, text, text_width, through, tip,
 };
 use yew::prelude::*;
 
@@ -129,7 +129,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     for lane in 0..grid.keys.len() {
         shapes.extend(lifetimes(frame, &grid, lane));
     }
-    shapes.extend(axis(frame, &grid, request.is_some()));
+    shapes.extend(axis(frame, &grid, request.as_ref()));
 
     for lane in 0..grid.keys.len() {
         let is_asked = |it: &RangeRequest| {
@@ -226,7 +226,18 @@ fn on_arrival(key: String, at: Point) -> Keyed {
 }
 
 /// The revisions, and the line at the one that is read.
-fn axis(frame: &Frame, grid: &Grid, is_read: bool) -> Vec<Html> {
+fn axis(frame: &Frame, grid: &Grid, request: Option<&RangeRequest>) -> Vec<Html> {
+    let is_read = request.is_some();
+    // A refused read ends at the key that it asked for.
+    let stop = request
+        .filter(|_| frame.refusal().is_some())
+        .map(|request| {
+            let lane = grid
+                .keys
+                .iter()
+                .position(|it| span(request).contains(it.key()));
+            grid.y(lane.unwrap_or(0))
+        });
     let (lang, now) = (frame.lang, frame.world.store().revision());
     let (x, at) = (grid.x(grid.at), grid.at);
     let name = frame.pick(lang.say("revision", "版本号"), lang.say("rev", "版本号"));
@@ -253,26 +264,28 @@ fn axis(frame: &Frame, grid: &Grid, is_read: bool) -> Vec<Html> {
 
     let line = vec![path(
         "line thick",
-        through(&[(0.0, grid.top - 4.0), (0.0, grid.bottom)]),
+        through(&[(0.0, grid.top - 4.0), (0.0, stop.unwrap_or(grid.bottom))]),
     )];
     let mut ends = vec![
         pill("solid", (shift, flag), size, 6.0),
         text("on b", (shift, flag), words),
     ];
-    if is_read {
+    if let Some(y) = stop {
+        let radius = frame.pick(16.0, 11.0);
+        ends.extend([
+            disc("hollow", (0.0, y), radius),
+            cross((0.0, y), radius * 0.4),
+        ]);
+    } else if is_read {
         ends.push(path(
             "line thick",
             through(&[(0.0, grid.bottom), (0.0, grid.tray - 6.0)]),
         ));
         ends.push(tip((0.0, 0.0), (0.0, grid.tray), 12.0));
     }
-    let colour = if is_read && frame.refusal().is_some() {
-        "bad"
-    } else {
-        "ink"
-    };
+    let colour = if stop.is_some() { "bad" } else { "ink" };
     shapes.push(
-        keyed("read-line", (x, 0.0))
+        keyed(stop.map_or("read-line", |_| "refused-line"), (x, 0.0))
             .class(colour)
             .span((0.0, 0.4))
             .draw(line),

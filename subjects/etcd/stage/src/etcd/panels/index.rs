@@ -1,7 +1,6 @@
 //! A read takes two steps. The index, sorted by key, gives a revision. The rows are sorted by revision, and the newest
 //! are in the read buffer until a commit moves them to the file.
 
-use etcd_world::etcd::Action;
 use mvcc::{KeyIndex, RangeRequest, Row, RowId};
 use small_sort::SmallSort;
 use stage_kit::shapes::{
@@ -11,9 +10,9 @@ use stage_kit::{Picture, selectable_over};
 use yew::prelude::*;
 
 use super::super::{key_id, strings};
-use super::{
-    Frame, call, caption, chip, empty, label, latest_rows, read, read_revision, shortened, span,
-};
+use super::{Frame, call, chip, empty, label, latest_rows, read, read_revision, shortened, span};
+
+mod labels;
 
 const KEYS_MAX: usize = 6;
 const ROWS_MAX: usize = 7;
@@ -78,8 +77,8 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     }
     keys.small_sort_by_key(|(key, _)| key.key().clone());
     let (left, width, top, bottom, title) = frame.pick(
-        (424.0, 282.0, 10.0, 474.0, 40.0),
-        (214.0, 173.0, 2.0, 284.0, 23.0),
+        (424.0, 282.0, 76.0, 442.0, 40.0),
+        (214.0, 173.0, 41.0, 264.0, 23.0),
     );
     let rows = Rows {
         committed: shown
@@ -124,13 +123,10 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     );
     let request = read(frame).filter(|_| frame.refusal().is_none());
     // It takes a read to show where the uncommitted rows are served from.
-    let (name, note) = match request {
-        Some(_) => (
-            lang.say("Read buffer", "读缓冲"),
-            lang.say("memory", "内存"),
-        ),
-        None => (lang.say("Not committed", "尚未提交"), ""),
-    };
+    let note = request
+        .as_ref()
+        .map_or("", |_| lang.say("read buffer", "读缓冲"));
+    let name = lang.say(frame.pick("Not in the file yet", "Unflushed"), "未写入文件");
     let mut shapes = vec![
         rect(
             "plain line",
@@ -153,7 +149,16 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         ),
         keyed("buffer-title", (left, divide)).draw(heading(name, note.into(), width)),
     ];
-    let pitch = (bottom - top - title) / keys.len().max(3) as f64;
+    let (middle, foot) = (margin + index_width / 2.0, frame.pick(32.0, 18.0));
+    shapes.extend(labels::steps(frame, &rows, middle, request.is_some()));
+    shapes.extend(labels::transaction(
+        frame,
+        &rows,
+        (middle, bottom - foot / 2.0),
+        index_width,
+    ));
+    shapes.extend(labels::client(frame, &rows));
+    let pitch = (bottom - top - title - foot) / keys.len().max(3) as f64;
     for (index, (key, colour)) in keys.iter().enumerate() {
         let entry = Entry {
             key,
@@ -178,7 +183,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
                 .draw(row_shapes(frame, row, &rows)),
         );
     }
-    Picture::new(caption_of(frame, &rows, request.as_ref()), shapes).slow(request.is_some())
+    Picture::new(labels::caption_of(frame, &rows, request.as_ref()), shapes).slow(request.is_some())
 }
 
 fn name(revision: mvcc::Revision) -> String {
@@ -262,7 +267,7 @@ impl Entry<'_> {
                     .draw(drawing),
             );
         }
-        let area = rect("hit-area", (x, y - 18.0), (self.width, 36.0), 8.0);
+        let area = rect("hit-area", (x, y - 15.0), (self.width, 30.0), 8.0);
         let label = strings::key_label(self.key, frame.lang);
         vec![selectable_over(
             frame,
@@ -310,8 +315,8 @@ impl Entry<'_> {
         let (start, _) = stagger(self.index, self.count, 0.7);
         let pitch = (frame.size().0 - 8.0) / self.count.max(3) as f64;
         let (size, y) = (
-            (pitch.min(150.0) - 8.0, frame.pick(40.0, 22.0)),
-            rows.bottom + frame.pick(36.0, 16.0),
+            (pitch.min(150.0) - 8.0, frame.pick(36.0, 22.0)),
+            rows.bottom + frame.pick(66.0, 34.0),
         );
         let mut value = chip(
             true,
@@ -324,12 +329,21 @@ impl Entry<'_> {
             false => frame.lang.say("from the buffer", "来自读缓冲"),
         };
         value.extend(
-            (pitch > 100.0).then(|| text("b", (0.0, size.1 / 2.0 + frame.pick(13.0, 9.0)), source)),
+            (pitch > 100.0).then(|| text("b", (0.0, size.1 / 2.0 + frame.pick(13.0, 8.0)), source)),
         );
-        let result = keyed(
-            format!("result-{}-{}", call.number, self.index),
-            (4.0 + (self.index as f64 + 0.5) * pitch, y),
+        let place = (4.0 + (self.index as f64 + 0.5) * pitch, y);
+        let result = keyed(format!("result-{}-{}", call.number, self.index), place);
+        // The value travels down the gap between the trees, where it covers nothing.
+        let (gap, small) = (
+            (link[0].0 + link[1].0) / 2.0,
+            frame.pick((60.0, 26.0), (42.0, 18.0)),
         );
+        let copy = keyed(format!("copy-{}-{}", call.number, self.index), place).class(self.colour);
+        let copy = copy
+            .from(link[1])
+            .via(&[(gap, at.1), (gap, y)])
+            .span((start + 0.3, start + 0.62));
+        let carried = chip(true, small, "b", label(frame, &row.kv.value, small.0 - 4.0));
         let class = format!("{} thick", self.colour);
         vec![
             arrow(
@@ -340,41 +354,9 @@ impl Entry<'_> {
             ),
             result
                 .class(self.colour)
-                .from(at)
-                .span((start + 0.3, start + 0.7))
+                .span((start + 0.6, start + 0.7))
                 .draw(value),
+            copy.transient().draw(carried),
         ]
     }
-}
-
-fn caption_of(frame: &Frame, rows: &Rows, request: Option<&RangeRequest>) -> String {
-    let (lang, store) = (frame.lang, frame.world.store());
-    if let Some(request) = request {
-        let found = store
-            .index()
-            .range(span(request), read_revision(request, store.revision()));
-        let found: Vec<bool> = found
-            .take(100)
-            .map(|it| store.backend().is_committed(it.row()))
-            .collect();
-        let file = found.iter().filter(|it| **it).count();
-        let buffer = found.len() - file;
-        if (1..100).contains(&found.len()) {
-            return lang.say(
-                format!("The index gives each key's revision. Rows read from the buffer: {buffer}; from the file: {file}."),
-                format!("索引给出各键的版本号：{buffer} 行来自读缓冲，{file} 行来自文件。"),
-            );
-        }
-    }
-    let has_slept = frame
-        .command()
-        .is_some_and(|it| matches!(it.action, Action::Sleep { .. }));
-    if has_slept && rows.committed == rows.rows.len() {
-        let (en, zh) = (
-            "After a commit, every row is in the file. The index doesn't change.",
-            "提交之后，所有行都在文件里，索引不变。",
-        );
-        return lang.say(en, zh).into();
-    }
-    caption::general(frame)
 }

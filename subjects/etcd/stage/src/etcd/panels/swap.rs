@@ -2,6 +2,7 @@
 //! the key's mod revision, so the stale write bounces off and the retry gets through.
 
 use etcd_world::etcd::{Call, Operation};
+use lesson::Lang;
 use mvcc::{Bytes, Compare, CompareResult, CompareWith, KeyValue, Store, TxnRequest};
 use stage_kit::Picture;
 use stage_kit::shapes::{Point, bar, cross, fitted, keyed, pill, text};
@@ -109,8 +110,11 @@ impl Step<'_> {
         self.txn().is_some_and(|(_, holds)| !holds) && !self.call.wrote
     }
 
-    fn client(&self) -> String {
-        client(self.call.terminal.as_deref())
+    fn client(&self, lang: Lang) -> String {
+        match self.call.terminal.as_deref() {
+            None => lang.say("you", "你").into(),
+            terminal => client(terminal),
+        }
     }
 }
 
@@ -120,7 +124,7 @@ fn terms(compare: &Compare, found: Option<&KeyValue>) -> [String; 4] {
         (name, wanted.to_string(), found.map_or(0, field).to_string())
     };
     let (field, wanted, actual) = match &compare.with {
-        CompareWith::Mod(it) => number("mod", it, |kv| kv.mod_revision),
+        CompareWith::Mod(it) => number("rev", it, |kv| kv.mod_revision),
         CompareWith::Create(it) => number("create", it, |kv| kv.create_revision),
         CompareWith::Version(it) => number("version", it, |kv| kv.version),
         CompareWith::Lease(it) => number("lease", it, |kv| kv.lease),
@@ -139,7 +143,7 @@ fn terms(compare: &Compare, found: Option<&KeyValue>) -> [String; 4] {
     [field, operator, &wanted, &actual].map(|it| fitted(it, 12.0, 60.0))
 }
 
-/// A comparison as a client would say it: `mod = 4`.
+/// A comparison as a client would say it: `rev = 4`.
 pub(super) fn condition(compare: &Compare) -> String {
     terms(compare, None)[..3].join(" ")
 }
@@ -195,8 +199,8 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         Some(step) => Some((
             "bad",
             lang.say(
-                format!("Lost update: {} wrote from a stale read", step.client()),
-                format!("更新丢失：{} 依据过时的值写入", step.client()),
+                format!("Lost update: {} wrote from a stale read", step.client(lang)),
+                format!("更新丢失：{} 依据过时的值写入", step.client(lang)),
             ),
         )),
         None if steps.iter().any(Step::is_rejected) => Some((
@@ -247,7 +251,7 @@ fn version(frame: &Frame, step: &Step, kv: &KeyValue, at: Point, is_lost: bool) 
         text(
             &format!("small {letters}"),
             (0.0, gap),
-            format!("mod {}", kv.mod_revision),
+            format!("rev {}", kv.mod_revision),
         ),
     ];
     if is_lost {
@@ -280,7 +284,16 @@ fn side(step: &Step) -> f64 {
 }
 
 fn caption_of(frame: &Frame, step: &Step) -> Option<String> {
-    let (lang, who) = (frame.lang, step.client());
+    let lang = frame.lang;
+    let who = match step.call.terminal {
+        None => lang.say("Your client", "你的客户端").into(),
+        Some(_) => step.client(lang),
+    };
+    let who_zh = if step.call.terminal.is_some() {
+        format!("{who} ")
+    } else {
+        who.clone()
+    };
     let value = |kv: &KeyValue| label(frame, &kv.value, 80.0);
     if let Some((request, holds)) = step.txn() {
         let [field, operator, wanted, actual] = terms(
@@ -307,7 +320,10 @@ fn caption_of(frame: &Frame, step: &Step) -> Option<String> {
                 "{who} writes {} from a stale read, over an update that it never saw.",
                 value(kv)
             ),
-            format!("{who} 依据过时的值写入 {}，覆盖了没读到的更新。", value(kv)),
+            format!(
+                "{who_zh}依据过时的值写入 {}，覆盖了没读到的更新。",
+                value(kv)
+            ),
         ),
         Some(kv) => lang.say(
             format!(
@@ -316,7 +332,7 @@ fn caption_of(frame: &Frame, step: &Step) -> Option<String> {
                 kv.mod_revision
             ),
             format!(
-                "{who} 写入 {}，键的修改版本号变为 {}。",
+                "{who_zh}写入 {}，键的修改版本号变为 {}。",
                 value(kv),
                 kv.mod_revision
             ),
@@ -330,7 +346,7 @@ fn caption_of(frame: &Frame, step: &Step) -> Option<String> {
                     kv.mod_revision
                 ),
                 format!(
-                    "{who} 读到 {}，修改版本号是 {}。",
+                    "{who_zh}读到 {}，修改版本号是 {}。",
                     value(kv),
                     kv.mod_revision
                 ),

@@ -86,17 +86,25 @@ fn results(frame: &Frame, grid: &Grid, request: &RangeRequest, number: u64, y: f
         let at = (middle + (index as f64 - (count - 1.0) / 2.0) * pitch, y);
         let words = format!("{} = {}", escaped(&row.kv.key), escaped(&row.kv.value));
         let words = shortened(&words, frame.pick(16.0, 13.0), size.0 - 4.0);
-        let copy = keyed(format!("result-{number}-{lane}"), at).class(identity(lane));
+        let result = keyed(format!("result-{number}-{lane}"), at).class(identity(lane));
+        let copy = keyed(format!("copy-{number}-{lane}"), at).class(identity(lane));
         let copy = copy.from((grid.x(row.kv.mod_revision.min(grid.last)), grid.y(lane)));
         let copy = copy
             .via(&[(x, grid.y(lane)), (x, grid.tray)])
-            .span((0.33, 0.9));
+            .span((0.33, 0.85));
         if row.kv.mod_revision < grid.at {
             let cut =
                 on_arrival(format!("cut-{number}-{lane}"), (x, grid.y(lane))).class(identity(lane));
             shapes.push(cut.draw(vec![disc("solid rim", (0.0, 0.0), frame.pick(9.0, 6.0))]));
         }
-        shapes.push(copy.draw(chip(true, size, "head", words)));
+        let small = frame.pick((56.0, 28.0), (40.0, 20.0));
+        let carried = chip(true, small, "b", label(frame, &row.kv.value, small.0 - 4.0));
+        shapes.push(
+            result
+                .span((0.8, 0.9))
+                .draw(chip(true, size, "head", words)),
+        );
+        shapes.push(copy.transient().draw(carried));
     }
     // The present value is the contrast to a read of the past.
     if let [(lane, row)] = found[..]

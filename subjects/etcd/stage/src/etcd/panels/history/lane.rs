@@ -4,7 +4,7 @@ use mvcc::Row;
 use stage_kit::shapes::{bar, cross, disc, identity, keyed, pill, text, text_width};
 use yew::prelude::*;
 
-use super::super::{Frame, chip, selectable_row, shortened};
+use super::super::{Frame, selectable_row, shortened};
 use super::{COLUMNS_MAX, Grid, on_arrival};
 use crate::etcd::strings::escaped;
 
@@ -112,14 +112,6 @@ pub(super) fn versions(frame: &Frame, grid: &Grid, lane: usize, is_asked: bool) 
                 "bad coloured b halo small",
                 lang.say("discarded", "已丢弃"),
             ));
-            if frame
-                .before()
-                .is_some_and(|it| !it.discarded().contains(row))
-            {
-                let falling = keyed(format!("falling-{revision}"), (at.0, grid.tray)).from(at);
-                let falling = falling.class("bad").span((0.2, 0.9)).transient();
-                shapes.push(falling.draw(chip(false, size, "head", value)));
-            }
             continue;
         }
         let has_room = text_width(&value, frame.pick(30.0, 20.0)) + 12.0 < width

@@ -12,7 +12,7 @@ use super::{Step, condition, side, terms};
 /// A client's card, and the message between it and the key.
 pub(super) fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
     let (lang, side, number) = (frame.lang, side(step), step.call.number);
-    let (size, badge, gap) = frame.pick(((190.0, 58.0), 40.0, 11.0), ((112.0, 40.0), 26.0, 8.0));
+    let (size, badge, gap) = frame.pick(((190.0, 58.0), 40.0, 11.0), ((112.0, 40.0), 30.0, 8.0));
     let middle = frame.size().0 / 2.0;
     let x = side * (middle - frame.pick(12.0, 3.0) - size.0 / 2.0);
     let (near, far) = (x - side * size.0 / 2.0, side * frame.pick(48.0, 32.0));
@@ -35,7 +35,7 @@ pub(super) fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
         None if step.is_read() => {
             let (read, tag) = (
                 value(step.found),
-                step.found.map(|kv| format!("mod {}", kv.mod_revision)),
+                step.found.map(|kv| format!("rev {}", kv.mod_revision)),
             );
             (
                 lang.say(format!("read {read}"), format!("读到 {read}")),
@@ -53,7 +53,11 @@ pub(super) fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
     let mut card = vec![
         pill("tint", (x, 0.0), size, 8.0),
         pill("solid", (corner, 0.0), (badge, size.1), 8.0),
-        text("on b", (corner, 0.0), fitted(&step.client(), 11.0, badge)),
+        text(
+            "on b",
+            (corner, 0.0),
+            fitted(&step.client(lang), 11.0, badge),
+        ),
         text(
             frame.pick("head", "b"),
             (centre, -lift),
@@ -81,6 +85,18 @@ pub(super) fn exchange(frame: &Frame, step: &Step, y: f64) -> Vec<Html> {
     if let Some((request, holds)) = step.txn() {
         let check =
             keyed(format!("gate-{number}"), (middle, y)).class(if holds { "good" } else { "bad" });
+        let is_get = |op: &Op| matches!(op, Op::Range(it) if it.key == request.compare[0].key);
+        if step.is_rejected() && request.failure.iter().any(is_get) {
+            let read = value(step.found);
+            let words = lang.say(format!("else: read {read}"), format!("否则：读到 {read}"));
+            let (class, at) = match frame.is_compact() {
+                true if side < 0.0 => ("start", (middle + 14.0, y + 15.0)),
+                true => ("end", (middle - 14.0, y + 15.0)),
+                false => ("b", (middle + gate.0, y + 28.0)),
+            };
+            let reply = keyed(format!("else-{number}"), at).span((0.6, 0.8));
+            shapes.push(reply.draw(vec![text(class, (0.0, 0.0), words)]));
+        }
         shapes.push(check.span((0.45, 0.55)).draw(comparison(
             frame,
             step,
