@@ -1,10 +1,11 @@
 //! A timer can fire only on a tick, so it fires before or after its deadline, depending on the rounding rule and on when
 //! it starts.
 
+use lesson::Lang;
 use stage_kit::Picture;
 use stage_kit::shapes::{arc, bar, disc, group, keyed, path, text, through};
 use timers::{CoarseWheel, Rounding};
-use timers_world::timers::{Event, RoundingErrors, START_BEATS, rounding};
+use timers_world::timers::{Event, RoundingErrors, START_BEATS};
 use yew::Html;
 
 use super::Frame;
@@ -56,134 +57,25 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         .beat()
         .and_then(|beat| START_BEATS.iter().position(|it| *it == beat.kind));
     let offset = beat.map(|it| [0, tick / 2, tick - 1][it]);
-    let last = errors.now / tick + (delay + tick - 1).div_ceil(tick);
-    let first = (errors.now / tick).max(last.saturating_sub(TICKS_MAX));
-    let (left, right) = (
-        frame.pick(52.0, 28.0),
-        frame.size().0 - frame.pick(54.0, 30.0),
-    );
-    let x = |ms: u64| {
-        left + (right - left) * ms.saturating_sub(first * tick) as f64
-            / ((last - first) * tick) as f64
+    let ruler = Ruler::of(frame, errors);
+    let title = match offset {
+        Some(offset) => lang.say(
+            format!("A {delay} ms timer, started {offset} ms after a tick"),
+            format!("{delay} 毫秒的定时器，在刻度之后 {offset} 毫秒启动"),
+        ),
+        None if errors.off.iter().any(|it| it.range[0] < 0) => lang.say(
+            format!("With a {tick} ms tick, a {delay} ms timer can fire early"),
+            format!("刻度为 {tick} 毫秒时，{delay} 毫秒的定时器可能提前触发"),
+        ),
+        None => lang.say(
+            format!("With a {tick} ms tick, a {delay} ms timer is never early"),
+            format!("刻度为 {tick} 毫秒时，{delay} 毫秒的定时器不会提前"),
+        ),
     };
-    let (top, pitch, height) = frame.pick((56.0, 154.0, 30.0), (28.0, 92.0, 16.0));
-    let bottom = top + 3.0 * pitch;
-    let mut shapes = vec![head(
-        frame,
-        "ink",
-        match offset {
-            Some(_) => lang.say(
-                format!("A {delay} ms timer can fire only on a tick"),
-                format!("{delay} 毫秒的定时器只能在刻度上触发"),
-            ),
-            None => lang.say(
-                format!("The earliest that a {delay} ms timer can fire"),
-                format!("{delay} 毫秒的定时器最早何时触发"),
-            ),
-        },
-    )];
-    for at in (first..=last).map(|it| it * tick) {
-        shapes.push(path(
-            "plain line thin",
-            through(&[(x(at), top + pitch * 0.3), (x(at), bottom)]),
-        ));
-        let label = if at < 10_000 && !frame.is_compact() {
-            lang.say(format!("tick: {at} ms"), format!("刻度：{at} 毫秒"))
-        } else if at < 10_000 {
-            format!("{at} ms")
-        } else {
-            format!("…{:03}", at % 1000)
-        };
-        shapes.push(text("quiet", (x(at), bottom + 12.0), label));
-    }
+    let mut shapes = vec![head(frame, "ink", title)];
+    shapes.extend(ruler.draw(frame, delay));
     for rule in 0..3 {
-        let (start, fires) = offset.map_or_else(
-            || earliest(errors, rule),
-            |offset| trial(errors, rule, offset),
-        );
-        let (due, title, y) = (
-            start + delay,
-            top + pitch * (rule as f64 + 0.1),
-            top + pitch * (rule as f64 + 0.56),
-        );
-        let error = fires as i64 - due as i64;
-        let (class, words) = match error {
-            ..0 => (
-                "bad",
-                lang.say(
-                    format!("{} ms early", -error),
-                    format!("提前 {} 毫秒", -error),
-                ),
-            ),
-            0 => ("good", lang.say("on time", "准时").to_owned()),
-            1.. => (
-                "waits",
-                lang.say(format!("{error} ms late"), format!("推迟 {error} 毫秒")),
-            ),
-        };
-        let (from, to) = (x(fires.min(due)), x(fires.max(due)));
-        let [least, most] = errors.off[rule].range.map(signed);
-        shapes.extend([
-            text(
-                "start head halo",
-                (frame.pick(14.0, 6.0), title),
-                rounding(rule, lang),
-            ),
-            text(
-                &format!("head halo coloured {class}"),
-                (frame.size().0 * 0.46, title),
-                words,
-            ),
-            bar(
-                format!("wait-{rule}"),
-                "c1 solid",
-                (x(start), y),
-                (from - x(start), height),
-            ),
-            bar(
-                format!("error-{rule}"),
-                &format!(
-                    "{class} {}",
-                    if error < 0 { "hollow dashed" } else { "solid" }
-                ),
-                (from, y),
-                (to - from, height),
-            ),
-            keyed(format!("due-{rule}"), (x(due), y)).draw(vec![
-                path(
-                    "ink line thick",
-                    through(&[(0.0, -2.0), (0.0, height + 7.0)]),
-                ),
-                text(
-                    "small b halo",
-                    (0.0, height + 15.0),
-                    lang.say("due", "到期"),
-                ),
-            ]),
-            keyed(format!("start-{rule}"), (x(start), y)).draw(
-                match start >= first * tick && x(due) - x(start) > 40.0 {
-                    true => vec![text(
-                        "small quiet halo",
-                        (0.0, height + 15.0),
-                        lang.say("start", "启动"),
-                    )],
-                    false => Vec::new(),
-                },
-            ),
-            keyed(format!("bell-{rule}"), (x(fires), y - height * 0.45))
-                .class(class)
-                .draw(vec![bell(height * 0.5)]),
-        ]);
-        if offset.is_none() {
-            shapes.push(text(
-                "end quiet halo",
-                (frame.size().0 - frame.pick(14.0, 6.0), title),
-                lang.say(
-                    format!("{least} to {most} ms"),
-                    format!("{least} 到 {most} 毫秒"),
-                ),
-            ));
-        }
+        shapes.extend(row(frame, errors, &ruler, rule, offset));
     }
     let caption = match offset {
         Some(offset) => {
@@ -198,6 +90,178 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         }
     };
     Picture::new(caption, shapes)
+}
+
+/// The time since the start. All rows share it, so a later start moves the ticks, and the deadline stays in place.
+struct Ruler {
+    first: u64,
+    last: u64,
+    left: f64,
+    right: f64,
+    top: f64,
+    pitch: f64,
+}
+
+impl Ruler {
+    fn of(frame: &Frame, errors: &RoundingErrors) -> Self {
+        let last = errors.delay + errors.tick;
+        let (margin, top, pitch) = frame.pick((32.0, 54.0, 158.0), (20.0, 27.0, 94.0));
+        Ruler {
+            first: last.saturating_sub(TICKS_MAX * errors.tick),
+            last,
+            left: margin,
+            right: frame.size().0 - margin,
+            top,
+            pitch,
+        }
+    }
+
+    fn x(&self, ms: u64) -> f64 {
+        let share = ms.saturating_sub(self.first) as f64 / (self.last - self.first) as f64;
+        self.left + (self.right - self.left) * share
+    }
+
+    /// The start and the deadline.
+    fn draw(&self, frame: &Frame, delay: u64) -> Vec<Html> {
+        let (lang, bottom, due) = (frame.lang, self.top + 3.0 * self.pitch, self.x(delay));
+        let line = through(&[(0.0, self.top + self.pitch * 0.4), (0.0, bottom - 2.0)]);
+        let words = lang.say(format!("due: {delay} ms"), format!("到期：{delay} 毫秒"));
+        let mut shapes = vec![keyed("due", (due, 0.0)).draw(vec![
+            path("ink line thin dashed", line),
+            text("head", ((70.0 - due).max(0.0), bottom + 8.0), words),
+        ])];
+        if self.first == 0 && due - self.left > 100.0 {
+            shapes.push(text(
+                "b",
+                (self.left, bottom + 8.0),
+                lang.say("start", "启动"),
+            ));
+        }
+        shapes
+    }
+}
+
+/// What a rule rounds, and the tick that it picks.
+fn describe(errors: &RoundingErrors, rule: usize, lang: Lang) -> (&'static str, String) {
+    let (delay, whole) = (errors.delay, errors.delay / errors.tick * errors.tick);
+    match Rounding::ALL[rule] {
+        Rounding::SlotStart => (
+            lang.say("Round the deadline down", "到期时间向下取整"),
+            lang.say("to the previous tick", "取前一个刻度").into(),
+        ),
+        Rounding::WholeTicks => (
+            lang.say("Truncate the delay", "截断延时"),
+            lang.say(
+                format!("{delay} → {whole} ms, from the next tick"),
+                format!("{delay} → {whole} 毫秒，从下一个刻度算起"),
+            ),
+        ),
+        Rounding::SlotEnd => (
+            lang.say("Round the deadline up", "到期时间向上取整"),
+            lang.say("to the next tick", "取后一个刻度").into(),
+        ),
+    }
+}
+
+/// The colour and the words for one trial's error, or for the least error of all.
+fn verdict(error: i64, is_least: bool, lang: Lang) -> (&'static str, String) {
+    let ms = error.abs();
+    match (error, is_least) {
+        (..0, true) => (
+            "bad",
+            lang.say(
+                format!("up to {ms} ms early"),
+                format!("最多提前 {ms} 毫秒"),
+            ),
+        ),
+        (..0, false) => (
+            "bad",
+            lang.say(format!("{ms} ms early"), format!("提前 {ms} 毫秒")),
+        ),
+        (_, true) => ("good", lang.say("never early", "从不提前").into()),
+        (0, false) => ("good", lang.say("on time", "准时").into()),
+        (1.., false) => (
+            "waits",
+            lang.say(format!("{ms} ms late"), format!("推迟 {ms} 毫秒")),
+        ),
+    }
+}
+
+/// One rule's timer, started `offset` after a tick, or else when its wait is shortest.
+fn row(
+    frame: &Frame,
+    errors: &RoundingErrors,
+    ruler: &Ruler,
+    rule: usize,
+    offset: Option<u64>,
+) -> Vec<Html> {
+    let (lang, tick, delay) = (frame.lang, errors.tick, errors.delay);
+    let (start, fires) =
+        offset.map_or_else(|| earliest(errors, rule), |it| trial(errors, rule, it));
+    let wait = fires.saturating_sub(start);
+    let error = wait as i64 - delay as i64;
+    let (class, words) = verdict(error, offset.is_none(), lang);
+    let (margin, line, height) = frame.pick((14.0, 21.0, 30.0), (6.0, 15.0, 16.0));
+    let (top, end) = (
+        ruler.top + ruler.pitch * rule as f64,
+        frame.size().0 - margin,
+    );
+    let (title, y) = (top + ruler.pitch * 0.09, top + ruler.pitch * 0.52);
+    let (name, method) = describe(errors, rule, lang);
+    let (from, to) = (ruler.x(wait.min(delay)), ruler.x(wait.max(delay)));
+    let shape = if error < 0 { "hollow dashed" } else { "solid" };
+    let mut shapes = vec![
+        text("start head halo", (margin, title), name),
+        text("start quiet halo", (margin, title + line), method),
+        bar(
+            format!("wait-{rule}"),
+            "c1 solid",
+            (ruler.left, y),
+            (from - ruler.left, height),
+        ),
+        // These keys change with the error, so that an old colour or label does not linger beside a bar that has moved on.
+        bar(
+            format!("error-{rule}-{class}"),
+            &format!("{class} {shape}"),
+            (from, y),
+            (to - from, height),
+        ),
+        keyed(format!("verdict-{rule}-{error}"), (end, title))
+            .class(class)
+            .span((0.3, 0.5))
+            .draw(vec![text("end head halo coloured", (0.0, 0.0), words)]),
+    ];
+    for index in (start + ruler.first).div_ceil(tick)..=(start + ruler.last) / tick {
+        let mark = vec![
+            path("ink line", through(&[(0.0, -4.0), (0.0, height + 6.0)])),
+            text(
+                "small quiet halo",
+                (0.0, height + 14.0),
+                lang.say("tick", "刻度"),
+            ),
+        ];
+        shapes.push(
+            keyed(
+                format!("tick-{rule}-{index}"),
+                (ruler.x(index * tick - start), y),
+            )
+            .draw(mark),
+        );
+    }
+    let ring = keyed(
+        format!("bell-{rule}-{}", fires / tick),
+        (ruler.x(wait), y - height * 0.55),
+    );
+    shapes.push(ring.class(class).draw(vec![bell(height * 0.5)]));
+    if offset.is_none() {
+        let [least, most] = errors.off[rule].range.map(signed);
+        let range = lang.say(
+            format!("{least} to {most} ms"),
+            format!("{least} 到 {most} 毫秒"),
+        );
+        shapes.push(text("end quiet halo", (end, title + line), range));
+    }
+    shapes
 }
 
 /// A bell around the origin: the moment at which a timer fires.
