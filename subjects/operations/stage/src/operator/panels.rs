@@ -4,5 +4,6 @@ use operations_world::operator::OperatorWorld;
 
 mod members;
 pub(super) mod reconcile;
+mod trail;
 
 type Frame<'a> = stage_kit::Frame<'a, OperatorWorld>;

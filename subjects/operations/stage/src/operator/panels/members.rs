@@ -43,7 +43,7 @@ impl<'a> Row<'a> {
             frame,
             status,
             order,
-            top: frame.pick(262.0, 148.0),
+            top: frame.pick(218.0, 128.0),
             pitch,
         }
     }
@@ -52,7 +52,7 @@ impl<'a> Row<'a> {
         let (frame, margin) = (self.frame, self.frame.pick(12.0, 2.0));
         let size = (
             frame.size().0 - 2.0 * margin,
-            frame.pick(500.0, 297.0) - self.top,
+            frame.pick(452.0, 275.0) - self.top,
         );
         let mut shapes = vec![rect("plain hollow thin", (margin, self.top), size, 12.0)];
         let outline = self.side() + frame.pick(14.0, 8.0);
@@ -86,7 +86,7 @@ impl<'a> Row<'a> {
     /// A bar under the voters, filled for those that are up, and the line that it must reach.
     fn quorum(&self) -> Vec<Html> {
         let (frame, status) = (self.frame, &self.status);
-        let (y, height) = frame.pick((436.0, 20.0), (256.0, 12.0));
+        let (y, height) = frame.pick((390.0, 20.0), (235.0, 12.0));
         let left = self.place(0).0 - self.pitch / 2.0;
         let length = |count: usize| self.pitch * count.min(PLACES.1) as f64;
         let class = if status.has_quorum() { "good" } else { "bad" };
@@ -197,7 +197,7 @@ impl<'a> Row<'a> {
     }
 
     fn place(&self, index: usize) -> Point {
-        let (left, y) = self.frame.pick((24.0, 326.0), (6.0, 186.0));
+        let (left, y) = self.frame.pick((24.0, 280.0), (6.0, 164.0));
         (left + self.pitch * (index as f64 + 0.5), y)
     }
 

@@ -5,17 +5,19 @@ use lesson::{Lang, Localized, plural};
 use operations_world::operator::{Command, Decision, Diff, Event, Pass, Status};
 use stage_kit::Picture;
 use stage_kit::shapes::{
-    Point, group, headline, keyed, path, pill, text, text_width, through, tip, token,
+    Point, group, headline, keyed, path, pill, text, text_width, through, tip,
 };
 use yew::Html;
 
-use super::Frame;
 use super::members::Row;
+use super::{Frame, trail};
 
 pub(in crate::operator) fn draw(frame: &Frame) -> Picture {
     let row = Row::of(frame);
     let mut shapes = row.draw();
     shapes.extend(operator(frame, &row));
+    shapes.push(progress(frame, &row.status));
+    shapes.extend(trail::draw(frame));
     shapes.extend(result(frame, &row.status));
     let has_acted = pass(frame).is_some_and(|it| it.decision.action.is_some());
     Picture::new(caption(frame, &row.status), shapes).slow(has_acted)
@@ -84,8 +86,49 @@ fn decided(pass: &Pass, lang: Lang) -> String {
     )
 }
 
+/// Where the cluster stands on its way to the spec.
+fn progress(frame: &Frame, status: &Status) -> Html {
+    let (lang, size, up) = (frame.lang, frame.world.spec().size, status.voters_up());
+    let (class, words) = if !frame.world.is_operator_up() {
+        (
+            "bad",
+            lang.say(
+                "No operator, so nothing acts on the spec",
+                "Operator 宕机，期望状态无人落实",
+            )
+            .into(),
+        )
+    } else if !status.has_quorum() {
+        (
+            "bad",
+            lang.say(
+                "Without a quorum, the operator is stuck",
+                "失去多数派，Operator 无法继续",
+            )
+            .into(),
+        )
+    } else if up == size && status.members.len() == size && status.orphans.is_empty() {
+        (
+            "good",
+            lang.say("The cluster matches the spec", "集群已符合期望状态")
+                .into(),
+        )
+    } else {
+        let words = lang.say(
+            format!(
+                "One step per pass towards {}: {up} up now",
+                plural(size, "voter")
+            ),
+            format!("每轮一步，目标 {size} 个投票成员：{up} 个在线"),
+        );
+        ("ink", words)
+    };
+    let at = (frame.size().0 / 2.0, frame.pick(18.0, 10.0));
+    text(&format!("head coloured {class}"), at, words)
+}
+
 fn result(frame: &Frame, status: &Status) -> [Html; 2] {
-    let (lang, (margin, y)) = (frame.lang, frame.pick((14.0, 532.0), (5.0, 313.0)));
+    let (lang, (margin, y)) = (frame.lang, frame.pick((14.0, 536.0), (5.0, 313.0)));
     let (class, verdict) = match (status.has_quorum(), frame.world.failing()) {
         (false, _) => (
             "bad",
@@ -113,11 +156,11 @@ fn result(frame: &Frame, status: &Status) -> [Html; 2] {
 /// The spec, and the loop that runs from the members through the operator and back.
 fn operator(frame: &Frame, row: &Row) -> Vec<Html> {
     let (world, lang, middle) = (frame.world, frame.lang, frame.size().0 / 2.0);
-    let (y, pitch, size) = frame.pick((158.0, 232.0, (196.0, 92.0)), (92.0, 130.0, (114.0, 60.0)));
+    let (y, pitch, size) = frame.pick((146.0, 232.0, (196.0, 76.0)), (88.0, 130.0, (114.0, 56.0)));
     let steps = [-pitch, 0.0, pitch].map(|x| (middle + x, y));
     let (spec, spec_size) = frame.pick(
-        ((middle, 34.0), (220.0, 52.0)),
-        ((middle, 18.0), (150.0, 32.0)),
+        ((middle, 62.0), (220.0, 44.0)),
+        ((middle, 35.0), (150.0, 26.0)),
     );
     let (upper, lower) = (y - size.1 / 2.0, y + size.1 / 2.0);
     let (class, title) = match world.is_operator_up() {
@@ -180,17 +223,8 @@ fn operator(frame: &Frame, row: &Row) -> Vec<Html> {
                 .draw(lines),
         );
     }
-    if world.is_operator_up() {
-        let words = lang.say("one step per pass", "每轮最多一步");
-        shapes.push(text(
-            "end head",
-            (steps[2].0 + size.0 / 2.0, upper - frame.pick(16.0, 11.0)),
-            words,
-        ));
-    }
     if let Some(pass) = pass.filter(|_| frame.before().is_some()) {
-        let lane = upper + size.1 * 0.22;
-        let mut route = vec![(steps[0].0, lane), (steps[2].0, lane)];
+        let mut route = vec![(steps[0].0, lower), (steps[2].0, lower)];
         let end = match pass.decision.action {
             Some(action) => {
                 route.push((steps[2].0, row.top));
@@ -202,11 +236,16 @@ fn operator(frame: &Frame, row: &Row) -> Vec<Html> {
             .class("c2")
             .from((steps[0].0, row.top))
             .via(&route);
-        shapes.push(
-            lap.span((0.0, 0.8))
-                .transient()
-                .draw(token(true, frame.pick(13.0, 9.0), "")),
-        );
+        let label = vec![
+            pill(
+                "solid rim",
+                (0.0, 0.0),
+                frame.pick((56.0, 26.0), (44.0, 18.0)),
+                9.0,
+            ),
+            text("on b", (0.0, 0.0), lang.say("pass", "本轮")),
+        ];
+        shapes.push(lap.span((0.0, 0.8)).transient().draw(label));
     }
     shapes
 }
@@ -225,10 +264,7 @@ fn findings(pass: &Pass, lang: Lang) -> [String; 3] {
             format!("{voters} 个投票成员 {learners} 个学习者"),
         ),
     };
-    let action = match pass.decision.diff {
-        Diff::NoQuorum => lang.say("stuck", "无法操作").into(),
-        _ => pass.decision.action_text(lang),
-    };
+    let action = trail::step(&pass.decision, lang);
     [observed, pass.decision.diff_text(lang), action]
 }
 
