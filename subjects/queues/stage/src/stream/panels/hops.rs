@@ -107,7 +107,7 @@ impl Drawing<'_> {
             } else {
                 (Look::Solid, "c1")
             };
-            let span = stagger((sequence - 1) as usize % 4, 4, 0.7);
+            let span = stagger(((sequence - 1) % 4) as usize, 4, 0.7);
             let ends = [
                 towards(from, at, radius + 3.0, 0.0),
                 towards(at, from, radius * 1.25 + 2.0, 0.0),
