@@ -6,7 +6,8 @@ const { goOn, visit } = await import('./site.mjs');
 const { test } = await import('node:test');
 const assert = await import('node:assert/strict');
 
-const options = { patience: 60_000 };
+// The unoptimised program has tens of megabytes, and this suite runs while the release build takes the CPU.
+const options = { patience: 120_000 };
 
 const SAMPLE = [
   'lessons/revisions/', 'lessons/snowflake/', 'lessons/new-leader/', 'lessons/inverted-index/',

@@ -285,9 +285,9 @@ export async function showView(page, label) {
 }
 
 // Waits until the program is ready or has failed, no request is pending, and two frames have been drawn. Needs JavaScript.
-export async function settled(page, { withoutProgram = false } = {}) {
+export async function settled(page, { withoutProgram = false, patience = 30_000 } = {}) {
   // The program loads after the first paint, and is ready once it has hydrated. A test that blocks it passes `withoutProgram`.
-  const started = within(withoutProgram ? 5_000 : 30_000, programSettled(page));
+  const started = within(withoutProgram ? 5_000 : Math.max(patience, 30_000), programSettled(page));
   await (withoutProgram ? started.catch(() => {}) : started);
   const underway = requests.get(page.context());
   const deadline = Date.now() + 30_000;
