@@ -35,7 +35,7 @@ test('a finished lesson stays finished after a failed attempt, a rewind and a re
   }));
 
 test('leaving the run of the lesson shows a notice with a way back', () =>
-  visit('lessons/new-leader/', {}, async (page) => {
+  visit('lessons/new-leader/', { details: true }, async (page) => {
     await page.locator('button', { hasText: 'Advance one tick' }).first().click();
     const strip = page.locator('.whose');
     await strip.waitFor();
