@@ -325,7 +325,7 @@ fn tail_policy(frame: &Frame) -> (bool, String) {
 }
 
 fn result(frame: &Frame, batch: &Batch) -> Html {
-    let (lang, y) = (frame.lang, frame.pick(539.0, 314.0));
+    let (lang, y) = (frame.lang, frame.pick(536.0, 312.0));
     let (failed, kept) = (batch.count(|it| it.failed), batch.count(is_kept_failure));
     let [complete, broken] =
         [Storage::Complete, Storage::Broken].map(|kind| batch.count(|it| it.storage == kind));
