@@ -30,7 +30,8 @@ async function stepBack() {
   await browser.until((from) => Number(document.querySelector('.timeline').getAttribute('aria-valuenow')) === from - 1, from);
 }
 
-const SAMPLE = ['lessons/majority-ok/', 'lessons/inverted-index/', 'lessons/new-leader/', 'lessons/fair-shuffle/', 'lessons/redis-lock/'];
+// The tests share the browser's storage, so each has its own lesson: a saved position would replace the one that it read.
+const SAMPLE = ['lessons/majority-ok/', 'lessons/inverted-index/', 'lessons/log/', 'lessons/fair-shuffle/', 'lessons/redis-lock/'];
 
 for (const lesson of SAMPLE) {
   test(`${lesson}, as a sample, steps back`, async () => {
