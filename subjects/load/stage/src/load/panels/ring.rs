@@ -116,7 +116,7 @@ pub(super) fn arcs(ring: &Ring, server: usize, colour: &str, centre: Point, radi
     let data = own
         .map(|(_, end, length)| through(&arc(centre, radius, (end - length) * 360.0, end * 360.0)));
     path(
-        &format!("{colour} line owned-arcs"),
+        &format!("{colour} line wide-band"),
         data.collect::<String>(),
     )
 }

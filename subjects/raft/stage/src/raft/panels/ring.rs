@@ -326,7 +326,7 @@ impl<'a> Ring<'a> {
         group(
             "waits",
             vec![
-                timer(key, "countdown", at, radius, left),
+                timer(key, "narrow-band", at, radius, left),
                 text(class, beside, words),
             ],
         )
