@@ -67,9 +67,8 @@ impl Stage for SearchStage {
         Panel::new("query", "Query tree", "查询树", panels::query::draw),
     ];
 
-    /// A playground is for searching your own text, and only the complete drawing lists the hits in full.
-    fn playground_panel(_: &SearchWorld, _: &[Rc<Entry<SearchWorld>>]) -> Option<&'static str> {
-        None
+    fn playground_panel(_: &SearchWorld, log: &[Rc<Entry<SearchWorld>>]) -> Option<&'static str> {
+        panels::suited_to(log.last()?.events().first()?)
     }
 
     fn draw(scene: &Scene<SearchWorld>) -> Html {

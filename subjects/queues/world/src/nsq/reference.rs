@@ -36,6 +36,11 @@ pub(super) fn reference() -> Reference {
 
 const STARTERS: &[(&str, &str, &str)] = &[
     (
+        "Reorder updates",
+        "制造乱序",
+        "nsqd\nconsumer c1 orders billing jitter=1s max-in-flight=8 concurrency=8\nproducer shop orders keys=3\nsleep 5s\naudit",
+    ),
+    (
         "Run a busy queue",
         "运行一个繁忙的队列",
         "nsqd --msg-timeout=5s\nconsumer c1 orders billing work=500ms\nconsumer c2 orders billing work=500ms\nproducer shop orders count=300 rate=5\nsleep 5s",
@@ -49,11 +54,6 @@ const STARTERS: &[(&str, &str, &str)] = &[
         "Crash the server",
         "让服务器崩溃",
         "nsqd\nconsumer c1 orders billing work=500ms\nproducer shop orders\nsleep 3s\nkill nsqd\nstart nsqd\naudit",
-    ),
-    (
-        "Reorder updates",
-        "制造乱序",
-        "nsqd\nconsumer c1 orders billing jitter=1s max-in-flight=8 concurrency=8\nproducer shop orders keys=3\nsleep 5s\naudit",
     ),
 ];
 

@@ -22,6 +22,22 @@ type Frame<'a> = stage_kit::Frame<'a, SearchWorld>;
 /// How far back a panel reads the log.
 const EVENTS_MAX: usize = 64;
 
+/// The panel for a command that begins with this event. A search has none, because only the complete drawing lists its hits in full.
+pub(super) fn suited_to(event: &Event) -> Option<&'static str> {
+    match event {
+        Event::Put { .. }
+        | Event::Deleted { .. }
+        | Event::Refreshed { .. }
+        | Event::Merged { .. } => Some("segments"),
+        Event::Analyzed { .. } | Event::Postings { .. } => Some("postings"),
+        Event::Ladder { .. } => Some("phrase"),
+        Event::Listed { .. } | Event::Intersected { .. } => Some("race"),
+        Event::Walked(_) => Some("merge"),
+        Event::Feed(_) => Some("sync"),
+        _ => None,
+    }
+}
+
 /// The latest events, newest first.
 fn recent<'a>(frame: &Frame<'a>) -> impl Iterator<Item = &'a Event> + use<'a> {
     frame.history().take(EVENTS_MAX)

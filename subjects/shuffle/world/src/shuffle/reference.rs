@@ -49,7 +49,7 @@ const STARTERS: &[(&str, &str, &str)] = &[
     (
         "Find the bias",
         "找出偏差",
-        "new 7\nshuffle two_random_n_swaps\nrun 100000\nchi2",
+        "new 7\nshuffle two_random_n_swaps\nrun 100000",
     ),
     (
         "Step through Fisher-Yates",

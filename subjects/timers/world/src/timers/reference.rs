@@ -42,7 +42,7 @@ const STARTERS: &[(&str, &str, &str)] = &[
     (
         "Fill a heap",
         "建一个堆",
-        "new\nadd 1 50\nadd 2 20\nadd 3 5\nheap 2\nnext",
+        "new\nadd 1 50\nadd 2 20\nadd 3 70\nadd 4 35\nadd 5 90\nadd 6 60\nadd 7 80\nadd 8 5\nheap 2\nnext",
     ),
     (
         "Cascade down a wheel",

@@ -57,6 +57,11 @@ pub(super) fn reference() -> Reference {
 
 const STARTERS: &[(&str, &str, &str)] = &[
     (
+        "The herd effect",
+        "羊群效应",
+        "queue 10\nrelease 3\nwakeups",
+    ),
+    (
         "A watch fires once",
         "监听只触发一次",
         "create /config v1\n@b get -w /config\nset /config v2\nset /config v3",
@@ -70,11 +75,6 @@ const STARTERS: &[(&str, &str, &str)] = &[
         "Expire a session",
         "让会话过期",
         "@c create -e /leader c\nstat -w /leader\npause c\nsleep 5\nresume c",
-    ),
-    (
-        "The herd effect",
-        "羊群效应",
-        "queue 10\nrelease 3\nwakeups",
     ),
 ];
 
