@@ -1,9 +1,11 @@
 // Runs the tests of the laboratories and playgrounds in one process, with one browser and one server.
 
 import './etcd.test.mjs';
+import './lab-film.test.mjs';
 import './lab.test.mjs';
 import './load.test.mjs';
 import './optional-parts.test.mjs';
 import './playground.test.mjs';
+import './posters.test.mjs';
 import './sql.test.mjs';
 import './trace.test.mjs';

@@ -12,6 +12,7 @@ pub mod page;
 pub mod page_data;
 pub mod storage;
 pub mod strings;
+mod travel;
 
 pub mod lab;
 pub mod lesson_page;

@@ -34,7 +34,7 @@ pub struct Page {
 pub enum Route {
     /// The introduction, the Raft demo and the curriculum.
     Home {
-        /// The swatches of the existing lessons, by lesson ID.
+        /// The swatches of the lessons that show no panel, by lesson ID. The others have a thumbnail.
         swatches: Rc<ById<Swatch>>,
     },
     /// One lesson.
@@ -167,6 +167,16 @@ pub fn lesson_path(id: &str) -> String {
 #[must_use]
 pub fn playground_path(world: &str) -> String {
     format!("play/{world}/")
+}
+
+/// The path of the picture that a world's playground opens with.
+pub(crate) fn example_path(world: &str) -> String {
+    format!("play/{world}/example.svg")
+}
+
+/// The path of a lesson's thumbnail, relative to the site's root: it has no text, so the languages share it.
+pub(crate) fn thumbnail_path(id: &str) -> String {
+    format!("lessons/{id}/thumbnail.svg")
 }
 
 /// The path of a world's command reference.

@@ -32,6 +32,8 @@ use head::{description, escape, title};
 pub mod not_found;
 pub mod offline;
 
+mod poster;
+
 /// Everything that the site is rendered from.
 pub struct Site {
     shell: String,
@@ -40,7 +42,7 @@ pub struct Site {
     book: Arc<Book>,
     /// The curriculum without the texts that only home shows.
     summary: Summary,
-    /// One per listed lesson. Each takes a run of its lesson, so they are computed on demand.
+    /// One per listed lesson, for those that have no thumbnail. Each takes a run of its lesson, so they are computed on demand.
     swatches: Vec<OnceLock<Swatch>>,
     search: OnceLock<String>,
     /// The lessons' main files, by [`Lesson::file`].
@@ -64,7 +66,14 @@ enum PlannedPage {
     Reference(&'static str),
 }
 
-/// What the home page does about thumbnails that have not been computed yet.
+/// A [poster] to draw.
+#[derive(Clone, Copy)]
+enum PlannedPoster<'a> {
+    Thumbnail(&'a Lesson),
+    Example(&'static str, Lang),
+}
+
+/// What the home page does about swatches that have not been computed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Swatches {
     /// Computes them, which plays every lesson.
@@ -111,11 +120,12 @@ impl Site {
         Site { sources, ..self }
     }
 
-    /// The path of every page and of the search index, below the site's root.
+    /// The path of every page, of every picture and of the search index, below the site's root.
     #[must_use]
     pub fn paths(&self) -> Vec<String> {
         let pages = self.plan().map(|(lang, page)| self.file_of(lang, page));
-        pages.chain([self.assets.search.clone()]).collect()
+        let files = pages.chain(self.posters().map(|(path, _)| path));
+        files.chain([self.assets.search.clone()]).collect()
     }
 
     /// Renders one of [`Site::paths`], and nothing else.
@@ -124,16 +134,20 @@ impl Site {
         if path == self.assets.search {
             return Some(self.search().clone());
         }
+        if path.ends_with(".svg") {
+            let (_, planned) = self.posters().find(|(known, _)| known == path)?;
+            return self.draw_poster(planned);
+        }
         let (lang, page) = self
             .plan()
             .find(|(lang, page)| self.file_of(*lang, *page) == path)?;
         Some(self.draw(lang, page, swatches).1)
     }
 
-    /// Computes the home page's thumbnails one by one, as the iterator advances.
+    /// Computes the home page's swatches one by one, as the iterator advances.
     pub fn compute_swatches(&self) -> impl Iterator<Item = &Swatch> {
-        let lessons = self.book.lessons.iter().zip(&self.swatches);
-        lessons.map(|([lesson, _], known)| known.get_or_init(|| swatch(lesson)))
+        let lessons = self.lessons_with_swatches();
+        lessons.map(|(lesson, known)| known.get_or_init(|| swatch(lesson)))
     }
 
     /// The names in the manifest of the workers that the pages can start.
@@ -156,7 +170,7 @@ impl Site {
         .collect()
     }
 
-    /// Every page and the search index: its path below the site's root, and its content.
+    /// Every page, every picture and the search index: its path below the site's root, and its content.
     pub fn render(&self) -> impl Iterator<Item = (String, String)> + '_ {
         self.render_share(0, 1)
     }
@@ -164,7 +178,7 @@ impl Site {
     /// The pages for thread number `share` (0-based) out of `of` threads.
     pub fn render_share(&self, share: usize, of: usize) -> impl Iterator<Item = (String, String)> {
         let search = (share == 0).then(|| (self.assets.search.clone(), self.search().clone()));
-        // Every language begins at the first thread, so that only one plays all lessons for the home page's thumbnails.
+        // Every language begins at the first thread, so that only one plays lessons for the home page's swatches.
         let numbered = self.plan().scan(0, |number, planned| {
             *number = if planned.1 == PlannedPage::Home {
                 0
@@ -176,7 +190,10 @@ impl Site {
         let pages =
             numbered.filter_map(move |(number, planned)| (number % of == share).then_some(planned));
         let pages = pages.map(|(lang, page)| self.draw(lang, page, Swatches::All));
-        pages.chain(search)
+        let posters = self.posters().skip(share).step_by(of);
+        let posters =
+            posters.filter_map(|(path, planned)| Some((path, self.draw_poster(planned)?)));
+        pages.chain(posters).chain(search)
     }
 
     /// The pages of one lesson, in each language; none if there is no such lesson.
@@ -297,21 +314,63 @@ impl Site {
     }
 
     fn ready_swatches(&self) -> ById<Swatch> {
-        let lessons = self.book.lessons.iter().zip(&self.swatches);
-        lessons
-            .filter_map(|([lesson, _], known)| Some((lesson.id.clone(), known.get()?.clone())))
+        self.lessons_with_swatches()
+            .map(|(lesson, known)| (lesson.id.clone(), known.get().cloned().unwrap_or_default()))
             .collect()
+    }
+
+    fn lessons_with_swatches(&self) -> impl Iterator<Item = (&Lesson, &OnceLock<Swatch>)> {
+        let lessons = self.book.lessons.iter().map(|[lesson, _]| lesson);
+        let lessons = lessons.zip(&self.swatches);
+        lessons.filter(|(lesson, _)| !self.has_thumbnail(lesson))
+    }
+
+    fn has_thumbnail(&self, lesson: &Lesson) -> bool {
+        !lesson.laboratory && poster::has_thumbnail(lesson, &self.staging(lesson))
+    }
+
+    fn staging(&self, lesson: &Lesson) -> Staging {
+        let source = self.sources.get(&lesson.file);
+        source.map(|it| Staging::parse(it)).unwrap_or_default()
+    }
+
+    /// Every poster, with its path.
+    fn posters(&self) -> impl Iterator<Item = (String, PlannedPoster<'_>)> {
+        let lessons = self.book.lessons.iter().map(|[lesson, _]| lesson);
+        let thumbnails = lessons.filter(|lesson| self.has_thumbnail(lesson));
+        let thumbnails =
+            thumbnails.map(|it| (page::thumbnail_path(&it.id), PlannedPoster::Thumbnail(it)));
+        let examples = self.plan().filter_map(|(lang, page)| {
+            let PlannedPage::Playground(world) = page else {
+                return None;
+            };
+            let language = page::language_folder(&self.summary, lang);
+            let path = format!("{language}{}", page::example_path(world));
+            Some((path, PlannedPoster::Example(world, lang)))
+        });
+        thumbnails.chain(examples)
+    }
+
+    fn draw_poster(&self, planned: PlannedPoster) -> Option<String> {
+        match planned {
+            PlannedPoster::Thumbnail(lesson) => with_stage(
+                &lesson.world,
+                poster::Thumbnail(lesson, &self.staging(lesson)),
+            ),
+            PlannedPoster::Example(world, lang) => {
+                with_stage(world, poster::Example(&reference::blank(world, lang), lang))
+            }
+        }
     }
 
     fn page(&self, page: &Page) -> String {
         let root = page.to_root();
         let title = title(page);
         let description = description(page);
-        let source = match &page.place {
-            Route::Lesson { lesson } => self.sources.get(&lesson.file),
-            _ => None,
+        let staging = match &page.place {
+            Route::Lesson { lesson } => self.staging(lesson),
+            _ => Staging::default(),
         };
-        let staging = source.map(|it| Staging::parse(it)).unwrap_or_default();
         let app = staged_body(page, &self.assets, &staging);
         let course = page.summary.course.as_ref();
         let course = course.map(|course| format!(" data-course=\"{}\"", escape(&course.id)));
@@ -410,7 +469,7 @@ fn rendered<Root: BaseComponent>(props: Root::Properties) -> String {
     pollster::block_on(LocalServerRenderer::<Root>::with_props(props).render())
 }
 
-/// The thumbnail of the lesson's run; empty for a world without a stage.
+/// The swatch of the lesson's run; empty for a world without a stage.
 fn swatch(lesson: &Lesson) -> Swatch {
     with_stage(&lesson.world, SwatchOf(lesson)).unwrap_or_default()
 }

@@ -335,6 +335,15 @@ pub fn trial_draws(settings: Settings, trial: u64) -> Result<Vec<u32>, Refusal> 
     Ok(ReferenceRun::new(settings)?.draws_of(trial))
 }
 
+/// The shuffled list of each trial of a run, without end. It is much slower than a [`Run`], which only counts.
+///
+/// # Errors
+/// Any error from [`Shuffle::check`].
+pub fn trial_orders(settings: Settings) -> Result<impl Iterator<Item = Vec<u8>>, Refusal> {
+    let mut run = ReferenceRun::new(settings)?;
+    Ok((0..).map(move |trial| run.trial(trial).0.order().to_vec()))
+}
+
 /// The seeds of the generators of a chunk.
 fn lane_seeds(seed: u64, chunk: u64) -> [u64; LANES] {
     let mut state = seed_for_chunk(seed, chunk);

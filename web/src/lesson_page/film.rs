@@ -23,6 +23,7 @@ use super::log_entry::LogEntry;
 use super::session::{BuildReel, SharedSession};
 use super::state::Message;
 use crate::strings::Lang;
+use crate::travel;
 
 mod browser;
 pub(super) mod controls;
@@ -169,6 +170,11 @@ impl Projector {
         state.film.as_ref().is_some_and(plays)
     }
 
+    /// Whether the learner has left the choice of the view to the page.
+    pub fn is_automatic(&self) -> bool {
+        self.0.state.borrow().choice == Choice::Automatic
+    }
+
     /// Ends the film at once.
     pub fn skip(&self) {
         let mut state = self.0.state.borrow_mut();
@@ -207,7 +213,7 @@ impl Projector {
         self.skip();
         let has_panel = !self.view().panels.is_empty();
         let range = cue.range(&*self.0.session.borrow(), has_panel);
-        if let Some(range) = range.filter(|_| browser::allows_motion()) {
+        if let Some(range) = range.filter(|_| travel::allows_motion()) {
             self.load(range, Action::Play, PATIENCE_MS);
         }
     }
@@ -284,7 +290,7 @@ impl Projector {
             pending: Some(action),
             time: 0,
             playback: None,
-            travels: browser::allows_motion(),
+            travels: travel::allows_motion(),
         });
         self.0.redraw.force_update();
         let this = self.clone();
@@ -343,7 +349,7 @@ impl Projector {
         let speed = f64::from(self.0.session.borrow().notebook_state().speed);
         let start = now();
         loop {
-            browser::animation_frame().await;
+            travel::animation_frame().await;
             let mut state = self.0.state.borrow_mut();
             let Some(film) = state.film.as_mut().filter(|it| it.playback == Some(serial)) else {
                 return;
@@ -363,8 +369,10 @@ impl Projector {
 
     /// Sets the travelling objects and the slider to the film's time.
     fn pose(&self) {
-        if let Some(film) = &self.0.state.borrow().film {
-            browser::pose(film.playhead(), &film.travel_key());
+        if let Some(film) = &self.0.state.borrow().film
+            && let Some(ms) = film.playhead().travel
+        {
+            travel::pose(&film.travel_key(), ms, film.playhead().elapsed);
         }
         if let Some(slider) = self.0.slider.cast::<web_sys::HtmlInputElement>() {
             slider.set_value(&self.slider_value().to_string());

@@ -1,14 +1,16 @@
 //! The layout of a playground: a guide above the terminal, and the stage beside them.
 
+use std::rc::Rc;
+
 use gloo_timers::callback::Interval;
 use lesson::Deferred;
 use yew::prelude::*;
 
 use super::context::Context;
-use super::state::Message;
+use super::state::{Input, Message};
 use super::{export, guide, notice, stage, terminal};
-use crate::components::with_code;
-use crate::page::{playground_path, reference_path};
+use crate::components::{Icon, icon, with_code};
+use crate::page::{Route, example_path, playground_path, reference_path};
 
 /// Real and simulated milliseconds between two ticks of the clock.
 const TICK_MS: u32 = 200;
@@ -32,11 +34,13 @@ pub fn use_clock(is_running: bool, send: Callback<Message>) {
 struct Views {
     main: fn(&Context, &UseStateHandle<terminal::TerminalView>, Callback<KeyboardEvent>) -> Html,
     progress: fn(&Context) -> Html,
+    example: fn(&Context) -> Option<(Html, String)>,
 }
 
 const FUNCTIONS: Views = Views {
     main,
     progress: guide::progress,
+    example: first_example,
 };
 
 static SUBFIELDS: Deferred<Views> = Deferred::new(FUNCTIONS);
@@ -55,6 +59,47 @@ fn views() -> Views {
 /// The guide's progress, for the page header.
 pub fn progress(context: &Context) -> Html {
     (views().progress)(context)
+}
+
+/// What a playground's stage shows, and says, instead of an empty world: its first example, with a button that runs it.
+pub fn example(context: &Context) -> Option<(Html, String)> {
+    let is_blank = context.notebook_state.lesson.is_blank();
+    is_blank.then(|| (views().example)(context))?
+}
+
+/// The picture is an image from the pre-renderer, so that opening the page runs no command.
+fn first_example(context: &Context) -> Option<(Html, String)> {
+    let Route::Playground { starters, lesson } = &context.page.place else {
+        return None;
+    };
+    let lang = context.lang();
+    let is_untouched = context.run.len == 0
+        && context.run.branches.len() == 1
+        && context.session.background_run().is_none()
+        && context.projector.is_automatic();
+    let has_panels = !context.session.panels(lang).is_empty();
+    let starter = starters.first().filter(|_| is_untouched && has_panels)?;
+    let run = context.on(Message::Enter(Rc::new(Input {
+        text: format!("{}\n", starter.script),
+        client: None,
+    })));
+    // The button disappears with the example, so the focus needs a new place.
+    let onclick = run.reform(|event| {
+        terminal::focus("terminal-screen");
+        event
+    });
+    let picture = html! {
+        <div class="example">
+            <img src={context.page.link(&example_path(&lesson.world))} alt="" />
+            <button type="button" class="btn solid needs-script no-print" {onclick}>{ icon(Icon::Play) }{ lang.say("Run this example", "运行这个示例") }</button>
+        </div>
+    };
+    let label = &starter.label;
+    let caption = lang.say(
+        format!("An example: {label}. Run it, or type your own commands."),
+        format!("示例：{label}。可以运行它，也可以自己输入命令。"),
+    );
+    Some((picture, caption))
 }
 
 /// Everything between the page header and the player.

@@ -9,15 +9,19 @@ use super::description::DescriptionView;
 use super::point_marks::Marks;
 use super::rename::Rename;
 use super::state::{EARLIER, Message, RunOrigin};
-use super::{drawer, film};
+use super::{drawer, film, playground};
 use crate::components::{Icon, button, icon};
+use crate::travel;
 
 /// The right side of the page.
 pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let (here, beside) = context
+    let (mut here, beside) = context
         .session
         .draw(&context.projector.view(), lang, &context.send);
+    if let Some(example) = playground::example(context) {
+        (here.html, here.caption) = example;
+    }
     let projection = context.projector.projection();
     let is_playing = context.projector.is_playing();
     let has_panel = !here.caption.is_empty();
@@ -93,7 +97,7 @@ fn picture(drawing: Html, previous: Option<(String, Html)>, name: Option<String>
         <div class="pic">
             if let Some(name) = name { <h3>{ name }</h3> }
             { drawing }
-            if let Some((key, previous)) = previous { <div key={key.as_str()} data-travel={key.clone()} class="previous-frame" aria-hidden="true" inert=true>{ previous }</div> }
+            if let Some((key, previous)) = previous { { travel::overlay(&key, previous) } }
         </div>
     }
 }

@@ -207,7 +207,7 @@ fn tab_list(
     }
 }
 
-fn focus(id: &str) {
+pub(super) fn focus(id: &str) {
     use wasm_bindgen::JsCast;
     let element = gloo_utils::document().get_element_by_id(id);
     if let Some(element) = element.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {

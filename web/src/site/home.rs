@@ -13,7 +13,7 @@ use super::swatch::{self, Swatch};
 use super::{track, tracks};
 use crate::by_id::ById;
 use crate::components::{ProgressState, prerequisites, progress_mark};
-use crate::page::{Page, lesson_path};
+use crate::page::{Page, lesson_path, thumbnail_path};
 use crate::strings::{Lang, plural};
 
 /// Properties of [`HomePage`].
@@ -21,7 +21,7 @@ use crate::strings::{Lang, plural};
 pub struct HomePageProps {
     /// The page's data.
     pub page: Page,
-    /// The swatches of written lessons.
+    /// The swatches of the written lessons that have no thumbnail.
     pub swatches: Rc<ById<Swatch>>,
 }
 
@@ -269,11 +269,17 @@ fn lesson(
         Some(id) => {
             let progress = progress.get(id).copied().unwrap_or_default();
             let minutes = listed.minutes;
+            let picture = match swatches.get(id) {
+                Some(swatch) => swatch::view(swatch),
+                None => html! {
+                    <img class="thumbnail" loading="lazy" src={format!("{}{}", page.to_root(), thumbnail_path(id))} alt="" />
+                },
+            };
             html! {
                 <>
                     <a class="row" href={page.link(&lesson_path(id))}>
                         { name }
-                        { swatch::view(swatches.get(id).unwrap_or(&Swatch::default())) }
+                        { picture }
                         { progress_mark(progress.state(), Some(lang)) }
                     </a>
                     <p class="row-summary">{ lang.of(&listed.summary) }</p>

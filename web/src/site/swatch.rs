@@ -1,4 +1,4 @@
-//! A lesson's swatch: a thumbnail of its run's timeline, shown beside its name.
+//! A lesson's swatch: a miniature of its run's timeline. It stands in for the thumbnail of a lesson that shows no panel.
 //!
 //! The pre-renderer, which has the lessons, computes it; the home page receives only its paths.
 

@@ -5,6 +5,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::pane::PaneView;
+use super::requests::Requests;
 use super::settings::Settings;
 use super::state::Phase;
 use super::view::{View, Views, degrees};
@@ -55,6 +56,7 @@ pub fn Board(
     };
     html! {
         <>
+            <Requests {lang} settings={settings.clone()} theirs={*theirs} views={views.clone()} is_running={phases.iter().any(|it| it.is_busy())} />
             <div class="ab">{ pane(0) }<div class="tie-bar" aria-hidden="true"></div>{ pane(1) }</div>
             <div class="scale">{ Html::from_html_unchecked(RenderedChart::new(&charts::BiasKey, (*board_width).clamp(280, 580), lang).svg) }</div>
             <Comparisons {lang} {live} {width} settings={settings.clone()} views={views.clone()} change={change.clone()} />

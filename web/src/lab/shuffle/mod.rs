@@ -26,6 +26,7 @@ mod pane;
 mod panel;
 mod preview;
 mod progress;
+mod requests;
 mod seed_picker;
 mod workers;
 

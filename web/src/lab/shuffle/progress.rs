@@ -125,7 +125,7 @@ pub fn ProgressBar(props: &ProgressBarProps) -> Html {
                     if doing == RunStatus::Nothing && *look {
                         <span>{ lang.say("Below: what this link shows. Press Run for the full experiment.", "下面是这个链接的结果；完整运行由你来开始。") }</span>
                     } else if doing == RunStatus::Nothing {
-                        <span>{ lang.say("No trials yet: exact values.", "还没有试验：图中是精确值。") }</span>
+                        <span>{ lang.say("No run yet: the charts are exact.", "尚未运行：图表中是精确值。") }</span>
                     } else {
                         { for (0..2).filter(|&side| counted[side].is_none()).map(|side| failure(side, errors[side].as_ref(), lang)) }
                         if let Some(alone) = remaining_side(*counted) { <b>{ lang.say(format!("{alone}:"), format!("{alone}：")) }</b> }

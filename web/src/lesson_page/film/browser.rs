@@ -1,11 +1,8 @@
-//! The projector's access to the browser, and to `web/travel.js`.
+//! What the projector watches in the browser: the stage's size, and the events that end a film.
 
-use std::cell::RefCell;
-
-use js_sys::{Function, Promise};
-use stage_kit::{Playhead, WIDE};
+use js_sys::Function;
+use stage_kit::WIDE;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Event, KeyboardEvent};
 
 use super::Projector;
@@ -18,44 +15,8 @@ const ENDINGS: [&str; 3] = ["keydown", "click", "beforeprint"];
 
 #[wasm_bindgen]
 extern "C" {
-    fn travel(overlay: &Element, picture: &Element, ms: u32);
-
-    #[wasm_bindgen(js_name = setTravelTime)]
-    fn set_travel_time(ms: u32);
-
     #[wasm_bindgen(js_name = observeSize)]
     fn observe_size(element: &Element, on_resize: &Closure<dyn Fn(f64, f64)>) -> Function;
-}
-
-thread_local! {
-    /// The overlay whose travel has been prepared.
-    static PREPARED: RefCell<Option<Element>> = const { RefCell::new(None) };
-}
-
-/// Whether the learner has not asked for reduced motion. No style sheet can stop a scripted animation.
-pub(super) fn allows_motion() -> bool {
-    let query = gloo_utils::window().match_media("(prefers-reduced-motion: reduce)");
-    !query.ok().flatten().is_some_and(|query| query.matches())
-}
-
-pub(super) async fn animation_frame() {
-    let request = Promise::new(&mut |resolve, _| {
-        // This fails only in a detached document, where nobody is watching.
-        let _ = gloo_utils::window().request_animation_frame(&resolve);
-    });
-    let _ = JsFuture::from(request).await;
-}
-
-/// Puts the objects of the overlay with this key where they are at the playhead. The page may not have rendered it yet.
-pub(super) fn pose(playhead: Playhead, key: &str) -> Option<()> {
-    let ms = playhead.travel?;
-    let overlay = gloo_utils::document().query_selector(&format!("[data-travel=\"{key}\"]"));
-    let overlay = overlay.ok()??;
-    if PREPARED.replace(Some(overlay.clone())).as_ref() != Some(&overlay) {
-        travel(&overlay, &overlay.previous_element_sibling()?, ms);
-    }
-    set_travel_time(playhead.elapsed);
-    Some(())
 }
 
 /// Watches the stage's size, and the events that end a film, until it is dropped.

@@ -1,0 +1,64 @@
+// The pictures that are images: the home page's thumbnails, and the example that a playground opens with.
+
+import { test } from 'node:test';
+import assert from 'node:assert/strict';
+import { assertAccessible, assertFits, lessons, reloads, showView, visit } from './site.mjs';
+import { commands } from './terminal.mjs';
+import { ALL_WORLDS } from './worlds.mjs';
+
+// Runs in the page: the number of colours in each of these images. One that fails to decode throws.
+function colourCounts(urls) {
+  return Promise.all(urls.map(async (src) => {
+    const image = Object.assign(new Image(), { src });
+    await image.decode();
+    const canvas = new OffscreenCanvas(39, 33).getContext('2d');
+    canvas.drawImage(image, 0, 0, 39, 33);
+    return new Set(new Uint32Array(canvas.getImageData(0, 0, 39, 33).data.buffer)).size;
+  }));
+}
+
+test('every lesson has a thumbnail, and every playground an example in both languages', () =>
+  visit('zh/', {}, async (page) => {
+    const thumbnails = await page.locator('.row .thumbnail').evaluateAll((images) => images.map((image) => image.src));
+    assert.equal(thumbnails.length, lessons().length);
+    const urls = [...thumbnails, ...ALL_WORLDS.flatMap((world) => [`play/${world}/example.svg`, `../play/${world}/example.svg`])];
+    const counts = await page.evaluate(colourCounts, urls);
+    assert.deepEqual(urls.filter((_, index) => counts[index] < 20), [], 'these are almost blank');
+  }));
+
+test('a thumbnail follows the theme switch, not the system', () =>
+  visit('', { theme: 'light' }, async (page) => {
+    const thumbnail = page.locator('.thumbnail').first();
+    await thumbnail.scrollIntoViewIfNeeded();
+    await thumbnail.evaluate((image) => image.decode());
+    const corner = async () => {
+      const { x, y } = await thumbnail.boundingBox();
+      return page.screenshot({ clip: { x: x + 6, y: y + 2, width: 1, height: 1 } });
+    };
+    const light = await corner();
+    await page.evaluate(() => { document.documentElement.dataset.theme = 'dark'; });
+    assert.notDeepEqual(await corner(), light);
+  }));
+
+for (const [path, width, name] of [['play/raft/', 1280, 'Run this example'], ['zh/play/load/', 390, '运行这个示例']]) {
+  test(`${path} opens with an example that one key runs, and does not offer it over saved work`, () =>
+    visit(path, { width }, async (page) => {
+      await assertFits(page, 'with the example');
+      await assertAccessible(page, 'with the example');
+      await page.getByRole('button', { name }).press('Enter');
+      await page.locator('.scene').waitFor();
+      await page.locator('.terminal .busy').waitFor({ state: 'detached' });
+      assert.ok((await commands(page)).length > 0);
+      assert.equal(await page.evaluate(() => document.activeElement.id), 'terminal-screen');
+      await reloads(page, () => page.evaluate(() => location.reload()));
+      await page.locator('.scene').waitFor();
+      assert.equal(await page.locator('.example').count(), 0);
+    }));
+}
+
+test('choosing a view shows the empty world instead of the example', () =>
+  visit('play/raft/', {}, async (page) => {
+    await showView(page, 'Election');
+    assert.equal(await page.locator('.example').count(), 0);
+    assert.match(await page.locator('.description [role=status]').innerText(), /no leader/);
+  }));
