@@ -76,7 +76,7 @@ pub use error::Error;
 pub use generate::Generator;
 pub use report::{
     JoinMode, Outcome, Plan, Pool, PoolKind, Progress, RegionWrites, Report, Role, Rows, Site,
-    Task, TaskKind, Totals, Worker, Writes,
+    Task, TaskKind, Totals, Trace, Worker, Writes,
 };
 pub use settings::Limits;
 pub use storage::cluster::{Health, node_name};

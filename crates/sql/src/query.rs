@@ -10,7 +10,7 @@ use crate::execute::{Context, Counter, Operator, Pull, Stream, project};
 use crate::logical::{LogicalPlan, SubqueryTest};
 use crate::optimize::Independent;
 use crate::physical::{Keys, Op, Physical};
-use crate::report::{Plan, Progress, Report, Rows};
+use crate::report::{Plan, Progress, Report, Rows, Trace};
 use crate::value::Value;
 use crate::{explain, optimize, simulate};
 
@@ -61,6 +61,7 @@ impl Query {
             max_processed: db.limits.rows_processed,
             memory: 0,
             on_storage: false,
+            trace: Trace::default(),
         });
         let (plan, planning) = plan_next(query, query.plan.clone(), db, &[], &mut cx)?;
         Ok(Query {
@@ -85,6 +86,10 @@ impl Query {
 
     pub fn progress(&self) -> Progress {
         self.cx.progress
+    }
+
+    pub fn take_trace(&mut self) -> Trace {
+        std::mem::take(&mut self.cx.trace)
     }
 
     /// The first warnings so far.

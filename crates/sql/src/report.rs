@@ -325,6 +325,21 @@ pub struct RegionWrites {
     pub rows: u64,
 }
 
+/// A few of the values that a query passed between its operators, for a picture to follow.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Trace {
+    /// The first partial results of an aggregate without `GROUP BY`, each with the [`crate::Region::id`] that sent it.
+    pub partials: Vec<(u32, Vec<Value>)>,
+    /// The first rows that an index lookup fetched, in index order: each one's region, and the rows before it there.
+    pub lookups: Vec<(u32, u64)>,
+}
+
+impl Trace {
+    /// The most entries of each list.
+    pub(crate) const LENGTH_MAX: usize = 64;
+}
+
 /// How far a running statement has come.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {

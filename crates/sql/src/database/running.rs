@@ -9,7 +9,7 @@ use super::change::Changing;
 use crate::bind;
 use crate::error::{Error, Result};
 use crate::query::Query;
-use crate::report::{Outcome, Progress};
+use crate::report::{Outcome, Progress, Trace};
 use crate::request::Request;
 use crate::statement::Statement;
 use crate::{explain, parse};
@@ -21,6 +21,7 @@ use crate::{explain, parse};
 pub struct Running {
     job: Rc<RefCell<Option<Job>>>,
     progress: Progress,
+    trace: Trace,
     /// An UPDATE, a DELETE or a TRUNCATE, which has no job.
     pub(super) changing: Option<Rc<Changing>>,
 }
@@ -37,6 +38,11 @@ impl Running {
     pub fn progress(&self) -> Progress {
         self.progress
     }
+
+    /// What a finished query has recorded; empty for any other statement.
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
 }
 
 impl Database {
@@ -46,6 +52,7 @@ impl Database {
             return Ok(Running {
                 job: Rc::default(),
                 progress: Progress::default(),
+                trace: Trace::default(),
                 changing,
             });
         }
@@ -58,6 +65,7 @@ impl Database {
         Ok(Running {
             job: Rc::new(RefCell::new(Some(job))),
             progress,
+            trace: Trace::default(),
             changing: None,
         })
     }
@@ -98,6 +106,9 @@ impl Database {
         if !finished {
             running.job.replace(Some(job));
             return Ok(None);
+        }
+        if let Job::Select(query) | Job::Explain { query, .. } = &mut job {
+            running.trace = query.take_trace();
         }
         self.finish(job).map(Some)
     }

@@ -27,7 +27,7 @@ use crate::column::Column;
 use crate::error::{Error, Result, Warnings};
 use crate::expr::Expr;
 use crate::physical::{Op, Physical};
-use crate::report::Progress;
+use crate::report::{Progress, Trace};
 use crate::settings::{Settings, Variable};
 use crate::storage::cluster::Cluster;
 
@@ -55,6 +55,7 @@ pub struct Context {
     pub memory: u64,
     /// Whether a storage node is at work, whose memory does not count towards the SQL server's quota.
     pub on_storage: bool,
+    pub trace: Trace,
 }
 
 /// What one operator has done, over all the times that it ran.

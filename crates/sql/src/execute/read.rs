@@ -12,12 +12,12 @@ use crate::batch::{Batch, ColumnId};
 use crate::column::Column;
 use crate::error::Result;
 use crate::physical::{Keys, Physical, Window};
-use crate::report::TaskKind;
+use crate::report::{TaskKind, Trace};
 use crate::settings::Variable;
 use crate::storage::key::Key;
 use crate::storage::keyspace::PAGE_ROWS;
 use crate::tasks::RegionTask;
-use crate::value::Type;
+use crate::value::{Type, Value};
 
 /// One run of a reader.
 #[derive(Default)]
@@ -192,6 +192,12 @@ impl IndexLookUp {
         }
         self.batch_size = size;
         self.batch = self.handles.drain(..size.min(self.handles.len())).collect();
+        if cx.trace.lookups.is_empty() {
+            let rows = &self.plan.scan().table.rows;
+            let first = self.batch.iter().take(Trace::LENGTH_MAX);
+            let place = |&handle| rows.place_of(Key::before(vec![Value::Int(handle)]));
+            cx.trace.lookups = first.map(place).collect();
+        }
         let mut sorted = self.batch.clone();
         sorted.sort_unstable();
         let sorted = Batch::new(

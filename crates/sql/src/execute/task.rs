@@ -8,7 +8,7 @@ use super::{Context, Operator, Pull, Stream, ids};
 use crate::batch::{Batch, ColumnId};
 use crate::error::Result;
 use crate::physical::{Op, Physical, Scan};
-use crate::report::TaskKind;
+use crate::report::{TaskKind, Trace};
 use crate::storage::keyspace::{PAGE_ROWS, StoredRegion};
 
 /// What a task costs of the query's budget, in rows.
@@ -35,6 +35,8 @@ pub struct Request {
 pub struct Task {
     stream: Stream,
     request: Request,
+    /// Whether it reduces the whole region to one row.
+    is_total: bool,
 }
 
 impl Task {
@@ -82,6 +84,7 @@ impl Task {
         Ok(Task {
             stream: Stream::over(plan, &mut Some(Box::new(scan))),
             request,
+            is_total: matches!(&plan.op, Op::Aggregate(it) if it.keys.is_empty()),
         })
     }
 
@@ -102,6 +105,9 @@ impl Task {
                 self.request.sent += batch.rows as u64;
                 // Even a row of which no column is needed has to be announced.
                 self.request.bytes += batch.bytes().max(batch.rows as u64);
+                if self.is_total && cx.trace.partials.len() < Trace::LENGTH_MAX {
+                    cx.trace.partials.push((self.request.region, batch.row(0)));
+                }
                 response.push_back(batch);
             }
             Pull::Busy => {}

@@ -88,6 +88,14 @@ impl Keyspace {
         pieces.map(|(_, rows)| rows.len() as u64).sum()
     }
 
+    /// The id of the region that contains `key`, and the number of its entries before that key.
+    pub fn place_of(&self, key: Key) -> (u32, u64) {
+        let region = &self.regions[self.borders.partition_point(|border| *border <= key)];
+        let (page, row) = region.seek(&key);
+        let earlier: usize = region.pages[..page].iter().map(|page| page.0.rows).sum();
+        (region.id, (earlier + row) as u64)
+    }
+
     /// Which of some sorted entries belong to each region. Regions that get none are left out.
     pub fn divide(&self, sorted: &Batch) -> Vec<(usize, Range<usize>)> {
         let (mut parts, mut start) = (Vec::new(), 0);

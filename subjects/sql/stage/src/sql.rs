@@ -9,10 +9,12 @@
 //!   worker 1 ██                                    for a hash join or an index lookup
 //! ```
 
+use std::rc::Rc;
+
 use charts::Description;
 use lesson::{Branch, Entry, Lang};
 use sql_world::sql::{Event, SqlWorld};
-use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
+use stage_kit::{Explanation, Panel, QueryResult, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
 mod view;
@@ -28,6 +30,8 @@ mod workers;
 
 mod cluster;
 mod writes;
+
+mod panels;
 
 mod actions;
 mod bars;
@@ -54,6 +58,25 @@ impl Stage for SqlStage {
     const PROMPT: &'static str = "mysql>";
 
     const HAS_RESULTS: bool = true;
+
+    const PANELS: &'static [Panel<SqlWorld>] = &[
+        Panel::new("plan", "Query plan", "执行计划", panels::plan::draw),
+        Panel::new("logical", "Logical plan", "逻辑计划", panels::plan::logical),
+        Panel::new("pushdown", "Pushdown", "下推", panels::pushdown::draw),
+        Panel::new("join", "Join workers", "Join 的分工", panels::join::draw),
+        Panel::new(
+            "access",
+            "Index or scan",
+            "索引与扫描",
+            panels::access::draw,
+        ),
+        Panel::new("writes", "Writes", "写入分布", panels::writes::draw),
+        Panel::new("result", "Result chart", "结果图", panels::result::draw),
+    ];
+
+    fn playground_panel(world: &SqlWorld, log: &[Rc<Entry<SqlWorld>>]) -> Option<&'static str> {
+        panels::suited(world, log.last().map(|entry| &entry.command))
+    }
 
     fn result(branch: &Branch<SqlWorld>, position: usize) -> Option<QueryResult> {
         result::latest(branch, position)

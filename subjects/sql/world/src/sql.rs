@@ -6,8 +6,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lesson::{JudgedRun, Measurement, Refusal, Sentence, Verb, World};
-use sql::{Database, Health, Report};
+use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
+use sql::{Database, Health, Report, Trace};
 
 mod change;
 
@@ -24,6 +24,8 @@ mod errors;
 
 mod event;
 pub use event::{Event, milliseconds};
+
+mod film;
 
 mod import;
 pub use import::{Import, Imported, import_line};
@@ -69,6 +71,8 @@ pub struct SqlWorld {
     level: Level,
     last: Option<Rc<Query>>,
     pinned: Option<Rc<Query>>,
+    last_trace: Rc<Trace>,
+    pinned_trace: Rc<Trace>,
     workload: Option<Rc<Workload>>,
     job: Option<Job>,
     /// The imported tables whose data was not saved, each with the name of its import.
@@ -131,6 +135,15 @@ impl SqlWorld {
         self.pinned.as_deref()
     }
 
+    /// What the last query recorded while it ran, or what the pinned one did.
+    #[must_use]
+    pub fn trace(&self, is_pinned: bool) -> &Trace {
+        match is_pinned {
+            true => &self.pinned_trace,
+            false => &self.last_trace,
+        }
+    }
+
     /// The last `workload` or `INSERT`.
     #[must_use]
     pub fn workload(&self) -> Option<&Workload> {
@@ -163,6 +176,8 @@ impl World for SqlWorld {
             level: Level::default(),
             last: None,
             pinned: None,
+            last_trace: Rc::default(),
+            pinned_trace: Rc::default(),
             workload: None,
             job: None,
             unsaved: Vec::new(),
@@ -191,6 +206,18 @@ impl World for SqlWorld {
                 Err(self.explain_unsaved(refusal))
             }
         }
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        let has_more = self.apply_part(command, before, events)?;
+        self.offer_frames(events, film);
+        Ok(has_more)
     }
 
     fn progress(&self) -> Option<Sentence> {
@@ -306,6 +333,7 @@ impl SqlWorld {
             }
             Command::Pin => {
                 self.pinned = Some(self.last.clone().ok_or_else(errors::no_query)?);
+                self.pinned_trace = self.last_trace.clone();
                 self.focus = Focus::Query;
                 Event::Pinned
             }

@@ -75,7 +75,14 @@ impl Job {
                 {
                     return Ok(Some(world.changed(change, writes, text)));
                 }
-                outcome.map(|outcome| world.finish(outcome, text, *is_vertical))
+                outcome.map(|outcome| {
+                    let is_query = outcome.report().is_some();
+                    let events = world.finish(outcome, text, *is_vertical);
+                    if is_query {
+                        world.last_trace = Rc::new(running.trace().clone());
+                    }
+                    events
+                })
             }
             Job::Sample(loading) => {
                 let is_done = loading
@@ -197,11 +204,12 @@ impl SqlWorld {
             let pinned = self.pinned().filter(|it| it.report.executed);
             events.extend(pinned.map(|it| Event::Compared(it.report.totals)));
         }
+        self.last_trace = Rc::default();
         (self.last, self.focus, self.level) = (Some(query), Focus::Query, Level::Distributed);
         events
     }
 
-    fn record(&mut self, workload: Workload) -> Rc<Workload> {
+    pub(super) fn record(&mut self, workload: Workload) -> Rc<Workload> {
         self.focus = Focus::Writes;
         self.workload.insert(Rc::new(workload)).clone()
     }
