@@ -20,6 +20,7 @@ mod reads;
 mod strings;
 mod timeline;
 mod view;
+mod writes;
 
 #[cfg(test)]
 mod tests;
@@ -34,12 +35,16 @@ const REPLAY_MAX: u64 = 5_000;
 impl Stage for ClusterStage {
     type World = ClusterWorld;
 
-    const PANELS: &'static [Panel<ClusterWorld>] =
-        &[Panel::new("reads", "Two reads", "两种读取", reads::draw)];
+    const PANELS: &'static [Panel<ClusterWorld>] = &[
+        Panel::new("writes", "Quorum writes", "多数派写入", writes::draw),
+        Panel::new("reads", "Two reads", "两种读取", reads::draw),
+    ];
 
-    /// The playground needs the controls of the complete drawing.
-    fn playground_panel(_: &ClusterWorld, _: &[Rc<Entry<ClusterWorld>>]) -> Option<&'static str> {
-        None
+    fn playground_panel(
+        world: &ClusterWorld,
+        log: &[Rc<Entry<ClusterWorld>>],
+    ) -> Option<&'static str> {
+        writes::for_playground(world, log)
     }
 
     fn draw(scene: &Scene<ClusterWorld>) -> Html {

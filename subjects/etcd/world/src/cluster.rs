@@ -15,9 +15,10 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use lesson::{
-    Client, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, ServerLog, Verb, World,
+    Client, Film, JudgedRun, Measurement, Offer, Reference, Refusal, Sentence, ServerLog, Verb,
+    World,
 };
-use server::{Flags, Member, Settings};
+use server::{Flags, Member};
 use small_sort::SmallSort;
 
 use crate::{etcd, shell};
@@ -25,6 +26,7 @@ use crate::{etcd, shell};
 mod clients;
 mod clock;
 mod example_ids;
+mod film;
 mod jobs;
 mod launch;
 mod misdirected;
@@ -35,6 +37,7 @@ mod perform;
 mod programs;
 mod script;
 pub use script::link_shell;
+mod startup;
 mod status;
 mod verbs;
 
@@ -159,6 +162,20 @@ impl World for ClusterWorld {
         }
         self.finish_command(before.leader_and_term(), events);
         Ok(false)
+    }
+
+    fn film_part(
+        &mut self,
+        command: &Command,
+        before: &Self,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> Result<bool, Refusal> {
+        let has_more = self.apply_part(command, before, events)?;
+        if !has_more && film.is_recording() {
+            before.offer_frames(&command.0, self, film);
+        }
+        Ok(has_more)
     }
 
     fn is_printed(event: &Event) -> bool {
@@ -336,36 +353,6 @@ impl World for ClusterWorld {
 }
 
 impl ClusterWorld {
-    fn started(seed: u64, members: usize, flags: Flags) -> ClusterWorld {
-        let mut cluster = server::Cluster::new(&Settings {
-            flags,
-            seed,
-            ..Settings::new(members)
-        });
-        // m1 campaigns first, so the initial leader does not depend on randomized election timeouts.
-        cluster.campaign("m1");
-        cluster.run_until(LOOKAHEAD_US, server::Cluster::is_settled);
-        cluster.advance(200_000);
-        let mut world = ClusterWorld {
-            seed,
-            cluster,
-            followed: None,
-            running: BTreeMap::new(),
-            next: 0,
-            logs: BTreeMap::new(),
-            session: shell::Session::default(),
-            script: None,
-            granted: None,
-            added: BTreeMap::new(),
-            sent: 0,
-            recorder: activity::Recorder::default(),
-            correction: None,
-        };
-        world.catch_up(&mut Vec::new());
-        world.reset_activity();
-        world
-    }
-
     fn member(&self, name: &str) -> Result<&Member, Refusal> {
         self.cluster.member(name).ok_or_else(|| {
             let names = self.members();

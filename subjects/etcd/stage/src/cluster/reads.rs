@@ -277,6 +277,17 @@ fn caption(frame: &Frame, serving: &Member, read: Option<&Read>, latest: Option<
             ),
         };
     }
+    if frame.beat().is_some()
+        && frame.world.followed().is_some_and(|it| it.is_put)
+        && !frame.world.is_answered()
+    {
+        return lang
+            .say(
+                "The write is on its way to a quorum.",
+                "这次写入正在复制给多数派。",
+            )
+            .into();
+    }
     let is_acknowledged = frame
         .last
         .iter()

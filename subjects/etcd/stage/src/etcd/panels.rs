@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use etcd_world::etcd::{Action, Call, EtcdWorld, Operation};
-use lesson::Entry;
+use lesson::{Entry, Lang};
 use mvcc::{RangeRequest, Row, RowId, Span, Store};
 use stage_kit::shapes::{Point, fitted, path, pill, text, through};
 use stage_kit::{Panel, Picture, selectable_over};
@@ -114,9 +114,12 @@ fn shortened(words: &str, size: f64, width: f64) -> String {
     fitted(&reversed, size, width * 1.1).chars().rev().collect()
 }
 
-/// A terminal's name, short enough for a label or a caption.
-fn client(terminal: Option<&str>) -> String {
-    fitted(&strings::client(terminal), 12.0, 66.0)
+/// A terminal's name, short enough for a label. The default terminal is the learner's.
+fn client(terminal: Option<&str>, lang: Lang) -> String {
+    match terminal {
+        None => lang.say("you", "你").into(),
+        Some(_) => fitted(&strings::client(terminal), 12.0, 66.0),
+    }
 }
 
 /// A client's colour, which depends only on its name, so that it is the same in every frame.

@@ -7,7 +7,7 @@ use stage_kit::Picture;
 use stage_kit::shapes::{bar, identity, keyed, path, rect, text, text_width, through};
 use yew::prelude::*;
 
-use super::{Frame, caption, client, empty, hatching};
+use super::{Frame, caption, empty, hatching};
 
 mod progress;
 use progress::{lane, title};
@@ -193,7 +193,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     let is_filling = frame
         .command()
         .is_some_and(|it| matches!(it.action, Action::Fill { .. }));
-    Picture::new(caption_of(frame, &runners), shapes).slow(is_filling)
+    Picture::new(caption::polished(&caption_of(frame, &runners)), shapes).slow(is_filling)
 }
 
 fn caption_of(frame: &Frame, runners: &[Runner]) -> String {
@@ -210,7 +210,11 @@ fn caption_of(frame: &Frame, runners: &[Runner]) -> String {
     let Some(runner) = slowest else {
         return caption::general(frame);
     };
-    let (who, needed, now) = (client(runner.terminal), runner.needed, store.revision());
+    let (who, needed, now) = (
+        caption::actor(runner.terminal, lang),
+        runner.needed,
+        store.revision(),
+    );
     match (runner.group(), runner.queued()) {
         (None, _) => lang.say(
             format!(

@@ -1,7 +1,7 @@
 //! The caption for a command that a panel has nothing more specific to say about.
 
 use etcd_world::etcd::{Action, Call, Operation};
-use lesson::plural;
+use lesson::{Lang, plural};
 use mvcc::{RangeRequest, Row};
 
 use super::{Frame, call, client, label, read, read_revision, span};
@@ -9,7 +9,32 @@ use super::{Frame, call, client, label, read, read_revision, span};
 /// The widest key or value in a caption, in pixels.
 pub(super) const NAME_WIDTH: f64 = 110.0;
 
+/// The default terminal in a sentence.
+const YOUR_CLIENT: [&str; 2] = ["your client", "你的客户端"];
+
+/// A terminal's name in a sentence, which must then pass through [`polished`].
+pub(super) fn actor(terminal: Option<&str>, lang: Lang) -> String {
+    match terminal {
+        None => lang.say(YOUR_CLIENT[0], YOUR_CLIENT[1]).into(),
+        Some(_) => client(terminal, lang),
+    }
+}
+
+/// Fits the default terminal's name into a sentence that is written for a name like `@a`: it gets a capital at the start,
+/// and no spaces around it in Chinese.
+pub(super) fn polished(sentence: &str) -> String {
+    let [en, zh] = YOUR_CLIENT;
+    if sentence.starts_with(en) {
+        return sentence.replacen('y', "Y", 1);
+    }
+    Vec::from_iter(sentence.split(zh).map(str::trim)).join(zh)
+}
+
 pub(super) fn general(frame: &Frame) -> String {
+    polished(&of_command(frame))
+}
+
+fn of_command(frame: &Frame) -> String {
     let (lang, store) = (frame.lang, frame.world.store());
     let (now, compacted) = (store.revision(), store.compact_revision());
     if frame.refusal().is_some() {
@@ -24,7 +49,7 @@ pub(super) fn general(frame: &Frame) -> String {
     if let Some(caption) = call(frame).and_then(|call| of_call(frame, call)) {
         return caption;
     }
-    let who = client(frame.command().and_then(|it| it.terminal.as_deref()));
+    let who = actor(frame.command().and_then(|it| it.terminal.as_deref()), lang);
     match frame.command().map(|it| &it.action) {
         Some(Action::Suspend(true) | Action::Hold(true)) => lang.say(
             format!("{who} is paused, and reads nothing from the server."),
@@ -50,7 +75,7 @@ pub(super) fn general(frame: &Frame) -> String {
 
 fn of_call(frame: &Frame, call: &Call) -> Option<String> {
     let (lang, store) = (frame.lang, frame.world.store());
-    let who = client(call.terminal.as_deref());
+    let who = actor(call.terminal.as_deref(), lang);
     Some(match &call.operation {
         _ if call.wrote => of_write(frame, call.revision + 1)?,
         Operation::Get(request) => of_read(frame, request, call.revision),

@@ -12,7 +12,7 @@ use stage_kit::{Picture, selectable_over};
 use yew::prelude::*;
 
 use super::super::{key_id, strings};
-use super::{Frame, client, client_colour, empty, label};
+use super::{Frame, caption, client, client_colour, empty, label};
 
 mod guard;
 use guard::guarded_write;
@@ -116,7 +116,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         (Some(it), _) => shapes.extend(contender(frame, &layout, it, layout.xs[0])),
         (None, Some(who)) => {
             let at = (layout.xs[0], layout.clients);
-            shapes.push(down(at, layout.side, fitted(&who, 12.0, layout.side)));
+            shapes.push(down(
+                at,
+                layout.side,
+                fitted(&client(who, frame.lang), 12.0, layout.side),
+            ));
             let words = lang.say("session expired", "会话已过期");
             shapes.push(text(
                 "bad coloured small",
@@ -148,11 +152,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     let is_draining = frame
         .beat()
         .is_some_and(|beat| beat.kind.starts_with("expir"));
-    Picture::new(caption_of(frame, &all), shapes).slow(is_draining)
+    Picture::new(caption::polished(&caption_of(frame, &all)), shapes).slow(is_draining)
 }
 
-/// The client that has just learnt that its session has ended.
-fn expelled(frame: &Frame) -> Option<String> {
+/// The terminal whose client has just learnt that its session has ended.
+fn expelled<'a>(frame: &Frame<'a>) -> Option<Option<&'a str>> {
     let command = frame
         .command()
         .filter(|it| matches!(it.action, Action::Suspend(false) | Action::Hold(false)))?;
@@ -169,7 +173,7 @@ fn expelled(frame: &Frame) -> Option<String> {
     let was_queued = latest
         .split(' ')
         .any(|word| word == "lock" || word == "elect");
-    (was_queued && frame.last.iter().any(has_failed)).then(|| client(typed.0))
+    (was_queued && frame.last.iter().any(has_failed)).then_some(typed.0)
 }
 
 /// The queue in etcd, with the holder's place at its head.
@@ -243,7 +247,7 @@ fn contender(frame: &Frame, layout: &Layout, it: &Contender, x: f64) -> Vec<Html
             colour,
             (0.0, 0.0),
             side,
-            fitted(&client(it.terminal), 12.0, side),
+            fitted(&client(it.terminal, frame.lang), 12.0, side),
         ),
         text(&class, (0.0, -side / 2.0 - frame.pick(18.0, 13.0)), belief),
         state,

@@ -2,6 +2,7 @@
 //! subtree whose ranges all end too early or start too late.
 
 use etcd_world::etcd::WatcherView;
+use lesson::Lang;
 use mvcc::Span;
 use mvcc::watch::interval_tree::{Node, UpperBound};
 use small_sort::SmallSort;
@@ -112,11 +113,15 @@ impl Axis<'_> {
     }
 }
 
-fn names<'a>(numbers: impl Iterator<Item = &'a u64>, watching: &[WatcherView]) -> String {
+fn names<'a>(
+    numbers: impl Iterator<Item = &'a u64>,
+    watching: &[WatcherView],
+    lang: Lang,
+) -> String {
     let watchers = numbers
         .take(4)
         .filter_map(|number| watching.iter().find(|it| it.number == *number));
-    Vec::from_iter(watchers.map(|it| client(it.terminal))).join(" ")
+    Vec::from_iter(watchers.map(|it| client(it.terminal, lang))).join(" ")
 }
 
 pub(super) fn draw(frame: &Frame) -> Picture {
@@ -186,7 +191,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         let words = text(
             "b start",
             (frame.pick(10.0, 3.0), y),
-            fitted(&names(numbers, &watching), 12.0, left - 4.0),
+            fitted(&names(numbers, &watching, frame.lang), 12.0, left - 4.0),
         );
         (pitch >= 14.0).then_some(words)
     };
@@ -271,7 +276,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
                 .draw(chip(true, size, "b", words)),
         );
     }
-    Picture::new(caption_of(frame, key, &watching), shapes).slow(key.is_some())
+    Picture::new(
+        caption::polished(&caption_of(frame, key, &watching)),
+        shapes,
+    )
+    .slow(key.is_some())
 }
 
 /// The axis with its keys, on alternate lines where they are crowded.
@@ -312,7 +321,7 @@ fn caption_of(frame: &Frame, key: Option<&[u8]>, watching: &[WatcherView]) -> St
         return caption::general(frame);
     };
     let (who, range) = (
-        client(it.terminal),
+        caption::actor(it.terminal, lang),
         fitted(&etcd_world::etcd::range(it.watcher), 12.0, 160.0),
     );
     match it.watcher.request.range_end.is_empty() {

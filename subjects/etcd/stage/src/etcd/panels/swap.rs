@@ -111,10 +111,7 @@ impl Step<'_> {
     }
 
     fn client(&self, lang: Lang) -> String {
-        match self.call.terminal.as_deref() {
-            None => lang.say("you", "你").into(),
-            terminal => client(terminal),
-        }
+        client(self.call.terminal.as_deref(), lang)
     }
 }
 

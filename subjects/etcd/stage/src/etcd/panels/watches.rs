@@ -225,7 +225,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         shapes.extend(cache(frame, lane, &columns.rows, is_single, y));
     }
     let is_catching_up = lanes.iter().any(|lane| lane.is_new);
-    Picture::new(caption_of(frame, &lanes, &columns.rows), shapes).slow(is_catching_up)
+    Picture::new(
+        caption::polished(&caption_of(frame, &lanes, &columns.rows)),
+        shapes,
+    )
+    .slow(is_catching_up)
 }
 
 fn cache_x(frame: &Frame) -> f64 {
@@ -234,7 +238,7 @@ fn cache_x(frame: &Frame) -> f64 {
 
 fn name(frame: &Frame, lane: &Lane, colour: &str, y: f64) -> Html {
     let (x, size) = frame.pick((50.0, (84.0, 44.0)), (34.0, (64.0, 32.0)));
-    let who = client(lane.terminal);
+    let who = client(lane.terminal, frame.lang);
     let key = format!("client {}", strings::client(lane.terminal));
     let drawing = keyed(key, (x, y))
         .class(colour)
@@ -259,7 +263,7 @@ fn caption_of(frame: &Frame, lanes: &[Lane], rows: &[&Row]) -> String {
         .iter()
         .find_map(|lane| Some((lane, lane.watch.as_ref().filter(|_| lane.is_new)?)))
     {
-        let (who, began) = (client(lane.terminal), it.watcher.began);
+        let (who, began) = (caption::actor(lane.terminal, lang), it.watcher.began);
         let past = rows.iter().filter(|row| lane.has_received(row)).count();
         match lane.listed {
             _ if past > 0 && past < WRITES_MAX => {
@@ -287,7 +291,9 @@ fn caption_of(frame: &Frame, lanes: &[Lane], rows: &[&Row]) -> String {
     let told = lanes
         .iter()
         .filter(|lane| row.is_some_and(|row| lane.has_received(row)));
-    let told: Vec<String> = told.map(|lane| client(lane.terminal)).collect();
+    let told: Vec<String> = told
+        .map(|lane| caption::actor(lane.terminal, lang))
+        .collect();
     match written {
         Some(at) if !told.is_empty() => lang.say(
             format!(

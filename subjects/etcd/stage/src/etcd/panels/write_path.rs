@@ -14,6 +14,8 @@ use super::super::strings::escaped;
 use super::{Frame, call, caption, chip, latest_rows, shortened};
 
 const WRITES_MAX: usize = 5;
+/// How many commands back a crash is looked for.
+const LOOKBACK: usize = 100;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Phase {
@@ -82,11 +84,22 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     Picture::new(caption_of(frame, phase), shapes).slow(is_write || phase == Phase::Replayed)
 }
 
+/// Whether the server crashed recently. Until then the labels do not say that the WAL is durable, so that a learner can
+/// predict what a crash leaves.
+fn has_crashed(frame: &Frame) -> bool {
+    let earlier = frame.earlier().iter().rev().take(LOOKBACK);
+    let mut commands = earlier.map(|it| &it.command).chain(frame.command());
+    commands.any(|it| it.action == Action::Crash)
+}
+
 /// The client, and the three places that hold a write.
 fn stations(frame: &Frame, layout: &Layout, phase: Phase) -> Vec<Html> {
     let lang = frame.lang;
     let names = [
-        lang.say("WAL, on disk", "WAL（磁盘）"),
+        match has_crashed(frame) {
+            true => lang.say("WAL, on disk", "WAL（磁盘）"),
+            false => "WAL",
+        },
         lang.say("Memory", "内存"),
         lang.say("Backend file, on disk", "后端文件（磁盘）"),
     ];
@@ -148,13 +161,17 @@ fn steps(frame: &Frame, layout: &Layout, phase: Phase) -> Vec<Html> {
         group("plain", vec![path("line", through(points)), head])
     };
     let (client, gap) = (layout.client.0, frame.pick(14.0, 11.0));
+    let first = match has_crashed(frame) {
+        true => "1 fsync",
+        false => lang.say("1 append", "1 追加"),
+    };
     let mut shapes = vec![
         line(&[
             (client, memory - side),
             (client, wal),
             (layout.left - 2.0, wal),
         ]),
-        text("b start", (client - 4.0, wal - gap), "1 fsync"),
+        text("b start", (client - 4.0, wal - gap), first),
         line(&[(layout.left, memory), (client + side, memory)]),
         text(
             "b",
@@ -295,8 +312,8 @@ fn caption_of(frame: &Frame, phase: Phase) -> String {
             format!("etcd 从 WAL 重放 {waiting} 次写入，已确认的写入都没有丢。"),
         ),
         (_, Some(call)) if call.wrote && waiting > 0 => say(
-            "etcd fsyncs the write to the WAL, applies it and replies. The backend file follows later.",
-            "etcd 把写入刷进 WAL，应用后即回复，稍后才写后端文件。",
+            "etcd appends the write to the WAL, applies it and replies. The backend file follows later.",
+            "etcd 把写入追加到 WAL，应用后即回复，稍后才写后端文件。",
         ),
         (_, None) if waiting == 0 && !backend.is_empty() && frame.refusal().is_none() => say(
             "Batch commits have copied every write to the backend file.",

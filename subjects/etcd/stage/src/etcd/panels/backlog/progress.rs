@@ -36,7 +36,12 @@ pub(super) fn title(frame: &Frame, runner: &Runner, colour: &str, (x, y): (f64, 
     let at = (x + size.0 / 2.0, y);
     let name = keyed(format!("client {}", strings::client(runner.terminal)), at).class(colour);
     let drawing = [
-        name.draw(chip(!is_paused, size, "b", client(runner.terminal))),
+        name.draw(chip(
+            !is_paused,
+            size,
+            "b",
+            client(runner.terminal, frame.lang),
+        )),
         text(
             &format!("head start coloured halo {class}"),
             (x + size.0 + 10.0, y),

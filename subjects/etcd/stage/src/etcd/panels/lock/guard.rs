@@ -38,7 +38,11 @@ pub(super) fn guarded_write(frame: &Frame, layout: &Layout, queue: &[&Contender]
             colour,
             (layout.xs[0], y),
             2.0 * radius + 4.0,
-            fitted(&client(call.terminal.as_deref()), 11.0, 2.0 * radius),
+            fitted(
+                &client(call.terminal.as_deref(), frame.lang),
+                11.0,
+                2.0 * radius,
+            ),
         ),
         arrow(
             format!("write-{}", call.number),

@@ -2,13 +2,13 @@
 
 use etcd_world::etcd::{Action, Command, Operation};
 
-use super::super::{Frame, call, caption, client};
+use super::super::{Frame, call, caption};
 use super::{Contender, expelled};
 
 pub(super) fn caption_of(frame: &Frame, all: &[Contender]) -> String {
     let lang = frame.lang;
-    let name = |it: &Contender| client(it.terminal);
-    if let Some(who) = expelled(frame) {
+    let name = |it: &Contender| caption::actor(it.terminal, lang);
+    if let Some(who) = expelled(frame).map(|it| caption::actor(it, lang)) {
         return lang.say(
             format!("{who} resumes, and only now learns that its session has expired."),
             format!("{who} 恢复运行，这时才知道会话已经过期。"),

@@ -52,7 +52,7 @@ pub(super) fn tree(
             _ => ("hollow", ""),
         };
         let who = fitted(
-            &names(it.node.watchers.iter(), watching),
+            &names(it.node.watchers.iter(), watching, frame.lang),
             13.0,
             size.0 - 8.0,
         );
