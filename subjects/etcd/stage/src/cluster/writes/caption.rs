@@ -121,7 +121,7 @@ impl Caption<'_> {
             Some(Some(value)) => {
                 let value = short(value);
                 self.with_disks(
-                    &format!("{contact} returns {value}"),
+                    &format!("{contact} returns {value} to the client"),
                     &format!("{contact} 返回 {value}"),
                 )
             }

@@ -160,7 +160,7 @@ fn fsync(frame: &Frame, layout: &Layout, state: &State, at: usize) -> Vec<Html> 
         let pending = keyed(format!("pending-{key}"), (0.0, 0.0)).class("waits");
         shapes.push(pending.span((0.8, 1.0)).draw(marks));
     } else if is_done {
-        shapes.push(arrow(format!("fsync-{key}"), "c1", &route, (0.0, 0.6)));
+        shapes.push(arrow(format!("fsync-{key}"), "c3", &route, (0.0, 0.6)));
     }
     let label = match column.member.disk_us() {
         Some(_) => Some(("waits coloured", lang.say("slow disk", "磁盘慢"))),

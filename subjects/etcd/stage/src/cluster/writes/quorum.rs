@@ -45,7 +45,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout, state: &State) -> Vec<Html> {
         let set: u32 = disks.iter().map(|at| 1 << (at % 24)).sum();
         let outline = keyed(format!("disks-{set}"), (0.0, 0.0))
             .class(colour)
-            .span((0.7, 1.0));
+            .span((0.2, 0.6));
         shapes.push(outline.draw(vec![path("tint", data.clone()), path(edge, data)]));
     }
     let at = (
@@ -71,13 +71,12 @@ fn corners(layout: &Layout, disks: &[usize]) -> Vec<Point> {
     let ((base, bottom), top) = (layout.result, layout.disk.0 - layout.margin.min(5.0));
     let reach = layout.width / 2.0 + layout.margin;
     let mut corners = vec![(left, bottom), (left, base)];
-    for x in disks.iter().map(|at| layout.x(*at)) {
-        corners.extend([
-            (x - reach, base),
-            (x - reach, top),
-            (x + reach, top),
-            (x + reach, base),
-        ]);
+    for run in disks.chunk_by(|a, b| a + 1 == *b) {
+        let (from, to) = (
+            layout.x(run[0]) - reach,
+            layout.x(run[run.len() - 1]) + reach,
+        );
+        corners.extend([(from, base), (from, top), (to, top), (to, base)]);
     }
     corners.extend([(right, base), (right, bottom)]);
     corners

@@ -34,7 +34,7 @@ fn replication(frame: &Frame, layout: &Layout, state: &State, leader: usize) -> 
             let span = if state.is_new() { SECOND_LEG } else { WHOLE };
             arrows.push(arrow(
                 format!("append-{key}"),
-                "c1",
+                "c3",
                 &layout.outgoing(leader, at),
                 span,
             ));
@@ -150,7 +150,7 @@ pub(super) fn copies(frame: &Frame, layout: &Layout, state: &State) -> Vec<Html>
             (layout.x(at), layout.on_disk),
         );
         if now.is_on_disk {
-            let copy = keyed(format!("disk-{key}"), disk).class("c1");
+            let copy = keyed(format!("disk-{key}"), disk).class("c3");
             let copy = if column.before.is_on_disk {
                 copy
             } else {
@@ -174,7 +174,7 @@ pub(super) fn copies(frame: &Frame, layout: &Layout, state: &State) -> Vec<Html>
             false if now.is_in_memory => (memory, layout.entry),
             false => continue,
         };
-        let mut copy = keyed(format!("memory-{key}"), place).class("c1");
+        let mut copy = keyed(format!("memory-{key}"), place).class("c3");
         if let [from, via @ ..] = &way_to_memory(layout, state, at)[..] {
             let span = match state.is_new() {
                 true if state.leader == Some(at) => FIRST_LEG,
