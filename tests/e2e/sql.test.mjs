@@ -49,7 +49,7 @@ test('the prompt continues a statement until its semicolon, and a wide result sc
   }));
 
 test('a selection is highlighted in all three views, and a pinned query is shown beside the next', () =>
-  visit('play/sql/', {}, async (page) => {
+  visit('play/sql/', { details: true }, async (page) => {
     await enter(page, `sample t\n${COUNT}`);
     const linked = (kind) => page.locator(`${kind}.linked`);
     await page.locator('.sql-operator', { hasText: 'Selection' }).press('Enter');

@@ -262,6 +262,19 @@ impl<'a> Drawing<'a> {
         std::collections::BTreeSet::from_iter(own.map(|it| it.region)).len()
     }
 
+    /// The size of the table that the query reads, unless it reads several.
+    fn rows_stored(&self, frame: &Frame) -> Option<u64> {
+        let (database, tasks) = (frame.world.database(), &self.side.report.tasks);
+        let regions = database.regions();
+        let mut read = regions
+            .iter()
+            .filter(|it| tasks.iter().any(|task| task.region == it.id));
+        let table = &read.next()?.table;
+        read.all(|it| it.table == *table)
+            .then(|| database.table(table))?
+            .map(|it| it.rows)
+    }
+
     /// The rows sent, or else the operators that are missing.
     fn footer(&self, frame: &Frame, x: f64, is_alone: bool) -> Html {
         let (lang, at) = (frame.lang, (x, frame.pick(537.0, 312.0)));
@@ -273,13 +286,22 @@ impl<'a> Drawing<'a> {
             return Html::default();
         }
         let sent = self.side.report.totals.rows_sent;
-        let words = match is_alone {
-            true => lang.say(
+        let stored = self.rows_stored(frame).filter(|stored| *stored > sent);
+        let words = match (is_alone, stored) {
+            (true, Some(stored)) => lang.say(
+                format!(
+                    "{} sent, of {} in the table",
+                    noun(sent, "row"),
+                    grouped(stored)
+                ),
+                format!("行经过网络，表里共 {} 行", grouped(stored)),
+            ),
+            (true, None) => lang.say(
                 format!("{} sent over the network", noun(sent, "row")),
                 "行经过网络".into(),
             ),
-            false if frame.is_compact() => lang.say("sent", "行").to_owned(),
-            false => lang.say(format!("{} sent", noun(sent, "row")), "行经过网络".into()),
+            _ if frame.is_compact() => lang.say("sent", "行").to_owned(),
+            _ => lang.say(format!("{} sent", noun(sent, "row")), "行经过网络".into()),
         };
         let other = self.side.other.filter(|it| it.report.executed && !is_alone);
         let is_worse = self.phase == Phase::Done
