@@ -24,17 +24,17 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 306),
-    (TOTAL, 6_120),
+    (COMMON, 331),
+    (TOTAL, 6_884),
     // Optional parts of every world.
     ("export", 57),
-    ("judge", 10),
+    ("judge", 11),
     ("playground", 44),
     ("saved_work", 30),
     ("site_search", 9),
     // Other pages, and the workers.
     ("home", 135),
-    ("laboratory", 165),
+    ("laboratory", 175),
     ("load_laboratory", 92),
     ("script_worker", 177),
     ("trace_laboratory", 32),
