@@ -106,6 +106,8 @@ fn views(context: &Context) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         if let Some((choice, _)) = choices.get(select.selected_index() as usize) {
             projector.change(|state| state.choice = *choice);
+            // The view may be the same, but a playground's example gives way to any choice.
+            projector.0.redraw.force_update();
         }
     });
     html! { <select aria-label={lang.say("View", "视图")} {onchange}>{ options }</select> }

@@ -88,9 +88,13 @@ fn servers(moment: &Moment, most: f64, lang: Lang) -> Vec<Html> {
             0.0
         };
         let top = GROUND_Y - height(share);
-        let (fill, label, y) = match moment.is_unfair(server) {
-            true => ("bad solid", "bad coloured b halo", top - 10.0),
-            false => ("plain solid faint", "small", GROUND_Y - 10.0),
+        let (fill, label, at) = match moment.is_unfair(server) {
+            true => (
+                "bad solid",
+                "bad coloured b halo",
+                (x.max(18.0), top - 10.0),
+            ),
+            false => ("plain solid faint", "small", (x, GROUND_Y - 10.0)),
         };
         let size = (side, GROUND_Y - top);
         shapes.push(bar(
@@ -108,7 +112,7 @@ fn servers(moment: &Moment, most: f64, lang: Lang) -> Vec<Html> {
         if sent <= FOLLOWED {
             shapes.extend((0..count).map(|place| request(moment, server, place)));
         } else {
-            labels.push(text(label, (x, y), format!("{:.0}%", 100.0 * share)));
+            labels.push(text(label, at, format!("{:.0}%", 100.0 * share)));
         }
     }
     if sent > FOLLOWED {
