@@ -132,8 +132,11 @@ test('the shortcut can be disabled, and stays disabled', () =>
   }));
 
 test('an index that fails to load is reported, and requested again', () =>
-  visit('lab/', { serviceWorkers: 'block', expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
+  visit('lab/', { fresh: true, expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
     await page.route(/search-.*json/, (route) => route.abort());
+    // The first request of a page that is already open can slip past a new route.
+    await page.reload();
+    await settled(page);
     await page.keyboard.press('/');
     await page.getByRole('dialog').getByRole('combobox').fill('seed');
     await page.getByText('failed to load').waitFor();
