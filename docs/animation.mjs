@@ -9,6 +9,8 @@ import { launch } from '../tests/e2e/browser.mjs';
 import { host } from '../tests/e2e/host.mjs';
 
 const FILE = fileURLToPath(new URL('lesson.gif', import.meta.url));
+// The film's first frames only set up the cluster.
+const FIRST = 12;
 const [FRAMES, PER_SECOND, BYTES_MAX] = [100, 12, 1_000_000];
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-animation-'));
@@ -19,11 +21,11 @@ try {
   // Scrubbing sets the film's time, so the recording does not depend on the machine's speed.
   await page.getByRole('button', { name: 'Previous frame' }).click();
   await page.locator('.film input[aria-valuetext^=frame]').waitFor();
-  for (let frame = 0; frame <= FRAMES; frame += 1) {
+  for (let frame = FIRST; frame <= FRAMES; frame += 1) {
     await page.locator('.film input').fill(String((1000 * frame) / FRAMES));
-    await page.screenshot({ path: join(folder, `${frame}.png`), clip: { x: 0, y: 0, width: 1280, height: 760 } });
+    await page.screenshot({ path: join(folder, `${frame - FIRST}.png`), clip: { x: 0, y: 0, width: 1280, height: 760 } });
   }
-  const filters = 'tpad=stop_mode=clone:stop_duration=2,scale=960:-1:flags=lanczos,split[a][b];[a]palettegen=64[p];[b][p]paletteuse=dither=none';
+  const filters = 'tpad=stop_mode=clone:stop_duration=2,scale=960:-1:flags=lanczos,split[a][b];[a]palettegen=200[p];[b][p]paletteuse=dither=none';
   execFileSync('ffmpeg', ['-v', 'error', '-y', '-framerate', String(PER_SECOND), '-i', join(folder, '%d.png'), '-filter_complex', filters, FILE]);
 } finally {
   await Promise.all([browser.close(), site.stop()]);
