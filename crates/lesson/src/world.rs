@@ -131,6 +131,12 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         None
     }
 
+    /// Whether `command`, which has just been applied, paused before its work was done, so that applying it again continues it.
+    /// A playground then repeats it until it is done or you stop it.
+    fn has_paused(&self, _command: &Self::Command) -> bool {
+        false
+    }
+
     /// Spends a few milliseconds precomputing an event's lazily computed output. Returns true while work remains;
     /// formatting the event earlier blocks until the rest is done. Most events have nothing to compute.
     fn precompute(_event: &Self::Event) -> bool {

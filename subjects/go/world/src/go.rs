@@ -186,6 +186,11 @@ impl World for GoWorld {
         self.job.as_ref()?.progress()
     }
 
+    fn has_paused(&self, command: &Command) -> bool {
+        matches!(command, Command::Run(None))
+            && self.machine().is_some_and(|it| it.outcome().is_none())
+    }
+
     fn commands(text: &str) -> Vec<std::ops::Range<usize>> {
         split::split_commands(text)
     }

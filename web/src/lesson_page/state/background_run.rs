@@ -160,6 +160,8 @@ pub(super) struct Steps<W: World> {
     steps: IntoIter<(String, Vec<W::Command>)>,
     /// The step in progress.
     course: Option<StepInProgress<W>>,
+    /// A command to apply after the steps, for as long as it [pauses](World::has_paused).
+    repeated: Option<W::Command>,
 }
 
 impl<W: World> PendingWork<W> {
@@ -174,7 +176,23 @@ impl<W: World> PendingWork<W> {
             start: Some(start),
             steps: steps.into_iter(),
             course: None,
+            repeated: None,
         }))
+    }
+
+    /// Repeats a command that has paused, until it is done.
+    pub(super) fn repeating(player: Player<W>, command: W::Command) -> Self {
+        PendingWork::Steps(Box::new(Steps {
+            player,
+            start: None,
+            steps: Vec::new().into_iter(),
+            course: None,
+            repeated: Some(command),
+        }))
+    }
+
+    fn is_repeating(&self) -> bool {
+        matches!(self, PendingWork::Steps(steps) if steps.repeated.is_some())
     }
 
     /// Returns `false` if no work was left.
@@ -190,7 +208,7 @@ impl<W: World> PendingWork<W> {
             PendingWork::Steps(steps) => cost::<W>(steps.steps.as_slice()),
             PendingWork::Saved(rehearsal) => rehearsal.cost(),
         };
-        cost > BACKGROUND_COST
+        cost > BACKGROUND_COST || self.is_repeating()
     }
 
     /// Returns the player with the progress made so far.
@@ -226,11 +244,17 @@ impl<W: World> Steps<W> {
                 return true;
             }
             self.end_step();
-            let Some((name, commands)) = self.steps.next() else {
+            let Some((name, commands)) = self.steps.next().or_else(|| self.repetition()) else {
                 return false;
             };
             self.course = Some(self.player.begin(&name, commands));
         }
+    }
+
+    fn repetition(&self) -> Option<(String, Vec<W::Command>)> {
+        let command = self.repeated.as_ref()?;
+        let has_paused = self.player.world().has_paused(command);
+        has_paused.then(|| (String::new(), vec![command.clone()]))
     }
 
     fn end_step(&mut self) {
@@ -303,8 +327,12 @@ impl<W: World> State<W> {
 
     /// Completes the background run, which took `ms` milliseconds: adopts its result and starts the queued actions.
     pub(super) fn on_run_finished(&mut self, ms: f64) {
+        let was_input = matches!(&self.errand, Some(it) if it.task == Task::Input);
         if let Some(cell) = self.finish_run(true) {
             self.sheet.cells[cell].took_ms = Some(ms);
+        }
+        if was_input && self.queue.is_empty() {
+            self.continue_paused();
         }
         while self.errand.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
@@ -372,6 +400,10 @@ impl<W: World> State<W> {
                 self.sheet.work += 1;
                 self.note_reached();
                 return self.sheet.cells.iter().position(|cell| cell.id == id);
+            }
+            // The program may be endless. Keeping its progress would make every reload replay all of it.
+            Task::Input if !done && going.is_repeating() => {
+                self.sheet.end_input(self.player.position());
             }
             Task::Input => {
                 self.player = going.end();

@@ -162,6 +162,18 @@ impl<W: World> State<W> {
         }
     }
 
+    /// In a playground, continues the latest command if it has paused.
+    pub(super) fn continue_paused(&mut self) {
+        let Some(command) = self.player.last().map(|it| it.command.clone()) else {
+            return;
+        };
+        if self.sheet.lesson.is_blank() && self.player.world().has_paused(&command) {
+            self.sheet.running = vec![Echo::new::<W>(self.player.position() + 1, &command, "")];
+            let going = PendingWork::repeating(self.player.clone(), command);
+            self.start_run(Task::Input, going);
+        }
+    }
+
     /// Runs commands, each with the text that was typed for it, if any.
     fn run_own(&mut self, commands: Vec<(W::Command, &str)>) {
         let Some((last, _)) = commands.last() else {

@@ -3,7 +3,7 @@
 //! A replay of stored work and the command line apply a command with nobody there to stop it, so every `run` must end. It
 //! therefore pauses after an allowance of *laps*, each as long as the limits of all other commands, and another `run` continues. A
 //! program that looks certain to end gets many laps. Any other gets one at first, so that an endless loop is reported within seconds.
-//! A judge gives up after the first lap.
+//! A judge gives up after the first lap. In the playground somebody can stop it, so the page repeats a `run` that has paused.
 
 use goroutines::{INSTRUCTIONS_MAX, Machine, STEPS_MAX, first_open_loop};
 use lesson::{Lang, Sentence};

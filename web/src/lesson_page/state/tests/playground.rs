@@ -244,3 +244,39 @@ fn stopped_and_dropped_input_stays_in_the_terminal() {
     assert_eq!(shown, [("sample t", true), ("SELECT 1;", true)]);
     assert!(log(&state).is_empty() && state.sheet.running.is_empty());
 }
+
+/// A Go playground whose `run` has paused once. Each iteration counts as 16,000 instructions, but is quick.
+fn paused_loop(condition: &str) -> State<labs::go::GoWorld> {
+    let mut state = playground();
+    let program = format!(
+        "s, n := strings.Repeat(\"x\", 16000), 0\nfor {condition} {{ n += strings.Index(s, \"y\") }}\nfmt.Println(n)\nrun"
+    );
+    state.update(input(&program, None));
+    let background = state.errand.clone().unwrap();
+    while background.advance() == Progress::More {}
+    state.update(Message::Ran(0.0));
+    assert_eq!(log(&state)[1..], ["run"]);
+    state
+}
+
+#[test]
+fn a_run_that_pauses_continues_until_the_program_ends() {
+    let mut state = paused_loop("n > -8000");
+    finish(&mut state);
+    assert_eq!(log(&state)[1..], ["run", "run"]);
+    let machine = state.player.world().machine().unwrap();
+    assert_eq!(machine.printed(), "-8000\n");
+}
+
+#[test]
+fn stopping_an_endless_run_returns_to_its_first_pause() {
+    let mut state = paused_loop("n < 1");
+    let background = state.errand.clone().unwrap();
+    // Far enough for a second pause.
+    for _ in 0..200 {
+        assert_eq!(background.advance(), Progress::More);
+    }
+    state.update(Message::Halt);
+    assert!(state.errand.is_none() && state.sheet.rejected[0].is_stopped());
+    assert_eq!(log(&state)[1..], ["run"]);
+}
