@@ -29,6 +29,17 @@ impl<'a> Compiler<'a> {
             "copy" | "delete" => 2..=2,
             _ => 1..=1,
         };
+        if let ("copy" | "delete", [only]) = (name, &arguments[..])
+            && matches!(self.operand(only)?.mode, Mode::Results(results) if results.len() == 2)
+        {
+            return Err(position.unsupported(
+                [
+                    &format!("passing two results of a call to {name}"),
+                    &format!("把一次调用的两个返回值传给 {name}"),
+                ],
+                ["assign them to variables first", "请先把它们赋给变量"],
+            ));
+        }
         if !wanted.contains(&arguments.len()) {
             let amount = if arguments.len() < *wanted.start() {
                 "not enough"

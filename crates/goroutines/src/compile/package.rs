@@ -10,6 +10,9 @@ use crate::syntax::{Declaration, Function, Name};
 use crate::types::Type;
 use crate::{Position, library};
 
+/// The longest chain of aliases that is followed from a method's receiver.
+const ALIASES_MAX: usize = 100;
+
 pub(super) struct Package<'a> {
     pub name: Rc<str>,
     /// Its import path in the standard library. Empty for any other package.
@@ -26,6 +29,36 @@ pub(super) enum Member<'a> {
     /// The same, and how many types there were when it was begun.
     Resolving(usize, &'a Declaration, usize),
     Resolved(Entity),
+}
+
+impl Package<'_> {
+    /// Moves the methods that are declared on an alias to the type that it names.
+    fn merge_aliased_methods(&mut self) -> CompileResult<()> {
+        let aliased = |name: &Rc<str>| match self.members.get(name)? {
+            Member::Unresolved(
+                _,
+                Declaration::Type {
+                    is_alias: true,
+                    definition,
+                    ..
+                },
+            ) => Some(definition.name()?.text),
+            _ => None,
+        };
+        let aliases = self.methods.keys().filter(|it| aliased(it).is_some());
+        for alias in Vec::from_iter(aliases.cloned()) {
+            // A cycle of aliases is reported when it is resolved.
+            let chain = std::iter::successors(aliased(&alias), aliased).take(ALIASES_MAX);
+            let Some(target) = chain.last() else { continue };
+            for (name, method) in self.methods.remove(&alias).unwrap_or_default() {
+                let methods = self.methods.entry(target.clone()).or_default();
+                if let Some(Member::Unresolved(_, other)) = methods.insert(name.clone(), method) {
+                    return Err(other.names()[0].position.redeclared(&name));
+                }
+            }
+        }
+        Ok(())
+    }
 }
 
 /// The name of a method's receiver type.
@@ -66,7 +99,7 @@ impl<'a> Compiler<'a> {
                 }
             }
         }
-        Ok(())
+        package.merge_aliased_methods()
     }
 
     pub(super) fn member(

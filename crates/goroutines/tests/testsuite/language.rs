@@ -21,6 +21,7 @@ fn programs_print_what_go_prints() {
         "gob",
         "packages",
         "collections",
+        "aliases",
     ] {
         let read =
             |extension| fs::read_to_string(folder.join(name).with_extension(extension)).unwrap();
@@ -80,6 +81,10 @@ fn valid_go_outside_the_subset_is_refused_by_name() {
             "a method with type parameters",
         ),
         ("reflect.ValueOf(1)", "reflect.ValueOf"),
+        (
+            "func two() (a, b []int) { return }\ncopy(two())",
+            "two results",
+        ),
         ("fmt.Println(2i)", "complex"),
         ("var c complex128", "complex"),
         ("import \"net/http\"", "package net/http"),
