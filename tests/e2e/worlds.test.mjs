@@ -25,6 +25,7 @@ for (const world of WORLDS) {
       await cell.fill(edited);
       const question = page.locator('.predict').first();
       await answer(question);
+      assert.ok(await question.evaluate((it) => it.contains(document.activeElement)), 'the question keeps the focus');
       const graded = await question.textContent();
       // Reload at once: the latest change is not saved yet, and must be saved when the page unloads.
       await reloads(page, () => page.reload());

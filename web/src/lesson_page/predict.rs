@@ -67,18 +67,32 @@ fn PredictView(props: &PredictViewProps) -> Html {
         }
     });
     let gradable = !draft.trim().is_empty() && predict.grade(&draft) != Grade::NoNumber;
+    // Answering and retracting both remove the control that has the focus, so the question takes it.
+    let root = use_node_ref();
+    let keep_focus = {
+        let root = root.clone();
+        move || {
+            if let Some(root) = root.cast::<web_sys::HtmlElement>() {
+                let options = web_sys::FocusOptions::new();
+                options.set_prevent_scroll(true);
+                let _ = root.focus_with_options(&options);
+            }
+        }
+    };
     let onsubmit = {
         let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
+        let keep_focus = keep_focus.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if gradable {
+                keep_focus();
                 send.emit(Message::Answer(id.clone(), (*draft).clone()));
             }
         })
     };
     let heading = format!("{}-question", predict.id);
     html! {
-        <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} role="group" aria-label={lang.say("Predict", "先猜一猜")}>
+        <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={lang.say("Predict", "先猜一猜")}>
             <div class="tag"><span>{ lang.say("Predict", "先猜一猜") }</span>{ status_chip(prediction.as_ref(), lang) }</div>
             <form {onsubmit}>
                 <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
@@ -98,7 +112,7 @@ fn PredictView(props: &PredictViewProps) -> Html {
                 <div class="why" role="status">{ feedback(predict, prediction, page) }{ prose::blocks(&predict.why, page) }</div>
                 <p class="do"><button type="button" class="btn text small" onclick={{
                     let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
-                    Callback::from(move |_: MouseEvent| { draft.set(String::new()); send.emit(Message::Forget(id.clone())) })
+                    Callback::from(move |_: MouseEvent| { keep_focus(); draft.set(String::new()); send.emit(Message::Forget(id.clone())) })
                 }}>{ lang.say("Answer again", "重新作答") }</button></p>
             } else {
                 <div class="why scriptless">{ prose::blocks(&predict.why, page) }</div>
