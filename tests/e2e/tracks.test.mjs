@@ -42,3 +42,7 @@ test('a lesson is listed with its summary, minutes and prerequisites', () =>
     assert.ok((await row.locator('.row-summary').innerText()).length > 20);
     assert.match(await row.locator('.row-facts').innerText(), /^\d+ min · Prerequisite: Timer heaps$/);
   }));
+
+test('the track for a course lab links to the Raft laboratory', () =>
+  visit('zh/', {}, (page) =>
+    follow(page, page.locator('#track-raft-for-a-course-lab').getByRole('link', { name: 'Raft 实验室' }), /zh\/lab\/raft\/$/)));

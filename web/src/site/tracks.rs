@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::home::Learner;
 use super::track;
 use crate::components::{ProgressState, button};
-use crate::page::{Page, lesson_path};
+use crate::page::{Page, RAFT_PATH, lesson_path};
 use crate::strings::{Lang, plural};
 
 /// All tracks. `choose` is called with the id of the track to follow, or with `None` to leave it.
@@ -66,7 +66,7 @@ fn card(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
                 if done > 0 { { lang.say(format!(", {done} done"), format!("，已完成 {done} 课")) } }
                 if is_followed { <b>{ lang.say(" · Your track", " · 当前路线") }</b> }
             </p>
-            <p>{ lang.of(&track.about) }</p>
+            <p>{ about(page, track) }</p>
             <p class="track-omits">{ lang.of(&track.omits) }</p>
             <details>
                 <summary>{ lang.say("Lessons", "课程列表") }</summary>
@@ -82,6 +82,18 @@ fn card(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
                 if is_followed { { button("btn text", lang.say("Leave this track", "退出这条路线"), choose.reform(|_| None)) } }
             </p>
         </section>
+    }
+}
+
+/// What a track is for. If it names the Raft laboratory, and the site has one, the name links to it.
+fn about(page: &Page, track: &Track) -> Html {
+    let text = page.lang.of(&track.about);
+    let name = page.lang.say("Raft laboratory", "Raft 实验室");
+    match text.split_once(name) {
+        Some((before, after)) if page.summary.course.is_none() => html! {
+            <>{ before }<a href={page.link(RAFT_PATH)}>{ name }</a>{ after }</>
+        },
+        _ => html! { { text } },
     }
 }
 
