@@ -203,6 +203,8 @@ impl Simulation<'_> {
             task,
         };
         self.nodes[s].needs_probe |= request.kind != kind::STATE;
+        // Before the event, so that a replay shows the values that led to it.
+        self.record_variables(s);
         let text = |bytes: &[u8]| diagnosis::shorten(&String::from_utf8_lossy(bytes));
         match request.kind {
             kind::SEND => self.send_request(caller, a as usize, first, second, line),

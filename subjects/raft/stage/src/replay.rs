@@ -147,8 +147,8 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// The cluster after `position` events. The simulator reads a server's term and variables only after its step, so those that go
-/// with a restart, a vote or a new role come a few events later.
+/// The cluster after `position` events. The simulator calls `GetState` only after a server's step, and has no variables until
+/// `Make` returns, so those that go with a restart, a vote or a new role can come a few events later.
 fn cluster_at(trace: &Trace, position: usize) -> Cluster {
     let mut cluster = trace.cluster_after(position);
     let is_change = |event: &&Event| match &event.kind {

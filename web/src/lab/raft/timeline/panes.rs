@@ -242,8 +242,8 @@ pub(super) fn variables(
         <>
             { pane(lang.say("Variables", "变量").into(), "rl-variables", &NodeRef::default(), body) }
             { note(lang.say(
-                "Marked values have changed since the previous event in the list. Fields can lag one event behind, so step once more after a restart or a vote. “(last saved)” lists the persisted values in the order you encoded them. Select one server to see more of a long value. A server that is down shows its last values.",
-                "带标记的值在列表中的上一个事件之后发生了变化。字段的值可能滞后一个事件，所以重启或投票之后请再前进一步。“（最近保存）”按编码顺序列出已持久化的值。只选一台服务器，可以看到较长的值的更多内容。已停机的服务器显示它最后的值。",
+                "Marked values have changed since the previous event in the list. “(state)” comes from the latest GetState, which we call after each step. “(last saved)” lists the persisted values in the order you encoded them. Select one server to see more of a long value. A server that is down shows its last values.",
+                "带标记的值在列表中的上一个事件之后发生了变化。“（状态）”来自最近一次 GetState，我们在每一步之后调用它。“（最近保存）”按编码顺序列出已持久化的值。只选一台服务器，可以看到较长的值的更多内容。已停机的服务器显示它最后的值。",
             )) }
         </>
     }
