@@ -46,7 +46,7 @@ impl Fault {
     /// What happens, without the time at which it starts.
     #[must_use]
     pub fn sentence(&self) -> [String; 2] {
-        let ms = (self.until - self.time + MILLISECOND / 2) / MILLISECOND;
+        let ms = ((self.until - self.time + MILLISECOND / 2) / MILLISECOND).max(1);
         match &self.kind {
             FaultKind::Crash(servers) => {
                 let [en, zh] = list(servers);

@@ -8,7 +8,7 @@ use raft_lab::Scenario;
 use world_kit::help::Help;
 use world_kit::line::{Line, read};
 
-use super::program::{EXAMPLES, LINES_MAX};
+use super::program::EXAMPLES;
 use super::reference::{OFFERS, VERBS};
 
 /// The most seeds of a search, and the number if none is given.
@@ -172,7 +172,8 @@ fn parse(text: &str) -> Result<Command, ParseError> {
 }
 
 fn line_number(line: &mut Line, least: usize) -> Result<usize, ParseError> {
-    line.number(["a line number", "行号"], least, LINES_MAX)
+    // The world knows how many lines there are, and says so.
+    line.number(["a line number", "行号"], least, 999_999)
 }
 
 fn listing(line: &mut Line) -> Result<Listing, ParseError> {
