@@ -112,3 +112,27 @@ test('the local folder waits until you run it, a search stops at once, and a lin
     await follow('scenario=none&seed=1');
     await shows(page, '[role=alert]', '场景不存在');
   }));
+
+test('a dropped folder is read, Enter starts a search, and a worker that dies is our limit', () =>
+  visit(PATH, { ...withCores(1), expected: [/out of memory/] }, async (page) => {
+    const folder = mkdtempSync(join(tmpdir(), 'raft-'));
+    try {
+      mkdirSync(join(folder, 'raft'));
+      writeFileSync(join(folder, 'raft/raft.go'), CORRECT);
+      const devtools = await page.context().newCDPSession(page);
+      const { x, y } = await page.locator('.tv-input').boundingBox();
+      const data = { items: [], files: [folder], dragOperationsMask: 1 };
+      for (const type of ['dragEnter', 'dragOver', 'drop']) await devtools.send('Input.dispatchDragEvent', { type, x: x + 5, y: y + 5, data });
+      await shows(page, '.rl-program', 'raft/raft.go');
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+    await page.getByLabel('Seeds').fill('10000');
+    await page.keyboard.press('Enter');
+    await shows(page, '.rl-status', /^Running…[1-9]\d* of \d\d,\d{3} runs/);
+
+    await page.workers().at(-1).evaluate(() => void setTimeout(() => { throw new Error('out of memory'); }));
+    await shows(page, '.tv-note', 'says nothing about your Raft');
+    await press(page, 'Stop');
+    await shows(page, '.rl-status', 'No violation');
+  }));

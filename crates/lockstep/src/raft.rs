@@ -8,11 +8,12 @@ mod summary;
 use crate::terminal::{self, say};
 use anyhow::Result;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use raft_lab::{Case, Lab, OpenError, Scenario, search_order};
-use search::Tally;
+use raft_lab::{Case, Lab, OpenError, Scenario};
+use raft_worker::Search;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::thread;
+use std::time::Instant;
 
 #[derive(clap::Args)]
 #[command(
@@ -108,19 +109,24 @@ fn check(args: &Args) -> (Verdict, Option<Case>) {
         (Some(seed), &[scenario]) => Some(Case::new(scenario, seed)),
         _ => None,
     };
-    let tally: Tally = match args.seed {
-        Some(seed) => search::run(&files, scenarios.iter().map(|&it| Case::new(it, seed))),
-        None => search::run(&files, search_order(&scenarios, args.seeds)),
+    let fair = lab.scenarios();
+    let (scenarios, skipped): (Vec<_>, Vec<_>) = scenarios.iter().partition(|it| fair.contains(it));
+    let search = match args.seed {
+        Some(seed) => Search::of_seed(&scenarios, seed),
+        None => Search::new(None, &scenarios, args.seeds, true),
     };
-    summary::table(&tally);
-    let shrunk = summary::findings(&lab, &tally, &args.folder);
+    let start = Instant::now();
+    let search = search::run(&files, search);
+    let elapsed = start.elapsed();
+    summary::table(&search, &skipped);
+    let shrunk = summary::findings(&lab, &search, &args.folder);
     if args.trace {
         match shrunk.as_ref().or(only.as_ref()) {
             Some(case) => summary::trace(&lab.trace(case)),
             None => say("\nNo run failed. To print a run that passes, give --scenario and --seed."),
         }
     }
-    let verdict = summary::conclude(&tally);
+    let verdict = summary::conclude(&search, elapsed);
     (verdict, shrunk.or(only))
 }
 

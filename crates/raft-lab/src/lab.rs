@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 
 use crate::harness::Harness;
 use crate::plan::Plan;
-use crate::sim::{Script, Simulation};
+use crate::sim::{Script, Simulation, Survey};
 use crate::skeleton::split;
 use crate::trace::Recorder;
 use crate::{Case, Feature, Finding, OpenError, Report, Scenario, Skeleton, SourceFile, Trace};
@@ -12,8 +12,7 @@ use crate::{Case, Feature, Finding, OpenError, Report, Scenario, Skeleton, Sourc
 /// A learner's Raft, compiled with our harness. It is not `Send`: open one on each thread.
 pub struct Lab {
     harness: Harness,
-    /// The features that the program has.
-    features: OnceCell<Vec<Feature>>,
+    survey: OnceCell<Survey>,
 }
 
 impl Lab {
@@ -27,7 +26,7 @@ impl Lab {
         files.dedup_by(|a, b| a.path == b.path);
         Ok(Lab {
             harness: Harness::new(files)?,
-            features: OnceCell::new(),
+            survey: OnceCell::new(),
         })
     }
 
@@ -53,14 +52,27 @@ impl Lab {
         &self.harness.files
     }
 
-    /// What the skeleton asks for and the program seems not to implement. The first call runs the program briefly, without faults.
+    /// What the skeleton asks for and the program did not show. The first call runs the program briefly, without faults.
     #[must_use]
     pub fn missing(&self) -> Vec<Feature> {
         let is_asked = |it: &Feature| *it != Feature::Snapshots || self.skeleton().has_snapshots();
         Feature::ALL
             .into_iter()
-            .filter(|it| is_asked(it) && !self.features().contains(it))
+            .filter(|it| is_asked(it) && !self.survey().features.contains(it))
             .collect()
+    }
+
+    /// Why scenarios are skipped, in English and in Chinese.
+    #[must_use]
+    pub fn absences(&self) -> Vec<[&'static str; 2]> {
+        let missing = self.missing();
+        if self.survey().is_cut_short && !missing.is_empty() {
+            return vec![[
+                "A run without faults ended early, so we cannot tell which later parts are implemented. Fix its finding first.",
+                "没有故障的运行提前结束了，所以无法判断后面的部分是否已经实现。请先解决这次运行暴露的问题。",
+            ]];
+        }
+        missing.into_iter().map(Feature::absence).collect()
     }
 
     /// The scenarios that are fair to this program: those that need nothing [missing](Self::missing).
@@ -78,27 +90,29 @@ impl Lab {
             .needs()
             .iter()
             .copied()
-            .find(|it| !self.features().contains(it))
+            .find(|it| !self.survey().features.contains(it))
     }
 
-    fn features(&self) -> &[Feature] {
-        self.features.get_or_init(|| {
+    fn survey(&self) -> &Survey {
+        self.survey.get_or_init(|| {
             let plan = Plan {
                 takes_snapshots: self.skeleton().has_snapshots(),
                 detects_races: false,
                 ..Plan::quiet()
             };
-            let mut survey = Simulation::new(
+            let mut simulation = Simulation::new(
                 &self.harness,
                 &Case::new(Scenario::Agreement, 0),
                 plan,
                 Script::Survey,
                 None,
             );
-            survey.advance(u64::MAX);
-            let mut features = survey.features();
-            features.retain(|it| *it != Feature::Snapshots || self.skeleton().has_snapshots());
-            features
+            simulation.advance(u64::MAX);
+            let mut survey = simulation.survey();
+            let is_asked =
+                |it: &Feature| *it != Feature::Snapshots || self.skeleton().has_snapshots();
+            survey.features.retain(is_asked);
+            survey
         })
     }
 

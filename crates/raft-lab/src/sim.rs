@@ -84,6 +84,15 @@ pub(crate) struct Simulation<'l> {
     pub is_over: bool,
 }
 
+/// The result of a brief run without faults.
+pub(crate) struct Survey {
+    /// The features that the program showed, and the one that it was trying if it crashed or hung. That one is not missing but
+    /// broken, and its scenarios will say how.
+    pub features: Vec<Feature>,
+    /// Whether it crashed or hung, so that nothing is known about the other features.
+    pub is_cut_short: bool,
+}
+
 impl<'l> Simulation<'l> {
     pub fn new(
         harness: &'l Harness,
@@ -201,10 +210,10 @@ impl<'l> Simulation<'l> {
         )
     }
 
-    /// After a survey: the features that the program showed, and the one that it was trying if it crashed or hung.
-    /// That one is not missing but broken, and its scenarios will say how.
-    pub fn features(mut self) -> Vec<Feature> {
-        if self.report.findings.iter().any(|it| it.class().ends_run()) {
+    /// After a survey: what the program showed.
+    pub fn survey(mut self) -> Survey {
+        let is_cut_short = self.report.findings.iter().any(|it| it.class().ends_run());
+        if is_cut_short {
             let tried = if self.checker.has_snapshots() {
                 Feature::Snapshots
             } else if self.submitted.is_empty() {
@@ -214,7 +223,10 @@ impl<'l> Simulation<'l> {
             };
             self.see(tried);
         }
-        self.seen
+        Survey {
+            features: self.seen,
+            is_cut_short,
+        }
     }
 
     fn see(&mut self, feature: Feature) {

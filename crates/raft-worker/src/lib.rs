@@ -22,7 +22,7 @@ pub use search::{Search, Sighting, Tally};
 
 use std::rc::Rc;
 
-use raft_lab::{Case, Feature, Finding, OpenError, Report, Scenario, Skeleton, Trace};
+use raft_lab::{Case, Finding, OpenError, Report, Scenario, Skeleton, Trace};
 use serde::{Deserialize, Serialize};
 
 /// A message from the page.
@@ -63,8 +63,8 @@ pub struct Program {
     pub skeleton: Skeleton,
     /// The paths of the files that are run.
     pub paths: Vec<String>,
-    /// What it seems not to implement.
-    pub missing: Vec<Feature>,
+    /// Why some scenarios are not fair to it, in English and in Chinese.
+    pub absences: Vec<[String; 2]>,
     /// The scenarios that are fair to it.
     pub scenarios: Vec<Scenario>,
 }

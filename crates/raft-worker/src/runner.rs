@@ -49,7 +49,11 @@ impl Runner {
             Program {
                 skeleton: lab.skeleton(),
                 paths: lab.files().iter().map(|it| it.path.clone()).collect(),
-                missing: lab.missing(),
+                absences: lab
+                    .absences()
+                    .iter()
+                    .map(|it| it.map(String::from))
+                    .collect(),
                 scenarios: lab.scenarios(),
             }
         }))

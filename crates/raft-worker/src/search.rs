@@ -3,11 +3,11 @@
 //! Reports are counted in the order of their cases, not of their arrival. So the result does not depend on the number or the speed of
 //! the workers.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use raft_lab::{Case, Class, Finding, Report, Scenario, search_order};
 
-/// The most kinds of finding that are listed, not counting the first violation.
+/// The most kinds of finding that are listed, not counting the first of each class.
 const SIGHTINGS_MAX: usize = 40;
 
 /// A search gives up after this many cases in which a worker died.
@@ -15,7 +15,7 @@ const LOST_MAX: usize = 3;
 
 /// A search over scenarios and seeds.
 pub struct Search {
-    cases: Box<dyn Iterator<Item = Case>>,
+    cases: Box<dyn Iterator<Item = Case> + Send>,
     planned: u32,
     stops_at_violation: bool,
     /// Whether a report, counted or not, makes further cases pointless.
@@ -64,6 +64,9 @@ pub struct Sighting {
 
 impl Search {
     /// A search in [`search_order`], after the case `first` if there is one.
+    ///
+    /// With `stops_at_violation`, it ends at a safety violation, a crash or a stuck lock. A data race does not end it, or it would
+    /// hide what else is wrong.
     #[must_use]
     pub fn new(
         first: Option<Case>,
@@ -77,15 +80,30 @@ impl Search {
                 search_order(scenarios, seeds).filter(move |it| Some(it) != skipped.as_ref());
             first.clone().into_iter().chain(rest)
         };
-        let is_used = |it: &&Scenario| {
-            scenarios.contains(it) || first.as_ref().is_some_and(|case| case.scenario == **it)
-        };
-        let tallies = Scenario::ALL.iter().filter(is_used).map(|&scenario| Tally {
+        Search::of(cases, stops_at_violation)
+    }
+
+    /// One seed of each scenario, up to the first violation.
+    #[must_use]
+    pub fn of_seed(scenarios: &[Scenario], seed: u64) -> Search {
+        let cases = Vec::from_iter(scenarios.iter().map(|&it| Case::new(it, seed)));
+        Search::of(|| cases.clone().into_iter(), true)
+    }
+
+    fn of<I>(cases: impl Fn() -> I, stops_at_violation: bool) -> Search
+    where
+        I: Iterator<Item = Case> + Send + 'static,
+    {
+        let (mut planned, mut scenarios) = (0, BTreeSet::new());
+        for case in cases() {
+            planned += 1;
+            scenarios.insert(case.scenario);
+        }
+        let tallies = scenarios.into_iter().map(|scenario| Tally {
             scenario,
             runs: 0,
             classes: Vec::new(),
         });
-        let planned = cases().count() as u32;
         Search {
             cases: Box::new(cases()),
             planned,
@@ -122,7 +140,8 @@ impl Search {
         *slot = match report {
             Some(report) => {
                 self.simulated_ms += (report.duration / raft_lab::MILLISECOND) as u64;
-                self.has_enough |= self.stops_at_violation && report.violation().is_some();
+                self.has_enough |=
+                    self.stops_at_violation && report.findings.iter().any(is_decisive);
                 Slot::Ran(report)
             }
             None => Slot::Lost(case.clone()),
@@ -163,7 +182,8 @@ impl Search {
             .find(|it| it.scenario == case.scenario);
         tally.expect("every scenario has a tally").add(classes);
         self.counted += 1;
-        let has_failed = self.stops_at_violation && self.violation().is_some();
+        let has_failed =
+            self.stops_at_violation && self.violation().is_some_and(|it| is_decisive(&it.finding));
         if has_failed || self.counted == self.planned || self.lost.len() == LOST_MAX {
             self.is_finished = true;
             self.slots.clear();
@@ -175,8 +195,9 @@ impl Search {
             if report.findings[..at].iter().any(|it| it.is_like(finding)) {
                 continue;
             }
-            let is_first_violation = finding.class().is_violation() && self.violation().is_none();
-            let has_room = is_first_violation || self.sightings.len() < SIGHTINGS_MAX;
+            let mut classes = self.sightings.iter().map(|it| it.finding.class());
+            let has_room =
+                classes.all(|it| it != finding.class()) || self.sightings.len() < SIGHTINGS_MAX;
             match self
                 .sightings
                 .iter_mut()
@@ -223,7 +244,7 @@ impl Search {
         self.simulated_ms
     }
 
-    /// The runs of each scenario.
+    /// The runs of each scenario that has a case.
     #[must_use]
     pub fn tallies(&self) -> &[Tally] {
         &self.tallies
@@ -235,12 +256,13 @@ impl Search {
         &self.sightings
     }
 
-    /// The most serious finding of the first case that has a violation.
+    /// The first violation of the most serious class.
     #[must_use]
     pub fn violation(&self) -> Option<&Sighting> {
         self.sightings
             .iter()
-            .find(|it| it.finding.class().is_violation())
+            .filter(|it| it.finding.class().is_violation())
+            .min_by_key(|it| it.finding.class())
     }
 
     /// The cases in which a worker died.
@@ -248,6 +270,10 @@ impl Search {
     pub fn lost(&self) -> &[Case] {
         &self.lost
     }
+}
+
+fn is_decisive(finding: &Finding) -> bool {
+    finding.class() < Class::Race
 }
 
 impl Tally {

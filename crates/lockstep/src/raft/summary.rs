@@ -1,11 +1,13 @@
 //! Prints the result of a search.
 
 use super::Verdict;
-use super::search::{Tally, show_progress};
+use super::search::show_progress;
 use crate::terminal::say;
 use lesson::plural;
-use raft_lab::{Case, Class, Finding, Lab, MILLISECOND, Report, SECOND, Shrinker, Trace};
+use raft_lab::{Case, Class, Finding, Lab, MILLISECOND, Report, SECOND, Scenario, Shrinker, Trace};
+use raft_worker::{Search, Sighting};
 use std::path::Path;
+use std::time::Duration;
 
 /// The most findings of one class that are printed. A missing lock can cause dozens of races.
 const PER_CLASS_MAX: usize = 5;
@@ -17,36 +19,42 @@ pub fn introduce(lab: &Lab) {
         "Skeleton: {}\nFiles: {files}",
         lab.skeleton().title()
     ));
-    for feature in lab.missing() {
-        say(feature.absence()[0]);
+    for [sentence, _] in lab.absences() {
+        say(sentence);
     }
 }
 
-/// A line for each scenario.
-pub fn table(tally: &Tally) {
+/// A line for each scenario that was run or skipped.
+pub fn table(search: &Search, skipped: &[Scenario]) {
     say("");
-    for (scenario, counts) in &tally.scenarios {
-        let class = |(class, runs): (&Class, &u64)| {
-            format!("{} in {runs}", class.title()[0].to_lowercase())
-        };
-        let classes = Vec::from_iter(counts.classes.iter().map(class));
-        let result = match counts.skipped {
-            Some(_) => "skipped".to_owned(),
-            None if classes.is_empty() => "ok".to_owned(),
-            None => classes.join(", "),
+    for scenario in Scenario::ALL {
+        let class =
+            |(class, runs): &(Class, u32)| format!("{} in {runs}", class.title()[0].to_lowercase());
+        let tally = search.tallies().iter().find(|it| it.scenario == *scenario);
+        let (runs, result) = match tally.filter(|it| it.runs > 0) {
+            Some(it) if it.classes.is_empty() => (it.runs, "ok".to_owned()),
+            Some(it) => (
+                it.runs,
+                Vec::from_iter(it.classes.iter().map(class)).join(", "),
+            ),
+            None if skipped.contains(scenario) => (0, "skipped".to_owned()),
+            None => continue,
         };
         let (part, name) = (scenario.part().letter(), scenario.name());
-        let runs = plural(counts.runs as usize, "run");
+        let runs = plural(runs as usize, "run");
         say(format_args!("{part}  {name:<17} {runs:<10} {result}"));
     }
 }
 
 /// Prints each distinct finding. Shrinks the most serious one unless nothing failed, and returns the smaller case.
-pub fn findings(lab: &Lab, tally: &Tally, folder: &Path) -> Option<Case> {
+pub fn findings(lab: &Lab, search: &Search, folder: &Path) -> Option<Case> {
+    let mut sightings = search.sightings().to_vec();
+    sightings.sort_by_key(|it| it.finding.class());
     let mut shrunk = None;
-    for alike in tally.findings.chunk_by(|a, b| a.0.class() == b.0.class()) {
-        for (finding, report) in alike.iter().take(PER_CLASS_MAX) {
+    for alike in sightings.chunk_by(|a, b| a.finding.class() == b.finding.class()) {
+        for Sighting { case, finding, .. } in alike.iter().take(PER_CLASS_MAX) {
             if shrunk.is_none() && finding.class() < Class::Warning {
+                let report = &lab.run(case);
                 let small = shrink(lab, report, finding);
                 let alike = small.findings.iter().find(|it| it.is_like(finding));
                 describe(alike.unwrap_or(finding));
@@ -55,7 +63,7 @@ pub fn findings(lab: &Lab, tally: &Tally, folder: &Path) -> Option<Case> {
             } else {
                 describe(finding);
             }
-            let Case { scenario, seed, .. } = report.case;
+            let Case { scenario, seed, .. } = case;
             let (folder, scenario) = (quoted(folder), scenario.name());
             say(format_args!(
                 "  Replay: lockstep raft {folder} --scenario {scenario} --seed {seed}"
@@ -63,7 +71,7 @@ pub fn findings(lab: &Lab, tally: &Tally, folder: &Path) -> Option<Case> {
         }
         if let Some(more @ 1..) = alike.len().checked_sub(PER_CLASS_MAX) {
             say(format_args!(
-                "\nFindings of this kind that are not shown: {more}."
+                "\nFindings of this kind that are not shown: at least {more}."
             ));
         }
     }
@@ -130,23 +138,18 @@ pub fn trace(trace: &Trace) {
 }
 
 /// Prints the last lines.
-pub fn conclude(tally: &Tally) -> Verdict {
-    let (runs, elapsed) = (tally.runs(), tally.elapsed.as_secs_f64());
-    if runs == 0 {
-        let reason = tally.scenarios.values().find_map(|it| it.skipped);
-        say(format_args!(
-            "\nNothing was run. {}",
-            reason.unwrap_or_default()
-        ));
+pub fn conclude(search: &Search, elapsed: Duration) -> Verdict {
+    if search.counted() == 0 {
+        say("\nNothing was run. These scenarios need a part that does not work yet.");
         return Verdict::Missed;
     }
-    let simulated = tally.simulated / i128::from(SECOND);
-    let runs = plural(runs as usize, "run");
+    let (simulated, elapsed) = (search.simulated_ms() / 1000, elapsed.as_secs_f64());
+    let runs = plural(search.counted() as usize, "run");
     say(format_args!(
         "\n{runs}: {simulated} s of simulated time in {elapsed:.1} s."
     ));
-    let mut classes = tally.findings.iter().map(|(it, _)| it.class());
-    let (verdict, sentence) = match classes.find(|it| *it != Class::Warning) {
+    let classes = search.sightings().iter().map(|it| it.finding.class());
+    let (verdict, sentence) = match classes.filter(|it| *it != Class::Warning).min() {
         Some(class) if class.is_violation() => (
             Verdict::Violation,
             "Found a violation. Add --open to a replay to step through it.",

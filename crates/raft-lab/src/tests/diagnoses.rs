@@ -27,7 +27,12 @@ fn a_panic_is_reported_with_its_line_and_is_not_taken_for_a_missing_part() {
         finding.sentence()[0].contains("index out of range [7]"),
         "{finding:?}"
     );
-    assert!(!open(&edited(&edit)).missing().contains(&Feature::Elections));
+    let lab = open(&edited(&edit));
+    assert!(!lab.missing().contains(&Feature::Elections));
+    let [[why, _]] = lab.absences()[..] else {
+        panic!("no part is said to be missing");
+    };
+    assert!(why.starts_with("A run without faults ended early"), "{why}");
 }
 
 #[test]

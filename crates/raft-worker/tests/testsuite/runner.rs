@@ -32,7 +32,7 @@ fn a_failing_case_is_reported_whole_then_shrunk_then_recorded() {
         panic!("{responses:?}");
     };
     assert_eq!(program.paths, ["raft.go"]);
-    assert!(program.missing.contains(&Feature::Replication));
+    assert!(program.absences[0] == Feature::Replication.absence());
 
     let mut reports = search_order(&[BUGGY.scenario()], 100).map(|case| run(&mut runner, case));
     let failed = reports.find(|it| it.violation().is_some()).unwrap();

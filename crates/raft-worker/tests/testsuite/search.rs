@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use raft_lab::{Case, Class, Report, Scenario, search_order};
+use raft_lab::{Case, Class, Property, Report, Scenario, search_order};
 use raft_worker::Search;
 
 use crate::runner::run;
@@ -50,6 +50,20 @@ fn the_result_does_not_depend_on_the_number_of_workers() {
             assert_eq!(search.tallies()[0].classes, [(Class::Safety, failures)]);
         }
     }
+}
+
+#[test]
+fn a_data_race_neither_ends_the_search_nor_hides_a_safety_violation() {
+    let mut search = Search::new(None, &[SCENARIO], 10, true);
+    let (number, case) = search.take().unwrap();
+    let mut racy = FAILED.clone();
+    racy.findings.truncate(1);
+    (racy.case, racy.findings[0].property) = (case, Property::DataRace);
+    search.record(number, Some(racy));
+    assert_eq!(search.violation().unwrap().case.seed, 1);
+    let search = finish(search, 2);
+    assert_eq!(search.violation().unwrap().case.seed, 4);
+    assert_eq!((search.counted(), search.sightings().len()), (4, 2));
 }
 
 #[test]

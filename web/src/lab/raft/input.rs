@@ -78,10 +78,10 @@ fn recognised(program: &Program, origin: Origin, lang: Lang) -> Html {
                     })) }
                 }
             </p>
-            if !matches!(origin, Origin::Example(_)) && !program.missing.is_empty() {
+            if !matches!(origin, Origin::Example(_)) && !program.absences.is_empty() {
                 <p class="tv-note">
-                    { for program.missing.iter().map(|it| html! { <>{ said(lang, it.absence()) }{ lang.say(" ", "") }</> }) }
-                    { lang.say("Scenarios that need a missing part are skipped.", "需要这些功能的场景会被跳过。") }
+                    { for program.absences.iter().map(|it| html! { <>{ lang.of(it).clone() }{ lang.say(" ", "") }</> }) }
+                    { lang.say("Scenarios that need those parts are skipped.", "需要这些部分的场景会被跳过。") }
                 </p>
             }
         </div>

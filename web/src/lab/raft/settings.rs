@@ -81,14 +81,17 @@ pub(super) fn section(session: &Session, lang: Lang, link: &Scope) -> Html {
     let on_stops = on_change(settings, link, |it, field| {
         it.stops_at_violation = field.checked()
     });
+    // On key up, because Enter first fires the field's change event.
+    let on_enter = link
+        .batch_callback(|event: KeyboardEvent| (event.key() == "Enter").then_some(Message::Search));
     html! {
         <div class="no-print">
             <div class="tv-buttons rl-settings">
                 { run }
                 <label class="hv-field">{ lang.say("Seeds", "种子数") }
-                    <input type="number" min="1" max={SEEDS_MAX.to_string()} ~defaultValue={settings.seeds.to_string()} onchange={on_seeds} />
+                    <input type="number" min="1" max={SEEDS_MAX.to_string()} ~defaultValue={settings.seeds.to_string()} onchange={on_seeds} onkeyup={on_enter} />
                 </label>
-                { checkbox(lang.say("Stop at the first violation", "遇到第一个违例就停止").into(), settings.stops_at_violation, true, on_stops) }
+                { checkbox(lang.say("Stop at the first violation, unless it is a data race", "遇到第一个违例就停止（数据竞争除外）").into(), settings.stops_at_violation, true, on_stops) }
             </div>
             <details class="rl-more">
                 <summary>{ lesson::say!(lang, "Parts and scenarios: {selected} of {all}", "实验部分与场景：已选 {selected} 个，共 {all} 个") }</summary>

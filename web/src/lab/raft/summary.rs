@@ -259,8 +259,8 @@ fn row(scenario: Scenario, search: &Search, program: &Program, lang: Lang) -> Ht
         class_chip(class, &say!(lang, "{title}: {runs}", "{title}：{runs}"))
     };
     let result = match tally {
-        None if program.scenarios.contains(&scenario) => plain(lang.say("Not selected", "未选择")),
-        None => plain(lang.say("Skipped: not implemented", "已跳过：尚未实现")),
+        None if program.scenarios.contains(&scenario) => plain(lang.say("Not run", "未运行")),
+        None => plain(lang.say("Skipped", "已跳过")),
         Some(tally) if tally.runs == 0 => plain(lang.say("Not run", "未运行")),
         Some(tally) if tally.classes.is_empty() => {
             chip(Tone::Ok, Some(Icon::Check), lang.say("None", "无"))
