@@ -12,5 +12,5 @@ mod tests;
 
 world_kit::declare! {
     raft::RaftWorld, digest 0xc3bb_0b1b_aff2_5db2;
-    simulation::SimulationWorld, digest 0xe5cd_3e25_24c2_6b94;
+    simulation::SimulationWorld, digest 0xc6ce_4d76_1e03_2785;
 }
