@@ -20,6 +20,23 @@ pub enum Reflect {
     Caller,
     Frame,
     Goroutine,
+    Mirror(Mirror),
+}
+
+/// A function of package `mirror`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mirror {
+    Shape,
+    Scalar,
+    Load,
+    Store,
+    Make,
+    PlaceFor,
+    Element,
+    Field,
+    Entries,
+    NewEntry,
+    Insert,
 }
 
 /// The plan of each type. There are none unless the program uses a package that needs them.

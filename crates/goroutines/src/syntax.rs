@@ -126,6 +126,15 @@ impl Signature {
 pub struct Field {
     pub name: Option<Name>,
     pub kind: Rc<Expression>,
+    /// Only a struct field can have one.
+    pub tag: Option<Rc<str>>,
+}
+
+impl Field {
+    pub fn new(name: Option<Name>, kind: Rc<Expression>) -> Field {
+        let tag = None;
+        Field { name, kind, tag }
+    }
 }
 
 pub struct Expression {

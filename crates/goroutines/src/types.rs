@@ -63,6 +63,7 @@ pub struct Field {
     pub name: Rc<str>,
     pub kind: Type,
     pub is_embedded: bool,
+    pub tag: Option<Rc<str>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -232,10 +233,11 @@ impl Types {
             }
             Kind::Struct(fields) => {
                 let field = |it: &Field| {
-                    if it.is_embedded {
-                        name(&it.kind).to_string()
-                    } else {
-                        format!("{} {}", it.name, name(&it.kind))
+                    let tag = it.tag.as_ref().map(|it| format!(" {it:?}"));
+                    let rest = format!("{}{}", name(&it.kind), tag.unwrap_or_default());
+                    match it.is_embedded {
+                        true => rest,
+                        false => format!("{} {rest}", it.name),
                     }
                 };
                 braces("struct", fields.iter().map(field).collect())
@@ -261,6 +263,25 @@ impl Types {
     /// The structure of its underlying type.
     pub fn kind(&self, kind: Type) -> &Rc<Kind> {
         &self[self.underlying(kind)].kind
+    }
+
+    /// Whether two structures are identical but for the tags of fields, which a conversion ignores.
+    pub fn differ_only_in_tags(&self, a: &Kind, b: &Kind) -> bool {
+        let same = |a: Type, b: Type| {
+            let are_unnamed = self[a].package.is_none() && self[b].package.is_none();
+            a == b || are_unnamed && self.differ_only_in_tags(self.kind(a), self.kind(b))
+        };
+        match (a, b) {
+            (Kind::Struct(a), Kind::Struct(b)) if a.len() == b.len() => {
+                a.iter().zip(b).all(|(a, b)| {
+                    a.name == b.name && a.is_embedded == b.is_embedded && same(a.kind, b.kind)
+                })
+            }
+            (Kind::Pointer(a), Kind::Pointer(b)) | (Kind::Slice(a), Kind::Slice(b)) => same(*a, *b),
+            (Kind::Array(m, a), Kind::Array(n, b)) => m == n && same(*a, *b),
+            (Kind::Map(k, a), Kind::Map(l, b)) => same(*k, *l) && same(*a, *b),
+            _ => a == b,
+        }
     }
 
     pub fn numeric(&self, kind: Type) -> Option<Numeric> {

@@ -269,11 +269,12 @@ impl<'a> Compiler<'a> {
                 ));
             }
             (Kind::Pointer(from), Kind::Pointer(to), _)
-                if self.types.underlying(*from) == self.types.underlying(*to) =>
+                if (self.types)
+                    .differ_only_in_tags(self.types.kind(*from), self.types.kind(*to)) =>
             {
                 return Ok(Some(Mode::Value));
             }
-            _ if from == to => return Ok(Some(operand.mode)),
+            _ if self.types.differ_only_in_tags(&from, &to) => return Ok(Some(operand.mode)),
             _ => {
                 return Ok(self
                     .try_coerce(&mut operand, kind, 0, position)?

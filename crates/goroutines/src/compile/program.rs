@@ -147,7 +147,7 @@ impl<'a> Compiler<'a> {
 
     /// Compiles every function that is used, and the method set of every type that needs one.
     fn drain(&mut self) -> CompileResult<()> {
-        let (mut functions, mut types) = (0, 0);
+        let (mut functions, mut types, mut addressed) = (0, 0, 0);
         loop {
             if let Some(instance) = self.generics.unchecked.pop_front() {
                 self.check_instance(&instance)?;
@@ -157,6 +157,11 @@ impl<'a> Compiler<'a> {
             } else if let Some(&kind) = self.output.dynamic.get(types) {
                 self.build_method_set(kind)?;
                 types += 1;
+            } else if let Some(&kind) = self.output.dynamic.get(addressed)
+                && self.uses("mirror")
+            {
+                self.make_pointer_dynamic(kind);
+                addressed += 1;
             } else {
                 return Ok(());
             }

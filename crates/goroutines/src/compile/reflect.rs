@@ -11,13 +11,30 @@ use crate::types::{Kind, Numeric, Type, UNIVERSE, is_exported};
 const CUSTOM_ENCODINGS: [&str; 4] = ["GobEncode", "GobDecode", "MarshalBinary", "UnmarshalBinary"];
 
 impl Compiler<'_> {
+    pub(super) fn uses(&self, path: &str) -> bool {
+        self.packages.iter().any(|it| it.path == path)
+    }
+
+    /// Package `mirror` hands out pointers to the parts of a value, and `json` calls their methods.
+    pub(super) fn make_pointer_dynamic(&mut self, kind: Type) {
+        if self.types.pointee(kind).is_none() {
+            let pointer = self.types.intern(Kind::Pointer(kind));
+            self.make_dynamic(pointer);
+        }
+    }
+
     /// Runs once every function is compiled and every layout is known.
     pub(super) fn prepare_reflection(&mut self) -> CompileResult<Plans> {
-        let uses = |path| self.packages.iter().any(|it| it.path == path);
-        if uses("encoding/gob") {
+        if self.uses("encoding/gob") {
             self.refuse_custom_encodings()?;
-        } else if !uses("rpc") {
+        } else if !self.uses("rpc") && !self.uses("mirror") {
             return Ok(Plans::default());
+        }
+        if self.uses("mirror") {
+            for kind in (0..self.types.infos.len() as u32).map(Type) {
+                let pointer = self.types.intern(Kind::Pointer(kind));
+                self.cells(pointer, START)?;
+            }
         }
         // A handler may take its arguments by value, and they are decoded through a pointer.
         for at in 0..self.types.infos.len() {

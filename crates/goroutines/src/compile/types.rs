@@ -133,6 +133,7 @@ impl<'a> Compiler<'a> {
                 name: name.text,
                 kind: self.kind(&field.kind)?,
                 is_embedded: field.name.is_none(),
+                tag: field.tag.clone(),
             });
         }
         Ok(Kind::Struct(fields))

@@ -1,12 +1,13 @@
 //! Which built-in function stands behind each library function that has no body.
 
 use crate::code::{Atomic, Host, Native, Pure, Sync, Timing};
-use crate::reflect::Reflect;
+use crate::reflect::{Mirror, Reflect};
 use crate::types::Numeric;
 
 /// The implementation of a function without a body.
 pub fn native(name: &str, receiver: &str) -> Native {
     let sync = Native::Sync;
+    let mirror = |it| Native::Reflect(Reflect::Mirror(it));
     match (receiver, name) {
         ("Mutex", "Lock") => sync(Sync::Lock),
         ("Mutex", "TryLock") => sync(Sync::TryLock),
@@ -60,6 +61,17 @@ pub fn native(name: &str, receiver: &str) -> Native {
         (_, "callerAt") => Native::Reflect(Reflect::Caller),
         (_, "frameAt") => Native::Reflect(Reflect::Frame),
         (_, "goroutineNumber") => Native::Reflect(Reflect::Goroutine),
+        (_, "ShapeAt") => mirror(Mirror::Shape),
+        (_, "ScalarAt") => mirror(Mirror::Scalar),
+        (_, "LoadFrom") => mirror(Mirror::Load),
+        (_, "StoreAt") => mirror(Mirror::Store),
+        (_, "MakeAt") => mirror(Mirror::Make),
+        (_, "PlaceFor") => mirror(Mirror::PlaceFor),
+        (_, "ElementAt") => mirror(Mirror::Element),
+        (_, "FieldAt") => mirror(Mirror::Field),
+        (_, "EntriesAt") => mirror(Mirror::Entries),
+        (_, "NewEntryAt") => mirror(Mirror::NewEntry),
+        (_, "InsertAt") => mirror(Mirror::Insert),
         (_, "write") => Native::Write,
         (_, "render") => Native::Render,
         (_, "wrapped") => Native::Wrapped,

@@ -23,6 +23,13 @@ macro_rules! packages {
     };
 }
 
+const JSON: &str = concat!(
+    include_str!("json/json.go"),
+    include_str!("json/syntax.go"),
+    include_str!("json/fields.go"),
+    include_str!("json/encode.go"),
+    include_str!("json/decode.go"),
+);
 const RAND: &str = include_str!("rand.go");
 const PATH: &str = include_str!("path.go");
 const SLICES: &str = include_str!("slices.go");
@@ -39,6 +46,7 @@ pub static PACKAGES: &[Package] = packages![
     Plain "encoding/base64" include_str!("base64.go"),
     Plain "encoding/binary" include_str!("binary.go"),
     Quiet "encoding/gob" include_str!("gob.go"),
+    Quiet "encoding/json" JSON,
     Quiet "errors" include_str!("errors.go"),
     Quiet "fmt" include_str!("fmt.go"),
     Plain "hash" include_str!("hash.go"),
@@ -81,5 +89,6 @@ pub static PACKAGES: &[Package] = packages![
     Quiet "golang.org/x/exp/slog" SLOG,
     Quiet "golang.org/x/sync/errgroup" include_str!("substitutes/errgroup.go"),
     Internal "host" include_str!("host.go"),
+    Internal "mirror" include_str!("mirror.go"),
     Internal "rpc" include_str!("rpc.go"),
 ];

@@ -11,6 +11,7 @@ mod callers;
 mod decode;
 mod encode;
 mod equality;
+mod mirror;
 mod numbering;
 mod rpc;
 
@@ -97,6 +98,7 @@ impl Machine<'_> {
         let results = match (function, arguments.first().and_then(unboxed)) {
             (Reflect::Encode, _) => self.encode(me, arguments, line)?,
             (Reflect::Decode, _) => self.decode(me, arguments, line)?,
+            (Reflect::Mirror(function), _) => self.mirror(me, function, arguments, line)?,
             (Reflect::Prepare, _) => self.prepare_call(arguments)?,
             (Reflect::Bind, _) => self.bind_handler(arguments)?,
             (Reflect::DeepEqual, _) => vec![Value::Bool(self.deep_equal(me, arguments, line)?)],

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Parser;
+use crate::constant::Constant;
 use crate::error::CompileResult;
 use crate::syntax::{Expression, ExpressionKind, Field, Signature};
 use crate::token::Token;
@@ -103,14 +104,18 @@ impl Parser<'_> {
                 false => self.names()?.into_iter().map(Some).collect(),
             };
             let kind = Rc::new(self.parse_type()?);
+            let mut tag = None;
+            if let Token::Literal(literal) = self.ahead(0) {
+                if let Constant::Text(text) = literal {
+                    tag = Some(String::from_utf8_lossy(text).into());
+                }
+                self.advance();
+            }
             fields.extend(names.into_iter().map(|name| Field {
                 name,
                 kind: kind.clone(),
+                tag: tag.clone(),
             }));
-            // Only reflection reads a tag.
-            if matches!(self.ahead(0), Token::Literal(_)) {
-                self.advance();
-            }
             self.terminator("}")?;
         }
         Ok(fields)
@@ -123,15 +128,9 @@ impl Parser<'_> {
             if self.is_at_name() && self.sign_ahead(1) == "(" {
                 let (name, start) = (Some(self.name()?), self.at);
                 let kind = ExpressionKind::FunctionType(Box::new(self.signature()?));
-                methods.push(Field {
-                    name,
-                    kind: Rc::new(self.node(start, kind)),
-                });
+                methods.push(Field::new(name, Rc::new(self.node(start, kind))));
             } else {
-                methods.push(Field {
-                    name: None,
-                    kind: Rc::new(self.constraint()?),
-                });
+                methods.push(Field::new(None, Rc::new(self.constraint()?)));
             }
             self.terminator("}")?;
         }
@@ -146,10 +145,7 @@ impl Parser<'_> {
                 (_, true) => return Err(position.invalid("invalid use of ...")),
                 (results, _) => results,
             },
-            _ if self.is_at_type() => vec![Field {
-                name: None,
-                kind: Rc::new(self.parse_type()?),
-            }],
+            _ if self.is_at_type() => vec![Field::new(None, Rc::new(self.parse_type()?))],
             _ => Vec::new(),
         };
         Ok(Signature {
@@ -172,10 +168,7 @@ impl Parser<'_> {
                 dots = dots.or(Some((fields.len(), self.position())));
                 self.advance();
             }
-            fields.push(Field {
-                name,
-                kind: Rc::new(self.parse_type()?),
-            });
+            fields.push(Field::new(name, Rc::new(self.parse_type()?)));
             self.separator(")", "parameter list")?;
         }
         if let Some((_, position)) = dots.filter(|it| it.0 + 1 < fields.len()) {
@@ -187,7 +180,7 @@ impl Parser<'_> {
             for field in fields.iter_mut().rev() {
                 match (&field.name, field.kind.name(), kind) {
                     (Some(_), ..) => {}
-                    (None, name @ Some(_), Some(kind)) => *field = Field { name, kind },
+                    (None, name @ Some(_), Some(kind)) => *field = Field::new(name, kind),
                     _ => {
                         return Err(field
                             .kind

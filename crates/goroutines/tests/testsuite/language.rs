@@ -22,6 +22,7 @@ fn programs_print_what_go_prints() {
         "packages",
         "collections",
         "aliases",
+        "json",
     ] {
         let read =
             |extension| fs::read_to_string(folder.join(name).with_extension(extension)).unwrap();
@@ -88,7 +89,8 @@ fn valid_go_outside_the_subset_is_refused_by_name() {
         ("fmt.Println(2i)", "complex"),
         ("var c complex128", "complex"),
         ("import \"net/http\"", "package net/http"),
-        ("json.Marshal(1)", "package json"),
+        ("hex.Dump(nil)", "package hex"),
+        ("json.NewDecoder(nil).Token()", "json.Decoder.Token"),
         ("fmt.Sscan(\"1\")", "fmt.Sscan"),
         ("time.Now().Zone()", "time.Time.Zone"),
         (

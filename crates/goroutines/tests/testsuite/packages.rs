@@ -30,6 +30,33 @@ fn a_log_file_goes_to_the_output() {
 }
 
 #[test]
+fn json_races_only_on_what_the_program_shares() {
+    let source = |other: &str| {
+        format!(
+            "type T struct {{ Log []int; Seen map[int]int; term int }}
+            t, done := &T{{Log: []int{{1}}, Seen: map[int]int{{}}}}, make(chan bool)
+            go func() {{ {other}; done <- true }}()
+            json.Marshal(t)
+            <-done"
+        )
+    };
+    for (other, is_race) in [
+        ("t.Log[0] = 2", true),
+        ("t.Seen[0] = 2", true),
+        ("json.Unmarshal([]byte(`{\"Log\": null}`), t)", true),
+        ("t.term = 2", false),
+        ("json.Marshal(t)", false),
+    ] {
+        let program = Program::read_cell(&source(other)).unwrap();
+        let mut machine = Machine::new(&program);
+        while let Some(choice) = machine.next_choice() {
+            machine.step(choice);
+        }
+        assert_eq!(!machine.races().is_empty(), is_race, "{other}");
+    }
+}
+
+#[test]
 fn goroutines_share_a_logger_without_a_race() {
     let source = r#"var b bytes.Buffer
         var wg sync.WaitGroup

@@ -130,6 +130,19 @@ func (disk *Persister) Store(state, snapshot []byte) { disk.hard = state; disk.w
 }
 
 #[test]
+fn a_lab_that_saves_its_state_as_json_survives_a_crash() {
+    let source = edited(&[
+        ("6.5840/labgob", "encoding/json"),
+        ("labgob.NewDecoder", "json.NewDecoder"),
+        ("labgob.NewEncoder", "json.NewEncoder"),
+    ]);
+    let report = open(&[("raft.go", &source)])
+        .unwrap()
+        .run(&Case::new(Scenario::VoteCrashes, 2));
+    assert_eq!((report.skipped, report.findings), (None, Vec::new()));
+}
+
+#[test]
 fn a_lab_that_saves_nothing_is_not_crashed() {
     let lab = open(&[(
         "raft.go",

@@ -21,6 +21,8 @@ func Must(id UUID, err error) UUID {
 	return id
 }
 
+func (id UUID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
+
 func (id UUID) ID() uint32 { return binary.BigEndian.Uint32(id[:]) }
 
 func (id UUID) String() string {
