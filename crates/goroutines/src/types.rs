@@ -77,6 +77,8 @@ pub struct TypeInfo {
     pub package: Option<usize>,
     /// Whether the library or other supplied code defines it.
     pub is_library: bool,
+    /// Whether that code is not part of the standard library.
+    pub is_supplied: bool,
     pub layout: Layout,
     /// Its method set, if its values can end up in an interface.
     pub methods: Vec<Method>,
@@ -181,6 +183,7 @@ impl Types {
             definition: new,
             package,
             is_library: false,
+            is_supplied: false,
             layout: Layout::default(),
             methods: Vec::new(),
         });

@@ -191,7 +191,11 @@ impl<'a> Compiler<'a> {
         );
         match self.is_user() {
             true => self.output.defined.push((defined, name.position)),
-            false => self.types.info(defined).is_library = true,
+            false => {
+                let is_supplied = self.packages[self.package].path.is_empty();
+                let info = self.types.info(defined);
+                (info.is_library, info.is_supplied) = (true, is_supplied);
+            }
         }
         defined
     }

@@ -145,6 +145,15 @@ fn a_trace_ends_with_its_violation_and_shows_what_led_to_it() {
 }
 
 #[test]
+fn the_variables_leave_out_the_persister_and_the_peers() {
+    let trace = open(&Variant::Correct.source()).trace(&Case::new(Scenario::FirstElection, 1));
+    let end = trace.cluster_after(trace.events.len());
+    let has = |name: &str| end.servers[0].variables.iter().any(|it| it.0 == name);
+    assert!(has("votedFor") && has("mu"));
+    assert!(!has("persister") && !has("peers"));
+}
+
+#[test]
 fn a_long_trace_keeps_its_last_events_and_the_state_before_them() {
     let chatter = "for i := 0; i < 100; i++ { println(i) }\ntime.Sleep(100";
     let lab = open(&super::edited(&[("time.Sleep(100", chatter)]));

@@ -41,6 +41,10 @@ impl Inspector<'_> {
         self.values += 1;
         let is_cut = depth > DEPTH_MAX || self.values > VALUES_MAX;
         match (&**types.kind(kind), &cells[0]) {
+            // Its fields are the host's business.
+            (Kind::Struct(_), _) if types[kind].is_supplied => {
+                Datum::Struct(types[kind].name.to_string(), Vec::new())
+            }
             (Kind::Struct(_), state) if types.is_library_struct(kind) => match state {
                 Value::Int(number) if cells.len() == 1 => Datum::Int(*number),
                 Value::Bool(truth) if cells.len() == 1 => Datum::Bool(*truth),
