@@ -21,6 +21,24 @@ test('a failed attempt shows the judged run and both values, until the next atte
     await challenge.locator('.measured').waitFor({ state: 'detached' });
   }));
 
+test('a long attempt runs in the background, and Stop ends it without counting it', () =>
+  visit('lessons/simulation-testing/', {}, async (page) => {
+    const challenge = page.locator('.challenge').first();
+    await challenge.locator('textarea').fill('search 20\nsearch 20');
+    // Clicked from inside the page, so that the attempt cannot finish first on a busy machine.
+    await challenge.evaluate(async (root) => {
+      const button = (name) => [...root.querySelectorAll('button')].find((it) => it.textContent.startsWith(name));
+      button('Try it').click();
+      while (!button('Stop')) await new Promise((next) => setTimeout(next));
+      button('Stop').click();
+    });
+    await challenge.locator('.chip', { hasText: 'stopped' }).waitFor();
+    assert.match(await challenge.locator('.tag').first().innerText(), /not solved/);
+
+    await challenge.getByRole('button', { name: 'Try it' }).click();
+    await challenge.getByText('not yet, 1 attempt').waitFor();
+  }));
+
 test('a read-only command is not judged, and a solution is shown in full', () =>
   visit('lessons/pushdown/', {}, async (page) => {
     const challenge = page.locator('.challenge').first();

@@ -4,14 +4,17 @@ use serde::{Deserialize, Serialize};
 
 use crate::script::{ScriptError, parse_script};
 use crate::{
-    Challenge, Condition, Entry, Expectation, JudgedRun, Lesson, Measurement, Probe, SeedQuota,
-    Sentence, StartingPoint, Test, Verbs, When, World,
+    Challenge, Condition, Entry, Expectation, Lesson, Measurement, Probe, SeedQuota, Sentence,
+    StartingPoint, Test, Verbs, World,
 };
 
+mod judging;
 mod looking;
 
-/// The cost limit of an attempt on all of its seeds together, in the unit of [`World::cost`]: about half a second, for which
-/// a page is blocked. The costliest solution in the lessons needs a third of this.
+pub use judging::Judging;
+
+/// The cost limit of an attempt on all of its seeds together, in the unit of [`World::cost`]: about half a second. The costliest
+/// solution in the lessons needs a third of this.
 pub const MAX_ATTEMPT_COST: u64 = 400_000;
 
 /// The verdict on an attempt.
@@ -50,7 +53,7 @@ pub struct Evidence {
     pub seed: u64,
     /// If that condition is an `always:`, the number of the learner's commands after which it was broken.
     pub broken_after: Option<usize>,
-    /// Whether the judge gave up on a command ([`World::apply_briefly`]). The attempt then fails, and must not be replayed.
+    /// Whether the judge gave up on a command ([`World::is_overdue`]). The attempt then fails, and must not be replayed.
     pub is_cut_short: bool,
 }
 
@@ -58,7 +61,7 @@ pub struct Evidence {
 type Watched = Option<(Measurement, usize)>;
 
 /// The result of one condition on one seed.
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 struct ConditionResult {
     passed: bool,
     is_cut_short: bool,
@@ -92,19 +95,16 @@ impl Challenge {
     /// # Errors
     /// A cell of the lesson does not parse.
     pub fn world<W: World>(&self, lesson: &Lesson, seed: u64) -> Result<W, ScriptError> {
+        lesson.world_after(seed, self.cells_before(lesson))
+    }
+
+    /// How many of the lesson's cells lead to the challenge's initial world.
+    fn cells_before(&self, lesson: &Lesson) -> usize {
+        let mut cells = lesson.cells();
         match &self.from {
-            StartingPoint::Start => Ok(W::new(seed)),
-            StartingPoint::Here => lesson.world_after(
-                seed,
-                lesson.cells().filter(|cell| cell.line < self.line).count(),
-            ),
-            StartingPoint::Cell(id) => {
-                let cells = lesson
-                    .cells()
-                    .position(|cell| cell.id == *id)
-                    .map_or(0, |i| i + 1);
-                lesson.world_after(seed, cells)
-            }
+            StartingPoint::Start => 0,
+            StartingPoint::Here => cells.filter(|cell| cell.line < self.line).count(),
+            StartingPoint::Cell(id) => cells.position(|cell| cell.id == *id).map_or(0, |i| i + 1),
         }
     }
 
@@ -139,16 +139,7 @@ impl Challenge {
         lesson: &Lesson,
         commands: &[W::Command],
     ) -> Result<(Verdict, Evidence), ScriptError> {
-        let mut tried = Vec::new();
-        for i in 0..self.seeds {
-            tried.push(self.try_seed::<W>(lesson, lesson.seed.wrapping_add(i), commands)?);
-        }
-        let too_many = commands
-            .len()
-            .saturating_sub(self.limit.unwrap_or(usize::MAX));
-        let verdict = self.verdict(&tried, too_many);
-        let evidence = self.evidence(&verdict, &tried, lesson.seed);
-        Ok((verdict, evidence))
+        Ok(Judging::<W>::new(self, lesson, commands)?.finish())
     }
 
     /// The index of the condition that a failed verdict reports. A broken rule takes precedence over a missed goal.
@@ -189,16 +180,7 @@ impl Challenge {
         world: W,
         log: Vec<Entry<W>>,
     ) -> Result<Verdict, ScriptError> {
-        let commands: Vec<W::Command> = log.iter().map(|it| it.command.clone()).collect();
-        let run = Run {
-            start,
-            world,
-            log,
-            is_cut_short: false,
-        };
-        let mut watched = vec![None; self.conditions.len()];
-        self.watch(&run, &mut watched);
-        Ok(self.verdict(&[self.trials(run, watched, &commands)?], 0))
+        Judging::verdict_on_state(self, start, world, log)
     }
 
     /// Judges a program by its judge's output lines.
@@ -229,78 +211,6 @@ impl Challenge {
         commands
     }
 
-    /// The result of each condition on one seed.
-    fn try_seed<W: World>(
-        &self,
-        lesson: &Lesson,
-        seed: u64,
-        commands: &[W::Command],
-    ) -> Result<Vec<ConditionResult>, ScriptError> {
-        let mut run = Run::<W>::new(self.world(lesson, seed)?);
-        let mut watched = vec![None; self.conditions.len()];
-        self.watch(&run, &mut watched);
-        for command in commands {
-            run.apply(command);
-            self.watch(&run, &mut watched);
-        }
-        self.trials(run, watched, commands)
-    }
-
-    /// The result of each condition at the end of a run.
-    fn trials<W: World>(
-        &self,
-        mut run: Run<W>,
-        watched: Vec<Watched>,
-        commands: &[W::Command],
-    ) -> Result<Vec<ConditionResult>, ScriptError> {
-        let reads_output = |it: &Condition| matches!(it.test, Test::Trace(_) | Test::Never(_));
-        let printed: Vec<String> = match self.conditions.iter().any(reads_output) {
-            true => run.log.iter().map(Entry::printed).collect(),
-            false => Vec::new(),
-        };
-        let lines: Vec<&str> = printed.iter().flat_map(|printed| printed.lines()).collect();
-        let mut trials = Vec::new();
-        for (condition, watched) in self.conditions.iter().zip(watched) {
-            trials.push(match &condition.test {
-                Test::Probe(probe) => run.probe(probe)?,
-                Test::Expect(goal) if goal.when == When::Afterwards => {
-                    ConditionResult::of_metric(goal, run.measure(goal).as_ref())
-                }
-                Test::Expect(goal) => {
-                    let (measurement, after) = watched.unzip();
-                    let mut result = ConditionResult::of_metric(goal, measurement.as_ref());
-                    result.broken_after =
-                        after.filter(|_| goal.when == When::Always && !result.passed);
-                    result
-                }
-                Test::Allow(verbs) => check_verbs::<W>(verbs, true, commands),
-                Test::Forbid(verbs) => check_verbs::<W>(verbs, false, commands),
-                test => check_output(test, &lines),
-            });
-        }
-        if let Some(last) = trials.last_mut() {
-            last.is_cut_short = run.is_cut_short;
-        }
-        Ok(trials)
-    }
-
-    /// Measures the `ever:` and `always:` conditions, and keeps the decisive measurement of each.
-    fn watch<W: World>(&self, run: &Run<W>, watched: &mut [Watched]) {
-        for (condition, kept) in self.conditions.iter().zip(watched) {
-            if let Test::Expect(goal) = &condition.test
-                && goal.when != When::Afterwards
-            {
-                let now = run.measure(goal).map(|it| (it, run.log.len()));
-                *kept = match (kept.take(), now) {
-                    (Some(earlier), Some(later)) if goal.is_decided_by(&earlier.0, &later.0) => {
-                        Some(earlier)
-                    }
-                    (_, now) => now,
-                };
-            }
-        }
-    }
-
     fn verdict(&self, tried: &[Vec<ConditionResult>], too_many: usize) -> Verdict {
         let seeds = tried.len() as u64;
         let finding = |(i, condition): (usize, &Condition)| {
@@ -328,59 +238,6 @@ impl Challenge {
 
 fn is_cut_short(tried: &[Vec<ConditionResult>]) -> bool {
     tried.iter().flatten().any(|it| it.is_cut_short)
-}
-
-/// A run that is being judged.
-struct Run<W: World> {
-    start: W,
-    world: W,
-    log: Vec<Entry<W>>,
-    is_cut_short: bool,
-}
-
-impl<W: World> Run<W> {
-    fn new(world: W) -> Self {
-        Self {
-            start: world.clone(),
-            world,
-            log: Vec::new(),
-            is_cut_short: false,
-        }
-    }
-
-    fn apply(&mut self, command: &W::Command) {
-        if self.is_cut_short {
-            return;
-        }
-        let Some(outcome) = self.world.apply_briefly(command) else {
-            (self.world, self.is_cut_short) = (self.start.clone(), true);
-            return;
-        };
-        self.log.push(Entry {
-            command: command.clone(),
-            outcome,
-        });
-    }
-
-    fn measure(&self, goal: &Expectation) -> Option<Measurement> {
-        let run = JudgedRun {
-            start: &self.start,
-            world: &self.world,
-            log: &self.log,
-        };
-        W::measure(&goal.metric, &run)
-    }
-
-    fn probe(&mut self, probe: &Probe) -> Result<ConditionResult, ScriptError> {
-        let first = self.log.len();
-        for command in &parse_script::<W>(&probe.command)? {
-            self.apply(command);
-        }
-        let printed: Vec<String> = self.log[first..].iter().map(Entry::printed).collect();
-        let got = join_outputs(&printed);
-        let passed = probe.prints.as_ref().is_none_or(|it| it.matches(&got));
-        Ok(ConditionResult::of_text(passed, got))
-    }
 }
 
 /// The current name of a verb.

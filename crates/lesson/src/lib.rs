@@ -59,7 +59,7 @@ mod metric;
 pub use metric::{Comparison, Expectation, JudgedRun, Measurement, Value, When};
 
 mod attempt;
-pub use attempt::{Evidence, Finding, MAX_ATTEMPT_COST, Verdict};
+pub use attempt::{Evidence, Finding, Judging, MAX_ATTEMPT_COST, Verdict};
 
 mod outputs;
 

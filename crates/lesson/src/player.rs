@@ -35,7 +35,7 @@ pub use saved::{PartialRestore, RestoreError, SavedBranch, SavedStep, SkippedCom
 mod checkpoints;
 use checkpoints::Checkpoint;
 
-mod long_command;
+pub(crate) mod long_command;
 
 mod step_in_progress;
 pub use step_in_progress::StepInProgress;
@@ -343,8 +343,7 @@ impl<W: World> Player<W> {
 
     /// Like [`Player::run`], but forks even at the end of the branch, so the current branch never grows.
     pub fn run_apart(&mut self, step: &str, commands: Vec<W::Command>) -> Range<usize> {
-        let mut running = self.begin(step, commands);
-        running.apart = true;
+        let running = self.begin(step, commands).apart();
         self.finish(running)
     }
 

@@ -82,15 +82,6 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// The world refuses the command, and is left unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Refusal>;
 
-    /// Like [`World::apply`], for a judge, which nobody can stop. Gives up with `None` if the command takes far longer than its
-    /// [`World::cost`] can tell. The world is then left in an intermediate state.
-    fn apply_briefly(
-        &mut self,
-        command: &Self::Command,
-    ) -> Option<Result<Vec<Self::Event>, Refusal>> {
-        Some(self.apply(command))
-    }
-
     /// Applies one part of a long command, so that the caller can yield in between. Returns true while parts remain.
     ///
     /// `before` is the world before the first part, and `events` accumulates the events since. All parts together equal
@@ -125,10 +116,16 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         self.apply_part(command, before, events)
     }
 
-    /// How far a long command has come, in a few words: `412,000 rows read`. This is the only method that is called
+    /// How far a long command has come, in a few words: `412,000 rows read`. Only this method and the next are called
     /// between two parts.
     fn progress(&self) -> Option<Sentence> {
         None
+    }
+
+    /// Whether a long command has taken far longer than its [`World::cost`] can tell. A judge then gives up, because in a
+    /// terminal nobody can stop it.
+    fn is_overdue(&self) -> bool {
+        false
     }
 
     /// Whether `command`, which has just been applied, paused before its work was done, so that applying it again continues it.

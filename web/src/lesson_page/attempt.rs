@@ -211,14 +211,24 @@ pub(super) fn editor(
     } else {
         lang.say("Program", "程序")
     };
-    let (state, chip) = status_chip(attempt, challenge.is_some(), lang);
+    let (state, chip) = match attempt.judging {
+        Some(_) if !is_program => {
+            let run = context.session.background_run();
+            ("", html! { <RunningChip queued=false {lang} {run} /> })
+        }
+        _ => status_chip(attempt, challenge.is_some(), lang),
+    };
+    let on_stop = match is_program {
+        true => message(Message::Dismissed).reform(drop),
+        false => context.on(Message::Halt),
+    };
     html! {
         <div class={classes!("cell", state)} role="group" aria-label={name}>
             <header>
                 { chip }
                 <span class="grow"></span>
                 if attempt.judging.is_some() {
-                    { button("btn text small", lang.say("Stop", "停止"), message(Message::Dismissed).reform(|_: MouseEvent| ())) }
+                    { button("btn text small", lang.say("Stop", "停止"), on_stop) }
                 } else {
                     <button type="button" class="btn text small" onclick={on_run.reform(|_: MouseEvent| ())}>
                         { if challenge.is_some() { lang.say("Try it", "试一试") } else { lang.say("Run", "运行") } }<kbd class="wide-only">{ "ctrl ⏎" }</kbd>
@@ -228,7 +238,7 @@ pub(super) fn editor(
             <Editor text={attempt.text.clone()} label={name.to_string()} failure={attempt.failure.clone()}
                 history={Rc::new(Vec::new())} {verbs} {lang} of={EditTarget::Attempt(id.to_string())} send={context.send.clone()} placeholder={placeholder.to_string()} />
             if let Some(failure) = &attempt.failure { { output::parse_error(&attempt.text, failure, context.session.language().verbs, lang, on_mend) } }
-            if let Some(lines) = &attempt.judging {
+            if let Some(lines) = attempt.judging.as_ref().filter(|_| is_program) {
                 <pre class="out">{ in_lines(lines, lang) }</pre>
             }
             if let Some(outcome) = &attempt.outcome {

@@ -32,6 +32,7 @@ mod background_run;
 use background_run::QueuedAction;
 pub use background_run::{BackgroundRun, Progress, RunDriver, Task};
 
+mod attempt_run;
 mod attempts;
 pub use attempts::{Attempt, Outcome, Prediction};
 

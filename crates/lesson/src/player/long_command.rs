@@ -13,7 +13,7 @@ const MIN_LONG_COST: u64 = 1_000;
 
 /// A partly applied command, with its copy of the world and its events so far.
 #[derive(Clone, Debug)]
-pub(super) struct LongCommand<W: World> {
+pub(crate) struct LongCommand<W: World> {
     command: W::Command,
     world: W,
     events: Vec<W::Event>,
@@ -23,7 +23,7 @@ pub(super) struct LongCommand<W: World> {
 
 /// When a long command's output is computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum OutputMode {
+pub(crate) enum OutputMode {
     /// As part of the command, because it is shown immediately.
     Eager,
     /// On demand, because it is not shown yet.
@@ -35,7 +35,7 @@ type Outcome<W> = Result<Vec<<W as World>::Event>, Refusal>;
 
 impl<W: World> LongCommand<W> {
     /// Starts a command on a copy of `world`. Returns a cheap command as `Err`.
-    pub(super) fn of(command: W::Command, world: &W) -> Result<Self, W::Command> {
+    pub(crate) fn of(command: W::Command, world: &W) -> Result<Self, W::Command> {
         if W::cost(&command) < MIN_LONG_COST {
             return Err(command);
         }
@@ -48,12 +48,22 @@ impl<W: World> LongCommand<W> {
     }
 
     /// See [`World::progress`].
-    pub(super) fn progress(&self) -> Option<Sentence> {
+    pub(crate) fn progress(&self) -> Option<Sentence> {
         self.world.progress()
     }
 
+    /// See [`World::is_overdue`].
+    pub(crate) fn is_overdue(&self) -> bool {
+        self.world.is_overdue()
+    }
+
+    /// The world after a command that is complete and was not refused.
+    pub(crate) fn into_world(self) -> W {
+        self.world
+    }
+
     /// Runs the next part. Returns the outcome once the command is complete. `before` is the world in which it started.
-    pub(super) fn advance(&mut self, before: &W, audience: OutputMode) -> Option<Outcome<W>> {
+    pub(crate) fn advance(&mut self, before: &W, audience: OutputMode) -> Option<Outcome<W>> {
         if !self.is_done {
             let more = self
                 .world

@@ -29,7 +29,7 @@ pub struct StepInProgress<W: World> {
     /// The step is a proper prefix of a logged step with the same name, so it gets a branch that ends with it.
     shortened: bool,
     /// Fork even at the end of the branch.
-    pub(super) apart: bool,
+    apart: bool,
     /// The new commands that remain to be applied.
     new: IntoIter<W::Command>,
     long: Option<LongCommand<W>>,
@@ -52,6 +52,13 @@ impl<W: World> StepInProgress<W> {
     #[must_use]
     pub fn progress(&self) -> Option<Sentence> {
         self.long.as_ref()?.progress()
+    }
+
+    /// Makes the step fork even at the end of the branch, as [`Player::run_apart`] does.
+    #[must_use]
+    pub fn apart(mut self) -> Self {
+        self.apart = true;
+        self
     }
 
     /// The position up to which the commands are already in the log.

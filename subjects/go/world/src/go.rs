@@ -148,17 +148,6 @@ impl World for GoWorld {
         Ok(events)
     }
 
-    fn apply_briefly(&mut self, command: &Command) -> Option<Result<Vec<Event>, Refusal>> {
-        let mut events = Vec::new();
-        loop {
-            match self.do_part(command, &mut events) {
-                Ok(true) if self.job.as_ref().is_some_and(|it| it.is_past_limits()) => return None,
-                Ok(true) => {}
-                done => return Some(done.map(|_| events)),
-            }
-        }
-    }
-
     fn apply_part(
         &mut self,
         command: &Command,
@@ -184,6 +173,10 @@ impl World for GoWorld {
 
     fn progress(&self) -> Option<Sentence> {
         self.job.as_ref()?.progress()
+    }
+
+    fn is_overdue(&self) -> bool {
+        self.job.as_ref().is_some_and(|it| it.is_past_limits())
     }
 
     fn has_paused(&self, command: &Command) -> bool {

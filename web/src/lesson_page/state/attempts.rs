@@ -1,10 +1,12 @@
 //! Answers to predictions, and work on challenges.
 
 use lesson::{
-    Block, Challenge, ChallengeKind, Entry, Grade, Program, Sentence, StartingPoint, Verdict, World,
+    Block, Challenge, ChallengeKind, Grade, Program, Sentence, StartingPoint, Verdict, World,
 };
 
-use super::cells::{self, CommandOutput, ParseFailure};
+use super::attempt_run::{AttemptRun, Played};
+use super::background_run::{PendingWork, Task};
+use super::cells::{CommandOutput, ParseFailure};
 use super::common_prefix;
 use super::{NotebookState, State};
 
@@ -36,7 +38,7 @@ pub struct Attempt {
     pub tries: usize,
     /// The parse error, if any.
     pub failure: Option<ParseFailure>,
-    /// The judge's output so far, while a program is being judged.
+    /// The judge's output so far, while an attempt is being judged. Only a program's judge has any.
     pub judging: Option<Vec<Sentence>>,
     /// Whether the judge was stopped before its verdict.
     pub stopped: bool,
@@ -48,7 +50,7 @@ pub struct Attempt {
     pub solved: bool,
     /// The latest answer that solved it; see [`lesson::SavedAttempt::accepted`].
     pub accepted: String,
-    /// The text that was last sent to the judge. The learner can go on typing while a program is judged.
+    /// The text that was last sent to the judge. The learner can go on typing while it is judged.
     submitted: String,
 }
 
@@ -195,9 +197,7 @@ impl<W: World> State<W> {
         self.sheet.challenge(id)
     }
 
-    /// Runs an attempt. Commands are judged on copies of the world. On the stage they run on their own branch from the
-    /// challenge's start, followed by the judge's commands, on the seed that the verdict describes. Commands that only
-    /// look are not judged. A program is judged asynchronously.
+    /// Starts an attempt. Commands are judged here, in the background if that takes long. A program is judged in a worker.
     pub(super) fn try_challenge(&mut self, id: &str) {
         let Some(attempt) = self.sheet.attempts.get_mut(id) else {
             return;
@@ -218,7 +218,7 @@ impl<W: World> State<W> {
                 return;
             }
         };
-        let mut commands = match common_prefix::commands::<W>(&attempt.text) {
+        let commands = match common_prefix::commands::<W>(&attempt.text) {
             Ok(commands) => commands,
             Err(failure) => {
                 attempt.failure = Some(failure);
@@ -231,83 +231,46 @@ impl<W: World> State<W> {
             attempt.failure = Some(ParseFailure { span, message });
             return;
         }
-        let tries = attempt.tries + 1;
-        let count = commands.len();
-        let lesson = self.sheet.lesson.clone();
-        let (verdict, evidence) = challenge
-            .attempt_with_evidence::<W>(&lesson, &commands)
-            .expect("the lesson's own test has read its cells and probes");
-        if evidence.is_cut_short {
-            let (span, message) = (0..0, ATTEMPT_TOO_LONG.into());
-            attempt.failure = Some(ParseFailure { span, message });
-            return;
-        }
-        let is_looking = !verdict.solved && challenge.is_only_looking::<W>(&commands);
-        attempt.tries += usize::from(!is_looking);
-
-        let start = self.start_of(&challenge);
-        self.player.switch(0);
-        self.player.seek(start);
-        if is_looking {
-            return self.look(id, commands);
-        }
-        commands.extend(challenge.follow_up::<W>(&verdict));
-        let range = if commands.is_empty() {
-            start..start
-        } else if evidence.seed != lesson.seed {
-            self.replay_lesson_on(evidence.seed, start);
-            self.player.run(id, commands)
-        } else {
-            self.player.run_apart(id, commands)
-        };
-        let branch = self.player.current();
-        if branch > 0 {
-            // If the name is taken, this branch keeps its default name.
-            self.player.rename(branch, &format!("{id} {tries}"));
-        }
-        let printed = self.player.branch().log()[range]
-            .iter()
-            .map(|entry| cells::print(entry))
-            .collect();
-        if let Some(commands) = evidence.broken_after {
-            self.player.seek(start + commands);
-        }
-        self.sheet.record_outcome(
-            id,
-            Outcome {
-                verdict: Some(verdict),
-                commands: count,
-                printed,
-            },
+        attempt.judging = Some(Vec::new());
+        let mut player = self.player.clone();
+        player.switch(0);
+        player.seek(self.start_of(&challenge));
+        let run = AttemptRun::new(self.sheet.lesson.clone(), challenge, commands, player);
+        self.start_run(
+            Task::Attempt(id.to_owned()),
+            PendingWork::Attempt(Box::new(run)),
         );
     }
 
-    /// Shows the output of commands in the challenge's starting state, which the stage shows. The run does not change.
-    fn look(&mut self, id: &str, commands: Vec<W::Command>) {
-        let (mut world, count) = (self.player.world().clone(), commands.len());
-        let printed = commands.into_iter().map(|command| {
-            let outcome = world.apply(&command);
-            cells::print(&Entry::<W> { command, outcome })
-        });
-        let outcome = Outcome {
-            verdict: None,
-            commands: count,
-            printed: printed.collect(),
+    /// Shows the result of an attempt whose run has ended. There is none if it was stopped, or if the judge gave up.
+    pub(super) fn end_attempt(&mut self, id: &str, played: Option<Played<W>>, was_stopped: bool) {
+        let Some(attempt) = self.sheet.attempts.get_mut(id) else {
+            return;
         };
-        self.sheet.working = Some(id.to_owned());
-        self.sheet.record_outcome(id, outcome);
-    }
-
-    /// Plays the lesson's steps before position `end` on a new branch with another seed.
-    fn replay_lesson_on(&mut self, seed: u64, end: usize) {
-        self.player.fork_with_seed(seed);
-        for step in 0..self.player.branches()[0].steps_begun(end) {
-            let script = &self.player.branches()[0];
-            let entries = script.log()[script.step_range(step)].iter();
-            let commands = entries.map(|it| it.command.clone()).collect();
-            let name = script.steps()[step].name.clone();
-            self.player.run(&name, commands);
+        (attempt.judging, attempt.stopped) = (None, was_stopped);
+        let Some(played) = played else {
+            let (span, message) = (0..0, ATTEMPT_TOO_LONG.into());
+            attempt.failure = (!was_stopped).then_some(ParseFailure { span, message });
+            return;
+        };
+        self.player = played.player;
+        self.sheet.work += 1;
+        if played.verdict.is_none() {
+            self.sheet.working = Some(id.to_owned());
+        } else {
+            attempt.tries += 1;
+            if let branch @ 1.. = self.player.current() {
+                // If the name is taken, this branch keeps its default name.
+                let name = format!("{id} {}", attempt.tries);
+                self.player.rename(branch, &name);
+            }
         }
+        let outcome = Outcome {
+            verdict: played.verdict,
+            commands: played.commands,
+            printed: played.printed,
+        };
+        self.sheet.record_outcome(id, outcome);
     }
 
     /// The position of the lesson's own script at which a challenge starts.

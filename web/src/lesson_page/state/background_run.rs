@@ -15,6 +15,7 @@ use std::vec::IntoIter;
 
 use lesson::{Link, Notebook, Player, Replay, Sentence, StepInProgress, World};
 
+use super::attempt_run::AttemptRun;
 use super::cells::RunPlan;
 use super::{CellState, Conflict, Input, Notice, State};
 use crate::lesson_page::clock::now;
@@ -50,6 +51,8 @@ pub enum Task {
     Run(Rc<RunScript>),
     /// Commands from the terminal or the stage.
     Input,
+    /// An attempt at a challenge, by its ID.
+    Attempt(String),
 }
 
 /// An action queued behind a background run.
@@ -136,7 +139,8 @@ impl<W: World> Advance for RefCell<Option<PendingWork<W>>> {
 
     fn progress(&self) -> Option<Sentence> {
         match self.borrow().as_ref()? {
-            PendingWork::Steps(steps) => steps.course.as_ref()?.progress(),
+            PendingWork::Steps(steps) => steps.progress(),
+            PendingWork::Attempt(attempt) => attempt.progress(),
             PendingWork::Saved(_) => None,
         }
     }
@@ -149,6 +153,8 @@ pub(super) enum PendingWork<W: World> {
     Steps(Box<Steps<W>>),
     /// The replay of all branches of a saved run.
     Saved(Box<Replay<W>>),
+    /// An attempt at a challenge.
+    Attempt(Box<AttemptRun<W>>),
 }
 
 /// A sequence of steps to execute.
@@ -162,6 +168,8 @@ pub(super) struct Steps<W: World> {
     course: Option<StepInProgress<W>>,
     /// A command to apply after the steps, for as long as it [pauses](World::has_paused).
     repeated: Option<W::Command>,
+    /// Whether a step forks even at the end of the branch.
+    is_apart: bool,
 }
 
 impl<W: World> PendingWork<W> {
@@ -171,24 +179,16 @@ impl<W: World> PendingWork<W> {
         start: usize,
         steps: Vec<(String, Vec<W::Command>)>,
     ) -> Self {
-        PendingWork::Steps(Box::new(Steps {
-            player,
-            start: Some(start),
-            steps: steps.into_iter(),
-            course: None,
-            repeated: None,
-        }))
+        let mut steps = Steps::new(player, steps, false);
+        steps.start = Some(start);
+        PendingWork::Steps(Box::new(steps))
     }
 
     /// Repeats a command that has paused, until it is done.
     pub(super) fn repeating(player: Player<W>, command: W::Command) -> Self {
-        PendingWork::Steps(Box::new(Steps {
-            player,
-            start: None,
-            steps: Vec::new().into_iter(),
-            course: None,
-            repeated: Some(command),
-        }))
+        let mut steps = Steps::new(player, Vec::new(), false);
+        steps.repeated = Some(command);
+        PendingWork::Steps(Box::new(steps))
     }
 
     fn is_repeating(&self) -> bool {
@@ -200,6 +200,7 @@ impl<W: World> PendingWork<W> {
         match self {
             PendingWork::Steps(steps) => steps.advance(),
             PendingWork::Saved(rehearsal) => rehearsal.advance(),
+            PendingWork::Attempt(attempt) => attempt.advance(),
         }
     }
 
@@ -207,6 +208,7 @@ impl<W: World> PendingWork<W> {
         let cost = match self {
             PendingWork::Steps(steps) => cost::<W>(steps.steps.as_slice()),
             PendingWork::Saved(rehearsal) => rehearsal.cost(),
+            PendingWork::Attempt(attempt) => attempt.cost(),
         };
         cost > BACKGROUND_COST || self.is_repeating()
     }
@@ -214,11 +216,9 @@ impl<W: World> PendingWork<W> {
     /// Returns the player with the progress made so far.
     fn end(self) -> Player<W> {
         match self {
-            PendingWork::Steps(mut steps) => {
-                steps.end_step();
-                steps.player
-            }
+            PendingWork::Steps(steps) => steps.end(),
             PendingWork::Saved(rehearsal) => rehearsal.finish(),
+            PendingWork::Attempt(_) => unreachable!("an attempt has more than a player to show"),
         }
     }
 }
@@ -229,8 +229,34 @@ fn cost<W: World>(steps: &[(String, Vec<W::Command>)]) -> u64 {
 }
 
 impl<W: World> Steps<W> {
+    /// Steps for `player` to execute from where it is.
+    pub(super) fn new(
+        player: Player<W>,
+        steps: Vec<(String, Vec<W::Command>)>,
+        is_apart: bool,
+    ) -> Self {
+        Self {
+            player,
+            start: None,
+            steps: steps.into_iter(),
+            course: None,
+            repeated: None,
+            is_apart,
+        }
+    }
+
+    pub(super) fn progress(&self) -> Option<Sentence> {
+        self.course.as_ref()?.progress()
+    }
+
+    /// Returns the player with the progress made so far.
+    pub(super) fn end(mut self) -> Player<W> {
+        self.end_step();
+        self.player
+    }
+
     /// Returns `false` if no work was left.
-    fn advance(&mut self) -> bool {
+    pub(super) fn advance(&mut self) -> bool {
         if let Some(start) = self.start {
             if self.player.approach(start) {
                 return true;
@@ -247,7 +273,12 @@ impl<W: World> Steps<W> {
             let Some((name, commands)) = self.steps.next().or_else(|| self.repetition()) else {
                 return false;
             };
-            self.course = Some(self.player.begin(&name, commands));
+            let course = self.player.begin(&name, commands);
+            self.course = Some(if self.is_apart {
+                course.apart()
+            } else {
+                course
+            });
         }
     }
 
@@ -400,6 +431,13 @@ impl<W: World> State<W> {
                 self.sheet.work += 1;
                 self.note_reached();
                 return self.sheet.cells.iter().position(|cell| cell.id == id);
+            }
+            Task::Attempt(id) => {
+                let played = match going {
+                    PendingWork::Attempt(attempt) if done => attempt.end(),
+                    _ => None,
+                };
+                self.end_attempt(&id, played, !done);
             }
             // The program may be endless. Keeping its progress would make every reload replay all of it.
             Task::Input if !done && going.is_repeating() => {

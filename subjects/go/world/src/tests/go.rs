@@ -127,10 +127,12 @@ fn a_counted_loop_runs_past_the_limits_in_parts_with_progress() {
     let (mut world, mut events, mut reports) = (GoWorld::new(1), Vec::new(), Vec::new());
     world.apply(program).unwrap();
     let before = world.clone();
-    assert_eq!(world.clone().apply_briefly(run), None, "a judge gives up");
+    let mut overdue = Vec::new();
     while world.apply_part(run, &before, &mut events).unwrap() {
         reports.push(world.progress().unwrap().to_string());
+        overdue.push(world.is_overdue());
     }
+    assert!(!overdue[0] && overdue.contains(&true), "a judge gives up");
     assert!(
         reports.len() > 20 && reports[0] != reports[1],
         "{reports:?}"

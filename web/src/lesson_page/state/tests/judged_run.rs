@@ -50,7 +50,30 @@ fn send<W: World>(state: &mut State<W>, message: Message) {
 
 fn attempt<W: World>(state: &mut State<W>, id: &str, text: &str) {
     state.update(Message::EditAttempt(id.into(), text.into()));
-    state.update(Message::Try(id.into()));
+    send(state, Message::Try(id.into()));
+}
+
+#[test]
+fn a_long_attempt_is_judged_in_the_background_and_a_stopped_one_changes_nothing() {
+    let mut state = lesson_of::<RaftWorld>(SEEDS);
+    send(&mut state, Message::Run(1));
+    let before = state.player.world().clone();
+    state.update(Message::EditAttempt("rare".into(), "crash 5".into()));
+    state.update(Message::Try("rare".into()));
+    let background = state.errand.clone().expect("200 seeds take long");
+    assert_eq!(background.advance(), Progress::More);
+    assert!(state.sheet.attempts["rare"].judging.is_some());
+
+    state.update(Message::Halt);
+    let stopped = &state.sheet.attempts["rare"];
+    assert!(stopped.stopped && stopped.judging.is_none() && stopped.failure.is_none());
+    assert_eq!((stopped.tries, state.player.branches().len()), (0, 1));
+    assert!(*state.player.world() == before);
+
+    send(&mut state, Message::Try("rare".into()));
+    let judged = &state.sheet.attempts["rare"];
+    assert!(!judged.stopped && judged.outcome.is_some());
+    assert_eq!(judged.tries, 1);
 }
 
 #[test]

@@ -1,0 +1,331 @@
+//! Judges an attempt in small parts, so that a page can yield in between.
+
+use super::{ConditionResult, Evidence, Verdict, Watched, check_output, check_verbs, join_outputs};
+use crate::player::long_command::{LongCommand, OutputMode};
+use crate::script::{ScriptError, parse_script};
+use crate::{
+    Challenge, Entry, Expectation, JudgedRun, Lesson, Measurement, Refusal, Sentence, Test, When,
+    World,
+};
+
+/// An attempt that is being judged. The verdict does not depend on when [`Judging::advance`] is called.
+#[derive(Clone, Debug)]
+pub struct Judging<W: World> {
+    challenge: Challenge,
+    first_seed: u64,
+    seeds: u64,
+    /// The learner's commands.
+    commands: Vec<W::Command>,
+    /// What is done on each seed.
+    agenda: Vec<Item<W::Command>>,
+    trial: Trial<W>,
+    /// The results of the seeds that are done.
+    tried: Vec<Vec<ConditionResult>>,
+}
+
+#[derive(Clone, Debug)]
+enum Item<C> {
+    Apply(C, Author),
+    /// The challenge starts in the current world.
+    Start,
+    /// Measures the `ever:` and `always:` conditions.
+    Watch,
+    /// The learner's commands have ended.
+    End,
+    /// Decides a condition, by its index. The commands of its probe have been applied.
+    Decide(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Author {
+    Lesson,
+    Learner,
+    Probe,
+}
+
+/// The run on one seed.
+#[derive(Clone, Debug)]
+struct Trial<W: World> {
+    /// The index of the next item of the agenda.
+    next: usize,
+    start: W,
+    world: W,
+    log: Vec<Entry<W>>,
+    long: Option<LongCommand<W>>,
+    is_cut_short: bool,
+    watched: Vec<Watched>,
+    /// The output of the learner's commands, if a condition reads it.
+    printed: Vec<String>,
+    /// The length of the log before the current condition.
+    decided_at: usize,
+    results: Vec<ConditionResult>,
+}
+
+impl<W: World> Judging<W> {
+    /// Starts to judge commands on each of the challenge's seeds. Ask [`Challenge::first_over_budget`] first.
+    ///
+    /// # Errors
+    /// A cell or a probe does not parse. That is an error in the lesson, not in the learner's commands.
+    pub fn new(
+        challenge: &Challenge,
+        lesson: &Lesson,
+        commands: &[W::Command],
+    ) -> Result<Self, ScriptError> {
+        let mut agenda = Vec::new();
+        for cell in lesson.cells().take(challenge.cells_before(lesson)) {
+            add_script::<W>(&mut agenda, &cell.input, Author::Lesson)?;
+        }
+        agenda.extend([Item::Start, Item::Watch]);
+        for command in commands {
+            agenda.extend([Item::Apply(command.clone(), Author::Learner), Item::Watch]);
+        }
+        let trial = Trial::new(W::new(lesson.seed), challenge);
+        let mut judging = Self::with(challenge, commands.to_vec(), agenda, trial)?;
+        (judging.first_seed, judging.seeds) = (lesson.seed, challenge.seeds);
+        Ok(judging)
+    }
+
+    /// See [`Challenge::judge_state`].
+    pub(super) fn verdict_on_state(
+        challenge: &Challenge,
+        start: W,
+        world: W,
+        log: Vec<Entry<W>>,
+    ) -> Result<Verdict, ScriptError> {
+        let commands = log.iter().map(|it| it.command.clone()).collect();
+        let mut trial = Trial::new(start, challenge);
+        (trial.world, trial.log) = (world, log);
+        let mut judging = Self::with(challenge, commands, vec![Item::Watch], trial)?;
+        while judging.advance() {}
+        Ok(challenge.verdict(&judging.tried, 0))
+    }
+
+    /// One seed, on which the conditions are decided after `agenda`.
+    fn with(
+        challenge: &Challenge,
+        commands: Vec<W::Command>,
+        mut agenda: Vec<Item<W::Command>>,
+        trial: Trial<W>,
+    ) -> Result<Self, ScriptError> {
+        agenda.push(Item::End);
+        for (at, condition) in challenge.conditions.iter().enumerate() {
+            if let Test::Probe(probe) = &condition.test {
+                add_script::<W>(&mut agenda, &probe.command, Author::Probe)?;
+            }
+            agenda.push(Item::Decide(at));
+        }
+        Ok(Self {
+            challenge: challenge.clone(),
+            first_seed: 0,
+            seeds: 1,
+            commands,
+            agenda,
+            trial,
+            tried: Vec::new(),
+        })
+    }
+
+    /// The cost of all its commands, in the unit of [`World::cost`].
+    #[must_use]
+    pub fn cost(&self) -> u64 {
+        let costs = self.agenda.iter().map(|item| match item {
+            Item::Apply(command, _) => W::cost(command),
+            _ => 0,
+        });
+        costs
+            .fold(0, u64::saturating_add)
+            .saturating_mul(self.seeds)
+    }
+
+    /// How far the long command in progress has come, if its world reports that.
+    #[must_use]
+    pub fn progress(&self) -> Option<Sentence> {
+        self.trial.long.as_ref()?.progress()
+    }
+
+    /// Applies one command or one part of a long one, or decides one condition. Returns false if nothing was left.
+    pub fn advance(&mut self) -> bool {
+        if self.tried.len() as u64 == self.seeds {
+            return false;
+        }
+        let (challenge, trial) = (&self.challenge, &mut self.trial);
+        match self.agenda.get(trial.next) {
+            Some(Item::Apply(command, author)) => {
+                if trial.apply_part(command, *author, challenge) {
+                    return true;
+                }
+            }
+            Some(Item::Start) => trial.start = trial.world.clone(),
+            Some(Item::Watch) => trial.watch(challenge),
+            Some(Item::End) => trial.end(challenge),
+            Some(Item::Decide(at)) => trial.decide(challenge, *at, &self.commands),
+            None => {
+                self.next_seed();
+                return true;
+            }
+        }
+        trial.next += 1;
+        true
+    }
+
+    fn next_seed(&mut self) {
+        self.tried.push(std::mem::take(&mut self.trial.results));
+        let done = self.tried.len() as u64;
+        if done < self.seeds {
+            let world = W::new(self.first_seed.wrapping_add(done));
+            self.trial = Trial::new(world, &self.challenge);
+        }
+    }
+
+    /// Does what is left. Returns the verdict, and which run shows it.
+    pub fn finish(&mut self) -> (Verdict, Evidence) {
+        while self.advance() {}
+        let challenge = &self.challenge;
+        let limit = challenge.limit.unwrap_or(usize::MAX);
+        let verdict = challenge.verdict(&self.tried, self.commands.len().saturating_sub(limit));
+        let evidence = challenge.evidence(&verdict, &self.tried, self.first_seed);
+        (verdict, evidence)
+    }
+}
+
+fn add_script<W: World>(
+    agenda: &mut Vec<Item<W::Command>>,
+    script: &str,
+    author: Author,
+) -> Result<(), ScriptError> {
+    let commands = parse_script::<W>(script)?.into_iter();
+    agenda.extend(commands.map(|it| Item::Apply(it, author)));
+    Ok(())
+}
+
+fn reads_output(challenge: &Challenge) -> bool {
+    let mut tests = challenge.conditions.iter().map(|it| &it.test);
+    tests.any(|it| matches!(it, Test::Trace(_) | Test::Never(_)))
+}
+
+impl<W: World> Trial<W> {
+    fn new(world: W, challenge: &Challenge) -> Self {
+        Self {
+            next: 0,
+            start: world.clone(),
+            world,
+            log: Vec::new(),
+            long: None,
+            is_cut_short: false,
+            watched: vec![None; challenge.conditions.len()],
+            printed: Vec::new(),
+            decided_at: 0,
+            results: Vec::new(),
+        }
+    }
+
+    /// Returns true while parts of the command remain.
+    fn apply_part(&mut self, command: &W::Command, author: Author, challenge: &Challenge) -> bool {
+        if self.is_cut_short {
+            return false;
+        }
+        let long = self.long.take();
+        let Some(mut long) = long.or_else(|| LongCommand::of(command.clone(), &self.world).ok())
+        else {
+            let outcome = self.world.apply(command);
+            self.record(command, outcome, author);
+            return false;
+        };
+        let mode = match author {
+            Author::Probe => OutputMode::Eager,
+            Author::Learner if reads_output(challenge) => OutputMode::Eager,
+            _ => OutputMode::Lazy,
+        };
+        match long.advance(&self.world, mode) {
+            Some(outcome) => {
+                if outcome.is_ok() {
+                    self.world = long.into_world();
+                }
+                self.record(command, outcome, author);
+            }
+            None if author != Author::Lesson && long.is_overdue() => {
+                (self.world, self.is_cut_short) = (self.start.clone(), true);
+            }
+            None => self.long = Some(long),
+        }
+        self.long.is_some()
+    }
+
+    /// The lesson's own commands are not judged, and neither are their refusals.
+    fn record(
+        &mut self,
+        command: &W::Command,
+        outcome: Result<Vec<W::Event>, Refusal>,
+        author: Author,
+    ) {
+        if author != Author::Lesson {
+            let command = command.clone();
+            self.log.push(Entry { command, outcome });
+        }
+    }
+
+    fn measure(&self, goal: &Expectation) -> Option<Measurement> {
+        let run = JudgedRun {
+            start: &self.start,
+            world: &self.world,
+            log: &self.log,
+        };
+        W::measure(&goal.metric, &run)
+    }
+
+    /// Keeps the decisive measurement of each `ever:` and `always:`.
+    fn watch(&mut self, challenge: &Challenge) {
+        for (at, condition) in challenge.conditions.iter().enumerate() {
+            if let Test::Expect(goal) = &condition.test
+                && goal.when != When::Afterwards
+            {
+                let now = self.measure(goal).map(|it| (it, self.log.len()));
+                self.watched[at] = match (self.watched[at].take(), now) {
+                    (Some(earlier), Some(later)) if goal.is_decided_by(&earlier.0, &later.0) => {
+                        Some(earlier)
+                    }
+                    (_, now) => now,
+                };
+            }
+        }
+    }
+
+    fn end(&mut self, challenge: &Challenge) {
+        if reads_output(challenge) {
+            self.printed = self.printed_since(0);
+        }
+        self.decided_at = self.log.len();
+    }
+
+    fn printed_since(&self, position: usize) -> Vec<String> {
+        self.log[position..].iter().map(Entry::printed).collect()
+    }
+
+    fn decide(&mut self, challenge: &Challenge, at: usize, commands: &[W::Command]) {
+        let mut result = match &challenge.conditions[at].test {
+            Test::Probe(probe) => {
+                let got = join_outputs(&self.printed_since(self.decided_at));
+                let passed = probe.prints.as_ref().is_none_or(|it| it.matches(&got));
+                ConditionResult::of_text(passed, got)
+            }
+            Test::Expect(goal) if goal.when == When::Afterwards => {
+                ConditionResult::of_metric(goal, self.measure(goal).as_ref())
+            }
+            Test::Expect(goal) => {
+                let (measurement, after) = self.watched[at].take().unzip();
+                let mut result = ConditionResult::of_metric(goal, measurement.as_ref());
+                result.broken_after = after.filter(|_| goal.when == When::Always && !result.passed);
+                result
+            }
+            Test::Allow(verbs) => check_verbs::<W>(verbs, true, commands),
+            Test::Forbid(verbs) => check_verbs::<W>(verbs, false, commands),
+            test => {
+                let lines = self.printed.iter().flat_map(|it| it.lines());
+                check_output(test, &Vec::from_iter(lines))
+            }
+        };
+        result.is_cut_short = self.is_cut_short;
+        self.decided_at = self.log.len();
+        self.results.push(result);
+    }
+}

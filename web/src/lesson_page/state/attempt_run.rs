@@ -1,0 +1,145 @@
+//! The work behind an attempt at a challenge: it is judged, and then played on a copy of the page's run.
+
+use std::rc::Rc;
+
+use lesson::{Challenge, Evidence, Judging, Lesson, Player, Sentence, Verdict, World};
+
+use super::background_run::Steps;
+use super::cells::{self, CommandOutput};
+
+/// An attempt in progress.
+#[derive(Clone, Debug)]
+pub(super) struct AttemptRun<W: World> {
+    lesson: Rc<Lesson>,
+    challenge: Challenge,
+    commands: Vec<W::Command>,
+    /// The page's run, at the challenge's start.
+    player: Player<W>,
+    judging: Judging<W>,
+    playing: Option<Playing<W>>,
+}
+
+/// A judged attempt whose commands are being played.
+#[derive(Clone, Debug)]
+struct Playing<W: World> {
+    verdict: Verdict,
+    evidence: Evidence,
+    is_looking: bool,
+    /// The number of commands, with those of the judge.
+    length: usize,
+    steps: Steps<W>,
+}
+
+/// A finished attempt.
+pub(super) struct Played<W: World> {
+    /// `None` if the commands only look.
+    pub verdict: Option<Verdict>,
+    pub commands: usize,
+    pub printed: Vec<CommandOutput>,
+    /// The run that the stage shows next.
+    pub player: Player<W>,
+}
+
+impl<W: World> AttemptRun<W> {
+    pub(super) fn new(
+        lesson: Rc<Lesson>,
+        challenge: Challenge,
+        commands: Vec<W::Command>,
+        player: Player<W>,
+    ) -> Self {
+        let judging = Judging::new(&challenge, &lesson, &commands);
+        Self {
+            judging: judging.expect("the lesson's own test has read its cells and probes"),
+            lesson,
+            challenge,
+            commands,
+            player,
+            playing: None,
+        }
+    }
+
+    pub(super) fn cost(&self) -> u64 {
+        self.judging.cost()
+    }
+
+    pub(super) fn progress(&self) -> Option<Sentence> {
+        match &self.playing {
+            Some(playing) => playing.steps.progress(),
+            None => self.judging.progress(),
+        }
+    }
+
+    /// Returns `false` if no work was left.
+    pub(super) fn advance(&mut self) -> bool {
+        if let Some(playing) = &mut self.playing {
+            return !playing.evidence.is_cut_short && playing.steps.advance();
+        }
+        if !self.judging.advance() {
+            self.playing = Some(self.play());
+        }
+        true
+    }
+
+    /// Commands run on their own branch from the challenge's start, followed by the judge's commands, on the seed that the verdict
+    /// describes. Commands that only look run on a copy of that start.
+    fn play(&mut self) -> Playing<W> {
+        let (verdict, evidence) = self.judging.finish();
+        let (challenge, mut commands) = (&self.challenge, self.commands.clone());
+        let is_looking = !verdict.solved && challenge.is_only_looking::<W>(&commands);
+        let mut player = match is_looking {
+            true => Player::starting_at(self.player.world().clone()),
+            false => {
+                commands.extend(challenge.follow_up::<W>(&verdict));
+                self.player.clone()
+            }
+        };
+        let (length, mut steps) = (commands.len(), Vec::new());
+        let is_reseeded = !is_looking && length > 0 && evidence.seed != self.lesson.seed;
+        if is_reseeded {
+            steps = lesson_so_far(&player);
+            player.fork_with_seed(evidence.seed);
+        }
+        if length > 0 {
+            steps.push((challenge.id.clone(), commands));
+        }
+        Playing {
+            verdict,
+            evidence,
+            is_looking,
+            length,
+            steps: Steps::new(player, steps, !is_reseeded),
+        }
+    }
+
+    /// The result, or `None` if the judge gave up or has not finished.
+    pub(super) fn end(self) -> Option<Played<W>> {
+        let playing = self.playing.filter(|it| !it.evidence.is_cut_short)?;
+        let mut player = playing.steps.end();
+        let log = &player.branch().log()[player.position() - playing.length..player.position()];
+        let printed = log.iter().map(|entry| cells::print(entry)).collect();
+        if playing.is_looking {
+            player = self.player;
+        } else if let Some(commands) = playing.evidence.broken_after {
+            player.seek(self.player.position() + commands);
+        }
+        Some(Played {
+            verdict: Some(playing.verdict).filter(|_| !playing.is_looking),
+            commands: self.commands.len(),
+            printed,
+            player,
+        })
+    }
+}
+
+/// The lesson's steps before the player's position.
+fn lesson_so_far<W: World>(player: &Player<W>) -> Vec<(String, Vec<W::Command>)> {
+    let script = &player.branches()[0];
+    let step = |step: usize| {
+        let entries = script.log()[script.step_range(step)].iter();
+        let commands = entries.map(|it| it.command.clone()).collect();
+        (script.steps()[step].name.clone(), commands)
+    };
+    (0..script.steps_begun(player.position()))
+        .map(step)
+        .collect()
+}
