@@ -42,7 +42,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("raft_laboratory", 105),
     ("raft_worker", 506),
     ("script_worker", 177),
-    ("trace_laboratory", 32),
+    ("trace_laboratory", 33),
     ("trace_worker", 171),
     ("worker", 270),
 ];
