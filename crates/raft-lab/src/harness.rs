@@ -11,6 +11,11 @@ use crate::outline::Outline;
 use crate::skeleton::{Package, split};
 use crate::{OpenError, Skeleton, SourceFile, SourceLine};
 
+mod api;
+mod persister;
+use api::Api;
+use persister::{hook_persister, persister};
+
 /// The kinds of request that the Go side makes, with their operands.
 pub(crate) mod kind {
     /// An RPC: the receiver; the method and the arguments. It is answered with 1 and the reply, or with 0.
@@ -197,99 +202,6 @@ fn go(parts: &[&str]) -> String {
     })
 }
 
-/// Where `ApplyMsg` and `Persister` are declared, and which fields `ApplyMsg` has.
-struct Api {
-    imports: String,
-    package: &'static str,
-    disk: &'static str,
-    fields: Vec<String>,
-    /// Whether our `raftapi` stands in for the course's.
-    is_ours: bool,
-}
-
-impl Api {
-    fn find(
-        package: &Package,
-        outlines: &[Outline],
-        others: &[SourceFile],
-        skeleton: Skeleton,
-    ) -> Api {
-        let fields = |outline: &Outline| -> Option<Vec<String>> {
-            Some(
-                outline
-                    .fields("ApplyMsg")?
-                    .iter()
-                    .map(|it| it.0.to_owned())
-                    .collect(),
-            )
-        };
-        let mut api = Api {
-            imports: String::new(),
-            package: "learner",
-            disk: "learner",
-            fields: Vec::new(),
-            is_ours: false,
-        };
-        let mut own = outlines.iter().find_map(fields);
-        if skeleton >= Skeleton::Y2025 {
-            // The learner may have added fields to the course's raftapi, which lies beside their package.
-            let beside = split(&package.directory).0;
-            let mut theirs = others.iter().filter(|it| {
-                it.path.ends_with(".go") && split(split(&it.path).0) == (beside, "raftapi")
-            });
-            let theirs =
-                theirs.find_map(|it| Some((split(&it.path).0, fields(&Outline::new(&it.text))?)));
-            api.is_ours = theirs.is_none();
-            let path = theirs
-                .as_ref()
-                .map_or("raftapi".into(), |it| format!("./{}", it.0));
-            let uses_api = outlines.iter().any(|it| it.mentions("raftapi"));
-            if uses_api {
-                api.package = "raftapi";
-                api.imports += &format!("import raftapi {path:?}\n");
-                own = theirs
-                    .map(|it| it.1)
-                    .or_else(|| fields(&Outline::new(include_str!("go/raftapi.go"))));
-            }
-            if !outlines.iter().any(|it| it.fields("Persister").is_some()) {
-                api.disk = "tester";
-                api.imports += "import tester \"tester1\"\n";
-            }
-        }
-        api.fields = own.unwrap_or_default();
-        api
-    }
-
-    fn main(&self, directory: &str, is_conditional: bool) -> String {
-        let has = |name: &str| self.fields.iter().any(|it| it == name);
-        let mut receive = String::new();
-        if has("SnapshotValid") && has("Snapshot") && has("SnapshotIndex") {
-            let term = if has("SnapshotTerm") {
-                "m.SnapshotTerm"
-            } else {
-                "0"
-            };
-            receive += &format!(
-                "if m.SnapshotValid {{ install({term}, m.SnapshotIndex, m.Snapshot, {is_conditional}); return }}\n"
-            );
-        }
-        if has("CommandValid") && has("Command") && has("CommandIndex") {
-            receive += "if m.CommandValid { apply(m.CommandIndex, m.Command) }\n";
-        }
-        let directory = if directory.is_empty() { "." } else { directory };
-        let head = format!(
-            "package main\nimport learner {:?}\nimport \"labrpc\"\n{}",
-            format!("./{directory}"),
-            self.imports
-        );
-        let body = format!(
-            "{}\nfunc receive(m API.ApplyMsg) {{\n{receive}}}\n",
-            go(&[include_str!("go/main.go")])
-        );
-        head + &body.replace("API", self.package).replace("DISK", self.disk)
-    }
-}
-
 /// Declares the [`HELPERS`] and the flag `Debug`, where the package uses them and lacks them.
 fn helpers(outlines: &[Outline], skeleton: Skeleton) -> String {
     let has_dot_import = outlines.iter().flat_map(Outline::imports).any(|it| it.1);
@@ -311,58 +223,4 @@ fn helpers(outlines: &[Outline], skeleton: Skeleton) -> String {
     lacking.fold("package raft\n".to_owned(), |source, it| {
         source + it.1 + "\n"
     })
-}
-
-/// Our persister. Before 2021, the course's returns nil when nothing is saved, and programs may test for just that.
-fn persister(skeleton: Skeleton) -> String {
-    let source = include_str!("go/persister.go");
-    if skeleton >= Skeleton::Y2021 {
-        return source.to_owned();
-    }
-    source
-        .replace("[]byte(p.state)", "append([]byte(nil), p.state...)")
-        .replace("[]byte(p.snapshot)", "append([]byte(nil), p.snapshot...)")
-}
-
-/// If the file declares `Persister`: the same lines with a hook in each method that may write, and the source of the hooks.
-///
-/// Learners rename the methods and add others. The first two `[]byte` fields are the state and the snapshot.
-fn hook_persister(source: &str, outline: &Outline) -> Result<Option<(String, String)>, OpenError> {
-    let Some(fields) = outline.fields("Persister") else {
-        return Ok(None);
-    };
-    let mut stored = fields.iter().filter(|it| it.1 == "[]byte").map(|it| it.0);
-    let (Some(state), Some(snapshot)) = (stored.next(), stored.next()) else {
-        return Err(OpenError::new(true, [
-            "The simulator needs a Persister with two []byte fields, the state and the snapshot. Without persister.go, it supplies its own.".into(),
-            "模拟器要求 Persister 有两个 []byte 字段：状态和快照。不提供 persister.go 时，模拟器会使用自带的版本。".into(),
-        ]));
-    };
-    let mut text = source.to_owned();
-    for function in outline.functions().iter().rev() {
-        let only_reads = function.name.starts_with("Read")
-            || function.name.ends_with("Size")
-            || function.name == "Copy";
-        match function.receiver {
-            Some((name, "Persister"))
-                if !only_reads && !matches!(name, "*" | "_" | "Persister") =>
-            {
-                text.insert_str(function.body, &format!(" defer {name}.writeThrough();"));
-            }
-            _ => {}
-        }
-    }
-    let new = if outline.declares("MakePersister") {
-        "MakePersister()"
-    } else {
-        "&Persister{}"
-    };
-    let hooks = go(&["package raft\n", include_str!("go/persister_hooks.go")]);
-    Ok(Some((
-        text,
-        hooks
-            .replace("NEW", new)
-            .replace("STATE", state)
-            .replace("SNAPSHOT", snapshot),
-    )))
 }
