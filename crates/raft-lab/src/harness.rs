@@ -14,7 +14,7 @@ use crate::{OpenError, Skeleton, SourceFile, SourceLine};
 mod api;
 mod persister;
 use api::Api;
-use persister::{hook_persister, persister};
+use persister::{hook_persister, persister, tester_package};
 
 /// The kinds of request that the Go side makes, with their operands.
 pub(crate) mod kind {
@@ -125,7 +125,7 @@ impl Harness {
                 continue;
             };
             has_persister = true;
-            added.push(hooks);
+            added.push(format!("package raft\n{hooks}"));
             // As a file of ours it has no lines, so a save is shown at the line that called it.
             if split(&file.path).1 == "persister.go" {
                 added.push(text);
@@ -137,16 +137,11 @@ impl Harness {
             added.push(go(&["package raft\n", &persister(skeleton)]));
         }
 
+        let tester = tester_package(package.beside("tester1", &others))?;
         let mut module = Module::new(others);
         module.provide("labrpc", &go(&[include_str!("go/labrpc.go")]));
         module.provide("labgob", &go(&[include_str!("go/labgob.go")]));
-        module.provide(
-            "tester1",
-            &go(&[
-                include_str!("go/tester.go"),
-                include_str!("go/persister.go"),
-            ]),
-        );
+        module.provide("tester1", &tester);
         if api.is_ours {
             module.provide("raftapi", include_str!("go/raftapi.go"));
         }

@@ -111,6 +111,17 @@ impl Package {
         })
     }
 
+    /// The Go files among `others` in the directory `name` next to this package.
+    pub fn beside<'a>(
+        &self,
+        name: &str,
+        others: &'a [SourceFile],
+    ) -> impl Iterator<Item = &'a SourceFile> {
+        let place = (split(&self.directory).0, name);
+        let files = others.iter().filter(|it| it.path.ends_with(".go"));
+        files.filter(move |it| split(split(&it.path).0) == place)
+    }
+
     pub fn skeleton(outlines: &[Outline]) -> Skeleton {
         let imports: Vec<&str> = outlines
             .iter()

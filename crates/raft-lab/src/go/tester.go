@@ -1,5 +1,5 @@
-// Package tester has the persister of the skeletons from 2025. Annotations become lines of the server's log.
-package tester
+
+// These follow the persister in package tester. Annotations become lines of the server's log.
 
 // The log has no colours, so these only need to exist.
 const COLOR_INFO, COLOR_NEUTRAL, COLOR_SUCCESS, COLOR_FAILURE, COLOR_FAULT, COLOR_USER string = "info", "neutral", "success", "failure", "fault", "user"

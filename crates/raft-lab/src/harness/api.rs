@@ -41,10 +41,7 @@ impl Api {
         let mut own = outlines.iter().find_map(fields);
         if skeleton >= Skeleton::Y2025 {
             // The learner may have added fields to the course's raftapi, which lies beside their package.
-            let beside = split(&package.directory).0;
-            let mut theirs = others.iter().filter(|it| {
-                it.path.ends_with(".go") && split(split(&it.path).0) == (beside, "raftapi")
-            });
+            let mut theirs = package.beside("raftapi", others);
             let theirs =
                 theirs.find_map(|it| Some((split(&it.path).0, fields(&Outline::new(&it.text))?)));
             api.is_ours = theirs.is_none();

@@ -2,7 +2,20 @@
 
 use super::go;
 use crate::outline::Outline;
-use crate::{OpenError, Skeleton};
+use crate::{OpenError, Skeleton, SourceFile};
+
+/// Package `tester` of the skeletons from 2025. Of the learner's copy, only the persister is run, since they may have changed it.
+pub(super) fn tester_package<'a>(
+    mut theirs: impl Iterator<Item = &'a SourceFile>,
+) -> Result<String, OpenError> {
+    let own = theirs.find(|it| it.path.ends_with("/persister.go"));
+    let hooked = own.map(|it| hook_persister(&it.text, &Outline::new(&it.text)));
+    let persister = match hooked.transpose()?.flatten() {
+        Some((text, hooks)) => text + &hooks,
+        None => go(&["package tester\n", include_str!("../go/persister.go")]),
+    };
+    Ok(persister + include_str!("../go/tester.go"))
+}
 
 /// Our persister. Before 2021, the course's returns nil when nothing is saved, and programs may test for just that.
 pub(super) fn persister(skeleton: Skeleton) -> String {
@@ -15,7 +28,7 @@ pub(super) fn persister(skeleton: Skeleton) -> String {
         .replace("[]byte(p.snapshot)", "append([]byte(nil), p.snapshot...)")
 }
 
-/// If the file declares `Persister`: the same lines with a hook in each method that may write, and the source of the hooks.
+/// If the file declares `Persister`: the same lines with a hook in each method that may write, and the declarations of the hooks.
 ///
 /// Learners rename the methods and add others. The first two `[]byte` fields are the state and the snapshot.
 pub(super) fn hook_persister(
@@ -51,7 +64,7 @@ pub(super) fn hook_persister(
     } else {
         "&Persister{}"
     };
-    let hooks = go(&["package raft\n", include_str!("../go/persister_hooks.go")]);
+    let hooks = go(&[include_str!("../go/persister_hooks.go")]);
     Ok(Some((
         text,
         hooks

@@ -130,6 +130,24 @@ func (disk *Persister) Store(state, snapshot []byte) { disk.hard = state; disk.w
 }
 
 #[test]
+fn a_persister_that_was_changed_in_the_tester_is_used() {
+    let persister = r#"package tester
+import "sync"
+type Persister struct { mu sync.Mutex; state, snapshot []byte }
+func (p *Persister) ReadRaftState() []byte { return p.state }
+func (p *Persister) RaftStateSize() int { return len(p.state) }
+func (p *Persister) Store(state, _ []byte) { p.state = state } // no newline"#;
+    let source = ported(Variant::Correct, Skeleton::Y2025).replace(".Save(", ".Store(");
+    let lab = open(&[
+        ("src/raft1/raft.go", &source),
+        ("src/tester1/persister.go", persister),
+        ("src/tester1/config.go", "not Go"),
+    ]);
+    let report = lab.unwrap().run(&Case::new(Scenario::VoteCrashes, 2));
+    assert_eq!((report.skipped, report.findings), (None, Vec::new()));
+}
+
+#[test]
 fn a_lab_that_saves_its_state_as_json_survives_a_crash() {
     let source = edited(&[
         ("6.5840/labgob", "encoding/json"),
