@@ -115,7 +115,8 @@ impl Harness {
         }
         let api = Api::find(&package, &outlines, &others, skeleton);
         let is_conditional = package.tester.is_empty() || tester_mentions("CondInstallSnapshot");
-        let main = api.main(&package.directory, is_conditional);
+        let receive = api.receive(skeleton, is_conditional);
+        let main = api.main(&package.directory, receive.as_deref().unwrap_or_default());
 
         let mut added = vec![helpers(&outlines, skeleton)];
         let mut has_persister = false;
@@ -149,6 +150,8 @@ impl Harness {
             module.add_to(&package.directory, source);
         }
         let program = Program::read_module(&module, &main)?;
+        // Only now, because a compile error is the better explanation.
+        receive?;
 
         let contract = Contract {
             allows_repeats: skeleton < Skeleton::Y2021,

@@ -3,14 +3,28 @@
 use super::go;
 use crate::outline::Outline;
 use crate::skeleton::{Package, split};
-use crate::{Skeleton, SourceFile};
+use crate::{OpenError, Skeleton, SourceFile};
+
+/// The fields of the course's `ApplyMsg`, with their types.
+const FIELDS: [(&str, &str); 7] = [
+    ("CommandValid", "bool"),
+    ("Command", "interface{}"),
+    ("CommandIndex", "int"),
+    ("SnapshotValid", "bool"),
+    ("Snapshot", "[]byte"),
+    ("SnapshotTerm", "int"),
+    ("SnapshotIndex", "int"),
+];
+
+/// A name and a type.
+type Field = (String, String);
 
 /// Where `ApplyMsg` and `Persister` are declared, and which fields `ApplyMsg` has.
 pub(super) struct Api {
     imports: String,
     package: &'static str,
     disk: &'static str,
-    fields: Vec<String>,
+    fields: Vec<Field>,
     /// Whether our `raftapi` stands in for the course's.
     pub is_ours: bool,
 }
@@ -22,14 +36,9 @@ impl Api {
         others: &[SourceFile],
         skeleton: Skeleton,
     ) -> Api {
-        let fields = |outline: &Outline| -> Option<Vec<String>> {
-            Some(
-                outline
-                    .fields("ApplyMsg")?
-                    .iter()
-                    .map(|it| it.0.to_owned())
-                    .collect(),
-            )
+        let fields = |outline: &Outline| -> Option<Vec<Field>> {
+            let fields = outline.fields("ApplyMsg")?.into_iter();
+            Some(fields.map(|(name, kind)| (name.to_owned(), kind)).collect())
         };
         let mut api = Api {
             imports: String::new(),
@@ -52,35 +61,66 @@ impl Api {
             if uses_api {
                 api.package = "raftapi";
                 api.imports += &format!("import raftapi {path:?}\n");
-                own = theirs
-                    .map(|it| it.1)
-                    .or_else(|| fields(&Outline::new(include_str!("../go/raftapi.go"))));
+                own = theirs.map(|it| it.1);
             }
             if !outlines.iter().any(|it| it.fields("Persister").is_some()) {
                 api.disk = "tester";
                 api.imports += "import tester \"tester1\"\n";
             }
         }
-        api.fields = own.unwrap_or_default();
+        api.fields =
+            own.unwrap_or_else(|| FIELDS.map(|(name, kind)| (name.into(), kind.into())).into());
         api
     }
 
-    pub fn main(&self, directory: &str, is_conditional: bool) -> String {
-        let has = |name: &str| self.fields.iter().any(|it| it == name);
-        let mut receive = String::new();
-        if has("SnapshotValid") && has("Snapshot") && has("SnapshotIndex") {
-            let term = if has("SnapshotTerm") {
-                "m.SnapshotTerm"
-            } else {
-                "0"
-            };
-            receive += &format!(
-                "if m.SnapshotValid {{ install({term}, m.SnapshotIndex, m.Snapshot, {is_conditional}); return }}\n"
-            );
+    /// The learner's name for one of the [`FIELDS`]. One that was renamed is known by its position and its type.
+    fn field(&self, at: usize) -> Option<&str> {
+        let (usual, usual_kind) = FIELDS[at];
+        if self.has(usual) {
+            return Some(usual);
         }
-        if has("CommandValid") && has("Command") && has("CommandIndex") {
-            receive += "if m.CommandValid { apply(m.CommandIndex, m.Command) }\n";
+        let (name, kind) = self.fields.get(at)?;
+        // A term that was taken for an index would lead to a false accusation.
+        let is_term = |name: &str| name.to_ascii_lowercase().contains("term");
+        let is_renamed = kind.replace("any", "interface{}") == usual_kind
+            && is_term(name) == is_term(usual)
+            && FIELDS.iter().all(|it| it.0 != name);
+        is_renamed.then_some(name)
+    }
+
+    fn has(&self, name: &str) -> bool {
+        self.fields.iter().any(|it| it.0 == name)
+    }
+
+    /// The statements that handle the `ApplyMsg` `m`.
+    pub fn receive(&self, skeleton: Skeleton, is_conditional: bool) -> Result<String, OpenError> {
+        if self.fields.is_empty() {
+            return Ok(String::new());
         }
+        // The layout from before 2018, which other courses still use.
+        if self.field(0).is_none()
+            && ["Index", "Command", "UseSnapshot"]
+                .iter()
+                .all(|it| self.has(it))
+        {
+            return Ok("if !m.UseSnapshot { apply(m.Index, m.Command) }".into());
+        }
+        let needed = |at: usize| self.field(at).ok_or_else(|| unknown_field(FIELDS[at].0));
+        let (valid, command, index) = (needed(0)?, needed(1)?, needed(2)?);
+        let apply = format!("if m.{valid} {{ apply(int(m.{index}), m.{command}) }}");
+        let carries_snapshots =
+            self.has("Snapshot") || self.fields.iter().any(|it| it.1 == "[]byte");
+        if !skeleton.has_snapshots() || !carries_snapshots {
+            return Ok(apply);
+        }
+        let (valid, snapshot, index) = (needed(3)?, needed(4)?, needed(6)?);
+        let term = self.field(5).map_or("0".into(), |it| format!("m.{it}"));
+        Ok(format!(
+            "if m.{valid} {{ install(int({term}), int(m.{index}), m.{snapshot}, {is_conditional}) }} else {apply}"
+        ))
+    }
+
+    pub fn main(&self, directory: &str, receive: &str) -> String {
         let directory = if directory.is_empty() { "." } else { directory };
         let head = format!(
             "package main\nimport learner {:?}\nimport \"labrpc\"\n{}",
@@ -88,9 +128,22 @@ impl Api {
             self.imports
         );
         let body = format!(
-            "{}\nfunc receive(m API.ApplyMsg) {{\n{receive}}}\n",
+            "{}\nfunc receive(m API.ApplyMsg) ",
             go(&[include_str!("../go/main.go")])
         );
-        head + &body.replace("API", self.package).replace("DISK", self.disk)
+        let body = body.replace("API", self.package).replace("DISK", self.disk);
+        format!("{head}{body}{{\n{receive}\n}}\n")
     }
+}
+
+fn unknown_field(name: &str) -> OpenError {
+    OpenError::new(
+        true,
+        [
+            format!(
+                "The simulator cannot tell which field of ApplyMsg is {name}. Give it that name, as in the skeleton."
+            ),
+            format!("模拟器无法确定 ApplyMsg 的哪个字段是 {name}。请沿用框架代码中的这个字段名。"),
+        ],
+    )
 }

@@ -98,6 +98,12 @@ fn slowness_and_waste_are_not_violations() {
 
 /// A leader that applies each command at once, tells no one, and saves the snapshots that it is given.
 fn loner(send: &str, methods: &str) -> Lab {
+    open(&loner_source(send, methods))
+}
+
+const LONER_FIELDS: &str = "CommandValid bool; Command any; CommandIndex, SnapshotIndex, Extra int; SnapshotValid bool; Snapshot []byte";
+
+fn loner_source(send: &str, methods: &str) -> String {
     let start = format!(
         "func (rf *Raft) Start(command interface{{}}) (int, int, bool) {{
             rf.order.Lock()
@@ -116,10 +122,10 @@ fn loner(send: &str, methods: &str) -> Lab {
         {methods}
         func (rf *Raft) unused() (int, int, bool) {{"
     );
-    open(&edited(&[
+    edited(&[
         (
             "ApplyMsg struct{}",
-            "ApplyMsg struct{ CommandValid bool; Command any; CommandIndex, SnapshotIndex, Extra int; SnapshotValid bool; Snapshot []byte }",
+            &format!("ApplyMsg struct{{ {LONER_FIELDS} }}"),
         ),
         (
             "me        int",
@@ -130,7 +136,7 @@ fn loner(send: &str, methods: &str) -> Lab {
             "func (rf *Raft) Start(command interface{}) (int, int, bool) {",
             &start,
         ),
-    ]))
+    ])
 }
 
 #[test]
@@ -190,4 +196,28 @@ fn a_wrong_snapshot_counts_only_if_cond_install_snapshot_accepts_it() {
             accepts
         );
     }
+}
+
+#[test]
+fn renamed_fields_of_apply_msg_are_read() {
+    let send = format!("{FILL}; rf.applyCh <- ApplyMsg{{SnapshotValid: true, SnapshotIndex: 19}}");
+    let fields = "CommandValid bool; Command any; CommandIndex int; SnapshotValid bool; Snapshot []byte; LastTerm, SnapshotIndex int";
+    let source = loner_source(&send, "").replace(LONER_FIELDS, fields);
+    let source = source.replace("Index", "Id").replace("Valid", "Ok");
+    let report = open(&source).run(&without_faults());
+    let finding = report.finding(Property::SnapshotContents).unwrap();
+    assert!(finding.sentence()[0].contains("index 19"), "{finding:?}");
+}
+
+#[test]
+fn the_apply_msg_from_before_2018_is_read() {
+    let source = loner_source("rf.applyCh <- m; rf.index++", "")
+        .replace(
+            LONER_FIELDS,
+            "Index int; Command any; UseSnapshot bool; Snapshot []byte",
+        )
+        .replace("CommandValid: true, ", "")
+        .replace("CommandIndex", "Index");
+    let report = open(&source).run(&Case::new(Scenario::Agreement, 1));
+    assert_eq!(report.violation().unwrap().property, Property::Validity);
 }

@@ -212,6 +212,28 @@ fn what_cannot_be_run_is_refused_with_its_place() {
 }
 
 #[test]
+fn an_apply_msg_that_cannot_be_read_is_refused_by_its_field() {
+    for (fields, name) in [
+        ("Kind int; Command any; CommandIndex int", "CommandValid"),
+        ("Ok bool; Command any; Term, Position int", "CommandIndex"),
+        (
+            "Ok bool; Command any; At int; IsState bool; State []byte; Last, LastTerm int",
+            "SnapshotIndex",
+        ),
+    ] {
+        let source = edited(&[(
+            "ApplyMsg struct{}",
+            &format!("ApplyMsg struct{{ {fields} }}"),
+        )]);
+        let error = open(&[("raft.go", &source)]).err().unwrap();
+        assert!(
+            error.is_our_limit && error.to_string().contains(name),
+            "{error}"
+        );
+    }
+}
+
+#[test]
 fn a_file_that_ends_anywhere_is_refused_without_a_panic() {
     let source =
         Variant::Correct.source() + "type Persister struct { a, b []byte `é\\\"` }\nfunc () ( '\\";
