@@ -155,6 +155,16 @@ pub fn is_quiet(path: &str) -> bool {
     packages.any(|it| it.path == path && it.class != Class::Plain)
 }
 
+/// The interfaces that have more methods in Go than here.
+pub const PARTIAL_INTERFACES: [&str; 6] = [
+    "hash.Hash",
+    "hash.Hash32",
+    "hash.Hash64",
+    "os.FileInfo",
+    "rand.Source",
+    "reflect.Type",
+];
+
 /// The error for a member of a package or a method of its types that the library lacks.
 pub fn missing<'a>(
     full: &str,

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::{Compiler, Operand};
-use crate::Position;
 use crate::code::{Collection, Instruction, Storage};
 use crate::error::CompileResult;
 use crate::syntax::{Expression, ExpressionKind, Name};
-use crate::types::{Field, Kind, Type};
+use crate::types::{Field, Kind, Type, is_exported};
+use crate::{Position, library};
 
 type Elements = [(Option<Expression>, Expression)];
 
@@ -148,6 +148,22 @@ impl<'a> Compiler<'a> {
         let (key, value) = &elements[index];
         self.spend(fields.len() / 8, value.position)?;
         let is_visible = |field: &Field| !self.is_hidden(kind, &field.name, true);
+        let info = &self.types[kind];
+        // One of our structs that has public fields may lack some of Go's.
+        if let Some(name) = key.as_ref().and_then(Expression::name)
+            && info.is_library
+            && !info.name.starts_with("sync.")
+            && is_exported(&name.text)
+            && fields.iter().any(is_visible)
+            && fields.iter().all(|it| it.name != name.text)
+        {
+            let full = format!("{}.{}", info.name, name.text);
+            return Err(library::missing(
+                &full,
+                fields.iter().map(|it| &it.name),
+                &name,
+            ));
+        }
         let problem = match key {
             _ if key.is_some() != elements[0].0.is_some() => {
                 "mixture of field:value and value elements".to_string()

@@ -78,6 +78,14 @@ impl<'a> Compiler<'a> {
 
     pub(super) fn no_member(&self, kind: Type, of: &Expression, name: &Name) -> Box<CompileError> {
         let base = self.types.pointee(kind).unwrap_or(kind);
+        let info = &self.types[base];
+        if let Kind::Interface(methods) = &**self.types.kind(base)
+            && info.is_library
+            && library::PARTIAL_INTERFACES.contains(&&*info.name)
+        {
+            let full = format!("{}.{}", info.name, name.text);
+            return library::missing(&full, methods.iter().map(|it| &it.0), name);
+        }
         let package = self.types[base]
             .package
             .filter(|_| self.types[base].is_library)

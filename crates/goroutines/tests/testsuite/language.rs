@@ -81,6 +81,14 @@ fn valid_go_outside_the_subset_is_refused_by_name() {
             "type T int\nfunc (T) Map[U any]() {}",
             "a method with type parameters",
         ),
+        ("reflect.TypeOf(1).NumField()", "reflect.Type.NumField"),
+        ("var f os.FileInfo\nf.ModTime()", "os.FileInfo.ModTime"),
+        ("fnv.New32().Size()", "hash.Hash32.Size"),
+        ("rand.NewSource(1).Seed(2)", "rand.Source.Seed"),
+        (
+            "_ = logrus.TextFormatter{FieldMap: nil}",
+            "logrus.TextFormatter.FieldMap",
+        ),
         ("reflect.ValueOf(1)", "reflect.ValueOf"),
         (
             "func two() (a, b []int) { return }\ncopy(two())",
