@@ -167,7 +167,7 @@ impl Part {
 pub enum Feature {
     /// Some server becomes leader.
     Elections,
-    /// A command is applied.
+    /// `Start` gives a command an index, or a command is applied.
     Replication,
     /// State is saved.
     Persistence,

@@ -10,7 +10,9 @@ use crate::check::{Checked, Checker, Stamp};
 use crate::harness::Harness;
 use crate::plan::{Plan, stream};
 use crate::trace::Recorder;
-use crate::{Case, Class, Event, EventKind, Feature, Finding, MILLISECOND, Report, SourceLine};
+use crate::{
+    Case, Class, Event, EventKind, Feature, Finding, MILLISECOND, Property, Report, SourceLine,
+};
 
 mod budget;
 
@@ -89,7 +91,7 @@ pub(crate) struct Survey {
     /// The features that the program showed, and the one that it was trying if it crashed or hung. That one is not missing but
     /// broken, and its scenarios will say how.
     pub features: Vec<Feature>,
-    /// Whether it crashed or hung, so that nothing is known about the other features.
+    /// Whether it crashed, hung or stopped committing, so that nothing is known about the other features.
     pub is_cut_short: bool,
 }
 
@@ -223,9 +225,11 @@ impl<'l> Simulation<'l> {
             };
             self.see(tried);
         }
+        let has_stalled = self.seen.contains(&Feature::Replication)
+            && self.report.finding(Property::AgreementDeadline).is_some();
         Survey {
             features: self.seen,
-            is_cut_short,
+            is_cut_short: is_cut_short || has_stalled,
         }
     }
 

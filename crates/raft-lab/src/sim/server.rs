@@ -223,6 +223,10 @@ impl Simulation<'_> {
                         term,
                     },
                 );
+                // Code that hands out indexes and applies nothing has a bug, not a missing part.
+                if index > 0 {
+                    self.see(Feature::Replication);
+                }
                 // The unsolved skeleton accepts every command with index -1.
                 if index >= 0 {
                     let began = self.submitted[(command - FIRST_COMMAND) as usize];

@@ -155,6 +155,17 @@ fn a_command_that_reaches_only_the_leader_misses_the_deadline() {
 }
 
 #[test]
+fn a_command_that_is_accepted_and_never_applied_misses_the_deadline() {
+    let lab = loner("m.CommandValid = false; rf.applyCh <- m", "");
+    let report = lab.run(&Case::new(Scenario::Agreement, 1));
+    assert_eq!(
+        report.worst().unwrap().property,
+        Property::AgreementDeadline
+    );
+    assert!(lab.absences()[0][0].contains("cannot tell"));
+}
+
+#[test]
 fn a_command_at_another_index_than_start_returned_is_a_violation() {
     let report = loner("rf.applyCh <- m; rf.index++", "").run(&Case::new(Scenario::Agreement, 1));
     assert_eq!(report.violation().unwrap().property, Property::Validity);
