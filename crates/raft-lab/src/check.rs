@@ -117,7 +117,9 @@ impl Checker {
             self.leads(s, term, true)?;
         }
         if let Some(index) = dated {
-            self.commit(s, index, highest)?;
+            // A faulty follower may take entries from a leader without adopting its term.
+            let newest = self.leaders.keys().next_back().filter(|_| !is_leader);
+            self.commit(s, index, newest.map_or(highest, |it| highest.max(*it)))?;
         }
         if before.is_none() && term < highest {
             return Err(Finding::new(

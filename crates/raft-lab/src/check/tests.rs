@@ -153,6 +153,18 @@ fn a_deposed_leader_need_not_have_what_later_terms_committed() {
 }
 
 #[test]
+fn a_follower_that_keeps_an_old_term_does_not_incriminate_its_leader() {
+    let mut checker = strict();
+    checker.accepts(2, 101, 1, 3).unwrap();
+    checker.applies(0, 1).unwrap();
+    checker.reports(0, 2, false).unwrap();
+    assert_eq!(
+        broken(checker.accepts(1, 201, 1, 4)),
+        Some(LeaderCompleteness)
+    );
+}
+
+#[test]
 fn an_entry_that_is_applied_after_a_later_leader_lacked_it_is_found() {
     let mut checker = strict();
     checker.accepts(0, 101, 1, 1).unwrap();
