@@ -231,7 +231,7 @@ impl Machine<'_> {
                 marks.has(Table::Channels, channel)
             }
             SyncPoint::Timer(timer) => marks.has(Table::Timers, timer),
-            SyncPoint::Host => true,
+            SyncPoint::Host | SyncPoint::Output => true,
         };
         if let Some(detector) = run.happens_before() {
             detector.forget(&is_live);

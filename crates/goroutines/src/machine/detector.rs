@@ -30,6 +30,8 @@ pub(super) enum SyncPoint {
     Timer(usize),
     /// The host of a process.
     Host,
+    /// The output of a process.
+    Output,
 }
 
 /// The edges of the memory model, as a detector is told about them.

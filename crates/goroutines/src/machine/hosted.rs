@@ -278,6 +278,13 @@ impl<'p> Machine<'p> {
     fn print_line(&mut self, me: usize) {
         let (bytes, line) = (self.pop(me).shared_bytes(), self.user_line(me));
         let text = String::from_utf8_lossy(&bytes).into_owned();
+        // Go locks a file for each write, and its race detector sees that.
+        if !self.task(me).is_probe {
+            self.notify_detector(|detector| {
+                detector.acquire(me, SyncPoint::Output);
+                detector.release(me, SyncPoint::Output);
+            });
+        }
         let host = self.host();
         host.last_printed = bytes;
         host.outbox.push_back(Stop::Printed { line, text });

@@ -63,6 +63,34 @@ fn a_read_without_the_lock_is_a_data_race() {
     );
 }
 
+/// The verdicts are those of Go 1.26.3 with `-race`.
+#[test]
+fn logging_orders_goroutines_as_it_does_in_go() {
+    for (first, second, is_race) in [
+        ("", "", true),
+        ("log.Println()", "log.Println()", false),
+        ("logger.Println()", "logger.Writer()", false),
+    ] {
+        let race = format!(
+            "x, logger := 0, log.New(os.Stdout, \"\", 0)
+            _ = logger
+            go func() {{ time.Sleep(time.Second); {second}; x++ }}()
+            x++; {first}
+            go rf.ticker()"
+        );
+        let source = edited(&[
+            ("\"sync\"", "\"log\"\n\"os\"\n\"sync\""),
+            ("go rf.ticker()", &race),
+        ]);
+        let report = open(&source).run(&Case::new(Scenario::FirstElection, 1));
+        assert_eq!(
+            report.finding(Property::DataRace).is_some(),
+            is_race,
+            "{second}"
+        );
+    }
+}
+
 #[test]
 fn slowness_and_waste_are_not_violations() {
     for (edit, property) in [
