@@ -37,6 +37,8 @@ struct Server {
     is_up: bool,
     /// The term that it last reported since it started.
     term: Option<i64>,
+    /// Whether it then claimed to lead.
+    is_leader: bool,
     /// The highest term that it ever reported.
     highest_term: Option<i64>,
     /// The last index that its service has, since it started.
@@ -57,6 +59,8 @@ pub(crate) struct Checker {
     leaders: BTreeMap<i64, usize>,
     /// The terms whose leader `GetState` has shown. That of any other term is known only from `Start`.
     shown: BTreeSet<i64>,
+    /// For each term that a server entered while it claimed to lead, that server and its previous term.
+    carried_over: BTreeMap<i64, (usize, i64)>,
     /// For each term, the indexes that `Start` returned, and when.
     starts: BTreeMap<i64, BTreeMap<i64, Stamp>>,
     /// For each command that was submitted, the server that accepted it and its index.
@@ -95,6 +99,10 @@ impl Checker {
     pub fn state(&mut self, began: Stamp, s: usize, term: i64, is_leader: bool) -> Checked {
         let server = &mut self.servers[s];
         let before = server.term.replace(term);
+        let was_leader = std::mem::replace(&mut server.is_leader, is_leader);
+        if let Some(before) = before.filter(|it| was_leader && is_leader && *it < term) {
+            self.carried_over.insert(term, (s, before));
+        }
         let highest = server.highest_term.map_or(term, |it| it.max(term));
         server.highest_term = Some(highest);
         if let Some(before) = before.filter(|it| term < *it) {
@@ -186,13 +194,22 @@ impl Checker {
             self.shown.extend(is_shown.then_some(term));
             return Ok(());
         }
-        // A `Start` that reads the term after its server has stepped down makes such a claim without having won an election.
-        let sentence = if is_shown && self.shown.contains(&term) {
+        let sentence = if let Some((old, before)) = self.carried_over.get(&term) {
+            [
+                format!(
+                    "S{first} and S{s} both claimed to lead term {term}; S{old} had led term {before}, and was not seen to step down."
+                ),
+                format!(
+                    "S{first} 和 S{s} 都自称是任期 {term} 的领导者；S{old} 原是任期 {before} 的领导者，其间没有观察到它退位。"
+                ),
+            ]
+        } else if is_shown && self.shown.contains(&term) {
             [
                 format!("S{first} and S{s} both became leader of term {term}."),
                 format!("S{first} 和 S{s} 都成为了任期 {term} 的领导者。"),
             ]
         } else {
+            // A `Start` that reads the term after its server has stepped down makes such a claim without having won an election.
             let (starter, other) = if is_shown { (first, s) } else { (s, first) };
             [
                 format!(

@@ -83,6 +83,17 @@ fn a_claim_by_start_alone_is_not_called_a_won_election() {
 }
 
 #[test]
+fn a_leader_whose_term_rises_is_not_said_to_have_won_it() {
+    let mut checker = strict();
+    checker.reports(0, 3, true).unwrap();
+    checker.reports(0, 4, true).unwrap();
+    assert_eq!(
+        checker.reports(1, 4, true).unwrap_err().sentence()[0],
+        "S0 and S1 both claimed to lead term 4; S0 had led term 3, and was not seen to step down."
+    );
+}
+
+#[test]
 fn terms_may_begin_below_zero() {
     let mut checker = strict();
     checker.reports(0, -1, false).unwrap();

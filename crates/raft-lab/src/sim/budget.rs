@@ -1,7 +1,7 @@
 //! The course's limits on RPCs and bytes, and two signs of waste that are worth a warning.
 
 use super::{Simulation, diagnosis};
-use crate::{Finding, Property};
+use crate::{Finding, Property, Skeleton};
 
 /// More goroutines than this, on a healed and quiet cluster, are worth a warning.
 const GOROUTINES_MAX: usize = 500;
@@ -40,6 +40,8 @@ impl Simulation<'_> {
             Budget::BurstRpcs if is_stable => {
                 count(42, "for a burst of 12 commands", "为连续的 12 条命令")
             }
+            // The tests of 2018 do not count bytes.
+            Budget::Bytes if self.harness.skeleton == Skeleton::Y2018 => None,
             Budget::Bytes if is_stable && bytes > 200_000 => Some(Finding::new(
                 Property::RpcBytes,
                 &[],

@@ -213,10 +213,10 @@ pub(super) fn non_zero(harness: &Harness, s: usize, field: &str, line: u32) -> F
             &[s],
             [
                 format!(
-                    "S{s} decodes into a value that is not zero ({field}); gob omits zero fields, so old contents may survive."
+                    "S{s} decodes into a value that is not zero ({field}); labgob warns of this, because a struct keeps the old value of any field that was encoded as zero."
                 ),
                 format!(
-                    "S{s} 解码的目标不是零值（{field}）；gob 会省略零值字段，旧内容可能因此残留。"
+                    "S{s} 解码的目标不是零值（{field}）；labgob 会对此发出警告，因为结构体中编码时为零的字段会保留旧值。"
                 ),
             ],
         ),
