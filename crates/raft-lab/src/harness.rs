@@ -165,6 +165,10 @@ impl Harness {
                 .iter()
                 .filter(|it| it.receiver.is_some())
             {
+                // Another type, such as the log, may have a method of the same name.
+                if !matches!(it.receiver, Some((_, "Raft"))) && methods.contains_key(it.name) {
+                    continue;
+                }
                 methods.insert(
                     it.name.to_owned(),
                     SourceLine {

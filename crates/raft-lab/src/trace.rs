@@ -185,6 +185,14 @@ impl Event {
                 format!("{s} applies an entry of its own at index {index}."),
                 format!("{s} 在索引 {index} 应用一个自行生成的条目。"),
             ],
+            EventKind::Saved {
+                bytes,
+                snapshot_bytes: snapshot @ 1..,
+                ..
+            } => [
+                format!("{s} saves its state ({bytes} bytes) with a snapshot ({snapshot} bytes)."),
+                format!("{s} 保存状态（{bytes} 字节）和快照（{snapshot} 字节）。"),
+            ],
             EventKind::Saved { bytes, .. } => [
                 format!("{s} saves its state ({bytes} bytes)."),
                 format!("{s} 保存状态（{bytes} 字节）。"),

@@ -4,7 +4,9 @@ use super::Verdict;
 use super::search::show_progress;
 use crate::terminal::say;
 use lesson::plural;
-use raft_lab::{Case, Class, Finding, Lab, MILLISECOND, Report, SECOND, Scenario, Shrinker, Trace};
+use raft_lab::{
+    Case, Class, EventKind, Finding, Lab, MILLISECOND, Report, SECOND, Scenario, Shrinker, Trace,
+};
 use raft_worker::{Search, Sighting};
 use std::path::Path;
 use std::time::Duration;
@@ -134,6 +136,12 @@ pub fn trace(trace: &Trace) {
         let line = event.line.as_ref().map(|it| format!("  ({it})"));
         let (time, line) = (seconds(event.time), line.unwrap_or_default());
         say(format_args!("{time}  {}{line}", event.sentence()[0]));
+        if let EventKind::Sent(message) | EventKind::Delivered(message) = &event.kind {
+            say(format_args!(
+                "{:14}RPC {}: {}",
+                "", message.rpc, message.body
+            ));
+        }
     }
 }
 

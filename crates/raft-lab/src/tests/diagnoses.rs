@@ -260,3 +260,19 @@ fn the_apply_msg_from_before_2018_is_read() {
     let report = open(&source).run(&Case::new(Scenario::Agreement, 1));
     assert_eq!(report.violation().unwrap().property, Property::Validity);
 }
+
+#[test]
+fn a_request_arrives_at_its_handler_and_not_at_a_namesake() {
+    let source = edited(&[]) + "type other int\nfunc (other) RequestVote() {}\n";
+    let trace = open(&source).trace(&Case::new(Scenario::FirstElection, 1));
+    let mut events = trace.events.into_iter();
+    let arrival = events.find(|it| matches!(it.kind, EventKind::Delivered(_)));
+    let line = arrival.unwrap().line.unwrap().line as usize;
+    assert!(
+        source
+            .lines()
+            .nth(line - 1)
+            .unwrap()
+            .contains("*Raft) RequestVote")
+    );
+}

@@ -30,6 +30,7 @@ fn a_violation_exits_with_1_and_its_command_replays_it() {
     let again = shell.expect(1, &format!("{replay} --trace"));
     assert_eq!(finding(&again), finding(&text));
     assert_has(&again, "(raft.go:");
+    assert_has(&again, ": {Term:1 Granted:true}");
 }
 
 #[test]
