@@ -131,7 +131,7 @@ fn PendingNotice(PendingNoticeProps { lang, on_load }: &PendingNoticeProps) -> H
 /// The notice for a background run, unless a cell, the terminal or a challenge shows its status.
 fn replay_text(task: &Task, lang: Lang) -> Option<&'static str> {
     match task {
-        Task::Cell(..) | Task::Input | Task::Attempt(_) => None,
+        Task::Cell(..) | Task::Input => None,
         Task::Work(_) => Some(lang.say("Replaying your run.", "正在重放你的运行。")),
         Task::Link(_) => Some(lang.say("Replaying the shared run.", "正在播放分享的运行。")),
         Task::Run(_) => Some(lang.say("Playing the run.", "正在播放这次运行。")),

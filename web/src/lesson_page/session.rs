@@ -199,7 +199,7 @@ impl<R: Stage> InStage<R> {
 
 impl<R: Stage> Session for InStage<R> {
     fn update(&mut self, message: Message) {
-        self.0.update(message);
+        self.0.dispatch(message);
     }
 
     fn notebook_state(&self) -> &NotebookState {

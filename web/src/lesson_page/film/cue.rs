@@ -40,7 +40,7 @@ impl Cue {
             }
             Message::Try(id) => Cue::Step(id.clone()),
             Message::Ran(_) => match session.background_run().map(|run| run.task) {
-                Some(Task::Cell(id, _) | Task::Attempt(id)) => Cue::Step(id),
+                Some(Task::Cell(id, _)) => Cue::Step(id),
                 Some(Task::Input) => Cue::Since(position),
                 _ => Cue::Cut,
             },

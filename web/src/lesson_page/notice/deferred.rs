@@ -148,7 +148,7 @@ pub fn info_notice(about: &About, context: &Context) -> Html {
             match task {
                 Task::Link(link) => button(lang.say("Replay it", "重新播放"), Message::OpenLink(link.clone())),
                 Task::Run(run) => button(lang.say("Replay it", "重新播放"), Message::OpenRun(run.clone())),
-                Task::Work(_) | Task::Cell(..) | Task::Input | Task::Attempt(_) => html! {},
+                Task::Work(_) | Task::Cell(..) | Task::Input => html! {},
             },
         ),
         About::TooLong(bytes) => (

@@ -232,14 +232,12 @@ impl<W: World> State<W> {
             return;
         }
         attempt.judging = Some(Vec::new());
+        let task = Task::Cell(id.to_owned(), attempt.text.clone());
         let mut player = self.player.clone();
         player.switch(0);
         player.seek(self.start_of(&challenge));
         let run = AttemptRun::new(self.sheet.lesson.clone(), challenge, commands, player);
-        self.start_run(
-            Task::Attempt(id.to_owned()),
-            PendingWork::Attempt(Box::new(run)),
-        );
+        self.start_run(task, PendingWork::Attempt(Box::new(run)));
     }
 
     /// Shows the result of an attempt whose run has ended. There is none if it was stopped, or if the judge gave up.

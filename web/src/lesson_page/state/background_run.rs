@@ -41,7 +41,7 @@ pub struct BackgroundRun<W: World> {
 /// The purpose of a background run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Task {
-    /// A cell: its ID, and its text when the run began.
+    /// A cell, or an attempt at a challenge: its ID, and its text when the run began.
     Cell(String, String),
     /// Saved work, whose texts are already loaded.
     Work(Rc<Notebook>),
@@ -51,8 +51,6 @@ pub enum Task {
     Run(Rc<RunScript>),
     /// Commands from the terminal or the stage.
     Input,
-    /// An attempt at a challenge, by its ID.
-    Attempt(String),
 }
 
 /// An action queued behind a background run.
@@ -81,6 +79,10 @@ impl<W: World> BackgroundRun<W> {
     /// Executes the next command, or the next part of a long one.
     pub fn advance(&self) -> Progress {
         self.going.advance()
+    }
+
+    pub(super) fn is_attempt(&self) -> bool {
+        matches!(*self.going.borrow(), Some(PendingWork::Attempt(_)))
     }
 
     /// A type-erased handle for the page, which does not know the world's type.
@@ -378,6 +380,14 @@ impl<W: World> State<W> {
         }
     }
 
+    /// Judges the attempt in progress to its end, if there is one.
+    pub(super) fn finish_attempt(&mut self) {
+        if let Some(run) = self.errand.clone().filter(BackgroundRun::is_attempt) {
+            while run.advance() == Progress::More {}
+            self.finish_run(true);
+        }
+    }
+
     /// Stops the background run, if any, and clears the queue, because a queued cell would run the stopped one first.
     pub(super) fn stop(&mut self) {
         let queue = std::mem::take(&mut self.queue);
@@ -408,7 +418,7 @@ impl<W: World> State<W> {
 
     /// Whether the background run appends at the current position, so that seeking must stop it.
     pub(super) fn is_extending(&self) -> bool {
-        let background = self.errand.as_ref();
+        let background = self.errand.as_ref().filter(|it| !it.is_attempt());
         background.is_some_and(|background| matches!(background.task, Task::Cell(..) | Task::Input))
     }
 
@@ -427,17 +437,14 @@ impl<W: World> State<W> {
         let going = background.going.take()?;
         match background.task {
             Task::Cell(id, _) => {
+                if let PendingWork::Attempt(attempt) = going {
+                    self.end_attempt(&id, done.then(|| attempt.end()).flatten(), !done);
+                    return None;
+                }
                 self.player = going.end();
                 self.sheet.work += 1;
                 self.note_reached();
                 return self.sheet.cells.iter().position(|cell| cell.id == id);
-            }
-            Task::Attempt(id) => {
-                let played = match going {
-                    PendingWork::Attempt(attempt) if done => attempt.end(),
-                    _ => None,
-                };
-                self.end_attempt(&id, played, !done);
             }
             // The program may be endless. Keeping its progress would make every reload replay all of it.
             Task::Input if !done && going.is_repeating() => {

@@ -333,8 +333,14 @@ impl NotebookState {
 }
 
 impl<W: World> State<W> {
-    /// Applies a message.
+    /// Applies a message. An attempt that consists of commands is judged before this returns.
     pub fn update(&mut self, message: Message) {
+        self.dispatch(message);
+        self.finish_attempt();
+    }
+
+    /// Like [`State::update`], but a long attempt is left to run in the background.
+    pub(crate) fn dispatch(&mut self, message: Message) {
         // The timer stops only after the next render, so one more tick may follow a pause.
         if matches!(message, Message::Tick) && !self.sheet.playing {
             return;
