@@ -1,4 +1,4 @@
-//! The metrics that challenges can judge. All but the last two are about the latest `search`, which an edit discards. Put
+//! The metrics that challenges can judge. All but the last three are about the latest `search`, which an edit discards. Put
 //! `then: search 20` before them.
 //!
 //! | metric | value |
@@ -10,6 +10,7 @@
 //! | `failovers` | seeds in which a server wins an election while another is down or partitioned from it |
 //! | `faults` | faults of the current seed that are left after `shrink` |
 //! | `changes <function>` | lines of that function that differ from the example's |
+//! | `timing.changes` | lines with `time`, `deadline` or `resetTimeout` that differ from the example's |
 
 use lesson::{Measurement, Value};
 use raft_lab::{Fault, FaultKind, Leadership, Report};
@@ -63,6 +64,11 @@ pub(super) fn measure(metric: &str, world: &SimulationWorld) -> Option<Measureme
                 .shrinking
                 .as_ref()
                 .map_or(Value::Missing, |it| Value::count(it.best().faults.len())),
+        ),
+        "timing.changes" => (
+            "The number of changed lines that involve time",
+            "涉及时间的改动行数",
+            Value::count(world.program.timing_changes()),
         ),
         _ => return None,
     };

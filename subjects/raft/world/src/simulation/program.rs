@@ -137,6 +137,27 @@ impl Program {
         Some(old.len().max(new.len()) - kept.count())
     }
 
+    /// How many lines that involve the clock or the election timeout were added, changed or deleted.
+    pub(super) fn timing_changes(&self) -> usize {
+        let original = Program::example(self.example);
+        let (mut unmatched, mut added) = (Vec::from_iter(original.timing_lines()), 0);
+        for line in self.timing_lines() {
+            match unmatched.iter().position(|it| *it == line) {
+                Some(at) => _ = unmatched.swap_remove(at),
+                None => added += 1,
+            }
+        }
+        unmatched.len().max(added)
+    }
+
+    fn timing_lines(&self) -> impl Iterator<Item = &str> {
+        let statements = self.lines.iter().filter_map(|it| it.0.split("//").next());
+        statements.map(str::trim_end).filter(|line| {
+            let mut words = line.split(|it: char| !it.is_alphanumeric());
+            words.any(|it| matches!(it, "time" | "deadline" | "resetTimeout"))
+        })
+    }
+
     pub(super) fn list(&mut self, listing: &Listing) -> Result<Sentence, Refusal> {
         self.focus = match listing {
             Listing::All => 0..self.lines.len(),
