@@ -38,6 +38,8 @@ pub struct Server {
     pub saved: Vec<Datum>,
     /// The fields of its `Raft` struct.
     pub variables: Vec<(String, Datum)>,
+    /// The index and term of its last entries, as they were when it applied them.
+    applied_entries: Vec<(i64, i64)>,
 }
 
 /// A server's role. `GetState` tells who leads; a candidate is recognised by its requests for votes.
@@ -115,10 +117,19 @@ impl Server {
             EventKind::Booted => {
                 (self.is_up, self.role, self.applied, self.snapshot) = (true, Role::Follower, 0, 0);
                 self.variables.clear();
+                self.applied_entries.clear();
             }
             EventKind::Crashed => (self.is_up, self.role) = (false, Role::Follower),
             EventKind::State { term, role } => (self.term, self.role) = (*term, *role),
-            EventKind::Applied { index, .. } => self.applied = *index,
+            EventKind::Applied { index, .. } => {
+                self.applied = *index;
+                let log = self.log().unwrap_or_default();
+                let first = log.first().map_or(0, |it| it.0);
+                self.applied_entries
+                    .retain(|it| (first..*index).contains(&it.0));
+                self.applied_entries
+                    .extend(log.iter().find(|it| it.0 == *index));
+            }
             EventKind::Saved { values, .. } => self.saved.clone_from(values),
             EventKind::SnapshotTaken { index } => self.snapshot = *index,
             EventKind::SnapshotInstalled { index } => {
@@ -141,6 +152,13 @@ impl Server {
     pub fn variable(&self, names: &[&str]) -> Option<&Datum> {
         named(&self.variables, names)
             .or_else(|| self.variables.iter().find_map(|it| it.1.field(names)))
+    }
+
+    /// Whether it has applied this entry of its [log](Self::log), and not one that the entry has replaced.
+    #[must_use]
+    pub fn has_applied(&self, index: i64, term: i64) -> bool {
+        let mut entries = self.applied_entries.iter();
+        index <= self.applied && entries.all(|it| it.0 != index || it.1 == term)
     }
 
     /// The server that it voted for, if a variable has Figure 2's name.
@@ -188,5 +206,31 @@ impl Server {
         }
         log.retain(|&(index, term)| index > 0 && term > 0);
         Some(log)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_entry_that_replaces_an_applied_one_is_not_applied() {
+        let entry = |term| Datum::Struct("Entry".into(), vec![("Term".into(), Datum::Int(term))]);
+        let log = |term| {
+            EventKind::Variables(vec![(
+                "log".into(),
+                Datum::List(2, vec![entry(0), entry(term)]),
+            )])
+        };
+        let mut server = Server::default();
+        server.apply(&log(1));
+        assert!(!server.has_applied(1, 1));
+        server.apply(&EventKind::Applied {
+            index: 1,
+            command: None,
+        });
+        assert!(server.has_applied(1, 1));
+        server.apply(&log(2));
+        assert!(!server.has_applied(1, 2));
     }
 }

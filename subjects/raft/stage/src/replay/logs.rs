@@ -96,8 +96,8 @@ pub(super) fn draw(replay: &Replay) -> Html {
         true => say!(lang, "Solid: an applied entry", "实心表示已应用的条目"),
         false => say!(
             lang,
-            "An entry shows its term, and is solid once applied",
-            "条目中的数字是任期，实心表示已应用"
+            "Number: term. Solid: applied. Grey: no longer seen",
+            "数字：任期；实心：已应用；灰色：日志中已看不到"
         ),
     };
     let (width, height) = replay.size();
@@ -127,7 +127,7 @@ fn row(grid: &Grid, id: usize, server: &Server, log: &[(i64, i64)], y: f64) -> H
     );
     let entry = |index: i64| {
         let term = log.iter().find(|it| it.0 == index).map(|it| it.1);
-        let is_applied = index <= server.applied;
+        let is_applied = term.map_or(index <= server.applied, |it| server.has_applied(index, it));
         let (shape, ink) = match is_applied {
             true => ("solid", "small on b"),
             false => ("hollow thin", "small"),
