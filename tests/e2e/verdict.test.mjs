@@ -54,13 +54,15 @@ test('a read-only command is not judged, and a solution is shown in full', () =>
     assert.ok(await challenge.locator('.compare .code').last().evaluate((it) => it.scrollWidth <= it.clientWidth));
   }));
 
-test('the usage of a command is not clipped on a phone', () =>
+test('the usage of a command is not clipped on a phone, and closes when you run it', () =>
   visit('lessons/redis-lock/', { width: 390 }, async (page) => {
     const challenge = page.locator('.challenge').first();
     await challenge.locator('textarea').pressSequentially('set lock ');
     const usage = challenge.locator('.usage');
     const fits = await usage.evaluate((it) => it.scrollWidth <= it.clientWidth && it.getBoundingClientRect().left >= 0);
     assert.ok(fits, await usage.innerText());
+    await challenge.locator('textarea').press('Control+Enter');
+    await usage.waitFor({ state: 'detached' });
   }));
 
 test('pointing at the stage waits for confirmation, and then marks the chosen and the right item', () =>

@@ -117,7 +117,7 @@ async function walk(timeout) {
       return until(`${challenge.id} to say ${verdict}`, () =>
         all('.tag', challenge).some((tag) => verdict.test(tag.textContent)) && !one('.chip.run', challenge));
     };
-    await submit(/not yet|还没有/);
+    await submit(/not yet|尚未通过/);
     usable(one('.solution button', challenge)).click();
     const solution = () => all('.compare pre', challenge)[1];
     await until(`the solution of ${challenge.id}`, solution);

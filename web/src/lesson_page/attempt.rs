@@ -77,7 +77,7 @@ fn progress_chip(attempt: &Attempt, hints: usize, lang: Lang) -> Html {
             None,
             &lang.say(
                 format!("not yet, {tries}{used}"),
-                format!("还没有，{tries}{used}"),
+                format!("尚未通过，{tries}{used}"),
             ),
         )
     } else {

@@ -128,7 +128,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     let pick = (*chosen).min(offered.len().saturating_sub(1));
     let usage = verbs
         .iter()
-        .find(|verb| line[verb_at(line)..].split_whitespace().next() == Some(verb.name));
+        .find(|verb| line[verb_at(line)..].split_whitespace().next() == Some(verb.name))
+        .filter(|_| !*closed);
 
     let note_cursor = {
         let (node, cursor) = (node.clone(), cursor.clone());
@@ -192,6 +193,8 @@ pub fn Editor(props: &EditorProps) -> Html {
             match event.key().as_str() {
                 "Enter" if event.ctrl_key() || event.meta_key() => {
                     event.prevent_default();
+                    // The usage would cover the result's status.
+                    closed.set(true);
                     on_run.emit(());
                 }
                 "Tab" if open && !event.shift_key() => {
