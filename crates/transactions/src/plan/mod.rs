@@ -3,6 +3,7 @@
 //! Variables and the results of subqueries become constants, so a plan serves one execution.
 
 mod access;
+mod aggregate;
 mod insert;
 mod node;
 mod operators;
@@ -16,9 +17,9 @@ use sql::Value;
 use sql::transactional::{self as ast, Edit, Expr, Locking, Op, Select, Source};
 
 pub(crate) use access::{Access, KeyRange};
+use aggregate::Fold;
 pub(crate) use insert::Upsert;
 pub(crate) use node::{Function, Node};
-use output::Fold;
 pub(crate) use output::{Output, sorted};
 pub(crate) use scope::Scope;
 

@@ -5,68 +5,14 @@ use std::cmp::Ordering;
 
 use small_sort::SmallSort;
 use sql::Value;
-use sql::transactional::{Arithmetic, Expr, Item, Op, Select};
+use sql::transactional::{Expr, Item, Op, Select};
 
-use super::node::{Node, arithmetic, extreme};
-use super::scope::{Scope, Typed};
+use super::aggregate::Aggregate;
+use super::node::Node;
+use super::scope::Scope;
 use crate::error::{Error, ErrorKind, Result};
 use crate::schema::{Values, is_same};
-use crate::{Flavor, Heading, Kind, Rows};
-
-#[derive(Clone, Debug)]
-pub(crate) struct Aggregate {
-    pub fold: Fold,
-    distinct: bool,
-    pub arg: Node,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Fold {
-    Count,
-    Sum,
-    Min,
-    Max,
-}
-
-impl Aggregate {
-    pub(crate) fn new(name: &str, distinct: bool, (arg, kind): Typed) -> Option<(Aggregate, Kind)> {
-        let (fold, kind) = match name {
-            "count" => (Fold::Count, Kind::Integer),
-            "sum" if kind.is_number() => (Fold::Sum, kind),
-            "min" if kind != Kind::Boolean => (Fold::Min, kind),
-            "max" if kind != Kind::Boolean => (Fold::Max, kind),
-            _ => return None,
-        };
-        Some((
-            Aggregate {
-                fold,
-                distinct,
-                arg,
-            },
-            kind,
-        ))
-    }
-
-    fn over(&self, rows: &[Values], flavor: Flavor) -> Result<Value> {
-        let mut values = rows
-            .iter()
-            .map(|row| self.arg.eval(row, flavor))
-            .collect::<Result<Vec<_>>>()?;
-        values.retain(|value| !value.is_null());
-        if self.distinct {
-            values.small_sort_by(|a, b| flavor.compare(a, b));
-            values.dedup_by(|a, b| flavor.compare(a, b).is_eq());
-        }
-        match self.fold {
-            Fold::Count => Ok(Value::Int(values.len() as i64)),
-            Fold::Sum if values.is_empty() => Ok(Value::Null),
-            Fold::Sum => values.iter().try_fold(Value::Int(0), |sum, value| {
-                arithmetic(Arithmetic::Add, &sum, value, flavor)
-            }),
-            Fold::Min | Fold::Max => Ok(extreme(values, self.fold == Fold::Max, flavor)),
-        }
-    }
-}
+use crate::{Flavor, Heading, Rows};
 
 /// A select list or RETURNING, with the clauses that come between it and WHERE.
 #[derive(Clone, Debug, Default)]

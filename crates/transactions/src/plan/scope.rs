@@ -6,8 +6,8 @@ use sql::Value;
 
 use sql::transactional::{Expr, Op};
 
+use super::aggregate::Aggregate;
 use super::node::{Function, Node};
-use super::output::Aggregate;
 use super::types::agree;
 use crate::error::{Error, ErrorKind, Result};
 use crate::schema::{Schema, is_same};
