@@ -7,7 +7,9 @@ use std::path::Path;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 use tests::report::Report;
-use transactions::{Answer, Database, Error, Flavor, Level, LockKind, Reply, State, Status, Value};
+use transactions::{
+    Answer, Database, Error, Flavor, Kind, Level, LockKind, Reply, State, Status, Value,
+};
 
 /// The session that runs the setup. The recorded ones are letters.
 const SETUP: usize = 26;
@@ -269,6 +271,14 @@ fn result(database: &Database, reply: &Reply, sql: &str) -> Json {
             rows: Some(rows), ..
         }) => {
             let mut values = rows.values.clone();
+            for (value, heading) in values
+                .iter_mut()
+                .flat_map(|row| row.iter_mut().zip(&rows.headings))
+            {
+                if heading.kind == Kind::Boolean && !value.is_null() {
+                    *value = Value::Text(heading.kind.text(value));
+                }
+            }
             if !sql.contains("ORDER BY") {
                 values.sort();
             }

@@ -197,6 +197,7 @@ impl Database {
     fn close(&mut self, session: SessionId) {
         let fresh = self.defaults.clone();
         let closed = std::mem::replace(self.session(session), fresh);
+        self.postgres.release_session(session, 0);
         if closed.running.is_some() {
             self.replies.push(Reply {
                 session,

@@ -132,6 +132,7 @@ impl Database {
         let plan = it.plan.clone();
         let changes_rows = !matches!(plan.action, Action::Select);
         loop {
+            self.call_advisory(transaction, it)?;
             if is_probing && !it.found.is_empty() {
                 return Ok(());
             } else if it.write.is_some() {

@@ -56,4 +56,4 @@ pub use sql::Value;
 pub use sql::transactional::Level;
 pub use table::{Entry, MAX_ROWS, Row, Version};
 pub use transaction::{State, TransactionId};
-pub use view::{AccessPath, LockKind, LockView, TableView, TransactionView};
+pub use view::{AccessPath, AdvisoryLockView, LockKind, LockView, TableView, TransactionView};

@@ -136,6 +136,7 @@ impl Database {
         };
         (self.sessions[id].status, self.sessions[id].transaction) = (Status::Idle, None);
         self.check_unused(name)
+            .and_then(|()| self.check_advisory_levels(transaction))
             .inspect_err(|_| self.abort(transaction))?;
         self.transactions[transaction].name = Some(name.to_owned());
         self.prepare(transaction)?;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use sql::transactional::Statement as Tree;
 
+use crate::plan::advisory::Advisory;
 use crate::{Database, Flavor, Level, Statement};
 
 /// What decides the outcome of an order of statements.
@@ -133,6 +134,15 @@ impl Sql {
             self.statement.tree(),
             Ok(Tree::Select(_) | Tree::Insert(_) | Tree::Edit(_))
         )
+    }
+
+    /// Whether it is a query that takes or releases advisory locks.
+    pub fn is_advisory(&self) -> bool {
+        let Ok(Tree::Select(select)) = self.statement.tree() else {
+            return false;
+        };
+        let mut items = select.items.iter().flat_map(|it| &it.expr);
+        items.any(|it| Advisory::of(it).is_some())
     }
 
     /// The number of expressions that it stores in variables, with INTO or `\gset`.

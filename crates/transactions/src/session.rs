@@ -277,6 +277,9 @@ impl Database {
         } else {
             -1
         };
+        if let (Some(running), ErrorKind::Unsupported) = (&running, error.kind) {
+            self.postgres.release_session(id, running.mark.clock);
+        }
         let spoils = match self.flavor {
             Flavor::Postgres => !matches!(error.kind, ErrorKind::Unsupported | ErrorKind::Failed),
             Flavor::InnoDb => matches!(error.kind, ErrorKind::Deadlock | ErrorKind::Serialization),

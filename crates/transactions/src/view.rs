@@ -43,7 +43,7 @@ pub struct TransactionView<'a> {
     pub level: Level,
     /// Its name in two-phase commit.
     pub name: Option<&'a str>,
-    /// The transactions that it waits for.
+    /// The transactions that it waits for. One that has ended stands for its session, which still holds a lock.
     pub blockers: &'a [TransactionId],
 }
 
@@ -79,6 +79,24 @@ pub struct LockView {
     pub is_waiting: bool,
     /// Whether it follows only from an uncommitted write. InnoDB lists such a lock once another transaction meets it.
     pub is_implicit: bool,
+}
+
+/// One of PostgreSQL's advisory locks, or a request for one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AdvisoryLockView {
+    /// The session that asked for it.
+    pub session: SessionId,
+    /// The transaction with which it ends. A session-level lock has none.
+    pub transaction: Option<TransactionId>,
+    /// One bigint, or two integers.
+    pub key: (i64, Option<i64>),
+    /// Exclusive rather than shared.
+    pub is_exclusive: bool,
+    /// Whether it has not been granted.
+    pub is_waiting: bool,
+    /// How many times it is held.
+    pub count: usize,
 }
 
 /// What a lock covers.

@@ -31,6 +31,8 @@ pub(crate) struct Wait {
     pub since: u32,
     /// Whether the deadlock detector has seen these blockers.
     pub is_checked: bool,
+    /// Whether the deadlock detector has moved it to the front of an advisory lock's queue.
+    pub skips_queue: bool,
     waited_ms: u64,
 }
 
@@ -56,6 +58,7 @@ impl Database {
                     target,
                     since,
                     is_checked: false,
+                    skips_queue: false,
                     waited_ms: 0,
                 }
             }
@@ -113,13 +116,7 @@ impl Database {
             .as_mut()
             .expect("it waits")
             .is_checked = true;
-        let blockers = |id: usize| {
-            self.transactions[id]
-                .wait
-                .as_ref()
-                .map_or(&[][..], |wait| &wait.blockers)
-        };
-        if let Some(mut cycle) = cycle_through(id, self.transactions.len(), &blockers) {
+        if let Some(mut cycle) = self.wait_cycle(id, false) {
             // Each of PostgreSQL's waiters checks once, so the one that closes the cycle finds it and aborts itself.
             if self.flavor == Flavor::InnoDb {
                 let lightest = (0..cycle.len()).min_by_key(|&at| self.weight(cycle[at]));
@@ -128,8 +125,42 @@ impl Database {
             let victim = self.transactions[cycle[0]].session;
             self.record(|| Effect::Deadlock(cycle));
             self.fail(victim, self.flavor.deadlock());
+        } else {
+            self.reorder_queues(id);
         }
         true
+    }
+
+    /// A cycle of waits. Only `with_queues` does a request for an advisory lock count as waiting for earlier requests.
+    fn wait_cycle(&self, id: TransactionId, with_queues: bool) -> Option<Vec<TransactionId>> {
+        let mut edges = vec![Vec::new(); self.transactions.len()];
+        for (id, wait) in self.waiters() {
+            edges[id] = match wait.target {
+                Some(Target::Advisory(it)) if with_queues => self.advisory_blockers(id, it),
+                Some(Target::Advisory(it)) => self.advisory_holders(id, it),
+                _ => wait.blockers.clone(),
+            };
+        }
+        cycle_through(id, edges.len(), &|id| &edges[id])
+    }
+
+    /// PostgreSQL aborts no transaction if it can break a cycle by granting a request out of turn.
+    fn reorder_queues(&mut self, id: TransactionId) {
+        let is_only_queued = |database: &Database, id: TransactionId| match database.transactions
+            [id]
+            .wait
+            .as_ref()
+            .and_then(|it| it.target)
+        {
+            Some(Target::Advisory(it)) => database.advisory_holders(id, it).is_empty(),
+            _ => false,
+        };
+        while let Some(cycle) = self.wait_cycle(id, true)
+            && let Some(queued) = cycle.into_iter().rfind(|&it| is_only_queued(self, it))
+            && let Some(wait) = &mut self.transactions[queued].wait
+        {
+            wait.skips_queue = true;
+        }
     }
 
     /// Lets time pass, in which waits reach `lock_timeout` or `innodb_lock_wait_timeout`.

@@ -53,6 +53,8 @@ pub enum Fault {
     TooManyInvariants,
     /// There may be more orders than this limit.
     TooManyOrders(u64),
+    /// In some order the line waits, and no program is left that could end its wait.
+    WaitsForever,
 }
 
 impl Problem {
@@ -81,6 +83,7 @@ impl fmt::Display for Problem {
             Fault::ConditionReads => f.write_str("a condition cannot read a table"),
             Fault::NotBoolean => f.write_str("not one truth value"),
             Fault::TooFewPrograms => f.write_str("fewer than two programs"),
+            Fault::WaitsForever => f.write_str("waits forever in some order"),
             Fault::TooManyLines => f.write_str("too many lines"),
             Fault::TooManyInvariants => f.write_str("too many invariants"),
         }

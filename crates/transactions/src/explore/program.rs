@@ -3,6 +3,7 @@
 use sql::transactional::Statement as Tree;
 
 use super::{Fault, Place, Problem};
+use crate::plan::advisory;
 use crate::script::first_word;
 use crate::{Flavor, SessionId, Sql};
 
@@ -116,6 +117,7 @@ impl Line {
             .as_ref()
             .map_err(|error| (**error).clone())?;
         let role = match (&parsed.statement, condition) {
+            (_, Some(_)) if sql.is_advisory() => return Err(advisory::misplaced().into()),
             (Tree::Select(select), Some((role, _)))
                 if select.source.table.is_none() && parsed.subqueries.is_empty() =>
             {

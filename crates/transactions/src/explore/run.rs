@@ -146,6 +146,11 @@ impl Run {
 
     /// Tests the invariants, once no program is ready.
     pub(super) fn finish(&mut self, scenario: &Scenario) -> Result<(), Problem> {
+        let mut programs = scenario.programs.iter();
+        if let Some(program) = programs.find(|it| self.database.is_waiting(it.session)) {
+            let line = &program.lines[self.clients[program.session].next - 1];
+            return Err(problem(program, line, Fault::WaitsForever));
+        }
         self.broken_invariants = scenario.broken_invariants(&mut self.database)?;
         self.findings[Finding::Broken as usize] = !self.broken_invariants.is_empty()
             || self.clients.iter().any(|it| it.false_assert.is_some());

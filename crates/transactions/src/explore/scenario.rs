@@ -123,7 +123,7 @@ impl Scenario {
             {
                 return Err(at(error.into()));
             }
-            if !sql.is_definition() && !sql.is_about_rows() {
+            if !sql.is_definition() && !sql.is_about_rows() || sql.is_advisory() {
                 return Err(at(Fault::NotSetup));
             }
         }

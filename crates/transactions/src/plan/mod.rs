@@ -3,6 +3,7 @@
 //! Variables and the results of subqueries become constants, so a plan serves one execution.
 
 mod access;
+pub(crate) mod advisory;
 mod aggregate;
 mod insert;
 mod node;
@@ -127,6 +128,7 @@ impl<'a> Planner<'a> {
             self.scope.on(schema, select.source.alias.as_deref())
         });
         (plan.output, plan.order) = Output::of_query(scope, select)?;
+        advisory::check(select, &plan.output, &plan.order)?;
         plan.locking = select.locking;
         if let Some(locking) = select.locking.filter(|_| plan.flavor == Flavor::Postgres) {
             let clauses = [
@@ -183,6 +185,9 @@ impl<'a> Planner<'a> {
             .limit
             .map_or(usize::MAX, |limit| limit.min(u32::MAX.into()) as usize);
         let Some((_, schema)) = &plan.table else {
+            if !plan.output.calls.is_empty() {
+                plan.enough = plan.limit;
+            }
             return Ok(plan);
         };
         let (session, output) = (&self.database.sessions[self.session], &plan.output);

@@ -7,6 +7,7 @@ use small_sort::SmallSort;
 use sql::Value;
 use sql::transactional::{Expr, Item, Op, Select};
 
+use super::advisory::{Advisory, Call};
 use super::aggregate::Aggregate;
 use super::node::Node;
 use super::scope::Scope;
@@ -18,13 +19,15 @@ use crate::{Flavor, Heading, Rows};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Output {
     pub headings: Vec<Heading>,
-    items: Vec<Node>,
+    pub(super) items: Vec<Node>,
+    /// The calls of advisory lock functions, whose results follow the table's columns.
+    pub calls: Vec<Call>,
     pub distinct: bool,
     pub aggregates: Vec<Aggregate>,
     pub group_by: Vec<Node>,
     having: Option<Node>,
     /// The table's number of columns.
-    width: usize,
+    pub width: usize,
 }
 
 impl Output {
@@ -51,7 +54,14 @@ impl Output {
                 }
                 continue;
             };
-            let (node, kind) = scope.bind(expr)?;
+            let (node, kind) = match Advisory::of(expr).filter(|_| scope.allows_advisory_locks()) {
+                Some(function) => {
+                    let (call, kind) = function.bind(scope, &expr.args)?;
+                    output.calls.push(call);
+                    (Node::Column(output.width + output.calls.len() - 1), kind)
+                }
+                None => scope.bind(expr)?,
+            };
             output.headings.push(Heading {
                 name: heading(scope, item, expr),
                 kind,
@@ -83,10 +93,11 @@ impl Output {
                 )
             })
             .collect::<Result<_>>()?;
-        if output
-            .group_by
-            .iter()
-            .any(|key| key.reads(&|at| at >= output.width))
+        if output.calls.is_empty()
+            && output
+                .group_by
+                .iter()
+                .any(|key| key.reads(&|at| at >= output.width))
         {
             return Err(scope.flavor.invalid(
                 ("42803", "aggregate functions are not allowed in GROUP BY"),

@@ -6,6 +6,7 @@ use sql::Value;
 
 use sql::transactional::{Expr, Op};
 
+use super::advisory::{self, Advisory};
 use super::aggregate::Aggregate;
 use super::node::{Function, Node};
 use super::types::agree;
@@ -112,6 +113,9 @@ impl<'a> Scope<'a> {
                 let (database, session, _) = self.context()?;
                 constant(Value::Int(database.sessions[session].last_insert_id))
             }
+            Op::Function(_) if self.flavor == Flavor::Postgres && Advisory::of(expr).is_some() => {
+                Err(advisory::misplaced())
+            }
             Op::Setting(name) => constant(
                 self.context()
                     .and_then(|(database, session, _)| database.setting(session, name))?,
@@ -155,6 +159,11 @@ impl<'a> Scope<'a> {
     pub(super) fn is_native(self) -> bool {
         self.context
             .is_none_or(|(database, session, _)| database.sessions[session].spelling == self.flavor)
+    }
+
+    /// Whether a list of items is that of PostgreSQL's outermost query. RETURNING collects no aggregates.
+    pub(super) fn allows_advisory_locks(self) -> bool {
+        self.flavor == Flavor::Postgres && !self.is_subquery && self.aggregates.is_some()
     }
 
     pub(crate) fn width(self) -> usize {

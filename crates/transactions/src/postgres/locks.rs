@@ -38,6 +38,7 @@ pub(crate) enum Target {
         table: usize,
         row: usize,
     },
+    Advisory(super::advisory::Request),
 }
 
 impl Target {
@@ -298,7 +299,7 @@ impl Database {
             .chain(wanted)
             .filter_map(|(owner, target, is_waiting)| {
                 let (table, row, is_exclusive) = match target {
-                    Target::Table { .. } => return None,
+                    Target::Table { .. } | Target::Advisory(_) => return None,
                     Target::Row {
                         table,
                         row,

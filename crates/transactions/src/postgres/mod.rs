@@ -1,6 +1,7 @@
 //! PostgreSQL's rules. Statements find rows in their snapshot, and lock only those. There are no gap locks;
 //! SERIALIZABLE adds checks that block nobody.
 
+mod advisory;
 mod locks;
 mod scan;
 mod ssi;
@@ -9,13 +10,14 @@ mod write;
 pub(crate) use locks::Target;
 pub(crate) use scan::Scan;
 
-use crate::TransactionId;
 use crate::error::{Error, ErrorKind};
+use crate::{SessionId, TransactionId};
 
 /// What all sessions share, apart from the tables. It stays empty under InnoDB's rules.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Shared {
     locks: Vec<locks::Held>,
+    advisory: Vec<advisory::Grant>,
     pub ssi: ssi::Ssi,
 }
 
@@ -24,6 +26,15 @@ impl Shared {
     pub(crate) fn release(&mut self, owner: TransactionId, after: u32) {
         self.locks
             .retain(|lock| lock.owner != owner || lock.since <= after);
+        self.advisory.retain(|it| {
+            it.request.session.is_some() || it.transaction != owner || it.since <= after
+        });
+    }
+
+    /// The same for a session's own advisory locks.
+    pub(crate) fn release_session(&mut self, session: SessionId, after: u32) {
+        self.advisory
+            .retain(|it| it.request.session != Some(session) || it.since <= after);
     }
 }
 

@@ -1,6 +1,7 @@
 //! The optional suite `isolation`: the same statements on real servers and on the engine.
 #![cfg(unix)]
 
+mod contention;
 mod recorder;
 mod server;
 mod wire;
@@ -32,19 +33,25 @@ enum Verdict {
 #[test]
 #[ignore = "needs PostgreSQL: cargo xtask test isolation"]
 fn random_interleavings_agree_with_postgres() {
-    interleave(Flavor::Postgres);
+    interleave(Flavor::Postgres, random::script);
 }
 
 #[test]
 #[ignore = "needs MariaDB: cargo xtask test isolation"]
 fn random_interleavings_agree_with_mariadb() {
-    interleave(Flavor::InnoDb);
+    interleave(Flavor::InnoDb, random::script);
 }
 
-fn interleave(flavor: Flavor) {
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_advisory_locks_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::advisory);
+}
+
+fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {
-        let mut script = random::script(flavor, seed);
+        let mut script = generate(flavor, seed);
         let verdict = judge(&mut recorder, &script);
         let count = tally.entry(match verdict {
             Verdict::Agrees => "agree",
@@ -151,9 +158,19 @@ fn compare(script: &Script, recording: &Recording) -> Verdict {
 #[test]
 #[ignore = "needs both servers: cargo xtask test isolation"]
 fn the_servers_repeat_the_recordings_with_indexes() {
-    for flavor in [Flavor::Postgres, Flavor::InnoDb] {
+    repeat("indexes", &[Flavor::Postgres, Flavor::InnoDb]);
+}
+
+#[test]
+#[ignore = "needs the servers: cargo xtask test isolation"]
+fn the_servers_repeat_the_recordings_of_the_manuals_features() {
+    repeat("manual", &[Flavor::Postgres]);
+}
+
+fn repeat(file: &str, flavors: &[Flavor]) {
+    for &flavor in flavors {
         let path = format!(
-            "{}/../../tests/conformance/transactions/{}-indexes.jsonl",
+            "{}/../../tests/conformance/transactions/{}-{file}.jsonl",
             env!("CARGO_MANIFEST_DIR"),
             name(flavor)
         );

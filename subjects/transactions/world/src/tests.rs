@@ -94,7 +94,8 @@ fn what_only_the_other_database_lacks_is_a_note() {
 #[test]
 fn a_program_that_cannot_run_is_refused_when_it_is_defined() {
     for (line, reason) in [
-        ("SELECT pg_advisory_xact_lock(1);", "PG_ADVISORY_XACT_LOCK"),
+        ("SELECT pg_sleep(1);", "PG_SLEEP"),
+        ("ASSERT pg_try_advisory_lock(1);", "advisory lock functions"),
         ("BEGIN READ ONLY; DELETE FROM t;", "read-only"),
         ("SELECT v, * FROM t;", "not supported here"),
     ] {
@@ -141,4 +142,57 @@ fn a_line_from_elsewhere_works_or_gets_advice() {
     }
     let refusal = TransactionsWorld::new(1).apply(&"SELECT * FROM pg_locks;".parse().unwrap());
     assert_eq!(refusal.unwrap_err().fix.as_deref(), Some("locks"));
+}
+
+#[test]
+fn an_advisory_lock_is_listed_and_ends_with_its_session() {
+    let lock = "SELECT pg_advisory_lock(7);";
+    let script = format!("{TABLE}\n{lock} {lock}\nB: SELECT pg_advisory_xact_lock_shared(7);");
+    let (world, printed) = run(&script);
+    assert_eq!((world.setup_len(), &*printed), (2, "-- B waits for A"));
+    let listed = run(&format!("{script}\nlocks")).1;
+    assert_eq!(
+        Vec::from_iter(listed.split_whitespace()).join(" "),
+        "A - X advisory 7 (session) ×2 granted B - S advisory 7 (transaction) waiting"
+    );
+    for end in ["disconnect A", "crash"] {
+        let (world, _) = run(&format!("{script}\n{end}"));
+        assert_eq!(world.database().advisory_locks(), []);
+    }
+}
+
+#[test]
+fn a_crash_keeps_only_a_prepared_transactions_advisory_locks() {
+    let (world, _) = run(
+        "BEGIN; SELECT pg_advisory_lock(1), pg_advisory_xact_lock(2); PREPARE TRANSACTION 'x';\ncrash",
+    );
+    let locks = world.database().advisory_locks();
+    assert_eq!(Vec::from_iter(locks.iter().map(|it| it.key.0)), [2]);
+}
+
+#[test]
+fn an_advisory_wait_times_out_although_the_holder_goes_on() {
+    let (_, printed) = run(
+        "A: SELECT pg_advisory_lock(1);\nB: SET lock_timeout = '2s'; SELECT pg_advisory_lock(1);\nwait 1s\nA: BEGIN;\nwait 1s",
+    );
+    assert!(printed.contains("lock timeout"), "{printed}");
+}
+
+#[test]
+fn explore_finds_what_an_advisory_lock_prevents_and_one_that_is_never_released() {
+    let replay = |function: &str, command: &str| {
+        run(&format!(
+            "{TABLE}\ninvariant SELECT MAX(v) = 2 FROM t;\nprogram A, B {{ SELECT {function}(1); \
+            SELECT v FROM t WHERE i = 1 \\gset\nUPDATE t SET v = :v + 1; }}\n{command}"
+        ))
+    };
+    for (function, is_broken) in [
+        ("pg_advisory_xact_lock", false),
+        ("pg_advisory_xact_lock_shared", true),
+    ] {
+        let (world, printed) = replay(function, "explore\nreplay broken");
+        assert_eq!(world.replayed().is_some(), is_broken, "{printed}");
+    }
+    let printed = replay("pg_advisory_lock", "explore").1;
+    assert!(printed.contains("waits forever"), "{printed}");
 }

@@ -23,6 +23,7 @@ mod verbs;
 pub use command::{Choice, Command, name_of_finding, replay_command};
 pub use explore::heading_of;
 pub use history::{Action, Difference, Step};
+pub use inspect::advisory_names;
 pub use problem::explain;
 
 use history::History;

@@ -9,6 +9,9 @@ use super::server::{Server, pause};
 use super::wire::Connection;
 use crate::script::{self, SESSIONS, Script};
 
+/// In place of a statement, this ends the session.
+const DISCONNECT: &str = "disconnect";
+
 pub struct Recorder {
     sessions: Vec<Connection>,
     /// PostgreSQL's process for each session.
@@ -76,8 +79,12 @@ impl Recorder {
                 explains.then(|| self.explain(&sql)).flatten(),
                 pending.len(),
             );
-            self.sessions[session].send(&sql);
-            pending.insert(session, (steps.len(), sql.clone()));
+            if sql == DISCONNECT {
+                self.reconnect(session);
+            } else {
+                self.sessions[session].send(&sql);
+                pending.insert(session, (steps.len(), sql.clone()));
+            }
             let answers = self.settle(&mut pending);
             let releases = answers.len() > 1
                 || sql == "COMMIT"
@@ -105,6 +112,17 @@ impl Recorder {
         }
     }
 
+    /// Replaces a session, and waits until the server has ended the old one.
+    fn reconnect(&mut self, session: usize) {
+        self.sessions[session] = self.server.connect();
+        let new = self.sessions[session].value("SELECT pg_backend_pid()");
+        let old = std::mem::replace(&mut self.processes[session], new);
+        let count = format!("SELECT COUNT(*) FROM pg_stat_activity WHERE pid = {old}");
+        while self.monitor.value(&count) != "0" {
+            pause(1000);
+        }
+    }
+
     fn set_up(&mut self, script: &Script) {
         let level = script.level.name();
         for sql in &script.setup {
@@ -112,7 +130,9 @@ impl Recorder {
         }
         for session in &mut self.sessions {
             session.run(&match script.flavor {
-                Flavor::Postgres => format!("SET default_transaction_isolation = '{level}'"),
+                Flavor::Postgres => format!(
+                    "SELECT pg_advisory_unlock_all(); SET default_transaction_isolation = '{level}'"
+                ),
                 _ => format!(
                     "SET tx_isolation = '{}', innodb_snapshot_isolation = {}",
                     level.replace(' ', "-"),
@@ -234,8 +254,14 @@ impl Recording {
                 .steps
                 .iter()
                 .position(|it| it.answers.contains_key(&at))
-                .expect("every step is answered");
-            let mut json = json!({"session": letter(step.session), "sql": step.sql, "result": self.steps[until].answers[&at]});
+                .unwrap_or(at);
+            let mut json = json!({"session": letter(step.session)});
+            if step.sql == DISCONNECT {
+                json["event"] = json!(DISCONNECT);
+            } else {
+                json["sql"] = json!(step.sql);
+                json["result"] = self.steps[until].answers[&at].clone();
+            }
             let unblocks: Vec<_> = step.answers.keys().filter(|&&other| other != at).collect();
             let fields = [
                 ("blocks", until > at, json!(true)),
@@ -284,7 +310,7 @@ pub fn script_of(flavor: Flavor, case: &Json) -> Script {
             .map(|step| {
                 (
                     usize::from(text(&step["session"]).as_bytes()[0] - b'A'),
-                    text(&step["sql"]),
+                    text(step.get("event").unwrap_or(&step["sql"])),
                 )
             })
             .collect(),

@@ -221,6 +221,19 @@ fn of_step(world: &TransactionsWorld, step: &Step, lang: Lang) -> String {
             "{name}’s SELECT finds no row.",
             "{name} 的 SELECT 没有找到行。"
         ),
+        "SELECT" if step.sql().is_some_and(|it| it.is_advisory()) => {
+            let locks = world.database().advisory_locks();
+            let count = locks
+                .iter()
+                .filter(|it| Some(it.session) == step.session())
+                .count();
+            let held = lesson::plural(count, "advisory lock");
+            say!(
+                lang,
+                "{name} now holds {held}.",
+                "{name} 现在持有 {count} 个咨询锁。"
+            )
+        }
         "SELECT" => of_read(world, step, &result, lang),
         "UPDATE" | "INSERT" | "DELETE" => {
             match (answer.map_or(0, |it| it.matched), has_committed) {

@@ -5,7 +5,9 @@ use lesson::{Lang, say};
 use stage_kit::draw::truncated;
 use transactions::explore::{Finding, Report};
 use transactions::{LockKind, LockView, Rules, TableView, Value, Version};
-use transactions_world::transactions::{TransactionsWorld, heading_of, transaction_name};
+use transactions_world::transactions::{
+    TransactionsWorld, advisory_names, heading_of, transaction_name,
+};
 
 use super::view;
 
@@ -126,27 +128,38 @@ pub(super) fn locks(world: &TransactionsWorld, lang: Lang) -> Table {
         .locks()
         .into_iter()
         .partition(|it| it.is_waiting);
+    let row = |(owner, what): (String, String), is_exclusive, is_waiting| {
+        let mode = match is_exclusive {
+            true => lang.say("exclusive", "排他"),
+            false => lang.say("shared", "共享"),
+        };
+        let state = match is_waiting {
+            true => lang.say("waiting", "等待中"),
+            false => lang.say("granted", "已持有"),
+        };
+        vec![owner, what, mode.into(), state.into()]
+    };
+    let advisory = |is_waiting| {
+        let locks = world.database().advisory_locks().into_iter();
+        locks
+            .filter(move |it| it.is_waiting == is_waiting)
+            .map(move |it| {
+                row(
+                    advisory_names(world, &it, lang),
+                    it.is_exclusive,
+                    is_waiting,
+                )
+            })
+    };
     let rows = waiting.iter().chain(&held).filter_map(|lock| {
         let table = tables.iter().find(|it| it.id == lock.table)?;
         let index = table.indexes.get(lock.index).filter(|_| lock.index > 0);
         let place = index.map_or(table.name.into(), |it| format!("{}.{}", table.name, it.0));
-        let state = if lock.is_waiting {
-            lang.say("waiting", "等待中")
-        } else {
-            lang.say("granted", "已持有")
-        };
-        let mode = if lock.is_exclusive {
-            lang.say("exclusive", "排他")
-        } else {
-            lang.say("shared", "共享")
-        };
-        Some(vec![
-            transaction_name(world, lock.owner),
-            format!("{place} {}", covered(lock, table, lang)),
-            mode.into(),
-            state.into(),
-        ])
+        let what = format!("{place} {}", covered(lock, table, lang));
+        let owner = transaction_name(world, lock.owner);
+        Some(row((owner, what), lock.is_exclusive, lock.is_waiting))
     });
+    let rows = advisory(true).chain(rows).chain(advisory(false));
     table(
         lang.say("Locks", "锁"),
         &lang.say(

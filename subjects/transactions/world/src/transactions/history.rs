@@ -128,10 +128,17 @@ impl Step {
         }
     }
 
+    /// Whether it called advisory lock functions that return nothing.
+    fn is_void(&self) -> bool {
+        let rows = self.result.iter().flatten().flat_map(|it| &it.rows);
+        let mut values = rows.flat_map(|it| &it.values).flatten();
+        self.sql().is_some_and(Sql::is_advisory) && values.all(|it| *it == "".into())
+    }
+
     fn summary(&self, answer: &Answer) -> Sentence {
         let count = answer.matched;
         match (&answer.rows, self.output.split_once("-- ")) {
-            (Some(rows), _) if !rows.values.is_empty() => {
+            (Some(rows), _) if !rows.values.is_empty() && !self.is_void() => {
                 let row =
                     |row: &Vec<_>| Vec::from_iter(row.iter().map(ToString::to_string)).join(", ");
                 let sorted =

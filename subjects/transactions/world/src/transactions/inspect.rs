@@ -1,36 +1,76 @@
 //! The output of `locks` and `cycle`.
 
 use lesson::{Lang, say};
-use transactions::{Conflict, Database, LockKind, LockView, TableView, Value};
+use transactions::{AdvisoryLockView, Conflict, Database, LockKind, LockView, TableView, Value};
 use world_kit::columns;
 
-use super::{Event, TransactionsWorld, transaction_name};
+use super::{Event, TransactionsWorld, name_of, transaction_name};
 
 pub(super) fn locks(world: &TransactionsWorld) -> Event {
     let (locks, tables) = (world.database().locks(), world.database().tables());
-    if locks.is_empty() {
+    let advisory = world.database().advisory_locks();
+    if locks.is_empty() && advisory.is_empty() {
         return Event::note(say!("no row or gap is locked", "没有行锁或间隙锁"));
     }
     let row = |lock: &LockView, lang: Lang| {
         let table = tables.iter().find(|it| it.id == lock.table)?;
         let index = table.indexes.get(lock.index).filter(|_| lock.index > 0);
-        let state = match lock.is_waiting {
-            true => lang.say("waiting", "等待中"),
-            false => lang.say("granted", "已持有"),
-        };
+
         Some(vec![
             transaction_name(world, lock.owner),
             index.map_or(table.name.into(), |it| format!("{}.{}", table.name, it.0)),
             if lock.is_exclusive { "X" } else { "S" }.into(),
             covered(lock, table, lang),
-            state.into(),
+            state(lock.is_waiting, lang),
         ])
     };
     Event::lines(|lang| {
-        columns::table(&Vec::from_iter(
-            locks.iter().filter_map(|lock| row(lock, lang)),
-        ))
+        let advisory = advisory.iter().map(|lock| {
+            let (owner, what) = advisory_names(world, lock, lang);
+            let mode = if lock.is_exclusive { "X" } else { "S" };
+            vec![
+                owner,
+                "-".into(),
+                mode.into(),
+                what,
+                state(lock.is_waiting, lang),
+            ]
+        });
+        let rows = locks.iter().filter_map(|lock| row(lock, lang));
+        columns::table(&Vec::from_iter(rows.chain(advisory)))
     })
+}
+
+fn state(is_waiting: bool, lang: Lang) -> String {
+    match is_waiting {
+        true => lang.say("waiting", "等待中").into(),
+        false => lang.say("granted", "已持有").into(),
+    }
+}
+
+/// What to call an advisory lock's owner, and the lock: `A` and `advisory 7 (session) ×2`.
+#[must_use]
+pub fn advisory_names(
+    world: &TransactionsWorld,
+    lock: &AdvisoryLockView,
+    lang: Lang,
+) -> (String, String) {
+    let (owner, level) = match lock.transaction {
+        Some(id) => (
+            transaction_name(world, id),
+            lang.say("transaction", "事务级"),
+        ),
+        None => (name_of(lock.session).into(), lang.say("session", "会话级")),
+    };
+    let key = match lock.key {
+        (first, Some(second)) => format!("{first}/{second}"),
+        (key, None) => key.to_string(),
+    };
+    let name = say!(lang, "advisory {key} ({level})", "咨询锁 {key}（{level}）");
+    match lock.count {
+        1 => (owner, name),
+        count => (owner, format!("{name} ×{count}")),
+    }
 }
 
 fn covered(lock: &LockView, table: &TableView, lang: Lang) -> String {

@@ -97,6 +97,10 @@ fn fault(fault: &Fault) -> Sentence {
             "these programs may have more than {limit} orders; use fewer statements or fewer programs",
             "这些程序的顺序可能超过 {limit} 种；请减少语句或程序"
         ),
+        Fault::WaitsForever => say!(
+            "in some order this waits forever, for example for a session-level advisory lock, which outlives COMMIT and ROLLBACK; pg_advisory_xact_lock does not",
+            "在某种顺序下这条语句会永远等待，例如等一个会话级咨询锁：它在 COMMIT 和 ROLLBACK 之后仍不释放，pg_advisory_xact_lock 则会释放"
+        ),
         _ => say!("this cannot be explored", "无法探索"),
     }
 }
@@ -120,7 +124,7 @@ pub(super) fn malformed(malformed: Malformed) -> Sentence {
 }
 
 /// How the names of common missing features begin, in Chinese. The others are mostly SQL keywords.
-const FEATURES: [(&str, &str); 16] = [
+const FEATURES: [(&str, &str); 19] = [
     ("joins", "连接（JOIN）"),
     ("foreign keys", "外键"),
     ("correlated subqueries", "关联子查询"),
@@ -131,6 +135,18 @@ const FEATURES: [(&str, &str); 16] = [
     (
         "CREATE and DROP inside a transaction",
         "事务内的 CREATE 和 DROP",
+    ),
+    (
+        "advisory lock functions other than as a whole column of the outermost SELECT",
+        "咨询锁函数的这种用法（它只能单独作为最外层 SELECT 的一列）",
+    ),
+    (
+        "advisory lock functions with DISTINCT, grouping or a locking clause",
+        "咨询锁函数与 DISTINCT、分组或加锁子句同用",
+    ),
+    (
+        "advisory lock keys other than one bigint or two integers",
+        "一个 bigint 或两个 integer 以外的咨询锁键",
     ),
     ("the function ", "函数 "),
     ("the operator ", "运算符 "),

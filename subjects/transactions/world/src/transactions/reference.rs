@@ -48,6 +48,10 @@ pub(super) fn reference() -> Reference {
         "`explore` counts the orders that break an invariant or an `ASSERT`, deadlock, end in an error (failure), abort a transaction even if it is retried, or wait. A program that names its own level keeps it in every row. `switch` keeps the level unless you name one, which then replaces those in the steps.",
         "`explore` 分别统计违反不变量或 `ASSERT`、发生死锁、以错误告终（失败）、有事务被中止（重试成功也算）和出现等待的顺序。程序自己指定的隔离级别在每一行都保持不变。`switch` 默认沿用当前级别；指定级别时，步骤里写的级别也会被替换。",
     )
+    .note(
+        "In PostgreSQL, `SELECT pg_advisory_xact_lock(1)` takes an advisory lock until the transaction ends, and `pg_advisory_lock` until you unlock it or disconnect. The `pg_try_` and `_shared` forms work too. Each call must be a whole column of the outermost `SELECT`.",
+        "在 PostgreSQL 中，`SELECT pg_advisory_xact_lock(1)` 获取咨询锁并持有到事务结束，`pg_advisory_lock` 则持有到解锁或断开连接。也支持 `pg_try_` 和 `_shared` 形式。每次调用必须单独作为最外层 `SELECT` 的一列。",
+    )
     .limit(
         format!("A run has at most {STEPS_MAX} steps, and a table {MAX_ROWS} rows, deleted ones included."),
         format!("一次运行最多 {STEPS_MAX} 步，一张表最多 {MAX_ROWS} 行（含已删除的行）。"),

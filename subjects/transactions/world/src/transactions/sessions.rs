@@ -29,6 +29,7 @@ impl TransactionsWorld {
             let sql = Sql::new(self.rules().flavor, text);
             // A typing error changes nothing, so it does not end the setup.
             let is_setup = self.setup_len() == self.steps().len()
+                && !sql.is_advisory()
                 && (sql.is_definition()
                     || prefix.is_none()
                         && (sql.is_about_rows() || sql.statement().tree().is_err()));

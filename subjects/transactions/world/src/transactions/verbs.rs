@@ -81,8 +81,8 @@ pub(super) const VERBS: &[Verb] = &[
     Verb::new(
         "locks",
         "locks",
-        "List the locks on rows and gaps",
-        "列出行锁和间隙锁",
+        "List the locks on rows and gaps, and advisory locks",
+        "列出行锁、间隙锁和咨询锁",
     ),
     Verb::new(
         "cycle",

@@ -38,8 +38,8 @@ pub(super) struct Mark {
 impl Moment {
     pub(super) fn of(world: &TransactionsWorld, keys_max: usize) -> Moment {
         let (steps, present) = (world.steps(), owned_locks(world.database()));
-        let deadlock =
-            view::last_deadlock(world).filter(|it| it.0 + 1 == steps.len() || present.is_empty());
+        let is_quiet = present.is_empty() && view::waits(world).is_empty();
+        let deadlock = view::last_deadlock(world).filter(|it| it.0 + 1 == steps.len() || is_quiet);
         let Some((at, cycle)) = deadlock else {
             return Moment {
                 waits: view::waits(world),

@@ -1,0 +1,67 @@
+//! Seeded interleavings of three sessions that compete for a few explicit locks.
+
+use fastrand::Rng;
+use transactions::{Flavor, Level};
+
+use crate::script::{SESSIONS, Script};
+
+/// Advisory locks at both levels, among row locks.
+pub fn advisory(flavor: Flavor, seed: u64) -> Script {
+    script(flavor, seed, |rng| {
+        let mut all = transaction(
+            rng,
+            &[
+                "SELECT pg_advisory_lock(?)",
+                "SELECT pg_advisory_lock_shared(?)",
+                "SELECT pg_advisory_xact_lock(?)",
+                "SELECT pg_advisory_xact_lock_shared(?)",
+                "SELECT pg_advisory_xact_lock_shared(id), v FROM t",
+                "SELECT pg_try_advisory_lock(?)",
+                "SELECT pg_try_advisory_xact_lock_shared(?)",
+                "SELECT pg_advisory_unlock(?)",
+                "SELECT pg_advisory_unlock_shared(?)",
+                "UPDATE t SET v = v + 1 WHERE id = ?",
+            ],
+        );
+        all.push("SELECT pg_advisory_unlock_all()".into());
+        all
+    })
+}
+
+fn script(flavor: Flavor, seed: u64, session: fn(&mut Rng) -> Vec<String>) -> Script {
+    let (mut rng, mut steps) = (Rng::with_seed(seed), Vec::new());
+    let mut sessions = Vec::from_iter((0..SESSIONS).map(|id| (id, session(&mut rng))));
+    while !sessions.is_empty() {
+        let at = rng.usize(..sessions.len());
+        steps.push((sessions[at].0, sessions[at].1.remove(0)));
+        sessions.retain(|session| !session.1.is_empty());
+    }
+    let setup = [
+        "CREATE TABLE t (id INT PRIMARY KEY, k INT UNIQUE, v INT)",
+        "INSERT INTO t VALUES (1, 1, 0), (2, 2, 0)",
+    ];
+    Script {
+        flavor,
+        level: Level::ALL[rng.usize(..4)],
+        snapshot_isolation: false,
+        setup: setup.map(String::from).into(),
+        steps,
+    }
+}
+
+/// A few of the statements, with a key for `?`.
+fn transaction(rng: &mut Rng, statements: &[&str]) -> Vec<String> {
+    let mut all = Vec::from_iter((0..rng.usize(2..=4)).map(|_| {
+        statements[rng.usize(..statements.len())].replace('?', ["1", "1", "2"][rng.usize(..3)])
+    }));
+    if rng.u8(..6) > 0 {
+        if rng.u8(..5) == 0 {
+            let at = rng.usize(..all.len());
+            all.insert(at + 1, "ROLLBACK TO s".into());
+            all.insert(at, "SAVEPOINT s".into());
+        }
+        all.insert(0, "BEGIN".into());
+    }
+    all.push(["COMMIT", "COMMIT", "ROLLBACK"][rng.usize(..3)].into());
+    all
+}
