@@ -218,6 +218,20 @@ pub struct Locking {
     pub nowait: bool,
     /// SKIP LOCKED.
     pub skip_locked: bool,
+    /// PostgreSQL's weaker form of the mode: FOR NO KEY UPDATE or FOR KEY SHARE.
+    pub is_weak: bool,
+}
+
+impl Locking {
+    /// The clause as PostgreSQL writes it, without options.
+    pub fn name(self) -> &'static str {
+        match (self.exclusive, self.is_weak) {
+            (true, false) => "FOR UPDATE",
+            (true, true) => "FOR NO KEY UPDATE",
+            (false, false) => "FOR SHARE",
+            (false, true) => "FOR KEY SHARE",
+        }
+    }
 }
 
 /// UPDATE or DELETE.

@@ -114,8 +114,9 @@ impl Database {
     fn check_writable(&self, transaction: TransactionId, plan: &Plan, tag: &str) -> Result<()> {
         let command = match plan.locking {
             _ if !self.transactions[transaction].read_only || plan.table.is_none() => return Ok(()),
-            Some(locking) if locking.exclusive => "SELECT FOR UPDATE",
-            Some(_) if self.flavor == Flavor::Postgres => "SELECT FOR SHARE",
+            Some(locking) if locking.exclusive || self.flavor == Flavor::Postgres => {
+                &format!("SELECT {}", locking.name())
+            }
             _ if tag == "SELECT" => return Ok(()),
             _ => tag,
         };

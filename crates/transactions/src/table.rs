@@ -50,6 +50,8 @@ pub struct Version {
     pub is_deletion: bool,
     /// How many of the table's indexes it has reached. A write can wait between two.
     pub(crate) indexed: usize,
+    /// Whether its writer held PostgreSQL's strongest row lock, as one that deletes the row or changes a key does.
+    pub(crate) locks_key: bool,
 }
 
 impl Table {

@@ -143,6 +143,7 @@ impl Database {
             values,
             is_deletion,
             indexed: 0,
+            locks_key: self.has_locked_key(writer, table, row),
         };
         self.record(|| Effect::Wrote {
             table,

@@ -75,10 +75,23 @@ pub struct LockView {
     pub kind: LockKind,
     /// X rather than S.
     pub is_exclusive: bool,
+    /// Whether it is PostgreSQL's FOR KEY SHARE, which allows updates that change no unique key.
+    pub is_key_share: bool,
     /// Whether it has not been granted.
     pub is_waiting: bool,
     /// Whether it follows only from an uncommitted write. InnoDB lists such a lock once another transaction meets it.
     pub is_implicit: bool,
+}
+
+impl LockView {
+    /// `X`, `S`, or `KS` for FOR KEY SHARE.
+    pub fn mode(&self) -> &'static str {
+        match (self.is_exclusive, self.is_key_share) {
+            (true, _) => "X",
+            (_, true) => "KS",
+            _ => "S",
+        }
+    }
 }
 
 /// One of PostgreSQL's advisory locks, or a request for one.

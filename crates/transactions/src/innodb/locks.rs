@@ -193,6 +193,7 @@ impl Database {
                 row,
                 kind,
                 is_exclusive: exclusive,
+                is_key_share: false,
                 is_waiting,
                 is_implicit,
             }

@@ -130,6 +130,11 @@ impl<'a> Planner<'a> {
         (plan.output, plan.order) = Output::of_query(scope, select)?;
         advisory::check(select, &plan.output, &plan.order)?;
         plan.locking = select.locking;
+        if plan.flavor == Flavor::InnoDb
+            && plan.locking.is_some_and(|it| it.is_weak && !it.exclusive)
+        {
+            return Err(Error::unsupported("FOR KEY SHARE"));
+        }
         if let Some(locking) = select.locking.filter(|_| plan.flavor == Flavor::Postgres) {
             let clauses = [
                 (select.distinct, "DISTINCT clause"),
@@ -137,10 +142,7 @@ impl<'a> Planner<'a> {
                 (plan.output.is_grouped(), "aggregate functions"),
             ];
             if let Some((_, clause)) = clauses.iter().find(|it| it.0) {
-                let message = format!(
-                    "FOR {} is not allowed with {clause}",
-                    if locking.exclusive { "UPDATE" } else { "SHARE" }
-                );
+                let message = format!("{} is not allowed with {clause}", locking.name());
                 return Err(Error::postgres(ErrorKind::Invalid, "0A000", message));
             }
         }

@@ -3,6 +3,7 @@
 use small_sort::SmallSort;
 use sql::transactional::{Parsed, Select, Statement as Tree};
 
+use super::strength::Strength;
 use crate::plan::is_prepared_view;
 use crate::wait::Step;
 use crate::{Database, Level, LockKind, LockView, TransactionId};
@@ -30,10 +31,10 @@ pub(crate) enum Target {
     Row {
         table: usize,
         row: usize,
-        exclusive: bool,
+        strength: Strength,
         queues: bool,
     },
-    /// The end of a transaction that wrote the same unique key to this row.
+    /// The end of a transaction that wrote to this row, such as the same unique key.
     Key {
         table: usize,
         row: usize,
@@ -42,6 +43,16 @@ pub(crate) enum Target {
 }
 
 impl Target {
+    /// A row lock that is granted, or is asked for outside the queue.
+    pub(super) fn held_row((table, row): (usize, usize), strength: Strength) -> Target {
+        Target::Row {
+            table,
+            row,
+            strength,
+            queues: false,
+        }
+    }
+
     /// Whether both are on the same thing, and if so whether they conflict.
     fn conflicts(self, other: Target) -> Option<bool> {
         match (self, other) {
@@ -52,16 +63,16 @@ impl Target {
                 Target::Row {
                     table,
                     row,
-                    exclusive,
+                    strength,
                     ..
                 },
                 Target::Row {
                     table: t,
                     row: r,
-                    exclusive: e,
+                    strength: s,
                     ..
                 },
-            ) if (table, row) == (t, r) => Some(exclusive || e),
+            ) if (table, row) == (t, r) => Some(strength.conflicts(s)),
             _ => None,
         }
     }
@@ -72,6 +83,8 @@ pub(super) struct Held {
     pub owner: TransactionId,
     target: Target,
     pub since: u32,
+    /// For FOR KEY SHARE, the ID of the oldest version that it has locked.
+    shared_from: Option<u32>,
 }
 
 impl Database {
@@ -150,18 +163,41 @@ impl Database {
         id: TransactionId,
         table: usize,
         row: usize,
-        exclusive: bool,
+        strength: Strength,
     ) -> bool {
-        self.holders(
-            id,
-            Target::Row {
-                table,
-                row,
-                exclusive,
-                queues: false,
-            },
-        )
-        .is_empty()
+        self.holders(id, Target::held_row((table, row), strength))
+            .is_empty()
+    }
+
+    /// Whether a transaction has locked a row FOR UPDATE, or as strongly.
+    pub(crate) fn has_locked_key(&self, id: TransactionId, table: usize, row: usize) -> bool {
+        let strongest = Target::held_row((table, row), Strength::Update);
+        self.holds(id, |held| held == strongest)
+    }
+
+    /// Notes which version a transaction has just locked FOR KEY SHARE.
+    pub(super) fn share_from(&mut self, id: TransactionId, row: (usize, usize), version: u32) {
+        let target = Target::held_row(row, Strength::KeyShare);
+        for lock in &mut self.postgres.locks {
+            if (lock.owner, lock.target) == (id, target) {
+                lock.shared_from.get_or_insert(version);
+            }
+        }
+    }
+
+    /// Another transaction that has FOR KEY SHARE on a version. No other lock remains on one that has been replaced.
+    pub(super) fn key_sharer(
+        &self,
+        id: TransactionId,
+        row: (usize, usize),
+        version: u32,
+    ) -> Option<TransactionId> {
+        let target = Target::held_row(row, Strength::KeyShare);
+        let locks = self.postgres.locks.iter();
+        locks
+            .filter(|it| it.owner != id && it.target == target)
+            .find(|it| it.shared_from.is_some_and(|from| from <= version))
+            .map(|it| it.owner)
     }
 
     /// The first waiter for a row waits for one holder at a time, and later waiters wait for it. A request passes that
@@ -170,21 +206,16 @@ impl Database {
         &mut self,
         id: TransactionId,
         (table, row): (usize, usize),
-        exclusive: bool,
+        strength: Strength,
         is_following: bool,
     ) -> Step<()> {
         self.assign_id(id);
-        let mut target = Target::Row {
-            table,
-            row,
-            exclusive,
-            queues: false,
-        };
+        let mut target = Target::held_row((table, row), strength);
         if !is_following && !self.holds(id, |held| held.conflicts(target).is_some()) {
             target = Target::Row {
                 table,
                 row,
-                exclusive,
+                strength,
                 queues: true,
             };
         }
@@ -214,15 +245,7 @@ impl Database {
             return Err(self.wait_for(id, Some(target), blockers));
         }
         self.transactions[id].wait = None;
-        self.hold(
-            id,
-            Target::Row {
-                table,
-                row,
-                exclusive,
-                queues: false,
-            },
-        );
+        self.hold(id, Target::held_row((table, row), strength));
         Ok(())
     }
 
@@ -238,6 +261,7 @@ impl Database {
                 owner,
                 target,
                 since,
+                shared_from: None,
             });
         }
     }
@@ -298,16 +322,20 @@ impl Database {
         let views = held
             .chain(wanted)
             .filter_map(|(owner, target, is_waiting)| {
-                let (table, row, is_exclusive) = match target {
+                let (table, row, strength) = match target {
                     Target::Table { .. } | Target::Advisory(_) => return None,
                     Target::Row {
                         table,
                         row,
-                        exclusive,
+                        strength,
                         ..
-                    } => (table, row, exclusive),
-                    Target::Key { table, row } => (table, row, false),
+                    } => (table, row, strength),
+                    Target::Key { table, row } => (table, row, Strength::Share),
                 };
+                // Both exclusive modes are listed as one lock.
+                if strength == Strength::NoKeyUpdate && self.has_locked_key(owner, table, row) {
+                    return None;
+                }
                 Some(LockView {
                     owner,
                     table,
@@ -315,7 +343,8 @@ impl Database {
                     key: None,
                     row: Some(row),
                     kind: LockKind::Record,
-                    is_exclusive,
+                    is_exclusive: strength >= Strength::NoKeyUpdate,
+                    is_key_share: strength == Strength::KeyShare,
                     is_waiting,
                     is_implicit: false,
                 })

@@ -5,6 +5,7 @@ mod advisory;
 mod locks;
 mod scan;
 mod ssi;
+mod strength;
 mod write;
 
 pub(crate) use locks::Target;

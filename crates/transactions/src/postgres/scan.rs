@@ -4,8 +4,9 @@ use std::collections::VecDeque;
 
 use small_sort::SmallSort;
 
-use super::concurrent;
 use super::ssi::Read;
+use super::strength::Strength;
+use super::{Target, concurrent};
 use crate::error::Result;
 use crate::plan::{Action, Plan, sorted};
 use crate::schema::Values;
@@ -165,10 +166,7 @@ impl Database {
         at: usize,
         locked: &mut Vec<(usize, u32)>,
     ) -> Step<Option<Values>> {
-        let (table, exclusive) = (
-            plan.table(),
-            plan.locking.is_none_or(|locking| locking.exclusive),
-        );
+        let table = plan.table();
         let chain = &self.tables[table].rows[row];
         let (seen, current) = (
             &chain.versions[at],
@@ -176,15 +174,36 @@ impl Database {
                 .expect("the snapshot shows a version")
                 .clone(),
         );
-        let (is_replaced, is_free) = (
-            current.id != seen.id,
-            self.is_free(id, table, row, exclusive),
+        let (strength, newer) = (
+            Strength::of_plan(plan, &seen.values)?,
+            &chain.versions[at + 1..],
         );
+        // FOR KEY SHARE passes updates that kept the keys, and returns the old version. It then locks the newer ones,
+        // and there it ignores NOWAIT and SKIP LOCKED.
+        if strength == Strength::KeyShare
+            && newer.first().is_some_and(|it| !it.locks_key)
+            && !newer.iter().any(|it| it.locks_key && it.id <= current.id)
+        {
+            let seen = seen.clone();
+            self.lock_row(id, (table, row), strength, true)?;
+            self.share_from(id, (table, row), seen.id);
+            locked.push((row, seen.id));
+            return Ok(Some(seen.values));
+        }
+        let is_replaced = current.id != seen.id;
+        // On its way to the newest version, a request of any strength waits for that version's writer.
+        let writer =
+            (is_replaced && chain.newest().id != current.id).then(|| chain.newest().writer);
+        let is_free = writer.is_none() && self.is_free(id, table, row, strength);
         // The new row is computed and checked before the lock is asked for.
         if let (Action::Update(assignments), true) = (&plan.action, is_replaced || !is_free) {
             plan.assign(assignments, &seen.values)?;
         }
-        if is_replaced && self.transactions[id].keeps_snapshot() {
+        // A request learns that its version was replaced only once no lock on that version conflicts with it.
+        let sharer = (is_replaced && strength == Strength::Update)
+            .then(|| self.key_sharer(id, (table, row), seen.id))
+            .flatten();
+        if is_replaced && self.transactions[id].keeps_snapshot() && sharer.is_none() {
             let is_deleted = chain.versions[at + 1].is_deletion && plan.locking.is_none();
             return Err(concurrent(if is_deleted { "delete" } else { "update" }).into());
         }
@@ -201,12 +220,17 @@ impl Database {
                 );
                 return Err(self.flavor.lock_not_available(&message).into());
             }
-            _ => self.lock_row(
-                id,
-                (table, row),
-                exclusive,
-                is_replaced && chain.newest().id != current.id,
-            )?,
+            _ if let Some(sharer) = sharer => {
+                let target = Target::held_row((table, row), strength);
+                return Err(self.wait_for(id, Some(target), vec![sharer]));
+            }
+            _ if let (Some(writer), Strength::KeyShare) = (writer, strength) => {
+                return Err(self.wait_for(id, Some(Target::Key { table, row }), vec![writer]));
+            }
+            _ => self.lock_row(id, (table, row), strength, writer.is_some())?,
+        }
+        if strength == Strength::KeyShare {
+            self.share_from(id, (table, row), current.id);
         }
         locked.push((row, current.id));
         Ok((!is_replaced || plan.matches(&current.values)?).then_some(current.values))

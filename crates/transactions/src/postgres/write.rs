@@ -3,6 +3,7 @@
 use sql::Value;
 
 use super::ssi::Read;
+use super::strength::Strength;
 use super::{Target, concurrent};
 use crate::change::Write;
 use crate::plan::{Plan, Upsert};
@@ -29,6 +30,12 @@ impl Database {
                 && let Some(row) = self.find_conflict(id, plan, upsert, &values)?
             {
                 return Ok(Some(row));
+            }
+            // After a wait, the new values may change a key although those from the snapshot did not.
+            if let (Some(row), Some(old)) = (write.row, &write.old)
+                && Strength::of_update(schema, old, &values) == Strength::Update
+            {
+                self.lock_row(id, (table, row), Strength::Update, false)?;
             }
             self.assign_id(id);
             let replaced = write
@@ -74,7 +81,8 @@ impl Database {
                 continue;
             };
             if !upsert.assignments.is_empty() {
-                self.lock_row(id, (table, row), true, false)?;
+                let strength = Strength::of_assignments(plan.schema(), &upsert.assignments);
+                self.lock_row(id, (table, row), strength, false)?;
             }
             let is_visible = self.sees(id, self.tables[table].rows[row].newest().writer);
             return match is_visible || !self.transactions[id].keeps_snapshot() {

@@ -48,6 +48,12 @@ fn random_advisory_locks_agree_with_postgres() {
     interleave(Flavor::Postgres, contention::advisory);
 }
 
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_row_lock_modes_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::row_modes);
+}
+
 fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {

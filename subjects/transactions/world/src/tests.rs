@@ -196,3 +196,14 @@ fn explore_finds_what_an_advisory_lock_prevents_and_one_that_is_never_released()
     let printed = replay("pg_advisory_lock", "explore").1;
     assert!(printed.contains("waits forever"), "{printed}");
 }
+
+#[test]
+fn a_key_share_lock_is_listed_beside_the_update_that_it_allows() {
+    let (_, listed) = run(&format!(
+        "{TABLE}\nA: BEGIN; SELECT v FROM t WHERE i = 1 FOR KEY SHARE;\nB: BEGIN; UPDATE t SET v = 1 WHERE i = 1;\nlocks"
+    ));
+    assert_eq!(
+        Vec::from_iter(listed.split_whitespace()).join(" "),
+        "A t KS record 1 granted B t X record 1 granted"
+    );
+}

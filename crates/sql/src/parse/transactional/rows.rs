@@ -42,17 +42,14 @@ impl Reader {
     }
 
     fn cut_locking(&self, text: &mut String) -> Outcome<Option<Locking>> {
-        // Without FOR KEY SHARE, FOR NO KEY UPDATE conflicts with the same modes as FOR UPDATE.
         let clauses = [
             ("FOR UPDATE", true, true),
             // MariaDB lacks this, but MySQL's manual uses it throughout.
             ("FOR SHARE", false, true),
             ("FOR NO KEY UPDATE", true, self.is_postgres()),
+            ("FOR KEY SHARE", false, self.is_postgres()),
             ("LOCK IN SHARE MODE", false, !self.is_postgres()),
         ];
-        if find(text, "FOR KEY SHARE").is_some() {
-            return Err(unsupported("FOR KEY SHARE"));
-        }
         let found = clauses.iter().find_map(|(words, exclusive, is_known)| {
             Some((find(text, words)?, *exclusive, *is_known))
         });
@@ -63,6 +60,7 @@ impl Reader {
             eat(text, &mut clause.start, "FOR");
             return Err(self.syntax_error(text, clause.start));
         }
+        let is_weak = find(&text[clause.clone()], "KEY").is_some();
         let end = &mut clause.end;
         if eat(text, end, "OF") || eat(text, end, "WAIT") {
             return Err(unsupported("OF and WAIT in a locking clause"));
@@ -83,6 +81,7 @@ impl Reader {
             exclusive,
             nowait,
             skip_locked,
+            is_weak,
         }))
     }
 

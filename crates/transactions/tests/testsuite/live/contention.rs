@@ -28,6 +28,31 @@ pub fn advisory(flavor: Flavor, seed: u64) -> Script {
     })
 }
 
+/// The four modes of row locks, and writes that keep or change a key.
+pub fn row_modes(flavor: Flavor, seed: u64) -> Script {
+    script(flavor, seed, |rng| {
+        transaction(
+            rng,
+            &[
+                "SELECT * FROM t WHERE id = ? FOR KEY SHARE",
+                "SELECT * FROM t ORDER BY id FOR KEY SHARE",
+                "SELECT * FROM t WHERE id = ? FOR KEY SHARE NOWAIT",
+                "SELECT * FROM t ORDER BY id FOR KEY SHARE SKIP LOCKED",
+                "SELECT * FROM t WHERE id = ? FOR SHARE",
+                "SELECT * FROM t WHERE id = ? FOR NO KEY UPDATE",
+                "SELECT * FROM t WHERE id = ? FOR UPDATE",
+                "UPDATE t SET v = v + 1 WHERE id = ?",
+                "UPDATE t SET k = k, v = 7 WHERE id = ?",
+                "UPDATE t SET k = k + 10 * v WHERE id = ?",
+                "UPDATE t SET k = k + 10 WHERE id = ?",
+                "DELETE FROM t WHERE id = ?",
+                "INSERT INTO t VALUES (?, ?, 0) ON CONFLICT (id) DO UPDATE SET v = 5",
+                "INSERT INTO t VALUES (?, ?, 0) ON CONFLICT (id) DO UPDATE SET k = t.k",
+            ],
+        )
+    })
+}
+
 fn script(flavor: Flavor, seed: u64, session: fn(&mut Rng) -> Vec<String>) -> Script {
     let (mut rng, mut steps) = (Rng::with_seed(seed), Vec::new());
     let mut sessions = Vec::from_iter((0..SESSIONS).map(|id| (id, session(&mut rng))));

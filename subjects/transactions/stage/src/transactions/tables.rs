@@ -155,7 +155,12 @@ pub(super) fn locks(world: &TransactionsWorld, lang: Lang) -> Table {
         let table = tables.iter().find(|it| it.id == lock.table)?;
         let index = table.indexes.get(lock.index).filter(|_| lock.index > 0);
         let place = index.map_or(table.name.into(), |it| format!("{}.{}", table.name, it.0));
-        let what = format!("{place} {}", covered(lock, table, lang));
+        let clause = if lock.is_key_share {
+            " (FOR KEY SHARE)"
+        } else {
+            ""
+        };
+        let what = format!("{place} {}{clause}", covered(lock, table, lang));
         let owner = transaction_name(world, lock.owner);
         Some(row((owner, what), lock.is_exclusive, lock.is_waiting))
     });

@@ -19,7 +19,7 @@ pub(super) fn locks(world: &TransactionsWorld) -> Event {
         Some(vec![
             transaction_name(world, lock.owner),
             index.map_or(table.name.into(), |it| format!("{}.{}", table.name, it.0)),
-            if lock.is_exclusive { "X" } else { "S" }.into(),
+            lock.mode().into(),
             covered(lock, table, lang),
             state(lock.is_waiting, lang),
         ])

@@ -52,6 +52,10 @@ pub(super) fn reference() -> Reference {
         "In PostgreSQL, `SELECT pg_advisory_xact_lock(1)` takes an advisory lock until the transaction ends, and `pg_advisory_lock` until you unlock it or disconnect. The `pg_try_` and `_shared` forms work too. Each call must be a whole column of the outermost `SELECT`.",
         "在 PostgreSQL 中，`SELECT pg_advisory_xact_lock(1)` 获取咨询锁并持有到事务结束，`pg_advisory_lock` 则持有到解锁或断开连接。也支持 `pg_try_` 和 `_shared` 形式。每次调用必须单独作为最外层 `SELECT` 的一列。",
     )
+    .note(
+        "PostgreSQL has four row lock modes. `locks` shows `FOR UPDATE` and `FOR NO KEY UPDATE` as X, `FOR SHARE` as S, and `FOR KEY SHARE` as KS. KS blocks only `FOR UPDATE`, `DELETE`, and an `UPDATE` that changes a unique key.",
+        "PostgreSQL 有四种行锁模式。`locks` 把 `FOR UPDATE` 和 `FOR NO KEY UPDATE` 显示为 X，`FOR SHARE` 显示为 S，`FOR KEY SHARE` 显示为 KS。KS 只阻塞 `FOR UPDATE`、`DELETE` 和修改唯一键的 `UPDATE`。",
+    )
     .limit(
         format!("A run has at most {STEPS_MAX} steps, and a table {MAX_ROWS} rows, deleted ones included."),
         format!("一次运行最多 {STEPS_MAX} 步，一张表最多 {MAX_ROWS} 行（含已删除的行）。"),

@@ -144,6 +144,7 @@ fn axis(frame: &SessionsFrame, moment: &Moment, grid: &Grid, bottom: f64, shapes
             width * 0.34,
         ),
         0 if frame.is_compact() => String::new(),
+        0 if moment.marks.iter().any(|it| it.mode == "KS") => "KS = FOR KEY SHARE".into(),
         0 => lang.say("X exclusive, S shared", "X 排他，S 共享").into(),
         _ => say!(lang, "+{others} elsewhere", "别处还有 {others} 个"),
     };
@@ -194,7 +195,7 @@ fn lock(frame: &SessionsFrame, grid: &Grid, moment: &Moment, mark: &Mark) -> Htm
         true => ("waits", "hollow dashed", "b small"),
         false => (identity(mark.session), "solid", "on b small"),
     };
-    let (origin, mode) = ((0.0, 0.0), if mark.is_exclusive { "X" } else { "S" });
+    let (origin, mode) = ((0.0, 0.0), mark.mode);
     // A request shares its place with a lock that the session already holds there.
     let shares = |it: &Mark| {
         !it.is_waiting

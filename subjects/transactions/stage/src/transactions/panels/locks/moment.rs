@@ -31,7 +31,8 @@ pub(super) struct Mark {
     /// The position of its key, or of the key after its gap.
     pub(super) key: usize,
     pub(super) kind: LockKind,
-    pub(super) is_exclusive: bool,
+    /// `KS`, `S` or `X`, which sort by strength.
+    pub(super) mode: &'static str,
     pub(super) is_waiting: bool,
 }
 
@@ -129,18 +130,18 @@ impl Moment {
                 session: *session,
                 key: at - start,
                 kind,
-                is_exclusive: lock.is_exclusive,
+                mode: lock.mode(),
                 is_waiting: lock.is_waiting,
             }));
             moment.hidden += usize::from(marks.is_empty());
             for mark in marks {
                 match moment.marks.iter_mut().find(|it| {
                     **it == Mark {
-                        is_exclusive: it.is_exclusive,
+                        mode: it.mode,
                         ..mark
                     }
                 }) {
-                    Some(same) => same.is_exclusive |= mark.is_exclusive,
+                    Some(same) => same.mode = same.mode.max(mark.mode),
                     None => moment.marks.push(mark),
                 }
             }
