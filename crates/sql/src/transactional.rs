@@ -90,6 +90,8 @@ pub struct Modes {
     pub read_only: Option<bool>,
     /// WITH CONSISTENT SNAPSHOT.
     pub snapshot: bool,
+    /// DEFERRABLE or NOT DEFERRABLE.
+    pub deferrable: Option<bool>,
 }
 
 /// PostgreSQL's table lock modes, from the weakest to the strongest.

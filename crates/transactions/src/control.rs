@@ -38,6 +38,16 @@ impl Database {
             Tree::Select(_) | Tree::Insert(_) | Tree::Edit(_) | Tree::LockTable(..) => {
                 return self.start(id, parsed).map(|()| None);
             }
+            Tree::Begin(modes) | Tree::SetTransaction(modes)
+                if modes.deferrable == Some(true) && self.flavor == Flavor::InnoDb =>
+            {
+                return Err(Error::unsupported("DEFERRABLE"));
+            }
+            Tree::SetSession(modes) if modes.deferrable == Some(true) => {
+                return Err(Error::unsupported(
+                    "SET SESSION CHARACTERISTICS .. DEFERRABLE",
+                ));
+            }
             Tree::Begin(modes) => self.begin_block(id, *modes)?,
             Tree::Commit | Tree::Rollback => {
                 let commits = matches!(tree, Tree::Commit) && status != Status::Failed;
@@ -119,6 +129,12 @@ impl Database {
             Some(_) if transaction.read_only && modes.read_only == Some(false) => {
                 "transaction read-write mode must be set before any query"
             }
+            _ if modes.deferrable.is_some() && !transaction.savepoints.is_empty() => {
+                "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction"
+            }
+            Some(_) if modes.deferrable.is_some() => {
+                "SET TRANSACTION [NOT] DEFERRABLE must be called before any query"
+            }
             _ => "",
         };
         if !problem.is_empty() {
@@ -126,6 +142,7 @@ impl Database {
         }
         transaction.level = modes.level.unwrap_or(transaction.level);
         transaction.read_only = modes.read_only.unwrap_or(transaction.read_only);
+        transaction.deferrable = modes.deferrable.unwrap_or(transaction.deferrable);
         if modes.snapshot {
             transaction.first_table = Some(0);
         }

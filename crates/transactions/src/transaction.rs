@@ -32,6 +32,7 @@ pub(crate) struct Transaction {
     pub state: State,
     pub level: Level,
     pub read_only: bool,
+    pub deferrable: bool,
     /// The clock when the current snapshot was taken.
     pub snapshot: Option<u32>,
     /// The clock when it first wrote or locked a row, which is when PostgreSQL gives it an ID.
@@ -79,6 +80,7 @@ impl Database {
             state: State::Active,
             level: next.level.unwrap_or(owner.level),
             read_only: next.read_only.unwrap_or(owner.read_only),
+            deferrable: false,
             snapshot: None,
             first_write: None,
             first_table: None,
@@ -230,6 +232,7 @@ impl Database {
         }
         let now = self.tick();
         self.transactions[id].committed = now;
+        self.discard_unsafe_snapshots(id);
         self.postgres.ssi.commit(id, now);
         self.finish(id, State::Committed);
         self.record(|| Effect::Committed(id));

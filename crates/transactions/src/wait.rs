@@ -138,6 +138,7 @@ impl Database {
             edges[id] = match wait.target {
                 Some(Target::Advisory(it)) if with_queues => self.advisory_blockers(id, it),
                 Some(Target::Advisory(it)) => self.advisory_holders(id, it),
+                Some(Target::SafeSnapshot) => Vec::new(),
                 _ => wait.blockers.clone(),
             };
         }
@@ -179,6 +180,7 @@ impl Database {
             let due: Option<(u64, SessionId)> = self
                 .waiters()
                 .into_iter()
+                .filter(|it| it.1.target != Some(Target::SafeSnapshot))
                 .filter_map(left)
                 .min_by_key(|it| it.0)
                 .filter(|it| it.0 <= ms);

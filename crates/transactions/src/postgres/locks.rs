@@ -6,7 +6,7 @@ use sql::transactional::{Parsed, Select, Statement as Tree};
 use super::strength::Strength;
 use crate::plan::is_prepared_view;
 use crate::wait::Step;
-use crate::{Database, Level, LockKind, LockView, TransactionId};
+use crate::{Database, LockKind, LockView, TransactionId};
 
 /// For each mode of `sql::transactional::TABLE_LOCKS`, the modes that conflict with it. The first is the lowest bit.
 const TABLE_CONFLICTS: [u8; 8] = [
@@ -40,6 +40,8 @@ pub(crate) enum Target {
         row: usize,
     },
     Advisory(super::advisory::Request),
+    /// Not a lock, so neither `lock_timeout` nor the deadlock detector ends the wait.
+    SafeSnapshot,
 }
 
 impl Target {
@@ -109,14 +111,7 @@ impl Database {
             Tree::Insert(insert) => Some((&insert.table, ROW_EXCLUSIVE)),
             _ => None,
         };
-        if self.transactions[id].keeps_snapshot() && self.transactions[id].snapshot.is_none() {
-            self.ensure_snapshot(id);
-            if self.transactions[id].level == Level::Serializable {
-                self.postgres
-                    .ssi
-                    .join(id, self.clock, self.transactions[id].read_only);
-            }
-        }
+        self.first_snapshot(id)?;
         for (name, mode) in own
             .into_iter()
             .chain(parsed.subqueries.iter().filter_map(of_query))
@@ -323,7 +318,9 @@ impl Database {
             .chain(wanted)
             .filter_map(|(owner, target, is_waiting)| {
                 let (table, row, strength) = match target {
-                    Target::Table { .. } | Target::Advisory(_) => return None,
+                    Target::Table { .. } | Target::Advisory(_) | Target::SafeSnapshot => {
+                        return None;
+                    }
                     Target::Row {
                         table,
                         row,

@@ -4,6 +4,7 @@
 mod advisory;
 mod locks;
 mod scan;
+mod snapshot;
 mod ssi;
 mod strength;
 mod write;

@@ -251,12 +251,28 @@ impl Ssi {
         Ok(())
     }
 
-    pub(crate) fn commit(&mut self, id: TransactionId, now: u32) {
-        let earliest_out = self
-            .writers(id)
+    /// The members that may still commit a write.
+    pub(super) fn open_writers(&self) -> Vec<TransactionId> {
+        let open = self.members.iter().filter(|it| it.committed == NEVER);
+        open.filter(|it| !it.is_read_only && !it.is_doomed)
+            .map(|it| it.id)
+            .collect()
+    }
+
+    pub(super) fn has_written(&self, id: TransactionId) -> bool {
+        self.get(id).is_some_and(|it| it.has_written)
+    }
+
+    /// When the first of the committed members prepared to which it has an edge.
+    pub(super) fn earliest_out(&self, id: TransactionId) -> Option<u32> {
+        self.writers(id)
             .filter(|it| it.committed != NEVER)
             .map(|it| it.prepared)
-            .min();
+            .min()
+    }
+
+    pub(crate) fn commit(&mut self, id: TransactionId, now: u32) {
+        let earliest_out = self.earliest_out(id);
         if let Some(member) = self.get_mut(id) {
             member.committed = now;
             member.is_read_only |= !member.has_written;

@@ -54,6 +54,12 @@ fn random_row_lock_modes_agree_with_postgres() {
     interleave(Flavor::Postgres, contention::row_modes);
 }
 
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_deferrable_readers_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::deferrable);
+}
+
 fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {

@@ -207,3 +207,12 @@ fn a_key_share_lock_is_listed_beside_the_update_that_it_allows() {
         "A t KS record 1 granted B t X record 1 granted"
     );
 }
+
+#[test]
+fn the_wait_for_a_safe_snapshot_has_no_lock_timeout() {
+    let (world, _) = run(&format!(
+        "database postgres level=serializable\n{TABLE}\nA: BEGIN; DELETE FROM t;\n\
+        B: SET lock_timeout = 1; BEGIN READ ONLY DEFERRABLE; SELECT 1;\nwait 1s"
+    ));
+    assert!(world.database().waits_for_snapshot(1));
+}

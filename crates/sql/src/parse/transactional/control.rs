@@ -112,8 +112,12 @@ impl Reader {
                 }
             } else if !self.is_postgres() && cursor.eat("WITH CONSISTENT SNAPSHOT") {
                 modes.snapshot = true;
-            } else if !cursor.eat("NOT DEFERRABLE") {
-                cursor.refuse(" DEFERRABLE SNAPSHOT ", "TRANSACTION .. ")?;
+            } else if self.is_postgres() && cursor.eat("DEFERRABLE") {
+                modes.deferrable = Some(true);
+            } else if self.is_postgres() && cursor.eat("NOT DEFERRABLE") {
+                modes.deferrable = Some(false);
+            } else {
+                cursor.refuse(" SNAPSHOT ", "TRANSACTION .. ")?;
                 return if needs_one {
                     Err(cursor.unexpected())
                 } else {

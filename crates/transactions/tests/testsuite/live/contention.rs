@@ -53,6 +53,26 @@ pub fn row_modes(flavor: Flavor, seed: u64) -> Script {
     })
 }
 
+/// A reader that waits for a safe snapshot, among serializable writers. It is its session's only transaction, because
+/// `pg_safe_snapshot_blocking_pids` can miss the wait of a later one.
+pub fn deferrable(flavor: Flavor, seed: u64) -> Script {
+    let mut script = script(flavor, seed, |rng| {
+        transaction(
+            rng,
+            &[
+                "SELECT * FROM t WHERE id = ?",
+                "UPDATE t SET v = v + 1 WHERE id = ?",
+            ],
+        )
+    });
+    script.level = Level::Serializable;
+    script.steps.retain(|step| step.0 != 0);
+    let at = script.steps.len() - 1 - (seed % 4) as usize;
+    let reader = ["BEGIN READ ONLY DEFERRABLE", "SELECT * FROM t"].map(|sql| (0, sql.into()));
+    script.steps.splice(at..at, reader);
+    script
+}
+
 fn script(flavor: Flavor, seed: u64, session: fn(&mut Rng) -> Vec<String>) -> Script {
     let (mut rng, mut steps) = (Rng::with_seed(seed), Vec::new());
     let mut sessions = Vec::from_iter((0..SESSIONS).map(|id| (id, session(&mut rng))));

@@ -194,7 +194,7 @@ impl Recorder {
             waits.push((
                 process,
                 self.monitor.value(&format!(
-                    "SELECT array_to_string(pg_blocking_pids({process}), ' ')"
+                    "SELECT array_to_string(pg_blocking_pids({process}) || pg_safe_snapshot_blocking_pids({process}), ' ')"
                 )),
             ));
         }

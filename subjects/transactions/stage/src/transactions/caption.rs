@@ -196,6 +196,16 @@ fn of_step(world: &TransactionsWorld, step: &Step, lang: Lang) -> String {
     let result = truncated(&view::result(step, lang), RESULT_MAX);
     if step.is_waiting() {
         let others = view::names(&step.blockers, lang);
+        if step
+            .session()
+            .is_some_and(|it| world.database().waits_for_snapshot(it))
+        {
+            return say!(
+                lang,
+                "{name}’s {verb} needs a safe snapshot, and waits for {others}.",
+                "{name} 的 {verb} 需要安全快照，正在等待 {others}。"
+            );
+        }
         return say!(
             lang,
             "{name}’s {verb} needs a lock, and waits for {others}.",

@@ -56,6 +56,10 @@ pub(super) fn reference() -> Reference {
         "PostgreSQL has four row lock modes. `locks` shows `FOR UPDATE` and `FOR NO KEY UPDATE` as X, `FOR SHARE` as S, and `FOR KEY SHARE` as KS. KS blocks only `FOR UPDATE`, `DELETE`, and an `UPDATE` that changes a unique key.",
         "PostgreSQL 有四种行锁模式。`locks` 把 `FOR UPDATE` 和 `FOR NO KEY UPDATE` 显示为 X，`FOR SHARE` 显示为 S，`FOR KEY SHARE` 显示为 KS。KS 只阻塞 `FOR UPDATE`、`DELETE` 和修改唯一键的 `UPDATE`。",
     )
+    .note(
+        "After PostgreSQL's `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE`, the first query waits for a safe snapshot. The transaction then cannot have a serialization failure.",
+        "在 PostgreSQL 中执行 `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE` 后，第一条查询会等待安全快照，此后该事务不会发生串行化失败。",
+    )
     .limit(
         format!("A run has at most {STEPS_MAX} steps, and a table {MAX_ROWS} rows, deleted ones included."),
         format!("一次运行最多 {STEPS_MAX} 步，一张表最多 {MAX_ROWS} 行（含已删除的行）。"),
