@@ -101,6 +101,8 @@ impl Reader {
             text = text.replace(&format!("{SUBQUERY}{number}"), written);
         }
         text.replace(respell::EXISTS, "EXISTS")
+            .replace(&format!("{}.", respell::OWN_TABLE), "")
+            .replace(respell::OWN_TABLE, "*")
     }
 }
 

@@ -97,7 +97,7 @@ fn a_program_that_cannot_run_is_refused_when_it_is_defined() {
         ("SELECT pg_sleep(1);", "PG_SLEEP"),
         ("ASSERT pg_try_advisory_lock(1);", "advisory lock functions"),
         ("BEGIN READ ONLY; DELETE FROM t;", "read-only"),
-        ("SELECT v, * FROM t;", "not supported here"),
+        ("SELECT xmin, * FROM t;", "not supported here"),
     ] {
         let (world, printed) = run(&format!("{TABLE}\nprogram A {{ {line} }}"));
         assert!(
@@ -140,8 +140,16 @@ fn a_line_from_elsewhere_works_or_gets_advice() {
         let printed = run(script).1;
         assert!(printed.contains(expected), "{script}: {printed}");
     }
-    let refusal = TransactionsWorld::new(1).apply(&"SELECT * FROM pg_locks;".parse().unwrap());
-    assert_eq!(refusal.unwrap_err().fix.as_deref(), Some("locks"));
+    for (database, sql) in [
+        ("postgres", "SELECT relation::regclass, * FROM pg_locks;"),
+        ("mariadb", "SELECT * FROM performance_schema.data_locks;"),
+        ("mariadb", "SHOW ENGINE INNODB STATUS;"),
+    ] {
+        let (mut world, printed) = run(&format!("database {database}\n{sql}"));
+        assert!(printed.contains("type locks"), "{printed}");
+        let refusal = world.apply(&sql.parse().unwrap());
+        assert_eq!(refusal.unwrap_err().fix.as_deref(), Some("locks"));
+    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Turns the parser's queries and terms into the public tree, and refuses what that has no place for.
 
 use super::Reader;
-use super::respell::{EXISTS, SUBQUERY, VARIABLE};
+use super::respell::{EXISTS, OWN_TABLE, SUBQUERY, VARIABLE};
 use crate::error::{Error, Result};
 use crate::statement::{IndexHint, Name, TableName};
 use crate::syntax::{self, Body, Clause, Form, OrderKey, Query, Term};
@@ -33,6 +33,7 @@ impl Reader {
             if let syntax::Item::Star(names, _) = item
                 && names
                     .last()
+                    .filter(|name| *name != OWN_TABLE)
                     .is_some_and(|name| own.is_none_or(|own| !own.eq_ignore_ascii_case(name)))
             {
                 return Err(Error::unsupported(

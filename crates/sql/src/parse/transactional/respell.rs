@@ -12,6 +12,8 @@ pub(super) const VARIABLE: &str = "@@user$";
 pub(super) const SUBQUERY: &str = "@@subquery$";
 /// Stands for EXISTS, whose operand the grammar expects to be a query.
 pub(super) const EXISTS: &str = "exists$";
+/// Qualifies a `*` after another column, where the grammar accepts only `table.*`.
+pub(super) const OWN_TABLE: &str = "table$";
 
 const MAX_SUBQUERIES: usize = 8;
 
@@ -23,7 +25,6 @@ const LACKING_IN_POSTGRES: &[(&str, &str)] = &[
     (": :", "casts with ::"),
     ("| |", "the operator ||"),
     ("[", "arrays"),
-    (", *", "* after another column"),
     ("~", "regular expressions"),
     ("^", "the operator ^"),
     ("FILTER (", "FILTER"),
@@ -82,7 +83,7 @@ impl Reader {
                 }
                 Lexeme::Blank => text.push(' '),
                 Lexeme::Word
-                    if [VARIABLE, SUBQUERY, EXISTS].iter().any(|own| {
+                    if [VARIABLE, SUBQUERY, EXISTS, OWN_TABLE].iter().any(|own| {
                         token
                             .to_ascii_lowercase()
                             .contains(own.trim_start_matches('@'))
@@ -198,6 +199,7 @@ fn from_postgres(token: &str, previous: &str, rest: &str) -> Outcome<String> {
         .strip_prefix('"')
         .and_then(|name| name.strip_suffix('"'));
     match token.as_bytes()[0] {
+        b'*' if previous == "," => Ok(format!("{OWN_TABLE}.*")),
         b'@' => Err(unsupported("the operator @, and MySQL's variables")),
         b'`' => Err(ParseError::Syntax(token[..1].into(), rest.into())),
         b'E' | b'e' if rest[1..].starts_with('\'') => Err(unsupported("escape strings")),

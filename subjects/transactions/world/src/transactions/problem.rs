@@ -176,15 +176,17 @@ pub(super) fn refuse(problem: Problem) -> Refusal {
 
 pub(super) fn unsupported(error: &Error, sql: &Sql) -> Refusal {
     let text = sql.text().to_ascii_lowercase();
-    if ["pg_locks", "data_lock", "innodb_lock", "innodb status"]
+    if ["pg_locks", "data_lock", "innodb_lock", "show engine "]
         .iter()
         .any(|it| text.contains(it) && !text.starts_with("set"))
     {
-        let why = say!(
-            "the simulator lists its locks with a command of its own",
-            "模拟器用自己的命令列出锁"
-        );
-        return Refusal::new(lacks(error)).why(why).fix("locks");
+        let what = lacks(error);
+        let (en, zh) = (what.en(), what.zh());
+        return Refusal::new(say!(
+            "{en}; to list the locks, type locks",
+            "{zh}；要列出锁，请输入 locks"
+        ))
+        .fix("locks");
     }
     let word = first_word(&text).to_ascii_uppercase();
     Refusal::new(lacks(error)).why(say!(
