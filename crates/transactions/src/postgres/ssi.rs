@@ -145,6 +145,11 @@ impl Ssi {
         }
     }
 
+    /// A writer's lock on a row does the work of its mark, unless ROLLBACK TO could release that lock.
+    pub(super) fn unmark(&mut self, id: TransactionId, version: Read) {
+        self.marks.retain(|&mark| mark != (id, version));
+    }
+
     /// A write replaces a version, adds a row to a table, or adds an entry to an index.
     pub(super) fn wrote(&mut self, id: TransactionId, what: Read) -> Result<()> {
         self.check_doomed(id, "conflict in checking")?;
@@ -153,9 +158,6 @@ impl Ssi {
         };
         writer.has_written = true;
         let snapshot = writer.snapshot;
-        // Its lock on the row now does the work of its mark.
-        self.marks
-            .retain(|&mark| mark != (id, what) || !matches!(what, Read::Version(..)));
         let overlaps = |reader| {
             self.get(reader)
                 .is_some_and(|it| reader != id && !it.is_doomed && it.committed > snapshot)

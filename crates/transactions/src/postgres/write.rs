@@ -44,6 +44,10 @@ impl Database {
             self.postgres
                 .ssi
                 .wrote(id, replaced.unwrap_or(Read::Table(table)))?;
+            if let Some(version) = replaced.filter(|_| self.transactions[id].savepoints.is_empty())
+            {
+                self.postgres.ssi.unmark(id, version);
+            }
             let row = *write.row.get_or_insert(self.tables[table].rows.len());
             self.add_version(id, (table, row), values.clone(), write.new.is_none())?;
             write.has_version = true;
