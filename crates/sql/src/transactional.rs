@@ -152,6 +152,10 @@ pub enum Statement {
     RollbackPrepared(String),
     /// LOCK TABLE, with a position in [`TABLE_LOCKS`], and whether it has NOWAIT.
     LockTable(String, usize, bool),
+    /// MySQL's LOCK TABLES, with `true` for WRITE.
+    LockTables(Vec<(String, bool)>),
+    /// UNLOCK TABLES.
+    UnlockTables,
     /// CREATE TABLE.
     CreateTable(Table),
     /// CREATE INDEX on a table.

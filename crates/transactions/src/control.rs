@@ -48,7 +48,24 @@ impl Database {
                     "SET SESSION CHARACTERISTICS .. DEFERRABLE",
                 ));
             }
-            Tree::Begin(modes) => self.begin_block(id, *modes)?,
+            Tree::LockTables(_) => {
+                self.before_lock_tables(id)?;
+                return self.start(id, parsed).map(|()| None);
+            }
+            Tree::UnlockTables if self.flavor == Flavor::Postgres => {
+                return Err(Error::unsupported("UNLOCK TABLES"));
+            }
+            Tree::UnlockTables => {
+                if self.has_locked_tables(id) {
+                    self.end_block(id, true)?;
+                    self.unlock_tables(id);
+                }
+                Answer::done("UNLOCK TABLES")
+            }
+            Tree::Begin(modes) => {
+                self.unlock_tables(id);
+                self.begin_block(id, *modes)?
+            }
             Tree::Commit | Tree::Rollback => {
                 let commits = matches!(tree, Tree::Commit) && status != Status::Failed;
                 self.end_block(id, commits)?;

@@ -106,6 +106,7 @@ pub struct Database {
     pub(crate) versions: u32,
     pub(crate) postgres: postgres::Shared,
     pub(crate) locks: Vec<innodb::Lock>,
+    pub(crate) metadata: Vec<innodb::metadata::Held>,
     pub(crate) journal: Option<Journal>,
     /// The replies of the current call.
     pub(crate) replies: Vec<Reply>,
@@ -124,6 +125,7 @@ impl Database {
             versions: 0,
             postgres: postgres::Shared::default(),
             locks: Vec::new(),
+            metadata: Vec::new(),
             journal: Some(Journal::default()),
             replies: Vec::new(),
         }
@@ -198,6 +200,7 @@ impl Database {
         let fresh = self.defaults.clone();
         let closed = std::mem::replace(self.session(session), fresh);
         self.postgres.release_session(session, 0);
+        self.unlock_tables(session);
         if closed.running.is_some() {
             self.replies.push(Reply {
                 session,

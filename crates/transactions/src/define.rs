@@ -21,6 +21,14 @@ impl Database {
                 "CREATE, DROP and TRUNCATE inside a transaction",
             ));
         }
+        if self.has_locked_tables(id)
+            || self.table_lockers().next().is_some()
+                && !matches!(tree, Tree::CreateTable(it) if self.table_named(&it.name).is_err())
+        {
+            return Err(Error::unsupported(
+                "CREATE, DROP and TRUNCATE under LOCK TABLES",
+            ));
+        }
         let own = self.sessions[id].transaction;
         let is_in_use = self
             .transactions

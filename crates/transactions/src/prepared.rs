@@ -44,7 +44,9 @@ impl Database {
             _ if let Some((name, state)) = self.sessions[id].xa.clone() => {
                 return self.continue_xa(id, tree, &name, state);
             }
-            Tree::XaStart(_) if status != Status::Idle => return Err(outside()),
+            Tree::XaStart(_) if status != Status::Idle || self.has_locked_tables(id) => {
+                return Err(outside());
+            }
             Tree::XaStart(name) => {
                 self.check_unused(name)?;
                 let answer = self.begin_block(id, Modes::default())?;
@@ -105,7 +107,7 @@ impl Database {
                 None
             }
             (Tree::Select(select), Xa::Idle) if select.source.table.is_none() => return Ok(None),
-            (Tree::Set(..) | Tree::SetSession(_), _)
+            (Tree::Set(..) | Tree::SetSession(_) | Tree::UnlockTables, _)
             | (
                 Tree::Select(_)
                 | Tree::Insert(_)

@@ -19,6 +19,8 @@ pub(crate) struct Running {
     parsed: Rc<Parsed>,
     pub mark: Mark,
     has_tables: bool,
+    /// Whether it has begun a transaction block, because autocommit is off.
+    begins_block: bool,
     /// The rows of the subqueries that have ended.
     results: Vec<Rows>,
     current: Option<Execution>,
@@ -28,18 +30,26 @@ pub(crate) struct Running {
     suspended: Option<Execution>,
 }
 
+impl Running {
+    /// Whether its transaction does not exist yet in MariaDB, which begins one only once the tables are locked.
+    pub(crate) fn is_before_block(&self) -> bool {
+        self.begins_block && !self.has_tables
+    }
+}
+
 impl Database {
     pub(crate) fn start(&mut self, id: SessionId, parsed: Rc<Parsed>) -> Result<()> {
         if matches!(parsed.statement, Tree::LockTable(..)) {
             if self.flavor == Flavor::InnoDb {
-                return Err(Error::unsupported("LOCK TABLES"));
+                return Err(Error::unsupported("PostgreSQL's LOCK TABLE"));
             }
             self.require_block(id, "LOCK TABLE")?;
         }
         // MariaDB begins a transaction only for a statement that has a table.
-        let has_table = !parsed.subqueries.is_empty()
-            || !matches!(&parsed.statement, Tree::Select(it) if it.source.table.is_none());
-        if !self.sessions[id].autocommit && self.sessions[id].status == Status::Idle && has_table {
+        let has_table = has_table(&parsed);
+        let begins_block =
+            !self.sessions[id].autocommit && self.sessions[id].status == Status::Idle && has_table;
+        if begins_block {
             self.begin_block(id, Modes::default())?;
         }
         let next = self.sessions[id].next;
@@ -55,19 +65,13 @@ impl Database {
         if !self.transactions[transaction].keeps_snapshot() {
             self.transactions[transaction].snapshot = None;
         }
-        if has_table
-            && self.sessions[id].snapshot_isolation
-            && self.flavor == Flavor::InnoDb
-            && self.transactions[transaction].level == Level::Serializable
-        {
-            self.ensure_snapshot(transaction);
-        }
         let running = Running {
             is_probing: has_lazy_subqueries(&parsed),
             suspended: None,
             parsed,
             mark: self.mark(transaction),
             has_tables: false,
+            begins_block,
             results: Vec::new(),
             current: None,
         };
@@ -127,6 +131,18 @@ impl Database {
         );
         if !running.has_tables && self.flavor == Flavor::Postgres {
             self.open_tables(transaction, &parsed)?;
+        }
+        if !running.has_tables && self.flavor == Flavor::InnoDb {
+            self.lock_metadata(transaction, &parsed)?;
+            if matches!(parsed.statement, Tree::LockTables(_)) {
+                return Ok(Answer::done("LOCK TABLES"));
+            }
+            if has_table(&parsed)
+                && self.sessions[session].snapshot_isolation
+                && self.transactions[transaction].level == Level::Serializable
+            {
+                self.ensure_snapshot(transaction);
+            }
         }
         running.has_tables = true;
         if running.is_probing
@@ -211,6 +227,11 @@ impl Database {
             .take_if(|it| it.scan.is_none() && it.found.is_empty());
         Ok(ended.map(Execution::finish).transpose()?)
     }
+}
+
+fn has_table(parsed: &Parsed) -> bool {
+    !parsed.subqueries.is_empty()
+        || !matches!(&parsed.statement, Tree::Select(it) if it.source.table.is_none())
 }
 
 /// Whether it is an UPDATE that has subqueries, and none in WHERE or ORDER BY.

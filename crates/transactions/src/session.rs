@@ -282,6 +282,7 @@ impl Database {
         }
         let spoils = match self.flavor {
             Flavor::Postgres => !matches!(error.kind, ErrorKind::Unsupported | ErrorKind::Failed),
+            Flavor::InnoDb if running.as_ref().is_some_and(|it| it.is_before_block()) => true,
             Flavor::InnoDb => matches!(error.kind, ErrorKind::Deadlock | ErrorKind::Serialization),
         };
         if in_block && spoils && session.xa.as_ref().is_none_or(|xa| xa.1 != Xa::Prepared) {

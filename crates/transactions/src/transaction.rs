@@ -201,6 +201,10 @@ impl Database {
             self.locks.retain(|lock| lock.owner != id);
             self.grant_requests();
         }
+        // MariaDB releases the later table locks only if InnoDB holds no lock at all.
+        if self.transactions[id].structures.is_empty() {
+            self.release_metadata(id, mark.clock);
+        }
     }
 
     pub(crate) fn undo_last(&mut self, id: TransactionId) {
@@ -259,6 +263,7 @@ impl Database {
         let owner = &mut self.sessions[transaction.session];
         owner.transaction.take_if(|current| *current == id);
         self.postgres.release(id, 0);
+        self.release_metadata(id, 0);
         self.locks.retain(|lock| lock.owner != id);
         self.grant_requests();
     }

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use small_sort::SmallSort;
 
+use crate::innodb::metadata;
 use crate::postgres::Target;
 use crate::{Database, Effect, Error, Flavor, Reply, SessionId, TransactionId};
 
@@ -25,7 +26,7 @@ impl From<Error> for Stop {
 pub(crate) struct Wait {
     /// Empty once InnoDB has granted the lock.
     pub blockers: Vec<TransactionId>,
-    /// What PostgreSQL waits for. InnoDB's request is in its lock table.
+    /// What it waits for, unless that is a request in InnoDB's lock table.
     pub target: Option<Target>,
     /// The clock when it joined the queue.
     pub since: u32,
@@ -67,6 +68,22 @@ impl Database {
         Stop::Wait
     }
 
+    /// A wait that has one timeout and one deadlock check, whoever holds the lock meanwhile.
+    pub(crate) fn wait_in_queue(
+        &mut self,
+        id: TransactionId,
+        target: Target,
+        blockers: Vec<TransactionId>,
+    ) -> Stop {
+        match &mut self.transactions[id].wait {
+            Some(wait) if wait.target == Some(target) => {
+                wait.blockers = blockers;
+                Stop::Wait
+            }
+            _ => self.wait_for(id, Some(target), blockers),
+        }
+    }
+
     /// The waiting transactions, the longest-waiting first.
     pub(crate) fn waiters(&self) -> Vec<(TransactionId, &Wait)> {
         let current = self
@@ -82,8 +99,17 @@ impl Database {
 
     /// Lets the waiters run until none can, and returns the replies of this call.
     pub(crate) fn settle(&mut self) -> Vec<Reply> {
-        while self.check_deadlocks() || self.wake_one() {}
+        self.run_waiters();
         std::mem::take(&mut self.replies)
+    }
+
+    pub(crate) fn run_waiters(&mut self) {
+        while self.check_deadlocks() || self.wake_one() {}
+    }
+
+    fn waits_for_metadata(&self, id: TransactionId) -> bool {
+        let wait = self.transactions[id].wait.as_ref();
+        wait.is_some_and(|it| matches!(it.target, Some(Target::Metadata(_))))
     }
 
     /// Tells whether a waiter got further.
@@ -118,13 +144,25 @@ impl Database {
             .is_checked = true;
         if let Some(mut cycle) = self.wait_cycle(id, false) {
             // Each of PostgreSQL's waiters checks once, so the one that closes the cycle finds it and aborts itself.
-            if self.flavor == Flavor::InnoDb {
-                let lightest = (0..cycle.len()).min_by_key(|&at| self.weight(cycle[at]));
-                cycle.rotate_left(lightest.unwrap_or(0));
-            }
+            let (at, error) = match self.flavor {
+                Flavor::Postgres => (0, self.flavor.deadlock()),
+                _ if self.waits_for_metadata(id) => {
+                    // The same request may close another cycle.
+                    self.transactions[id]
+                        .wait
+                        .iter_mut()
+                        .for_each(|it| it.is_checked = false);
+                    self.metadata_victim(&cycle)
+                }
+                Flavor::InnoDb => {
+                    let lightest = (0..cycle.len()).min_by_key(|&at| self.weight(cycle[at]));
+                    (lightest.unwrap_or(0), self.flavor.deadlock())
+                }
+            };
+            cycle.rotate_left(at);
             let victim = self.transactions[cycle[0]].session;
             self.record(|| Effect::Deadlock(cycle));
-            self.fail(victim, self.flavor.deadlock());
+            self.fail(victim, error);
         } else {
             self.reorder_queues(id);
         }
@@ -133,9 +171,12 @@ impl Database {
 
     /// A cycle of waits. Only `with_queues` does a request for an advisory lock count as waiting for earlier requests.
     fn wait_cycle(&self, id: TransactionId, with_queues: bool) -> Option<Vec<TransactionId>> {
+        let is_metadata = self.waits_for_metadata(id);
         let mut edges = vec![Vec::new(); self.transactions.len()];
         for (id, wait) in self.waiters() {
             edges[id] = match wait.target {
+                _ if self.waits_for_metadata(id) != is_metadata => Vec::new(),
+                Some(Target::Metadata(it)) => self.metadata_blockers(id, it),
                 Some(Target::Advisory(it)) if with_queues => self.advisory_blockers(id, it),
                 Some(Target::Advisory(it)) => self.advisory_holders(id, it),
                 Some(Target::SafeSnapshot) => Vec::new(),
@@ -170,12 +211,11 @@ impl Database {
         loop {
             let left = |(id, wait): (TransactionId, &Wait)| {
                 let session = self.transactions[id].session;
-                Some((
-                    self.sessions[session]
-                        .lock_timeout_ms?
-                        .saturating_sub(wait.waited_ms),
-                    session,
-                ))
+                let timeout = match self.waits_for_metadata(id) {
+                    true => metadata::TIMEOUT_MS,
+                    false => self.sessions[session].lock_timeout_ms?,
+                };
+                Some((timeout.saturating_sub(wait.waited_ms), session))
             };
             let due: Option<(u64, SessionId)> = self
                 .waiters()

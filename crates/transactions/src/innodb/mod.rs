@@ -3,6 +3,7 @@
 
 mod gaps;
 mod locks;
+pub(crate) mod metadata;
 mod queue;
 mod scan;
 mod write;

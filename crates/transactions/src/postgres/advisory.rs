@@ -9,7 +9,7 @@ use super::Target;
 use crate::error::{Error, ErrorKind, Result};
 use crate::execution::Execution;
 use crate::plan::advisory::{Advisory, Verb};
-use crate::wait::{Step, Stop};
+use crate::wait::Step;
 use crate::{AdvisoryLockView, Database, SessionId, TransactionId};
 
 const MAX_LOCKS: usize = 1000;
@@ -89,18 +89,10 @@ impl Database {
     }
 
     fn lock_advisory(&mut self, id: TransactionId, request: Request) -> Step<()> {
-        let (target, blockers) = (
-            Some(Target::Advisory(request)),
-            self.advisory_blockers(id, request),
-        );
-        match &mut self.transactions[id].wait {
-            _ if blockers.is_empty() => Ok(self.grant_advisory(id, request)?),
-            // It is one wait, with one timeout and one deadlock check, whoever holds the lock meanwhile.
-            Some(wait) if wait.target == target => {
-                wait.blockers = blockers;
-                Err(Stop::Wait)
-            }
-            _ => Err(self.wait_for(id, target, blockers)),
+        let blockers = self.advisory_blockers(id, request);
+        match blockers.is_empty() {
+            true => Ok(self.grant_advisory(id, request)?),
+            false => Err(self.wait_in_queue(id, Target::Advisory(request), blockers)),
         }
     }
 

@@ -42,6 +42,8 @@ pub(crate) enum Target {
     Advisory(super::advisory::Request),
     /// Not a lock, so neither `lock_timeout` nor the deadlock detector ends the wait.
     SafeSnapshot,
+    /// MariaDB's lock on a table, for which a statement waits in the same way.
+    Metadata(crate::innodb::metadata::Request),
 }
 
 impl Target {
@@ -318,9 +320,6 @@ impl Database {
             .chain(wanted)
             .filter_map(|(owner, target, is_waiting)| {
                 let (table, row, strength) = match target {
-                    Target::Table { .. } | Target::Advisory(_) | Target::SafeSnapshot => {
-                        return None;
-                    }
                     Target::Row {
                         table,
                         row,
@@ -328,6 +327,7 @@ impl Database {
                         ..
                     } => (table, row, strength),
                     Target::Key { table, row } => (table, row, Strength::Share),
+                    _ => return None,
                 };
                 // Both exclusive modes are listed as one lock.
                 if strength == Strength::NoKeyUpdate && self.has_locked_key(owner, table, row) {

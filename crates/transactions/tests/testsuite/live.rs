@@ -60,6 +60,12 @@ fn random_deferrable_readers_agree_with_postgres() {
     interleave(Flavor::Postgres, contention::deferrable);
 }
 
+#[test]
+#[ignore = "needs MariaDB: cargo xtask test isolation"]
+fn random_table_locks_agree_with_mariadb() {
+    interleave(Flavor::InnoDb, contention::lock_tables);
+}
+
 fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {
@@ -170,17 +176,17 @@ fn compare(script: &Script, recording: &Recording) -> Verdict {
 #[test]
 #[ignore = "needs both servers: cargo xtask test isolation"]
 fn the_servers_repeat_the_recordings_with_indexes() {
-    repeat("indexes", &[Flavor::Postgres, Flavor::InnoDb]);
+    repeat("indexes");
 }
 
 #[test]
-#[ignore = "needs the servers: cargo xtask test isolation"]
+#[ignore = "needs both servers: cargo xtask test isolation"]
 fn the_servers_repeat_the_recordings_of_the_manuals_features() {
-    repeat("manual", &[Flavor::Postgres]);
+    repeat("manual");
 }
 
-fn repeat(file: &str, flavors: &[Flavor]) {
-    for &flavor in flavors {
+fn repeat(file: &str) {
+    for flavor in [Flavor::Postgres, Flavor::InnoDb] {
         let path = format!(
             "{}/../../tests/conformance/transactions/{}-{file}.jsonl",
             env!("CARGO_MANIFEST_DIR"),

@@ -28,16 +28,31 @@ impl Script {
         database
     }
 
-    /// The steps, and a COMMIT for each session that does not end with one.
+    /// The steps, then what releases the locks that outlive a transaction, and a COMMIT for each session that does not end with one.
     pub fn completed(&self) -> Vec<(usize, String)> {
+        let mut steps = self.steps.clone();
+        for (lock, unlock) in [
+            ("LOCK TABLES ", "UNLOCK TABLES"),
+            ("advisory_lock", "SELECT pg_advisory_unlock_all()"),
+        ] {
+            for session in 0..SESSIONS {
+                let own = self.steps.iter().rev().filter(|step| step.0 == session);
+                if own
+                    .take_while(|step| step.1 != unlock)
+                    .any(|step| step.1.contains(lock))
+                {
+                    steps.extend(["COMMIT", unlock].map(|sql| (session, sql.into())));
+                }
+            }
+        }
         let is_open = |session: &usize| {
-            let last = self.steps.iter().rfind(|step| step.0 == *session);
+            let last = steps.iter().rfind(|step| step.0 == *session);
             last.is_some_and(|step| step.1 != "COMMIT" && step.1 != "ROLLBACK")
         };
         let commits = (0..SESSIONS)
             .filter(is_open)
             .map(|session| (session, "COMMIT".into()));
-        self.steps.iter().cloned().chain(commits).collect()
+        steps.iter().cloned().chain(commits).collect()
     }
 }
 

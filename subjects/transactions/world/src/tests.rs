@@ -224,3 +224,13 @@ fn the_wait_for_a_safe_snapshot_has_no_lock_timeout() {
     ));
     assert!(world.database().waits_for_snapshot(1));
 }
+
+#[test]
+fn lock_tables_outlasts_a_commit_and_innodbs_timeout() {
+    let script = format!(
+        "database mariadb\n{TABLE}\nmysql> SET autocommit=0;\nmysql> LOCK TABLES t WRITE;\nmysql> COMMIT;\nB: SELECT * FROM t;\nwait 60s"
+    );
+    assert!(run(&script).0.database().is_waiting(1));
+    let printed = run(&format!("{script}\nA: COMMIT;\nUNLOCK TABLES;")).1;
+    assert!(printed.ends_with("3 rows in set"), "{printed}");
+}

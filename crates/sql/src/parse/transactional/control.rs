@@ -79,6 +79,10 @@ impl Reader {
             Statement::Show(cursor.word()?.text.to_ascii_lowercase())
         } else if postgres && cursor.eat("LOCK") {
             lock_table(cursor)?
+        } else if !postgres && (cursor.eat("LOCK TABLES") || cursor.eat("LOCK TABLE")) {
+            lock_tables(cursor)?
+        } else if !postgres && (cursor.eat("UNLOCK TABLES") || cursor.eat("UNLOCK TABLE")) {
+            Statement::UnlockTables
         } else if !postgres && cursor.eat("XA") {
             xa(cursor)?
         } else if cursor.at_one_of(MISSING) {
@@ -220,6 +224,24 @@ fn lock_table(cursor: &mut Cursor) -> Result<Statement> {
         mode = named.ok_or_else(|| cursor.unexpected())?;
     }
     Ok(Statement::LockTable(table, mode, cursor.eat("NOWAIT")))
+}
+
+fn lock_tables(cursor: &mut Cursor) -> Result<Statement> {
+    let tables = cursor.list(|cursor| {
+        let table = table_name(&cursor.table()?)?;
+        cursor.refuse(" AS IN LOW_PRIORITY ", "LOCK TABLES .. ")?;
+        let writes = cursor.eat("WRITE");
+        if !writes && !cursor.eat("READ") {
+            cursor.name()?;
+            return Err(Error::unsupported("aliases in LOCK TABLES"));
+        }
+        cursor.refuse(" CONCURRENT LOCAL NOWAIT WAIT ", "LOCK TABLES .. ")?;
+        Ok((table, writes))
+    })?;
+    if (0..tables.len()).any(|at| tables[..at].iter().any(|it| it.0 == tables[at].0)) {
+        return Err(Error::unsupported("one table twice in LOCK TABLES"));
+    }
+    Ok(Statement::LockTables(tables))
 }
 
 fn xa(cursor: &mut Cursor) -> Result<Statement> {

@@ -8,7 +8,7 @@ use crate::script::{SESSIONS, Script};
 /// Advisory locks at both levels, among row locks.
 pub fn advisory(flavor: Flavor, seed: u64) -> Script {
     script(flavor, seed, |rng| {
-        let mut all = transaction(
+        transaction(
             rng,
             &[
                 "SELECT pg_advisory_lock(?)",
@@ -22,9 +22,7 @@ pub fn advisory(flavor: Flavor, seed: u64) -> Script {
                 "SELECT pg_advisory_unlock_shared(?)",
                 "UPDATE t SET v = v + 1 WHERE id = ?",
             ],
-        );
-        all.push("SELECT pg_advisory_unlock_all()".into());
-        all
+        )
     })
 }
 
@@ -70,6 +68,53 @@ pub fn deferrable(flavor: Flavor, seed: u64) -> Script {
     let at = script.steps.len() - 1 - (seed % 4) as usize;
     let reader = ["BEGIN READ ONLY DEFERRABLE", "SELECT * FROM t"].map(|sql| (0, sql.into()));
     script.steps.splice(at..at, reader);
+    script
+}
+
+/// LOCK TABLES among transactions. Each session has its own rows, since a cycle with a row lock only times out.
+pub fn lock_tables(flavor: Flavor, seed: u64) -> Script {
+    let mut script = script(flavor, seed, |rng| {
+        let mut all = transaction(
+            rng,
+            &[
+                "SELECT v FROM t WHERE id = #",
+                "SELECT v FROM u WHERE id = #",
+                "SELECT v FROM t WHERE id = # FOR UPDATE NOWAIT",
+                "SELECT v FROM u WHERE id = # LOCK IN SHARE MODE",
+                "UPDATE t SET v = v + 1 WHERE id = #",
+                "UPDATE u SET v = v + 1 WHERE id = #",
+            ],
+        );
+        for _ in 0..rng.usize(..3) {
+            let tables = [
+                "t READ",
+                "t WRITE",
+                "u WRITE",
+                "t WRITE, u READ",
+                "u WRITE, t WRITE",
+                "u READ, t READ",
+            ];
+            all.insert(
+                rng.usize(..all.len()),
+                format!("LOCK TABLES {}", tables[rng.usize(..tables.len())]),
+            );
+        }
+        if rng.u8(..3) == 0 {
+            all.insert(0, "SET autocommit = 0".into());
+        }
+        all
+    });
+    for (session, sql) in &mut script.steps {
+        *sql = sql.replace('#', &(*session + 1).to_string());
+    }
+    script.setup.extend(
+        [
+            "INSERT INTO t VALUES (3, 3, 0)",
+            "CREATE TABLE u (id INT PRIMARY KEY, v INT)",
+            "INSERT INTO u VALUES (1, 0), (2, 0), (3, 0)",
+        ]
+        .map(String::from),
+    );
     script
 }
 

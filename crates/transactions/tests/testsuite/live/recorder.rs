@@ -70,6 +70,12 @@ impl Recorder {
             .map(|table| table.name.to_owned())
             .collect();
         self.set_up(script);
+        // The monitor's EXPLAIN would wait for a locked table, or keep a session from locking it.
+        let explains = explains
+            && !script
+                .steps
+                .iter()
+                .any(|it| it.1.starts_with("LOCK TABLES"));
         let (mut left, mut pending, mut steps) =
             (script.completed(), BTreeMap::new(), Vec::<Step>::new());
         while let Some((session, sql)) =
@@ -90,12 +96,17 @@ impl Recorder {
                 || sql == "COMMIT"
                 || sql.starts_with("ROLLBACK")
                 || answers.values().any(|it| it.get("error").is_some());
+            // LOCK TABLES releases and then locks, so it races with a single waiter.
+            let is_race = waited > 1 && releases
+                || waited > 0
+                    && sql.starts_with("LOCK TABLES")
+                    && steps.iter().any(|it| it.session == session);
             steps.push(Step {
                 session,
                 sql,
                 answers,
                 waiting: pending.keys().copied().collect(),
-                is_race: waited > 1 && releases,
+                is_race,
                 plan,
             });
         }
@@ -114,10 +125,19 @@ impl Recorder {
 
     /// Replaces a session, and waits until the server has ended the old one.
     fn reconnect(&mut self, session: usize) {
-        self.sessions[session] = self.server.connect();
-        let new = self.sessions[session].value("SELECT pg_backend_pid()");
-        let old = std::mem::replace(&mut self.processes[session], new);
-        let count = format!("SELECT COUNT(*) FROM pg_stat_activity WHERE pid = {old}");
+        let (own, list) = match self.server.flavor {
+            Flavor::Postgres => ("SELECT pg_backend_pid()", "pg_stat_activity WHERE pid"),
+            _ => (
+                "SELECT CONNECTION_ID()",
+                "information_schema.processlist WHERE id",
+            ),
+        };
+        let old = self.sessions.remove(session).value(own);
+        self.sessions.insert(session, self.server.connect());
+        if let Some(process) = self.processes.get_mut(session) {
+            *process = self.sessions[session].value(own);
+        }
+        let count = format!("SELECT COUNT(*) FROM {list} = {old}");
         while self.monitor.value(&count) != "0" {
             pause(1000);
         }
@@ -130,11 +150,9 @@ impl Recorder {
         }
         for session in &mut self.sessions {
             session.run(&match script.flavor {
-                Flavor::Postgres => format!(
-                    "SELECT pg_advisory_unlock_all(); SET default_transaction_isolation = '{level}'"
-                ),
+                Flavor::Postgres => format!("SET default_transaction_isolation = '{level}'"),
                 _ => format!(
-                    "SET tx_isolation = '{}', innodb_snapshot_isolation = {}",
+                    "SET autocommit = 1, tx_isolation = '{}', innodb_snapshot_isolation = {}",
                     level.replace(' ', "-"),
                     script.snapshot_isolation
                 ),
@@ -175,10 +193,20 @@ impl Recorder {
     /// Whether these sessions wait, and are in no deadlock that the server has yet to find.
     fn all_wait(&mut self, sessions: &[usize]) -> bool {
         if self.server.flavor == Flavor::InnoDb {
+            let states = self.monitor.run("SHOW PROCESSLIST").rows;
+            let on_tables = states
+                .iter()
+                .filter(|it| it[6].as_deref() == Some("Waiting for table metadata lock"))
+                .count();
+            let on_rows = sessions.len().saturating_sub(on_tables);
+            if on_tables > 0 {
+                // A thread that has been granted its lock keeps that state until it runs.
+                pause(10_000);
+            }
             let counted = self
                 .monitor
                 .value("SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'");
-            return counted == sessions.len().to_string() && {
+            return counted == on_rows.to_string() && {
                 let status = self.monitor.value("SHOW ENGINE INNODB STATUS");
                 status
                     .rsplit("LIST OF TRANSACTIONS")
@@ -186,7 +214,7 @@ impl Recorder {
                     .unwrap_or_default()
                     .matches("\nLOCK WAIT ")
                     .count()
-                    == sessions.len()
+                    == on_rows
             };
         }
         let mut waits = Vec::new();

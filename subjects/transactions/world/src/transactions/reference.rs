@@ -60,6 +60,10 @@ pub(super) fn reference() -> Reference {
         "After PostgreSQL's `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE`, the first query waits for a safe snapshot. The transaction then cannot have a serialization failure.",
         "在 PostgreSQL 中执行 `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE` 后，第一条查询会等待安全快照，此后该事务不会发生串行化失败。",
     )
+    .note(
+        "MariaDB's `LOCK TABLES t1 WRITE, t2 READ` commits first, so a program cannot contain it. It lasts until `UNLOCK TABLES`, `BEGIN` or a disconnect. `locks` does not list table locks.",
+        "MariaDB 的 `LOCK TABLES t1 WRITE, t2 READ` 会先提交事务，所以不能写在程序里。表锁保持到 `UNLOCK TABLES`、`BEGIN` 或断开连接为止。`locks` 不列出表锁。",
+    )
     .limit(
         format!("A run has at most {STEPS_MAX} steps, and a table {MAX_ROWS} rows, deleted ones included."),
         format!("一次运行最多 {STEPS_MAX} 步，一张表最多 {MAX_ROWS} 行（含已删除的行）。"),

@@ -63,8 +63,8 @@ impl TransactionsWorld {
             "{name} 的上一条语句还在等待"
         ))
         .why(say!(
-            "end the transaction that it waits for in another session, or type disconnect {name}",
-            "请在其他会话里结束它等待的事务，或者输入 disconnect {name}"
+            "end the transaction or release the lock that it waits for in another session, or type disconnect {name}",
+            "请在其他会话里结束它等待的事务或释放它等待的锁，或者输入 disconnect {name}"
         ))
     }
 

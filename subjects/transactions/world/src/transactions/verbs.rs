@@ -67,9 +67,9 @@ pub(super) const VERBS: &[Verb] = &[
     ),
     Verb::new(
         "lock",
-        "lock table <table> [in <mode> mode]",
-        "Lock a whole table, in PostgreSQL",
-        "锁住整张表（PostgreSQL）",
+        "lock table <table> [in <mode> mode] | lock tables <table> read|write, .. | unlock tables",
+        "Lock whole tables; the first form is for PostgreSQL, the others for MariaDB",
+        "锁住整张表；第一种写法用于 PostgreSQL，其余用于 MariaDB",
     ),
     Verb::new(
         "set",
@@ -241,6 +241,7 @@ pub(super) fn of_statement(statement: &str) -> String {
         "end" | "prepare" => "commit",
         "abort" => "rollback",
         "release" => "savepoint",
+        "unlock" => "lock",
         "create" | "insert" | "begin" | "update" | "delete" | "commit" | "rollback"
         | "savepoint" | "lock" | "set" | "drop" => &word,
         _ => "select",
