@@ -270,10 +270,12 @@ pub struct Insert {
     pub returning: Vec<Item>,
 }
 
-/// ON CONFLICT, ON DUPLICATE KEY UPDATE or INSERT IGNORE.
+/// ON CONFLICT, ON DUPLICATE KEY UPDATE, INSERT IGNORE or REPLACE.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Upsert {
+    /// REPLACE, which overwrites every column. The other fields are then empty.
+    pub replaces: bool,
     /// The columns of the unique key, or none for any key.
     pub target: Vec<String>,
     /// With none, the row is skipped. The rejected row is the table `excluded`.

@@ -28,6 +28,8 @@ pub struct Answer {
     pub changed: u64,
     /// A line that psql prints first, such as a WARNING.
     pub notice: Option<String>,
+    /// The rows that an INSERT or REPLACE was given.
+    pub(crate) records: u64,
 }
 
 impl Answer {

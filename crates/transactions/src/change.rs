@@ -68,6 +68,7 @@ impl Database {
         } else {
             1
         };
+        let is_counted = !is_same || upsert.is_some_and(|it| it.replaces);
         let upsert = upsert.filter(|_| write.old.is_none());
         let duplicate = match self.flavor {
             _ if is_same => None,
@@ -85,7 +86,7 @@ impl Database {
                     self.note_ids(transaction, plan, &mut it.ids, new, write.old.is_some());
                 }
                 it.answer.matched += weight;
-                it.answer.changed += if is_same { 0 } else { weight };
+                it.answer.changed += if is_counted { weight } else { 0 };
                 it.written.extend(write.row.zip(write.new.or(write.old)));
             }
         }

@@ -83,6 +83,7 @@ fn mysql(database: &Database, sql: &Sql, answer: &Answer) -> String {
         ),
         Some(Tree::Insert(insert)) if insert.rows.len() != 1 => {
             let records = match insert.query {
+                Some(_) if insert.upsert.as_ref().is_some_and(|it| it.replaces) => answer.records,
                 Some(_) => matched,
                 None => insert.rows.len() as u64,
             };

@@ -76,6 +76,7 @@ impl Database {
         let plan = &*execution.plan;
         execution.scan = match (&plan.action, &plan.table, self.flavor) {
             (Action::Insert(_), ..) => {
+                execution.answer.records = plan.given.len() as u64;
                 execution.queue = plan.given.iter().map(|row| (None, row.clone())).collect();
                 None
             }

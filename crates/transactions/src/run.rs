@@ -110,7 +110,7 @@ impl Database {
             Err(stop) => {
                 let ignores = self.flavor == Flavor::InnoDb
                     && self.sessions[id].spelling == Flavor::InnoDb
-                    && matches!(&running.parsed.statement, Tree::Insert(insert) if insert.upsert.as_ref().is_some_and(|it| it.assignments.is_empty()));
+                    && matches!(&running.parsed.statement, Tree::Insert(insert) if insert.upsert.as_ref().is_some_and(|it| it.assignments.is_empty() && !it.replaces));
                 self.sessions[id].running = Some(running);
                 if let Stop::Error(mut error) = stop {
                     if ignores && error.kind == ErrorKind::Constraint {

@@ -64,6 +64,7 @@ impl Reader {
         match text[lexer::next(text, 0).1].to_ascii_uppercase().as_str() {
             "SELECT" => self.select(text).map(Statement::Select),
             "INSERT" | "UPDATE" | "DELETE" => self.change(text),
+            "REPLACE" if !self.is_postgres() => self.change(text),
             "CREATE" | "DROP" => self.read(text, |cursor| self.definition(cursor)),
             _ => self.read(text, |cursor| self.control(cursor)),
         }

@@ -15,6 +15,7 @@ pub(crate) struct Upsert {
     /// With none, the row is skipped.
     pub assignments: Vec<(usize, Node)>,
     pub filter: Option<Node>,
+    pub replaces: bool,
 }
 
 impl Upsert {
@@ -155,6 +156,9 @@ fn whole_row(
 }
 
 fn upsert(scope: Scope, schema: &Schema, upsert: &ast::Upsert) -> Result<Upsert> {
+    if upsert.replaces {
+        return replacement(schema);
+    }
     let mut index = None;
     if !upsert.target.is_empty() {
         let columns = upsert.target.iter().map(|name| {
@@ -177,6 +181,7 @@ fn upsert(scope: Scope, schema: &Schema, upsert: &ast::Upsert) -> Result<Upsert>
         ..scope
     };
     Ok(Upsert {
+        replaces: false,
         index,
         assignments: assignments(scope, schema, &upsert.assignments)?,
         filter: upsert
@@ -184,5 +189,40 @@ fn upsert(scope: Scope, schema: &Schema, upsert: &ast::Upsert) -> Result<Upsert>
             .as_ref()
             .map(|filter| scope.condition(filter, "WHERE"))
             .transpose()?,
+    })
+}
+
+/// On a duplicate in the last unique key, MariaDB's REPLACE updates the row. On any other it deletes and tries again.
+fn replacement(schema: &Schema) -> Result<Upsert> {
+    if schema.flavor == Flavor::Postgres {
+        return Err(Error::unsupported("REPLACE"));
+    }
+    let keys = || {
+        schema
+            .indexes
+            .iter()
+            .filter(|it| it.unique && !it.columns.is_empty())
+    };
+    if keys().count() > 1 {
+        return Err(Error::unsupported(
+            "REPLACE on a table with several unique keys",
+        ));
+    }
+    if schema
+        .generated()
+        .is_some_and(|at| keys().any(|it| !it.columns.contains(&at)))
+    {
+        return Err(Error::unsupported(
+            "REPLACE with AUTO_INCREMENT outside the unique key",
+        ));
+    }
+    let width = schema.columns.len();
+    Ok(Upsert {
+        index: None,
+        assignments: (0..width)
+            .map(|at| (at, Node::Column(width + at)))
+            .collect(),
+        filter: None,
+        replaces: true,
     })
 }

@@ -5,7 +5,7 @@ use crate::SessionId;
 
 /// The words that start a statement, and hardly ever a later line of one.
 const OPENERS: &str = "begin start commit rollback abort savepoint release insert delete create drop alter truncate show \
-    prepare xa assert explain unlock use";
+    prepare xa assert explain unlock use replace";
 
 /// The other words that start a statement. The engine refuses by name those that it lacks.
 const OTHER_OPENERS: &str = "select update set lock end with values table merge replace vacuum analyze reset call do declare \

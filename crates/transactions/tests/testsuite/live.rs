@@ -66,6 +66,12 @@ fn random_table_locks_agree_with_mariadb() {
     interleave(Flavor::InnoDb, contention::lock_tables);
 }
 
+#[test]
+#[ignore = "needs MariaDB: cargo xtask test isolation"]
+fn random_replaces_agree_with_mariadb() {
+    interleave(Flavor::InnoDb, contention::replace);
+}
+
 fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {

@@ -152,7 +152,7 @@ impl Outcome {
 }
 
 fn is_change(sql: &str) -> bool {
-    ["INSERT", "UPDATE", "DELETE"]
+    ["INSERT", "REPLACE", "UPDATE", "DELETE"]
         .iter()
         .any(|verb| sql.starts_with(verb))
 }

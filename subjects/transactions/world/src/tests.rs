@@ -234,3 +234,16 @@ fn lock_tables_outlasts_a_commit_and_innodbs_timeout() {
     let printed = run(&format!("{script}\nA: COMMIT;\nUNLOCK TABLES;")).1;
     assert!(printed.ends_with("3 rows in set"), "{printed}");
 }
+
+#[test]
+fn replace_counts_an_overwritten_row_twice() {
+    for rows in ["VALUES (3, 1), (4, 1), (5, 1)", "SELECT i + 2, 1 FROM t"] {
+        let (_, printed) = run(&format!(
+            "database mariadb\n{TABLE}\nREPLACE INTO t {rows};"
+        ));
+        assert_eq!(
+            printed,
+            "Query OK, 4 rows affected\nRecords: 3  Duplicates: 1  Warnings: 0"
+        );
+    }
+}

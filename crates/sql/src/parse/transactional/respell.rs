@@ -71,7 +71,7 @@ impl Reader {
     /// `depth` counts the subqueries that enclose the text.
     pub(super) fn respell(&mut self, sql: &str, depth: usize) -> Outcome<String> {
         let (mut text, mut previous, mut at) = (String::new(), "", 0);
-        let is_insert = sql[next(sql, 0).1].eq_ignore_ascii_case("INSERT");
+        let is_insert = listed(" INSERT REPLACE ", &sql[next(sql, 0).1]);
         while at < sql.len() {
             let (kind, mut end) = lexeme(sql, at);
             let token = &sql[at..end];

@@ -100,7 +100,7 @@ impl Reader {
             ),
             None => (text, Vec::new()),
         };
-        self.read(text, |cursor| match cursor.eat("INSERT") {
+        self.read(text, |cursor| match cursor.at_one_of(" INSERT REPLACE ") {
             true => self.insert(cursor, returning).map(Statement::Insert),
             false => self.edit(cursor, returning).map(Statement::Edit),
         })
@@ -138,12 +138,22 @@ impl Reader {
     }
 
     fn insert(&self, cursor: &mut Cursor, returning: Vec<Item>) -> Result<Insert> {
-        let mut upsert = cursor.eat("IGNORE").then(Upsert::default);
+        let replaces = !cursor.eat("INSERT") && cursor.eat("REPLACE");
+        let verb = if replaces {
+            "REPLACE .. "
+        } else {
+            "INSERT .. "
+        };
+        cursor.refuse(" DELAYED LOW_PRIORITY ", verb)?;
+        let mut upsert = (replaces || cursor.eat("IGNORE")).then(|| Upsert {
+            replaces,
+            ..Upsert::default()
+        });
         if !cursor.eat("INTO") && self.is_postgres() {
             return Err(cursor.unexpected());
         }
         let table = table_name(&cursor.table()?)?;
-        cursor.refuse(" AS PARTITION SET TABLE WITH ", "INSERT .. ")?;
+        cursor.refuse(" AS PARTITION SET TABLE WITH ", verb)?;
         let text = &cursor.grammar.sql;
         let query_at = |cursor: &Cursor, ahead| {
             subquery_number(cursor.grammar.token(cursor.parser.index() + ahead).of(text))
@@ -166,11 +176,11 @@ impl Reader {
         } else {
             return Err(cursor.unexpected());
         }
-        cursor.refuse(" AS ", "INSERT .. ")?;
-        if upsert.is_some() {
-            cursor.refuse(" ON ", "INSERT IGNORE .. ")?;
-        } else {
+        cursor.refuse(" AS ", verb)?;
+        if upsert.is_none() {
             upsert = self.upsert(cursor, &table)?;
+        } else if !replaces {
+            cursor.refuse(" ON ", "INSERT IGNORE .. ")?;
         }
         Ok(Insert {
             table,

@@ -118,6 +118,36 @@ pub fn lock_tables(flavor: Flavor, seed: u64) -> Script {
     script
 }
 
+/// REPLACE of present and missing rows, by a clustered or a secondary key.
+pub fn replace(flavor: Flavor, seed: u64) -> Script {
+    let mut script = script(flavor, seed, |rng| {
+        transaction(
+            rng,
+            &[
+                "REPLACE INTO t VALUES (?0, 1, 0)",
+                "REPLACE INTO t VALUES (?0, 5, 5)",
+                "REPLACE INTO t VALUES (?5, 2, 1), (20, 2, 1)",
+                "INSERT INTO t VALUES (?5, 3, 2)",
+                "INSERT INTO t VALUES (?, 3, 2)",
+                "DELETE FROM t WHERE id = ?0",
+                "SELECT * FROM t",
+                "SELECT * FROM t WHERE id = ?0 LOCK IN SHARE MODE",
+                "SELECT * FROM t WHERE id = ?5 FOR UPDATE",
+            ],
+        )
+    });
+    let keys = [
+        "PRIMARY KEY (id)",
+        "PRIMARY KEY (id), KEY (k)",
+        "UNIQUE (id)",
+    ][(seed % 3) as usize];
+    script.setup = vec![
+        format!("CREATE TABLE t (id INT, k INT, v INT, {keys})"),
+        "INSERT INTO t VALUES (10, 1, 0), (20, 2, 0)".into(),
+    ];
+    script
+}
+
 fn script(flavor: Flavor, seed: u64, session: fn(&mut Rng) -> Vec<String>) -> Script {
     let (mut rng, mut steps) = (Rng::with_seed(seed), Vec::new());
     let mut sessions = Vec::from_iter((0..SESSIONS).map(|id| (id, session(&mut rng))));

@@ -124,7 +124,7 @@ pub(super) fn malformed(malformed: Malformed) -> Sentence {
 }
 
 /// How the names of common missing features begin, in Chinese. The others are mostly SQL keywords.
-const FEATURES: [(&str, &str); 19] = [
+const FEATURES: [(&str, &str); 20] = [
     ("joins", "连接（JOIN）"),
     ("foreign keys", "外键"),
     ("correlated subqueries", "关联子查询"),
@@ -147,6 +147,10 @@ const FEATURES: [(&str, &str); 19] = [
     (
         "advisory lock keys other than one bigint or two integers",
         "一个 bigint 或两个 integer 以外的咨询锁键",
+    ),
+    (
+        "REPLACE on a table with several unique keys",
+        "对有多个唯一键的表执行 REPLACE",
     ),
     ("the function ", "函数 "),
     ("the operator ", "运算符 "),

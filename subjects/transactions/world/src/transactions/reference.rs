@@ -73,6 +73,7 @@ pub(super) fn reference() -> Reference {
         format!("`explore` 接受 2 到 4 个程序（每个最多 {MAX_LINES} 条语句）和最多 {MAX_INVARIANTS} 条不变量，每个级别最多尝试 {ORDERS_MAX} 种顺序。"),
     )
     .lacks("Joins, foreign keys, dates and correlated subqueries. Other subqueries run before their statement.", "连接、外键、日期类型和关联子查询。其他子查询先于所在语句执行。")
+    .lacks("`REPLACE` on a table with several unique keys.", "对有多个唯一键的表执行 `REPLACE`。")
     .lacks("Vacuum and purge: old versions and deleted keys stay.", "vacuum 和 purge：旧版本和已删除的键一直保留。")
     .lacks(
         "Statistics and large indexes. Each index is one page, so PostgreSQL's SERIALIZABLE aborts more often than it would on a large table.",

@@ -242,6 +242,7 @@ pub(super) fn of_statement(statement: &str) -> String {
         "abort" => "rollback",
         "release" => "savepoint",
         "unlock" => "lock",
+        "replace" => "insert",
         "create" | "insert" | "begin" | "update" | "delete" | "commit" | "rollback"
         | "savepoint" | "lock" | "set" | "drop" => &word,
         _ => "select",
