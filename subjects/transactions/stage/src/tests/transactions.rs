@@ -62,3 +62,33 @@ fn a_summary_gives_the_outcome() {
         "{told:?}"
     );
 }
+
+#[test]
+fn a_description_names_waits_and_locks_that_are_not_on_rows() {
+    use lesson::{Lang, World, parse_script};
+    use stage_kit::Stage;
+    use transactions_world::transactions::TransactionsWorld;
+
+    let mut world = TransactionsWorld::new(1);
+    for (script, expected) in [
+        (
+            "A: SELECT pg_advisory_lock(1);",
+            "A now holds 1 advisory lock.",
+        ),
+        (
+            "B: BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT pg_advisory_lock(1);",
+            "needs a lock, and waits for A.",
+        ),
+        (
+            "C: BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE; SELECT 1;",
+            "needs a safe snapshot, and waits for B.",
+        ),
+    ] {
+        for command in parse_script::<TransactionsWorld>(script).unwrap() {
+            world.apply(&command).unwrap();
+        }
+        let it = crate::TransactionsStage::description(&world, &[], Lang::En);
+        assert!(it.finding.ends_with(expected), "{}", it.finding);
+        assert_eq!(it.table.rows[0][0], "advisory 1 (session)");
+    }
+}
