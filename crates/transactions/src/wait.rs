@@ -32,7 +32,7 @@ pub(crate) struct Wait {
     pub since: u32,
     /// Whether the deadlock detector has seen these blockers.
     pub is_checked: bool,
-    /// Whether the deadlock detector has moved it to the front of an advisory lock's queue.
+    /// Whether the deadlock detector has moved it to the front of the queue for a table or an advisory lock.
     pub skips_queue: bool,
     waited_ms: u64,
 }
@@ -169,7 +169,7 @@ impl Database {
         true
     }
 
-    /// A cycle of waits. Only `with_queues` does a request for an advisory lock count as waiting for earlier requests.
+    /// A cycle of waits. Only `with_queues` does a request for a table or an advisory lock count as waiting for earlier requests.
     fn wait_cycle(&self, id: TransactionId, with_queues: bool) -> Option<Vec<TransactionId>> {
         let is_metadata = self.waits_for_metadata(id);
         let mut edges = vec![Vec::new(); self.transactions.len()];
@@ -179,6 +179,8 @@ impl Database {
                 Some(Target::Metadata(it)) => self.metadata_blockers(id, it),
                 Some(Target::Advisory(it)) if with_queues => self.advisory_blockers(id, it),
                 Some(Target::Advisory(it)) => self.advisory_holders(id, it),
+                Some(it @ Target::Table { .. }) if with_queues => self.table_blockers(id, it),
+                Some(it @ Target::Table { .. }) => self.holders(id, it),
                 Some(Target::SafeSnapshot) => Vec::new(),
                 _ => wait.blockers.clone(),
             };
@@ -195,6 +197,7 @@ impl Database {
             .and_then(|it| it.target)
         {
             Some(Target::Advisory(it)) => database.advisory_holders(id, it).is_empty(),
+            Some(it @ Target::Table { .. }) => database.holders(id, it).is_empty(),
             _ => false,
         };
         while let Some(cycle) = self.wait_cycle(id, true)

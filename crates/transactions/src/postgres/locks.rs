@@ -129,18 +129,7 @@ impl Database {
             table: self.table_named(name)?,
             mode,
         };
-        let mut blockers = self.holders(id, target);
-        if !self.holds(id, |held| held == target) {
-            // A request passes the waiters that it blocks anyway.
-            let ahead = self.ahead(id, target).into_iter();
-            blockers.extend(
-                ahead
-                    .filter(|&(_, wanted)| {
-                        !self.holds(id, |held| held.conflicts(wanted) == Some(true))
-                    })
-                    .map(|it| it.0),
-            );
-        }
+        let blockers = self.table_blockers(id, target);
         match blockers.is_empty() {
             true => self.hold(id, target),
             false if nowait => {
@@ -152,6 +141,25 @@ impl Database {
             false => return Err(self.wait_for(id, Some(target), blockers)),
         }
         Ok(())
+    }
+
+    /// The conflicting holders of a table, and the conflicting requests that are ahead in its queue.
+    pub(crate) fn table_blockers(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
+        let mut blockers = self.holders(id, target);
+        let wait = self.transactions[id].wait.as_ref();
+        let skips_queue = wait.is_some_and(|it| it.skips_queue && it.target == Some(target));
+        if !skips_queue && !self.holds(id, |held| held == target) {
+            // A request passes the waiters that it blocks anyway.
+            let ahead = self.ahead(id, target).into_iter();
+            blockers.extend(
+                ahead
+                    .filter(|&(_, wanted)| {
+                        !self.holds(id, |held| held.conflicts(wanted) == Some(true))
+                    })
+                    .map(|it| it.0),
+            );
+        }
+        blockers
     }
 
     /// Whether a lock on a row would be granted at once.
@@ -271,7 +279,7 @@ impl Database {
     }
 
     /// The others that hold a conflicting lock, the oldest first.
-    fn holders(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
+    pub(crate) fn holders(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
         let conflicting = self
             .postgres
             .locks
