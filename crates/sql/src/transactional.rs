@@ -90,6 +90,8 @@ pub struct Modes {
     pub read_only: Option<bool>,
     /// WITH CONSISTENT SNAPSHOT.
     pub snapshot: bool,
+    /// DEFERRABLE or NOT DEFERRABLE.
+    pub deferrable: Option<bool>,
 }
 
 /// PostgreSQL's table lock modes, from the weakest to the strongest.
@@ -150,6 +152,10 @@ pub enum Statement {
     RollbackPrepared(String),
     /// LOCK TABLE, with a position in [`TABLE_LOCKS`], and whether it has NOWAIT.
     LockTable(String, usize, bool),
+    /// MySQL's LOCK TABLES, with `true` for WRITE.
+    LockTables(Vec<(String, bool)>),
+    /// UNLOCK TABLES.
+    UnlockTables,
     /// CREATE TABLE.
     CreateTable(Table),
     /// CREATE INDEX on a table.
@@ -218,6 +224,20 @@ pub struct Locking {
     pub nowait: bool,
     /// SKIP LOCKED.
     pub skip_locked: bool,
+    /// PostgreSQL's weaker form of the mode: FOR NO KEY UPDATE or FOR KEY SHARE.
+    pub is_weak: bool,
+}
+
+impl Locking {
+    /// The clause as PostgreSQL writes it, without options.
+    pub fn name(self) -> &'static str {
+        match (self.exclusive, self.is_weak) {
+            (true, false) => "FOR UPDATE",
+            (true, true) => "FOR NO KEY UPDATE",
+            (false, false) => "FOR SHARE",
+            (false, true) => "FOR KEY SHARE",
+        }
+    }
 }
 
 /// UPDATE or DELETE.
@@ -250,10 +270,12 @@ pub struct Insert {
     pub returning: Vec<Item>,
 }
 
-/// ON CONFLICT, ON DUPLICATE KEY UPDATE or INSERT IGNORE.
+/// ON CONFLICT, ON DUPLICATE KEY UPDATE, INSERT IGNORE or REPLACE.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Upsert {
+    /// REPLACE, which overwrites every column. The other fields are then empty.
+    pub replaces: bool,
     /// The columns of the unique key, or none for any key.
     pub target: Vec<String>,
     /// With none, the row is skipped. The rejected row is the table `excluded`.

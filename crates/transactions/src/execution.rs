@@ -76,6 +76,7 @@ impl Database {
         let plan = &*execution.plan;
         execution.scan = match (&plan.action, &plan.table, self.flavor) {
             (Action::Insert(_), ..) => {
+                execution.answer.records = plan.given.len() as u64;
                 execution.queue = plan.given.iter().map(|row| (None, row.clone())).collect();
                 None
             }
@@ -114,8 +115,9 @@ impl Database {
     fn check_writable(&self, transaction: TransactionId, plan: &Plan, tag: &str) -> Result<()> {
         let command = match plan.locking {
             _ if !self.transactions[transaction].read_only || plan.table.is_none() => return Ok(()),
-            Some(locking) if locking.exclusive => "SELECT FOR UPDATE",
-            Some(_) if self.flavor == Flavor::Postgres => "SELECT FOR SHARE",
+            Some(locking) if locking.exclusive || self.flavor == Flavor::Postgres => {
+                &format!("SELECT {}", locking.name())
+            }
             _ if tag == "SELECT" => return Ok(()),
             _ => tag,
         };
@@ -132,6 +134,7 @@ impl Database {
         let plan = it.plan.clone();
         let changes_rows = !matches!(plan.action, Action::Select);
         loop {
+            self.call_advisory(transaction, it)?;
             if is_probing && !it.found.is_empty() {
                 return Ok(());
             } else if it.write.is_some() {

@@ -32,6 +32,7 @@ pub(crate) struct Transaction {
     pub state: State,
     pub level: Level,
     pub read_only: bool,
+    pub deferrable: bool,
     /// The clock when the current snapshot was taken.
     pub snapshot: Option<u32>,
     /// The clock when it first wrote or locked a row, which is when PostgreSQL gives it an ID.
@@ -79,6 +80,7 @@ impl Database {
             state: State::Active,
             level: next.level.unwrap_or(owner.level),
             read_only: next.read_only.unwrap_or(owner.read_only),
+            deferrable: false,
             snapshot: None,
             first_write: None,
             first_table: None,
@@ -143,6 +145,7 @@ impl Database {
             values,
             is_deletion,
             indexed: 0,
+            locks_key: self.has_locked_key(writer, table, row),
         };
         self.record(|| Effect::Wrote {
             table,
@@ -198,6 +201,10 @@ impl Database {
             self.locks.retain(|lock| lock.owner != id);
             self.grant_requests();
         }
+        // MariaDB releases the later table locks only if InnoDB holds no lock at all.
+        if self.transactions[id].structures.is_empty() {
+            self.release_metadata(id, mark.clock);
+        }
     }
 
     pub(crate) fn undo_last(&mut self, id: TransactionId) {
@@ -229,6 +236,7 @@ impl Database {
         }
         let now = self.tick();
         self.transactions[id].committed = now;
+        self.discard_unsafe_snapshots(id);
         self.postgres.ssi.commit(id, now);
         self.finish(id, State::Committed);
         self.record(|| Effect::Committed(id));
@@ -255,6 +263,7 @@ impl Database {
         let owner = &mut self.sessions[transaction.session];
         owner.transaction.take_if(|current| *current == id);
         self.postgres.release(id, 0);
+        self.release_metadata(id, 0);
         self.locks.retain(|lock| lock.owner != id);
         self.grant_requests();
     }

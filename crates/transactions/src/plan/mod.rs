@@ -3,6 +3,8 @@
 //! Variables and the results of subqueries become constants, so a plan serves one execution.
 
 mod access;
+pub(crate) mod advisory;
+mod aggregate;
 mod insert;
 mod node;
 mod operators;
@@ -16,9 +18,9 @@ use sql::Value;
 use sql::transactional::{self as ast, Edit, Expr, Locking, Op, Select, Source};
 
 pub(crate) use access::{Access, KeyRange};
+use aggregate::Fold;
 pub(crate) use insert::Upsert;
 pub(crate) use node::{Function, Node};
-use output::Fold;
 pub(crate) use output::{Output, sorted};
 pub(crate) use scope::Scope;
 
@@ -126,7 +128,13 @@ impl<'a> Planner<'a> {
             self.scope.on(schema, select.source.alias.as_deref())
         });
         (plan.output, plan.order) = Output::of_query(scope, select)?;
+        advisory::check(select, &plan.output, &plan.order)?;
         plan.locking = select.locking;
+        if plan.flavor == Flavor::InnoDb
+            && plan.locking.is_some_and(|it| it.is_weak && !it.exclusive)
+        {
+            return Err(Error::unsupported("FOR KEY SHARE"));
+        }
         if let Some(locking) = select.locking.filter(|_| plan.flavor == Flavor::Postgres) {
             let clauses = [
                 (select.distinct, "DISTINCT clause"),
@@ -134,10 +142,7 @@ impl<'a> Planner<'a> {
                 (plan.output.is_grouped(), "aggregate functions"),
             ];
             if let Some((_, clause)) = clauses.iter().find(|it| it.0) {
-                let message = format!(
-                    "FOR {} is not allowed with {clause}",
-                    if locking.exclusive { "UPDATE" } else { "SHARE" }
-                );
+                let message = format!("{} is not allowed with {clause}", locking.name());
                 return Err(Error::postgres(ErrorKind::Invalid, "0A000", message));
             }
         }
@@ -182,6 +187,9 @@ impl<'a> Planner<'a> {
             .limit
             .map_or(usize::MAX, |limit| limit.min(u32::MAX.into()) as usize);
         let Some((_, schema)) = &plan.table else {
+            if !plan.output.calls.is_empty() {
+                plan.enough = plan.limit;
+            }
             return Ok(plan);
         };
         let (session, output) = (&self.database.sessions[self.session], &plan.output);

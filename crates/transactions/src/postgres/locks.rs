@@ -3,9 +3,10 @@
 use small_sort::SmallSort;
 use sql::transactional::{Parsed, Select, Statement as Tree};
 
+use super::strength::Strength;
 use crate::plan::is_prepared_view;
 use crate::wait::Step;
-use crate::{Database, Level, LockKind, LockView, TransactionId};
+use crate::{Database, LockKind, LockView, TransactionId};
 
 /// For each mode of `sql::transactional::TABLE_LOCKS`, the modes that conflict with it. The first is the lowest bit.
 const TABLE_CONFLICTS: [u8; 8] = [
@@ -30,17 +31,32 @@ pub(crate) enum Target {
     Row {
         table: usize,
         row: usize,
-        exclusive: bool,
+        strength: Strength,
         queues: bool,
     },
-    /// The end of a transaction that wrote the same unique key to this row.
+    /// The end of a transaction that wrote to this row, such as the same unique key.
     Key {
         table: usize,
         row: usize,
     },
+    Advisory(super::advisory::Request),
+    /// Not a lock, so neither `lock_timeout` nor the deadlock detector ends the wait.
+    SafeSnapshot,
+    /// MariaDB's lock on a table, for which a statement waits in the same way.
+    Metadata(crate::innodb::metadata::Request),
 }
 
 impl Target {
+    /// A row lock that is granted, or is asked for outside the queue.
+    pub(super) fn held_row((table, row): (usize, usize), strength: Strength) -> Target {
+        Target::Row {
+            table,
+            row,
+            strength,
+            queues: false,
+        }
+    }
+
     /// Whether both are on the same thing, and if so whether they conflict.
     fn conflicts(self, other: Target) -> Option<bool> {
         match (self, other) {
@@ -51,16 +67,16 @@ impl Target {
                 Target::Row {
                     table,
                     row,
-                    exclusive,
+                    strength,
                     ..
                 },
                 Target::Row {
                     table: t,
                     row: r,
-                    exclusive: e,
+                    strength: s,
                     ..
                 },
-            ) if (table, row) == (t, r) => Some(exclusive || e),
+            ) if (table, row) == (t, r) => Some(strength.conflicts(s)),
             _ => None,
         }
     }
@@ -71,6 +87,8 @@ pub(super) struct Held {
     pub owner: TransactionId,
     target: Target,
     pub since: u32,
+    /// For FOR KEY SHARE, the ID of the oldest version that it has locked.
+    shared_from: Option<u32>,
 }
 
 impl Database {
@@ -95,14 +113,7 @@ impl Database {
             Tree::Insert(insert) => Some((&insert.table, ROW_EXCLUSIVE)),
             _ => None,
         };
-        if self.transactions[id].keeps_snapshot() && self.transactions[id].snapshot.is_none() {
-            self.ensure_snapshot(id);
-            if self.transactions[id].level == Level::Serializable {
-                self.postgres
-                    .ssi
-                    .join(id, self.clock, self.transactions[id].read_only);
-            }
-        }
+        self.first_snapshot(id)?;
         for (name, mode) in own
             .into_iter()
             .chain(parsed.subqueries.iter().filter_map(of_query))
@@ -118,18 +129,7 @@ impl Database {
             table: self.table_named(name)?,
             mode,
         };
-        let mut blockers = self.holders(id, target);
-        if !self.holds(id, |held| held == target) {
-            // A request passes the waiters that it blocks anyway.
-            let ahead = self.ahead(id, target).into_iter();
-            blockers.extend(
-                ahead
-                    .filter(|&(_, wanted)| {
-                        !self.holds(id, |held| held.conflicts(wanted) == Some(true))
-                    })
-                    .map(|it| it.0),
-            );
-        }
+        let blockers = self.table_blockers(id, target);
         match blockers.is_empty() {
             true => self.hold(id, target),
             false if nowait => {
@@ -143,24 +143,66 @@ impl Database {
         Ok(())
     }
 
+    /// The conflicting holders of a table, and the conflicting requests that are ahead in its queue.
+    pub(crate) fn table_blockers(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
+        let mut blockers = self.holders(id, target);
+        let wait = self.transactions[id].wait.as_ref();
+        let skips_queue = wait.is_some_and(|it| it.skips_queue && it.target == Some(target));
+        if !skips_queue && !self.holds(id, |held| held == target) {
+            // A request passes the waiters that it blocks anyway.
+            let ahead = self.ahead(id, target).into_iter();
+            blockers.extend(
+                ahead
+                    .filter(|&(_, wanted)| {
+                        !self.holds(id, |held| held.conflicts(wanted) == Some(true))
+                    })
+                    .map(|it| it.0),
+            );
+        }
+        blockers
+    }
+
     /// Whether a lock on a row would be granted at once.
     pub(super) fn is_free(
         &self,
         id: TransactionId,
         table: usize,
         row: usize,
-        exclusive: bool,
+        strength: Strength,
     ) -> bool {
-        self.holders(
-            id,
-            Target::Row {
-                table,
-                row,
-                exclusive,
-                queues: false,
-            },
-        )
-        .is_empty()
+        self.holders(id, Target::held_row((table, row), strength))
+            .is_empty()
+    }
+
+    /// Whether a transaction has locked a row FOR UPDATE, or as strongly.
+    pub(crate) fn has_locked_key(&self, id: TransactionId, table: usize, row: usize) -> bool {
+        let strongest = Target::held_row((table, row), Strength::Update);
+        self.holds(id, |held| held == strongest)
+    }
+
+    /// Notes which version a transaction has just locked FOR KEY SHARE.
+    pub(super) fn share_from(&mut self, id: TransactionId, row: (usize, usize), version: u32) {
+        let target = Target::held_row(row, Strength::KeyShare);
+        for lock in &mut self.postgres.locks {
+            if (lock.owner, lock.target) == (id, target) {
+                lock.shared_from.get_or_insert(version);
+            }
+        }
+    }
+
+    /// Another transaction that has FOR KEY SHARE on a version. No other lock remains on one that has been replaced.
+    pub(super) fn key_sharer(
+        &self,
+        id: TransactionId,
+        row: (usize, usize),
+        version: u32,
+    ) -> Option<TransactionId> {
+        let target = Target::held_row(row, Strength::KeyShare);
+        let locks = self.postgres.locks.iter();
+        locks
+            .filter(|it| it.owner != id && it.target == target)
+            .find(|it| it.shared_from.is_some_and(|from| from <= version))
+            .map(|it| it.owner)
     }
 
     /// The first waiter for a row waits for one holder at a time, and later waiters wait for it. A request passes that
@@ -169,21 +211,16 @@ impl Database {
         &mut self,
         id: TransactionId,
         (table, row): (usize, usize),
-        exclusive: bool,
+        strength: Strength,
         is_following: bool,
     ) -> Step<()> {
         self.assign_id(id);
-        let mut target = Target::Row {
-            table,
-            row,
-            exclusive,
-            queues: false,
-        };
+        let mut target = Target::held_row((table, row), strength);
         if !is_following && !self.holds(id, |held| held.conflicts(target).is_some()) {
             target = Target::Row {
                 table,
                 row,
-                exclusive,
+                strength,
                 queues: true,
             };
         }
@@ -213,15 +250,7 @@ impl Database {
             return Err(self.wait_for(id, Some(target), blockers));
         }
         self.transactions[id].wait = None;
-        self.hold(
-            id,
-            Target::Row {
-                table,
-                row,
-                exclusive,
-                queues: false,
-            },
-        );
+        self.hold(id, Target::held_row((table, row), strength));
         Ok(())
     }
 
@@ -237,6 +266,7 @@ impl Database {
                 owner,
                 target,
                 since,
+                shared_from: None,
             });
         }
     }
@@ -249,7 +279,7 @@ impl Database {
     }
 
     /// The others that hold a conflicting lock, the oldest first.
-    fn holders(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
+    pub(crate) fn holders(&self, id: TransactionId, target: Target) -> Vec<TransactionId> {
         let conflicting = self
             .postgres
             .locks
@@ -297,16 +327,20 @@ impl Database {
         let views = held
             .chain(wanted)
             .filter_map(|(owner, target, is_waiting)| {
-                let (table, row, is_exclusive) = match target {
-                    Target::Table { .. } => return None,
+                let (table, row, strength) = match target {
                     Target::Row {
                         table,
                         row,
-                        exclusive,
+                        strength,
                         ..
-                    } => (table, row, exclusive),
-                    Target::Key { table, row } => (table, row, false),
+                    } => (table, row, strength),
+                    Target::Key { table, row } => (table, row, Strength::Share),
+                    _ => return None,
                 };
+                // Both exclusive modes are listed as one lock.
+                if strength == Strength::NoKeyUpdate && self.has_locked_key(owner, table, row) {
+                    return None;
+                }
                 Some(LockView {
                     owner,
                     table,
@@ -314,7 +348,8 @@ impl Database {
                     key: None,
                     row: Some(row),
                     kind: LockKind::Record,
-                    is_exclusive,
+                    is_exclusive: strength >= Strength::NoKeyUpdate,
+                    is_key_share: strength == Strength::KeyShare,
                     is_waiting,
                     is_implicit: false,
                 })

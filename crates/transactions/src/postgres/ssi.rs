@@ -145,6 +145,11 @@ impl Ssi {
         }
     }
 
+    /// A writer's lock on a row does the work of its mark, unless ROLLBACK TO could release that lock.
+    pub(super) fn unmark(&mut self, id: TransactionId, version: Read) {
+        self.marks.retain(|&mark| mark != (id, version));
+    }
+
     /// A write replaces a version, adds a row to a table, or adds an entry to an index.
     pub(super) fn wrote(&mut self, id: TransactionId, what: Read) -> Result<()> {
         self.check_doomed(id, "conflict in checking")?;
@@ -153,9 +158,6 @@ impl Ssi {
         };
         writer.has_written = true;
         let snapshot = writer.snapshot;
-        // Its lock on the row now does the work of its mark.
-        self.marks
-            .retain(|&mark| mark != (id, what) || !matches!(what, Read::Version(..)));
         let overlaps = |reader| {
             self.get(reader)
                 .is_some_and(|it| reader != id && !it.is_doomed && it.committed > snapshot)
@@ -251,12 +253,28 @@ impl Ssi {
         Ok(())
     }
 
-    pub(crate) fn commit(&mut self, id: TransactionId, now: u32) {
-        let earliest_out = self
-            .writers(id)
+    /// The members that may still commit a write.
+    pub(super) fn open_writers(&self) -> Vec<TransactionId> {
+        let open = self.members.iter().filter(|it| it.committed == NEVER);
+        open.filter(|it| !it.is_read_only && !it.is_doomed)
+            .map(|it| it.id)
+            .collect()
+    }
+
+    pub(super) fn has_written(&self, id: TransactionId) -> bool {
+        self.get(id).is_some_and(|it| it.has_written)
+    }
+
+    /// When the first of the committed members prepared to which it has an edge.
+    pub(super) fn earliest_out(&self, id: TransactionId) -> Option<u32> {
+        self.writers(id)
             .filter(|it| it.committed != NEVER)
             .map(|it| it.prepared)
-            .min();
+            .min()
+    }
+
+    pub(crate) fn commit(&mut self, id: TransactionId, now: u32) {
+        let earliest_out = self.earliest_out(id);
         if let Some(member) = self.get_mut(id) {
             member.committed = now;
             member.is_read_only |= !member.has_written;

@@ -3,6 +3,7 @@
 use sql::Value;
 
 use super::ssi::Read;
+use super::strength::Strength;
 use super::{Target, concurrent};
 use crate::change::Write;
 use crate::plan::{Plan, Upsert};
@@ -30,6 +31,12 @@ impl Database {
             {
                 return Ok(Some(row));
             }
+            // After a wait, the new values may change a key although those from the snapshot did not.
+            if let (Some(row), Some(old)) = (write.row, &write.old)
+                && Strength::of_update(schema, old, &values) == Strength::Update
+            {
+                self.lock_row(id, (table, row), Strength::Update, false)?;
+            }
             self.assign_id(id);
             let replaced = write
                 .row
@@ -37,6 +44,10 @@ impl Database {
             self.postgres
                 .ssi
                 .wrote(id, replaced.unwrap_or(Read::Table(table)))?;
+            if let Some(version) = replaced.filter(|_| self.transactions[id].savepoints.is_empty())
+            {
+                self.postgres.ssi.unmark(id, version);
+            }
             let row = *write.row.get_or_insert(self.tables[table].rows.len());
             self.add_version(id, (table, row), values.clone(), write.new.is_none())?;
             write.has_version = true;
@@ -74,7 +85,8 @@ impl Database {
                 continue;
             };
             if !upsert.assignments.is_empty() {
-                self.lock_row(id, (table, row), true, false)?;
+                let strength = Strength::of_assignments(plan.schema(), &upsert.assignments);
+                self.lock_row(id, (table, row), strength, false)?;
             }
             let is_visible = self.sees(id, self.tables[table].rows[row].newest().writer);
             return match is_visible || !self.transactions[id].keeps_snapshot() {

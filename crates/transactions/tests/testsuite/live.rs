@@ -1,6 +1,7 @@
 //! The optional suite `isolation`: the same statements on real servers and on the engine.
 #![cfg(unix)]
 
+mod contention;
 mod recorder;
 mod server;
 mod wire;
@@ -32,19 +33,49 @@ enum Verdict {
 #[test]
 #[ignore = "needs PostgreSQL: cargo xtask test isolation"]
 fn random_interleavings_agree_with_postgres() {
-    interleave(Flavor::Postgres);
+    interleave(Flavor::Postgres, random::script);
 }
 
 #[test]
 #[ignore = "needs MariaDB: cargo xtask test isolation"]
 fn random_interleavings_agree_with_mariadb() {
-    interleave(Flavor::InnoDb);
+    interleave(Flavor::InnoDb, random::script);
 }
 
-fn interleave(flavor: Flavor) {
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_advisory_locks_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::advisory);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_row_lock_modes_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::row_modes);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: cargo xtask test isolation"]
+fn random_deferrable_readers_agree_with_postgres() {
+    interleave(Flavor::Postgres, contention::deferrable);
+}
+
+#[test]
+#[ignore = "needs MariaDB: cargo xtask test isolation"]
+fn random_table_locks_agree_with_mariadb() {
+    interleave(Flavor::InnoDb, contention::lock_tables);
+}
+
+#[test]
+#[ignore = "needs MariaDB: cargo xtask test isolation"]
+fn random_replaces_agree_with_mariadb() {
+    interleave(Flavor::InnoDb, contention::replace);
+}
+
+fn interleave(flavor: Flavor, generate: fn(Flavor, u64) -> Script) {
     let (mut recorder, mut tally) = (Recorder::start(flavor), BTreeMap::new());
     for seed in seeds(500) {
-        let mut script = random::script(flavor, seed);
+        let mut script = generate(flavor, seed);
         let verdict = judge(&mut recorder, &script);
         let count = tally.entry(match verdict {
             Verdict::Agrees => "agree",
@@ -151,9 +182,19 @@ fn compare(script: &Script, recording: &Recording) -> Verdict {
 #[test]
 #[ignore = "needs both servers: cargo xtask test isolation"]
 fn the_servers_repeat_the_recordings_with_indexes() {
+    repeat("indexes");
+}
+
+#[test]
+#[ignore = "needs both servers: cargo xtask test isolation"]
+fn the_servers_repeat_the_recordings_of_the_manuals_features() {
+    repeat("manual");
+}
+
+fn repeat(file: &str) {
     for flavor in [Flavor::Postgres, Flavor::InnoDb] {
         let path = format!(
-            "{}/../../tests/conformance/transactions/{}-indexes.jsonl",
+            "{}/../../tests/conformance/transactions/{}-{file}.jsonl",
             env!("CARGO_MANIFEST_DIR"),
             name(flavor)
         );

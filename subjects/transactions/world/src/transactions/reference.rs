@@ -48,6 +48,22 @@ pub(super) fn reference() -> Reference {
         "`explore` counts the orders that break an invariant or an `ASSERT`, deadlock, end in an error (failure), abort a transaction even if it is retried, or wait. A program that names its own level keeps it in every row. `switch` keeps the level unless you name one, which then replaces those in the steps.",
         "`explore` 分别统计违反不变量或 `ASSERT`、发生死锁、以错误告终（失败）、有事务被中止（重试成功也算）和出现等待的顺序。程序自己指定的隔离级别在每一行都保持不变。`switch` 默认沿用当前级别；指定级别时，步骤里写的级别也会被替换。",
     )
+    .note(
+        "In PostgreSQL, `SELECT pg_advisory_xact_lock(1)` takes an advisory lock until the transaction ends, and `pg_advisory_lock` until you unlock it or disconnect. The `pg_try_` and `_shared` forms work too. Each call must be a whole column of the outermost `SELECT`.",
+        "在 PostgreSQL 中，`SELECT pg_advisory_xact_lock(1)` 获取咨询锁并持有到事务结束，`pg_advisory_lock` 则持有到解锁或断开连接。也支持 `pg_try_` 和 `_shared` 形式。每次调用必须单独作为最外层 `SELECT` 的一列。",
+    )
+    .note(
+        "PostgreSQL has four row lock modes. `locks` shows `FOR UPDATE` and `FOR NO KEY UPDATE` as X, `FOR SHARE` as S, and `FOR KEY SHARE` as KS. KS blocks only `FOR UPDATE`, `DELETE`, and an `UPDATE` that changes a unique key.",
+        "PostgreSQL 有四种行锁模式。`locks` 把 `FOR UPDATE` 和 `FOR NO KEY UPDATE` 显示为 X，`FOR SHARE` 显示为 S，`FOR KEY SHARE` 显示为 KS。KS 只阻塞 `FOR UPDATE`、`DELETE` 和修改唯一键的 `UPDATE`。",
+    )
+    .note(
+        "After PostgreSQL's `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE`, the first query waits for a safe snapshot. The transaction then cannot have a serialization failure.",
+        "在 PostgreSQL 中执行 `BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE` 后，第一条查询会等待安全快照，此后该事务不会发生串行化失败。",
+    )
+    .note(
+        "MariaDB's `LOCK TABLES t1 WRITE, t2 READ` commits first, so a program cannot contain it. It lasts until `UNLOCK TABLES`, `BEGIN` or a disconnect. `locks` does not list table locks.",
+        "MariaDB 的 `LOCK TABLES t1 WRITE, t2 READ` 会先提交事务，所以不能写在程序里。表锁保持到 `UNLOCK TABLES`、`BEGIN` 或断开连接为止。`locks` 不列出表锁。",
+    )
     .limit(
         format!("A run has at most {STEPS_MAX} steps, and a table {MAX_ROWS} rows, deleted ones included."),
         format!("一次运行最多 {STEPS_MAX} 步，一张表最多 {MAX_ROWS} 行（含已删除的行）。"),
@@ -57,6 +73,7 @@ pub(super) fn reference() -> Reference {
         format!("`explore` 接受 2 到 4 个程序（每个最多 {MAX_LINES} 条语句）和最多 {MAX_INVARIANTS} 条不变量，每个级别最多尝试 {ORDERS_MAX} 种顺序。"),
     )
     .lacks("Joins, foreign keys, dates and correlated subqueries. Other subqueries run before their statement.", "连接、外键、日期类型和关联子查询。其他子查询先于所在语句执行。")
+    .lacks("`REPLACE` on a table with several unique keys.", "对有多个唯一键的表执行 `REPLACE`。")
     .lacks("Vacuum and purge: old versions and deleted keys stay.", "vacuum 和 purge：旧版本和已删除的键一直保留。")
     .lacks(
         "Statistics and large indexes. Each index is one page, so PostgreSQL's SERIALIZABLE aborts more often than it would on a large table.",
