@@ -83,6 +83,17 @@ fn a_claim_by_start_alone_is_not_called_a_won_election() {
 }
 
 #[test]
+fn a_leader_whose_term_rises_is_not_said_to_have_won_it() {
+    let mut checker = strict();
+    checker.reports(0, 3, true).unwrap();
+    checker.reports(0, 4, true).unwrap();
+    assert_eq!(
+        checker.reports(1, 4, true).unwrap_err().sentence()[0],
+        "S0 and S1 both claimed to lead term 4; S0 had led term 3, and was not seen to step down."
+    );
+}
+
+#[test]
 fn terms_may_begin_below_zero() {
     let mut checker = strict();
     checker.reports(0, -1, false).unwrap();
@@ -150,6 +161,18 @@ fn a_deposed_leader_need_not_have_what_later_terms_committed() {
     checker.state(began, 0, 1, false).unwrap();
     checker.reports(0, 3, false).unwrap();
     checker.accepts(2, 201, 1, 2).unwrap();
+}
+
+#[test]
+fn a_follower_that_keeps_an_old_term_does_not_incriminate_its_leader() {
+    let mut checker = strict();
+    checker.accepts(2, 101, 1, 3).unwrap();
+    checker.applies(0, 1).unwrap();
+    checker.reports(0, 2, false).unwrap();
+    assert_eq!(
+        broken(checker.accepts(1, 201, 1, 4)),
+        Some(LeaderCompleteness)
+    );
 }
 
 #[test]

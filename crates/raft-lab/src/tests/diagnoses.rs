@@ -63,6 +63,34 @@ fn a_read_without_the_lock_is_a_data_race() {
     );
 }
 
+/// The verdicts are those of Go 1.26.3 with `-race`.
+#[test]
+fn logging_orders_goroutines_as_it_does_in_go() {
+    for (first, second, is_race) in [
+        ("", "", true),
+        ("log.Println()", "log.Println()", false),
+        ("logger.Println()", "logger.Writer()", false),
+    ] {
+        let race = format!(
+            "x, logger := 0, log.New(os.Stdout, \"\", 0)
+            _ = logger
+            go func() {{ time.Sleep(time.Second); {second}; x++ }}()
+            x++; {first}
+            go rf.ticker()"
+        );
+        let source = edited(&[
+            ("\"sync\"", "\"log\"\n\"os\"\n\"sync\""),
+            ("go rf.ticker()", &race),
+        ]);
+        let report = open(&source).run(&Case::new(Scenario::FirstElection, 1));
+        assert_eq!(
+            report.finding(Property::DataRace).is_some(),
+            is_race,
+            "{second}"
+        );
+    }
+}
+
 #[test]
 fn slowness_and_waste_are_not_violations() {
     for (edit, property) in [
@@ -98,6 +126,12 @@ fn slowness_and_waste_are_not_violations() {
 
 /// A leader that applies each command at once, tells no one, and saves the snapshots that it is given.
 fn loner(send: &str, methods: &str) -> Lab {
+    open(&loner_source(send, methods))
+}
+
+const LONER_FIELDS: &str = "CommandValid bool; Command any; CommandIndex, SnapshotIndex, Extra int; SnapshotValid bool; Snapshot []byte";
+
+fn loner_source(send: &str, methods: &str) -> String {
     let start = format!(
         "func (rf *Raft) Start(command interface{{}}) (int, int, bool) {{
             rf.order.Lock()
@@ -116,10 +150,10 @@ fn loner(send: &str, methods: &str) -> Lab {
         {methods}
         func (rf *Raft) unused() (int, int, bool) {{"
     );
-    open(&edited(&[
+    edited(&[
         (
             "ApplyMsg struct{}",
-            "ApplyMsg struct{ CommandValid bool; Command any; CommandIndex, SnapshotIndex, Extra int; SnapshotValid bool; Snapshot []byte }",
+            &format!("ApplyMsg struct{{ {LONER_FIELDS} }}"),
         ),
         (
             "me        int",
@@ -130,7 +164,7 @@ fn loner(send: &str, methods: &str) -> Lab {
             "func (rf *Raft) Start(command interface{}) (int, int, bool) {",
             &start,
         ),
-    ]))
+    ])
 }
 
 #[test]
@@ -146,6 +180,17 @@ fn a_command_that_reaches_only_the_leader_misses_the_deadline() {
             index: 1,
             command: Some(1_001)
         }));
+}
+
+#[test]
+fn a_command_that_is_accepted_and_never_applied_misses_the_deadline() {
+    let lab = loner("m.CommandValid = false; rf.applyCh <- m", "");
+    let report = lab.run(&Case::new(Scenario::Agreement, 1));
+    assert_eq!(
+        report.worst().unwrap().property,
+        Property::AgreementDeadline
+    );
+    assert!(lab.absences()[0][0].contains("cannot tell"));
 }
 
 #[test]
@@ -190,4 +235,44 @@ fn a_wrong_snapshot_counts_only_if_cond_install_snapshot_accepts_it() {
             accepts
         );
     }
+}
+
+#[test]
+fn renamed_fields_of_apply_msg_are_read() {
+    let send = format!("{FILL}; rf.applyCh <- ApplyMsg{{SnapshotValid: true, SnapshotIndex: 19}}");
+    let fields = "CommandValid bool; Command any; CommandIndex int; SnapshotValid bool; Snapshot []byte; LastTerm, SnapshotIndex int";
+    let source = loner_source(&send, "").replace(LONER_FIELDS, fields);
+    let source = source.replace("Index", "Id").replace("Valid", "Ok");
+    let report = open(&source).run(&without_faults());
+    let finding = report.finding(Property::SnapshotContents).unwrap();
+    assert!(finding.sentence()[0].contains("index 19"), "{finding:?}");
+}
+
+#[test]
+fn the_apply_msg_from_before_2018_is_read() {
+    let source = loner_source("rf.applyCh <- m; rf.index++", "")
+        .replace(
+            LONER_FIELDS,
+            "Index int; Command any; UseSnapshot bool; Snapshot []byte",
+        )
+        .replace("CommandValid: true, ", "")
+        .replace("CommandIndex", "Index");
+    let report = open(&source).run(&Case::new(Scenario::Agreement, 1));
+    assert_eq!(report.violation().unwrap().property, Property::Validity);
+}
+
+#[test]
+fn a_request_arrives_at_its_handler_and_not_at_a_namesake() {
+    let source = edited(&[]) + "type other int\nfunc (other) RequestVote() {}\n";
+    let trace = open(&source).trace(&Case::new(Scenario::FirstElection, 1));
+    let mut events = trace.events.into_iter();
+    let arrival = events.find(|it| matches!(it.kind, EventKind::Delivered(_)));
+    let line = arrival.unwrap().line.unwrap().line as usize;
+    assert!(
+        source
+            .lines()
+            .nth(line - 1)
+            .unwrap()
+            .contains("*Raft) RequestVote")
+    );
 }

@@ -130,6 +130,24 @@ func (disk *Persister) Store(state, snapshot []byte) { disk.hard = state; disk.w
 }
 
 #[test]
+fn a_persister_that_was_changed_in_the_tester_is_used() {
+    let persister = r#"package tester
+import "sync"
+type Persister struct { mu sync.Mutex; state, snapshot []byte }
+func (p *Persister) ReadRaftState() []byte { return p.state }
+func (p *Persister) RaftStateSize() int { return len(p.state) }
+func (p *Persister) Store(state, _ []byte) { p.state = state } // no newline"#;
+    let source = ported(Variant::Correct, Skeleton::Y2025).replace(".Save(", ".Store(");
+    let lab = open(&[
+        ("src/raft1/raft.go", &source),
+        ("src/tester1/persister.go", persister),
+        ("src/tester1/config.go", "not Go"),
+    ]);
+    let report = lab.unwrap().run(&Case::new(Scenario::VoteCrashes, 2));
+    assert_eq!((report.skipped, report.findings), (None, Vec::new()));
+}
+
+#[test]
 fn a_lab_that_saves_its_state_as_json_survives_a_crash() {
     let source = edited(&[
         ("6.5840/labgob", "encoding/json"),
@@ -191,6 +209,28 @@ fn what_cannot_be_run_is_refused_with_its_place() {
         "{signature}"
     );
     assert!(error(&[("raft.go", &(source + &" ".repeat(goroutines::MODULE_MAX)))]).is_our_limit);
+}
+
+#[test]
+fn an_apply_msg_that_cannot_be_read_is_refused_by_its_field() {
+    for (fields, name) in [
+        ("Kind int; Command any; CommandIndex int", "CommandValid"),
+        ("Ok bool; Command any; Term, Position int", "CommandIndex"),
+        (
+            "Ok bool; Command any; At int; IsState bool; State []byte; Last, LastTerm int",
+            "SnapshotIndex",
+        ),
+    ] {
+        let source = edited(&[(
+            "ApplyMsg struct{}",
+            &format!("ApplyMsg struct{{ {fields} }}"),
+        )]);
+        let error = open(&[("raft.go", &source)]).err().unwrap();
+        assert!(
+            error.is_our_limit && error.to_string().contains(name),
+            "{error}"
+        );
+    }
 }
 
 #[test]

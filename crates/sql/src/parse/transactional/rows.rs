@@ -42,17 +42,14 @@ impl Reader {
     }
 
     fn cut_locking(&self, text: &mut String) -> Outcome<Option<Locking>> {
-        // Without FOR KEY SHARE, FOR NO KEY UPDATE conflicts with the same modes as FOR UPDATE.
         let clauses = [
             ("FOR UPDATE", true, true),
             // MariaDB lacks this, but MySQL's manual uses it throughout.
             ("FOR SHARE", false, true),
             ("FOR NO KEY UPDATE", true, self.is_postgres()),
+            ("FOR KEY SHARE", false, self.is_postgres()),
             ("LOCK IN SHARE MODE", false, !self.is_postgres()),
         ];
-        if find(text, "FOR KEY SHARE").is_some() {
-            return Err(unsupported("FOR KEY SHARE"));
-        }
         let found = clauses.iter().find_map(|(words, exclusive, is_known)| {
             Some((find(text, words)?, *exclusive, *is_known))
         });
@@ -63,6 +60,7 @@ impl Reader {
             eat(text, &mut clause.start, "FOR");
             return Err(self.syntax_error(text, clause.start));
         }
+        let is_weak = find(&text[clause.clone()], "KEY").is_some();
         let end = &mut clause.end;
         if eat(text, end, "OF") || eat(text, end, "WAIT") {
             return Err(unsupported("OF and WAIT in a locking clause"));
@@ -83,6 +81,7 @@ impl Reader {
             exclusive,
             nowait,
             skip_locked,
+            is_weak,
         }))
     }
 
@@ -101,7 +100,7 @@ impl Reader {
             ),
             None => (text, Vec::new()),
         };
-        self.read(text, |cursor| match cursor.eat("INSERT") {
+        self.read(text, |cursor| match cursor.at_one_of(" INSERT REPLACE ") {
             true => self.insert(cursor, returning).map(Statement::Insert),
             false => self.edit(cursor, returning).map(Statement::Edit),
         })
@@ -139,12 +138,22 @@ impl Reader {
     }
 
     fn insert(&self, cursor: &mut Cursor, returning: Vec<Item>) -> Result<Insert> {
-        let mut upsert = cursor.eat("IGNORE").then(Upsert::default);
+        let replaces = !cursor.eat("INSERT") && cursor.eat("REPLACE");
+        let verb = if replaces {
+            "REPLACE .. "
+        } else {
+            "INSERT .. "
+        };
+        cursor.refuse(" DELAYED LOW_PRIORITY ", verb)?;
+        let mut upsert = (replaces || cursor.eat("IGNORE")).then(|| Upsert {
+            replaces,
+            ..Upsert::default()
+        });
         if !cursor.eat("INTO") && self.is_postgres() {
             return Err(cursor.unexpected());
         }
         let table = table_name(&cursor.table()?)?;
-        cursor.refuse(" AS PARTITION SET TABLE WITH ", "INSERT .. ")?;
+        cursor.refuse(" AS PARTITION SET TABLE WITH ", verb)?;
         let text = &cursor.grammar.sql;
         let query_at = |cursor: &Cursor, ahead| {
             subquery_number(cursor.grammar.token(cursor.parser.index() + ahead).of(text))
@@ -167,11 +176,11 @@ impl Reader {
         } else {
             return Err(cursor.unexpected());
         }
-        cursor.refuse(" AS ", "INSERT .. ")?;
-        if upsert.is_some() {
-            cursor.refuse(" ON ", "INSERT IGNORE .. ")?;
-        } else {
+        cursor.refuse(" AS ", verb)?;
+        if upsert.is_none() {
             upsert = self.upsert(cursor, &table)?;
+        } else if !replaces {
+            cursor.refuse(" ON ", "INSERT IGNORE .. ")?;
         }
         Ok(Insert {
             table,

@@ -9,6 +9,9 @@ use super::server::{Server, pause};
 use super::wire::Connection;
 use crate::script::{self, SESSIONS, Script};
 
+/// In place of a statement, this ends the session.
+const DISCONNECT: &str = "disconnect";
+
 pub struct Recorder {
     sessions: Vec<Connection>,
     /// PostgreSQL's process for each session.
@@ -67,6 +70,12 @@ impl Recorder {
             .map(|table| table.name.to_owned())
             .collect();
         self.set_up(script);
+        // The monitor's EXPLAIN would wait for a locked table, or keep a session from locking it.
+        let explains = explains
+            && !script
+                .steps
+                .iter()
+                .any(|it| it.1.starts_with("LOCK TABLES"));
         let (mut left, mut pending, mut steps) =
             (script.completed(), BTreeMap::new(), Vec::<Step>::new());
         while let Some((session, sql)) =
@@ -76,19 +85,28 @@ impl Recorder {
                 explains.then(|| self.explain(&sql)).flatten(),
                 pending.len(),
             );
-            self.sessions[session].send(&sql);
-            pending.insert(session, (steps.len(), sql.clone()));
+            if sql == DISCONNECT {
+                self.reconnect(session);
+            } else {
+                self.sessions[session].send(&sql);
+                pending.insert(session, (steps.len(), sql.clone()));
+            }
             let answers = self.settle(&mut pending);
             let releases = answers.len() > 1
                 || sql == "COMMIT"
                 || sql.starts_with("ROLLBACK")
                 || answers.values().any(|it| it.get("error").is_some());
+            // LOCK TABLES releases and then locks, so it races with a single waiter.
+            let is_race = waited > 1 && releases
+                || waited > 0
+                    && sql.starts_with("LOCK TABLES")
+                    && steps.iter().any(|it| it.session == session);
             steps.push(Step {
                 session,
                 sql,
                 answers,
                 waiting: pending.keys().copied().collect(),
-                is_race: waited > 1 && releases,
+                is_race,
                 plan,
             });
         }
@@ -105,6 +123,26 @@ impl Recorder {
         }
     }
 
+    /// Replaces a session, and waits until the server has ended the old one.
+    fn reconnect(&mut self, session: usize) {
+        let (own, list) = match self.server.flavor {
+            Flavor::Postgres => ("SELECT pg_backend_pid()", "pg_stat_activity WHERE pid"),
+            _ => (
+                "SELECT CONNECTION_ID()",
+                "information_schema.processlist WHERE id",
+            ),
+        };
+        let old = self.sessions.remove(session).value(own);
+        self.sessions.insert(session, self.server.connect());
+        if let Some(process) = self.processes.get_mut(session) {
+            *process = self.sessions[session].value(own);
+        }
+        let count = format!("SELECT COUNT(*) FROM {list} = {old}");
+        while self.monitor.value(&count) != "0" {
+            pause(1000);
+        }
+    }
+
     fn set_up(&mut self, script: &Script) {
         let level = script.level.name();
         for sql in &script.setup {
@@ -114,7 +152,7 @@ impl Recorder {
             session.run(&match script.flavor {
                 Flavor::Postgres => format!("SET default_transaction_isolation = '{level}'"),
                 _ => format!(
-                    "SET tx_isolation = '{}', innodb_snapshot_isolation = {}",
+                    "SET autocommit = 1, tx_isolation = '{}', innodb_snapshot_isolation = {}",
                     level.replace(' ', "-"),
                     script.snapshot_isolation
                 ),
@@ -155,10 +193,20 @@ impl Recorder {
     /// Whether these sessions wait, and are in no deadlock that the server has yet to find.
     fn all_wait(&mut self, sessions: &[usize]) -> bool {
         if self.server.flavor == Flavor::InnoDb {
+            let states = self.monitor.run("SHOW PROCESSLIST").rows;
+            let on_tables = states
+                .iter()
+                .filter(|it| it[6].as_deref() == Some("Waiting for table metadata lock"))
+                .count();
+            let on_rows = sessions.len().saturating_sub(on_tables);
+            if on_tables > 0 {
+                // A thread that has been granted its lock keeps that state until it runs.
+                pause(10_000);
+            }
             let counted = self
                 .monitor
                 .value("SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'");
-            return counted == sessions.len().to_string() && {
+            return counted == on_rows.to_string() && {
                 let status = self.monitor.value("SHOW ENGINE INNODB STATUS");
                 status
                     .rsplit("LIST OF TRANSACTIONS")
@@ -166,7 +214,7 @@ impl Recorder {
                     .unwrap_or_default()
                     .matches("\nLOCK WAIT ")
                     .count()
-                    == sessions.len()
+                    == on_rows
             };
         }
         let mut waits = Vec::new();
@@ -174,7 +222,7 @@ impl Recorder {
             waits.push((
                 process,
                 self.monitor.value(&format!(
-                    "SELECT array_to_string(pg_blocking_pids({process}), ' ')"
+                    "SELECT array_to_string(pg_blocking_pids({process}) || pg_safe_snapshot_blocking_pids({process}), ' ')"
                 )),
             ));
         }
@@ -234,8 +282,14 @@ impl Recording {
                 .steps
                 .iter()
                 .position(|it| it.answers.contains_key(&at))
-                .expect("every step is answered");
-            let mut json = json!({"session": letter(step.session), "sql": step.sql, "result": self.steps[until].answers[&at]});
+                .unwrap_or(at);
+            let mut json = json!({"session": letter(step.session)});
+            if step.sql == DISCONNECT {
+                json["event"] = json!(DISCONNECT);
+            } else {
+                json["sql"] = json!(step.sql);
+                json["result"] = self.steps[until].answers[&at].clone();
+            }
             let unblocks: Vec<_> = step.answers.keys().filter(|&&other| other != at).collect();
             let fields = [
                 ("blocks", until > at, json!(true)),
@@ -284,7 +338,7 @@ pub fn script_of(flavor: Flavor, case: &Json) -> Script {
             .map(|step| {
                 (
                     usize::from(text(&step["session"]).as_bytes()[0] - b'A'),
-                    text(&step["sql"]),
+                    text(step.get("event").unwrap_or(&step["sql"])),
                 )
             })
             .collect(),

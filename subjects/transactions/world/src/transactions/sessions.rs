@@ -29,6 +29,7 @@ impl TransactionsWorld {
             let sql = Sql::new(self.rules().flavor, text);
             // A typing error changes nothing, so it does not end the setup.
             let is_setup = self.setup_len() == self.steps().len()
+                && !sql.is_advisory()
                 && (sql.is_definition()
                     || prefix.is_none()
                         && (sql.is_about_rows() || sql.statement().tree().is_err()));
@@ -62,8 +63,8 @@ impl TransactionsWorld {
             "{name} 的上一条语句还在等待"
         ))
         .why(say!(
-            "end the transaction that it waits for in another session, or type disconnect {name}",
-            "请在其他会话里结束它等待的事务，或者输入 disconnect {name}"
+            "end the transaction or release the lock that it waits for in another session, or type disconnect {name}",
+            "请在其他会话里结束它等待的事务或释放它等待的锁，或者输入 disconnect {name}"
         ))
     }
 

@@ -67,9 +67,9 @@ pub(super) const VERBS: &[Verb] = &[
     ),
     Verb::new(
         "lock",
-        "lock table <table> [in <mode> mode]",
-        "Lock a whole table, in PostgreSQL",
-        "锁住整张表（PostgreSQL）",
+        "lock table <table> [in <mode> mode] | lock tables <table> read|write, .. | unlock tables",
+        "Lock whole tables; the first form is for PostgreSQL, the others for MariaDB",
+        "锁住整张表；第一种写法用于 PostgreSQL，其余用于 MariaDB",
     ),
     Verb::new(
         "set",
@@ -81,8 +81,8 @@ pub(super) const VERBS: &[Verb] = &[
     Verb::new(
         "locks",
         "locks",
-        "List the locks on rows and gaps",
-        "列出行锁和间隙锁",
+        "List the locks on rows and gaps, and advisory locks",
+        "列出行锁、间隙锁和咨询锁",
     ),
     Verb::new(
         "cycle",
@@ -241,6 +241,8 @@ pub(super) fn of_statement(statement: &str) -> String {
         "end" | "prepare" => "commit",
         "abort" => "rollback",
         "release" => "savepoint",
+        "unlock" => "lock",
+        "replace" => "insert",
         "create" | "insert" | "begin" | "update" | "delete" | "commit" | "rollback"
         | "savepoint" | "lock" | "set" | "drop" => &word,
         _ => "select",
