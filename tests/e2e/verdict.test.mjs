@@ -24,7 +24,7 @@ test('a failed attempt shows the judged run and both values, until the next atte
 test('a long attempt runs in the background, and Stop ends it without counting it', () =>
   visit('lessons/simulation-testing/', {}, async (page) => {
     const challenge = page.locator('.challenge').first();
-    await challenge.locator('textarea').fill('search 20\nsearch 20');
+    await challenge.locator('textarea').fill('insert 138 rf.persist()');
     // Clicked from inside the page, so that the attempt cannot finish first on a busy machine.
     await challenge.evaluate(async (root) => {
       const button = (name) => [...root.querySelectorAll('button')].find((it) => it.textContent.startsWith(name));
