@@ -146,6 +146,10 @@ test('on a phone, the settings and an error are one tap from the top, without la
       const after = await shifted(page);
       assert.ok(after - before <= 0.02, `layout shift ${before}, then ${after}`);
     };
+    // The link's preview grows as its two results arrive, which is not the run's doing.
+    await page.getByText('Computed just now in your browser.').nth(1).waitFor();
+    await page.locator('.shown-by-link').getByRole('button', { name: 'Stop' }).waitFor({ state: 'detached' });
+    await drawn(page);
     await still(async () => {
       await run(page);
       await over(page);
