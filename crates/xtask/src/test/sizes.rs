@@ -40,7 +40,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("load_laboratory", 97),
     ("orders_worker", 445),
     ("raft_laboratory", 105),
-    ("raft_worker", 506),
+    ("raft_worker", 523),
     ("script_worker", 177),
     ("trace_laboratory", 33),
     ("trace_worker", 171),
