@@ -289,7 +289,11 @@ fn status_chip(attempt: &Attempt, is_challenge: bool, lang: Lang) -> (&'static s
         ),
         (None, Some(Some(false))) => (
             "bad",
-            chip(Tone::Fail, Some(Icon::Cross), lang.say("not yet", "还没有")),
+            chip(
+                Tone::Fail,
+                Some(Icon::Cross),
+                lang.say("not yet", "尚未通过"),
+            ),
         ),
         (None, Some(None)) if is_challenge => (
             "",
