@@ -60,9 +60,16 @@ export function current() {
   return pages().filter((path) => !/lessons\/./.test(path) || listed.includes(path.replace(/^zh\//, '')));
 }
 
+// Call before the first visit to measure speed: the browser then runs with V8's default settings, and the server compresses
+// as a host would. Tests use a low level, because each of their servers compresses the whole site again.
+let isTimed = false;
+export function useRealisticSettings() {
+  isTimed = true;
+}
+
 // Starts a server of a folder; `stop()` ends it. `port` lets a server come back at the same address.
 export async function serve(folder = DIST, port = 0) {
-  const args = ['serve', '--no-build', '--dir', folder, '--prefix', PREFIX, '--port', String(port)];
+  const args = ['serve', '--no-build', '--dir', folder, '--prefix', PREFIX, '--port', String(port), ...(isTimed ? [] : ['--brotli', '1'])];
   const [program, ...before] = process.env.XTASK ? [process.env.XTASK] : ['cargo', 'run', '-q', '-p', 'xtask', '--'];
   const server = spawn(program, [...before, ...args], { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
   const url = await new Promise((found, failed) => {
@@ -86,16 +93,10 @@ export async function serve(folder = DIST, port = 0) {
   };
 }
 
-// Call before the first visit to measure speed: the browser then runs with V8's default settings.
-let flags = SHORT_VISITS;
-export function useDefaultCompilers() {
-  flags = [];
-}
-
 // One server and one browser per process, started at the first visit.
 let started;
 async function start() {
-  started ??= { server: serve(), browser: launch(flags) };
+  started ??= { server: serve(), browser: launch(isTimed ? [] : SHORT_VISITS) };
   return { server: await started.server, browser: await started.browser };
 }
 

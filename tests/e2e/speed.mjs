@@ -3,9 +3,9 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { PAGES, PHONE, arrive } from './arrival.mjs';
-import { settled, useDefaultCompilers, visit } from './site.mjs';
+import { settled, useRealisticSettings, visit } from './site.mjs';
 
-useDefaultCompilers();
+useRealisticSettings();
 
 // Runs in the page before its own scripts. Collects the browser's metrics, and the time at which the page became interactive.
 function watch() {

@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import lighthouse from 'lighthouse';
 import { launch, SHORT_VISITS } from '../e2e/browser.mjs';
 import { host, serviceWorkerFor } from '../e2e/host.mjs';
-import { serve } from '../e2e/site.mjs';
+import { serve, useRealisticSettings } from '../e2e/site.mjs';
 
 const PAGES = ['', 'zh/', 'lab/shuffle/', 'glossary/', 'lessons/fair-shuffle/', 'lessons/revisions/', 'lessons/new-leader/', 'lessons/inverted-index/'];
 const ASSERTED = ['accessibility', 'best-practices', 'seo'];
@@ -16,7 +16,8 @@ const TIMES = ['first-contentful-paint', 'largest-contentful-paint', 'total-bloc
 
 function freePort() {
   return new Promise((found) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
+    if (TIMED) useRealisticSettings();
+const server = createServer().listen(0, '127.0.0.1', () => {
       const { port } = server.address();
       server.close(() => found(port));
     });

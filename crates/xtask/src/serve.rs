@@ -8,6 +8,7 @@ use preview::{Folder, Server, Site};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
 pub const HELP: &str = "\
 Usage: cargo xtask serve [subject] [--port N] [--release]
@@ -23,7 +24,14 @@ of the named subject. Playgrounds and long experiments follow with the rest.
   --dev         serve the quick build (the default)
   --no-build    serve an existing build
   --dir DIR     the folder to serve (default: dist)
-  --prefix P    serve the site under this URL path";
+  --prefix P    serve the site under this URL path
+  --brotli N    the compression level of a release build, from 0 (fastest) to 11 (default: 6)";
+
+/// The default compression level, which is typical of hosts that compress on the fly.
+pub const BROTLI_LEVEL: u32 = 6;
+
+/// The level in use. It is static because the server takes a plain function.
+static LEVEL: AtomicU32 = AtomicU32::new(BROTLI_LEVEL);
 
 /// The default port.
 const PORT: u16 = 8017;
@@ -44,6 +52,11 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             Long("release") => profile = Some(Profile::Release),
             Long("no-build") => build = false,
             Long("dir") => folder = Some(PathBuf::from(parser.value()?)),
+            Long("brotli") => {
+                let level = parser.value()?.parse()?;
+                ensure!(level <= 11, "--brotli takes a level from 0 to 11");
+                LEVEL.store(level, Relaxed);
+            }
             Long("prefix") => {
                 prefix =
                     format!("/{}/", parser.value()?.string()?.trim_matches('/')).replace("//", "/")
@@ -92,7 +105,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let site = Site::new(Folder(folder)).under(prefix);
     let site = Arc::new(match profile.is_quick() {
         true => site.live(),
-        false => site.compressed(|bytes| compression::compressed(bytes, 6).ok()),
+        false => site.compressed(|bytes| compression::compressed(bytes, LEVEL.load(Relaxed)).ok()),
     });
     if watches {
         if is_first {
