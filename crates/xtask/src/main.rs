@@ -116,6 +116,10 @@ const COMMANDS: &[Command] = &[
 
 fn main() -> ExitCode {
     let mut args = std::env::args().skip(1);
+    // Internal: the `docs` suite makes cargo run xtask as rustdoc.
+    if let Some(folder) = std::env::var_os(test::docs::DOCS_FOLDER) {
+        return finish(test::docs::rustdoc(folder.as_ref(), args.collect()));
+    }
     let name = args.next().unwrap_or_default();
     let args: Vec<String> = args.collect();
     match name.as_str() {

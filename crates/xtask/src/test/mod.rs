@@ -7,6 +7,7 @@
 mod binaries;
 mod conformance;
 mod deny;
+pub mod docs;
 mod eslint;
 mod fuzz;
 mod isolation;
@@ -18,7 +19,7 @@ mod program;
 mod retry;
 mod rust;
 mod site;
-mod sizes;
+pub mod sizes;
 mod subject;
 mod summary;
 
@@ -137,7 +138,7 @@ const SUITES: &[Suite] = &[
     Suite {
         name: "docs",
         about: "rustdoc builds without warnings or broken links",
-        run: rust::docs,
+        run: docs::docs,
     },
     Suite {
         name: "lessons",

@@ -69,14 +69,6 @@ pub fn xtask(_: Options) -> Result<Outcome> {
     Ok(own.and(counted(&mut tools::cargo_for_all("test"))?))
 }
 
-pub fn docs(_: Options) -> Result<Outcome> {
-    check(
-        cargo()
-            .args(["doc", "--quiet", "--no-deps", "--lib"])
-            .env("RUSTDOCFLAGS", "-D warnings"),
-    )
-}
-
 /// Runs every package's `browser` test target in wasm-bindgen's stock runner.
 pub fn wasm(_: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
