@@ -1,9 +1,10 @@
 //! `cargo xtask bench [area..] [--wasm]`: runs the `bench` binary natively, and with `--wasm` in a browser first.
-//! `--pages` measures the built site instead.
+//! `--pages` and `--weights` measure the built site instead.
 
 use crate::browser::node;
 use crate::build::programs::bind;
 use crate::process::{WASM, cargo, delegate, dist, output, root, run as must_run};
+use crate::test::sizes;
 use crate::{build, install};
 use anyhow::{Context, Result, ensure};
 use preview::{Folder, Server, Site};
@@ -15,34 +16,48 @@ use std::sync::Arc;
 pub const HELP: &str = "\
 Usage: cargo xtask bench [area..] [--wasm]
        cargo xtask bench --pages
+       cargo xtask bench --weights
 
 Benchmarks our engines against peer libraries in one run. For each workload it prints our time, the fastest peer, our
 speed relative to it, and the goal. The areas are the features of crates/tools/bench; by default all are measured.
 Absolute times vary with the machine and its load, so compare the ratios.
 
-  --wasm    also measure in headless Chromium, and print the slowdown of WebAssembly
-  --pages   measure the pages in dist/ instead: load time and responsiveness";
+  --wasm      also measure in headless Chromium, and print the slowdown of WebAssembly
+  --pages     measure the pages in dist/ instead: load time and responsiveness
+  --weights   measure the pages in dist/ instead: their size after brotli at its highest level";
 
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut areas = Vec::new();
     let mut wasm = false;
     let mut pages = false;
+    let mut weights = false;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
         use lexopt::prelude::*;
         match arg {
             Long("wasm") => wasm = true,
             Long("pages") => pages = true,
+            Long("weights") => weights = true,
             Value(area) => areas.push(area.string()?),
             _ => return Err(arg.unexpected().into()),
         }
     }
-    if pages {
+    if pages || weights {
         ensure!(
             areas.is_empty() && !wasm,
-            "--pages measures the site, and cannot be combined with areas or --wasm"
+            "--pages and --weights measure the site, and cannot be combined with areas or --wasm"
         );
-        return measure_pages();
+        ensure!(
+            dist().join("index.html").is_file(),
+            "there is no site in dist/: run `cargo xtask build` first"
+        );
+        if weights {
+            sizes::print_weights(&dist())?;
+        }
+        return match pages {
+            true => measure_pages(),
+            false => Ok(ExitCode::SUCCESS),
+        };
     }
     let rows = if wasm {
         Some(measure_in_browser(&areas)?)
@@ -68,10 +83,6 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
 
 /// Measures the built site in Chromium, with tests/e2e/speed.mjs and Lighthouse.
 fn measure_pages() -> Result<ExitCode> {
-    ensure!(
-        dist().join("index.html").is_file(),
-        "there is no site in dist/: run `cargo xtask build` first"
-    );
     install::browser()?;
     install::node()?;
     install::headless_shell();

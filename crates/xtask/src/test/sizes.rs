@@ -1,10 +1,14 @@
-//! Transfer sizes after brotli 11, checked against a limit for each world, each optional part, the shared files and the total.
+//! Transfer sizes after brotli, checked against a limit for each world, each optional part, the shared files and the total.
+//!
+//! The limits apply at the level that `serve` uses, which takes seconds. The highest level takes minutes, so only
+//! `cargo xtask bench --weights` uses it.
 //!
 //! Raise a limit only in a commit of its own that says why.
 
 use super::outcome::Outcome;
 use crate::build::files;
 use crate::process::{parallel_map, root};
+use crate::serve::BROTLI_LEVEL;
 use crate::subjects;
 use anyhow::{Context, Result, ensure};
 use compression::compressed;
@@ -24,27 +28,27 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 331),
-    (TOTAL, 11_152),
+    (COMMON, 367),
+    (TOTAL, 12_436),
     // Optional parts of every world.
-    ("export", 57),
-    ("judge", 11),
-    ("playground", 44),
-    ("saved_work", 30),
-    ("site_search", 9),
+    ("export", 63),
+    ("judge", 12),
+    ("playground", 48),
+    ("saved_work", 33),
+    ("site_search", 10),
     // Other pages, and the workers.
-    ("history_laboratory", 28),
-    ("history_worker", 101),
-    ("home", 135),
-    ("laboratory", 175),
-    ("load_laboratory", 97),
-    ("orders_worker", 445),
-    ("raft_laboratory", 105),
-    ("raft_worker", 523),
-    ("script_worker", 177),
-    ("trace_laboratory", 33),
-    ("trace_worker", 171),
-    ("worker", 270),
+    ("history_laboratory", 31),
+    ("history_worker", 110),
+    ("home", 150),
+    ("laboratory", 194),
+    ("load_laboratory", 107),
+    ("orders_worker", 498),
+    ("raft_laboratory", 116),
+    ("raft_worker", 599),
+    ("script_worker", 196),
+    ("trace_laboratory", 36),
+    ("trace_worker", 189),
+    ("worker", 306),
 ];
 
 /// The compressed size of one file.
@@ -65,26 +69,39 @@ impl File {
     }
 }
 
-pub fn check(site: &Path) -> Result<Outcome> {
+/// The level at which hosts compress files ahead of time.
+const PRECOMPRESSED: u32 = 11;
+
+/// The site's programs and styles, compressed at `level`.
+fn code(site: &Path, level: u32) -> Result<Vec<File>> {
     let is_code = |file: &Path| {
         file.extension()
             .is_some_and(|it| it == "wasm" || it == "js" || it == "css")
     };
-    let (code, others): (Vec<_>, Vec<_>) = files(site)?.into_iter().partition(|file| is_code(file));
-    let code = parallel_map(code, |file| {
+    let code = files(site)?.into_iter().filter(|file| is_code(file));
+    parallel_map(code.collect(), |file| {
         let path = file
             .strip_prefix(site)?
             .to_string_lossy()
             .replace('\\', "/");
-        let bytes = compressed(&fs::read(&file)?, 11)?.len() as u64;
+        let bytes = compressed(&fs::read(&file)?, level)?.len() as u64;
         Ok(File { path, bytes })
-    })?;
+    })
+}
+
+/// Bytes by the name of their limit.
+fn by_group(code: &[File]) -> BTreeMap<&str, u64> {
     let mut sizes = BTreeMap::from([(TOTAL, code.iter().map(|file| file.bytes).sum())]);
     for (group, file) in code.iter().filter_map(|file| Some((file.group()?, file))) {
         *sizes.entry(group).or_default() += file.bytes;
     }
+    sizes
+}
 
-    let lessons = others
+/// Prints the weights of a precompressed site.
+pub fn print_weights(site: &Path) -> Result<()> {
+    let code = code(site, PRECOMPRESSED)?;
+    let lessons = files(site)?
         .into_iter()
         .filter(|file| file.ends_with("index.html"));
     let lessons = lessons.filter(|file| {
@@ -105,7 +122,16 @@ pub fn check(site: &Path) -> Result<Outcome> {
     for (parts, bytes) in &heaviest {
         println!("{:7.1}  {parts}", kibibytes(*bytes));
     }
+    println!("\n{:>7}  own files", "KiB");
+    for (group, bytes) in by_group(&code) {
+        println!("{:7.1}  {group}", kibibytes(bytes));
+    }
+    Ok(())
+}
 
+pub fn check(site: &Path) -> Result<Outcome> {
+    let code = code(site, BROTLI_LEVEL)?;
+    let sizes = by_group(&code);
     let limits = limits()?;
     println!("\n{:>7} {:>6}", "KiB", "limit");
     for (group, bytes) in &sizes {
@@ -117,11 +143,7 @@ pub fn check(site: &Path) -> Result<Outcome> {
     }
     let over = over_limit(&limits, &sizes);
     let note = match over.is_empty() {
-        true => format!(
-            "heaviest lesson {:.0} KiB, total {:.0} KiB",
-            kibibytes(heaviest.into_values().max().unwrap_or_default()),
-            kibibytes(sizes[TOTAL])
-        ),
+        true => format!("total {:.0} KiB", kibibytes(sizes[TOTAL])),
         false => format!("over the limit: {}", over.join(", ")),
     };
     let counts = ((sizes.len() - over.len()) as u64, over.len() as u64);
@@ -194,7 +216,7 @@ fn first_visit(html: &str, code: &[File]) -> Result<(String, u64)> {
     let bytes = loaded.iter().map(|file| file.bytes).sum::<u64>();
     Ok((
         parts.join(" + "),
-        bytes + compressed(html.as_bytes(), 11)?.len() as u64,
+        bytes + compressed(html.as_bytes(), PRECOMPRESSED)?.len() as u64,
     ))
 }
 
