@@ -11,6 +11,10 @@ const HELP: &str = "\
 Usage: play <world> [file] [--seed=N]     does the lines of a file, of a pipe, or those that you type";
 
 fn main() -> ExitCode {
+    // Cargo builds this program with the browser tests, which would link every world a second time.
+    if cfg!(target_os = "unknown") {
+        return usage("this program needs a terminal");
+    }
     let mut seed = 1;
     let mut words = Vec::new();
     for word in std::env::args().skip(1) {

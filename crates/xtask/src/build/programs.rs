@@ -208,27 +208,35 @@ const FAST: [&str; 6] = [
     "--config=profile.web.package.sim.opt-level='s'",
 ];
 
+/// A cargo command with the settings of the release build. Commands with the same settings share their libraries.
+pub fn release_cargo(verb: &str) -> Command {
+    let mut command = cargo();
+    command.args([verb, "--target", WASM, "--profile", "web"]);
+    command.env("CARGO_ENCODED_RUSTFLAGS", remap_flags());
+    command
+}
+
 /// Compiles one step's programs for release, and returns cargo's JSON messages.
 fn compile(programs: &[Program], profile: Profile) -> Result<String> {
     let before = by_step().take_while(|it| it[0].name != programs[0].name);
     let names: Vec<_> = programs.iter().map(|program| program.name).collect();
     let what = format!("compiling {}", names.join(", "));
     super::print_step(before.count() + 1, steps(profile) + 1, &what);
-    let mut command = cargo();
+    let mut command;
     if programs[0].is_page() {
+        command = release_cargo("rustc");
         let feature = programs[0].feature(profile);
-        command.args(["rustc", "--package", programs[0].package]);
+        command.args(["--package", programs[0].package]);
         command.args(["--no-default-features", "--features", feature]);
     } else {
-        command.arg("build").args(FAST).args(packages(profile));
+        command = release_cargo("build");
+        command.args(FAST).args(packages(profile));
     }
     for name in names {
         command.args(["--bin", name]);
     }
-    command.args(["--target", WASM, "--profile", "web"]);
     command.args(["--message-format", "json-render-diagnostics"]);
     command.args(super::quiet_flag());
-    command.env("CARGO_ENCODED_RUSTFLAGS", remap_flags());
     if programs[0].is_page() && profile.splits() {
         // The splitter needs relocations to build the call graph.
         command.args(["--", "-Clink-arg=--emit-relocs", "-Cstrip=none"]);

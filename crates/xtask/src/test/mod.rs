@@ -47,8 +47,8 @@ site. With `e2e`, its pages in dist/ are tested in a browser too; add `site` to 
 
 The table gives each suite's wall-clock time, and on Unix its CPU time with all the processes that it started. Builds
 that several suites need have their own rows: `(test build)` compiles and lints the native tests and programs, and
-`(tools)` the WebAssembly tools. Any other shared crate counts for the first suite that compiles it, so the WebAssembly
-dev build falls to `clippy-wasm`. Outside Linux, the time of a browser's helper processes may be missing.
+`(tools)` the WebAssembly tools. Any other shared crate counts for the first suite that compiles it.
+Outside Linux, the time of a browser's helper processes may be missing.
 
   --list        list the suites and what they check, and the subjects
   --strict      exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
@@ -68,6 +68,8 @@ struct Options {
     build: bool,
     /// Whether the native tests are being built anyway, which also builds our binaries.
     native: bool,
+    /// Whether the release site is built anyway.
+    release: bool,
     /// Whether the programs of the quick site are built anyway.
     quick: bool,
     /// Whether the `lessons` suite runs.
@@ -107,7 +109,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "quick",
-        about: "the unsplit quick build of `serve` works in a browser",
+        about: "the unsplit quick build of `serve` works in a browser (only when named)",
         run: site::quick,
     },
     Suite {
@@ -218,7 +220,8 @@ const SUITES: &[Suite] = &[
 ];
 
 /// Slow suites, which run only when they are named.
-const OPTIONAL: [&str; 6] = [
+const OPTIONAL: [&str; 7] = [
+    "quick",
     "matrix",
     "production",
     "mariadb",
@@ -252,6 +255,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut options = Options {
         build: true,
         native: false,
+        release: false,
         quick: false,
         lessons: false,
     };
@@ -293,6 +297,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
     };
     options.native = is_chosen("native");
     options.lessons = is_chosen("lessons");
+    options.release = options.build && is_chosen("site");
     options.quick = options.build && is_chosen("quick");
     if SHARE_BUILDS.into_iter().any(is_chosen) {
         install::rust(&["clippy"])?;

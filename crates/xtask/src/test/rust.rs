@@ -27,10 +27,12 @@ pub fn clippy(options: Options) -> Result<Outcome> {
         lint(["--all-targets"])?
     };
     for package in packages()?.iter().filter(|package| !package.is_default) {
-        if !tools::ALL.contains(&package.name.as_str()) {
-            outcome = outcome.and(lint(["--all-targets", "-p", &package.name])?);
+        let name = package.name.as_str();
+        if !tools::ALL.contains(&name) && !XTASK.contains(&name) {
+            outcome = outcome.and(lint(["--all-targets", "-p", name])?);
         }
     }
+    outcome = outcome.and(lint_build(xtask_cargo("build").arg("--tests"))?);
     Ok(outcome.and(lint_build(
         tools::cargo_for_all("build").arg("--all-targets"),
     )?))
@@ -64,26 +66,43 @@ fn lint<'a>(args: impl IntoIterator<Item = &'a str>) -> Result<Outcome> {
     check(clippy.args(["--", "-D", "warnings"]))
 }
 
+/// The packages of xtask itself.
+const XTASK: [&str; 2] = ["xtask", "compression"];
+
+/// One build tests and lints them, and reuses the dependencies of the running xtask.
+fn xtask_cargo(verb: &str) -> Command {
+    let mut cargo = dev_cargo();
+    cargo.args([verb, "--quiet"]);
+    cargo.args(XTASK.iter().flat_map(|name| ["-p", name]));
+    cargo
+}
+
 pub fn xtask(_: Options) -> Result<Outcome> {
-    let own = counted(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "compression"]))?;
+    let own = counted(&mut xtask_cargo("test"))?;
     Ok(own.and(counted(&mut tools::cargo_for_all("test"))?))
 }
 
-/// Runs every package's `browser` test target in wasm-bindgen's stock runner.
-pub fn wasm(_: Options) -> Result<Outcome> {
+/// Runs every package's `browser` test target in wasm-bindgen's stock runner. Beside a release build they test its
+/// libraries, so that the engines are not compiled once more. Otherwise they use the dev profile, with overflow checks.
+pub fn wasm(options: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
-    let mut test = dev_cargo();
-    test.args(["test", "--target", WASM, "--test", "browser"]);
-    test.arg("--no-fail-fast");
+    let (mut test, profile) = if options.release && !options.quick {
+        (programs::release_cargo("test"), Profile::Release)
+    } else {
+        let mut test = dev_cargo();
+        test.args(["test", "--target", WASM]);
+        (test, Profile::Dev)
+    };
+    test.args(["--test", "browser", "--no-fail-fast"]);
     let packages = packages()?;
     for package in packages.iter().filter(|it| it.has("test", "browser")) {
         test.args(["-p", &package.name]);
     }
-    // The site's programs have no such tests, but selecting them and their features lets `quick` reuse the worlds
-    // compiled here.
-    test.args(programs::packages(Profile::Dev));
+    // The site's programs have no such tests, but selecting them and their features shares the compiled worlds
+    // with the site's build.
+    test.args(programs::packages(profile));
     // Bypass `cargo xtask`, which would wait for a concurrent suite's cargo lock.
     let runner = serde_json::to_string(&[tools::program("wasm-test")?])?;
     counted(test.arg(format!("--config=target.{WASM}.runner={runner}")))
