@@ -135,9 +135,12 @@ pub fn suggest_verbs(word: &str, verbs: &[Verb]) -> Vec<&'static str> {
 pub fn closest_name<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Option<&'n str> {
     let word = word.to_lowercase();
     let far = |name: &str| osa_distance(&word, &name.to_lowercase());
+    let length = word.chars().count();
+    // The distance is at least the difference in length, which is much cheaper to compute.
     let near = names
         .into_iter()
-        .filter(|name| far(name) * 3 <= word.chars().count());
+        .filter(|name| name.to_lowercase().chars().count().abs_diff(length) * 3 <= length)
+        .filter(|name| far(name) * 3 <= length);
     // Break ties by the longest common prefix: `swep` is `swap`, not `step`.
     let alike = |name: &str| {
         let letters = name.chars().zip(word.chars());
