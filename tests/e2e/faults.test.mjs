@@ -134,6 +134,22 @@ for (const lang of LANGUAGES) {
   });
 }
 
+test('text typed before the program loads is visible at once, and is highlighted afterwards', () =>
+  visit('404.html', { fresh: true }, async (page) => {
+    let release;
+    const released = new Promise((resume) => { release = resume; });
+    await page.route(raft, (route) => released.then(() => route.continue()));
+    await page.goto(new URL(LESSON.en, page.url()).href);
+    const field = page.locator('.prose > .cell .field').first();
+    const isTransparent = () => field.locator('textarea').evaluate((it) => getComputedStyle(it).color === 'rgba(0, 0, 0, 0)');
+    await field.locator('textarea').fill('# typed early');
+    assert.equal(await isTransparent(), false);
+    assert.equal(await field.locator('pre').isVisible(), false);
+    release();
+    await field.locator('pre', { hasText: '# typed early' }).waitFor();
+    assert.equal(await isTransparent(), true);
+  }));
+
 // Simulates a deployment: the pages have changed, and the old assets are gone.
 const replaced = (path) => path.startsWith('assets/')
   ? { status: 404 }

@@ -13,7 +13,7 @@
   let notice;
 
   // The page's program tells that it answers, after hydration.
-  const listeners = { click: press, keydown: key, change, paste, drop: paste, 'lockstep-answers': answers, 'lockstep-failed': failed, error: broken };
+  const listeners = { click: press, keydown: key, input, change, paste, drop: paste, 'lockstep-answers': answers, 'lockstep-failed': failed, error: broken };
   for (const name of Object.keys(listeners)) addEventListener(name, listeners[name], true);
   const late = setTimeout(wait, 10000);
   if (!understands()) failed({});
@@ -74,6 +74,11 @@
     field.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
+  // Only the program can highlight a cell's new text, so until then the style sheet shows it plain.
+  function input(event) {
+    if (event.target.matches('.field > textarea')) root.dataset.plainCells = '';
+  }
+
   // What was chosen: hydration puts back what the page said at first.
   function change(event) {
     const field = event.target;
@@ -115,6 +120,7 @@
 
   function answers() {
     end();
+    delete root.dataset.plainCells;
     // What was typed after the last Enter is no part of the queued commands.
     const line = document.querySelector('#prompt-line[data-placeholder]');
     const draft = line && line.value;
