@@ -15,7 +15,7 @@ use std::process::{Command, ExitCode};
 /// The variable that makes xtask stand in for rustdoc. It holds the output folder.
 pub const DOCS_FOLDER: &str = "XTASK_DOCS_FOLDER";
 
-pub fn docs(options: Options) -> Result<Outcome> {
+pub(super) fn docs(options: Options) -> Result<Outcome> {
     let Some(xtask) = xtask_path().filter(|_| options.native) else {
         let mut doc = cargo();
         doc.args(["doc", "--quiet", "--no-deps", "--lib"]);
