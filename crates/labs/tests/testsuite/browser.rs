@@ -7,6 +7,14 @@ use lesson::World;
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
+/// The release libraries expect a page to load the worlds' optional parts.
+fn link_optional_parts() {
+    labs::cluster::link_shell();
+    labs::raft::link_trace();
+    labs::search::link_sql();
+    labs::simulation::nginx::link();
+}
+
 /// Describes a world's digest if it is not the declared one.
 struct WrongDigest;
 
@@ -23,6 +31,7 @@ impl Task for WrongDigest {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn sample_runs_are_the_same_natively_and_in_webassembly() {
+    link_optional_parts();
     let wrong = NAMES.map(|world| visit(world, WrongDigest).expect("it is listed"));
     let wrong = Vec::from_iter(wrong.into_iter().flatten());
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -44,6 +53,7 @@ impl Task for RandomDigests {
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn runs_of_random_lines_are_the_same_natively_and_in_webassembly() {
+    link_optional_parts();
     let mut checked = 0;
     for world in NAMES {
         if let Some((declared, computed)) = visit(world, RandomDigests).expect("it is listed") {
