@@ -25,6 +25,7 @@
 //! 1. Wrap the function, or a struct of functions, in a `static` `Deferred`. Call it only through `Deferred::get`: a direct
 //!    call pulls the code back into the world's part.
 //! 2. Write a public entry point that calls `Deferred::link`, and add it to `optional_parts!` in `web/src/bin/page.rs`.
+//!    For a world's part, also call it in `crates/labs/tests/testsuite/browser.rs`.
 //! 3. Add the part, and the worlds that can load it, to `OPTIONAL` in `crates/tools/wasm-split/src/layout.rs`.
 //! 4. Set `World::OPTIONAL_PART`. Its `is_needed_by` says whether a command needs the part, and must work before the part
 //!    is loaded. For a feature of the page rather than a command, await `optional::load_or_report` before you use it.
