@@ -2,11 +2,13 @@
 
 use super::outcome::{self, Outcome};
 use super::{Options, binaries};
-use crate::build::{Profile, programs};
+use crate::build::{Profile, files, programs};
 use crate::process::{WASM, cargo, dev_cargo, messages, output_and_status, tee};
 use crate::workspace::packages;
 use crate::{install, tools};
 use anyhow::Result;
+use std::fs;
+use std::path::PathBuf;
 use std::process::Command;
 
 pub fn format(_: Options) -> Result<Outcome> {
@@ -29,7 +31,7 @@ pub fn clippy(options: Options) -> Result<Outcome> {
     for package in packages()?.iter().filter(|package| !package.is_default) {
         let name = package.name.as_str();
         if !tools::ALL.contains(&name) && !XTASK.contains(&name) {
-            outcome = outcome.and(lint(["--all-targets", "-p", name])?);
+            outcome = outcome.and(lint(["--all-targets", "--no-deps", "-p", name])?);
         }
     }
     outcome = outcome.and(lint_build(xtask_cargo("build").arg("--tests"))?);
@@ -56,8 +58,33 @@ pub fn clippy_wasm(options: Options) -> Result<Outcome> {
     let args = packages.iter().map(String::as_str).chain(targets);
     match options.quick {
         true => lint_build(dev_cargo().args(["build", "--quiet"]).args(args)),
-        false => lint(args),
+        false => {
+            let others = with_target_specific_code()?;
+            let others = others.iter().flat_map(|name| ["-p", name]);
+            lint(args.chain(others).chain(["--no-deps"]))
+        }
     }
+}
+
+/// The packages whose source depends on the target. The native lint sees all the code of the others.
+fn with_target_specific_code() -> Result<Vec<String>> {
+    let conditions = [
+        "target_arch",
+        "target_family",
+        "target_os",
+        "target_pointer_width",
+    ];
+    let is_specific = |file: &PathBuf| {
+        fs::read_to_string(file).is_ok_and(|text| conditions.iter().any(|it| text.contains(it)))
+    };
+    let mut names = Vec::new();
+    for package in packages()? {
+        let source = package.folder.join("src");
+        if package.is_default && source.is_dir() && files(&source)?.iter().any(is_specific) {
+            names.push(package.name);
+        }
+    }
+    Ok(names)
 }
 
 fn lint<'a>(args: impl IntoIterator<Item = &'a str>) -> Result<Outcome> {
@@ -89,7 +116,10 @@ pub fn wasm(options: Options) -> Result<Outcome> {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
     let (mut test, profile) = if options.release && !options.quick {
-        (programs::release_cargo("test"), Profile::Release)
+        let mut test = programs::release_cargo("test");
+        // Link-time optimisation uses the level of the test, and takes minutes for all worlds. They are optimised already.
+        test.arg("--config=profile.web.package.labs.opt-level=0");
+        (test, Profile::Release)
     } else {
         let mut test = dev_cargo();
         test.args(["test", "--target", WASM]);
