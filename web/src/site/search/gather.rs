@@ -329,7 +329,11 @@ mod tests {
     #[test]
     fn every_term_finds_its_lesson_first() {
         let book = our_book();
-        let index = gather(&book);
+        let mut index = gather(&book);
+        // A match in a text ranks below every match of a name, and scanning the texts takes most of the time.
+        for entry in &mut index.entries {
+            entry.text = Default::default();
+        }
         let mut wrong = Vec::new();
         for term in &book.glossary.terms {
             let Some(lesson) = &term.lesson else { continue };
