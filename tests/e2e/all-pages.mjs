@@ -1,8 +1,8 @@
 // The checks that apply to every page: no console errors, axe, no horizontal scrolling, printing, and reading without JavaScript.
 // A lesson is also walked through, in the same visit.
 //
-// By default a page is checked in one combination of language, theme and width. The first lesson of each world, and the pages that
-// belong to no world, are checked in all of them. The suite `matrix` checks every page in all of them.
+// By default a page is checked in one combination of language, theme and width. The first lesson of each sampled world, and the pages
+// that belong to no world, are checked in all of them. The suite `matrix` checks every page in all of them.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -11,7 +11,7 @@ import {
   assertAccessible, assertFits, COLOUR_RULES, current, drawn, LANGUAGES, LAYOUT_RULES, lessons, pages, visit,
 } from './site.mjs';
 import { walkThrough } from './walkthrough.mjs';
-import { isFirstLesson, isUnderTest, worldOf } from './worlds.mjs';
+import { isSampledLesson, isUnderTest, worldOf } from './worlds.mjs';
 
 // A4 within a browser's default margins, in px.
 const PAPER = { width: 718, height: 1047 };
@@ -27,7 +27,7 @@ export function testHalfOfPages(half) {
     const own = combinationOf(path);
     if (!CURRENT.includes(path)) {
       testRetiredLesson(path, own.language);
-    } else if (isFirstLesson(path) || !worldOf(path)) {
+    } else if (isSampledLesson(path) || !worldOf(path)) {
       for (const language of LANGUAGES) testPage(path, allIn(language, own), { walk: language === own.language });
     } else {
       testPage(path, [own], { walk: true });

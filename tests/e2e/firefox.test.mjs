@@ -1,4 +1,4 @@
-// The site in Firefox: one lesson of each world, the laboratories, and failures to start. Everything else is tested in
+// The site in Firefox: one lesson of each sampled world, the laboratories, and failures to start. Everything else is tested in
 // Chromium.
 
 import { after, before, test } from 'node:test';
@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { launchFirefox } from './browser.mjs';
 import { host, serviceWorkerFor } from './host.mjs';
 import { objectOnItsWay } from './travel.mjs';
-import { lessonOf, WORLDS } from './worlds.mjs';
+import { lessonOf, SAMPLED_WORLDS } from './worlds.mjs';
 
 // Each window installs the service worker, which would download the whole site.
 const smallWorker = (path) => path === 'sw.js' && { body: serviceWorkerFor(['lab/']) };
@@ -65,7 +65,7 @@ async function moves(page) {
   }
 }
 
-for (const world of WORLDS) {
+for (const world of SAMPLED_WORLDS) {
   test(`${world}: a lesson steps forward, and a cell runs`, () =>
     open(lessonOf(world), async (page) => {
       await moves(page);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { settled, showView, visit } from './site.mjs';
-import { lessonOf, WORLDS } from './worlds.mjs';
+import { lessonOf, SAMPLED_WORLDS } from './worlds.mjs';
 
 // Exports the current picture.
 async function saved(page, kind) {
@@ -53,7 +53,7 @@ async function assertExportsLabels(page) {
   assert.ok(boxes.length > 0 || /<text/.test(svg), 'the stage has no label');
 }
 
-for (const world of WORLDS) {
+for (const world of SAMPLED_WORLDS) {
   test(`${world}: the exported picture has the labels of the stage, for a panel and for the complete drawing`, () =>
     visit(lessonOf(world), { height: 4_000 }, async (page) => {
       const slider = page.locator('.timeline[role=slider]');

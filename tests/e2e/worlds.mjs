@@ -4,6 +4,7 @@
 // With `WORLDS=nsq,stream` in the environment, the tests of each page and of each world cover only those worlds.
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { lessons, pages, source } from './site.mjs';
 
 export const ALL_WORLDS = pages().flatMap((path) => path.match(/^play\/([^/]+)\/$/)?.[1] ?? []);
@@ -14,6 +15,12 @@ for (const world of selected ?? []) assert.ok(ALL_WORLDS.includes(world), `WORLD
 
 // The worlds under test.
 export const WORLDS = selected ?? ALL_WORLDS;
+
+// The worlds in which the tests repeat checks of code that all worlds share: other layouts, reloads, exports and Firefox. The
+// sample has a fixed size, so a new world does not lengthen them. The suite `matrix` takes every world.
+const SAMPLE_SIZE = process.env.MATRIX ? ALL_WORLDS.length : 6;
+const rank = (world) => createHash('sha256').update(world).digest().readUInt32BE();
+export const SAMPLED_WORLDS = selected ?? [...ALL_WORLDS].sort((a, b) => rank(a) - rank(b)).slice(0, SAMPLE_SIZE);
 
 // The world of an English page, or undefined for a page without one, such as the glossary.
 export function worldOf(path) {
@@ -33,4 +40,5 @@ export function lessonOf(world) {
   return firstLessons.get(world);
 }
 
-export const isFirstLesson = (path) => firstLessons.get(worldOf(path)) === path;
+// Whether a page is the first lesson of a sampled world.
+export const isSampledLesson = (path) => SAMPLED_WORLDS.some((world) => lessonOf(world) === path);

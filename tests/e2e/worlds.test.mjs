@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { assertAccessible, assertFits, goOn, reloads, visit } from './site.mjs';
 import { commands, partLoaded } from './terminal.mjs';
 import { answer } from './walkthrough.mjs';
-import { ALL_WORLDS, lessonOf, WORLDS } from './worlds.mjs';
+import { ALL_WORLDS, lessonOf, SAMPLED_WORLDS, WORLDS } from './worlds.mjs';
 
 const reaches = (page, step) => page.locator(`.timeline[aria-valuenow="${step}"]`).waitFor();
 
-for (const world of WORLDS) {
+for (const world of SAMPLED_WORLDS) {
   test(`${world}: a reload in the middle of a lesson loses nothing`, () =>
     visit(lessonOf(world), {}, async (page) => {
       const slider = page.locator('.timeline[role=slider]');
@@ -33,7 +33,9 @@ for (const world of WORLDS) {
       assert.equal(await cell.inputValue(), edited);
       assert.equal(await question.textContent(), graded);
     }));
+}
 
+for (const world of WORLDS) {
   const [playground, width] = ALL_WORLDS.indexOf(world) % 2 ? [`zh/play/${world}/`, 390] : [`play/${world}/`, 1280];
   test(`every example of ${playground} runs, and is still there after a reload`, () =>
     visit(playground, { width }, async (page) => {

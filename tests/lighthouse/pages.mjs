@@ -9,7 +9,9 @@ import { launch, SHORT_VISITS } from '../e2e/browser.mjs';
 import { host, serviceWorkerFor } from '../e2e/host.mjs';
 import { serve, useRealisticSettings } from '../e2e/site.mjs';
 
-const PAGES = ['', 'zh/', 'lab/shuffle/', 'glossary/', 'lessons/fair-shuffle/', 'lessons/revisions/', 'lessons/new-leader/', 'lessons/inverted-index/'];
+const PAGES = ['zh/', 'lab/shuffle/', 'glossary/', 'lessons/new-leader/'];
+// More pages of the same kinds, which differ in their weight.
+const TIMED_PAGES = ['', 'lessons/fair-shuffle/', 'lessons/revisions/', 'lessons/inverted-index/'];
 const ASSERTED = ['accessibility', 'best-practices', 'seo'];
 // The metrics behind the performance score.
 const TIMES = ['first-contentful-paint', 'largest-contentful-paint', 'total-blocking-time', 'cumulative-layout-shift', 'speed-index'];
@@ -44,7 +46,7 @@ function failed({ audits, categories }, category) {
   });
 }
 
-for (const path of PAGES) {
+for (const path of [...PAGES, ...(TIMED ? TIMED_PAGES : [])]) {
   test(`${path || 'home'} scores 100`, { timeout: 180_000 }, async (t) => {
     const options = { port, logLevel: 'error', output: 'json', disableFullPageScreenshot: true, onlyCategories: TIMED ? ['performance', ...ASSERTED] : ASSERTED };
     const { lhr } = await lighthouse(new URL(path, server.url).href, options);

@@ -158,6 +158,11 @@ const SUITES: &[Suite] = &[
         run: site::e2e,
     },
     Suite {
+        name: "compat",
+        about: "links, saved work and notebooks from earlier releases open without loss",
+        run: site::compat,
+    },
+    Suite {
         name: "lighthouse",
         about: "the built site scores 100 for accessibility, best practices and SEO",
         run: site::lighthouse,
@@ -169,13 +174,8 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "firefox",
-        about: "a lesson of each world, and the laboratory, in Firefox",
+        about: "a sample of lessons, and the laboratory, in Firefox",
         run: site::firefox,
-    },
-    Suite {
-        name: "compat",
-        about: "links, saved work and notebooks from earlier releases open without loss",
-        run: site::compat,
     },
     Suite {
         name: "webkit",
@@ -189,7 +189,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "matrix",
-        about: "every page in every language, theme and width (only when named)",
+        about: "every page in every language, theme and width, and every world in Firefox (only when named)",
         run: site::matrix,
     },
     Suite {
@@ -248,7 +248,7 @@ const SHARE_BUILDS: [&str; 7] = [
 
 /// Inclusive ranges of suites that run in parallel, since one alone would leave cores idle. Suites that do not need the
 /// release build run alongside it, and short ones come last, so that no long suite finishes alone.
-const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "external"), ("lighthouse", "sizes")];
+const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "external"), ("compat", "sizes")];
 
 pub fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut strict = is_ci();

@@ -97,10 +97,18 @@ pub fn pages_of(worlds: &[String], _: Options) -> Result<Outcome> {
     in_browser_with(&dist(), &files, &[install::npm_ci], &env)
 }
 
-/// Checks every page in every combination of language, theme and width.
+/// Checks every page in every combination of language, theme and width, and every world where the default run samples.
 pub fn matrix(_: Options) -> Result<Outcome> {
-    let files = ["matrix-en.mjs", "matrix-zh.mjs"].map(|name| root().join("tests/e2e").join(name));
-    in_browser(&dist(), &files, &[install::npm_ci])
+    let names = [
+        "matrix-en.mjs",
+        "matrix-zh.mjs",
+        IN_FIREFOX,
+        "worlds.test.mjs",
+        "pictures.test.mjs",
+    ];
+    let files = names.map(|name| root().join("tests/e2e").join(name));
+    let env = [("MATRIX", "1".to_owned())];
+    in_browser_with(&dist(), &files, &[install::npm_ci, install::firefox], &env)
 }
 
 /// Tests the site as `serve` builds it. Its program is unsplit, which is also the fallback if a new compiler breaks the
