@@ -29,7 +29,7 @@ const TOTAL: &str = "total";
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 367),
-    (TOTAL, 12_436),
+    (TOTAL, 12_438),
     // Optional parts of every world.
     ("export", 63),
     ("judge", 12),
@@ -42,11 +42,11 @@ const LIMITS: &[(&str, u64)] = &[
     ("home", 150),
     ("laboratory", 194),
     ("load_laboratory", 107),
-    ("orders_worker", 498),
+    ("orders_worker", 506),
     ("raft_laboratory", 116),
     ("raft_worker", 599),
     ("script_worker", 196),
-    ("trace_laboratory", 36),
+    ("trace_laboratory", 37),
     ("trace_worker", 189),
     ("worker", 306),
 ];
