@@ -18,8 +18,7 @@ const TIMES = ['first-contentful-paint', 'largest-contentful-paint', 'total-bloc
 
 function freePort() {
   return new Promise((found) => {
-    if (TIMED) useRealisticSettings();
-const server = createServer().listen(0, '127.0.0.1', () => {
+    const server = createServer().listen(0, '127.0.0.1', () => {
       const { port } = server.address();
       server.close(() => found(port));
     });
@@ -28,6 +27,7 @@ const server = createServer().listen(0, '127.0.0.1', () => {
 
 // Lighthouse clears the storage for each page, so the service worker would download the whole site each time.
 const { TIMED } = process.env;
+if (TIMED) useRealisticSettings();
 const server = await (TIMED ? serve() : host((path) => path === 'sw.js' && { body: serviceWorkerFor([]) }));
 const port = await freePort();
 const browser = await launch([`--remote-debugging-port=${port}`, ...(TIMED ? [] : SHORT_VISITS)]);
