@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+mod engines;
 mod imports;
 mod pages;
 mod panels;
