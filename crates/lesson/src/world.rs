@@ -17,7 +17,30 @@ use crate::terminal::{Client, ServerLog};
 ///
 /// A world is a value. It has no clock, no I/O and no randomness beyond its seed, so replaying the same commands gives
 /// the same events and an equal world, natively and in WebAssembly.
+///
+/// # What a new world needs
+///
+/// Write the two types, [`NAME`](World::NAME), [`new`](World::new), [`apply`](World::apply) and [`verbs`](World::verbs).
+/// A world of this repository also needs [`reference`](World::reference) for its playground, and
+/// [`measure`](World::measure) for its challenges. Everything else has a default that suits a small world.
+///
+/// | Group | Starts at | Override its items if |
+/// | --- | --- | --- |
+/// | cells and the log | [`LANGUAGE`](World::LANGUAGE) | a command spans lines or only reads, or an event is not printed |
+/// | long commands and films | [`cost`](World::cost) | a command is slow, or its film needs frames from inside it |
+/// | challenges | [`INSPECTIONS`](World::INSPECTIONS) | the world has metrics, or a verb is not the first word of its line |
+/// | terminal | [`reference`](World::reference) | the playground has completions, several clients or a guided tour |
+/// | clock | [`idle`](World::idle) | time passes by itself in the playground |
+/// | stored work | [`stored`](World::stored) | a release changes or renames a command, or a line carries a file |
+///
+/// # Instead of adding a method
+///
+/// A released method stays forever, and the author of every world must read it. Express what only one world needs as
+/// its commands and events, or as a method of its own type. Its stage, workshop or laboratory knows that type, and can
+/// call the method. Extend this trait only for what generic code must ask of several worlds, and give the item a default.
 pub trait World: Clone + PartialEq + Debug + 'static {
+    // Required.
+
     /// A command: one line of the world's language. `Display` gives the canonical spelling, which parses back to the
     /// same command.
     type Command: FromStr<Err = ParseError> + Display + Clone + PartialEq + Debug + 'static;
@@ -28,51 +51,8 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// The world's name in front matter and links: `shuffle`, `etcd`, `raft`.
     const NAME: &'static str;
 
-    /// The part of this world that a page downloads only when a command needs it.
-    const OPTIONAL_PART: Option<crate::OptionalPart> = None;
-
-    /// The name of its language, which marks its cells in a lesson: `etcdctl` for the world `etcd`.
-    const LANGUAGE: &'static str = Self::NAME;
-
-    /// The maximum number of checkpoints per branch. A seek replays at most `2 / COPIES_MAX` of the log, so raise it
-    /// for a world that is cheap to copy and slow to replay.
-    const COPIES_MAX: usize = 16;
-
     /// The world before its first command.
     fn new(seed: u64) -> Self;
-
-    /// The initial world of a stored run. `first` is the text of its first command, including the tag that
-    /// [`World::tag_variant`] added. Runs stored before tagging was introduced have no tag.
-    fn stored(seed: u64, _first: &str) -> Self {
-        Self::new(seed)
-    }
-
-    /// Tags the first command of a run with this initial world, for links and saved work.
-    ///
-    /// If a release changes a world's behaviour, the tag records which variant the run used. The tag is a comment, so
-    /// every release parses the same command.
-    fn tag_variant(&self, first: String) -> String {
-        first
-    }
-
-    /// A command's spelling in share links. A renamed command keeps its original name in links, so that a run has the
-    /// same link in every release.
-    fn link_spelling(command: &Self::Command) -> String {
-        command.to_string()
-    }
-
-    /// For a line that carries the contents of a file, the same command without them, which must parse and is refused.
-    /// The page shows this form, and saves it if the file is too large for the browser's storage.
-    fn without_file(_line: &str) -> Option<String> {
-        None
-    }
-
-    /// For a line that carries a file and was accepted, the line that saved work holds if the file does not fit. It must
-    /// remove what the file had replaced, so that later commands fail instead of answering from older data. It ends with
-    /// [`Notebook::NOT_SAVED`](crate::Notebook::NOT_SAVED), by which an export finds it.
-    fn with_unsaved_file(line: &str) -> Option<String> {
-        Self::without_file(line)
-    }
 
     /// Applies a command and returns its events.
     ///
@@ -81,6 +61,61 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// # Errors
     /// The world refuses the command, and is left unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Refusal>;
+
+    /// The verbs a line can begin with, for completion and help, in the order a learner meets them.
+    fn verbs() -> &'static [Verb];
+
+    // Cells and the log.
+
+    /// The name of its language, which marks its cells in a lesson: `etcdctl` for the world `etcd`.
+    const LANGUAGE: &'static str = Self::NAME;
+
+    /// The part of this world that a page downloads only when a command needs it.
+    const OPTIONAL_PART: Option<crate::OptionalPart> = None;
+
+    /// The maximum number of checkpoints per branch. A seek replays at most `2 / COPIES_MAX` of the log, so raise it
+    /// for a world that is cheap to copy and slow to replay.
+    const COPIES_MAX: usize = 16;
+
+    /// Splits the text of a cell into commands, and returns their byte ranges in order.
+    ///
+    /// By default each line is a command; a language may have multi-line ones, such as here-documents. Blank lines and
+    /// lines that begin with `#` are skipped.
+    fn commands(text: &str) -> Vec<Range<usize>> {
+        let start = |line: &str| line.as_ptr() as usize - text.as_ptr() as usize;
+        let commands = text
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty() && !line.starts_with('#'));
+        commands
+            .map(|line| start(line)..start(line) + line.len())
+            .collect()
+    }
+
+    /// Whether a cell prints the event. Events that only serve the stage or the 'why' explanation are logged but not
+    /// printed.
+    fn is_printed(_event: &Self::Event) -> bool {
+        true
+    }
+
+    /// Whether a command is read-only in every state, so that a replay can skip it.
+    fn is_read_only(_command: &Self::Command) -> bool {
+        false
+    }
+
+    /// The error with which the simulated system answered a command that the world did not refuse, such as Redis's
+    /// `(error) ERR unknown command`. `self` is the world after the command.
+    fn error_reply(&self, _command: &Self::Command, _events: &[Self::Event]) -> Option<String> {
+        None
+    }
+
+    // Long commands and films.
+
+    /// The cost of a command, where a cheap one is 1. The player takes a checkpoint after an expensive command, so that
+    /// stepping back does not repeat it.
+    fn cost(_command: &Self::Command) -> u64 {
+        1
+    }
 
     /// Applies one part of a long command, so that the caller can yield in between. Returns true while parts remain.
     ///
@@ -140,31 +175,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         false
     }
 
-    /// Splits the text of a cell into commands, and returns their byte ranges in order.
-    ///
-    /// By default each line is a command; a language may have multi-line ones, such as here-documents. Blank lines and
-    /// lines that begin with `#` are skipped.
-    fn commands(text: &str) -> Vec<Range<usize>> {
-        let start = |line: &str| line.as_ptr() as usize - text.as_ptr() as usize;
-        let commands = text
-            .lines()
-            .map(str::trim)
-            .filter(|line| !line.is_empty() && !line.starts_with('#'));
-        commands
-            .map(|line| start(line)..start(line) + line.len())
-            .collect()
-    }
-
-    /// Whether a cell prints the event. Events that only serve the stage or the 'why' explanation are logged but not
-    /// printed.
-    fn is_printed(_event: &Self::Event) -> bool {
-        true
-    }
-
-    /// Whether a command is read-only in every state, so that a replay can skip it.
-    fn is_read_only(_command: &Self::Command) -> bool {
-        false
-    }
+    // Challenges.
 
     /// Commands that show the state and are no answer to a challenge, beyond `help`, `show`, `status`, `stats` and those of
     /// [`World::is_read_only`]. Each is a verb in lower case, and optionally the text that must follow it: `member list`.
@@ -173,20 +184,14 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// Commands that read data, written like [`World::INSPECTIONS`]. They are answers to a challenge whose solution has one.
     const QUERIES: &'static [&'static str] = &["get"];
 
-    /// The cost of a command, where a cheap one is 1. The player takes a checkpoint after an expensive command, so that
-    /// stepping back does not repeat it.
-    fn cost(_command: &Self::Command) -> u64 {
-        1
-    }
+    /// Verbs that were renamed, as `(former, current)`. A challenge may allow or forbid a verb by either name.
+    const RENAMED_VERBS: &'static [(&'static str, &'static str)] = &[];
 
-    /// The error with which the simulated system answered a command that the world did not refuse, such as Redis's
-    /// `(error) ERR unknown command`. `self` is the world after the command.
-    fn error_reply(&self, _command: &Self::Command, _events: &[Self::Event]) -> Option<String> {
+    /// Measures a run for a challenge's `expect:`, `ever:` and `always:`. `None` means that the world has no such metric,
+    /// whatever its state; a metric with nothing to measure gives [`Value::Missing`](crate::Value::Missing).
+    fn measure(_metric: &str, _run: &JudgedRun<'_, Self>) -> Option<Measurement> {
         None
     }
-
-    /// The verbs a line can begin with, for completion and help, in the order a learner meets them.
-    fn verbs() -> &'static [Verb];
 
     /// A command's verb, one of [`World::verbs`], which challenges can allow or forbid. By default, the first word of
     /// its line.
@@ -204,23 +209,16 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         vec![Self::verb(command)]
     }
 
-    /// Verbs that were renamed, as `(former, current)`. A challenge may allow or forbid a verb by either name.
-    const RENAMED_VERBS: &'static [(&'static str, &'static str)] = &[];
+    // Terminal.
 
-    /// Measures a run for a challenge's `expect:`, `ever:` and `always:`. `None` means that the world has no such metric,
-    /// whatever its state; a metric with nothing to measure gives [`Value::Missing`](crate::Value::Missing).
-    fn measure(_metric: &str, _run: &JudgedRun<'_, Self>) -> Option<Measurement> {
-        None
+    /// The introduction, examples and limits for the world's playground and command reference.
+    fn reference() -> Reference {
+        Reference::default()
     }
 
     /// Completions for the words after a verb, in display order. Most languages are small enough to need none.
     fn completions() -> &'static [Offer] {
         &[]
-    }
-
-    /// The introduction, examples and limits for the world's playground and command reference.
-    fn reference() -> Reference {
-        Reference::default()
     }
 
     /// The prompt for another line, if the last command of `text` is unfinished: `>` after an open quote, a `\` or the start
@@ -254,6 +252,13 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         Vec::new()
     }
 
+    /// The commands that a guided tour runs first, so that `step` works in this world as it does in the lesson's own, `scripted`.
+    fn preparation(&self, _scripted: &Self, _step: &[Self::Command]) -> Vec<Self::Command> {
+        Vec::new()
+    }
+
+    // Clock.
+
     /// The command that advances time by this many milliseconds, if this world's playground has a running clock.
     fn idle(_ms: u64) -> Option<Self::Command> {
         None
@@ -270,11 +275,6 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         None
     }
 
-    /// The commands that a guided tour runs first, so that `step` works in this world as it does in the lesson's own, `scripted`.
-    fn preparation(&self, _scripted: &Self, _step: &[Self::Command]) -> Vec<Self::Command> {
-        Vec::new()
-    }
-
     /// Whether the playground's clock stops after a command, because you are stepping through time by hand.
     fn pauses_clock(_command: &Self::Command) -> bool {
         false
@@ -283,6 +283,41 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// Whether an event only reports that time has passed.
     fn is_quiet(_event: &Self::Event) -> bool {
         false
+    }
+
+    // Stored work.
+
+    /// The initial world of a stored run. `first` is the text of its first command, including the tag that
+    /// [`World::tag_variant`] added. Runs stored before tagging was introduced have no tag.
+    fn stored(seed: u64, _first: &str) -> Self {
+        Self::new(seed)
+    }
+
+    /// Tags the first command of a run with this initial world, for links and saved work.
+    ///
+    /// If a release changes a world's behaviour, the tag records which variant the run used. The tag is a comment, so
+    /// every release parses the same command.
+    fn tag_variant(&self, first: String) -> String {
+        first
+    }
+
+    /// A command's spelling in share links. A renamed command keeps its original name in links, so that a run has the
+    /// same link in every release.
+    fn link_spelling(command: &Self::Command) -> String {
+        command.to_string()
+    }
+
+    /// For a line that carries the contents of a file, the same command without them, which must parse and is refused.
+    /// The page shows this form, and saves it if the file is too large for the browser's storage.
+    fn without_file(_line: &str) -> Option<String> {
+        None
+    }
+
+    /// For a line that carries a file and was accepted, the line that saved work holds if the file does not fit. It must
+    /// remove what the file had replaced, so that later commands fail instead of answering from older data. It ends with
+    /// [`Notebook::NOT_SAVED`](crate::Notebook::NOT_SAVED), by which an export finds it.
+    fn with_unsaved_file(line: &str) -> Option<String> {
+        Self::without_file(line)
     }
 
     // The former names of five methods. A world may implement either name, so generic code calls these.
