@@ -11,8 +11,6 @@
 //!
 //! The set of nodes is fixed, and a hybrid clock accepts a stamp however far ahead it is.
 
-#![warn(unreachable_pub)]
-
 mod history;
 pub use history::{Action, Error, Event, History, Relation};
 

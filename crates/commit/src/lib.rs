@@ -7,8 +7,6 @@
 //!
 //! A step is atomic and the network is reliable: only processes fail.
 
-#![warn(unreachable_pub)]
-
 pub mod saga;
 mod search;
 mod server;

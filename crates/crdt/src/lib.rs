@@ -11,8 +11,6 @@
 //! Every update names the client that makes it. A client must use only one replica, or two items will get the same ID.
 //! Deltas, a wire format and garbage collection are left out: they change what a sync costs, not its result.
 
-#![warn(unreachable_pub)]
-
 pub mod counter;
 pub mod set;
 

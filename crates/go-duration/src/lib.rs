@@ -3,8 +3,6 @@
 //! [`parse_nanos`] accepts all that Go does, for a simulated tool's flags. [`parse_millis`] accepts only what a clock
 //! that counts milliseconds can represent exactly.
 
-#![warn(unreachable_pub)]
-
 const NANOS_PER_MILLI: u64 = 1_000_000;
 
 /// Why a text is not a duration. Go has a message for each.

@@ -14,8 +14,6 @@
 //! The set of nodes is fixed. A node that memberlist would have forgotten keeps a dead entry, and the formulae keep
 //! using the initial size.
 
-#![warn(unreachable_pub)]
-
 mod cluster;
 mod config;
 pub mod formulae;

@@ -2,8 +2,6 @@
 //!
 //! The page sends one [`Request`], and gets the table so far again and again. To stop, it terminates the worker.
 
-#![warn(unreachable_pub)]
-
 #[cfg(feature = "search")]
 mod search;
 #[cfg(feature = "search")]

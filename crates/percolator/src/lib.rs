@@ -10,8 +10,6 @@
 //!
 //! Left out: heartbeats that extend a TTL, pessimistic locks, async commit, deletes and garbage collection.
 
-#![warn(unreachable_pub)]
-
 pub mod search;
 mod store;
 mod transaction;

@@ -11,8 +11,6 @@
 //! Only replication and waiting take time. A promotion demotes the old primary and rewinds all other nodes at once, so
 //! there is never a second primary. Times are in milliseconds, and nodes are numbered from 0.
 
-#![warn(unreachable_pub)]
-
 mod cluster;
 pub use cluster::{Cluster, Error, Happening};
 

@@ -13,8 +13,6 @@
 //! shows only some of its world, select that once in a `view` module, for both picture and description. The page scrolls
 //! the element with the class `subject` into view.
 
-#![warn(unreachable_pub)]
-
 mod stage;
 pub use stage::{Explanation, Reason, Scene, Selectable, Stage};
 

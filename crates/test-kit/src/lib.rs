@@ -1,7 +1,5 @@
 //! What the tests of engines, worlds and stages share. Only a dev-dependency.
 
-#![warn(unreachable_pub)]
-
 pub mod golden;
 
 mod seeds;

@@ -17,8 +17,6 @@
 //! `plan` resolves a statement, and `execution` drives it row by row so that it can stop at any lock. What the two systems
 //! do differently is in `postgres` and `innodb`. Neither vacuums or purges: old versions and deleted keys stay.
 
-#![warn(unreachable_pub)]
-
 mod answer;
 mod change;
 pub mod client;

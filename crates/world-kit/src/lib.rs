@@ -4,8 +4,6 @@
 //! options, parse errors with spans), [`duration`], [`help`] and [`completion`]. [`columns`] lays out their
 //! tables. A subject names its worlds with [`declare!`].
 
-#![warn(unreachable_pub)]
-
 pub mod columns;
 pub mod completion;
 pub mod duration;

@@ -1,7 +1,5 @@
 //! The stages of two-phase commit and sagas.
 
-#![warn(unreachable_pub)]
-
 mod commit;
 pub use self::commit::CommitStage;
 

@@ -1,7 +1,5 @@
 //! The worlds of two-phase commit and sagas. They share their steps, crashes and search, which are in [`run`].
 
-#![warn(unreachable_pub)]
-
 pub mod commit;
 pub mod run;
 pub mod saga;

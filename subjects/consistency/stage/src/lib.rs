@@ -1,7 +1,5 @@
 //! The stage of histories and linearizability.
 
-#![warn(unreachable_pub)]
-
 mod history;
 pub use self::history::HistoryStage;
 

@@ -1,7 +1,5 @@
 //! The world of histories and linearizability.
 
-#![warn(unreachable_pub)]
-
 pub mod history;
 
 #[cfg(test)]

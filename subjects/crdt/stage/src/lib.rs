@@ -1,7 +1,5 @@
 //! The stage of CRDTs.
 
-#![warn(unreachable_pub)]
-
 mod crdt;
 pub use self::crdt::CrdtStage;
 

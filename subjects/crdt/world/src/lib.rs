@@ -1,7 +1,5 @@
 //! The world of CRDTs.
 
-#![warn(unreachable_pub)]
-
 pub mod crdt;
 
 #[cfg(test)]

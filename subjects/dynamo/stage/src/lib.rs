@@ -1,7 +1,5 @@
 //! The stage of a Dynamo-style store.
 
-#![warn(unreachable_pub)]
-
 mod dynamo;
 mod repair;
 pub use self::{dynamo::DynamoStage, repair::RepairStage};

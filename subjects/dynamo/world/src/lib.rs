@@ -1,7 +1,5 @@
 //! The world of a Dynamo-style store.
 
-#![warn(unreachable_pub)]
-
 pub mod dynamo;
 pub mod repair;
 

@@ -1,7 +1,5 @@
 //! The stages of etcd's store, write-ahead log and cluster.
 
-#![warn(unreachable_pub)]
-
 mod cluster;
 pub use self::cluster::ClusterStage;
 

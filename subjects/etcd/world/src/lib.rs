@@ -1,7 +1,5 @@
 //! The worlds of etcd's store, write-ahead log and cluster.
 
-#![warn(unreachable_pub)]
-
 /// The etcdctl commands that only inspect, followed by those of the world.
 macro_rules! etcdctl_inspections {
     ($($own:literal),* $(,)?) => {

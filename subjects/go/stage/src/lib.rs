@@ -1,7 +1,5 @@
 //! The stage of concurrent Go programs.
 
-#![warn(unreachable_pub)]
-
 mod go;
 pub use self::go::GoStage;
 

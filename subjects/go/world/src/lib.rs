@@ -1,7 +1,5 @@
 //! The world of concurrent Go programs.
 
-#![warn(unreachable_pub)]
-
 pub mod go;
 
 #[cfg(test)]

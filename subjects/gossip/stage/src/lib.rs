@@ -1,7 +1,5 @@
 //! The stage of gossip and failure detection.
 
-#![warn(unreachable_pub)]
-
 mod gossip;
 pub use self::gossip::GossipStage;
 

@@ -1,7 +1,5 @@
 //! The world of gossip and failure detection.
 
-#![warn(unreachable_pub)]
-
 pub mod gossip;
 
 world_kit::declare! {

@@ -1,7 +1,5 @@
 //! The stage of distributed IDs.
 
-#![warn(unreachable_pub)]
-
 mod ids;
 pub use self::ids::IdStage;
 

@@ -1,7 +1,5 @@
 //! The world of distributed IDs.
 
-#![warn(unreachable_pub)]
-
 pub mod ids;
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The stages of load balancing and overload.
 
-#![warn(unreachable_pub)]
-
 mod load;
 pub use self::load::LoadStage;
 

@@ -1,7 +1,5 @@
 //! The worlds of load balancing and overload.
 
-#![warn(unreachable_pub)]
-
 pub mod load;
 pub mod overload;
 pub mod simulation;

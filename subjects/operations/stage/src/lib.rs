@@ -1,7 +1,5 @@
 //! The stages of configuration, service discovery and an operator.
 
-#![warn(unreachable_pub)]
-
 mod config;
 pub use self::config::ConfigStage;
 

@@ -1,7 +1,5 @@
 //! The worlds of configuration, service discovery and an operator.
 
-#![warn(unreachable_pub)]
-
 pub mod config;
 pub mod discovery;
 pub mod operator;

@@ -1,7 +1,5 @@
 //! The stage of Percolator's transactions.
 
-#![warn(unreachable_pub)]
-
 mod percolator;
 pub use self::percolator::PercolatorStage;
 

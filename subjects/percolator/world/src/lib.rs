@@ -1,7 +1,5 @@
 //! The world of Percolator's transactions.
 
-#![warn(unreachable_pub)]
-
 pub mod percolator;
 
 world_kit::declare! {

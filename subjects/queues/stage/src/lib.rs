@@ -1,7 +1,5 @@
 //! The stages of message queues and pipelines.
 
-#![warn(unreachable_pub)]
-
 mod nsq;
 pub use self::nsq::NsqStage;
 

@@ -1,7 +1,5 @@
 //! The worlds of message queues and pipelines.
 
-#![warn(unreachable_pub)]
-
 pub mod nsq;
 pub mod pipeline;
 pub mod stream;

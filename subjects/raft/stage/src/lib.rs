@@ -1,7 +1,5 @@
 //! The stages of Raft, and the picture of a trace that the Raft laboratory shares.
 
-#![warn(unreachable_pub)]
-
 mod raft;
 pub use self::raft::RaftStage;
 

@@ -1,7 +1,5 @@
 //! The worlds of Raft.
 
-#![warn(unreachable_pub)]
-
 pub mod moments;
 pub mod raft;
 pub mod simulation;

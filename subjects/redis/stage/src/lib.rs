@@ -1,7 +1,5 @@
 //! The stages of Redis locks, rate limiters and caches.
 
-#![warn(unreachable_pub)]
-
 mod cache;
 pub use self::cache::CacheStage;
 

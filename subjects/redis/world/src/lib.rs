@@ -1,7 +1,5 @@
 //! The worlds of Redis locks, rate limiters and caches.
 
-#![warn(unreachable_pub)]
-
 pub mod cache;
 pub mod redis;
 

@@ -1,7 +1,5 @@
 //! The world of a primary and its replicas.
 
-#![warn(unreachable_pub)]
-
 pub mod replicas;
 
 world_kit::declare! {

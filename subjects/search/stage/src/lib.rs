@@ -1,7 +1,5 @@
 //! The stage of full-text search.
 
-#![warn(unreachable_pub)]
-
 mod search;
 pub use self::search::SearchStage;
 

@@ -1,7 +1,5 @@
 //! The world of full-text search.
 
-#![warn(unreachable_pub)]
-
 pub mod search;
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The stage of shuffles.
 
-#![warn(unreachable_pub)]
-
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
 

@@ -1,7 +1,5 @@
 //! The world of shuffles.
 
-#![warn(unreachable_pub)]
-
 pub mod script;
 pub mod shuffle;
 pub mod trials;

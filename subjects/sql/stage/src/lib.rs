@@ -1,7 +1,5 @@
 //! The stage of distributed SQL.
 
-#![warn(unreachable_pub)]
-
 mod sql;
 pub use self::sql::SqlStage;
 

@@ -1,7 +1,5 @@
 //! The world of distributed SQL.
 
-#![warn(unreachable_pub)]
-
 pub mod sql;
 
 #[cfg(test)]

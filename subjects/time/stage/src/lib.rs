@@ -1,7 +1,5 @@
 //! The stages of timeouts and clocks.
 
-#![warn(unreachable_pub)]
-
 mod clocks;
 pub use self::clocks::ClocksStage;
 

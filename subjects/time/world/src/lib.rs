@@ -1,7 +1,5 @@
 //! The worlds of timeouts and clocks.
 
-#![warn(unreachable_pub)]
-
 pub mod clocks;
 pub mod timeouts;
 

@@ -1,7 +1,5 @@
 //! The stages of timers and delayed tasks.
 
-#![warn(unreachable_pub)]
-
 mod labels;
 mod tasks;
 pub use self::tasks::TaskStage;

@@ -1,7 +1,5 @@
 //! The worlds of timers and delayed tasks.
 
-#![warn(unreachable_pub)]
-
 pub mod tasks;
 pub mod timers;
 

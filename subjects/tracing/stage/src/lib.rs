@@ -1,7 +1,5 @@
 //! The stage of distributed tracing.
 
-#![warn(unreachable_pub)]
-
 mod tracing;
 pub use self::tracing::TracingStage;
 

@@ -1,7 +1,5 @@
 //! The world of distributed tracing.
 
-#![warn(unreachable_pub)]
-
 pub mod tracing;
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The world of isolation levels and locks.
 
-#![warn(unreachable_pub)]
-
 pub mod transactions;
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The stage of ZooKeeper.
 
-#![warn(unreachable_pub)]
-
 mod zookeeper;
 pub use self::zookeeper::ZooKeeperStage;
 

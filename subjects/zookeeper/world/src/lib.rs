@@ -1,7 +1,5 @@
 //! The world of ZooKeeper.
 
-#![warn(unreachable_pub)]
-
 pub mod zookeeper;
 
 #[cfg(test)]
