@@ -154,7 +154,7 @@ mod odem {
         }
     }
 
-    pub fn run(gap: f64, choice: BalancingPolicy) -> u64 {
+    pub(crate) fn run(gap: f64, choice: BalancingPolicy) -> u64 {
         let (gap, work) = (
             Distribution::Exponential(gap),
             Distribution::Exponential(WORK),

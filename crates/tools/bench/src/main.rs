@@ -22,7 +22,7 @@ mod native {
     use bench::Row;
 
     /// Runs the benchmarks and returns the report.
-    pub fn run(mut args: impl Iterator<Item = String>) -> Result<String, String> {
+    pub(crate) fn run(mut args: impl Iterator<Item = String>) -> Result<String, String> {
         let (mut names, mut json, mut wasm) = (Vec::new(), false, Vec::new());
         while let Some(arg) = args.next() {
             match arg.as_str() {

@@ -40,13 +40,13 @@ unsafe impl GlobalAlloc for CountingAllocator {
 
 /// The heap bytes held by the result of `make`, excluding what it shares with existing values.
 #[cfg(feature = "mvcc")]
-pub fn held_by<T>(make: impl FnOnce() -> T) -> usize {
+pub(crate) fn held_by<T>(make: impl FnOnce() -> T) -> usize {
     let mut made = None;
     growth(|| made = Some(std::hint::black_box(make())))
 }
 
 /// The net growth of the heap during `work`, in bytes.
-pub fn growth(work: impl FnOnce()) -> usize {
+pub(crate) fn growth(work: impl FnOnce()) -> usize {
     HELD.store(0, Ordering::Relaxed);
     ENABLED.store(true, Ordering::Relaxed);
     work();

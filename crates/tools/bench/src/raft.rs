@@ -47,7 +47,7 @@ mod ours {
     use raft::{Bytes, Config, Message, Node, Ready, Storage};
 
     /// Three nodes and the messages in flight between them.
-    pub struct Trio {
+    pub(crate) struct Trio {
         nodes: Vec<Node>,
         ready: Ready,
         in_flight: Vec<Message>,
@@ -55,7 +55,7 @@ mod ours {
     }
 
     impl Trio {
-        pub fn with(heartbeat_ticks: u64) -> Trio {
+        pub(crate) fn with(heartbeat_ticks: u64) -> Trio {
             let node = |id| {
                 let config = Config {
                     heartbeat_timeout_ticks: heartbeat_ticks,
@@ -78,7 +78,7 @@ mod ours {
         }
 
         /// Replicates `entries` entries and returns the total applied.
-        pub fn replicate(&mut self, entries: u64, batch: u64) -> u64 {
+        pub(crate) fn replicate(&mut self, entries: u64, batch: u64) -> u64 {
             for _ in 0..entries / batch {
                 let leader = &mut self.nodes[0];
                 let data = || Bytes::from(PAYLOAD.as_slice());
@@ -94,7 +94,7 @@ mod ours {
             self.applied
         }
 
-        pub fn tick(&mut self, ticks: u64) -> u64 {
+        pub(crate) fn tick(&mut self, ticks: u64) -> u64 {
             for _ in 0..ticks {
                 self.nodes.iter_mut().for_each(Node::tick);
                 self.settle();
@@ -148,14 +148,14 @@ mod theirs {
     use raft_rs::{Config, RawNode, StateRole, Storage};
 
     /// Three nodes and the messages in flight between them.
-    pub struct Trio {
+    pub(crate) struct Trio {
         nodes: Vec<RawNode<MemStorage>>,
         in_flight: Vec<Message>,
         applied: u64,
     }
 
     impl Trio {
-        pub fn with(heartbeat_ticks: usize) -> Trio {
+        pub(crate) fn with(heartbeat_ticks: usize) -> Trio {
             let logger = slog::Logger::root(slog::Discard, slog::o!());
             let node = |id| {
                 let config = Config {
@@ -181,7 +181,7 @@ mod theirs {
         }
 
         /// Replicates `entries` entries and returns the total applied.
-        pub fn replicate(&mut self, entries: u64, batch: u64, in_one: bool) -> u64 {
+        pub(crate) fn replicate(&mut self, entries: u64, batch: u64, in_one: bool) -> u64 {
             for _ in 0..entries / batch {
                 let leader = &mut self.nodes[0];
                 if in_one {
@@ -208,7 +208,7 @@ mod theirs {
             self.applied
         }
 
-        pub fn tick(&mut self, ticks: u64) -> u64 {
+        pub(crate) fn tick(&mut self, ticks: u64) -> u64 {
             for _ in 0..ticks {
                 for node in &mut self.nodes {
                     node.tick();

@@ -7,13 +7,13 @@ use wasmparser::{Data, DataKind, KnownCustom, Name, Operator, Parser, Payload};
 
 /// Bytes that are copied to an address when their module is instantiated.
 #[derive(Clone, Copy)]
-pub struct Segment<'a> {
+pub(crate) struct Segment<'a> {
     pub address: u32,
     pub bytes: &'a [u8],
 }
 
 impl<'a> Segment<'a> {
-    pub fn read(data: Data<'a>) -> Result<Segment<'a>> {
+    pub(crate) fn read(data: Data<'a>) -> Result<Segment<'a>> {
         let DataKind::Active { offset_expr, .. } = data.kind else {
             bail!("a program has a passive data segment");
         };
@@ -31,13 +31,13 @@ impl<'a> Segment<'a> {
     }
 
     /// Whether all its bytes are at these addresses.
-    pub fn is_within(&self, addresses: &Range<u32>) -> bool {
+    pub(crate) fn is_within(&self, addresses: &Range<u32>) -> bool {
         self.bytes.is_empty() || addresses.start <= self.address && self.end() <= addresses.end
     }
 }
 
 /// The addresses of a linked program's constants.
-pub fn read_only_addresses(program: &[u8]) -> Result<Range<u32>> {
+pub(crate) fn read_only_addresses(program: &[u8]) -> Result<Range<u32>> {
     let (mut segments, mut found) = (Vec::new(), None);
     for payload in Parser::new(0).parse_all(program) {
         match payload? {
@@ -65,7 +65,7 @@ pub fn read_only_addresses(program: &[u8]) -> Result<Range<u32>> {
 }
 
 /// A section with these segments, sorted by address. Adjacent ones are joined, and empty ones dropped.
-pub fn section(mut segments: Vec<Segment<'_>>) -> DataSection {
+pub(crate) fn section(mut segments: Vec<Segment<'_>>) -> DataSection {
     segments.retain(|it| !it.bytes.is_empty());
     segments.sort_by_key(|it| it.address);
     let mut section = DataSection::new();

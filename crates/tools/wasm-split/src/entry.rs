@@ -7,7 +7,7 @@ use wasmparser::{Element, ElementItems, Parser, Payload};
 
 /// Removes the element segments that fill the table slots of the other modules with null, as those are from the start.
 /// The last one stays, so that wasm-bindgen sees where the used slots end.
-pub fn without_placeholders(module: &[u8]) -> Result<Vec<u8>> {
+pub(crate) fn without_placeholders(module: &[u8]) -> Result<Vec<u8>> {
     let mut output = Module::new();
     for payload in Parser::new(0).parse_all(module) {
         let payload = payload?;

@@ -29,7 +29,7 @@ const OPTIONAL: &[(&str, Hosts)] = &[
 ];
 
 /// The files of the program.
-pub struct Layout<'a> {
+pub(crate) struct Layout<'a> {
     /// The modules in each file.
     pub files: BTreeMap<String, BTreeSet<&'a str>>,
     /// The files of each main part, in the order of instantiation, and under `host+part` the file of an optional part.
@@ -38,7 +38,10 @@ pub struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     /// Lays out the program, given the modules that each part needs, and those that have mutable statics.
-    pub fn of(parts: &'a BTreeMap<String, Vec<String>>, stateful: &BTreeSet<&str>) -> Layout<'a> {
+    pub(crate) fn of(
+        parts: &'a BTreeMap<String, Vec<String>>,
+        stateful: &BTreeSet<&str>,
+    ) -> Layout<'a> {
         let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for (part, modules) in parts {
             for module in modules {

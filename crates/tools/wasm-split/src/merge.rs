@@ -16,7 +16,7 @@ use crate::data::{self, Segment};
 ///
 /// A module calls into another through stubs that only do an indirect call. Merging removes the stubs: functions in the
 /// same file are called directly, and the others are imported by table slot.
-pub fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
+pub(crate) fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
     let modules: Vec<InputModule> = modules
         .iter()
         .map(|module| InputModule::read(module))
@@ -80,7 +80,7 @@ pub fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
 
 /// A parsed input module.
 #[derive(Default)]
-pub struct InputModule<'a> {
+pub(crate) struct InputModule<'a> {
     types: &'a [u8],
     imports: Option<ImportSectionReader<'a>>,
     functions: Vec<Function<'a>>,
@@ -98,7 +98,7 @@ struct Function<'a> {
 }
 
 impl<'a> InputModule<'a> {
-    pub fn read(module: &'a [u8]) -> Result<InputModule<'a>> {
+    pub(crate) fn read(module: &'a [u8]) -> Result<InputModule<'a>> {
         let mut piece = InputModule::default();
         let mut types = Vec::new();
         for payload in Parser::new(0).parse_all(module) {

@@ -3,19 +3,19 @@
 use std::arch::wasm32::*;
 
 /// The number of lanes.
-pub const WIDTH: usize = 4;
+pub(crate) const WIDTH: usize = 4;
 
 /// Four 32-bit lanes.
-pub type Vector = v128;
+pub(crate) type Vector = v128;
 
 /// Always true: a module with these instructions loads only where they are supported.
-pub fn is_there() -> bool {
+pub(crate) fn is_there() -> bool {
     true
 }
 
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn load(from: &[u32; 4]) -> Vector {
+pub(crate) fn load(from: &[u32; 4]) -> Vector {
     // SAFETY: the reference covers 16 bytes, and this load needs no alignment.
     unsafe { v128_load(from.as_ptr().cast()) }
 }
@@ -28,14 +28,14 @@ fn splat(number: u32) -> Vector {
 
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn add(numbers: Vector, shift: u32) -> Vector {
+pub(crate) fn add(numbers: Vector, shift: u32) -> Vector {
     u32x4_add(numbers, splat(shift))
 }
 
 /// All ones in each lane of `a` that equals any lane of `b`, else zero.
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn among(a: Vector, b: Vector) -> Vector {
+pub(crate) fn among(a: Vector, b: Vector) -> Vector {
     let none = u32x4_eq(a, b);
     let once = u32x4_eq(a, u32x4_shuffle::<1, 2, 3, 0>(b, b));
     let twice = u32x4_eq(a, u32x4_shuffle::<2, 3, 0, 1>(b, b));
@@ -52,21 +52,21 @@ fn equal(a: Vector, b: Vector) -> Vector {
 
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn or(a: Vector, b: Vector) -> Vector {
+pub(crate) fn or(a: Vector, b: Vector) -> Vector {
     v128_or(a, b)
 }
 
 /// A mask with one bit per lane. Each lane must be all ones or zero.
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn bits(numbers: Vector) -> u32 {
+pub(crate) fn bits(numbers: Vector) -> u32 {
     u32x4_bitmask(numbers).into()
 }
 
 /// Packs the lanes that `bits` selects at the front; the remaining lanes are unspecified.
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn front(numbers: Vector, bits: u32) -> [u32; 4] {
+pub(crate) fn front(numbers: Vector, bits: u32) -> [u32; 4] {
     let [low, high] = PLACES[bits as usize & 15];
     let front = u8x16_swizzle(numbers, u64x2(low, high));
     let mut out = [0; 4];
@@ -78,7 +78,7 @@ pub fn front(numbers: Vector, bits: u32) -> [u32; 4] {
 /// Whether the block contains `number`.
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn holds(block: &[u32; 16], number: u32) -> bool {
+pub(crate) fn holds(block: &[u32; 16], number: u32) -> bool {
     let number = splat(number);
     let (parts, _) = block.as_chunks::<4>();
     let equal = |part: usize| equal(load(&parts[part]), number);
@@ -88,7 +88,7 @@ pub fn holds(block: &[u32; 16], number: u32) -> bool {
 /// The number of the block's entries that are below `number`.
 #[target_feature(enable = "simd128")]
 #[inline]
-pub fn below(block: &[u32; 16], number: u32) -> usize {
+pub(crate) fn below(block: &[u32; 16], number: u32) -> usize {
     let number = splat(number);
     let (parts, _) = block.as_chunks::<4>();
     let below = |part: usize| u32x4_lt(load(&parts[part]), number);

@@ -1,7 +1,7 @@
 //! Generates posting lists of a given length, density and distribution.
 
 /// Two lists to be intersected.
-pub struct ListPair {
+pub(crate) struct ListPair {
     /// Entries of the longer list.
     pub long: usize,
     /// The length of the longer list divided by that of the shorter.
@@ -14,7 +14,7 @@ pub struct ListPair {
 
 /// How a list's entries are distributed over the document IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Distribution {
+pub(crate) enum Distribution {
     /// Every document is as likely as any other.
     Uniform,
     /// Recursively clustered, as documents from one source are adjacent: Anh and Moffat, "Index compression using
@@ -24,7 +24,7 @@ pub enum Distribution {
 
 impl ListPair {
     /// The name in the report, such as `1e4 x 1e6 sparse uniform`.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         let power = |n: usize| format!("1e{}", n.ilog10());
         let dense = match self.every {
             4 => "dense",
@@ -40,7 +40,7 @@ impl ListPair {
     }
 
     /// Generates the shorter and the longer list, deterministically.
-    pub fn lists(&self) -> (Vec<u32>, Vec<u32>) {
+    pub(crate) fn lists(&self) -> (Vec<u32>, Vec<u32>) {
         let documents = (self.long * self.every) as u64;
         let mut rng = fastrand::Rng::with_seed(documents ^ (self.ratio as u64) << 40);
         let mut list = |length| {

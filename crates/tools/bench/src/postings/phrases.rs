@@ -19,7 +19,7 @@ const WORDS: usize = 50_000;
 const PHRASES: usize = 20;
 
 /// Runs the phrase workloads.
-pub fn run(report: &mut Report) {
+pub(crate) fn run(report: &mut Report) {
     let texts = texts();
     let segment = segment(&texts);
     #[cfg(not(target_arch = "wasm32"))]

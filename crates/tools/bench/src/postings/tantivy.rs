@@ -9,14 +9,14 @@ use tantivy::schema::{
 use tantivy::{Index, Searcher, Term};
 
 /// An index with one whitespace-tokenized field.
-pub struct TextIndex {
+pub(crate) struct TextIndex {
     field: Field,
     searcher: Searcher,
 }
 
 impl TextIndex {
     /// Indexes `texts`.
-    pub fn new(texts: impl Iterator<Item = String>, record: IndexRecordOption) -> TextIndex {
+    pub(crate) fn new(texts: impl Iterator<Item = String>, record: IndexRecordOption) -> TextIndex {
         let mut schema = Schema::builder();
         let indexing = TextFieldIndexing::default()
             .set_tokenizer("whitespace")
@@ -53,21 +53,21 @@ impl TextIndex {
     }
 
     /// Prepares a phrase query.
-    pub fn phrase(&self, words: &[&str]) -> PreparedQuery<'_> {
+    pub(crate) fn phrase(&self, words: &[&str]) -> PreparedQuery<'_> {
         let terms = words.iter().map(|word| self.term(word));
         self.prepare(&PhraseQuery::new(terms.collect()))
     }
 }
 
 /// A query, ready to be run.
-pub struct PreparedQuery<'a> {
+pub(crate) struct PreparedQuery<'a> {
     weight: Box<dyn Weight>,
     searcher: &'a Searcher,
 }
 
 impl PreparedQuery<'_> {
     /// Iterates over all matching documents and returns their count.
-    pub fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         let mut count = 0;
         let reader = &self.searcher.segment_readers()[0];
         let each = &mut |docs: &[u32]| count += docs.len() as u64;
@@ -79,12 +79,12 @@ impl PreparedQuery<'_> {
 }
 
 /// An index that holds the lists of several [`ListPair`]s.
-pub struct ListIndex(TextIndex);
+pub(crate) struct ListIndex(TextIndex);
 
 impl ListIndex {
     /// Omits documents that are in neither list of a pair, because there are too many to create. This only makes the
     /// numbers that tantivy stores smaller.
-    pub fn new(cells: &[ListPair]) -> ListIndex {
+    pub(crate) fn new(cells: &[ListPair]) -> ListIndex {
         let mut texts: Vec<String> = Vec::new();
         for (number, cell) in cells.iter().enumerate() {
             let (short, long) = cell.lists();
@@ -107,7 +107,7 @@ impl ListIndex {
     }
 
     /// Prepares a query for the intersection of a pair's lists.
-    pub fn both(&self, cell: usize) -> PreparedQuery<'_> {
+    pub(crate) fn both(&self, cell: usize) -> PreparedQuery<'_> {
         let term = |name: &str| -> Box<dyn Query> {
             let term = self.0.term(&format!("{name}{cell}"));
             Box::new(TermQuery::new(term, IndexRecordOption::Basic))

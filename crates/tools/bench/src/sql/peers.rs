@@ -16,7 +16,7 @@ const DUCKDB: &str = "duckdb==2.0.1";
 const ENGINES: [&str; 2] = ["SQLite", "DuckDB"];
 const ROUNDS: usize = 9;
 
-pub struct Peers {
+pub(crate) struct Peers {
     process: Child,
     replies: BufReader<ChildStdout>,
 }
@@ -30,7 +30,7 @@ struct Reply {
 
 impl Peers {
     /// Installs DuckDB under target/ if it is not there, and loads the tables into both engines.
-    pub fn start(tables: &[Table]) -> Peers {
+    pub(crate) fn start(tables: &[Table]) -> Peers {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/bench-sql");
         let mut python = Command::new(install(&folder));
         python.args(["-c", include_str!("peers.py")]);
@@ -61,7 +61,7 @@ impl Peers {
     }
 
     /// Checks that all three engines agree, which also warms them up, and then times them in turn.
-    pub fn compare(
+    pub(crate) fn compare(
         &mut self,
         report: &mut Report,
         workload: &str,
