@@ -4,6 +4,7 @@
 //! the paths of earlier releases working; a new world needs none.
 
 pub mod play;
+#[doc(hidden)]
 pub mod samples;
 pub mod trials;
 pub mod worlds;

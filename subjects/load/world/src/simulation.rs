@@ -1,5 +1,6 @@
 //! What the worlds `load` and `overload` share. Both simulate two services, A and B, that receive the same requests.
 
+#[doc(hidden)]
 pub mod budget;
 pub mod nginx;
 
