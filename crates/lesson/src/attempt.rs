@@ -2,7 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::script::{ScriptError, parse_script};
+use crate::erased::{
+    AnyCommand, AnyEntry, DynWorld, WorldType, erase_commands, erase_world, typed_commands,
+    world_type,
+};
+use crate::script::ScriptError;
 use crate::{
     Challenge, Condition, Entry, Expectation, Lesson, Measurement, Probe, SeedQuota, Sentence,
     StartingPoint, Test, Verbs, World,
@@ -11,7 +15,7 @@ use crate::{
 mod judging;
 mod looking;
 
-pub use judging::Judging;
+pub use judging::{AnyJudging, Judging};
 
 /// The cost limit of an attempt on all of its seeds together, in the unit of [`World::cost`]: about half a second. The costliest
 /// solution in the lessons needs a third of this.
@@ -99,7 +103,7 @@ impl Challenge {
     }
 
     /// How many of the lesson's cells lead to the challenge's initial world.
-    fn cells_before(&self, lesson: &Lesson) -> usize {
+    pub(crate) fn cells_before(&self, lesson: &Lesson) -> usize {
         let mut cells = lesson.cells();
         match &self.from {
             StartingPoint::Start => 0,
@@ -111,11 +115,7 @@ impl Challenge {
     /// The index of the command at which an attempt exceeds [`MAX_ATTEMPT_COST`]. Such an attempt must not be judged.
     #[must_use]
     pub fn first_over_budget<W: World>(&self, commands: &[W::Command]) -> Option<usize> {
-        let mut cost: u64 = 0;
-        commands.iter().position(|command| {
-            cost = cost.saturating_add(W::cost(command));
-            cost > MAX_ATTEMPT_COST / self.seeds
-        })
+        world_type::<W>().first_over_budget(self, &erase_commands::<W>(commands.to_vec()))
     }
 
     /// Runs the commands on each of the challenge's seeds and judges them. Ask [`Self::first_over_budget`] first.
@@ -180,7 +180,11 @@ impl Challenge {
         world: W,
         log: Vec<Entry<W>>,
     ) -> Result<Verdict, ScriptError> {
-        Judging::verdict_on_state(self, start, world, log)
+        let mut entries: Vec<AnyEntry> = Vec::new();
+        for entry in log {
+            entries.push(Box::new(entry));
+        }
+        AnyJudging::verdict_on_state(self, erase_world(start), erase_world(world), entries)
     }
 
     /// Judges a program by its judge's output lines.
@@ -198,17 +202,7 @@ impl Challenge {
     /// commands, they show the run that was judged.
     #[must_use]
     pub fn follow_up<W: World>(&self, verdict: &Verdict) -> Vec<W::Command> {
-        let mut commands = Vec::new();
-        for (condition, finding) in self.conditions.iter().zip(&verdict.findings) {
-            if let Test::Probe(probe) = &condition.test {
-                commands.extend(parse_script::<W>(&probe.command).unwrap_or_default());
-            }
-            if !finding.holds {
-                break;
-            }
-        }
-        commands.retain(|command| !W::only_looks(command));
-        commands
+        typed_commands::<W>(world_type::<W>().follow_up(self, verdict))
     }
 
     fn verdict(&self, tried: &[Vec<ConditionResult>], too_many: usize) -> Verdict {
@@ -240,10 +234,43 @@ fn is_cut_short(tried: &[Vec<ConditionResult>]) -> bool {
     tried.iter().flatten().any(|it| it.is_cut_short)
 }
 
-/// The current name of a verb.
-pub(crate) fn current_verb<W: World>(name: &str) -> &str {
-    let renamed = W::RENAMED_VERBS.iter().find(|(former, _)| *former == name);
-    renamed.map_or(name, |(_, current)| current)
+impl dyn WorldType {
+    /// See [`Challenge::first_over_budget`].
+    pub fn first_over_budget(
+        &self,
+        challenge: &Challenge,
+        commands: &[AnyCommand],
+    ) -> Option<usize> {
+        let mut cost: u64 = 0;
+        commands.iter().position(|command| {
+            cost = cost.saturating_add(self.cost(command.as_ref()));
+            cost > MAX_ATTEMPT_COST / challenge.seeds
+        })
+    }
+
+    /// See [`Challenge::follow_up`].
+    pub fn follow_up(&self, challenge: &Challenge, verdict: &Verdict) -> Vec<AnyCommand> {
+        let mut commands = Vec::new();
+        for (condition, finding) in challenge.conditions.iter().zip(&verdict.findings) {
+            if let Test::Probe(probe) = &condition.test {
+                commands.extend(self.parse_script(&probe.command).unwrap_or_default());
+            }
+            if !finding.holds {
+                break;
+            }
+        }
+        commands.retain(|command| !self.only_looks(command.as_ref()));
+        commands
+    }
+
+    /// The current name of a verb.
+    pub(crate) fn current_verb<'a>(&self, name: &'a str) -> &'a str {
+        let renamed = self
+            .renamed_verbs()
+            .iter()
+            .find(|(former, _)| *former == name);
+        renamed.map_or(name, |(_, current)| current)
+    }
 }
 
 impl Probe {
@@ -252,12 +279,15 @@ impl Probe {
     /// # Errors
     /// The probe does not parse. A refusal is output, not an error.
     pub fn print<W: World>(&self, copy: &mut W) -> Result<String, ScriptError> {
-        let commands = parse_script::<W>(&self.command)?;
-        let printed: Vec<String> = commands
-            .iter()
-            .map(|command| apply_and_print(copy, command))
-            .collect();
-        Ok(join_outputs(&printed))
+        let mut world = erase_world(copy.clone());
+        let printed = self.print_in(&mut *world)?;
+        *copy = world.into_typed();
+        Ok(printed)
+    }
+
+    pub(crate) fn print_in(&self, copy: &mut dyn DynWorld) -> Result<String, ScriptError> {
+        let commands = copy.world_type().parse_script(&self.command)?;
+        Ok(apply_and_print(copy, commands))
     }
 }
 
@@ -274,15 +304,21 @@ impl SeedQuota {
 }
 
 /// Evaluates `allow:` (`wanted`) or `forbid:` against the commands' verbs, and reports the first offending command.
-fn check_verbs<W: World>(verbs: &Verbs, wanted: bool, commands: &[W::Command]) -> ConditionResult {
+fn check_verbs(
+    world_type: &dyn WorldType,
+    verbs: &Verbs,
+    wanted: bool,
+    commands: &[AnyCommand],
+) -> ConditionResult {
     let is_named = |verb: String| {
         verbs
             .names
             .iter()
-            .any(|name| current_verb::<W>(name) == verb)
+            .any(|name| world_type.current_verb(name) == verb)
     };
     let wrong = commands.iter().find(|command| {
-        W::all_verbs(command)
+        world_type
+            .all_verbs(command.as_ref())
             .into_iter()
             .any(|verb| is_named(verb) != wanted)
     });
@@ -309,14 +345,10 @@ fn check_output(test: &Test, lines: &[&str]) -> ConditionResult {
     )
 }
 
-/// Applies a command and returns its output as a cell prints it.
-pub(crate) fn apply_and_print<W: World>(world: &mut W, command: &W::Command) -> String {
-    let outcome = world.apply(command);
-    Entry::<W> {
-        command: command.clone(),
-        outcome,
-    }
-    .printed()
+/// Applies commands and returns their output as a cell prints it.
+pub(crate) fn apply_and_print(world: &mut dyn DynWorld, commands: Vec<AnyCommand>) -> String {
+    let print = |command| world.apply(command).printed();
+    join_outputs(&Vec::from_iter(commands.into_iter().map(print)))
 }
 
 /// Concatenates the outputs of several commands.

@@ -2,6 +2,7 @@
 //!
 //! Unlike a lesson it takes any seed. Its version names the seed, and so does every notebook that is saved from it.
 
+use crate::player::AnyPlayer;
 use crate::{Lesson, Notebook, Player, SavedBranch, SavedStep, World};
 
 const VERSION_PREFIX: &str = "seed-";
@@ -62,11 +63,18 @@ impl Notebook {
     /// A notebook for the world's playground, with a player's commands up to its position.
     #[must_use]
     pub fn for_playground<W: World>(player: &Player<W>, seed: u64) -> Notebook {
-        let done = player.branch().log()[..player.position()].iter();
+        AnyPlayer::of(player).playground_notebook(seed)
+    }
+}
+
+impl AnyPlayer {
+    /// See [`Notebook::for_playground`].
+    pub fn playground_notebook(&self, seed: u64) -> Notebook {
+        let done = self.branch().log().range(0..self.position());
         let steps = done.enumerate().map(|(at, entry)| {
-            let line = entry.command.to_string();
+            let line = entry.command().to_string();
             let line = if at == 0 {
-                player.start().signed(line)
+                self.start().signed(line)
             } else {
                 line
             };
@@ -77,14 +85,14 @@ impl Notebook {
             }
         });
         Notebook {
-            lesson: playground_id(W::NAME),
+            lesson: playground_id(self.world_type().name()),
             version: format!("{VERSION_PREFIX}{seed}"),
             branches: vec![SavedBranch {
                 name: "main".to_owned(),
                 from: None,
                 steps: steps.collect(),
             }],
-            position: player.position(),
+            position: self.position(),
             ..Notebook::default()
         }
     }

@@ -5,6 +5,7 @@ use std::fmt;
 use crate::answer::{is_near, numbers};
 use crate::attempt::{apply_and_print, join_outputs};
 use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::erased::{AnyCommand, AnyWorld, WorldType, world_type};
 use crate::format::unknown_block;
 use crate::script::{ScriptError, parse_script};
 use crate::text::trim_line_ends;
@@ -109,23 +110,47 @@ pub fn check_report<W: World>(
     judge: Judge,
     nearest: &dyn Fn(&str) -> Vec<String>,
 ) -> CheckReport {
+    let language = Language {
+        name: W::LANGUAGE,
+        debug_parse: |text| format!("{:?}", parse_script::<W>(text)),
+    };
+    check_any(world_type::<W>(), language, lesson, judge, nearest)
+}
+
+/// What a check needs of a world beyond its [`WorldType`], which holds only what a page needs.
+struct Language {
+    /// See [`World::LANGUAGE`].
+    name: &'static str,
+    /// The result of parsing a text, in its `Debug` form.
+    debug_parse: fn(&str) -> String,
+}
+
+fn check_any(
+    world_type: &'static dyn WorldType,
+    language: Language,
+    lesson: &Lesson,
+    judge: Judge,
+    nearest: &dyn Fn(&str) -> Vec<String>,
+) -> CheckReport {
     let mut diagnostics = Diagnostics::in_file(&lesson.file);
-    if lesson.world != W::NAME {
+    if lesson.world != world_type.name() {
         diagnostics.add(
             1,
             format!(
                 "the lesson is for the world `{}`, not `{}`",
                 lesson.world,
-                W::NAME
+                world_type.name()
             ),
         );
         return diagnostics.into_vec().into();
     }
-    let mut checker = Checker::<W> {
+    let mut checker = Checker {
+        world_type,
+        language,
         lesson,
         judge,
         nearest_metrics: nearest,
-        worlds: vec![W::new(lesson.seed)],
+        worlds: vec![world_type.new_world(lesson.seed)],
         diagnostics,
         needs_recording: false,
     };
@@ -148,25 +173,27 @@ pub fn check_report<W: World>(
     }
 }
 
-struct Checker<'a, W> {
+struct Checker<'a> {
+    world_type: &'static dyn WorldType,
+    language: Language,
     lesson: &'a Lesson,
     judge: Judge<'a>,
     nearest_metrics: &'a dyn Fn(&str) -> Vec<String>,
     /// The world before the first cell, and after each.
-    worlds: Vec<W>,
+    worlds: Vec<AnyWorld>,
     diagnostics: Diagnostics,
     needs_recording: bool,
 }
 
-impl<W: World> Checker<'_, W> {
+impl Checker<'_> {
     /// Runs a cell. Returns false if it does not parse.
     fn cell(&mut self, cell: &Cell) -> bool {
-        if cell.language != W::LANGUAGE {
-            let message = unknown_block(&cell.language, W::LANGUAGE);
+        if cell.language != self.language.name {
+            let message = unknown_block(&cell.language, self.language.name);
             self.diagnostics.add(cell.line, message);
         }
         let mut world = self.worlds.last().expect("it begins with one").clone();
-        let commands = match parse_script::<W>(&cell.input) {
+        let commands = match self.world_type.parse_script(&cell.input) {
             Ok(commands) => commands,
             Err(error) => {
                 self.report_parse_error(cell.line, &cell.input, &error);
@@ -176,27 +203,22 @@ impl<W: World> Checker<'_, W> {
         if commands.is_empty() {
             self.diagnostics.add(cell.line, "the cell has no command");
         }
-        let mut printed = Vec::new();
         for command in &commands {
             self.check_round_trip(cell.line, command);
-            printed.push(apply_and_print(&mut world, command));
         }
+        let printed = apply_and_print(&mut *world, commands);
         self.worlds.push(world);
-        self.compare(
-            cell.line,
-            "the cell",
-            cell.output.as_deref(),
-            &join_outputs(&printed),
-        );
+        self.compare(cell.line, "the cell", cell.output.as_deref(), &printed);
         true
     }
 
     /// A command's canonical spelling must parse back to the same command: links and saved runs depend on it.
-    fn check_round_trip(&mut self, line: usize, command: &W::Command) {
-        let again = parse_script::<W>(&command.to_string());
+    fn check_round_trip(&mut self, line: usize, command: &AnyCommand) {
+        let again = self.world_type.parse_script(&command.to_string());
         if again.as_deref() != Ok(std::slice::from_ref(command)) {
+            let again = (self.language.debug_parse)(&command.to_string());
             let message = format!(
-                "the command prints as `{command}`, which parses as a different command: {again:?}"
+                "the command prints as `{command}`, which parses as a different command: {again}"
             );
             self.diagnostics.add(line, message);
         }
@@ -204,28 +226,26 @@ impl<W: World> Checker<'_, W> {
 
     /// Steps to the end and back, as a learner does. Each position must have the same world in both directions.
     fn steps(&mut self) {
-        let mut player = self
-            .lesson
-            .player::<W>()
-            .expect("every cell was played before");
+        let replay = self.world_type.rehearsal(self.lesson);
+        let mut player = replay.expect("every cell was played before").finish();
         let lines: Vec<usize> = self
             .lesson
             .cells()
             .filter(|cell| self.has_commands(cell))
             .map(|cell| cell.line)
             .collect();
-        let mut ends = vec![(player.position(), player.world().clone())];
+        let mut ends = vec![(player.position(), player.world().boxed())];
         while player.next_step() {
-            ends.push((player.position(), player.world().clone()));
+            ends.push((player.position(), player.world().boxed()));
         }
-        if player.world() != self.worlds.last().expect("it begins with one") {
+        if player.world() != self.worlds.last().expect("it begins with one").as_ref() {
             self.diagnostics.add(
                 1,
                 "stepping through the lesson ends in a different state than playing it",
             );
         }
         for (i, (position, world)) in ends.iter().enumerate().rev() {
-            if (player.position(), player.world()) != (*position, world) {
+            if (player.position(), player.world()) != (*position, world.as_ref()) {
                 let line = lines.get(i).copied().unwrap_or(1);
                 self.diagnostics.add(
                     line,
@@ -237,7 +257,7 @@ impl<W: World> Checker<'_, W> {
     }
 
     fn has_commands(&self, cell: &Cell) -> bool {
-        !W::commands(&cell.input).is_empty()
+        !self.world_type.commands(&cell.input).is_empty()
     }
 
     fn blocks(&mut self) {
@@ -267,7 +287,7 @@ impl<W: World> Checker<'_, W> {
         let mut world = self.worlds[at].clone();
         let mut last = None;
         for probe in &predict.probes {
-            let printed = match probe.print(&mut world) {
+            let printed = match probe.print_in(&mut *world) {
                 Ok(printed) => printed,
                 Err(error) => {
                     return self.report_parse_error(probe.line - 1, &probe.command, &error);
@@ -317,19 +337,19 @@ impl<W: World> Checker<'_, W> {
 
     /// A figure shows a fresh world after its commands, so they must parse and be accepted.
     fn figure(&mut self, figure: &Figure) {
-        let mut world = W::new(1);
+        let mut world = self.world_type.new_world(1);
         for source in figure.draw.split(';').map(str::trim) {
-            let wrong = match source.parse::<W::Command>() {
+            let wrong = match self.world_type.parse(source) {
                 Ok(command) => world
-                    .apply(&command)
-                    .err()
+                    .apply(command)
+                    .refusal()
                     .map(|refusal| refusal.to_string()),
                 Err(error) => Some(error.to_string()),
             };
             if let Some(wrong) = wrong {
                 let message = format!(
                     "expected commands of the world {} after `draw:`, with `;` between them; `{source}`: {wrong}",
-                    W::NAME
+                    self.world_type.name()
                 );
                 self.diagnostics.add(figure.line, message);
             }

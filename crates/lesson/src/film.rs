@@ -100,7 +100,7 @@ impl<W> Film<W> {
         if !self.is_recording {
             return;
         }
-        let index = self.count(kind);
+        let index = count(&mut self.kinds, kind);
         self.repeats += usize::from(index > 0);
         let number = if index > 0 { self.repeats } else { 0 };
         if !number.is_multiple_of(self.stride) {
@@ -115,16 +115,6 @@ impl<W> Film<W> {
         }
     }
 
-    /// Counts an offer, and returns the number of earlier ones of its kind.
-    fn count(&mut self, kind: &'static str) -> usize {
-        let Some((_, count)) = self.kinds.iter_mut().find(|(known, _)| *known == kind) else {
-            self.kinds.push((kind, 1));
-            return 0;
-        };
-        *count += 1;
-        *count - 1
-    }
-
     fn push(&mut self, world: W, events: usize, beat: Option<Beat>, number: usize) {
         let frame = FilmFrame {
             world,
@@ -134,6 +124,16 @@ impl<W> Film<W> {
         };
         self.frames.push((frame, number));
     }
+}
+
+/// Counts an offer, and returns the number of earlier ones of its kind.
+fn count(kinds: &mut Vec<(&'static str, usize)>, kind: &'static str) -> usize {
+    let Some((_, count)) = kinds.iter_mut().find(|(known, _)| *known == kind) else {
+        kinds.push((kind, 1));
+        return 0;
+    };
+    *count += 1;
+    *count - 1
 }
 
 /// Films a range of a branch, one command or one part of a long command at a time.
@@ -235,18 +235,22 @@ impl<W: World> Filming<W> {
     /// Takes the frames. `end` is the world at the end of the range. If the replay is unfinished, only the first and last
     /// frames remain.
     pub fn finish(&mut self, end: W) -> Vec<FilmFrame<W>> {
-        let is_complete = self.is_complete();
-        let inner = self.film.frames.drain(..).filter(|_| is_complete);
-        let mut frames: Vec<_> = inner.map(|(frame, _)| frame).collect();
-        let room = FRAMES_MAX - 2;
-        let firsts = frames.iter().filter(|it| !it.is_repeat()).count();
-        thin(
-            &mut frames,
-            room.saturating_sub(firsts),
-            FilmFrame::is_repeat,
-        );
-        thin(&mut frames, room, |_| true);
-        frames.insert(0, self.first.clone());
+        let mut is_repeat = Vec::new();
+        if self.is_complete() {
+            for (frame, _) in &self.film.frames {
+                is_repeat.push(frame.is_repeat());
+            }
+        }
+        let kept = kept_frames(&is_repeat);
+        let mut frames = vec![self.first.clone()];
+        for (index, (frame, _)) in std::mem::take(&mut self.film.frames)
+            .into_iter()
+            .enumerate()
+        {
+            if kept.contains(&index) {
+                frames.push(frame);
+            }
+        }
         frames.push(FilmFrame {
             world: end,
             position: self.log.len(),
@@ -255,6 +259,18 @@ impl<W: World> Filming<W> {
         });
         frames
     }
+}
+
+/// The indexes of the inner frames that fit in a film. Repeats go first.
+fn kept_frames(is_repeat: &[bool]) -> Vec<usize> {
+    let mut kept: Vec<usize> = (0..is_repeat.len()).collect();
+    let room = FRAMES_MAX - 2;
+    let firsts = is_repeat.iter().filter(|is_repeat| !**is_repeat).count();
+    thin(&mut kept, room.saturating_sub(firsts), |frame| {
+        is_repeat[*frame]
+    });
+    thin(&mut kept, room, |_| true);
+    kept
 }
 
 /// Removes items for which `may_go` holds until at most `most` of those remain, evenly spread and including the last.

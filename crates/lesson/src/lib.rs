@@ -12,6 +12,8 @@ pub use lang::{Lang, Localized, Sentence, noun, plural};
 mod world;
 pub use world::{Offer, ParseError, Refusal, Verb, World, apply_whole};
 
+mod erased;
+
 mod player;
 pub use player::{
     Branch, Entry, Fork, PartialRestore, Player, Replay, RestoreError, SavedBranch, SavedStep,
@@ -88,6 +90,19 @@ pub mod text;
 
 mod job;
 pub use job::{Job, Progress};
+
+/// The implementation of the generic types, for the lesson page. It is not part of the API, and may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::attempt::AnyJudging;
+    pub use crate::erased::{
+        AnyCommand, AnyEntry, AnyWorld, DynCommand, DynEntry, DynJudgedLog, DynLog, DynWorld,
+        WorldType, erase_world, world_type,
+    };
+    pub use crate::player::{
+        AnyBranch, AnyPartialRestore, AnyPlayer, AnyReplay, AnyStepInProgress, DynBranches,
+    };
+}
 
 // Former names, kept for compatibility.
 #[doc(hidden)]

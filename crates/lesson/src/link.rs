@@ -20,6 +20,8 @@
 use std::fmt;
 use std::rc::Rc;
 
+use crate::erased::{AnyCommand, AnyWorld, DynEntry, WorldType, typed_commands, world_type};
+use crate::player::AnyPlayer;
 use crate::{Entry, ParseError, Player, Refusal, World};
 
 /// The maximum length of a link in bytes, including the `#`. Longer runs are saved as files.
@@ -100,21 +102,7 @@ impl Link {
     /// The link for a player's current branch and position.
     #[must_use]
     pub fn of<W: World>(player: &Player<W>, seed: u64) -> Self {
-        let action = |entry: &Rc<Entry<W>>| Action {
-            command: W::link_spelling(&entry.command),
-            refused: entry.outcome.is_err(),
-        };
-        let mut actions: Vec<Action> = player.branch().log().iter().map(action).collect();
-        if let Some(first) = actions.first_mut() {
-            let command = std::mem::take(&mut first.command);
-            first.command = player.start().signed(command);
-        }
-        Self {
-            world: W::NAME.to_owned(),
-            seed,
-            actions,
-            position: player.position(),
-        }
+        AnyPlayer::of(player).link(seed)
     }
 
     /// Encodes the link as a URL fragment, including the `#`.
@@ -210,8 +198,7 @@ impl Link {
     /// The run's initial world.
     #[must_use]
     pub fn start<W: World>(&self) -> W {
-        let first = self.actions.first();
-        W::stored(self.seed, first.map_or("", |action| &action.command))
+        world_type::<W>().link_start(self).into_typed()
     }
 
     /// Parses its commands. A player that already has them ahead of its position does not fork: see [`Player::run`].
@@ -220,20 +207,9 @@ impl Link {
     /// # Errors
     /// The link is for another world, or a command does not parse.
     pub fn commands<W: World>(&self) -> Result<Vec<W::Command>, LinkError> {
-        if self.world != W::NAME {
-            return Err(LinkError::UnknownWorld(self.world.clone()));
-        }
-        let read = |(i, action): (usize, &Action)| {
-            action
-                .command
-                .parse()
-                .map_err(|error| LinkError::NoCommand {
-                    line: i + 1,
-                    command: action.command.clone(),
-                    error,
-                })
-        };
-        self.actions.iter().enumerate().map(read).collect()
+        world_type::<W>()
+            .link_commands(self)
+            .map(typed_commands::<W>)
     }
 
     /// Parses each action separately, returning its command or its parse error.
@@ -278,6 +254,55 @@ impl Link {
         self.check(player.branch().log())?;
         player.seek(self.position);
         Ok(player)
+    }
+}
+
+impl AnyPlayer {
+    /// See [`Link::of`].
+    pub fn link(&self, seed: u64) -> Link {
+        let world_type = self.world_type();
+        let action = |entry: &dyn DynEntry| Action {
+            command: world_type.link_spelling(entry.command()),
+            refused: entry.is_refused(),
+        };
+        let mut actions: Vec<Action> = self.branch().log().iter().map(action).collect();
+        if let Some(first) = actions.first_mut() {
+            let command = std::mem::take(&mut first.command);
+            first.command = self.start().signed(command);
+        }
+        Link {
+            world: world_type.name().to_owned(),
+            seed,
+            actions,
+            position: self.position(),
+        }
+    }
+}
+
+impl dyn WorldType {
+    /// See [`Link::start`].
+    pub fn link_start(&self, link: &Link) -> AnyWorld {
+        let first = link.actions.first();
+        self.stored(link.seed, first.map_or("", |action| &action.command))
+    }
+
+    /// See [`Link::commands`].
+    ///
+    /// # Errors
+    /// The link is for another world, or a command does not parse.
+    pub fn link_commands(&self, link: &Link) -> Result<Vec<AnyCommand>, LinkError> {
+        if link.world != self.name() {
+            return Err(LinkError::UnknownWorld(link.world.clone()));
+        }
+        let read = |(i, action): (usize, &Action)| {
+            self.parse(&action.command)
+                .map_err(|error| LinkError::NoCommand {
+                    line: i + 1,
+                    command: action.command.clone(),
+                    error,
+                })
+        };
+        link.actions.iter().enumerate().map(read).collect()
     }
 }
 

@@ -3,6 +3,8 @@
 use std::fmt;
 use std::ops::Range;
 
+use crate::erased::{AnyCommand, AnyWorld, WorldType, world_type};
+use crate::player::AnyReplay;
 use crate::text::normalize_spaces;
 use crate::{Lesson, ParseError, Player, Replay, World};
 
@@ -30,26 +32,88 @@ impl std::error::Error for ScriptError {}
 /// # Errors
 /// The first command that does not parse, with its line and byte range.
 pub fn parse_script<W: World>(text: &str) -> Result<Vec<W::Command>, ScriptError> {
-    parse_each::<W>(text).collect()
+    // Workers parse scripts too, and a `WorldType` would add the whole world to their download.
+    let mut commands = Vec::new();
+    let mut parse = |line: &str| {
+        commands.push(line.parse()?);
+        Ok(())
+    };
+    for at in W::commands(text) {
+        parse_at(text, at, &mut parse)?;
+    }
+    Ok(commands)
 }
 
-/// Parses each command separately, continuing after errors.
-pub(crate) fn parse_each<W: World>(
+/// Hands the command in a range of `text` to `parse`.
+fn parse_at(
     text: &str,
-) -> impl Iterator<Item = Result<W::Command, ScriptError>> {
-    let command = move |at: Range<usize>| {
-        let source = &text[at.clone()];
-        let read = source.parse().or_else(|error| {
-            // Text copied from a web page may contain non-breaking or zero-width spaces, so retry without them.
-            let command = normalize_spaces(source).and_then(|typed| typed.parse().ok());
-            command.ok_or(error)
-        });
-        read.map_err(|error| {
-            let line = text[..at.start].matches('\n').count() + 1;
-            ScriptError { line, at, error }
-        })
+    at: Range<usize>,
+    parse: &mut dyn FnMut(&str) -> Result<(), ParseError>,
+) -> Result<(), ScriptError> {
+    let source = &text[at.clone()];
+    let Err(error) = parse(source) else {
+        return Ok(());
     };
-    W::commands(text).into_iter().map(command)
+    // Text copied from a web page may contain non-breaking or zero-width spaces, so retry without them.
+    if normalize_spaces(source).is_some_and(|typed| parse(&typed).is_ok()) {
+        return Ok(());
+    }
+    let line = text[..at.start].matches('\n').count() + 1;
+    Err(ScriptError { line, at, error })
+}
+
+impl dyn WorldType {
+    /// See [`parse_script`].
+    ///
+    /// # Errors
+    /// The first command that does not parse.
+    pub fn parse_script(&self, text: &str) -> Result<Vec<AnyCommand>, ScriptError> {
+        self.parse_each(text).collect()
+    }
+
+    /// Parses each command separately, continuing after errors.
+    pub(crate) fn parse_each(
+        &self,
+        text: &str,
+    ) -> impl Iterator<Item = Result<AnyCommand, ScriptError>> {
+        self.commands(text).into_iter().map(move |at| {
+            let mut command = None;
+            parse_at(text, at, &mut |line| {
+                command = Some(self.parse(line)?);
+                Ok(())
+            })?;
+            Ok(command.expect("it has parsed"))
+        })
+    }
+
+    /// See [`Lesson::rehearsal`].
+    ///
+    /// # Errors
+    /// A cell does not parse.
+    pub fn rehearsal(&self, lesson: &Lesson) -> Result<AnyReplay, ScriptError> {
+        let steps = lesson
+            .cells()
+            .map(|cell| Ok((cell.id.clone(), self.parse_script(&cell.input)?)));
+        let steps = steps.collect::<Result<Vec<_>, ScriptError>>()?;
+        Ok(AnyReplay::new(self.new_world(lesson.seed), steps))
+    }
+
+    /// See [`Lesson::world_after`].
+    pub(crate) fn world_after(
+        &self,
+        lesson: &Lesson,
+        seed: u64,
+        cells: usize,
+    ) -> Result<AnyWorld, ScriptError> {
+        let mut world = self.new_world(seed);
+        for cell in lesson.cells().take(cells) {
+            for command in self.parse_script(&cell.input)? {
+                // Refusals are part of the lesson, and leave the world unchanged.
+                world.apply(command);
+            }
+        }
+        Ok(world)
+    }
 }
 
 impl Lesson {
@@ -66,11 +130,7 @@ impl Lesson {
     /// # Errors
     /// A cell does not parse.
     pub fn rehearsal<W: World>(&self) -> Result<Replay<W>, ScriptError> {
-        let steps = self
-            .cells()
-            .map(|cell| Ok((cell.id.clone(), parse_script::<W>(&cell.input)?)));
-        let steps = steps.collect::<Result<Vec<_>, ScriptError>>()?;
-        Ok(Replay::new(self.seed, steps))
+        Ok(Replay::from_any(world_type::<W>().rehearsal(self)?))
     }
 
     /// The world of `seed` after the first `cells` cells.
@@ -78,13 +138,8 @@ impl Lesson {
     /// # Errors
     /// A cell does not parse.
     pub fn world_after<W: World>(&self, seed: u64, cells: usize) -> Result<W, ScriptError> {
-        let mut world = W::new(seed);
-        for cell in self.cells().take(cells) {
-            for command in parse_script::<W>(&cell.input)? {
-                // Refusals are part of the lesson, and leave the world unchanged.
-                let _ = world.apply(&command);
-            }
-        }
-        Ok(world)
+        Ok(world_type::<W>()
+            .world_after(self, seed, cells)?
+            .into_typed())
     }
 }

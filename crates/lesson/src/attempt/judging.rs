@@ -1,31 +1,81 @@
 //! Judges an attempt in small parts, so that a page can yield in between.
 
+use std::marker::PhantomData;
+
 use super::{ConditionResult, Evidence, Verdict, Watched, check_output, check_verbs, join_outputs};
-use crate::player::long_command::{LongCommand, OutputMode};
-use crate::script::{ScriptError, parse_script};
-use crate::{
-    Challenge, Entry, Expectation, JudgedRun, Lesson, Measurement, Refusal, Sentence, Test, When,
-    World,
+use crate::erased::{
+    AnyCommand, AnyEntry, AnyWorld, DynJudgedLog, WorldType, erase_commands, world_type,
 };
+use crate::player::long_command::{LongCommand, OutputMode};
+use crate::script::ScriptError;
+use crate::{Challenge, Expectation, Lesson, Measurement, Sentence, Test, When, World};
 
 /// An attempt that is being judged. The verdict does not depend on when [`Judging::advance`] is called.
 #[derive(Clone, Debug)]
 pub struct Judging<W: World> {
+    any: AnyJudging,
+    world: PhantomData<W>,
+}
+
+impl<W: World> Judging<W> {
+    /// Starts to judge commands on each of the challenge's seeds. Ask [`Challenge::first_over_budget`] first.
+    ///
+    /// # Errors
+    /// A cell or a probe does not parse. That is an error in the lesson, not in the learner's commands.
+    pub fn new(
+        challenge: &Challenge,
+        lesson: &Lesson,
+        commands: &[W::Command],
+    ) -> Result<Self, ScriptError> {
+        let commands = erase_commands::<W>(commands.to_vec());
+        Ok(Self {
+            any: AnyJudging::new(world_type::<W>(), challenge, lesson, &commands)?,
+            world: PhantomData,
+        })
+    }
+
+    /// The cost of all its commands, in the unit of [`World::cost`].
+    #[must_use]
+    pub fn cost(&self) -> u64 {
+        self.any.cost()
+    }
+
+    /// How far the long command in progress has come, if its world reports that.
+    #[must_use]
+    pub fn progress(&self) -> Option<Sentence> {
+        self.any.progress()
+    }
+
+    /// Applies one command or one part of a long one, or decides one condition. Returns false if nothing was left.
+    pub fn advance(&mut self) -> bool {
+        self.any.advance()
+    }
+
+    /// Does what is left. Returns the verdict, and which run shows it.
+    pub fn finish(&mut self) -> (Verdict, Evidence) {
+        self.any.finish()
+    }
+}
+
+/// A [`Judging`] of any world. A public method without docs is that of `Judging`.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct AnyJudging {
     challenge: Challenge,
     first_seed: u64,
     seeds: u64,
     /// The learner's commands.
-    commands: Vec<W::Command>,
+    commands: Vec<AnyCommand>,
     /// What is done on each seed.
-    agenda: Vec<Item<W::Command>>,
-    trial: Trial<W>,
+    agenda: Vec<Item>,
+    trial: Trial,
     /// The results of the seeds that are done.
     tried: Vec<Vec<ConditionResult>>,
 }
 
 #[derive(Clone, Debug)]
-enum Item<C> {
-    Apply(C, Author),
+enum Item {
+    Apply(AnyCommand, Author),
     /// The challenge starts in the current world.
     Start,
     /// Measures the `ever:` and `always:` conditions.
@@ -45,13 +95,13 @@ enum Author {
 
 /// The run on one seed.
 #[derive(Clone, Debug)]
-struct Trial<W: World> {
+struct Trial {
     /// The index of the next item of the agenda.
     next: usize,
-    start: W,
-    world: W,
-    log: Vec<Entry<W>>,
-    long: Option<LongCommand<W>>,
+    start: AnyWorld,
+    world: AnyWorld,
+    log: Box<dyn DynJudgedLog>,
+    long: Option<LongCommand>,
     is_cut_short: bool,
     watched: Vec<Watched>,
     /// The output of the learner's commands, if a condition reads it.
@@ -61,40 +111,47 @@ struct Trial<W: World> {
     results: Vec<ConditionResult>,
 }
 
-impl<W: World> Judging<W> {
-    /// Starts to judge commands on each of the challenge's seeds. Ask [`Challenge::first_over_budget`] first.
+impl AnyJudging {
+    /// See [`Judging::new`].
     ///
     /// # Errors
-    /// A cell or a probe does not parse. That is an error in the lesson, not in the learner's commands.
+    /// A cell or a probe does not parse.
     pub fn new(
+        world_type: &dyn WorldType,
         challenge: &Challenge,
         lesson: &Lesson,
-        commands: &[W::Command],
+        commands: &[AnyCommand],
     ) -> Result<Self, ScriptError> {
         let mut agenda = Vec::new();
         for cell in lesson.cells().take(challenge.cells_before(lesson)) {
-            add_script::<W>(&mut agenda, &cell.input, Author::Lesson)?;
+            add_script(world_type, &mut agenda, &cell.input, Author::Lesson)?;
         }
         agenda.extend([Item::Start, Item::Watch]);
         for command in commands {
             agenda.extend([Item::Apply(command.clone(), Author::Learner), Item::Watch]);
         }
-        let trial = Trial::new(W::new(lesson.seed), challenge);
+        let trial = Trial::new(world_type.new_world(lesson.seed), challenge);
         let mut judging = Self::with(challenge, commands.to_vec(), agenda, trial)?;
         (judging.first_seed, judging.seeds) = (lesson.seed, challenge.seeds);
         Ok(judging)
     }
 
     /// See [`Challenge::judge_state`].
-    pub(super) fn verdict_on_state(
+    ///
+    /// # Errors
+    /// A probe does not parse.
+    pub fn verdict_on_state(
         challenge: &Challenge,
-        start: W,
-        world: W,
-        log: Vec<Entry<W>>,
+        start: AnyWorld,
+        world: AnyWorld,
+        log: Vec<AnyEntry>,
     ) -> Result<Verdict, ScriptError> {
-        let commands = log.iter().map(|it| it.command.clone()).collect();
+        let commands = log.iter().map(|entry| entry.command().boxed()).collect();
         let mut trial = Trial::new(start, challenge);
-        (trial.world, trial.log) = (world, log);
+        trial.world = world;
+        for entry in log {
+            trial.log.add(entry);
+        }
         let mut judging = Self::with(challenge, commands, vec![Item::Watch], trial)?;
         while judging.advance() {}
         Ok(challenge.verdict(&judging.tried, 0))
@@ -103,14 +160,19 @@ impl<W: World> Judging<W> {
     /// One seed, on which the conditions are decided after `agenda`.
     fn with(
         challenge: &Challenge,
-        commands: Vec<W::Command>,
-        mut agenda: Vec<Item<W::Command>>,
-        trial: Trial<W>,
+        commands: Vec<AnyCommand>,
+        mut agenda: Vec<Item>,
+        trial: Trial,
     ) -> Result<Self, ScriptError> {
         agenda.push(Item::End);
         for (at, condition) in challenge.conditions.iter().enumerate() {
             if let Test::Probe(probe) = &condition.test {
-                add_script::<W>(&mut agenda, &probe.command, Author::Probe)?;
+                add_script(
+                    trial.world_type(),
+                    &mut agenda,
+                    &probe.command,
+                    Author::Probe,
+                )?;
             }
             agenda.push(Item::Decide(at));
         }
@@ -125,11 +187,9 @@ impl<W: World> Judging<W> {
         })
     }
 
-    /// The cost of all its commands, in the unit of [`World::cost`].
-    #[must_use]
     pub fn cost(&self) -> u64 {
         let costs = self.agenda.iter().map(|item| match item {
-            Item::Apply(command, _) => W::cost(command),
+            Item::Apply(command, _) => self.trial.world_type().cost(command.as_ref()),
             _ => 0,
         });
         costs
@@ -137,13 +197,10 @@ impl<W: World> Judging<W> {
             .saturating_mul(self.seeds)
     }
 
-    /// How far the long command in progress has come, if its world reports that.
-    #[must_use]
     pub fn progress(&self) -> Option<Sentence> {
         self.trial.long.as_ref()?.progress()
     }
 
-    /// Applies one command or one part of a long one, or decides one condition. Returns false if nothing was left.
     pub fn advance(&mut self) -> bool {
         if self.tried.len() as u64 == self.seeds {
             return false;
@@ -172,12 +229,14 @@ impl<W: World> Judging<W> {
         self.tried.push(std::mem::take(&mut self.trial.results));
         let done = self.tried.len() as u64;
         if done < self.seeds {
-            let world = W::new(self.first_seed.wrapping_add(done));
+            let world = self
+                .trial
+                .world_type()
+                .new_world(self.first_seed.wrapping_add(done));
             self.trial = Trial::new(world, &self.challenge);
         }
     }
 
-    /// Does what is left. Returns the verdict, and which run shows it.
     pub fn finish(&mut self) -> (Verdict, Evidence) {
         while self.advance() {}
         let challenge = &self.challenge;
@@ -188,12 +247,13 @@ impl<W: World> Judging<W> {
     }
 }
 
-fn add_script<W: World>(
-    agenda: &mut Vec<Item<W::Command>>,
+fn add_script(
+    world_type: &dyn WorldType,
+    agenda: &mut Vec<Item>,
     script: &str,
     author: Author,
 ) -> Result<(), ScriptError> {
-    let commands = parse_script::<W>(script)?.into_iter();
+    let commands = world_type.parse_script(script)?.into_iter();
     agenda.extend(commands.map(|it| Item::Apply(it, author)));
     Ok(())
 }
@@ -203,13 +263,13 @@ fn reads_output(challenge: &Challenge) -> bool {
     tests.any(|it| matches!(it, Test::Trace(_) | Test::Never(_)))
 }
 
-impl<W: World> Trial<W> {
-    fn new(world: W, challenge: &Challenge) -> Self {
+impl Trial {
+    fn new(world: AnyWorld, challenge: &Challenge) -> Self {
         Self {
             next: 0,
             start: world.clone(),
+            log: world.world_type().empty_judged_log(),
             world,
-            log: Vec::new(),
             long: None,
             is_cut_short: false,
             watched: vec![None; challenge.conditions.len()],
@@ -219,58 +279,49 @@ impl<W: World> Trial<W> {
         }
     }
 
+    fn world_type(&self) -> &'static dyn WorldType {
+        self.world.world_type()
+    }
+
     /// Returns true while parts of the command remain.
-    fn apply_part(&mut self, command: &W::Command, author: Author, challenge: &Challenge) -> bool {
+    fn apply_part(&mut self, command: &AnyCommand, author: Author, challenge: &Challenge) -> bool {
         if self.is_cut_short {
             return false;
         }
-        let long = self.long.take();
-        let Some(mut long) = long.or_else(|| LongCommand::of(command.clone(), &self.world).ok())
-        else {
-            let outcome = self.world.apply(command);
-            self.record(command, outcome, author);
-            return false;
+        let start = || LongCommand::of(command.clone(), &*self.world);
+        let mut long = match self.long.take().map_or_else(start, Ok) {
+            Ok(long) => long,
+            Err(short) => {
+                let entry = self.world.apply(short);
+                self.record(entry, author);
+                return false;
+            }
         };
         let mode = match author {
             Author::Probe => OutputMode::Eager,
             Author::Learner if reads_output(challenge) => OutputMode::Eager,
             _ => OutputMode::Lazy,
         };
-        match long.advance(&self.world, mode) {
-            Some(outcome) => {
-                if outcome.is_ok() {
-                    self.world = long.into_world();
-                }
-                self.record(command, outcome, author);
-            }
-            None if author != Author::Lesson && long.is_overdue() => {
-                (self.world, self.is_cut_short) = (self.start.clone(), true);
-            }
-            None => self.long = Some(long),
+        if !long.advance(&*self.world, mode) {
+            let entry = long.commit(&mut self.world);
+            self.record(entry, author);
+        } else if author != Author::Lesson && long.is_overdue() {
+            (self.world, self.is_cut_short) = (self.start.clone(), true);
+        } else {
+            self.long = Some(long);
         }
         self.long.is_some()
     }
 
     /// The lesson's own commands are not judged, and neither are their refusals.
-    fn record(
-        &mut self,
-        command: &W::Command,
-        outcome: Result<Vec<W::Event>, Refusal>,
-        author: Author,
-    ) {
+    fn record(&mut self, entry: AnyEntry, author: Author) {
         if author != Author::Lesson {
-            let command = command.clone();
-            self.log.push(Entry { command, outcome });
+            self.log.add(entry);
         }
     }
 
     fn measure(&self, goal: &Expectation) -> Option<Measurement> {
-        let run = JudgedRun {
-            start: &self.start,
-            world: &self.world,
-            log: &self.log,
-        };
-        W::measure(&goal.metric, &run)
+        self.log.measure(&goal.metric, &*self.start, &*self.world)
     }
 
     /// Keeps the decisive measurement of each `ever:` and `always:`.
@@ -279,7 +330,7 @@ impl<W: World> Trial<W> {
             if let Test::Expect(goal) = &condition.test
                 && goal.when != When::Afterwards
             {
-                let now = self.measure(goal).map(|it| (it, self.log.len()));
+                let now = self.measure(goal).map(|it| (it, self.log.count()));
                 self.watched[at] = match (self.watched[at].take(), now) {
                     (Some(earlier), Some(later)) if goal.is_decided_by(&earlier.0, &later.0) => {
                         Some(earlier)
@@ -294,14 +345,15 @@ impl<W: World> Trial<W> {
         if reads_output(challenge) {
             self.printed = self.printed_since(0);
         }
-        self.decided_at = self.log.len();
+        self.decided_at = self.log.count();
     }
 
     fn printed_since(&self, position: usize) -> Vec<String> {
-        self.log[position..].iter().map(Entry::printed).collect()
+        let printed = |index| self.log.entry(index).printed();
+        (position..self.log.count()).map(printed).collect()
     }
 
-    fn decide(&mut self, challenge: &Challenge, at: usize, commands: &[W::Command]) {
+    fn decide(&mut self, challenge: &Challenge, at: usize, commands: &[AnyCommand]) {
         let mut result = match &challenge.conditions[at].test {
             Test::Probe(probe) => {
                 let got = join_outputs(&self.printed_since(self.decided_at));
@@ -317,15 +369,15 @@ impl<W: World> Trial<W> {
                 result.broken_after = after.filter(|_| goal.when == When::Always && !result.passed);
                 result
             }
-            Test::Allow(verbs) => check_verbs::<W>(verbs, true, commands),
-            Test::Forbid(verbs) => check_verbs::<W>(verbs, false, commands),
+            Test::Allow(verbs) => check_verbs(self.world_type(), verbs, true, commands),
+            Test::Forbid(verbs) => check_verbs(self.world_type(), verbs, false, commands),
             test => {
                 let lines = self.printed.iter().flat_map(|it| it.lines());
                 check_output(test, &Vec::from_iter(lines))
             }
         };
         result.is_cut_short = self.is_cut_short;
-        self.decided_at = self.log.len();
+        self.decided_at = self.log.count();
         self.results.push(result);
     }
 }

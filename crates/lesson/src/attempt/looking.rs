@@ -1,6 +1,6 @@
 //! Tells an answer to a challenge from commands that only look around.
 
-use crate::script::parse_script;
+use crate::erased::{AnyCommand, WorldType, erase_commands, world_type};
 use crate::{Challenge, ChallengeKind, World};
 
 /// The verbs that show the state in any world that has them.
@@ -14,8 +14,8 @@ enum Purpose {
     Action,
 }
 
-fn purpose<W: World>(command: &W::Command) -> Purpose {
-    let verb = W::verb(command).to_ascii_lowercase();
+fn purpose(world_type: &dyn WorldType, command: &AnyCommand) -> Purpose {
+    let verb = world_type.verb(command.as_ref()).to_ascii_lowercase();
     let verb = verb.split(' ').next().unwrap_or_default();
     let line = command.to_string().to_ascii_lowercase();
     let is_among = |names: &[&str]| {
@@ -24,11 +24,11 @@ fn purpose<W: World>(command: &W::Command) -> Purpose {
             None => *name == verb,
         })
     };
-    if is_among(W::INSPECTIONS) {
+    if is_among(world_type.inspections()) {
         Purpose::Inspection
-    } else if is_among(W::QUERIES) {
+    } else if is_among(world_type.queries()) {
         Purpose::Query
-    } else if is_among(&COMMON_INSPECTIONS) || W::only_looks(command) {
+    } else if is_among(&COMMON_INSPECTIONS) || world_type.only_looks(command.as_ref()) {
         Purpose::Inspection
     } else {
         Purpose::Action
@@ -40,15 +40,27 @@ impl Challenge {
     /// a query, and an inspection is one if the solution does nothing but inspect and uses the same verb.
     #[must_use]
     pub fn is_only_looking<W: World>(&self, commands: &[W::Command]) -> bool {
-        let ChallengeKind::Commands { solution, .. } = &self.work else {
+        world_type::<W>().is_only_looking(self, &erase_commands::<W>(commands.to_vec()))
+    }
+}
+
+impl dyn WorldType {
+    /// See [`Challenge::is_only_looking`].
+    pub fn is_only_looking(&self, challenge: &Challenge, commands: &[AnyCommand]) -> bool {
+        let ChallengeKind::Commands { solution, .. } = &challenge.work else {
             return false;
         };
-        let solution = parse_script::<W>(solution).unwrap_or_default();
-        let has = |wanted| solution.iter().any(|it| purpose::<W>(it) == wanted);
-        let uses = |verb: String| solution.iter().any(|it| W::verb(it) == verb);
-        let looks = |command| match purpose::<W>(command) {
+        let solution = self.parse_script(solution).unwrap_or_default();
+        let verb = |command: &AnyCommand| self.verb(command.as_ref());
+        let has = |wanted| {
+            solution
+                .iter()
+                .any(|command| purpose(self, command) == wanted)
+        };
+        let uses = |wanted: String| solution.iter().any(|command| verb(command) == wanted);
+        let looks = |command| match purpose(self, command) {
             Purpose::Inspection => {
-                has(Purpose::Action) || has(Purpose::Query) || !uses(W::verb(command))
+                has(Purpose::Action) || has(Purpose::Query) || !uses(verb(command))
             }
             Purpose::Query => !has(Purpose::Query),
             Purpose::Action => false,

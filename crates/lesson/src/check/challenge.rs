@@ -1,11 +1,11 @@
 //! Checks of a challenge: its judge fails an untouched answer and every `rejects:`, and passes the solution and every `accepts:`.
 
 use super::{Checker, diff};
-use crate::attempt::{Verdict, current_verb};
-use crate::script::parse_script;
-use crate::{Block, Challenge, ChallengeKind, Expectation, JudgedRun, Test, Value, Verbs, World};
+use crate::attempt::{AnyJudging, Verdict};
+use crate::erased::AnyCommand;
+use crate::{Block, Challenge, ChallengeKind, Expectation, Test, Value, Verbs};
 
-impl<W: World> Checker<'_, W> {
+impl Checker<'_> {
     pub(super) fn challenge(&mut self, challenge: &Challenge) {
         let mut is_measurable = true;
         for condition in &challenge.conditions {
@@ -42,8 +42,11 @@ impl<W: World> Checker<'_, W> {
             );
         }
         if let ChallengeKind::Commands { .. } = challenge.work
-            && let Ok(commands) = parse_script::<W>(solution)
-            && challenge.first_over_budget::<W>(&commands).is_some()
+            && let Ok(commands) = self.world_type.parse_script(solution)
+            && self
+                .world_type
+                .first_over_budget(challenge, &commands)
+                .is_some()
         {
             let message = format!(
                 "the solution of `#{id}` takes too long to judge: use a shorter run or fewer seeds"
@@ -78,7 +81,7 @@ impl<W: World> Checker<'_, W> {
         if let ChallengeKind::Program { .. } = challenge.work {
             return self.judge(challenge, what, text);
         }
-        match parse_script::<W>(text) {
+        match self.world_type.parse_script(text) {
             Ok(commands) => self.attempt(challenge, &commands),
             Err(error) => {
                 self.report_parse_error(line - 1, text, &error);
@@ -89,16 +92,19 @@ impl<W: World> Checker<'_, W> {
 
     /// The world must have the metric, in the unit that the lesson names. Returns false if it reports an error.
     fn metric(&mut self, challenge: &Challenge, goal: &Expectation) -> bool {
-        let Ok(world) = challenge.world::<W>(self.lesson, self.lesson.seed) else {
+        let cells = challenge.cells_before(self.lesson);
+        let Ok(world) = self
+            .world_type
+            .world_after(self.lesson, self.lesson.seed, cells)
+        else {
             return true;
         };
-        let run = JudgedRun {
-            start: &world,
-            world: &world,
-            log: &[],
-        };
         let metric = &goal.metric;
-        let message = match (W::measure(metric, &run).map(|it| it.value), &goal.number) {
+        let measured = self
+            .world_type
+            .empty_judged_log()
+            .measure(metric, &*world, &*world);
+        let message = match (measured.map(|measured| measured.value), &goal.number) {
             (None, _) => self.unknown_metric(metric),
             (Some(Value::Number(_, unit)), Some((_, named)))
                 if !named.is_empty() && named != unit =>
@@ -112,7 +118,7 @@ impl<W: World> Checker<'_, W> {
     }
 
     fn unknown_metric(&self, metric: &str) -> String {
-        let world = W::NAME;
+        let world = self.world_type.name();
         let message = format!("the world {world} has no metric `{metric}`");
         match (self.nearest_metrics)(metric).join("`, `").as_str() {
             "" => message,
@@ -140,21 +146,29 @@ impl<W: World> Checker<'_, W> {
 
     /// Rejects unknown verbs, which would allow or forbid nothing.
     fn verbs(&mut self, verbs: &Verbs) {
-        let known: Vec<&str> = W::verbs().iter().map(|verb| verb.name).collect();
+        let known: Vec<&str> = self
+            .world_type
+            .verbs()
+            .iter()
+            .map(|verb| verb.name)
+            .collect();
         for name in &verbs.names {
-            if !known.contains(&current_verb::<W>(name)) {
+            if !known.contains(&self.world_type.current_verb(name)) {
                 let known = known.join(", ");
                 self.diagnostics.add(
                     verbs.line,
-                    format!("the world {} has no verb `{name}`; it has {known}", W::NAME),
+                    format!(
+                        "the world {} has no verb `{name}`; it has {known}",
+                        self.world_type.name()
+                    ),
                 );
             }
         }
     }
 
-    fn attempt(&mut self, challenge: &Challenge, commands: &[W::Command]) -> Option<Verdict> {
-        match challenge.attempt::<W>(self.lesson, commands) {
-            Ok(verdict) => Some(verdict),
+    fn attempt(&mut self, challenge: &Challenge, commands: &[AnyCommand]) -> Option<Verdict> {
+        match AnyJudging::new(self.world_type, challenge, self.lesson, commands) {
+            Ok(mut judging) => Some(judging.finish().0),
             Err(error) => {
                 self.diagnostics.add(
                     challenge.line,

@@ -3,8 +3,8 @@
 use super::Judge;
 use crate::attempt::{apply_and_print, join_outputs};
 use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::erased::{WorldType, world_type};
 use crate::format::FenceDelimiter;
-use crate::script::parse_script;
 use crate::{Block, Lesson, World};
 
 /// Returns the source of `en.md` with the current output of every cell and verdict of every program.
@@ -18,23 +18,25 @@ pub fn record<W: World>(
     lesson: &Lesson,
     judge: Judge,
 ) -> Result<String, Vec<Diagnostic>> {
+    record_any(world_type::<W>(), source, lesson, judge)
+}
+
+fn record_any(
+    world_type: &dyn WorldType,
+    source: &str,
+    lesson: &Lesson,
+    judge: Judge,
+) -> Result<String, Vec<Diagnostic>> {
     let mut diagnostics = Diagnostics::in_file(&lesson.file);
-    let mut world = W::new(lesson.seed);
+    let mut world = world_type.new_world(lesson.seed);
     let mut lines: Vec<String> = source.split_inclusive('\n').map(str::to_owned).collect();
     let mut edits = Vec::new();
     for block in &lesson.blocks {
         match block {
-            Block::Cell(cell) => match parse_script::<W>(&cell.input) {
+            Block::Cell(cell) => match world_type.parse_script(&cell.input) {
                 Ok(commands) => {
-                    let printed: Vec<String> = commands
-                        .iter()
-                        .map(|command| apply_and_print(&mut world, command))
-                        .collect();
-                    edits.push((
-                        cell.line,
-                        cell.input.lines().count(),
-                        join_outputs(&printed),
-                    ));
+                    let printed = apply_and_print(&mut *world, commands);
+                    edits.push((cell.line, cell.input.lines().count(), printed));
                 }
                 Err(error) => diagnostics.add(cell.line + error.line, error.error.message.en()),
             },

@@ -2,8 +2,8 @@
 //! read as prose, so without a warning an author would publish them.
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::erased::{DynEntry, DynWorld, WorldType, world_type};
 use crate::format::{EXPECT_ERROR, FenceDelimiter, misspelt_field, query_of};
-use crate::script::parse_script;
 use crate::{Block, Challenge, ChallengeKind, Lesson, Test, World};
 
 /// The most characters of a command or of its error that a warning quotes.
@@ -14,18 +14,36 @@ const QUOTED_MAX: usize = 120;
 /// the lesson was parsed from.
 #[must_use]
 pub fn warnings<W: World>(lesson: &Lesson, source: &str) -> Vec<Diagnostic> {
+    let error_reply: ErrorReply = |world, entry| {
+        let entry = entry.typed::<W>();
+        world
+            .typed::<W>()
+            .error_reply(&entry.command, entry.events())
+    };
+    warnings_of_any(world_type::<W>(), error_reply, lesson, source)
+}
+
+/// See [`World::error_reply`]. No page needs it, so it is not a method of [`DynWorld`].
+type ErrorReply = fn(&dyn DynWorld, &dyn DynEntry) -> Option<String>;
+
+fn warnings_of_any(
+    world_type: &dyn WorldType,
+    error_reply: ErrorReply,
+    lesson: &Lesson,
+    source: &str,
+) -> Vec<Diagnostic> {
     let mut warnings = Diagnostics::in_file(&lesson.file);
     let lines: Vec<&str> = source.lines().collect();
-    let mut world = W::new(lesson.seed);
+    let mut world = world_type.new_world(lesson.seed);
     for block in &lesson.blocks {
         let (id, line, failures) = match block {
             Block::Cell(cell) => {
-                let failures = play(&mut world, &cell.input, cell.line + 1);
+                let failures = play(&mut *world, error_reply, &cell.input, cell.line + 1);
                 (&cell.id, cell.line, failures)
             }
             Block::Challenge(challenge) => {
                 misspelt_fields(&lines, challenge.line, &mut warnings);
-                let failures = of_challenge::<W>(lesson, challenge);
+                let failures = of_challenge(world_type, error_reply, lesson, challenge);
                 (&challenge.id, challenge.line, failures)
             }
             Block::Predict(predict) => {
@@ -49,16 +67,23 @@ pub fn warnings<W: World>(lesson: &Lesson, source: &str) -> Vec<Diagnostic> {
 }
 
 /// Runs commands that start at `first_line`, and describes each that fails, with its line.
-fn play<W: World>(world: &mut W, text: &str, first_line: usize) -> Vec<(usize, String)> {
+fn play(
+    world: &mut dyn DynWorld,
+    error_reply: ErrorReply,
+    text: &str,
+    first_line: usize,
+) -> Vec<(usize, String)> {
+    let world_type = world.world_type();
     // The lesson check reports commands that do not parse.
-    let commands = parse_script::<W>(text).unwrap_or_default();
+    let commands = world_type.parse_script(text).unwrap_or_default();
     let failures = commands
-        .iter()
-        .zip(W::commands(text))
+        .into_iter()
+        .zip(world_type.commands(text))
         .filter_map(|(command, at)| {
-            let error = match world.apply(command) {
-                Ok(events) => world.error_reply(command, &events)?,
-                Err(refusal) => refusal.to_string(),
+            let entry = world.apply(command);
+            let error = match entry.refusal() {
+                None => error_reply(world, &*entry)?,
+                Some(refusal) => refusal.to_string(),
             };
             let line = first_line + text[..at.start].matches('\n').count();
             Some((
@@ -70,30 +95,40 @@ fn play<W: World>(world: &mut W, text: &str, first_line: usize) -> Vec<(usize, S
 }
 
 /// The failures in a challenge's sample answers, and in what the judge runs after its solution.
-fn of_challenge<W: World>(lesson: &Lesson, challenge: &Challenge) -> Vec<(usize, String)> {
-    let (ChallengeKind::Commands { solution, line, .. }, Ok(start)) =
-        (&challenge.work, challenge.world::<W>(lesson, lesson.seed))
+fn of_challenge(
+    world_type: &dyn WorldType,
+    error_reply: ErrorReply,
+    lesson: &Lesson,
+    challenge: &Challenge,
+) -> Vec<(usize, String)> {
+    let start = world_type.world_after(lesson, lesson.seed, challenge.cells_before(lesson));
+    let (ChallengeKind::Commands { solution, line, .. }, Ok(start)) = (&challenge.work, start)
     else {
         return Vec::new();
     };
     let mut world = start.clone();
-    let mut failures = play(&mut world, solution, *line);
+    let mut failures = play(&mut *world, error_reply, solution, *line);
     for condition in &challenge.conditions {
         match &condition.test {
             Test::Probe(probe) => {
-                let found = play(&mut world, &probe.command, probe.line);
+                let found = play(&mut *world, error_reply, &probe.command, probe.line);
                 // With `prints:`, the author has said what the output is.
                 failures.extend(found.into_iter().filter(|_| probe.prints.is_none()));
             }
             // A query that fails measures nothing, which would meet the goal `none` whatever the answer.
             Test::Expect(goal) if let Some(query) = query_of(&goal.metric) => {
-                failures.extend(play(&mut world.clone(), query, goal.line));
+                failures.extend(play(&mut *world.clone(), error_reply, query, goal.line));
             }
             _ => {}
         }
     }
     for example in challenge.accepts.iter().chain(&challenge.rejects) {
-        failures.extend(play(&mut start.clone(), &example.text, example.line));
+        failures.extend(play(
+            &mut *start.clone(),
+            error_reply,
+            &example.text,
+            example.line,
+        ));
     }
     failures
 }

@@ -25,6 +25,7 @@ mod render;
 
 use serde::{Deserialize, Serialize};
 
+use crate::erased::{AnyWorld, WorldType, world_type};
 use crate::lesson::Lesson;
 use crate::player::SavedBranch;
 use crate::{Refusal, Sentence, Verdict, World};
@@ -168,12 +169,7 @@ impl Notebook {
     /// The initial world of the saved run, given the lesson's seed.
     #[must_use]
     pub fn start<W: World>(&self, seed: u64) -> W {
-        let steps = self.branches.iter().take(1).flat_map(|main| &main.steps);
-        let mut first = steps.filter_map(|step| {
-            let at = W::commands(&step.script).into_iter().next()?;
-            Some(&step.script[at])
-        });
-        W::stored(seed, first.next().unwrap_or_default())
+        world_type::<W>().notebook_start(self, seed).into_typed()
     }
 
     /// Whether it holds any text, answer, attempt or run.
@@ -194,5 +190,21 @@ impl Notebook {
             work
         };
         work(self) == work(other)
+    }
+}
+
+impl dyn WorldType {
+    /// See [`Notebook::start`].
+    pub fn notebook_start(&self, notebook: &Notebook, seed: u64) -> AnyWorld {
+        let steps = notebook
+            .branches
+            .iter()
+            .take(1)
+            .flat_map(|main| &main.steps);
+        let mut first = steps.filter_map(|step| {
+            let at = self.commands(&step.script).into_iter().next()?;
+            Some(&step.script[at])
+        });
+        self.stored(seed, first.next().unwrap_or_default())
     }
 }

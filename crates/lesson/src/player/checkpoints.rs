@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use crate::World;
+use crate::erased::AnyWorld;
 
 /// The initial spacing, in commands and events.
 const SPACING: u64 = 256;
@@ -20,15 +20,15 @@ pub(super) const NEARBY: [usize; 2] = [32, 4];
 
 /// A world and its position on a branch.
 #[derive(Clone, Debug)]
-pub(super) struct Checkpoint<W> {
+pub(super) struct Checkpoint {
     pub(super) position: usize,
     /// The cumulative cost up to this position, in commands and events.
     pub(super) cost: u64,
-    pub(super) world: W,
+    pub(super) world: AnyWorld,
 }
 
-impl<W> Checkpoint<W> {
-    pub(super) fn start(world: W) -> Self {
+impl Checkpoint {
+    pub(super) fn start(world: AnyWorld) -> Self {
         Self {
             position: 0,
             cost: 0,
@@ -38,14 +38,14 @@ impl<W> Checkpoint<W> {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Checkpoints<W> {
+pub(super) struct Checkpoints {
     spacing: u64,
     /// Sorted by position; the first is at position 0.
-    frames: Vec<Rc<Checkpoint<W>>>,
+    frames: Vec<Rc<Checkpoint>>,
 }
 
-impl<W: World> Checkpoints<W> {
-    pub(super) fn starting_at(world: W) -> Self {
+impl Checkpoints {
+    pub(super) fn starting_at(world: AnyWorld) -> Self {
         Self {
             spacing: SPACING,
             frames: vec![Rc::new(Checkpoint::start(world))],
@@ -53,18 +53,18 @@ impl<W: World> Checkpoints<W> {
     }
 
     /// Takes a checkpoint of `now` if it is far enough past the last one.
-    pub(super) fn record_if_due(&mut self, now: &Checkpoint<W>) {
+    pub(super) fn record_if_due(&mut self, now: &Checkpoint) {
         let last = self.frames.last().expect("position 0 has a keyframe");
         if now.position > last.position && now.cost >= last.cost + self.spacing {
             self.frames.push(Rc::new(now.clone()));
-            if self.frames.len() > W::COPIES_MAX {
+            if self.frames.len() > now.world.world_type().copies_max() {
                 self.thin();
             }
         }
     }
 
     /// The last checkpoint at or before a position.
-    pub(super) fn before(&self, position: usize) -> &Checkpoint<W> {
+    pub(super) fn before(&self, position: usize) -> &Checkpoint {
         &self.frames[self
             .frames
             .partition_point(|frame| frame.position <= position)
@@ -95,7 +95,8 @@ impl<W: World> Checkpoints<W> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{ParseError, Refusal, Verb};
+    use crate::erased::erase_world;
+    use crate::{ParseError, Refusal, Verb, World};
 
     #[derive(Clone, Debug, PartialEq)]
     struct Still;
@@ -133,13 +134,13 @@ mod tests {
 
     #[test]
     fn copies_stay_few_and_evenly_spaced() {
-        let mut frames = Checkpoints::starting_at(Still);
+        let mut frames = Checkpoints::starting_at(erase_world(Still));
         let len = 100_000;
         for position in 1..=len {
             frames.record_if_due(&Checkpoint {
                 position,
                 cost: position as u64,
-                world: Still,
+                world: erase_world(Still),
             });
             assert!(
                 frames.frames.len() <= Still::COPIES_MAX,

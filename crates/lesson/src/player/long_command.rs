@@ -5,18 +5,18 @@
 //!
 //! If its output is about to be shown, that is then computed incrementally too.
 
-use super::Player;
-use crate::{Refusal, Sentence, World};
+use super::AnyPlayer;
+use crate::Sentence;
+use crate::erased::{AnyCommand, AnyEntry, AnyWorld, DynWorld};
 
 /// A command below this cost is applied at once, since copying the world would not pay off.
 const MIN_LONG_COST: u64 = 1_000;
 
 /// A partly applied command, with its copy of the world and its events so far.
 #[derive(Clone, Debug)]
-pub(crate) struct LongCommand<W: World> {
-    command: W::Command,
-    world: W,
-    events: Vec<W::Event>,
+pub(crate) struct LongCommand {
+    entry: AnyEntry,
+    world: AnyWorld,
     /// Whether the command is fully applied, and only its output remains to be computed.
     is_done: bool,
 }
@@ -30,63 +30,53 @@ pub(crate) enum OutputMode {
     Lazy,
 }
 
-/// The outcome of a command.
-type Outcome<W> = Result<Vec<<W as World>::Event>, Refusal>;
-
-impl<W: World> LongCommand<W> {
+impl LongCommand {
     /// Starts a command on a copy of `world`. Returns a cheap command as `Err`.
-    pub(crate) fn of(command: W::Command, world: &W) -> Result<Self, W::Command> {
-        if W::cost(&command) < MIN_LONG_COST {
+    pub(crate) fn of(command: AnyCommand, world: &dyn DynWorld) -> Result<Self, AnyCommand> {
+        let world_type = world.world_type();
+        if world_type.cost(&*command) < MIN_LONG_COST {
             return Err(command);
         }
         Ok(Self {
-            command,
-            world: world.clone(),
-            events: Vec::new(),
+            entry: world_type.entry(command),
+            world: world.boxed(),
             is_done: false,
         })
     }
 
-    /// See [`World::progress`].
+    /// See [`World::progress`](crate::World::progress).
     pub(crate) fn progress(&self) -> Option<Sentence> {
         self.world.progress()
     }
 
-    /// See [`World::is_overdue`].
+    /// See [`World::is_overdue`](crate::World::is_overdue).
     pub(crate) fn is_overdue(&self) -> bool {
         self.world.is_overdue()
     }
 
-    /// The world after a command that is complete and was not refused.
-    pub(crate) fn into_world(self) -> W {
-        self.world
+    /// Runs the next part. Returns true while parts remain. `before` is the world in which it started.
+    pub(crate) fn advance(&mut self, before: &dyn DynWorld, audience: OutputMode) -> bool {
+        if !self.is_done && self.world.apply_part(&mut *self.entry, before) {
+            return true;
+        }
+        self.is_done = true;
+        let mut events = 0..self.entry.event_count();
+        audience == OutputMode::Eager && events.any(|event| self.entry.precompute(event))
     }
 
-    /// Runs the next part. Returns the outcome once the command is complete. `before` is the world in which it started.
-    pub(crate) fn advance(&mut self, before: &W, audience: OutputMode) -> Option<Outcome<W>> {
-        if !self.is_done {
-            let more = self
-                .world
-                .apply_part(&self.command, before, &mut self.events);
-            match more {
-                Ok(true) => return None,
-                Ok(false) => self.is_done = true,
-                Err(refusal) => return Some(Err(refusal)),
-            }
+    /// Replaces `world` with the world after a complete command, unless that was refused. Returns its entry.
+    pub(crate) fn commit(self, world: &mut AnyWorld) -> AnyEntry {
+        if !self.entry.is_refused() {
+            *world = self.world;
         }
-        if audience == OutputMode::Eager && self.events.iter().any(W::work_out) {
-            return None;
-        }
-        Some(Ok(std::mem::take(&mut self.events)))
+        self.entry
     }
 }
 
-impl<W: World> Player<W> {
+impl AnyPlayer {
     /// Commits a completed long command and appends it to the branch.
-    pub(super) fn commit(&mut self, long: LongCommand<W>, outcome: Outcome<W>) {
-        if outcome.is_ok() {
-            self.now.world = long.world;
-        }
-        self.branches[self.current].record(&mut self.now, long.command, outcome);
+    pub(super) fn commit(&mut self, long: LongCommand) {
+        let entry = long.commit(&mut self.now.world);
+        self.branches[self.current].record(&mut self.now, entry);
     }
 }

@@ -3,33 +3,22 @@
 //! The run is a lesson's script or a set of saved branches (see [`Player::save`]). It is parsed completely before the
 //! first command is applied, so errors are reported up front.
 
+use std::marker::PhantomData;
 use std::vec::IntoIter;
 
 use super::long_command::{LongCommand, OutputMode};
 use super::undo::Location;
-use super::{Fork, Player};
+use super::{AnyPlayer, Fork, Player};
 use crate::World;
+use crate::erased::{AnyCommand, AnyWorld, erase_commands, world_type};
 
 /// A player whose log is being replayed.
 ///
 /// The result does not depend on the slicing: [`Player::scripted`] and [`Player::restore`] run a replay to completion.
 #[derive(Clone, Debug)]
 pub struct Replay<W: World> {
-    player: Player<W>,
-    scenes: IntoIter<Segment<W>>,
-    /// The remaining commands of the current segment.
-    commands: IntoIter<W::Command>,
-    long: Option<LongCommand<W>>,
-    audience: OutputMode,
-}
-
-/// The unit of a replay: the start of a branch, or a sequence of commands.
-#[derive(Clone, Debug)]
-pub(super) enum Segment<W: World> {
-    /// Forks a branch with this name, on another seed if there is one.
-    Branch(Fork, String, Option<u64>),
-    /// Commands, with the name of the step that they begin; `None` if they continue the previous step.
-    Commands(Option<String>, Vec<W::Command>),
+    any: AnyReplay,
+    world: PhantomData<W>,
 }
 
 impl<W: World> Replay<W> {
@@ -37,16 +26,69 @@ impl<W: World> Replay<W> {
     /// a lesson is replayed before its first step is shown.
     #[must_use]
     pub fn new(seed: u64, steps: Vec<(String, Vec<W::Command>)>) -> Self {
+        let mut erased = Vec::new();
+        for (name, commands) in steps {
+            erased.push((name, erase_commands::<W>(commands)));
+        }
+        Self::from_any(AnyReplay::new(world_type::<W>().new_world(seed), erased))
+    }
+
+    pub(crate) fn from_any(any: AnyReplay) -> Self {
+        let world = PhantomData;
+        Self { any, world }
+    }
+
+    /// The cost of the remaining commands, in the unit of [`World::cost`].
+    #[must_use]
+    pub fn cost(&self) -> u64 {
+        self.any.cost()
+    }
+
+    /// Plays one command, or one part of a long command. Returns false if none was left.
+    pub fn advance(&mut self) -> bool {
+        self.any.advance()
+    }
+
+    /// Plays the remaining commands and rewinds to the start of the first branch.
+    #[must_use]
+    pub fn finish(self) -> Player<W> {
+        self.any.finish().into_typed()
+    }
+}
+
+/// A [`Replay`] of any world. A public method without docs is that of `Replay`.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct AnyReplay {
+    player: AnyPlayer,
+    scenes: IntoIter<Segment>,
+    /// The remaining commands of the current segment.
+    commands: IntoIter<AnyCommand>,
+    long: Option<LongCommand>,
+    audience: OutputMode,
+}
+
+/// The unit of a replay: the start of a branch, or a sequence of commands.
+#[derive(Clone, Debug)]
+pub(super) enum Segment {
+    /// Forks a branch with this name, on another seed if there is one.
+    Branch(Fork, String, Option<u64>),
+    /// Commands, with the name of the step that they begin; `None` if they continue the previous step.
+    Commands(Option<String>, Vec<AnyCommand>),
+}
+
+impl AnyReplay {
+    pub fn new(world: AnyWorld, steps: Vec<(String, Vec<AnyCommand>)>) -> Self {
         let steps = steps.into_iter();
         let scenes = steps.map(|(name, commands)| Segment::Commands(Some(name), commands));
         Self {
             audience: OutputMode::Lazy,
-            ..Self::of(Player::new(seed), scenes.collect())
+            ..Self::of(AnyPlayer::starting_at(world), scenes.collect())
         }
     }
 
     /// A replay of `scenes` on a fresh player. Output is computed eagerly.
-    pub(super) fn of(player: Player<W>, scenes: Vec<Segment<W>>) -> Self {
+    pub(super) fn of(player: AnyPlayer, scenes: Vec<Segment>) -> Self {
         Self {
             player,
             scenes: scenes.into_iter(),
@@ -56,8 +98,6 @@ impl<W: World> Replay<W> {
         }
     }
 
-    /// The cost of the remaining commands, in the unit of [`World::cost`].
-    #[must_use]
     pub fn cost(&self) -> u64 {
         let scenes = self.scenes.as_slice().iter();
         let commands = scenes.flat_map(|scene| match scene {
@@ -65,15 +105,17 @@ impl<W: World> Replay<W> {
             Segment::Commands(_, commands) => &commands[..],
         });
         let commands = self.commands.as_slice().iter().chain(commands);
-        commands.map(W::cost).sum()
+        let world_type = self.player.world_type();
+        commands
+            .map(|command| world_type.cost(command.as_ref()))
+            .sum()
     }
 
-    /// Plays one command, or one part of a long command. Returns false if none was left.
     pub fn advance(&mut self) -> bool {
         if let Some(long) = &mut self.long {
-            if let Some(outcome) = long.advance(self.player.world(), self.audience) {
+            if !long.advance(self.player.world(), self.audience) {
                 let long = self.long.take().expect("it was just done");
-                self.player.commit(long, outcome);
+                self.player.commit(long);
             }
             return true;
         }
@@ -108,9 +150,7 @@ impl<W: World> Replay<W> {
         }
     }
 
-    /// Plays the remaining commands and rewinds to the start of the first branch.
-    #[must_use]
-    pub fn finish(mut self) -> Player<W> {
+    pub fn finish(mut self) -> AnyPlayer {
         self.audience = OutputMode::Lazy;
         while self.advance() {}
         self.player.go_to(Location {

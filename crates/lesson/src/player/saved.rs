@@ -1,13 +1,13 @@
 //! Saves and restores a player. Branches are stored as text; the world's state is not stored.
 
 use std::fmt;
-use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
 use super::replay::Segment;
-use super::{Branch, Entry, Fork, Player, Replay};
-use crate::script::{ScriptError, parse_each};
+use super::{AnyBranch, AnyPlayer, AnyReplay, Fork, Player, Replay};
+use crate::erased::{AnyWorld, DynEntry, DynWorld, erase_world};
+use crate::script::ScriptError;
 use crate::{ParseError, World};
 
 /// A branch as text. A fork holds only the commands after its fork point.
@@ -83,15 +83,38 @@ pub struct PartialRestore<W: World> {
     pub rehearsal: Replay<W>,
     /// The skipped commands.
     pub left_out: Vec<SkippedCommand>,
-    /// The original positions of the skipped commands, per branch.
-    gone: Vec<Vec<usize>>,
+    gone: SkippedPositions,
 }
 
 impl<W: World> PartialRestore<W> {
     /// Maps a position in the saved run to the restored run.
     #[must_use]
     pub fn position(&self, branch: usize, was: usize) -> usize {
-        was - skipped_before(self.gone.get(branch).map_or(&[], Vec::as_slice), was)
+        self.gone.position(branch, was)
+    }
+}
+
+/// A [`PartialRestore`] of any world.
+#[doc(hidden)]
+pub struct AnyPartialRestore {
+    pub rehearsal: AnyReplay,
+    pub left_out: Vec<SkippedCommand>,
+    gone: SkippedPositions,
+}
+
+impl AnyPartialRestore {
+    pub fn position(&self, branch: usize, was: usize) -> usize {
+        self.gone.position(branch, was)
+    }
+}
+
+/// The original positions of the skipped commands, per branch.
+#[derive(Clone, Debug)]
+struct SkippedPositions(Vec<Vec<usize>>);
+
+impl SkippedPositions {
+    fn position(&self, branch: usize, was: usize) -> usize {
+        was - skipped_before(self.0.get(branch).map_or(&[], Vec::as_slice), was)
     }
 }
 
@@ -104,9 +127,7 @@ impl<W: World> Player<W> {
     /// All branches as text.
     #[must_use]
     pub fn save(&self) -> Vec<SavedBranch> {
-        let start = self.start();
-        let branches = self.branches.iter();
-        branches.map(|branch| save(branch, &start)).collect()
+        self.any.save()
     }
 
     /// Restores a player with these branches, at the start of the first and with an empty undo history.
@@ -126,9 +147,37 @@ impl<W: World> Replay<W> {
     /// # Errors
     /// Those of [`Player::restore`], before anything is played.
     pub fn of_saved(world: W, saved: &[SavedBranch]) -> Result<Self, RestoreError> {
+        AnyReplay::of_saved(erase_world(world), saved).map(Self::from_any)
+    }
+
+    /// Like [`Self::of_saved`], for a run saved by an earlier release: skips and reports commands that no longer parse.
+    ///
+    /// # Errors
+    /// The main branch is missing, or a fork point is invalid.
+    pub fn of_kept(world: W, saved: &[SavedBranch]) -> Result<PartialRestore<W>, RestoreError> {
+        let kept = AnyReplay::of_kept(erase_world(world), saved)?;
+        Ok(PartialRestore {
+            rehearsal: Self::from_any(kept.rehearsal),
+            left_out: kept.left_out,
+            gone: kept.gone,
+        })
+    }
+}
+
+impl AnyPlayer {
+    pub fn save(&self) -> Vec<SavedBranch> {
+        let start = self.start();
+        let branches = self.branches.iter();
+        branches.map(|branch| save(branch, &*start)).collect()
+    }
+}
+
+impl AnyReplay {
+    fn of_saved(world: AnyWorld, saved: &[SavedBranch]) -> Result<Self, RestoreError> {
+        let world_type = world.world_type();
         let script = |(i, branch): (usize, &SavedBranch)| {
             branch.steps.iter().find_map(|step| {
-                let error = parse_each::<W>(&step.script).find_map(Result::err)?;
+                let error = world_type.parse_each(&step.script).find_map(Result::err)?;
                 Some(RestoreError::Script {
                     branch: i,
                     step: step.name.clone(),
@@ -147,12 +196,16 @@ impl<W: World> Replay<W> {
         }
     }
 
-    /// Like [`Self::of_saved`], for a run saved by an earlier release: skips and reports commands that no longer parse.
+    /// See [`Replay::of_kept`].
     ///
     /// # Errors
     /// The main branch is missing, or a fork point is invalid.
-    pub fn of_kept(world: W, saved: &[SavedBranch]) -> Result<PartialRestore<W>, RestoreError> {
-        let mut player = Player::starting_at(world);
+    pub fn of_kept(
+        world: AnyWorld,
+        saved: &[SavedBranch],
+    ) -> Result<AnyPartialRestore, RestoreError> {
+        let world_type = world.world_type();
+        let mut player = AnyPlayer::starting_at(world);
         let mut scenes = Vec::new();
         // The saved length of each branch, including its shared prefix.
         let mut lengths: Vec<usize> = Vec::new();
@@ -185,7 +238,7 @@ impl<W: World> Replay<W> {
             for step in &branch.steps {
                 let begins = !step.continues || length == missing.len();
                 let mut commands = Vec::new();
-                for read in parse_each::<W>(&step.script) {
+                for read in world_type.parse_each(&step.script) {
                     match read {
                         Ok(command) => commands.push(command),
                         Err(ScriptError { at, error, .. }) => {
@@ -208,15 +261,15 @@ impl<W: World> Replay<W> {
             lengths.push(length);
             gone.push(missing);
         }
-        Ok(PartialRestore {
-            rehearsal: Replay::of(player, scenes),
+        Ok(AnyPartialRestore {
+            rehearsal: Self::of(player, scenes),
             left_out,
-            gone,
+            gone: SkippedPositions(gone),
         })
     }
 }
 
-fn save<W: World>(branch: &Branch<W>, start: &W) -> SavedBranch {
+fn save(branch: &AnyBranch, start: &dyn DynWorld) -> SavedBranch {
     let own = branch.from().map_or(0, |fork| fork.position);
     let seed = branch.seed().filter(|_| own == 0).map(|seed| SavedStep {
         name: format!("{SEED_STEP}{seed}"),
@@ -226,17 +279,22 @@ fn save<W: World>(branch: &Branch<W>, start: &W) -> SavedBranch {
     let mut steps = Vec::from_iter(seed);
     for (i, step) in branch.steps().iter().enumerate() {
         let range = branch.step_range(i);
-        let entries = &branch.log()[range.start.max(own).min(range.end)..range.end];
-        if entries.is_empty() {
+        let own_range = range.start.max(own)..range.end;
+        if own_range.is_empty() {
             continue;
         }
-        let line = |(i, entry): (usize, &Rc<Entry<W>>)| {
-            let line = entry.command.to_string();
+        let line = |(i, entry): (usize, &dyn DynEntry)| {
+            let line = entry.command().to_string();
             let is_first = branch.from().is_none() && range.start + i == 0;
             let line = if is_first { start.signed(line) } else { line };
             line + "\n"
         };
-        let script = entries.iter().enumerate().map(line).collect();
+        let script = branch
+            .log()
+            .range(own_range)
+            .enumerate()
+            .map(line)
+            .collect();
         steps.push(SavedStep {
             name: step.name.clone(),
             continues: range.start < own,

@@ -10,18 +10,76 @@
 //!
 //! [`Player::run`] uses the same code without yielding, so a step's result does not depend on the slicing.
 
+use std::marker::PhantomData;
 use std::ops::Range;
 use std::vec::IntoIter;
 
-use super::Player;
 use super::long_command::{LongCommand, OutputMode};
 use super::undo::{Change, Edit, Location};
+use super::{AnyPlayer, Player};
+use crate::erased::{AnyCommand, erase_commands};
 use crate::{Sentence, World};
 
 /// A partly run step. It belongs to the player that began it, which must not be moved in any other way before
 /// [`Player::end`].
 #[derive(Clone, Debug)]
 pub struct StepInProgress<W: World> {
+    any: AnyStepInProgress,
+    world: PhantomData<W>,
+}
+
+impl<W: World> StepInProgress<W> {
+    /// How far the long command in progress has come, if its world reports that.
+    #[must_use]
+    pub fn progress(&self) -> Option<Sentence> {
+        self.any.progress()
+    }
+
+    /// Makes the step fork even at the end of the branch, as [`Player::run_apart`] does.
+    #[must_use]
+    pub fn apart(mut self) -> Self {
+        self.any = self.any.apart();
+        self
+    }
+}
+
+impl<W: World> Player<W> {
+    /// Starts a named step at the current position. Applies nothing yet.
+    ///
+    /// Logged commands are reused only if they belong to a step with the same name that begins here. An unnamed step is
+    /// matched by its commands alone.
+    #[must_use]
+    pub fn begin(&self, name: &str, commands: Vec<W::Command>) -> StepInProgress<W> {
+        StepInProgress {
+            any: self.any.begin(name, erase_commands::<W>(commands)),
+            world: PhantomData,
+        }
+    }
+
+    /// Advances by one command, or by one part of a long command. Returns false if none was left.
+    pub fn advance(&mut self, running: &mut StepInProgress<W>) -> bool {
+        self.any.advance(&mut running.any)
+    }
+
+    /// Ends the step with the commands applied so far. Returns its range in the log.
+    pub fn end(&mut self, running: StepInProgress<W>) -> Range<usize> {
+        self.any.end(running.any)
+    }
+
+    /// An incremental seek: moves one command closer to a position on the current branch, or jumps to a checkpoint
+    /// before it. Returns false if the player is already there.
+    ///
+    /// # Panics
+    /// If the position is beyond the end.
+    pub fn approach(&mut self, position: usize) -> bool {
+        self.any.approach(position)
+    }
+}
+
+/// A [`StepInProgress`] of any world.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct AnyStepInProgress {
     before: Location,
     name: String,
     /// Up to this position the branch already has the same commands, so the player only advances.
@@ -31,8 +89,8 @@ pub struct StepInProgress<W: World> {
     /// Fork even at the end of the branch.
     apart: bool,
     /// The new commands that remain to be applied.
-    new: IntoIter<W::Command>,
-    long: Option<LongCommand<W>>,
+    new: IntoIter<AnyCommand>,
+    long: Option<LongCommand>,
     begun: Placement,
 }
 
@@ -47,15 +105,11 @@ enum Placement {
     Extension { steps: usize },
 }
 
-impl<W: World> StepInProgress<W> {
-    /// How far the long command in progress has come, if its world reports that.
-    #[must_use]
+impl AnyStepInProgress {
     pub fn progress(&self) -> Option<Sentence> {
         self.long.as_ref()?.progress()
     }
 
-    /// Makes the step fork even at the end of the branch, as [`Player::run_apart`] does.
-    #[must_use]
     pub fn apart(mut self) -> Self {
         self.apart = true;
         self
@@ -67,23 +121,20 @@ impl<W: World> StepInProgress<W> {
     }
 }
 
-impl<W: World> Player<W> {
-    /// Starts a named step at the current position. Applies nothing yet.
-    ///
-    /// Logged commands are reused only if they belong to a step with the same name that begins here. An unnamed step is
-    /// matched by its commands alone.
-    #[must_use]
-    pub fn begin(&self, name: &str, mut commands: Vec<W::Command>) -> StepInProgress<W> {
+impl AnyPlayer {
+    pub fn begin(&self, name: &str, mut commands: Vec<AnyCommand>) -> AnyStepInProgress {
         let start = self.position();
         let played = match name {
             "" => start..self.len(),
             name => self.branch().step_at(start, name).unwrap_or(start..start),
         };
-        let future = self.branch().log()[played.clone()].iter();
-        let same = future.zip(&commands).take_while(|(e, c)| e.command == **c);
+        let future = self.branch().log().range(played.clone());
+        let same = future
+            .zip(&commands)
+            .take_while(|(entry, command)| entry.command() == command.as_ref());
         let known = same.count();
         let is_known = known > 0 && known == commands.len();
-        StepInProgress {
+        AnyStepInProgress {
             before: self.location(),
             name: name.to_owned(),
             known_to: start + known,
@@ -95,18 +146,17 @@ impl<W: World> Player<W> {
         }
     }
 
-    /// Advances by one command, or by one part of a long command. Returns false if none was left.
-    pub fn advance(&mut self, running: &mut StepInProgress<W>) -> bool {
+    pub fn advance(&mut self, running: &mut AnyStepInProgress) -> bool {
         if self.position() < running.known_to {
             return self.approach(running.known_to);
         }
         if let Some(long) = &mut running.long {
-            let Some(outcome) = long.advance(self.world(), OutputMode::Eager) else {
+            if long.advance(self.world(), OutputMode::Eager) {
                 return true;
-            };
+            }
             self.fork_or_extend(running);
             let long = running.long.take().expect("it was just done");
-            self.commit(long, outcome);
+            self.commit(long);
             return true;
         }
         let Some(command) = running.new.next() else {
@@ -122,8 +172,7 @@ impl<W: World> Player<W> {
         true
     }
 
-    /// Ends the step with the commands applied so far. Returns its range in the log.
-    pub fn end(&mut self, mut running: StepInProgress<W>) -> Range<usize> {
+    pub fn end(&mut self, mut running: AnyStepInProgress) -> Range<usize> {
         if running.shortened && self.position() == running.known_to {
             self.fork_or_extend(&mut running);
         }
@@ -145,11 +194,6 @@ impl<W: World> Player<W> {
         before.position..after.position
     }
 
-    /// An incremental seek: moves one command closer to a position on the current branch, or jumps to a checkpoint
-    /// before it. Returns false if the player is already there.
-    ///
-    /// # Panics
-    /// If the position is beyond the end.
     pub fn approach(&mut self, position: usize) -> bool {
         if self.position() == position {
             return false;
@@ -161,7 +205,7 @@ impl<W: World> Player<W> {
     }
 
     /// Before the first new command, forks or prepares to extend the branch. Later calls do nothing.
-    fn fork_or_extend(&mut self, running: &mut StepInProgress<W>) {
+    fn fork_or_extend(&mut self, running: &mut AnyStepInProgress) {
         let Placement::Pending = running.begun else {
             return;
         };

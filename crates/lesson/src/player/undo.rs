@@ -2,8 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::branch::{Branch, Suffix};
-use crate::World;
+use super::any_branch::{AnyBranch, Suffix};
 
 /// The capacity of the undo history.
 const EDITS_MAX: usize = 1_000;
@@ -16,21 +15,21 @@ pub(super) struct Location {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Edit<W: World> {
+pub(super) struct Edit {
     pub(super) before: Location,
     pub(super) after: Location,
-    pub(super) change: Change<W>,
+    pub(super) change: Change,
 }
 
 /// The change that an edit made, with the data needed to undo and redo it.
 #[derive(Clone, Debug)]
-pub(super) enum Change<W: World> {
+pub(super) enum Change {
     /// No change: the command was already next in the log.
     Moved,
     /// The branch of `after` grew by this suffix.
-    Extended(Suffix<W>),
+    Extended(Suffix),
     /// This branch was added; it is the last one.
-    Forked(Branch<W>),
+    Forked(AnyBranch),
     Renamed {
         branch: usize,
         old: String,
@@ -39,23 +38,14 @@ pub(super) enum Change<W: World> {
 }
 
 /// The undo and redo stacks. A new edit clears the redo stack.
-#[derive(Clone, Debug)]
-pub(super) struct UndoHistory<W: World> {
-    done: VecDeque<Edit<W>>,
-    undone: Vec<Edit<W>>,
+#[derive(Clone, Debug, Default)]
+pub(super) struct UndoHistory {
+    done: VecDeque<Edit>,
+    undone: Vec<Edit>,
 }
 
-impl<W: World> Default for UndoHistory<W> {
-    fn default() -> Self {
-        Self {
-            done: VecDeque::new(),
-            undone: Vec::new(),
-        }
-    }
-}
-
-impl<W: World> UndoHistory<W> {
-    pub(super) fn record(&mut self, edit: Edit<W>) {
+impl UndoHistory {
+    pub(super) fn record(&mut self, edit: Edit) {
         self.undone.clear();
         if self.done.len() == EDITS_MAX {
             self.done.pop_front();
@@ -63,13 +53,13 @@ impl<W: World> UndoHistory<W> {
         self.done.push_back(edit);
     }
 
-    pub(super) fn undo(&mut self) -> Option<Edit<W>> {
+    pub(super) fn undo(&mut self) -> Option<Edit> {
         let edit = self.done.pop_back()?;
         self.undone.push(edit.clone());
         Some(edit)
     }
 
-    pub(super) fn redo(&mut self) -> Option<Edit<W>> {
+    pub(super) fn redo(&mut self) -> Option<Edit> {
         let edit = self.undone.pop()?;
         self.done.push_back(edit.clone());
         Some(edit)
