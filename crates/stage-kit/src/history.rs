@@ -1,5 +1,7 @@
 //! Builds explanations by replaying the run and recording each change to an observed value.
 
+use std::fmt::Display;
+
 use lesson::{Branch, Lang, World};
 
 use super::Reason;
@@ -8,16 +10,27 @@ use super::Reason;
 const COMMAND_CHARS_MAX: usize = 100;
 
 impl Reason {
-    /// Creates the reason for the command that leads to `position`, from its effect `what` and a detail `more`, which
-    /// may be empty.
+    /// Creates the reason for the command that leads to `position`, from its effect and a detail, which may be empty.
     pub fn of<W: World>(
         branch: &Branch<W>,
+        position: usize,
+        effect: (String, String),
+        lang: Lang,
+    ) -> Reason {
+        let command = branch
+            .entry(position)
+            .map(|entry| &entry.command as &dyn Display);
+        Reason::of_command(command, position, effect, lang)
+    }
+
+    fn of_command(
+        command: Option<&dyn Display>,
         position: usize,
         (what, more): (String, String),
         lang: Lang,
     ) -> Reason {
-        let mut how = match branch.entry(position) {
-            Some(entry) => first_line(&entry.command.to_string()),
+        let mut how = match command {
+            Some(command) => first_line(&command.to_string()),
             None => lang.say("initial state", "起初").to_string(),
         };
         if !more.is_empty() {

@@ -93,12 +93,23 @@ pub struct ReelBuilder<W: World> {
     /// The world at the end, until the replay is over.
     end: Option<W>,
     frames: Vec<FilmFrame<W>>,
+    cut: Cut,
+}
+
+/// The stills that a reel will have, as far as its frames have been drawn.
+#[derive(Default)]
+struct Cut {
+    /// Whether each frame is a repeat.
+    repeats: Vec<bool>,
     /// The number of frames that have been drawn.
     drawn: usize,
     kept: Vec<Kept>,
     /// How the latest kept still looks.
     looks: String,
 }
+
+/// Draws the frame with an index, to follow another one.
+type Paint<'a> = &'a dyn Fn(usize, Option<usize>) -> Still;
 
 /// A still that differs from the one before it.
 struct Kept {
@@ -129,9 +140,7 @@ impl<W: World> ReelBuilder<W> {
             end: Some(world_at(range.end)),
             filming: Filming::new(player.branch(), range.clone(), world_at(range.start)),
             frames: Vec::new(),
-            drawn: 0,
-            kept: Vec::new(),
-            looks: String::new(),
+            cut: Cut::default(),
         }
     }
 
@@ -152,57 +161,17 @@ impl<W: World> ReelBuilder<W> {
         }
         if let Some(end) = self.end.take() {
             self.frames = self.filming.finish(end);
-        }
-        if self.drawn < self.frames.len() {
-            self.draw_next();
-            if self.drawn == self.frames.len() {
-                self.fit_budget();
+            for frame in &self.frames {
+                self.cut.repeats.push(frame.is_repeat());
             }
-            return None;
         }
-        // A still that has lost its predecessor must show the motion since an earlier one.
-        let is_stale = |at: &usize| self.kept[*at].after != self.kept[at - 1].frame;
-        if let Some(at) = (1..self.kept.len()).find(is_stale) {
-            let (frame, after) = (self.kept[at].frame, self.kept[at - 1].frame);
-            self.kept[at].still = self.paint(&self.frames[frame], Some(&self.frames[after]));
-            self.kept[at].after = after;
-            return None;
-        }
-        let wanted: Vec<u32> = self.kept[1..].iter().map(wanted_ms).collect();
-        Some(Reel {
-            ends: ends(&wanted, self.view.is_slow),
-            stills: self.kept.iter().map(|kept| kept.still.clone()).collect(),
-        })
-    }
-
-    fn draw_next(&mut self) {
-        let (frame, after) = (self.drawn, self.kept.last().map(|kept| kept.frame));
-        self.drawn += 1;
-        let still = self.paint(&self.frames[frame], after.map(|at| &self.frames[at]));
-        let mut looks = String::new();
-        let may_move = describe(&still.html, &mut looks);
-        if after.is_none() || may_move || looks != self.looks {
-            self.looks = looks;
-            self.kept.push(Kept {
-                frame,
-                after: after.unwrap_or(0),
-                still,
-                is_repeat: self.frames[frame].is_repeat(),
-            });
-        }
-    }
-
-    /// Drops repeats until the other stills have the time that they want, and any stills beyond what can be followed.
-    fn fit_budget(&mut self) {
-        let budget = BUDGETS_MS[usize::from(self.view.is_slow)];
-        // The reel must end as the run does.
-        let last = self.kept.last().map_or(0, |kept| kept.frame);
-        let is_inner = |kept: &Kept| kept.frame != 0 && kept.frame != last;
-        let is_spare = |kept: &Kept| kept.is_repeat && is_inner(kept);
-        let others = self.kept[1..].iter().filter(|kept| !is_spare(kept));
-        let room = budget.saturating_sub(others.map(wanted_ms).sum()) / REPEAT_MS;
-        thin(&mut self.kept, REPEATS_MIN.max(room as usize), is_spare);
-        thin(&mut self.kept, (budget / REPEAT_MS) as usize - 1, is_inner);
+        let mut cut = std::mem::take(&mut self.cut);
+        let paint = |frame: usize, after: Option<usize>| {
+            self.paint(&self.frames[frame], after.map(|at| &self.frames[at]))
+        };
+        let reel = cut.advance(&paint, self.view.is_slow);
+        self.cut = cut;
+        reel
     }
 
     fn paint(&self, frame: &FilmFrame<W>, after: Option<&FilmFrame<W>>) -> Still {
@@ -230,6 +199,62 @@ impl<W: World> ReelBuilder<W> {
             ..Frame::at_rest(scene, log)
         };
         self.painter.paint(&self.view, frame)
+    }
+}
+
+impl Cut {
+    /// Draws one still, or returns the reel if none is left to draw.
+    fn advance(&mut self, paint: Paint, is_slow: bool) -> Option<Reel> {
+        if self.drawn < self.repeats.len() {
+            self.draw_next(paint);
+            if self.drawn == self.repeats.len() {
+                self.fit_budget(is_slow);
+            }
+            return None;
+        }
+        // A still that has lost its predecessor must show the motion since an earlier one.
+        let is_stale = |at: &usize| self.kept[*at].after != self.kept[at - 1].frame;
+        if let Some(at) = (1..self.kept.len()).find(is_stale) {
+            let (frame, after) = (self.kept[at].frame, self.kept[at - 1].frame);
+            self.kept[at].still = paint(frame, Some(after));
+            self.kept[at].after = after;
+            return None;
+        }
+        let wanted: Vec<u32> = self.kept[1..].iter().map(wanted_ms).collect();
+        Some(Reel {
+            ends: ends(&wanted, is_slow),
+            stills: self.kept.iter().map(|kept| kept.still.clone()).collect(),
+        })
+    }
+
+    fn draw_next(&mut self, paint: Paint) {
+        let (frame, after) = (self.drawn, self.kept.last().map(|kept| kept.frame));
+        self.drawn += 1;
+        let still = paint(frame, after);
+        let mut looks = String::new();
+        let may_move = describe(&still.html, &mut looks);
+        if after.is_none() || may_move || looks != self.looks {
+            self.looks = looks;
+            self.kept.push(Kept {
+                frame,
+                after: after.unwrap_or(0),
+                still,
+                is_repeat: self.repeats[frame],
+            });
+        }
+    }
+
+    /// Drops repeats until the other stills have the time that they want, and any stills beyond what can be followed.
+    fn fit_budget(&mut self, is_slow: bool) {
+        let budget = BUDGETS_MS[usize::from(is_slow)];
+        // The reel must end as the run does.
+        let last = self.kept.last().map_or(0, |kept| kept.frame);
+        let is_inner = |kept: &Kept| kept.frame != 0 && kept.frame != last;
+        let is_spare = |kept: &Kept| kept.is_repeat && is_inner(kept);
+        let others = self.kept[1..].iter().filter(|kept| !is_spare(kept));
+        let room = budget.saturating_sub(others.map(wanted_ms).sum()) / REPEAT_MS;
+        thin(&mut self.kept, REPEATS_MIN.max(room as usize), is_spare);
+        thin(&mut self.kept, (budget / REPEAT_MS) as usize - 1, is_inner);
     }
 }
 

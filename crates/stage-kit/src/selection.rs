@@ -28,10 +28,14 @@ pub fn selectable_over<W: World>(
     area: Html,
     drawing: Html,
 ) -> Html {
+    over(selectable(scene, id, label, area), drawing)
+}
+
+fn over(area: Html, drawing: Html) -> Html {
     html! {
         <>
             <g class="letters" aria-hidden="true">{ drawing }</g>
-            { selectable(scene, id, label, area) }
+            { area }
         </>
     }
 }

@@ -7,8 +7,8 @@ use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
 use crate::draw::element;
-use crate::shapes::pair;
-use crate::{Frame, Panel, Scene, Stage};
+use crate::shapes::{Point, pair};
+use crate::{Frame, Panel, Picture, Scene, Stage};
 
 /// What the stage shows, and in which layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +35,16 @@ impl View {
             is_compact: false,
         }
     }
+
+    /// The indexes of the panels to show, among those with these names.
+    fn chosen(&self, names: &[&str]) -> Vec<usize> {
+        let index = |wanted: &String| names.iter().position(|name| name == wanted);
+        let mut chosen: Vec<usize> = self.panels.iter().filter_map(index).collect();
+        if self.is_compact {
+            chosen.truncate(1);
+        }
+        chosen
+    }
 }
 
 /// A rendered frame.
@@ -48,10 +58,54 @@ pub struct Still {
     pub(crate) is_slow: bool,
 }
 
+/// A panel's picture, and the box that it fills.
+struct PanelBox {
+    name: &'static str,
+    title: &'static str,
+    class: &'static str,
+    size: Point,
+    picture: Picture,
+}
+
+impl Still {
+    fn of_drawing(mut html: Html, view: &View) -> Still {
+        if !view.marks.is_empty() {
+            mark(&mut html, &view.marks);
+        }
+        Still {
+            html,
+            ..Still::default()
+        }
+    }
+
+    /// The first panel gives the caption.
+    fn of_panels(mut boxes: Vec<PanelBox>, view: &View) -> Still {
+        let caption = std::mem::take(&mut boxes[0].picture.caption);
+        let is_slow = boxes.iter().any(|panel| panel.picture.is_slow);
+        let svg = |panel: PanelBox| {
+            let values = [
+                format!("scene {} {}-panel", panel.class, panel.name).into(),
+                format!("0 0 {}", pair(panel.size)).into(),
+                "group".into(),
+                panel.title.into(),
+            ];
+            let keys = &["class", "viewBox", "role", "aria-label"];
+            element("svg", keys, &values, Some(panel.picture.body))
+        };
+        let boxes = boxes.into_iter().map(svg).collect();
+        let html = element("div", &["class"], &["scenes".into()], Some(boxes));
+        Still {
+            caption,
+            is_slow,
+            ..Still::of_drawing(html, view)
+        }
+    }
+}
+
 /// The drawing functions of a stage.
 pub struct Painter<W: World> {
     complete: fn(&Scene<W>) -> Html,
-    pub(crate) panels: &'static [Panel<W>],
+    panels: &'static [Panel<W>],
 }
 
 impl<W: World> Painter<W> {
@@ -70,41 +124,31 @@ impl<W: World> Painter<W> {
     /// Renders a frame. If the view names no panel of this stage, the result is the complete drawing.
     #[must_use]
     pub fn paint(&self, view: &View, mut frame: Frame<W>) -> Still {
-        let named = |name: &String| self.panels.iter().find(|panel| panel.name() == name);
-        let mut panels: Vec<_> = view.panels.iter().filter_map(named).collect();
-        if view.is_compact {
-            panels.truncate(1);
+        let chosen = view.chosen(&self.panel_names());
+        frame.is_compact = view.is_compact || chosen.len() > 1;
+        if chosen.is_empty() {
+            return Still::of_drawing((self.complete)(&frame), view);
         }
-        frame.is_compact = view.is_compact || panels.len() > 1;
-        let mut still = Still::default();
         let mut boxes = Vec::new();
-        for panel in &panels {
-            let picture = (panel.draw)(&frame);
-            if boxes.is_empty() {
-                still.caption = picture.caption;
-            }
-            still.is_slow |= picture.is_slow;
-            let layout = frame.pick("wide-box", "compact-box");
-            let values = [
-                format!("scene {layout} {}-panel", panel.name()).into(),
-                format!("0 0 {}", pair(frame.size())).into(),
-                "group".into(),
-                panel.title(frame.lang).into(),
-            ];
-            let keys = &["class", "viewBox", "role", "aria-label"];
-            boxes.push(element("svg", keys, &values, Some(picture.body)));
+        for index in chosen {
+            let panel = &self.panels[index];
+            boxes.push(PanelBox {
+                name: panel.name(),
+                title: panel.title(frame.lang),
+                class: frame.pick("wide-box", "compact-box"),
+                size: frame.size(),
+                picture: (panel.draw)(&frame),
+            });
         }
-        still.html = match panels.is_empty() {
-            true => (self.complete)(&frame),
-            false => {
-                let boxes = boxes.into_iter().collect();
-                element("div", &["class"], &["scenes".into()], Some(boxes))
-            }
-        };
-        if !view.marks.is_empty() {
-            mark(&mut still.html, &view.marks);
+        Still::of_panels(boxes, view)
+    }
+
+    pub(crate) fn panel_names(&self) -> Vec<&'static str> {
+        let mut names = Vec::new();
+        for panel in self.panels {
+            names.push(panel.name());
         }
-        still
+        names
     }
 }
 
