@@ -1,6 +1,6 @@
 //! Type-erased log entries, as the page prints them.
 
-use std::ops::Deref;
+use std::ops::{Deref, Range};
 use std::rc::Rc;
 
 use lesson::{Entry, Localized, Refusal, World};
@@ -58,17 +58,24 @@ impl PartialEq for LogEntry {
 struct InStage<R: Stage>(Rc<Entry<R::World>>);
 
 impl<R: Stage> InStage<R> {
-    fn events_for(
+    /// Whether a terminal's tab shows an event of this entry.
+    fn shows(
         &self,
+        event: &<R::World as World>::Event,
         client: Option<&str>,
         is_idle: bool,
-    ) -> impl Iterator<Item = &<R::World as World>::Event> {
-        self.0.events().iter().filter(move |event| {
-            let owner = || R::World::recipient(event).or_else(|| self.client());
-            let is_here = client.is_none_or(|client| owner().is_none_or(|it| it == client));
-            R::World::is_told(event) && !(is_idle && R::World::is_quiet(event)) && is_here
-        })
+    ) -> bool {
+        if !R::World::is_told(event) || is_idle && R::World::is_quiet(event) {
+            return false;
+        }
+        client.is_none() || is_in_tab(R::World::recipient(event), self, client)
     }
+}
+
+/// Whether an event for `recipient`, or else for the client of its entry, belongs in the tab of `client`.
+fn is_in_tab(recipient: Option<String>, entry: &dyn Printable, client: Option<&str>) -> bool {
+    let owner = recipient.or_else(|| entry.client());
+    owner.is_none() || owner.as_deref() == client
 }
 
 impl<R: Stage> Printable for InStage<R> {
@@ -77,12 +84,17 @@ impl<R: Stage> Printable for InStage<R> {
     }
 
     fn has_output_for(&self, client: Option<&str>, is_idle: bool) -> bool {
-        self.events_for(client, is_idle).next().is_some()
+        let mut events = self.0.events().iter();
+        events.any(|event| self.shows(event, client, is_idle))
     }
 
     fn output_for(&self, client: Option<&str>, is_idle: bool, lang: Lang) -> String {
-        let events = self.events_for(client, is_idle);
-        let lines: Vec<String> = events.map(|event| event.told(lang)).collect();
+        let mut lines = Vec::new();
+        for event in self.0.events() {
+            if self.shows(event, client, is_idle) {
+                lines.push(event.told(lang));
+            }
+        }
         lines.join("\n")
     }
 
@@ -133,15 +145,18 @@ const PRINTED_MAX: usize = 200;
 pub const OUTPUT_CHUNK: usize = 50;
 
 impl ExecutedCommands {
-    /// The latest of a cell's executed commands.
-    pub fn latest<R: Stage>(all: &[Rc<Entry<R::World>>]) -> ExecutedCommands {
+    /// The latest of a cell's executed commands, given by their indexes in the log.
+    pub fn latest(
+        all: Range<usize>,
+        entry: impl Fn(usize) -> Option<LogEntry>,
+    ) -> ExecutedCommands {
         let before = match all.len() {
             few if few <= PRINTED_MAX => 0,
             many => (many - PRINTED_MAX).next_multiple_of(OUTPUT_CHUNK),
         };
         ExecutedCommands {
             before,
-            entries: all[before..].iter().map(LogEntry::of::<R>).collect(),
+            entries: all.skip(before).filter_map(entry).collect(),
         }
     }
 

@@ -1,8 +1,10 @@
 //! The lesson's own run, played once for the whole page.
 
+use std::marker::PhantomData;
 use std::rc::Rc;
 
-use lesson::{Entry, Lesson, Player, Replay, World};
+use lesson::internal::{AnyPlayer, AnyReplay, DynLog, WorldType, world_type};
+use lesson::{Entry, Lesson, Player, World};
 
 /// The delay before precomputation. A page is read before it is used, and unrequested work should not occupy a slow
 /// phone's CPU in those first seconds.
@@ -11,12 +13,15 @@ const PRECOMPUTE_DELAY_MS: i32 = 6_000;
 
 /// The lesson's own run, positioned at its start. Clones share it.
 #[derive(Clone, Debug)]
-pub struct Script<W: World>(Rc<Player<W>>);
+pub struct Script<W: World> {
+    pub(super) any: AnyScript,
+    world: PhantomData<W>,
+}
 
 /// Compares by identity, which is only a pointer comparison.
 impl<W: World> PartialEq for Script<W> {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+        Rc::ptr_eq(&self.any.0, &other.any.0)
     }
 }
 
@@ -24,7 +29,7 @@ impl<W: World> Script<W> {
     /// The log of the current branch, oldest entry first.
     #[must_use]
     pub fn log(&self) -> &[Rc<Entry<W>>] {
-        self.0.branch().log()
+        self.any.log().typed()
     }
 
     /// Plays a lesson synchronously.
@@ -33,7 +38,10 @@ impl<W: World> Script<W> {
     /// If a cell does not parse. The lesson's test catches that first.
     #[must_use]
     pub fn of(lesson: &Lesson) -> Self {
-        Self(Rc::new(start_replay(lesson).finish()))
+        Self {
+            any: AnyScript::of(world_type::<W>(), lesson),
+            world: PhantomData,
+        }
     }
 
     /// Plays a lesson in time slices, so that the page stays responsive: a long lesson takes several frames.
@@ -42,8 +50,51 @@ impl<W: World> Script<W> {
     /// If a cell does not parse.
     #[cfg(target_arch = "wasm32")]
     pub async fn in_slices(lesson: &Lesson) -> Self {
+        Self {
+            any: AnyScript::in_slices(world_type::<W>(), lesson).await,
+            world: PhantomData,
+        }
+    }
+
+    /// Precomputes the output of the lesson's commands in the background, so that a slow result, such as a million
+    /// trials, is ready before it is viewed. Starts after a delay, or on the first input.
+    #[cfg(target_arch = "wasm32")]
+    pub async fn work_out(&self) {
+        self.any.work_out().await;
+    }
+
+    /// A new player of the script, positioned at the start.
+    #[must_use]
+    pub fn player(&self) -> Player<W> {
+        self.any.run().clone().into_typed()
+    }
+
+    /// The number of commands.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.any.len()
+    }
+
+    /// Whether the script has no commands.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+}
+
+/// A [`Script`] of any world. A method without docs is that of `Script`.
+#[derive(Clone, Debug)]
+pub(super) struct AnyScript(Rc<AnyPlayer>);
+
+impl AnyScript {
+    pub(super) fn of(world_type: &dyn WorldType, lesson: &Lesson) -> Self {
+        Self(Rc::new(start_replay(world_type, lesson).finish()))
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    async fn in_slices(world_type: &dyn WorldType, lesson: &Lesson) -> Self {
         use super::clock::{SLICE_MS, now};
-        let mut replay = start_replay(lesson);
+        let mut replay = start_replay(world_type, lesson);
         let mut start = now();
         while replay.advance() {
             if now() - start > SLICE_MS {
@@ -54,36 +105,29 @@ impl<W: World> Script<W> {
         Self(Rc::new(replay.finish()))
     }
 
-    /// Precomputes the output of the lesson's commands in the background, so that a slow result, such as a million
-    /// trials, is ready before it is viewed. Starts after a delay, or on the first input.
     #[cfg(target_arch = "wasm32")]
-    pub async fn work_out(&self) {
+    async fn work_out(&self) {
         delay_or_first_input().await;
-        for entry in self.0.branch().log() {
-            for event in entry.events() {
-                while W::work_out(event) {
+        for entry in self.log().iter() {
+            for event in 0..entry.event_count() {
+                while entry.precompute(event) {
                     gloo_timers::future::TimeoutFuture::new(0).await;
                 }
             }
         }
     }
 
-    /// A new player of the script, positioned at the start.
-    #[must_use]
-    pub fn player(&self) -> Player<W> {
-        (*self.0).clone()
+    /// The player that ran it.
+    pub(super) fn run(&self) -> &AnyPlayer {
+        &self.0
     }
 
-    /// The number of commands.
-    #[must_use]
-    pub fn len(&self) -> usize {
+    pub(super) fn log(&self) -> &dyn DynLog {
+        self.0.branch().log()
+    }
+
+    pub(super) fn len(&self) -> usize {
         self.0.len()
-    }
-
-    /// Whether the script has no commands.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
     }
 }
 
@@ -102,8 +146,8 @@ async fn delay_or_first_input() {
     let _ = wasm_bindgen_futures::JsFuture::from(awaited).await;
 }
 
-fn start_replay<W: World>(lesson: &Lesson) -> Replay<W> {
-    lesson.rehearsal().unwrap_or_else(|error| {
+fn start_replay(world_type: &dyn WorldType, lesson: &Lesson) -> AnyReplay {
+    world_type.rehearsal(lesson).unwrap_or_else(|error| {
         panic!(
             "{}: {error}; the lesson's own test finds that first",
             lesson.file

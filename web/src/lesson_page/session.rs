@@ -20,56 +20,38 @@ use yew::prelude::*;
 use super::language::CommandLanguage;
 use super::log_entry::{ExecutedCommands, LogEntry};
 use super::script::Script;
-use super::state::{Message, NotebookState, RunDriver, RunOrigin, State, Status};
+use super::state::{Message, NotebookState, RunDriver, RunOrigin, State, StateRef, Status};
 use crate::page::{Assets, Page};
-use crate::stages::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline, WorkshopInput};
+use crate::stages::{
+    Explanation, QueryResult, RunScript, Scene, Selectable, Stage, Timeline, WorkshopInput,
+};
 use crate::strings::Lang;
 
-/// A lesson page's state and stage, with the world's type erased. An undocumented method delegates to [`State`], or to
-/// [`Stage`] at the current position.
+/// A lesson page's state and stage, with the world's type erased. An undocumented method delegates to [`Stage`] at the
+/// current position.
 pub(super) trait Session {
+    /// Applies a message. A long attempt is left to run in the background.
     fn update(&mut self, message: Message);
+    /// The state without its world's type, which the methods of `dyn Session` read.
+    fn state(&self) -> StateRef<'_>;
 
-    /// The part of the state that is the same for every world.
-    fn notebook_state(&self) -> &NotebookState;
-    /// The shape of the run, and the position in it.
-    fn outline(&self) -> RunOutline<'_>;
     /// What the lesson's blocks ask the stage to show.
     fn staging(&self) -> &Staging;
-    /// The names of the steps before the current position, latest first.
-    fn steps_begun(&self) -> Box<dyn Iterator<Item = &str> + '_>;
     /// The language of the cells.
     fn language(&self) -> CommandLanguage;
     /// The entry that leads to a position of a branch.
     fn entry(&self, branch: usize, position: usize) -> Option<LogEntry>;
     /// The background run, if there is one.
     fn background_run(&self) -> Option<RunDriver>;
-    /// A share link to the current run.
-    fn link(&self) -> Link;
-    /// The run up to the current position, for the world's playground.
-    fn handoff(&self) -> Notebook;
     /// The clients of the world, for a terminal's tabs.
     fn clients(&self) -> Vec<Client>;
     /// The logs of its servers.
     fn server_logs(&self) -> Vec<ServerLog>;
 
-    /// The line to save for a command whose file does not fit; `None` if the command was refused.
-    fn with_unsaved_file(&self, line: &str) -> Option<String>;
     /// Whether the stage has a [`Session::result`] to export.
     fn has_results(&self) -> bool;
 
     fn result(&self) -> Option<QueryResult>;
-    fn is_idle(&self, position: usize) -> bool;
-    fn status(&self, cell: usize) -> Status;
-    fn done(&self, cell: usize) -> ExecutedCommands;
-    fn step(&self) -> (usize, usize);
-    fn step_ends(&self) -> Vec<usize>;
-    fn unseen(&self) -> Option<usize>;
-    fn looks_at(&self) -> Option<(String, String)>;
-    fn whose(&self) -> RunOrigin;
-    fn difference(&self) -> Option<usize>;
-    fn consequence(&self) -> Option<usize>;
-    fn notebook(&self) -> Notebook;
 
     /// Renders the stage for the current run, and for the run beside it, if any.
     fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>);
@@ -91,6 +73,117 @@ pub(super) trait Session {
     fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html;
     fn prompt(&self) -> &'static str;
     fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html;
+}
+
+/// What needs neither the world's type nor the stage. An undocumented method is that of [`State`].
+impl dyn Session + '_ {
+    /// The part of the state that is the same for every world.
+    pub(super) fn notebook_state(&self) -> &NotebookState {
+        self.state().sheet
+    }
+
+    /// The shape of the run, and the position in it.
+    pub(super) fn outline(&self) -> RunOutline<'_> {
+        let player = self.state().player;
+        let branches = player.branches().iter().map(|branch| BranchOutline {
+            name: branch.name(),
+            len: branch.len(),
+            from: branch.from(),
+            seed: branch.seed(),
+        });
+        let (branch, position) = (player.branch(), player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        RunOutline {
+            branches: branches.collect(),
+            current: player.current(),
+            position,
+            len: player.len(),
+            step: begun.last().map(|step| step.name.as_str()),
+            step_start: begun.last().map_or(0, |step| step.start),
+            can_undo: player.can_undo(),
+        }
+    }
+
+    /// The names of the steps before the current position, latest first.
+    pub(super) fn steps_begun(&self) -> impl Iterator<Item = &str> {
+        let player = self.state().player;
+        let (branch, position) = (player.branch(), player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        begun.iter().rev().map(|step| step.name.as_str())
+    }
+
+    /// A share link to the current run.
+    pub(super) fn link(&self) -> Link {
+        let state = self.state();
+        state.player.link(state.seed())
+    }
+
+    /// The run up to the current position, for the world's playground.
+    pub(super) fn handoff(&self) -> Notebook {
+        let state = self.state();
+        state.player.playground_notebook(state.seed())
+    }
+
+    /// The line to save for a command whose file does not fit; `None` if the command was refused.
+    pub(super) fn with_unsaved_file(&self, line: &str) -> Option<String> {
+        let player = self.state().player;
+        let entries = player
+            .branches()
+            .iter()
+            .flat_map(|branch| branch.log().iter());
+        let mut refused = entries.filter(|entry| entry.is_refused());
+        let is_refused = refused.any(|entry| entry.command().to_string() == line);
+        player
+            .world_type()
+            .with_unsaved_file(line)
+            .filter(|_| !is_refused)
+    }
+
+    pub(super) fn is_idle(&self, position: usize) -> bool {
+        self.state().is_idle(position)
+    }
+
+    pub(super) fn status(&self, cell: usize) -> Status {
+        self.state().status(cell)
+    }
+
+    pub(super) fn done(&self, cell: usize) -> ExecutedCommands {
+        let state = self.state();
+        let branch = state.player.current();
+        ExecutedCommands::latest(state.done(cell), |index| self.entry(branch, index + 1))
+    }
+
+    pub(super) fn step(&self) -> (usize, usize) {
+        self.state().step()
+    }
+
+    pub(super) fn step_ends(&self) -> Vec<usize> {
+        self.state().step_ends()
+    }
+
+    pub(super) fn unseen(&self) -> Option<usize> {
+        self.state().unseen()
+    }
+
+    pub(super) fn looks_at(&self) -> Option<(String, String)> {
+        self.state().looks_at()
+    }
+
+    pub(super) fn whose(&self) -> RunOrigin {
+        self.state().whose()
+    }
+
+    pub(super) fn difference(&self) -> Option<usize> {
+        self.state().difference()
+    }
+
+    pub(super) fn consequence(&self) -> Option<usize> {
+        self.state().consequence()
+    }
+
+    pub(super) fn notebook(&self) -> Notebook {
+        self.state().notebook()
+    }
 }
 
 /// A [`ReelBuilder`] of any world.
@@ -190,7 +283,7 @@ impl<R: Stage> InStage<R> {
             last: self.0.player.events(),
             lang,
             pointed: self.0.sheet.picked.as_deref().or(self.0.sheet.inspected()),
-            on_point: send.reform(|thing: AttrValue| Message::Point(thing.to_string())),
+            on_point: send.reform(point),
             on_act: Some(send.reform(Message::Act)),
             id: "a",
         }
@@ -202,39 +295,12 @@ impl<R: Stage> Session for InStage<R> {
         self.0.dispatch(message);
     }
 
-    fn notebook_state(&self) -> &NotebookState {
-        &self.0.sheet
-    }
-
-    fn outline(&self) -> RunOutline<'_> {
-        let player = &self.0.player;
-        let branches = player.branches().iter().map(|branch| BranchOutline {
-            name: branch.name(),
-            len: branch.len(),
-            from: branch.from(),
-            seed: branch.seed(),
-        });
-        let (branch, position) = (player.branch(), player.position());
-        let begun = &branch.steps()[..branch.steps_begun(position)];
-        RunOutline {
-            branches: branches.collect(),
-            current: player.current(),
-            position,
-            len: player.len(),
-            step: begun.last().map(|step| step.name.as_str()),
-            step_start: begun.last().map_or(0, |step| step.start),
-            can_undo: player.can_undo(),
-        }
+    fn state(&self) -> StateRef<'_> {
+        self.0.read()
     }
 
     fn staging(&self) -> &Staging {
         &self.1
-    }
-
-    fn steps_begun(&self) -> Box<dyn Iterator<Item = &str> + '_> {
-        let (branch, position) = (self.0.player.branch(), self.0.player.position());
-        let begun = &branch.steps()[..branch.steps_begun(position)];
-        Box::new(begun.iter().rev().map(|step| step.name.as_str()))
     }
 
     fn language(&self) -> CommandLanguage {
@@ -250,14 +316,6 @@ impl<R: Stage> Session for InStage<R> {
         Some(self.0.errand.as_ref()?.driver())
     }
 
-    fn link(&self) -> Link {
-        Link::of(&self.0.player, self.0.seed())
-    }
-
-    fn handoff(&self) -> Notebook {
-        Notebook::for_playground(&self.0.player, self.0.seed())
-    }
-
     fn clients(&self) -> Vec<Client> {
         self.0.player.world().clients()
     }
@@ -266,63 +324,12 @@ impl<R: Stage> Session for InStage<R> {
         self.0.player.world().server_logs()
     }
 
-    fn with_unsaved_file(&self, line: &str) -> Option<String> {
-        let entries = self.0.player.branches().iter().flat_map(|it| it.log());
-        let mut refused = entries.filter(|it| it.outcome.is_err());
-        let is_refused = refused.any(|it| it.command.to_string() == line);
-        R::World::with_unsaved_file(line).filter(|_| !is_refused)
-    }
-
     fn has_results(&self) -> bool {
         R::HAS_RESULTS
     }
 
     fn result(&self) -> Option<QueryResult> {
         R::result(self.0.player.branch(), self.0.player.position())
-    }
-
-    fn is_idle(&self, position: usize) -> bool {
-        self.0.is_idle(position)
-    }
-
-    fn status(&self, cell: usize) -> Status {
-        self.0.status(cell)
-    }
-
-    fn done(&self, cell: usize) -> ExecutedCommands {
-        ExecutedCommands::latest::<R>(self.0.done(cell))
-    }
-
-    fn step(&self) -> (usize, usize) {
-        self.0.step()
-    }
-
-    fn step_ends(&self) -> Vec<usize> {
-        self.0.step_ends()
-    }
-
-    fn unseen(&self) -> Option<usize> {
-        self.0.unseen()
-    }
-
-    fn looks_at(&self) -> Option<(String, String)> {
-        self.0.looks_at()
-    }
-
-    fn whose(&self) -> RunOrigin {
-        self.0.whose()
-    }
-
-    fn difference(&self) -> Option<usize> {
-        self.0.difference()
-    }
-
-    fn consequence(&self) -> Option<usize> {
-        self.0.consequence()
-    }
-
-    fn notebook(&self) -> Notebook {
-        self.0.notebook()
     }
 
     fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>) {
@@ -360,10 +367,11 @@ impl<R: Stage> Session for InStage<R> {
     }
 
     fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)> {
-        R::PANELS
-            .iter()
-            .map(|it| (it.name(), it.title(lang)))
-            .collect()
+        let mut panels = Vec::new();
+        for panel in R::PANELS {
+            panels.push((panel.name(), panel.title(lang)));
+        }
+        panels
     }
 
     fn playground_panel(&self) -> Option<&'static str> {
@@ -393,7 +401,7 @@ impl<R: Stage> Session for InStage<R> {
             position: self.0.player.position(),
             page,
             assets,
-            open: send.reform(|run| Message::OpenRun(Rc::new(run))),
+            open: send.reform(open_run),
             vary: send.reform(Message::Vary),
             act: send.reform(Message::Act),
         })
@@ -406,4 +414,14 @@ impl<R: Stage> Session for InStage<R> {
     fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html {
         R::playground_tools(lang, send.reform(Message::Act))
     }
+}
+
+// Closures in generic code would have one type for each world, and so would the callbacks that hold them.
+
+fn point(thing: AttrValue) -> Message {
+    Message::Point(thing.to_string())
+}
+
+fn open_run(run: RunScript) -> Message {
+    Message::OpenRun(Rc::new(run))
 }

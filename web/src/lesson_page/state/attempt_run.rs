@@ -2,52 +2,53 @@
 
 use std::rc::Rc;
 
-use lesson::{Challenge, Evidence, Judging, Lesson, Player, Sentence, Verdict, World};
+use lesson::internal::{AnyCommand, AnyJudging, AnyPlayer};
+use lesson::{Challenge, Evidence, Lesson, Sentence, Verdict};
 
 use super::background_run::Steps;
 use super::cells::{self, CommandOutput};
 
 /// An attempt in progress.
 #[derive(Clone, Debug)]
-pub(super) struct AttemptRun<W: World> {
+pub(super) struct AttemptRun {
     lesson: Rc<Lesson>,
     challenge: Challenge,
-    commands: Vec<W::Command>,
+    commands: Vec<AnyCommand>,
     /// The page's run, at the challenge's start.
-    player: Player<W>,
-    judging: Judging<W>,
-    playing: Option<Playing<W>>,
+    player: AnyPlayer,
+    judging: AnyJudging,
+    playing: Option<Playing>,
 }
 
 /// A judged attempt whose commands are being played.
 #[derive(Clone, Debug)]
-struct Playing<W: World> {
+struct Playing {
     verdict: Verdict,
     evidence: Evidence,
     is_looking: bool,
     /// The number of commands, with those of the judge.
     length: usize,
-    steps: Steps<W>,
+    steps: Steps,
 }
 
 /// A finished attempt.
-pub(super) struct Played<W: World> {
+pub(super) struct Played {
     /// `None` if the commands only look.
     pub verdict: Option<Verdict>,
     pub commands: usize,
     pub printed: Vec<CommandOutput>,
     /// The run that the stage shows next.
-    pub player: Player<W>,
+    pub player: AnyPlayer,
 }
 
-impl<W: World> AttemptRun<W> {
+impl AttemptRun {
     pub(super) fn new(
         lesson: Rc<Lesson>,
         challenge: Challenge,
-        commands: Vec<W::Command>,
-        player: Player<W>,
+        commands: Vec<AnyCommand>,
+        player: AnyPlayer,
     ) -> Self {
-        let judging = Judging::new(&challenge, &lesson, &commands);
+        let judging = AnyJudging::new(player.world_type(), &challenge, &lesson, &commands);
         Self {
             judging: judging.expect("the lesson's own test has read its cells and probes"),
             lesson,
@@ -82,14 +83,15 @@ impl<W: World> AttemptRun<W> {
 
     /// Commands run on their own branch from the challenge's start, followed by the judge's commands, on the seed that the verdict
     /// describes. Commands that only look run on a copy of that start.
-    fn play(&mut self) -> Playing<W> {
+    fn play(&mut self) -> Playing {
         let (verdict, evidence) = self.judging.finish();
         let (challenge, mut commands) = (&self.challenge, self.commands.clone());
-        let is_looking = !verdict.solved && challenge.is_only_looking::<W>(&commands);
+        let world_type = self.player.world_type();
+        let is_looking = !verdict.solved && world_type.is_only_looking(challenge, &commands);
         let mut player = match is_looking {
-            true => Player::starting_at(self.player.world().clone()),
+            true => AnyPlayer::starting_at(self.player.world().boxed()),
             false => {
-                commands.extend(challenge.follow_up::<W>(&verdict));
+                commands.extend(world_type.follow_up(challenge, &verdict));
                 self.player.clone()
             }
         };
@@ -112,11 +114,16 @@ impl<W: World> AttemptRun<W> {
     }
 
     /// The result, or `None` if the judge gave up or has not finished.
-    pub(super) fn end(self) -> Option<Played<W>> {
+    pub(super) fn end(self) -> Option<Played> {
         let playing = self.playing.filter(|it| !it.evidence.is_cut_short)?;
         let mut player = playing.steps.end();
-        let log = &player.branch().log()[player.position() - playing.length..player.position()];
-        let printed = log.iter().map(|entry| cells::print(entry)).collect();
+        let played = player.position() - playing.length..player.position();
+        let printed = player
+            .branch()
+            .log()
+            .range(played)
+            .map(cells::output_of)
+            .collect();
         if playing.is_looking {
             player = self.player;
         } else if let Some(commands) = playing.evidence.broken_after {
@@ -132,11 +139,11 @@ impl<W: World> AttemptRun<W> {
 }
 
 /// The lesson's steps before the player's position.
-fn lesson_so_far<W: World>(player: &Player<W>) -> Vec<(String, Vec<W::Command>)> {
+fn lesson_so_far(player: &AnyPlayer) -> Vec<(String, Vec<AnyCommand>)> {
     let script = &player.branches()[0];
     let step = |step: usize| {
-        let entries = script.log()[script.step_range(step)].iter();
-        let commands = entries.map(|it| it.command.clone()).collect();
+        let entries = script.log().range(script.step_range(step));
+        let commands = entries.map(|entry| entry.command().boxed()).collect();
         (script.steps()[step].name.clone(), commands)
     };
     (0..script.steps_begun(player.position()))

@@ -1,14 +1,12 @@
 //! Answers to predictions, and work on challenges.
 
-use lesson::{
-    Block, Challenge, ChallengeKind, Grade, Program, Sentence, StartingPoint, Verdict, World,
-};
+use lesson::{Block, Challenge, ChallengeKind, Grade, Program, Sentence, StartingPoint, Verdict};
 
 use super::attempt_run::{AttemptRun, Played};
 use super::background_run::{PendingWork, Task};
 use super::cells::{CommandOutput, ParseFailure};
 use super::common_prefix;
-use super::{NotebookState, State};
+use super::{NotebookState, StateMut, StateRef};
 
 /// The message for an attempt that exceeds [`lesson::MAX_ATTEMPT_COST`], in English and Chinese.
 const ATTEMPT_TOO_LONG: [&str; 2] = [
@@ -190,15 +188,27 @@ impl NotebookState {
     }
 }
 
-impl<W: World> State<W> {
-    /// The block of a challenge.
-    #[must_use]
-    pub fn challenge(&self, id: &str) -> Option<&Challenge> {
-        self.sheet.challenge(id)
+impl StateRef<'_> {
+    pub(crate) fn start_of(&self, challenge: &Challenge) -> usize {
+        match &challenge.from {
+            StartingPoint::Start => 0,
+            StartingPoint::Cell(id) => self.end_of(id),
+            StartingPoint::Here => {
+                let before = self
+                    .sheet
+                    .lesson
+                    .cells()
+                    .take_while(|cell| cell.line < challenge.line);
+                before.last().map_or(0, |cell| self.end_of(&cell.id))
+            }
+        }
     }
+}
 
+impl StateMut<'_> {
     /// Starts an attempt. Commands are judged here, in the background if that takes long. A program is judged in a worker.
     pub(super) fn try_challenge(&mut self, id: &str) {
+        let world_type = self.world_type();
         let Some(attempt) = self.sheet.attempts.get_mut(id) else {
             return;
         };
@@ -218,15 +228,15 @@ impl<W: World> State<W> {
                 return;
             }
         };
-        let commands = match common_prefix::commands::<W>(&attempt.text) {
+        let commands = match common_prefix::commands(world_type, &attempt.text) {
             Ok(commands) => commands,
             Err(failure) => {
                 attempt.failure = Some(failure);
                 return;
             }
         };
-        if let Some(command) = challenge.first_over_budget::<W>(&commands) {
-            let span = W::commands(&attempt.text)[command].clone();
+        if let Some(command) = world_type.first_over_budget(&challenge, &commands) {
+            let span = world_type.commands(&attempt.text)[command].clone();
             let message = ATTEMPT_TOO_LONG.into();
             attempt.failure = Some(ParseFailure { span, message });
             return;
@@ -235,13 +245,13 @@ impl<W: World> State<W> {
         let task = Task::Cell(id.to_owned(), attempt.text.clone());
         let mut player = self.player.clone();
         player.switch(0);
-        player.seek(self.start_of(&challenge));
+        player.seek(self.read().start_of(&challenge));
         let run = AttemptRun::new(self.sheet.lesson.clone(), challenge, commands, player);
         self.start_run(task, PendingWork::Attempt(Box::new(run)));
     }
 
     /// Shows the result of an attempt whose run has ended. There is none if it was stopped, or if the judge gave up.
-    pub(super) fn end_attempt(&mut self, id: &str, played: Option<Played<W>>, was_stopped: bool) {
+    pub(super) fn end_attempt(&mut self, id: &str, played: Option<Played>, was_stopped: bool) {
         let Some(attempt) = self.sheet.attempts.get_mut(id) else {
             return;
         };
@@ -251,7 +261,7 @@ impl<W: World> State<W> {
             attempt.failure = (!was_stopped).then_some(ParseFailure { span, message });
             return;
         };
-        self.player = played.player;
+        *self.player = played.player;
         self.sheet.work += 1;
         if played.verdict.is_none() {
             self.sheet.working = Some(id.to_owned());
@@ -269,23 +279,6 @@ impl<W: World> State<W> {
             printed: played.printed,
         };
         self.sheet.record_outcome(id, outcome);
-    }
-
-    /// The position of the lesson's own script at which a challenge starts.
-    #[must_use]
-    pub fn start_of(&self, challenge: &Challenge) -> usize {
-        match &challenge.from {
-            StartingPoint::Start => 0,
-            StartingPoint::Cell(id) => self.end_of(id),
-            StartingPoint::Here => {
-                let before = self
-                    .sheet
-                    .lesson
-                    .cells()
-                    .take_while(|cell| cell.line < challenge.line);
-                before.last().map_or(0, |cell| self.end_of(&cell.id))
-            }
-        }
     }
 }
 

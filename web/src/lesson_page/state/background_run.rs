@@ -10,14 +10,16 @@
 //! The caller, which has a clock, calls [`BackgroundRun::advance`] and reports completion: see `lesson_page::running`.
 
 use std::cell::RefCell;
+use std::marker::PhantomData;
 use std::rc::Rc;
 use std::vec::IntoIter;
 
-use lesson::{Link, Notebook, Player, Replay, Sentence, StepInProgress, World};
+use lesson::internal::{AnyCommand, AnyPlayer, AnyReplay, AnyStepInProgress, WorldType};
+use lesson::{Link, Notebook, Sentence, World};
 
 use super::attempt_run::AttemptRun;
 use super::cells::RunPlan;
-use super::{CellState, Conflict, Input, Notice, State};
+use super::{CellState, Conflict, Input, Notice, StateMut, StateRef};
 use crate::lesson_page::clock::now;
 use crate::stages::RunScript;
 
@@ -35,7 +37,8 @@ const CHEAP_TO_COPY: usize = 1_000;
 pub struct BackgroundRun<W: World> {
     /// Its purpose.
     pub task: Task,
-    going: Rc<RefCell<Option<PendingWork<W>>>>,
+    going: SharedWork,
+    world: PhantomData<W>,
 }
 
 /// The purpose of a background run.
@@ -81,8 +84,14 @@ impl<W: World> BackgroundRun<W> {
         self.going.advance()
     }
 
-    pub(super) fn is_attempt(&self) -> bool {
-        matches!(*self.going.borrow(), Some(PendingWork::Attempt(_)))
+    pub(super) fn from_driver(RunDriver { task, going }: RunDriver) -> Self {
+        let world = PhantomData;
+        Self { task, going, world }
+    }
+
+    pub(super) fn into_driver(self) -> RunDriver {
+        let Self { task, going, .. } = self;
+        RunDriver { task, going }
     }
 
     /// A type-erased handle for the page, which does not know the world's type.
@@ -100,7 +109,7 @@ impl<W: World> BackgroundRun<W> {
 pub struct RunDriver {
     /// The run's task.
     pub task: Task,
-    going: Rc<dyn Advance>,
+    going: SharedWork,
 }
 
 impl RunDriver {
@@ -113,23 +122,26 @@ impl RunDriver {
     pub fn progress(&self) -> Option<Sentence> {
         self.going.progress()
     }
+
+    fn is_attempt(&self) -> bool {
+        matches!(*self.going.0.borrow(), Some(PendingWork::Attempt(_)))
+    }
 }
 
 /// Compares by identity, not by progress.
 impl PartialEq for RunDriver {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.going, &other.going)
+        Rc::ptr_eq(&self.going.0, &other.going.0)
     }
 }
 
-trait Advance {
-    fn advance(&self) -> Progress;
-    fn progress(&self) -> Option<Sentence>;
-}
+/// The work of a background run, until the run ends.
+#[derive(Clone, Debug)]
+struct SharedWork(Rc<RefCell<Option<PendingWork>>>);
 
-impl<W: World> Advance for RefCell<Option<PendingWork<W>>> {
+impl SharedWork {
     fn advance(&self) -> Progress {
-        let mut going = self.borrow_mut();
+        let mut going = self.0.borrow_mut();
         let Some(going) = &mut *going else {
             return Progress::Gone;
         };
@@ -140,7 +152,7 @@ impl<W: World> Advance for RefCell<Option<PendingWork<W>>> {
     }
 
     fn progress(&self) -> Option<Sentence> {
-        match self.borrow().as_ref()? {
+        match self.0.borrow().as_ref()? {
             PendingWork::Steps(steps) => steps.progress(),
             PendingWork::Attempt(attempt) => attempt.progress(),
             PendingWork::Saved(_) => None,
@@ -150,36 +162,36 @@ impl<W: World> Advance for RefCell<Option<PendingWork<W>>> {
 
 /// A background run's player and its remaining work.
 #[derive(Clone, Debug)]
-pub(super) enum PendingWork<W: World> {
+pub(super) enum PendingWork {
     /// Steps that are added to the page's run.
-    Steps(Box<Steps<W>>),
+    Steps(Box<Steps>),
     /// The replay of all branches of a saved run.
-    Saved(Box<Replay<W>>),
+    Saved(Box<AnyReplay>),
     /// An attempt at a challenge.
-    Attempt(Box<AttemptRun<W>>),
+    Attempt(Box<AttemptRun>),
 }
 
 /// A sequence of steps to execute.
 #[derive(Clone, Debug)]
-pub(super) struct Steps<W: World> {
-    player: Player<W>,
+pub(super) struct Steps {
+    player: AnyPlayer,
     /// The position at which the first step begins, until the player has reached it.
     start: Option<usize>,
-    steps: IntoIter<(String, Vec<W::Command>)>,
+    steps: IntoIter<(String, Vec<AnyCommand>)>,
     /// The step in progress.
-    course: Option<StepInProgress<W>>,
+    course: Option<AnyStepInProgress>,
     /// A command to apply after the steps, for as long as it [pauses](World::has_paused).
-    repeated: Option<W::Command>,
+    repeated: Option<AnyCommand>,
     /// Whether a step forks even at the end of the branch.
     is_apart: bool,
 }
 
-impl<W: World> PendingWork<W> {
+impl PendingWork {
     /// Steps for `player` to execute from position `start`.
     pub(super) fn steps(
-        player: Player<W>,
+        player: AnyPlayer,
         start: usize,
-        steps: Vec<(String, Vec<W::Command>)>,
+        steps: Vec<(String, Vec<AnyCommand>)>,
     ) -> Self {
         let mut steps = Steps::new(player, steps, false);
         steps.start = Some(start);
@@ -187,7 +199,7 @@ impl<W: World> PendingWork<W> {
     }
 
     /// Repeats a command that has paused, until it is done.
-    pub(super) fn repeating(player: Player<W>, command: W::Command) -> Self {
+    pub(super) fn repeating(player: AnyPlayer, command: AnyCommand) -> Self {
         let mut steps = Steps::new(player, Vec::new(), false);
         steps.repeated = Some(command);
         PendingWork::Steps(Box::new(steps))
@@ -208,7 +220,7 @@ impl<W: World> PendingWork<W> {
 
     fn is_long(&self) -> bool {
         let cost = match self {
-            PendingWork::Steps(steps) => cost::<W>(steps.steps.as_slice()),
+            PendingWork::Steps(steps) => cost(steps.player.world_type(), steps.steps.as_slice()),
             PendingWork::Saved(rehearsal) => rehearsal.cost(),
             PendingWork::Attempt(attempt) => attempt.cost(),
         };
@@ -216,7 +228,7 @@ impl<W: World> PendingWork<W> {
     }
 
     /// Returns the player with the progress made so far.
-    fn end(self) -> Player<W> {
+    fn end(self) -> AnyPlayer {
         match self {
             PendingWork::Steps(steps) => steps.end(),
             PendingWork::Saved(rehearsal) => rehearsal.finish(),
@@ -225,16 +237,18 @@ impl<W: World> PendingWork<W> {
     }
 }
 
-fn cost<W: World>(steps: &[(String, Vec<W::Command>)]) -> u64 {
+fn cost(world_type: &dyn WorldType, steps: &[(String, Vec<AnyCommand>)]) -> u64 {
     let commands = steps.iter().flat_map(|(_, commands)| commands);
-    commands.map(W::cost).sum()
+    commands
+        .map(|command| world_type.cost(command.as_ref()))
+        .sum()
 }
 
-impl<W: World> Steps<W> {
+impl Steps {
     /// Steps for `player` to execute from where it is.
     pub(super) fn new(
-        player: Player<W>,
-        steps: Vec<(String, Vec<W::Command>)>,
+        player: AnyPlayer,
+        steps: Vec<(String, Vec<AnyCommand>)>,
         is_apart: bool,
     ) -> Self {
         Self {
@@ -252,7 +266,7 @@ impl<W: World> Steps<W> {
     }
 
     /// Returns the player with the progress made so far.
-    pub(super) fn end(mut self) -> Player<W> {
+    pub(super) fn end(mut self) -> AnyPlayer {
         self.end_step();
         self.player
     }
@@ -284,9 +298,9 @@ impl<W: World> Steps<W> {
         }
     }
 
-    fn repetition(&self) -> Option<(String, Vec<W::Command>)> {
+    fn repetition(&self) -> Option<(String, Vec<AnyCommand>)> {
         let command = self.repeated.as_ref()?;
-        let has_paused = self.player.world().has_paused(command);
+        let has_paused = self.player.world().has_paused(command.as_ref());
         has_paused.then(|| (String::new(), vec![command.clone()]))
     }
 
@@ -297,7 +311,22 @@ impl<W: World> Steps<W> {
     }
 }
 
-impl<W: World> State<W> {
+impl StateRef<'_> {
+    /// Whether the background run is running this cell.
+    pub(super) fn is_running(&self, cell: usize) -> bool {
+        self.running_cell() == Some(&self.sheet.cells[cell].id)
+    }
+
+    /// The ID of the cell that is running in the background, if any.
+    fn running_cell(&self) -> Option<&String> {
+        match self.task? {
+            Task::Cell(id, _) => Some(id),
+            _ => None,
+        }
+    }
+}
+
+impl StateMut<'_> {
     /// Runs a cell: synchronously if it is short, otherwise in the background. If a background run is in progress,
     /// queues the cell.
     pub(super) fn run_cell(&mut self, cell: usize) {
@@ -309,7 +338,7 @@ impl<W: World> State<W> {
         let Some(RunPlan { start, steps }) = self.plan_run_to(cell) else {
             return;
         };
-        if cost::<W>(&steps) > BACKGROUND_COST || self.player.len() <= CHEAP_TO_COPY {
+        if cost(self.world_type(), &steps) > BACKGROUND_COST || self.player.len() <= CHEAP_TO_COPY {
             let CellState { id, text, .. } = &self.sheet.cells[cell];
             let task = Task::Cell(id.clone(), text.clone());
             self.start_run(task, PendingWork::steps(self.player.clone(), start, steps));
@@ -321,18 +350,18 @@ impl<W: World> State<W> {
             self.player.run(&name, commands);
         }
         // Format the output now, so that it counts towards the duration: some results are computed lazily.
-        drop(self.printed(cell));
+        drop(self.read().printed(cell));
         self.note_reached();
     }
 
     /// Starts a run: synchronously if it is short, otherwise in the background.
-    pub(super) fn start_run(&mut self, task: Task, going: PendingWork<W>) {
+    pub(super) fn start_run(&mut self, task: Task, going: PendingWork) {
         let is_long = going.is_long();
-        let background = BackgroundRun {
+        let background = RunDriver {
             task,
-            going: Rc::new(RefCell::new(Some(going))),
+            going: SharedWork(Rc::new(RefCell::new(Some(going)))),
         };
-        self.errand = Some(background.clone());
+        *self.errand = Some(background.clone());
         if !is_long {
             let start = now();
             while background.advance() == Progress::More {
@@ -382,7 +411,7 @@ impl<W: World> State<W> {
 
     /// Judges the attempt in progress to its end, if there is one.
     pub(super) fn finish_attempt(&mut self) {
-        if let Some(run) = self.errand.clone().filter(BackgroundRun::is_attempt) {
+        if let Some(run) = self.errand.clone().filter(RunDriver::is_attempt) {
             while run.advance() == Progress::More {}
             self.finish_run(true);
         }
@@ -390,7 +419,7 @@ impl<W: World> State<W> {
 
     /// Stops the background run, if any, and clears the queue, because a queued cell would run the stopped one first.
     pub(super) fn stop(&mut self) {
-        let queue = std::mem::take(&mut self.queue);
+        let queue = std::mem::take(self.queue);
         if let Some(cell) = self.finish_run(false) {
             self.sheet.cells[cell].stopped = true;
         }
@@ -403,17 +432,12 @@ impl<W: World> State<W> {
 
     /// Stops a cell, or removes it from the queue.
     pub(super) fn stop_cell(&mut self, cell: usize) {
-        if self.is_running(cell) {
+        if self.read().is_running(cell) {
             self.stop();
         } else {
             let waiting = QueuedAction::Cell(self.sheet.cells[cell].id.clone());
             self.queue.retain(|other| *other != waiting);
         }
-    }
-
-    /// Whether the background run is running this cell.
-    pub(super) fn is_running(&self, cell: usize) -> bool {
-        self.running_cell() == Some(&self.sheet.cells[cell].id)
     }
 
     /// Whether the background run appends at the current position, so that seeking must stop it.
@@ -422,26 +446,18 @@ impl<W: World> State<W> {
         background.is_some_and(|background| matches!(background.task, Task::Cell(..) | Task::Input))
     }
 
-    /// The ID of the cell that is running in the background, if any.
-    pub(super) fn running_cell(&self) -> Option<&String> {
-        match &self.errand.as_ref()?.task {
-            Task::Cell(id, _) => Some(id),
-            _ => None,
-        }
-    }
-
     /// Ends the background run and adopts its result. A partial result is adopted only for a cell or terminal input.
     /// Returns the index of the cell that ran, if it still exists.
     fn finish_run(&mut self, done: bool) -> Option<usize> {
         let background = self.errand.take()?;
-        let going = background.going.take()?;
+        let going = background.going.0.take()?;
         match background.task {
             Task::Cell(id, _) => {
                 if let PendingWork::Attempt(attempt) = going {
                     self.end_attempt(&id, done.then(|| attempt.end()).flatten(), !done);
                     return None;
                 }
-                self.player = going.end();
+                *self.player = going.end();
                 self.sheet.work += 1;
                 self.note_reached();
                 return self.sheet.cells.iter().position(|cell| cell.id == id);
@@ -451,14 +467,14 @@ impl<W: World> State<W> {
                 self.sheet.end_input(self.player.position());
             }
             Task::Input => {
-                self.player = going.end();
+                *self.player = going.end();
                 self.sheet.work += 1;
                 self.sheet.end_input(self.player.position());
             }
             Task::Work(work) if !done => self.sheet.question = Some(Conflict::Unplayed(work)),
             task if !done => self.sheet.notice = Some(Notice::Interrupted(task)),
             Task::Work(notebook) => {
-                self.player = going.end();
+                *self.player = going.end();
                 self.restore_position(&notebook);
             }
             Task::Link(link) => self.adopt_shared_run(&link, going.end()),

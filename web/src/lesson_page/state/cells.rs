@@ -1,11 +1,11 @@
 //! Cells: their text, their status, and how to bring the run to the end of one.
 
 use std::ops::Range;
-use std::rc::Rc;
 
+use lesson::internal::{AnyCommand, DynEntry};
 use lesson::{Cell, Entry, Lang, Refusal, Sentence, World};
 
-use super::{QueuedAction, State};
+use super::{QueuedAction, StateMut, StateRef};
 
 /// The learner's copy of a cell.
 #[derive(Clone, Debug, PartialEq)]
@@ -172,17 +172,15 @@ impl CellState {
 }
 
 /// The plan that brings the run to the end of a cell.
-pub(super) struct RunPlan<W: World> {
+pub(super) struct RunPlan {
     /// The position at which it diverges from what was played.
     pub start: usize,
     /// The steps from there: cells' ids, and their commands.
-    pub steps: Vec<(String, Vec<W::Command>)>,
+    pub steps: Vec<(String, Vec<AnyCommand>)>,
 }
 
-impl<W: World> State<W> {
-    /// The status of a cell.
-    #[must_use]
-    pub fn status(&self, cell: usize) -> Status {
+impl StateRef<'_> {
+    pub(crate) fn status(&self, cell: usize) -> Status {
         let state = &self.sheet.cells[cell];
         if self.is_running(cell) {
             return Status::Running;
@@ -232,9 +230,9 @@ impl<W: World> State<W> {
         }
         let last = range
             .clone()
-            .last()
-            .map(|last| &self.player.branch().log()[last].outcome);
-        let refused = matches!(last, Some(Err(refusal)) if !is_expected(refusal, state.recorded()));
+            .next_back()
+            .and_then(|last| self.player.branch().log()[last].refusal());
+        let refused = last.is_some_and(|refusal| !is_expected(refusal, state.recorded()));
         if refused {
             Status::Failed
         } else {
@@ -242,32 +240,29 @@ impl<W: World> State<W> {
         }
     }
 
-    /// The output of a cell's commands on the current branch, up to the current position.
-    #[must_use]
-    pub fn printed(&self, cell: usize) -> Vec<CommandOutput> {
-        self.done(cell).iter().map(|entry| print(entry)).collect()
+    pub(crate) fn printed(&self, cell: usize) -> Vec<CommandOutput> {
+        let log = self.player.branch().log();
+        log.range(self.done(cell)).map(output_of).collect()
     }
 
-    /// A cell's log entries on the current branch, up to the current position.
-    #[must_use]
-    pub fn done(&self, cell: usize) -> &[Rc<Entry<W>>] {
+    /// The indexes of a cell's log entries on the current branch, up to the current position.
+    pub(crate) fn done(&self, cell: usize) -> Range<usize> {
         let Some(range) = self.range_of(&self.sheet.cells[cell].id) else {
-            return &[];
+            return 0..0;
         };
-        let done = range.start..range.end.min(self.player.position()).max(range.start);
-        &self.player.branch().log()[done]
+        range.start..range.end.min(self.player.position()).max(range.start)
     }
 
-    /// The positions that a step occupies on the current branch.
-    #[must_use]
-    pub fn range_of(&self, id: &str) -> Option<Range<usize>> {
+    pub(crate) fn range_of(&self, id: &str) -> Option<Range<usize>> {
         let branch = self.player.branch();
         branch.step_named(id).map(|step| branch.step_range(step))
     }
+}
 
+impl StateMut<'_> {
     /// Plans the run to the end of a cell that is about to run. The matching prefix is reused; the rest is played, and
     /// forks if the branch continued differently. `None` if the cell does not parse.
-    pub(super) fn plan_run_to(&mut self, cell: usize) -> Option<RunPlan<W>> {
+    pub(super) fn plan_run_to(&mut self, cell: usize) -> Option<RunPlan> {
         let state = &mut self.sheet.cells[cell];
         state.failure = None;
         state.took_ms = None;
@@ -297,6 +292,7 @@ impl<W: World> State<W> {
         let position = self.player.position();
         for cell in 0..self.sheet.cells.len() {
             let ended = self
+                .read()
                 .range_of(&self.sheet.cells[cell].id)
                 .is_some_and(|range| range.end <= position);
             self.sheet.cells[cell].reached |= ended;
@@ -314,8 +310,15 @@ pub fn is_expected(refusal: &Refusal, recorded: &str) -> bool {
 
 /// The output of an entry.
 pub fn print<W: World>(entry: &Entry<W>) -> CommandOutput {
-    match &entry.outcome {
-        Ok(_) => CommandOutput::Events(Sentence::new(entry.told(Lang::En), entry.told(Lang::Zh))),
-        Err(refusal) => CommandOutput::Refused(refusal.clone()),
+    output_of(entry)
+}
+
+pub(super) fn output_of(entry: &dyn DynEntry) -> CommandOutput {
+    match entry.refusal() {
+        None => CommandOutput::Events(Sentence::new(
+            entry.output(Lang::En),
+            entry.output(Lang::Zh),
+        )),
+        Some(refusal) => CommandOutput::Refused(refusal.clone()),
     }
 }

@@ -2,9 +2,9 @@
 //!
 //! Everything that can be replayed is replayed. The page lists these commands and marks them in the timeline.
 
-use lesson::{Link, Notebook, Sentence, SkippedCommand, World};
+use lesson::{Link, Notebook, Sentence, SkippedCommand};
 
-use super::State;
+use super::StateMut;
 use super::outputs::differing;
 
 /// A command whose result has changed.
@@ -45,7 +45,7 @@ impl ChangedResult {
     }
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// Compares the shared run on the stage with the outcomes recorded in its link. Returns the position at which it
     /// was shared.
     pub(super) fn compare_link(&mut self, link: &Link) -> usize {
@@ -53,23 +53,24 @@ impl<W: World> State<W> {
         let mut log = self.player.branch().log().iter();
         let (mut position, mut stood) = (0, 0);
         let mut changed = Vec::new();
-        for (i, (action, read)) in link.actions.iter().zip(link.read::<W>()).enumerate() {
+        for (i, action) in link.actions.iter().enumerate() {
             let command = action.command.clone();
-            match read.map(|_| log.next().map(|entry| &entry.outcome)) {
+            let read = self.world_type().parse(&command);
+            match read.map(|_| log.next().map(|entry| entry.refusal())) {
                 Err(error) => changed.push(ChangedResult::left_out(SkippedCommand {
                     branch,
                     position,
                     command,
                     error,
                 })),
-                Ok(outcome) => {
+                Ok(refusal) => {
                     position += 1;
-                    let how = match outcome {
-                        Some(Err(refusal)) if !action.refused => Sentence::new(
+                    let how = match refusal {
+                        Some(Some(refusal)) if !action.refused => Sentence::new(
                             format!("it succeeded before, and is refused now: {refusal}"),
                             format!("当时执行了，现在被拒绝：{}", refusal.message.zh()),
                         ),
-                        Some(Ok(_)) if action.refused => Sentence::new(
+                        Some(None) if action.refused => Sentence::new(
                             "it was refused before, and succeeds now",
                             "当时被拒绝，现在会执行",
                         ),
@@ -105,17 +106,17 @@ impl<W: World> State<W> {
             };
             // It parsed when it was saved, so a parse error is not the learner's typo.
             self.sheet.cells[cell].failure = self.commands_of(cell).err();
-            let start = self.range_of(&saved.id).map_or(0, |range| range.start);
-            let done = self.done(cell);
+            let done = self.read().done(cell);
             let others = match done.len() {
-                ..=MAX_COMPARED => differing(&self.printed(cell), &saved.printed),
+                ..=MAX_COMPARED => differing(&self.read().printed(cell), &saved.printed),
                 _ => Vec::new(),
             };
             let branch = self.player.current();
+            let log = self.player.branch().log();
             let changed = others.into_iter().map(|i| ChangedResult {
                 branch,
-                position: start + i + 1,
-                command: done[i].command.to_string(),
+                position: done.start + i + 1,
+                command: log[done.start + i].command().to_string(),
                 how: Sentence::new("its output has changed", "当时的输出与现在不同"),
             });
             let changed: Vec<ChangedResult> = changed.collect();

@@ -3,9 +3,9 @@
 //! It logs a `World::idle` command five times a second, and merges quiet ones. It starts with your first command. It stops
 //! when you rewind or step by hand, and after five minutes without input.
 
-use lesson::World;
+use lesson::internal::{DynCommand, DynEntry};
 
-use super::{NotebookState, State};
+use super::{NotebookState, StateMut, StateRef};
 
 /// The name of the steps that the clock adds. A terminal shows what happens in them, but not their command.
 pub const IDLE: &str = "idle-time";
@@ -21,7 +21,7 @@ const LINGER_TICKS: u8 = 3;
 /// Whether simulated time passes by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
-    /// The page has no clock: it is a lesson, or its world has no [`World::idle`].
+    /// The page has no clock: it is a lesson, or its world has no [`World::idle`](lesson::World::idle).
     Absent,
     /// Stopped until the learner's next command.
     Held,
@@ -56,11 +56,19 @@ impl NotebookState {
     }
 }
 
-impl<W: World> State<W> {
+impl StateRef<'_> {
+    pub(crate) fn is_idle(&self, position: usize) -> bool {
+        let branch = self.player.branch();
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        begun.last().is_some_and(|step| step.name == IDLE)
+    }
+}
+
+impl StateMut<'_> {
     /// Starts the clock after a learner's command, unless it is paused or the command is for manual stepping.
-    pub(super) fn release_clock(&mut self, command: &W::Command) {
+    pub(super) fn release_clock(&mut self, command: &dyn DynCommand) {
         if let Clock::Held | Clock::Running(_) = self.sheet.clock {
-            self.sheet.clock = match W::pauses_clock(command) {
+            self.sheet.clock = match self.world_type().pauses_clock(command) {
                 true => Clock::Held,
                 false => Clock::Running(0),
             };
@@ -91,9 +99,9 @@ impl<W: World> State<W> {
     /// Logs a wait, merging it into the previous idle command if nothing happened during that one.
     pub(super) fn log_idle(&mut self, ms: u64) {
         let before = self.extendable_idle_ms().filter(|_| self.player.retract());
-        if let Some(command) = W::idle(before.unwrap_or(0) + ms) {
+        if let Some(command) = self.world_type().idle(before.unwrap_or(0) + ms) {
             self.player.run(IDLE, vec![command]);
-            self.sheet.work += u64::from(!self.player.events().iter().all(W::is_quiet));
+            self.sheet.work += u64::from(!self.player.last().is_none_or(is_quiet));
         }
     }
 
@@ -102,16 +110,13 @@ impl<W: World> State<W> {
         let entry = self
             .player
             .last()
-            .filter(|_| self.is_idle(self.player.position()))?;
-        let ms = W::idle_ms(&entry.command)?;
-        (ms < MAX_IDLE_MS && entry.events().iter().all(W::is_quiet)).then_some(ms)
+            .filter(|_| self.read().is_idle(self.player.position()))?;
+        let ms = self.world_type().idle_ms(entry.command())?;
+        (ms < MAX_IDLE_MS && is_quiet(entry)).then_some(ms)
     }
+}
 
-    /// Whether the clock added the command that leads to a position.
-    #[must_use]
-    pub fn is_idle(&self, position: usize) -> bool {
-        let branch = self.player.branch();
-        let begun = &branch.steps()[..branch.steps_begun(position)];
-        begun.last().is_some_and(|step| step.name == IDLE)
-    }
+/// Whether its events only report that time has passed.
+fn is_quiet(entry: &dyn DynEntry) -> bool {
+    (0..entry.event_count()).all(|event| entry.is_quiet(event))
 }

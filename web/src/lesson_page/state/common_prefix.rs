@@ -1,28 +1,28 @@
 //! The common prefix of the run and the cells' current texts, which decides whether a cell is up to date.
 //!
 //! It is recomputed when a text or the run changes, but not on seeking: a cell may hold twenty thousand lines, and
-//! parsing them takes longer than a frame. See [`State::refresh_prefix`].
+//! parsing them takes longer than a frame. See [`StateMut::refresh_prefix`].
 
 use std::ops::Range;
 use std::rc::Rc;
 
-use lesson::{World, parse_script};
+use lesson::internal::{AnyCommand, DynEntry, WorldType};
 
-use super::State;
+use super::StateMut;
 use super::cells::{LEARNER_CELL_PREFIX, Origin, ParseFailure};
 
 /// A cell's text and the result of parsing it.
 #[derive(Clone, Debug)]
-pub(super) struct ParsedCell<W: World> {
+pub(super) struct ParsedCell {
     text: String,
-    commands: Result<Vec<W::Command>, ParseFailure>,
+    commands: Result<Vec<AnyCommand>, ParseFailure>,
 }
 
 /// The common prefix of the texts and the run, as of the last change of either.
-#[derive(Clone, Debug)]
-pub(super) struct PrefixCache<W: World> {
+#[derive(Clone, Debug, Default)]
+pub(super) struct PrefixCache {
     /// The parsed text of each cell.
-    readings: Vec<Rc<ParsedCell<W>>>,
+    readings: Vec<Rc<ParsedCell>>,
     /// For each cell, whether its step was played with the cell's current commands.
     as_played: Vec<bool>,
     /// For each cell whose step is a proper prefix of its commands, the number of those commands.
@@ -31,18 +31,7 @@ pub(super) struct PrefixCache<W: World> {
     cells: usize,
 }
 
-impl<W: World> Default for PrefixCache<W> {
-    fn default() -> Self {
-        Self {
-            readings: Vec::new(),
-            as_played: Vec::new(),
-            cut_short: Vec::new(),
-            cells: 0,
-        }
-    }
-}
-
-impl<W: World> PrefixCache<W> {
+impl PrefixCache {
     /// Whether a cell's step was played with its current text.
     pub(super) fn as_played(&self, cell: usize) -> bool {
         self.as_played.get(cell).is_some_and(|&played| played)
@@ -68,19 +57,19 @@ pub(super) struct CommonPrefix {
     pub position: usize,
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// Recomputes the common prefix after the texts or the run changed. Parses only the changed texts.
     pub(super) fn refresh_prefix(&mut self) {
         let readings = (0..self.sheet.cells.len()).map(|cell| self.parsed_cell(cell));
         self.agreed.readings = readings.collect();
         let as_played = |cell: usize| {
-            let range = self.range_of(&self.sheet.cells[cell].id);
+            let range = self.read().range_of(&self.sheet.cells[cell].id);
             let commands = &self.agreed.readings[cell].commands;
             matches!((range, commands), (Some(range), Ok(commands)) if self.played(&range, commands))
         };
         self.agreed.as_played = (0..self.sheet.cells.len()).map(as_played).collect();
         let cut_short = |cell: usize| {
-            let range = self.range_of(&self.sheet.cells[cell].id)?;
+            let range = self.read().range_of(&self.sheet.cells[cell].id)?;
             let commands = self.agreed.readings[cell].commands.as_ref().ok()?;
             let begun = commands.get(..range.len())?;
             (begun.len() < commands.len() && self.played(&range, begun)).then_some(commands.len())
@@ -90,23 +79,23 @@ impl<W: World> State<W> {
     }
 
     /// A cell's parsed text, from the cache if the text is unchanged.
-    fn parsed_cell(&self, cell: usize) -> Rc<ParsedCell<W>> {
+    fn parsed_cell(&self, cell: usize) -> Rc<ParsedCell> {
         let text = &self.sheet.cells[cell].text;
         let mut known = self.agreed.readings.iter().skip(cell).take(1);
         // Inserting or removing a cell shifts those after it.
         let mut others = self.agreed.readings.iter();
-        let same = |reading: &&Rc<ParsedCell<W>>| reading.text == *text;
+        let same = |reading: &&Rc<ParsedCell>| reading.text == *text;
         match known.find(same).or_else(|| others.find(same)) {
             Some(reading) => reading.clone(),
             None => Rc::new(ParsedCell {
                 text: text.clone(),
-                commands: commands::<W>(text),
+                commands: commands(self.world_type(), text),
             }),
         }
     }
 
     /// The commands of a cell, or its parse error.
-    pub(super) fn commands_of(&self, cell: usize) -> Result<Vec<W::Command>, ParseFailure> {
+    pub(super) fn commands_of(&self, cell: usize) -> Result<Vec<AnyCommand>, ParseFailure> {
         self.parsed_cell(cell).commands.clone()
     }
 
@@ -114,8 +103,7 @@ impl<W: World> State<W> {
     /// are kept; those of a removed cell are not.
     pub(super) fn common_prefix(&self, cells: usize) -> CommonPrefix {
         let branch = self.player.branch();
-        let wanted: Vec<CellCommands<W>> =
-            (0..cells).map(|cell| self.cell_commands(cell)).collect();
+        let wanted: Vec<CellCommands> = (0..cells).map(|cell| self.cell_commands(cell)).collect();
         let mut agreement = CommonPrefix {
             cells: 0,
             position: 0,
@@ -152,37 +140,33 @@ impl<W: World> State<W> {
     }
 
     /// A cell's current commands, or the lesson's original ones if its text does not parse.
-    pub(super) fn cell_commands(&self, cell: usize) -> CellCommands<W> {
+    pub(super) fn cell_commands(&self, cell: usize) -> CellCommands {
         let reading = self.parsed_cell(cell);
         match (&reading.commands, &self.sheet.cells[cell].origin) {
             (Ok(_), _) => CellCommands::Parsed(reading),
             (Err(_), Origin::Lesson { input, .. }) => {
-                CellCommands::Original(commands::<W>(input).unwrap_or_default())
+                CellCommands::Original(commands(self.world_type(), input).unwrap_or_default())
             }
             (Err(_), Origin::Learner { .. }) => CellCommands::Original(Vec::new()),
         }
     }
 
-    fn played(&self, range: &Range<usize>, commands: &[W::Command]) -> bool {
-        let log = &self.player.branch().log()[range.clone()];
-        log.len() == commands.len()
-            && log
-                .iter()
-                .zip(commands)
-                .all(|(entry, command)| entry.command == *command)
+    fn played(&self, range: &Range<usize>, commands: &[AnyCommand]) -> bool {
+        let log = self.player.branch().log().range(range.clone());
+        range.len() == commands.len() && matching(log, commands) == commands.len()
     }
 }
 
 /// The commands that a cell is to run.
-pub(super) enum CellCommands<W: World> {
+pub(super) enum CellCommands {
     /// Its parsed text.
-    Parsed(Rc<ParsedCell<W>>),
+    Parsed(Rc<ParsedCell>),
     /// The lesson's own commands.
-    Original(Vec<W::Command>),
+    Original(Vec<AnyCommand>),
 }
 
-impl<W: World> CellCommands<W> {
-    pub(super) fn commands(&self) -> &[W::Command] {
+impl CellCommands {
+    pub(super) fn commands(&self) -> &[AnyCommand] {
         match self {
             CellCommands::Parsed(reading) => reading.commands.as_deref().unwrap_or_default(),
             CellCommands::Original(commands) => commands,
@@ -191,7 +175,7 @@ impl<W: World> CellCommands<W> {
 }
 
 /// Cells without commands match anything.
-fn skip_empty<W: World>(agreement: &mut CommonPrefix, wanted: &[CellCommands<W>]) {
+fn skip_empty(agreement: &mut CommonPrefix, wanted: &[CellCommands]) {
     while wanted
         .get(agreement.cells)
         .is_some_and(|wanted| wanted.commands().is_empty())
@@ -200,9 +184,23 @@ fn skip_empty<W: World>(agreement: &mut CommonPrefix, wanted: &[CellCommands<W>]
     }
 }
 
+/// The number of leading entries that have these commands.
+pub(super) fn matching<'a>(
+    log: impl Iterator<Item = &'a dyn DynEntry>,
+    commands: &[AnyCommand],
+) -> usize {
+    let pairs = log.zip(commands);
+    pairs
+        .take_while(|(entry, command)| entry.command() == command.as_ref())
+        .count()
+}
+
 /// Parses a cell's text.
-pub(super) fn commands<W: World>(text: &str) -> Result<Vec<W::Command>, ParseFailure> {
-    parse_script::<W>(text).map_err(|script| {
+pub(super) fn commands(
+    world_type: &dyn WorldType,
+    text: &str,
+) -> Result<Vec<AnyCommand>, ParseFailure> {
+    world_type.parse_script(text).map_err(|script| {
         let span =
             script.at.start + script.error.span.start..script.at.start + script.error.span.end;
         ParseFailure {

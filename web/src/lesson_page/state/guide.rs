@@ -6,10 +6,11 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use lesson::{Block, Challenge, Lesson, Prose, SavedAttempt, StartingPoint, Verdict, World};
+use lesson::internal::{AnyCommand, AnyJudging, DynEntry};
+use lesson::{Block, Challenge, Lesson, Prose, SavedAttempt, StartingPoint, Verdict};
 
 use super::sections::{Section, button_of, sections};
-use super::{Clock, State};
+use super::{Clock, StateMut};
 
 /// Real milliseconds for which the stage shows the result of a command, or a brief phase.
 const HOLD_MS: u32 = 1_000;
@@ -104,7 +105,7 @@ impl Guide {
     }
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     pub(super) fn guide(&mut self, message: GuideMessage) {
         let (guide, lesson) = (&mut self.sheet.guide, &self.sheet.lesson);
         match message {
@@ -124,18 +125,18 @@ impl<W: World> State<W> {
 
     /// The positions of a cell's commands in the script.
     fn scripted(&self, cell: &str) -> std::ops::Range<usize> {
-        let script = self.script.player();
+        let script = self.script.run();
         let step = script.branch().step_named(cell);
         step.map_or(0..0, |step| script.branch().step_range(step))
     }
 
-    fn scripted_commands(&self, cell: &str) -> Vec<W::Command> {
-        let entries = self.script.log()[self.scripted(cell)].iter();
-        entries.map(|entry| entry.command.clone()).collect()
+    fn scripted_commands(&self, cell: &str) -> Vec<AnyCommand> {
+        let entries = self.script.log().range(self.scripted(cell));
+        entries.map(|entry| entry.command().boxed()).collect()
     }
 
     /// Runs commands as a step named after a cell. The clock waits for the learner's next command.
-    fn run_for_guide(&mut self, cell: &str, commands: Vec<W::Command>) {
+    fn run_for_guide(&mut self, cell: &str, commands: Vec<AnyCommand>) {
         self.stop();
         self.sheet.hold_clock();
         self.player.run(cell, commands);
@@ -149,8 +150,8 @@ impl<W: World> State<W> {
     fn play_step(&mut self, cell: String) {
         self.stop();
         let (range, step) = (self.scripted(&cell), self.scripted_commands(&cell));
-        let scripted = self.script.player().world_at(0, range.start);
-        let mut commands = self.player.world().preparation(&scripted, &step);
+        let scripted = self.script.run().world_at(0, range.start);
+        let mut commands = self.player.world().preparation(&*scripted, step.clone());
         self.sheet.guide.prepared = commands.len();
         commands.extend(step.into_iter().take(1));
         self.run_for_guide(&cell, commands);
@@ -182,7 +183,7 @@ impl<W: World> State<W> {
                 FRAME_MS
             };
         } else if let Some(next) = playing.left.pop_front() {
-            self.player.act(self.script.log()[next].command.clone());
+            self.player.act(self.script.log()[next].command().boxed());
             self.sheet.work += 1;
             playing.frames = 0;
             playing.delay_ms = if playing.left.is_empty() {
@@ -202,7 +203,8 @@ impl<W: World> State<W> {
     }
 
     fn start_exercise(&mut self, id: &str) {
-        let Some(StartingPoint::Cell(cell)) = self.challenge(id).map(|it| it.from.clone()) else {
+        let Some(StartingPoint::Cell(cell)) = self.sheet.challenge(id).map(|it| it.from.clone())
+        else {
             return;
         };
         if let Some(attempt) = self.sheet.attempts.get_mut(id) {
@@ -237,11 +239,11 @@ impl<W: World> State<W> {
         let mut run = String::new();
         for at in start..self.player.position() {
             let entry = &self.player.branch().log()[at];
-            if entry.outcome.is_ok() {
-                if self.is_idle(at + 1) {
+            if !entry.is_refused() {
+                if self.read().is_idle(at + 1) {
                     run.push_str(SavedAttempt::CLOCK_MARK);
                 }
-                run.push_str(&format!("{}\n", entry.command));
+                run.push_str(&format!("{}\n", entry.command()));
             }
         }
         Some(run)
@@ -251,11 +253,12 @@ impl<W: World> State<W> {
     fn judge_exercise(&mut self) {
         let judged = self.exercise().and_then(|(challenge, start)| {
             let branch = self.player.branch();
-            let own = (start..self.player.position()).filter(|at| !self.is_idle(at + 1));
-            let log = own.map(|at| &*branch.log()[at]);
-            let log = log.filter(|entry| entry.outcome.is_ok()).cloned().collect();
-            let (start, world) = (branch.world_at(start), self.player.world().clone());
-            let verdict = challenge.judge_state(start, world, log).ok()?;
+            let own = (start..self.player.position()).filter(|at| !self.read().is_idle(at + 1));
+            let log = own.map(|at| &branch.log()[at]);
+            let accepted = log.filter(|entry| !entry.is_refused());
+            let log = accepted.map(DynEntry::boxed).collect();
+            let (start, world) = (branch.world_at(start), self.player.world().boxed());
+            let verdict = AnyJudging::verdict_on_state(challenge, start, world, log).ok()?;
             let id = challenge.id.clone();
             Some(ExerciseVerdict { id, verdict })
         });

@@ -3,11 +3,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lesson::{World, parse_script};
+use lesson::internal::{AnyCommand, DynCommand, WorldType};
 use serde::{Deserialize, Serialize};
 
 use super::background_run::{PendingWork, QueuedAction};
-use super::{NotebookState, ParseFailure, State, Task};
+use super::{NotebookState, ParseFailure, StateMut, Task};
 
 /// Text that was entered at a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,9 +58,18 @@ impl Echo {
     /// A longer command is shown in its canonical spelling.
     const BYTES_MAX: usize = 2_000;
 
-    fn new<W: World>(position: usize, command: &W::Command, typed: &str) -> Echo {
+    fn new(
+        world_type: &dyn WorldType,
+        position: usize,
+        command: &dyn DynCommand,
+        typed: &str,
+    ) -> Echo {
         let line = command.to_string();
-        Echo::of_line(position, W::without_file(&line).unwrap_or(line), typed)
+        Echo::of_line(
+            position,
+            world_type.without_file(&line).unwrap_or(line),
+            typed,
+        )
     }
 
     fn of_line(position: usize, line: String, typed: &str) -> Echo {
@@ -87,8 +96,8 @@ impl Echo {
 const REJECTED_MAX: usize = 100;
 
 /// The commands in a pasted text. In a transcript, where commands follow a prompt, the other lines are output and are skipped.
-fn commands_of<W: World>(text: &str) -> Vec<&str> {
-    let commands: Vec<Range<usize>> = W::commands(text);
+fn commands_of<'a>(world_type: &dyn WorldType, text: &'a str) -> Vec<&'a str> {
+    let commands: Vec<Range<usize>> = world_type.commands(text);
     let mut commands: Vec<&str> = commands.into_iter().map(|at| &text[at]).collect();
     if commands.first().is_some_and(|first| has_prompt(first)) {
         commands.retain(|command| has_prompt(command));
@@ -104,17 +113,22 @@ fn has_prompt(line: &str) -> bool {
 }
 
 /// Parses one command and addresses it to `client`, unless it names another client or applies to the whole world.
-fn parse<W: World>(text: &str, client: Option<&str>) -> Result<Vec<W::Command>, ParseFailure> {
-    let parsed = super::common_prefix::commands::<W>(text);
-    let has_no_client = |command| W::client_of(command).is_none();
+fn parse(
+    world_type: &dyn WorldType,
+    text: &str,
+    client: Option<&str>,
+) -> Result<Vec<AnyCommand>, ParseFailure> {
+    let parsed = super::common_prefix::commands(world_type, text);
+    let has_no_client = |command: &AnyCommand| world_type.client_of(command.as_ref()).is_none();
     let is_global = parsed.as_ref().is_ok_and(|it| it.iter().all(has_no_client));
     let bare = text.strip_prefix("$ ").unwrap_or(text);
     let client = client.filter(|_| !is_global && !bare.starts_with('@'));
-    let addressed = client.and_then(|client| parse_script::<W>(&format!("@{client} {bare}")).ok());
+    let addressed =
+        client.and_then(|client| world_type.parse_script(&format!("@{client} {bare}")).ok());
     addressed.map_or(parsed, Ok)
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// Runs each command of the input, after any background run. Like a shell, it continues past a line that does not
     /// parse. If a multi-line command such as a program does not parse, it runs nothing, so that the learner can fix
     /// the text.
@@ -126,8 +140,8 @@ impl<W: World> State<W> {
         let start = self.player.position();
         let mut rejected = Vec::new();
         let mut steps = Vec::new();
-        for text in commands_of::<W>(&input.text) {
-            match parse::<W>(text, input.client.as_deref()) {
+        for text in commands_of(self.world_type(), &input.text) {
+            match parse(self.world_type(), text, input.client.as_deref()) {
                 Ok(commands) => {
                     let typed = if commands.len() == 1 { text } else { "" };
                     steps.extend(commands.into_iter().map(|it| (it, typed)));
@@ -157,31 +171,34 @@ impl<W: World> State<W> {
     /// Runs a line from a control on the stage. It belongs to no cell, so it stays when cells are run again.
     pub(super) fn act(&mut self, line: &str) {
         // A stage emits only lines that parse. Any refusal is recorded in the log.
-        if let Ok(command) = line.parse() {
+        if let Ok(command) = self.world_type().parse(line) {
             self.run_own(vec![(command, "")]);
         }
     }
 
     /// In a playground, continues the latest command if it has paused.
     pub(super) fn continue_paused(&mut self) {
-        let Some(command) = self.player.last().map(|it| it.command.clone()) else {
+        let Some(command) = self.player.last().map(|entry| entry.command().boxed()) else {
             return;
         };
-        if self.sheet.lesson.is_blank() && self.player.world().has_paused(&command) {
-            self.sheet.running = vec![Echo::new::<W>(self.player.position() + 1, &command, "")];
+        if self.sheet.lesson.is_blank() && self.player.world().has_paused(&*command) {
+            let position = self.player.position() + 1;
+            self.sheet.running = vec![Echo::new(self.world_type(), position, &*command, "")];
             let going = PendingWork::repeating(self.player.clone(), command);
             self.start_run(Task::Input, going);
         }
     }
 
     /// Runs commands, each with the text that was typed for it, if any.
-    fn run_own(&mut self, commands: Vec<(W::Command, &str)>) {
+    fn run_own(&mut self, commands: Vec<(AnyCommand, &str)>) {
         let Some((last, _)) = commands.last() else {
             return;
         };
-        self.release_clock(last);
+        self.release_clock(last.as_ref());
+        let world_type = self.world_type();
         let positions = (self.player.position() + 1..).zip(&commands);
-        let echoes = positions.map(|(at, (command, typed))| Echo::new::<W>(at, command, typed));
+        let echoes = positions
+            .map(|(at, (command, typed))| Echo::new(world_type, at, command.as_ref(), typed));
         self.sheet.running = echoes.collect();
         let steps = commands
             .into_iter()

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use lesson::{Link, Notebook, Sentence, World};
+use lesson::{Link, Notebook, Sentence};
 
 use super::cells::{CellState, LEARNER_CELL_PREFIX, Origin, Status};
-use super::{Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, State};
+use super::{
+    Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, StateMut,
+};
 use crate::lesson_page::axis::AxisMode;
 use crate::stages::{RunScript, Variation};
 
@@ -292,7 +294,7 @@ impl NotebookState {
             Message::Close => self.drawer = None,
             // The clock's pause button is in the terminal, which an embedded page does not show.
             Message::Embed => (self.is_embedded, self.clock) = (true, Clock::Absent),
-            _ => unreachable!("`State::update` handles the messages about the run"),
+            _ => unreachable!("`StateMut::dispatch` handles the messages about the run"),
         }
     }
 
@@ -332,15 +334,9 @@ impl NotebookState {
     }
 }
 
-impl<W: World> State<W> {
-    /// Applies a message. An attempt that consists of commands is judged before this returns.
-    pub fn update(&mut self, message: Message) {
-        self.dispatch(message);
-        self.finish_attempt();
-    }
-
-    /// Like [`State::update`], but a long attempt is left to run in the background.
-    pub(crate) fn dispatch(&mut self, message: Message) {
+impl StateMut<'_> {
+    /// Applies a message. A long attempt is left to run in the background.
+    pub(super) fn dispatch(&mut self, message: Message) {
         // The timer stops only after the next render, so one more tick may follow a pause.
         if matches!(message, Message::Tick) && !self.sheet.playing {
             return;
@@ -379,7 +375,7 @@ impl<W: World> State<W> {
             }
             Message::Switch(branch) => self.switch(branch),
             Message::Beside(branch) => {
-                self.sheet.beside = branch.filter(|&branch| branch < self.player.branches().len())
+                self.sheet.beside = branch.filter(|&branch| branch < self.player.branches().count())
             }
             Message::Rename(branch, name) => {
                 self.sheet.work += u64::from(self.player.rename(branch, name.trim()));
@@ -397,7 +393,7 @@ impl<W: World> State<W> {
             Message::Ran(ms) => self.on_run_finished(ms),
             Message::Fix(cell, command, lines) => self.fix(cell, command, &lines),
             Message::Took(cell, ms) => {
-                if !matches!(self.status(cell), Status::Running | Status::Queued) {
+                if !matches!(self.read().status(cell), Status::Running | Status::Queued) {
                     self.sheet.cells[cell].took_ms = Some(ms);
                 }
             }
@@ -439,7 +435,7 @@ impl<W: World> State<W> {
             Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
             Message::Act(line) => self.act(&line),
             Message::Enter(input) => self.enter(&input),
-            Message::Reparse => self.agreed = Default::default(),
+            Message::Reparse => *self.agreed = Default::default(),
             Message::Elapse(ms) => self.elapse(ms),
             Message::Guide(message) => self.guide(message),
             Message::Recover(notebook) => self.recover(&notebook),
@@ -492,7 +488,7 @@ impl<W: World> State<W> {
     }
 
     fn switch(&mut self, branch: usize) {
-        if branch < self.player.branches().len() {
+        if branch < self.player.branches().count() {
             let was = self.player.current();
             self.player.switch(branch);
             if self.sheet.beside == Some(branch) {
@@ -503,17 +499,17 @@ impl<W: World> State<W> {
 
     fn undo(&mut self) {
         // Undoing a command also removes the idle time after it.
-        while self.is_idle(self.player.position()) && self.player.retract() {}
+        while self.read().is_idle(self.player.position()) && self.player.retract() {}
         self.player.undo();
         // Undo may have removed the branch shown beside this one.
-        let branches = self.player.branches().len();
+        let branches = self.player.branches().count();
         self.sheet.beside = self.sheet.beside.filter(|&branch| branch < branches);
         self.sheet.work += 1;
     }
 
     fn fix(&mut self, cell: usize, command: usize, lines: &str) {
         let mut text = self.sheet.cells[cell].text.clone();
-        if let Some(range) = W::commands(&text).get(command).cloned() {
+        if let Some(range) = self.world_type().commands(&text).get(command).cloned() {
             text.replace_range(range, lines);
             self.sheet.edit(cell, text);
             self.run_cell(cell);

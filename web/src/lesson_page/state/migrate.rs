@@ -14,28 +14,32 @@
 //! The page asks which to keep only if both the learner and the lesson changed the commands of one cell. A solved challenge
 //! stays solved.
 
-use lesson::{Fork, Notebook, SavedBranch, SavedStep, World, parse_script};
+use lesson::internal::{AnyCommand, WorldType};
+use lesson::{Fork, Notebook, SavedBranch, SavedStep};
 
-use super::State;
+use super::StateMut;
 
 /// The name prefix of a branch that holds an earlier script. A number follows.
 pub const EARLIER: &str = "earlier ";
 
 /// One command of a script.
-struct Line<'a, W: World> {
+struct Line<'a> {
     /// The step, which is named after its cell.
     step: &'a str,
     text: &'a str,
     /// `None` if it no longer parses.
-    command: Option<W::Command>,
+    command: Option<AnyCommand>,
 }
 
-fn lines<W: World>(branch: &SavedBranch) -> Vec<Line<'_, W>> {
+fn lines<'a>(world_type: &dyn WorldType, branch: &'a SavedBranch) -> Vec<Line<'a>> {
     let mut lines = Vec::new();
     for step in &branch.steps {
-        lines.extend(W::commands(&step.script).into_iter().map(|at| {
+        lines.extend(world_type.commands(&step.script).into_iter().map(|at| {
             let text = &step.script[at];
-            let command = parse_script::<W>(text).ok().and_then(|mut it| it.pop());
+            let command = world_type
+                .parse_script(text)
+                .ok()
+                .and_then(|mut it| it.pop());
             Line {
                 step: &step.name,
                 text,
@@ -47,9 +51,9 @@ fn lines<W: World>(branch: &SavedBranch) -> Vec<Line<'_, W>> {
 }
 
 /// Groups lines into steps. The first step is marked as a continuation if its name is `continued`.
-fn steps<W: World>(lines: &[Line<'_, W>], continued: Option<&str>) -> Vec<SavedStep> {
+fn steps(lines: &[Line<'_>], continued: Option<&str>) -> Vec<SavedStep> {
     let groups = lines.chunk_by(|a, b| a.step == b.step).enumerate();
-    let step = |(i, group): (usize, &[Line<'_, W>])| SavedStep {
+    let step = |(i, group): (usize, &[Line<'_>])| SavedStep {
         name: group[0].step.to_owned(),
         continues: i == 0 && continued == Some(group[0].step),
         script: group.iter().flat_map(|line| [line.text, "\n"]).collect(),
@@ -57,10 +61,10 @@ fn steps<W: World>(lines: &[Line<'_, W>], continued: Option<&str>) -> Vec<SavedS
     groups.map(step).collect()
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// The current script as a saved first branch.
     fn saved_script(&self) -> SavedBranch {
-        self.script.player().save().swap_remove(0)
+        self.script.run().save().swap_remove(0)
     }
 
     /// Whether the learner and the lesson have both changed the commands of one cell.
@@ -68,8 +72,9 @@ impl<W: World> State<W> {
         let Some(saved) = work.branches.first() else {
             return false;
         };
+        let world_type = self.world_type();
         let script = self.saved_script();
-        let (was, is) = (lines::<W>(saved), lines::<W>(&script));
+        let (was, is) = (lines(world_type, saved), lines(world_type, &script));
         work.cells.iter().any(|cell| {
             let was = was.iter().filter(|line| line.step == cell.id);
             // The cell may have been split since, in which case its commands continue in the next one.
@@ -89,11 +94,21 @@ impl<W: World> State<W> {
         let Some(saved) = work.branches.first().filter(|main| main.from.is_none()) else {
             return migrated;
         };
+        let world_type = self.world_type();
         let script = self.saved_script();
-        let (was, mut is) = (lines::<W>(saved), lines::<W>(&script));
+        let (was, mut is) = (lines(world_type, saved), lines(world_type, &script));
         // The first line says which world the run began with.
-        let first = self.script.log().first().map(|it| it.command.to_string());
-        let first = first.map(|line| work.start::<W>(self.sheet.lesson.seed).signed(line));
+        let first = self
+            .script
+            .log()
+            .iter()
+            .next()
+            .map(|entry| entry.command().to_string());
+        let first = first.map(|line| {
+            world_type
+                .notebook_start(work, self.sheet.lesson.seed)
+                .signed(line)
+        });
         if let Some((line, first)) = is.first_mut().zip(first.as_ref()) {
             line.text = first;
         }
@@ -109,7 +124,7 @@ impl<W: World> State<W> {
         let same = same.count();
         migrated.branches[0].steps = steps(&is, None);
         let rest = &was[same..];
-        let is_own = |line: &Line<'_, W>| self.sheet.lesson.block(line.step).is_none();
+        let is_own = |line: &Line<'_>| self.sheet.lesson.block(line.step).is_none();
         if same == is.len() && rest.iter().all(is_own) {
             migrated.branches[0].steps.extend(steps(rest, None));
         } else if !rest.is_empty() {

@@ -1,26 +1,12 @@
 //! Pauses playback once at each unanswered prediction, so that the question comes before its result. An embedded page
 //! shows no questions, so it neither pauses nor hides anything.
 
-use lesson::{Answer, Block, Predict, World};
+use lesson::{Answer, Block, Predict};
 
-use super::State;
+use super::{StateMut, StateRef};
 
-impl<W: World> State<W> {
-    /// Pauses before an unanswered prediction, the first time the run would pass it. Returns whether it paused.
-    pub(super) fn stops_to_ask(&mut self) -> bool {
-        let Some(id) = self.question_ahead() else {
-            return false;
-        };
-        self.sheet.asked.push(id.clone());
-        self.sheet.asking = Some(id);
-        self.sheet.playing = false;
-        true
-    }
-
-    /// The position at which the lesson's run would reveal the answer to the next unanswered prediction. The timeline
-    /// hides everything from there on.
-    #[must_use]
-    pub fn unseen(&self) -> Option<usize> {
+impl StateRef<'_> {
+    pub(crate) fn unseen(&self) -> Option<usize> {
         let branch = self.player.branch();
         if self.player.current() != 0 || self.sheet.is_embedded {
             return None;
@@ -44,18 +30,7 @@ impl<W: World> State<W> {
             })
     }
 
-    /// The unanswered prediction between the current position and the next cell, unless playback has already paused at
-    /// it.
-    fn question_ahead(&self) -> Option<String> {
-        let (branch, position) = (self.player.branch(), self.player.position());
-        let mut open = self.open_here().filter(|_| position < branch.len());
-        open.find(|predict| !self.sheet.asked.contains(&predict.id))
-            .map(|predict| predict.id.clone())
-    }
-
-    /// The IDs of the learner's current question and of the item on the stage that it is about.
-    #[must_use]
-    pub fn looks_at(&self) -> Option<(String, String)> {
+    pub(crate) fn looks_at(&self) -> Option<(String, String)> {
         let mut open = self.open_here();
         let predict = open.find(|predict| match &self.sheet.asking {
             Some(asking) => predict.id == *asking,
@@ -89,5 +64,28 @@ impl<W: World> State<W> {
             }
             _ => None,
         })
+    }
+}
+
+impl StateMut<'_> {
+    /// Pauses before an unanswered prediction, the first time the run would pass it. Returns whether it paused.
+    pub(super) fn stops_to_ask(&mut self) -> bool {
+        let Some(id) = self.question_ahead() else {
+            return false;
+        };
+        self.sheet.asked.push(id.clone());
+        self.sheet.asking = Some(id);
+        self.sheet.playing = false;
+        true
+    }
+
+    /// The unanswered prediction between the current position and the next cell, unless playback has already paused at
+    /// it.
+    fn question_ahead(&self) -> Option<String> {
+        let (branch, position) = (self.player.branch(), self.player.position());
+        let state = self.read();
+        let mut open = state.open_here().filter(|_| position < branch.len());
+        open.find(|predict| !self.sheet.asked.contains(&predict.id))
+            .map(|predict| predict.id.clone())
     }
 }

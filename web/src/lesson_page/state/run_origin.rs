@@ -1,10 +1,9 @@
 //! Determines where the run on the stage came from, so that the page can tell the learner.
 
-use std::rc::Rc;
+use lesson::internal::DynEntry;
+use lesson::{Block, Cell, ChallengeKind};
 
-use lesson::{Block, Cell, ChallengeKind, Entry, World};
-
-use super::{EARLIER, State};
+use super::{EARLIER, StateMut, StateRef};
 
 /// The origin of the run on the stage, at the current position.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,10 +25,8 @@ pub enum RunOrigin {
 /// The name of the step that a link adds.
 pub(super) const SHARED: &str = "shared";
 
-impl<W: World> State<W> {
-    /// The origin of the run on the stage.
-    #[must_use]
-    pub fn whose(&self) -> RunOrigin {
+impl StateRef<'_> {
+    pub(crate) fn whose(&self) -> RunOrigin {
         let (branch, position) = (self.player.branch(), self.player.position());
         if let Some(id) = self
             .sheet
@@ -68,18 +65,38 @@ impl<W: World> State<W> {
             return 0;
         }
         let log = self.player.branch().log().iter();
-        let same = |(entry, script): &(&Rc<Entry<W>>, &Rc<Entry<W>>)| {
-            Rc::ptr_eq(entry, script) || entry.command == script.command
+        let same = |(entry, script): &(&dyn DynEntry, &dyn DynEntry)| {
+            entry.is_shared_with(*script) || entry.command() == script.command()
         };
-        log.zip(self.script.log()).take_while(same).count()
+        log.zip(self.script.log().iter()).take_while(same).count()
     }
 
+    /// The position of the lesson's run after a cell; 0 if it has none of that name.
+    pub(super) fn end_of(&self, cell: &str) -> usize {
+        let script = &self.player.branches()[0];
+        script
+            .step_named(cell)
+            .map_or(0, |step| script.step_range(step).end)
+    }
+
+    fn is_at_start_of(&self, id: &str) -> bool {
+        let start = self
+            .sheet
+            .challenge(id)
+            .map(|challenge| self.start_of(challenge));
+        self.player.current() == 0 && start == Some(self.player.position())
+    }
+}
+
+impl StateMut<'_> {
     /// Returns to the lesson's run, at the position where it was left.
     pub(super) fn back_to_lesson(&mut self) {
-        let at = match self.whose() {
+        let at = match self.read().whose() {
             RunOrigin::Start(id) | RunOrigin::Try(id) => self.end_before(&id),
-            RunOrigin::Lesson | RunOrigin::Shared | RunOrigin::Own(_) => self.fork_position(),
-            RunOrigin::Earlier => self.fork_position().min(self.player.position()),
+            RunOrigin::Lesson | RunOrigin::Shared | RunOrigin::Own(_) => {
+                self.read().fork_position()
+            }
+            RunOrigin::Earlier => self.read().fork_position().min(self.player.position()),
         };
         self.sheet.working = None;
         self.player.switch(0);
@@ -105,37 +122,24 @@ impl<W: World> State<W> {
             Block::Cell(Cell { id, .. }) => Some(id.as_str()),
             _ => None,
         });
-        cells.last().map_or(0, |cell| self.end_of(cell))
-    }
-
-    /// The position of the lesson's run after a cell; 0 if it has none of that name.
-    pub(super) fn end_of(&self, cell: &str) -> usize {
-        let script = &self.player.branches()[0];
-        script
-            .step_named(cell)
-            .map_or(0, |step| script.step_range(step).end)
+        cells.last().map_or(0, |cell| self.read().end_of(cell))
     }
 
     /// Shows a challenge's starting state when the learner starts working on it, unless the stage shows an attempt at
     /// it.
     pub(super) fn work_on(&mut self, id: &str) {
         let is_new = self.sheet.working.as_deref() != Some(id);
-        let Some(challenge) = self.challenge(id).filter(|_| is_new).cloned() else {
+        let Some(challenge) = self.sheet.challenge(id).filter(|_| is_new).cloned() else {
             return;
         };
         if self.errand.is_some() || matches!(challenge.work, ChallengeKind::Program { .. }) {
             return;
         }
         self.sheet.working = Some(id.to_string());
-        if self.whose() != RunOrigin::Try(id.to_string()) {
-            let start = self.start_of(&challenge);
+        if self.read().whose() != RunOrigin::Try(id.to_string()) {
+            let start = self.read().start_of(&challenge);
             self.player.switch(0);
             self.player.seek(start);
         }
-    }
-
-    fn is_at_start_of(&self, id: &str) -> bool {
-        let start = self.challenge(id).map(|challenge| self.start_of(challenge));
-        self.player.current() == 0 && start == Some(self.player.position())
     }
 }

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use lesson::{
-    Block, Branch, Fork, Link, LinkError, ParseError, Player, Replay, SavedBranch, SavedStep, World,
-};
+use lesson::internal::{AnyBranch, AnyCommand, AnyPlayer, AnyReplay, WorldType};
+use lesson::{Block, Fork, Link, LinkError, SavedBranch, SavedStep};
 
 use super::background_run::{PendingWork, QueuedAction};
+use super::common_prefix::matching;
 use super::run_origin::SHARED;
-use super::{NotebookState, Notice, State, Task};
+use super::{NotebookState, Notice, StateMut, Task};
 use crate::stages::{RunScript, Variation};
 
 impl NotebookState {
@@ -21,7 +21,7 @@ impl NotebookState {
     }
 }
 
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// Opens a shared run next to the existing branches, forking where it differs. Queued if a background run is in
     /// progress.
     pub(super) fn open_link(&mut self, link: &Rc<Link>) {
@@ -29,11 +29,12 @@ impl<W: World> State<W> {
             self.queue.push(QueuedAction::Link(link.clone()));
             return;
         }
+        let world_type = self.world_type();
         // A link in which no command parses cannot be opened.
-        let mut commands: Vec<W::Command> = link.read::<W>().into_iter().flatten().collect();
+        let mut commands = readable_commands(world_type, link);
         let seed = Some(link.seed).filter(|&seed| seed != self.sheet.lesson.seed);
-        match link.commands::<W>() {
-            Err(error) if commands.is_empty() || link.world != W::NAME => {
+        match world_type.link_commands(link) {
+            Err(error) if commands.is_empty() || link.world != world_type.name() => {
                 self.sheet.notice = Some(Notice::BadLink(error))
             }
             _ if link.seed != self.sheet.lesson.seed && self.sheet.lesson.is_blank() => {
@@ -43,7 +44,7 @@ impl<W: World> State<W> {
             _ if !self.sheet.uses_seed(link.seed) => {
                 self.sheet.notice = Some(Notice::OtherSeed(link.seed))
             }
-            _ if seed.is_none() && link.start::<W>() != self.player.start() => {
+            _ if seed.is_none() && *world_type.link_start(link) != *self.player.start() => {
                 self.open_in_other_world(link, &commands)
             }
             _ => {
@@ -53,9 +54,7 @@ impl<W: World> State<W> {
                     (None, Some(seed)) => player.fork_with_seed(seed),
                     (branch, _) => player.switch(branch.unwrap_or(0)),
                 }
-                let log = player.branch().log().iter();
-                let same = log.zip(&commands).take_while(|(e, c)| e.command == **c);
-                let known = same.count();
+                let known = matching(player.branch().log().iter(), &commands);
                 let mut steps = vec![(SHARED.to_owned(), commands.split_off(known))];
                 steps.retain(|(_, commands)| !commands.is_empty());
                 let task = Task::Link(link.clone());
@@ -66,10 +65,9 @@ impl<W: World> State<W> {
 
     /// Opens a shared run whose initial world is that of an earlier release. The lesson is replayed in that world too,
     /// so that the run can fork from it.
-    fn open_in_other_world(&mut self, link: &Rc<Link>, commands: &[W::Command]) {
-        let mut saved = self.script.player().save();
-        let script = self.script.log().iter().map(|entry| &entry.command);
-        let known = script.zip(commands).take_while(|(a, b)| a == b).count();
+    fn open_in_other_world(&mut self, link: &Rc<Link>, commands: &[AnyCommand]) {
+        let mut saved = self.script.run().save();
+        let known = matching(self.script.log().iter(), commands);
         let rest = commands[known..].iter();
         let step = SavedStep {
             name: SHARED.to_owned(),
@@ -88,7 +86,7 @@ impl<W: World> State<W> {
                 steps: vec![step],
             });
         }
-        match Replay::of_kept(link.start(), &saved) {
+        match AnyReplay::of_kept(self.world_type().link_start(link), &saved) {
             Ok(kept) => {
                 let task = Task::Link(link.clone());
                 self.start_run(task, PendingWork::Saved(Box::new(kept.rehearsal)));
@@ -99,15 +97,15 @@ impl<W: World> State<W> {
 
     /// Adopts a replayed shared run, and reports the results that have changed since it was shared. Work with a
     /// different initial world is set aside and can be restored.
-    pub(super) fn adopt_shared_run(&mut self, link: &Link, mut player: Player<W>) {
-        if player.start() != self.player.start() {
-            let commands: Vec<W::Command> = link.read::<W>().into_iter().flatten().collect();
+    pub(super) fn adopt_shared_run(&mut self, link: &Link, mut player: AnyPlayer) {
+        if *player.start() != *self.player.start() {
+            let commands = readable_commands(self.world_type(), link);
             player.switch(branch_starting_with(&player, &commands, None).unwrap_or(0));
             if self.sheet.work > 0 {
-                self.sheet.before = Some(Rc::new(self.notebook()));
+                self.sheet.before = Some(Rc::new(self.read().notebook()));
             }
         }
-        self.player = player;
+        *self.player = player;
         self.sheet.work += 1;
         self.sheet.visited = Some(self.sheet.work);
         let position = self.compare_link(link);
@@ -118,27 +116,34 @@ impl<W: World> State<W> {
     }
 }
 
+/// The commands of a link that parse.
+fn readable_commands(world_type: &dyn WorldType, link: &Link) -> Vec<AnyCommand> {
+    let actions = link.actions.iter();
+    actions
+        .filter_map(|action| world_type.parse(&action.command).ok())
+        .collect()
+}
+
 /// The branch that begins with these commands, on the lesson's seed or another.
-fn branch_starting_with<W: World>(
-    player: &Player<W>,
-    commands: &[W::Command],
+fn branch_starting_with(
+    player: &AnyPlayer,
+    commands: &[AnyCommand],
     seed: Option<u64>,
 ) -> Option<usize> {
-    let has_them = |branch: &Branch<W>| {
-        let log = branch.log().iter().map(|entry| &entry.command);
-        branch.seed() == seed && log.take(commands.len()).eq(commands)
+    let has_them = |branch: &AnyBranch| {
+        branch.seed() == seed && matching(branch.log().iter(), commands) == commands.len()
     };
     player.branches().iter().position(has_them)
 }
 
 /// Runs that the page generates.
-impl<W: World> State<W> {
+impl StateMut<'_> {
     /// The current run with one line changed.
     pub(super) fn varied(&self, Variation { name, at, line }: Variation) -> RunScript {
         let branch = self.player.branch();
         let written = |i: usize| match i == at {
             true => line.clone(),
-            false => branch.log()[i].command.to_string(),
+            false => branch.log()[i].command().to_string(),
         };
         let steps = branch.steps().iter().enumerate().map(|(step, named)| {
             let lines = branch.step_range(step).map(written).collect();
@@ -157,7 +162,7 @@ impl<W: World> State<W> {
         let steps: Result<Vec<_>, LinkError> = run
             .steps
             .iter()
-            .map(|(name, lines)| Ok((name.clone(), parse_lines(lines)?)))
+            .map(|(name, lines)| Ok((name.clone(), parse_lines(self.world_type(), lines)?)))
             .collect();
         let steps = match steps {
             Ok(steps) => steps,
@@ -166,15 +171,15 @@ impl<W: World> State<W> {
                 return;
             }
         };
-        let commands: Vec<&W::Command> = steps.iter().flat_map(|(_, commands)| commands).collect();
+        let commands: Vec<&AnyCommand> = steps.iter().flat_map(|(_, commands)| commands).collect();
         let same = self.player.branches().iter().position(|branch| {
             let log = branch.log();
             branch.seed() == self.player.branch().seed()
-                && log.len() == commands.len()
+                && branch.len() == commands.len()
                 && log
                     .iter()
                     .zip(&commands)
-                    .all(|(entry, &command)| entry.command == *command)
+                    .all(|(entry, &command)| entry.command() == command.as_ref())
         });
         match same {
             Some(branch) => {
@@ -190,12 +195,12 @@ impl<W: World> State<W> {
     }
 
     /// Adopts a generated run after it has been played.
-    pub(super) fn adopt_generated_run(&mut self, run: &RunScript, player: Player<W>) {
+    pub(super) fn adopt_generated_run(&mut self, run: &RunScript, player: AnyPlayer) {
         let was = self.player.current();
-        let count = self.player.branches().len();
-        self.player = player;
+        let count = self.player.branches().count();
+        *self.player = player;
         self.sheet.work += 1;
-        if self.player.branches().len() > count {
+        if self.player.branches().count() > count {
             // If the name is taken, this branch keeps its default name.
             self.player.rename(count, &run.name);
         }
@@ -204,16 +209,16 @@ impl<W: World> State<W> {
     }
 }
 
-fn parse_lines<C: std::str::FromStr<Err = ParseError>>(
-    lines: &[String],
-) -> Result<Vec<C>, LinkError> {
+fn parse_lines(world_type: &dyn WorldType, lines: &[String]) -> Result<Vec<AnyCommand>, LinkError> {
     let numbered = lines.iter().enumerate();
     let read = |(i, line): (usize, &String)| {
-        line.parse().map_err(|error| LinkError::NoCommand {
-            line: i + 1,
-            command: line.clone(),
-            error,
-        })
+        world_type
+            .parse(line)
+            .map_err(|error| LinkError::NoCommand {
+                line: i + 1,
+                command: line.clone(),
+                error,
+            })
     };
     numbered.map(read).collect()
 }

@@ -2,15 +2,14 @@
 
 use std::rc::Rc;
 
-use lesson::{
-    Compatibility, Diagnostic, Entry, LinkError, Notebook, Replay, RestoreError, SavedBranch, World,
-};
+use lesson::internal::{AnyReplay, DynEntry};
+use lesson::{Compatibility, Diagnostic, LinkError, Notebook, RestoreError, SavedBranch};
 
 use super::background_run::PendingWork;
 use super::cells::as_error;
 use super::changed::ChangedResult;
-use super::{State, Task};
-use crate::lesson_page::Script;
+use super::{StateMut, StateRef, Task};
+use crate::lesson_page::script::AnyScript;
 
 /// A notice about the learner's work as a whole.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,16 +60,8 @@ pub enum Conflict {
     Crashed(Rc<Notebook>),
 }
 
-impl<W: World> State<W> {
-    /// The notebook as Markdown.
-    #[must_use]
-    pub fn markdown(&self) -> String {
-        self.notebook().to_markdown(&self.sheet.lesson)
-    }
-
-    /// All of the learner's work, for storage and export.
-    #[must_use]
-    pub fn notebook(&self) -> Notebook {
+impl StateRef<'_> {
+    pub(crate) fn notebook(&self) -> Notebook {
         let printed = |cell| self.saved_output(cell);
         self.sheet
             .notebook(self.saved_run(), self.unplayed(), &printed)
@@ -78,11 +69,12 @@ impl<W: World> State<W> {
 
     /// A cell's output in English. It is formatted at every save, and may have thousands of lines.
     fn saved_output(&self, cell: usize) -> String {
-        let text = |entry: &Rc<Entry<W>>| match entry.outcome {
-            Ok(_) => entry.printed(),
-            Err(_) => as_error(&entry.printed()),
+        let text = |entry: &dyn DynEntry| match entry.is_refused() {
+            false => entry.printed(),
+            true => as_error(&entry.printed()),
         };
-        let texts: Vec<String> = self.done(cell).iter().map(text).collect();
+        let done = self.player.branch().log().range(self.done(cell));
+        let texts: Vec<String> = done.map(text).collect();
         texts.join("\n")
     }
 
@@ -92,10 +84,10 @@ impl<W: World> State<W> {
         if let Some(work) = self.unplayed() {
             return (work.branches.clone(), work.branch, work.position);
         }
-        let player = &self.player;
-        let only_script = player.branches().len() == 1
+        let player = self.player;
+        let only_script = player.branches().count() == 1
             && player.len() == self.script.len()
-            && player.start() == W::new(self.sheet.lesson.seed);
+            && *player.start() == *player.world_type().new_world(self.sheet.lesson.seed);
         let branches = match only_script {
             true => Vec::new(),
             false => player.save(),
@@ -105,16 +97,15 @@ impl<W: World> State<W> {
 
     /// Opened work whose run has not been replayed yet.
     fn unplayed(&self) -> Option<&Rc<Notebook>> {
-        match (&self.errand, &self.sheet.question) {
-            (Some(background), _) => match &background.task {
-                Task::Work(work) => Some(work),
-                _ => None,
-            },
-            (None, Some(Conflict::Unplayed(work) | Conflict::Crashed(work))) => Some(work),
+        match (self.task, &self.sheet.question) {
+            (Some(Task::Work(work)), _)
+            | (None, Some(Conflict::Unplayed(work) | Conflict::Crashed(work))) => Some(work),
             _ => None,
         }
     }
+}
 
+impl StateMut<'_> {
     /// Opens a notebook of this lesson, or shows why it cannot be opened.
     pub(super) fn open(&mut self, notebook: &Rc<Notebook>) {
         match notebook.fit(&self.sheet.lesson) {
@@ -152,7 +143,7 @@ impl<W: World> State<W> {
     /// is none or `coming` is the same. A notebook that was only viewed does not displace the work that it had
     /// replaced.
     fn set_work_aside(&mut self, coming: Option<&Notebook>) -> Option<Rc<Notebook>> {
-        let work = Rc::new(self.notebook());
+        let work = Rc::new(self.read().notebook());
         if !self.sheet.has_new_work(&work)
             || coming.is_some_and(|coming| coming.is_same_work(&work))
         {
@@ -168,8 +159,8 @@ impl<W: World> State<W> {
     pub(super) fn reseed(&mut self, seed: u64) -> Option<Rc<Notebook>> {
         let replaced = self.set_work_aside(None);
         let lesson = Rc::new(self.sheet.lesson.with_seed(seed));
-        let script = Script::of(&lesson);
-        let old = std::mem::replace(self, Self::new(lesson, script)).sheet;
+        *self.script = AnyScript::of(self.world_type(), &lesson);
+        let old = self.reset(lesson);
         (self.sheet.work, self.sheet.axis, self.sheet.before) = (old.work, old.axis, old.before);
         replaced
     }
@@ -189,7 +180,7 @@ impl<W: World> State<W> {
 
     /// Handles work saved by another tab. Continuing here would overwrite it, so the learner is asked first.
     pub(super) fn on_saved_elsewhere(&mut self, notebook: &Rc<Notebook>) {
-        if !self.notebook().is_same_work(notebook) {
+        if !self.read().notebook().is_same_work(notebook) {
             self.sheet.question = Some(Conflict::Elsewhere(notebook.clone()));
         } else if let Some(Conflict::Elsewhere(_)) = self.sheet.question {
             self.sheet.question = None;
@@ -206,9 +197,8 @@ impl<W: World> State<W> {
     }
 
     fn load_texts(&mut self, notebook: &Notebook) {
-        let mut fresh = Self::new(self.sheet.lesson.clone(), self.script.clone());
-        fresh.sheet.load_texts(notebook, &mut self.sheet);
-        *self = fresh;
+        let mut old = self.reset(self.sheet.lesson.clone());
+        self.sheet.load_texts(notebook, &mut old);
     }
 
     /// Replays the run of a notebook whose texts are already loaded.
@@ -218,7 +208,10 @@ impl<W: World> State<W> {
             self.restore_position(notebook);
             return;
         }
-        match Replay::of_kept(notebook.start(self.sheet.lesson.seed), &notebook.branches) {
+        let start = self
+            .world_type()
+            .notebook_start(notebook, self.sheet.lesson.seed);
+        match AnyReplay::of_kept(start, &notebook.branches) {
             Ok(kept) => {
                 let stood = notebook.position;
                 self.sheet.missing = stood - kept.position(notebook.branch, stood);
@@ -233,7 +226,7 @@ impl<W: World> State<W> {
 
     /// Restores the saved branch and position, once a notebook's run has been replayed.
     pub(super) fn restore_position(&mut self, notebook: &Notebook) {
-        if notebook.branch < self.player.branches().len() {
+        if notebook.branch < self.player.branches().count() {
             self.player.switch(notebook.branch);
         }
         let position = notebook.position - self.sheet.missing;
@@ -249,7 +242,7 @@ impl<W: World> State<W> {
     /// Resets the page to the lesson's original state. Accepted answers are kept, and the previous work is set aside and can
     /// be restored.
     pub(super) fn start_over(&mut self) {
-        let notebook = Rc::new(self.notebook());
+        let notebook = Rc::new(self.read().notebook());
         // Starting over twice in a row does not displace the work that the first time set aside.
         let earlier = self
             .sheet
@@ -264,7 +257,7 @@ impl<W: World> State<W> {
             .clone()
             .filter(|_| !self.sheet.is_kept());
         let (work, axis) = (self.sheet.work, self.sheet.axis);
-        *self = Self::new(self.sheet.lesson.clone(), self.script.clone());
+        self.reset(self.sheet.lesson.clone());
         self.sheet.axis = axis;
         self.sheet.work = work + 1;
         self.sheet.question = question;

@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use labs::shuffle::ShuffleWorld;
-use lesson::Lesson;
+use lesson::{Lesson, World};
 
-use super::*;
+use crate::lesson_page::Script;
+use crate::lesson_page::state::*;
 use crate::stages::{RunScript, Variation};
 
 mod background_runs;
@@ -478,8 +479,7 @@ fn messages_in_any_order_never_lose_the_lessons_own_run() {
                 "seed {seed}: {message:?} lost the script"
             );
             let mut afresh = state.clone();
-            afresh.agreed = PrefixCache::default();
-            afresh.refresh_prefix();
+            afresh.update(Message::Reparse);
             assert_eq!(
                 statuses(&state),
                 statuses(&afresh),

@@ -162,7 +162,7 @@ fn a_refusal_that_the_lesson_shows_is_no_failure() {
 #[test]
 fn the_timeline_hides_what_would_answer_an_open_question() {
     let mut state = read(ASKS);
-    let end = state.end_of("a");
+    let end = state.range_of("a").unwrap().end;
     assert_eq!(state.unseen(), Some(end));
     state.update(Message::Answer("first".into(), "0.25".into()));
     assert_eq!(state.unseen(), Some(end), "the second one is open");

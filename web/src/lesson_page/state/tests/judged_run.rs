@@ -59,7 +59,7 @@ fn a_long_attempt_is_judged_in_the_background_and_a_stopped_one_changes_nothing(
     send(&mut state, Message::Run(1));
     let before = state.player.world().clone();
     state.update(Message::EditAttempt("rare".into(), "crash 5".into()));
-    state.dispatch(Message::Try("rare".into()));
+    internal::dispatch(&mut state, Message::Try("rare".into()));
     let background = state.errand.clone().expect("200 seeds take long");
     assert_eq!(background.advance(), Progress::More);
     assert!(state.sheet.attempts["rare"].judging.is_some());
@@ -81,7 +81,8 @@ fn the_stage_shows_the_seed_that_failed_also_after_a_reload_and_in_a_link() {
     let mut state = lesson_of::<RaftWorld>(SEEDS);
     attempt(&mut state, "rare", "crash 5");
     assert_eq!(state.whose(), RunOrigin::Try("rare".into()));
-    assert_ne!(state.seed(), 7, "the lesson's own seed passes");
+    let seed = state.player.branch().seed().unwrap_or(7);
+    assert_ne!(seed, 7, "the lesson's own seed passes");
     let (world, log) = (state.player.world(), &[]);
     let run = JudgedRun {
         start: world,
@@ -92,7 +93,7 @@ fn the_stage_shows_the_seed_that_failed_also_after_a_reload_and_in_a_link() {
     assert_eq!(leader.value, Value::Missing);
 
     let file = Notebook::parse(&state.markdown(), "seeds.md").unwrap();
-    let link = Link::of(&state.player, state.seed());
+    let link = Link::of(&state.player, seed);
     for message in [
         Message::Open(Rc::new(file)),
         Message::OpenLink(Rc::new(link)),

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use lesson::{Notebook, World};
+use lesson::Notebook;
 
 use super::*;
 

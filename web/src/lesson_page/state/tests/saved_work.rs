@@ -246,7 +246,7 @@ fn a_shared_run_opens_beside_what_there_is() {
 /// For each command whose result changed: its position, its text and the notice's key words.
 fn changed(state: &State<ShuffleWorld>) -> Vec<(usize, &str, &str)> {
     let changed = state.sheet.changed_in(state.player.current());
-    let words = |how: &'static [&str], it: &super::super::ChangedResult| {
+    let words = |how: &'static [&str], it: &ChangedResult| {
         let found = how.iter().find(|how| it.how.en().contains(**how));
         *found.unwrap_or_else(|| panic!("{it:?}"))
     };

@@ -1,0 +1,125 @@
+//! A [`State`](super::State) without its world's type. The page's logic is written for these two views, so it is compiled once.
+//!
+//! A method without docs is that of `State`.
+
+use std::rc::Rc;
+
+use lesson::Lesson;
+use lesson::internal::{AnyPlayer, AnyWorld, WorldType};
+
+use super::{Clock, NotebookState, PrefixCache, QueuedAction, RunDriver, Task};
+use crate::lesson_page::script::AnyScript;
+
+/// The fields of a state, for reading.
+pub(crate) struct StateRef<'a> {
+    pub(crate) sheet: &'a NotebookState,
+    pub(crate) player: &'a AnyPlayer,
+    pub(super) script: &'a AnyScript,
+    /// The task of the background run.
+    pub(super) task: Option<&'a Task>,
+    pub(super) queue: &'a [QueuedAction],
+    pub(super) agreed: &'a PrefixCache,
+}
+
+/// The fields of a state, for changing.
+pub(super) struct StateMut<'a> {
+    pub sheet: &'a mut NotebookState,
+    pub player: &'a mut AnyPlayer,
+    pub script: &'a mut AnyScript,
+    pub errand: &'a mut Option<RunDriver>,
+    pub queue: &'a mut Vec<QueuedAction>,
+    pub agreed: &'a mut PrefixCache,
+}
+
+impl StateMut<'_> {
+    pub(super) fn read(&self) -> StateRef<'_> {
+        StateRef {
+            sheet: self.sheet,
+            player: self.player,
+            script: self.script,
+            task: self.errand.as_ref().map(|background| &background.task),
+            queue: self.queue,
+            agreed: self.agreed,
+        }
+    }
+
+    pub(super) fn world_type(&self) -> &'static dyn WorldType {
+        self.player.world_type()
+    }
+
+    /// Takes a new sheet and a player at the script's start to the lesson's initial state.
+    pub(super) fn begin(&mut self) {
+        self.player.next_step();
+        if self.sheet.lesson.laboratory && self.world_type().idle(1).is_some() {
+            self.sheet.clock = Clock::Held;
+        }
+        self.note_reached();
+        self.refresh_prefix();
+    }
+
+    /// Returns to the initial state of a lesson, whose script is the current one. Returns the previous sheet.
+    pub(super) fn reset(&mut self, lesson: Rc<Lesson>) -> NotebookState {
+        let old = std::mem::replace(self.sheet, NotebookState::new(lesson));
+        *self.player = self.script.run().clone();
+        *self.errand = None;
+        self.queue.clear();
+        *self.agreed = PrefixCache::default();
+        self.begin();
+        old
+    }
+}
+
+impl StateRef<'_> {
+    pub(crate) fn step(&self) -> (usize, usize) {
+        let branch = self.player.branch();
+        let begun = branch.steps()[..branch.steps_begun(self.player.position())]
+            .iter()
+            .rev();
+        let here = begun
+            .filter_map(|step| {
+                self.sheet
+                    .lesson
+                    .cells()
+                    .position(|cell| cell.id == step.name)
+            })
+            .next();
+        (
+            here.map_or(0, |cell| cell + 1),
+            self.sheet.lesson.cells().count(),
+        )
+    }
+
+    pub(crate) fn neighbour(&self) -> Option<(usize, usize, AnyWorld)> {
+        let branch = self.sheet.beside?;
+        let position = self
+            .player
+            .position()
+            .min(self.player.branches()[branch].len());
+        Some((branch, position, self.player.world_at(branch, position)))
+    }
+
+    pub(crate) fn difference(&self) -> Option<usize> {
+        self.player
+            .first_difference(self.player.current(), self.sheet.beside?)
+    }
+
+    pub(crate) fn consequence(&self) -> Option<usize> {
+        self.player
+            .first_consequence(self.player.current(), self.sheet.beside?)
+    }
+
+    /// The seed of the run on the stage.
+    pub(crate) fn seed(&self) -> u64 {
+        self.player
+            .branch()
+            .seed()
+            .unwrap_or(self.sheet.lesson.seed)
+    }
+
+    pub(crate) fn step_ends(&self) -> Vec<usize> {
+        let branch = self.player.branch();
+        (0..branch.steps().len())
+            .map(|step| branch.step_range(step).end)
+            .collect()
+    }
+}
