@@ -96,7 +96,9 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 22] = [
+const NON_ENGINES: [&str; 24] = [
+    "shell",
+    "subject-site",
     "world-kit",
     "stage-kit",
     "test-kit",
@@ -216,6 +218,11 @@ fn dependencies_point_one_way() {
             "etcd" => BTreeSet::from(["mvcc", "wal"]),
             "world-kit" => BTreeSet::from(["lesson"]),
             "stage-kit" => BTreeSet::from(["charts", "lesson"]),
+            // It knows no subject and no engine, so that `serve` can show one subject before the others compile.
+            "shell" => BTreeSet::from(["charts", "lesson", "stage-kit", "world-kit"]),
+            "subject-site" => ending("-stage")
+                .chain(["lesson", "shell", "stage-kit"])
+                .collect(),
             "test-kit" => BTreeSet::from(["lesson", "stage-kit", "world-kit"]),
             // Its worlds accept etcdctl commands too.
             "operations-world" => engines
@@ -258,6 +265,7 @@ fn dependencies_point_one_way() {
                     "lesson",
                     "labs",
                     "charts",
+                    "shell",
                     "stage-kit",
                     "trace-worker",
                     "history-worker",
@@ -326,6 +334,7 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
         .filter(|(name, _)| {
             ![
                 "web",
+                "shell",
                 "worker",
                 "trace-worker",
                 "history-worker",
@@ -345,7 +354,7 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
             .collect();
         assert!(
             found.is_empty(),
-            "{name} needs {found:?}: only web, the stages and the workers know the browser"
+            "{name} needs {found:?}: only the shell, web, the stages and the workers know the browser"
         );
     }
 }
@@ -485,7 +494,12 @@ fn read_if_there(file: &Path) -> String {
 /// A non-Rust file is in use if another file names it: a page its picture, a script its helper, a test its golden file.
 #[test]
 fn no_picture_helper_or_golden_file_is_dead() {
-    let pages = [files("web/src", ".rs"), files("web/static", "")].concat();
+    let pages = [
+        files("web/src", ".rs"),
+        files("crates/shell/src", ".rs"),
+        files("web/static", ""),
+    ]
+    .concat();
     // Skip installed packages in subfolders.
     let mut scripts = files("tests/e2e", ".mjs");
     scripts.retain(|file| file.parent() == Some(&root().join("tests/e2e")));
@@ -583,14 +597,14 @@ fn only_one_module_asks_for_the_browser_s_storage() {
         .iter()
         .any(|name| text.contains(name))
     };
-    let asking: Vec<String> = ["web/src", "subjects", "crates/stage-kit"]
+    let asking: Vec<String> = ["web/src", "crates/shell", "subjects", "crates/stage-kit"]
         .map(|folder| files(folder, ".rs"))
         .concat()
         .iter()
         .filter(|file| asks(file))
         .map(|file| shown(file))
         .collect();
-    assert_eq!(asking, ["web/src/storage.rs"]);
+    assert_eq!(asking, ["crates/shell/src/storage.rs"]);
 }
 
 #[test]

@@ -1,22 +1,20 @@
 //! The root components, one for each part of the program, so that a lesson page does not download the laboratories.
 
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-use lesson::World;
+use shell::internal::{Start, data_block, report_panics};
 use yew::prelude::*;
 
 use crate::lab::load::LoadPage;
 use crate::lab::shuffle::ShufflePage;
-#[cfg(all(target_arch = "wasm32", feature = "csr"))]
-use crate::lesson_page::{EarlyInput, Script};
-use crate::lesson_page::{SharedSession, StaticHtml, lesson_page};
+use crate::lesson_page::{SharedSession, StaticHtml};
 use crate::page::{Assets, Page, Route};
 use crate::site::reference::ReferencePage;
-use crate::site::{
-    HomePage, RestoreOffer, UpdateOffer, glossary_page, laboratories_page, not_found_page,
-    page_header,
-};
+use crate::site::{HomePage, glossary_page, laboratories_page, not_found_page};
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-use crate::stages::Stage;
+use crate::stages::{ForShell, Stage, workshop};
+
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
+pub use shell::internal::hydrate;
 
 /// Properties of a page's root component, from the pre-renderer or the program.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -65,19 +63,12 @@ pub struct LessonProps {
 /// A lesson on its world's stage. It renders its own page header, which shows the lesson's steps.
 #[component]
 pub fn LessonApp(props: &LessonProps) -> Html {
-    let LessonProps {
-        page,
-        assets,
-        shared,
-        stills,
-    } = props;
-    html! {
-        <>
-            { lesson_page(page, assets, shared.as_ref(), stills) }
-            <RestoreOffer lang={page.lang} lesson={page.lesson().id.clone()} />
-            <UpdateOffer page={page.clone()} assets={assets.clone()} />
-        </>
-    }
+    shell::internal::lesson_app(&shell::internal::LessonProps {
+        page: props.page.for_shell(),
+        assets: props.assets.clone(),
+        shared: props.shared.clone().map(|shared| shared.0),
+        stills: props.stills.0.clone(),
+    })
 }
 
 /// The shuffle laboratory.
@@ -118,11 +109,12 @@ pub fn RaftLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
 }
 
 fn with_layout(page: &Page, assets: &Assets, main: Html) -> Html {
+    let page = page.for_shell();
     html! {
         <>
-            { page_header(page, assets, html! {}) }
+            { shell::internal::page_header(&page, assets, html! {}) }
             <div id="main" tabindex="-1">{ main }</div>
-            <UpdateOffer page={page.clone()} assets={assets.clone()} />
+            <shell::internal::UpdateOffer {page} assets={assets.clone()} />
         </>
     }
 }
@@ -130,74 +122,24 @@ fn with_layout(page: &Page, assets: &Assets, main: Html) -> Html {
 /// Starts a lesson on its world's stage.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson<R: Stage>(props: AppProps) {
-    wasm_bindgen_futures::spawn_local(play_and_render::<R>(props, hydrate::<LessonApp>));
+    start::<R>(props, Start::HYDRATE);
 }
 
 /// Like [`start_lesson`], for a page pre-rendered by an older program: re-renders everything but the static content.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson_rerendered<R: Stage>(props: AppProps) {
-    let draw = |mut props: LessonProps| {
-        props.stills = StaticHtml::of_this_page();
-        mount::<LessonApp>(props, |page| {
-            page.render();
-        });
-    };
-    wasm_bindgen_futures::spawn_local(play_and_render::<R>(props, draw));
+    start::<R>(props, Start::RERENDER);
 }
 
-/// Plays a lesson in slices, then renders it. Until then the pre-rendered HTML stays on the page.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-async fn play_and_render<R: Stage>(
-    AppProps { page, assets }: AppProps,
-    draw: impl FnOnce(LessonProps),
-) {
-    let lesson = page.lesson();
-    // The loader has reported a failed download, and the page stays readable.
-    if !crate::lesson_page::load_initial_parts::<R::World>(lesson).await {
-        return;
-    }
-    let script = match lesson.world == R::World::NAME {
-        true => Some(Script::in_slices(lesson).await),
-        false => None,
-    };
-    let shared = script
-        .clone()
-        .map(|script| SharedSession::staged::<R>(lesson.clone(), script, data_block("staging")));
-    draw(LessonProps {
-        page,
+fn start<R: Stage>(AppProps { page, assets }: AppProps, start: Start) {
+    crate::lesson_page::judge::install();
+    shell::internal::start_lesson::<ForShell<R>>(
+        page.for_shell(),
         assets,
-        shared,
-        stills: StaticHtml::default(),
-    });
-    if let Some(script) = script {
-        script.work_out().await;
-    }
-}
-
-/// Hydrates the pre-rendered page and replays any input received before that.
-#[cfg(all(target_arch = "wasm32", feature = "csr"))]
-pub fn hydrate<Root: BaseComponent>(props: Root::Properties) {
-    mount::<Root>(props, |page| {
-        page.hydrate();
-    });
-}
-
-#[cfg(all(target_arch = "wasm32", feature = "csr"))]
-fn mount<Root: BaseComponent>(props: Root::Properties, draw: impl FnOnce(yew::Renderer<Root>)) {
-    let root = gloo_utils::document()
-        .get_element_by_id("app")
-        .expect("the shell has an element with id app");
-    let typed = EarlyInput::find();
-    draw(yew::Renderer::<Root>::with_root_and_props(root, props));
-    wasm_bindgen_futures::spawn_local(async move {
-        // Effects have run by then: saved work is on the page.
-        gloo_timers::future::TimeoutFuture::new(0).await;
-        typed.again();
-        // `static/waiting.js` has buffered the presses made before hydration.
-        if let Ok(answers) = web_sys::Event::new("lockstep-answers") {
-            let _ = gloo_utils::window().dispatch_event(&answers);
-        }
-    });
+        workshop::draw::<R>,
+        start,
+    );
 }
 
 /// Reads the current page's data and asset locations, and installs the hook that reports panics.
@@ -207,20 +149,11 @@ fn mount<Root: BaseComponent>(props: Root::Properties, draw: impl FnOnce(yew::Re
 /// build.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn read_page_props() -> AppProps {
-    crate::site::failure::install_panic_hook(|| data_block::<Assets>("assets").version);
+    report_panics();
     AppProps {
         page: data_block("page"),
         assets: data_block("assets"),
     }
-}
-
-#[cfg(all(target_arch = "wasm32", feature = "csr"))]
-fn data_block<T: serde::de::DeserializeOwned>(id: &str) -> T {
-    let text = gloo_utils::document()
-        .get_element_by_id(id)
-        .and_then(|element| element.text_content())
-        .unwrap_or_else(|| panic!("the page has no data block `{id}`"));
-    crate::page_data::read(&text).unwrap_or_else(|error| panic!("data block `{id}`: {error}"))
 }
 
 // Former names, kept for compatibility.

@@ -3,16 +3,14 @@
 //! A page is a pure function of its data ([`page::Page`]). The pre-renderer writes that data into the page and renders
 //! it natively; the app reads it back and hydrates the same tree. What only the browser knows (saved work, the theme,
 //! the link's hash) is read in effects, after hydration.
+//!
+//! The lesson page and the header are in the crate [`shell`], which knows no subject. This crate adds the list of stages,
+//! the workshops, the laboratories and the pages around the lessons.
+
+pub use shell::{by_id, frame, optional, page_data, storage, strings};
 
 pub mod app;
-pub mod by_id;
-pub mod frame;
-pub mod optional;
 pub mod page;
-pub mod page_data;
-pub mod storage;
-pub mod strings;
-mod travel;
 
 pub mod lab;
 pub mod lesson_page;

@@ -2,6 +2,7 @@
 
 use lesson::{Glossary, Lesson, Summary, World as _};
 use serde::{Deserialize, Serialize};
+use shell::internal::{laboratories_title, path_of, site_name, to_root};
 use std::mem;
 use std::rc::Rc;
 
@@ -10,6 +11,12 @@ use crate::lab::load::state::Results;
 use crate::site::reference::Manual;
 use crate::site::swatch::Swatch;
 use crate::strings::Lang;
+
+pub use shell::internal::{
+    Assets, Starter, language_folder, lesson_path, playground_path, reference_path,
+};
+
+mod for_shell;
 
 /// A page of the site: everything its first frame depends on.
 ///
@@ -75,15 +82,6 @@ pub enum Route {
     NotFound,
 }
 
-/// An example that a click runs in a terminal.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Starter {
-    /// The label of its button.
-    pub label: String,
-    /// Its commands.
-    pub script: String,
-}
-
 impl PartialEq for Page {
     fn eq(&self, other: &Page) -> bool {
         let same = match (&self.place, &other.place) {
@@ -133,13 +131,7 @@ impl Route {
             _ if self.is_history_laboratory() => HISTORY_PATH.to_string(),
             _ if self.is_raft_laboratory() => RAFT_PATH.to_string(),
             Route::Home { .. } => String::new(),
-            Route::Lesson { lesson } | Route::Playground { lesson, .. } => {
-                match lesson.laboratory {
-                    true if lesson.is_blank() => playground_path(&lesson.world),
-                    true => format!("lab/{}/", lesson.id),
-                    false => lesson_path(&lesson.id),
-                }
-            }
+            Route::Lesson { lesson } | Route::Playground { lesson, .. } => path_of(lesson),
             Route::Reference { manual } => reference_path(&manual.world),
             Route::Laboratory => "lab/shuffle/".to_string(),
             Route::LoadLaboratory { .. } => LOAD_PATH.to_string(),
@@ -183,41 +175,9 @@ pub(crate) const HISTORY_PATH: &str = "lab/history/";
 /// The path of the Raft laboratory.
 pub(crate) const RAFT_PATH: &str = "lab/raft/";
 
-/// The folder of a language's pages. A site in one language has them at its root.
-#[must_use]
-pub fn language_folder(summary: &Summary, lang: Lang) -> &'static str {
-    match summary.only_language() {
-        Some(_) => "",
-        None => lang.say("", "zh/"),
-    }
-}
-
-/// A lesson's path, relative to the language's root.
-#[must_use]
-pub fn lesson_path(id: &str) -> String {
-    format!("lessons/{id}/")
-}
-
-/// The path of a world's playground.
-#[must_use]
-pub fn playground_path(world: &str) -> String {
-    format!("play/{world}/")
-}
-
-/// The path of the picture that a world's playground opens with.
-pub(crate) fn example_path(world: &str) -> String {
-    format!("play/{world}/example.svg")
-}
-
 /// The path of a lesson's thumbnail, relative to the site's root: it has no text, so the languages share it.
 pub(crate) fn thumbnail_path(id: &str) -> String {
     format!("lessons/{id}/thumbnail.svg")
-}
-
-/// The path of a world's command reference.
-#[must_use]
-pub fn reference_path(world: &str) -> String {
-    format!("play/{world}/reference/")
 }
 
 impl Page {
@@ -242,10 +202,7 @@ impl Page {
     /// The relative path from this page to the site's root: `./`, `../`, `../../`.
     #[must_use]
     pub fn to_root(&self) -> String {
-        match self.path().matches('/').count() {
-            0 => "./".to_string(),
-            depth => "../".repeat(depth),
-        }
+        to_root(&self.path())
     }
 
     /// A relative link to a path of this page's language.
@@ -267,34 +224,14 @@ impl Page {
     /// The title of the list of laboratories. A course lists only its playgrounds there.
     #[must_use]
     pub fn laboratories_title(&self) -> &'static str {
-        match self.summary.course {
-            Some(_) => self.lang.say("Playgrounds", "演练场"),
-            None => self.lang.say("Laboratories", "实验室"),
-        }
+        laboratories_title(&self.summary, self.lang)
     }
 
     /// The name of the site: a course's title, or Lockstep.
     #[must_use]
     pub fn site_name(&self) -> &str {
-        let course = self.summary.course.as_ref();
-        course.map_or("Lockstep", |course| self.lang.of(&course.title).as_str())
+        site_name(&self.summary, self.lang)
     }
-}
-
-/// The hashed paths, from the site's root, of the files that a running page loads. Only the pre-renderer knows the
-/// files that `<head>` loads.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Assets {
-    /// The worker that runs compiled experiments.
-    pub worker: String,
-    /// The worker that runs a learner's own program.
-    pub script_worker: String,
-    /// The worker that reads and analyses traces.
-    pub trace_worker: String,
-    /// The search index; fetched at the first search.
-    pub search: String,
-    /// The site's version, which changes whenever any of its content does.
-    pub version: String,
 }
 
 // Former names, kept for compatibility.

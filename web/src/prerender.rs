@@ -1,45 +1,40 @@
 //! Renders pages to HTML natively.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::io;
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
 
 use labs::raft::RaftWorld;
-use lesson::{Block, Book, Diagnostic, Lesson, Staging, Summary, World};
-use yew::{BaseComponent, LocalServerRenderer};
+use lesson::{Block, Book, Lesson, Staging, Summary, World};
+use shell::internal::{
+    Document, StageRenderer, Template, example_path, has_thumbnail, read_book, read_text, rendered,
+    search_path, without_descriptions,
+};
 
-use crate::app::{AppProps, LaboratoryApp, LessonApp, LessonProps, LoadLaboratoryApp, SiteApp};
+use crate::app::{AppProps, LaboratoryApp, LoadLaboratoryApp, SiteApp};
 use crate::by_id::ById;
 use crate::lab::load::state::Results;
-use crate::lesson_page::{Script, SharedSession, StaticHtml, is_program};
+use crate::lesson_page::is_program;
 use crate::page::{self, Assets, Page, Route};
 use crate::page_data;
 use crate::site::laboratories::{HISTORY, HISTORY_ABOUT, RAFT, RAFT_ABOUT};
 use crate::site::reference::gather as reference;
 use crate::site::search::gather::gather;
 use crate::site::swatch::Swatch;
-use crate::stages::{ShuffleStage, Stage, Visitor, with_stage};
+use crate::stages::{ForShell, ShuffleStage, Stage, Visitor, with_stage, workshop};
 use crate::strings::Lang;
 
-mod manifest;
-pub use manifest::Manifest;
+pub use shell::internal::{Manifest, markdown, not_found, offline};
 
 mod head;
-use head::{description, escape, title};
-
-pub mod not_found;
-pub mod offline;
-
-mod poster;
+#[cfg(test)]
+mod tests;
 
 /// Everything that the site is rendered from.
 pub struct Site {
-    shell: String,
-    files: Manifest,
-    assets: Assets,
+    template: Template,
     book: Arc<Book>,
     /// The curriculum without the texts that only home shows.
     summary: Summary,
@@ -69,7 +64,7 @@ enum PlannedPage {
     Reference(&'static str),
 }
 
-/// A [poster] to draw.
+/// A panel to draw as an SVG file.
 #[derive(Clone, Copy)]
 enum PlannedPoster<'a> {
     Thumbnail(&'a Lesson),
@@ -91,9 +86,9 @@ impl Site {
     /// # Errors
     /// If a file cannot be read, or the book has errors. The message names the file, and the line of each error.
     pub fn read(shell: &Path, lessons: &Path, files: Manifest) -> io::Result<Site> {
-        let shell = read(shell)?;
+        let shell = read_text(shell)?;
         let sources = markdown(lessons)?;
-        let book = Book::read(&sources).map_err(diagnostics_error)?;
+        let book = read_book(&sources)?;
         let search = page_data::write(&gather(&book));
         let mut site = Site::new(shell, Arc::new(book), files, &search);
         site.search = search.into();
@@ -105,9 +100,11 @@ impl Site {
     #[must_use]
     pub fn new(shell: String, book: Arc<Book>, files: Manifest, fingerprint: &str) -> Site {
         Site {
-            shell,
-            assets: files.of_page(format!("assets/search-{:016x}.json", digest(fingerprint))),
-            files,
+            template: Template {
+                html: shell,
+                assets: files.of_page(search_path(fingerprint)),
+                files,
+            },
             summary: without_descriptions(book.summary.clone()),
             swatches: book.lessons.iter().map(|_| OnceLock::new()).collect(),
             search: OnceLock::new(),
@@ -128,13 +125,13 @@ impl Site {
     pub fn paths(&self) -> Vec<String> {
         let pages = self.plan().map(|(lang, page)| self.file_of(lang, page));
         let files = pages.chain(self.posters().map(|(path, _)| path));
-        files.chain([self.assets.search.clone()]).collect()
+        files.chain([self.template.assets.search.clone()]).collect()
     }
 
     /// Renders one of [`Site::paths`], and nothing else.
     #[must_use]
     pub fn render_file(&self, path: &str, swatches: Swatches) -> Option<String> {
-        if path == self.assets.search {
+        if path == self.template.assets.search {
             return Some(self.search().clone());
         }
         if path.ends_with(".svg") {
@@ -186,7 +183,8 @@ impl Site {
 
     /// The pages for thread number `share` (0-based) out of `of` threads.
     pub fn render_share(&self, share: usize, of: usize) -> impl Iterator<Item = (String, String)> {
-        let search = (share == 0).then(|| (self.assets.search.clone(), self.search().clone()));
+        let search =
+            (share == 0).then(|| (self.template.assets.search.clone(), self.search().clone()));
         // Every language begins at the first thread, so that only one plays lessons for the home page's swatches.
         let numbered = self.plan().scan(0, |number, planned| {
             *number = if planned.1 == PlannedPage::Home {
@@ -317,8 +315,10 @@ impl Site {
                 let [english, chinese] = self.lessons().nth(position).expect("it was counted");
                 let lesson = match lang {
                     Lang::En => english.clone(),
-                    Lang::Zh => with_stage(&chinese.world, WithChineseOutput(chinese))
-                        .unwrap_or_else(|| chinese.clone()),
+                    Lang::Zh => renderer(&chinese.world).map_or_else(
+                        || chinese.clone(),
+                        |stage| (stage.with_chinese_output)(chinese),
+                    ),
                 };
                 match lesson.laboratory {
                     true => reference::playground(lesson, lang),
@@ -349,7 +349,7 @@ impl Site {
     }
 
     fn has_thumbnail(&self, lesson: &Lesson) -> bool {
-        !lesson.laboratory && poster::has_thumbnail(lesson, &self.staging(lesson))
+        !lesson.laboratory && has_thumbnail(lesson, &self.staging(lesson))
     }
 
     fn staging(&self, lesson: &Lesson) -> Staging {
@@ -368,91 +368,51 @@ impl Site {
                 return None;
             };
             let language = page::language_folder(&self.summary, lang);
-            let path = format!("{language}{}", page::example_path(world));
+            let path = format!("{language}{}", example_path(world));
             Some((path, PlannedPoster::Example(world, lang)))
         });
         thumbnails.chain(examples)
     }
 
     fn draw_poster(&self, planned: PlannedPoster) -> Option<String> {
-        match planned {
-            PlannedPoster::Thumbnail(lesson) => with_stage(
-                &lesson.world,
-                poster::Thumbnail(lesson, &self.staging(lesson)),
-            ),
-            PlannedPoster::Example(world, lang) => {
-                with_stage(world, poster::Example(&reference::blank(world, lang), lang))
+        Some(match planned {
+            PlannedPoster::Thumbnail(lesson) => {
+                (renderer(&lesson.world)?.thumbnail)(lesson, &self.staging(lesson))
             }
-        }
+            PlannedPoster::Example(world, lang) => {
+                (renderer(world)?.example)(&reference::blank(world, lang), lang)
+            }
+        })
     }
 
     fn page(&self, page: &Page) -> String {
-        let root = page.to_root();
-        let title = title(page);
-        let description = description(page);
         let staging = match &page.place {
             Route::Lesson { lesson } if !lesson.is_blank() => self.staging(lesson),
             _ => Staging::default(),
         };
-        let app = staged_body(page, &self.assets, &staging);
-        let course = page.summary.course.as_ref();
-        let course = course.map(|course| format!(" data-course=\"{}\"", escape(&course.id)));
-        self.fill(&[
-            ("course", &course.unwrap_or_default()),
-            ("lang", page.lang.tag()),
-            ("root", &root),
-            ("title", &escape(&title)),
-            ("description", &escape(&description)),
-            ("head", &self.head(page, &root)),
-            ("app", &app),
-            ("page", &page_data::write(page)),
-            ("assets", &page_data::write(&self.assets)),
-            ("staging", &page_data::write(&staging)),
-        ])
+        let document = Document {
+            title: head::title(page),
+            description: head::description(page),
+            worker: head::worker(&page.place),
+            ..document(page, &self.template.assets, staging)
+        };
+        self.template
+            .render(&page.for_shell(), &document, &page_data::write(page))
     }
-
-    /// One pass over the shell, so that text which looks like a placeholder stays text.
-    fn fill(&self, values: &[(&str, &str)]) -> String {
-        let values: BTreeMap<_, _> = values.iter().copied().collect();
-        let mut parts = self.shell.split("{{");
-        let mut html = parts.next().unwrap_or_default().to_string();
-        for part in parts {
-            let (name, rest) = part
-                .split_once("}}")
-                .expect("a placeholder of the shell ends with }}");
-            html += values
-                .get(name)
-                .unwrap_or_else(|| panic!("the shell asks for `{name}`"));
-            html += rest;
-        }
-        html
-    }
-}
-
-/// Every page carries the curriculum; the summaries of all lessons would double the weight of its HTML.
-fn without_descriptions(mut summary: Summary) -> Summary {
-    for listed in summary.parts.iter_mut().flat_map(|part| &mut part.lessons) {
-        listed.summary = Default::default();
-        listed.needs.clear();
-    }
-    for track in &mut summary.tracks {
-        (track.about, track.omits) = Default::default();
-    }
-    summary
 }
 
 /// The page's tree as HTML, ready to be hydrated.
 #[must_use]
 pub fn body(page: &Page, assets: &Assets) -> String {
-    staged_body(page, assets, &Staging::default())
+    document(page, assets, Staging::default()).body
 }
 
-fn staged_body(page: &Page, assets: &Assets, staging: &Staging) -> String {
+fn document(page: &Page, assets: &Assets, staging: Staging) -> Document {
     let props = AppProps {
         page: page.clone(),
         assets: assets.clone(),
     };
-    match &page.place {
+    let body = match &page.place {
         route if route.is_history_laboratory() => {
             rendered::<crate::app::HistoryLaboratoryApp>(props)
         }
@@ -463,37 +423,35 @@ fn staged_body(page: &Page, assets: &Assets, staging: &Staging) -> String {
         | Route::Laboratories
         | Route::NotFound => rendered::<SiteApp>(props),
         Route::Lesson { lesson } | Route::Playground { lesson, .. } => {
-            with_stage(&lesson.world, RenderedLesson(page, assets, staging))
-                // With no matching stage, any stage renders the error page.
-                .unwrap_or_else(|| RenderedLesson(page, assets, staging).run::<ShuffleStage>())
+            // With no matching stage, any stage renders the error page.
+            let stage = renderer(&lesson.world).unwrap_or_else(|| Renderer.run::<ShuffleStage>());
+            return stage.document(&page.for_shell(), assets, staging);
         }
         Route::Laboratory => rendered::<LaboratoryApp>(props),
         Route::LoadLaboratory { .. } => rendered::<LoadLaboratoryApp>(props),
         Route::TraceLaboratory => rendered::<crate::app::TraceLaboratoryApp>(props),
+    };
+    Document {
+        styles: head::styles(page).iter().map(ToString::to_string).collect(),
+        part: page.place.part(),
+        body,
+        ..Document::default()
     }
 }
 
-struct RenderedLesson<'a>(&'a Page, &'a Assets, &'a Staging);
-
-impl Visitor for RenderedLesson<'_> {
-    type Out = String;
-
-    fn run<R: Stage>(self) -> String {
-        let RenderedLesson(page, assets, staging) = self;
-        let lesson = page.lesson();
-        rendered::<LessonApp>(LessonProps {
-            page: page.clone(),
-            assets: assets.clone(),
-            shared: (lesson.world == R::World::NAME).then(|| {
-                SharedSession::staged::<R>(lesson.clone(), Script::of(lesson), staging.clone())
-            }),
-            stills: StaticHtml::of::<R>(page),
-        })
-    }
+/// The renderer of a world's stage, with its workshop.
+fn renderer(world: &str) -> Option<StageRenderer> {
+    with_stage(world, Renderer)
 }
 
-fn rendered<Root: BaseComponent>(props: Root::Properties) -> String {
-    pollster::block_on(LocalServerRenderer::<Root>::with_props(props).render())
+struct Renderer;
+
+impl Visitor for Renderer {
+    type Out = StageRenderer;
+
+    fn run<R: Stage>(self) -> StageRenderer {
+        StageRenderer::of::<ForShell<R>>(workshop::draw::<R>)
+    }
 }
 
 /// The swatch of the lesson's run; empty for a world without a stage.
@@ -515,65 +473,9 @@ impl Visitor for SwatchOf<'_> {
     }
 }
 
-/// Every Markdown file under the lessons directory, by its relative path.
-///
-/// # Errors
-/// If a file or directory cannot be read.
-pub fn markdown(lessons: &Path) -> io::Result<BTreeMap<String, String>> {
-    let mut files = BTreeMap::new();
-    let mut folders = vec![lessons.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).map_err(with_path(&folder))? {
-            let path = entry?.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "md") {
-                let below = path
-                    .strip_prefix(lessons)
-                    .expect("the path begins with its folder");
-                let name = below.to_string_lossy().replace('\\', "/");
-                files.insert(name, read(&path)?);
-            }
-        }
-    }
-    Ok(files)
-}
-
-fn read(path: &Path) -> io::Result<String> {
-    fs::read_to_string(path).map_err(with_path(path))
-}
-
-/// Adds the path to an I/O error, since the operating system's errors do not include it.
-fn with_path(path: &Path) -> impl Fn(io::Error) -> io::Error + '_ {
-    move |error| io::Error::new(error.kind(), format!("{}: {error}", path.display()))
-}
-
-fn diagnostics_error(diagnostics: Vec<Diagnostic>) -> io::Error {
-    let lines: Vec<String> = diagnostics.iter().map(ToString::to_string).collect();
-    io::Error::new(io::ErrorKind::InvalidData, lines.join("\n"))
-}
-
-/// A content hash for file names (64-bit FNV-1a). It need not be cryptographically strong.
-fn digest(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
-        (digest ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
-    })
-}
-
 thread_local! {
     /// Cached: it takes a second to compute and is the same for both languages.
     static DEFAULT_LOAD_RESULTS: Rc<Results> = Rc::new(Results::at_first());
-}
-
-/// Produces a copy of a lesson whose recorded output is in Chinese.
-struct WithChineseOutput<'a>(&'a Lesson);
-
-impl Visitor for WithChineseOutput<'_> {
-    type Out = Lesson;
-
-    fn run<R: Stage>(self) -> Lesson {
-        self.0.clone().printing::<R::World>(Lang::Zh)
-    }
 }
 
 // Former names, kept for compatibility.

@@ -1,12 +1,13 @@
 //! The footer of the pages around the lessons.
 
-use wasm_bindgen::JsValue;
+use shell::internal::{Retention, use_retention};
 use yew::prelude::*;
 
 use super::laboratories::{ETCD, LOAD, SHUFFLE, TRACE};
 use crate::page::{LOAD_PATH, Page};
-use crate::storage;
 use crate::strings::Lang;
+
+pub use shell::internal::{ExpiryWarning, ExpiryWarningProps};
 
 /// The page footer.
 pub fn footer(page: &Page) -> Html {
@@ -43,49 +44,11 @@ pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
     }
 }
 
-/// Properties of [`ExpiryWarning`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ExpiryWarningProps {
-    /// The language.
-    pub lang: Lang,
-}
-
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct StorageNoteProps {
     lang: Lang,
     /// The link to the export of all work.
     notebook: String,
-}
-
-/// How long the browser keeps the learner's work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Retention {
-    Always,
-    /// WebKit deletes script-written storage after seven days of use without a visit.
-    AWeek,
-    Never,
-}
-
-/// Detects the retention in an effect. Until then, assumes that of most browsers.
-#[hook]
-fn use_retention() -> Retention {
-    let kept = use_state_eq(|| Retention::Always);
-    use_effect_with((), {
-        let kept = kept.clone();
-        move |()| kept.set(detect_retention())
-    });
-    *kept
-}
-
-/// A warning shown beside the export buttons in browsers that delete work after a week. Renders nothing in others.
-#[component]
-pub fn ExpiryWarning(ExpiryWarningProps { lang }: &ExpiryWarningProps) -> Html {
-    match use_retention() {
-        Retention::AWeek => {
-            html! { <p>{ lang.say("This browser deletes it after seven days without a visit. Export your notebook before a longer break.", "七天没有访问，这个浏览器就会删除进度：离开较久之前，请先存成笔记本。") }</p> }
-        }
-        Retention::Always | Retention::Never => html! {},
-    }
 }
 
 /// The note on how a learner's work is stored.
@@ -107,21 +70,6 @@ fn StorageNote(StorageNoteProps { lang, notebook }: &StorageNoteProps) -> Html {
             "No account, no tracking. This browser stores nothing for this site: save your work as a file at the end of a lesson.",
             "没有账号，没有跟踪。这个浏览器不为本站保存任何内容：请在每课末尾把进度存成文件。",
         ).into(),
-    }
-}
-
-fn detect_retention() -> Retention {
-    let about = |name: &str| {
-        let navigator = gloo_utils::window().navigator();
-        js_sys::Reflect::get(&navigator, &name.into()).unwrap_or(JsValue::UNDEFINED)
-    };
-    // Every browser on an iPhone is WebKit. A site added to the Home Screen is exempt.
-    match storage::is_available() {
-        false => Retention::Never,
-        true if about("vendor") == "Apple Computer, Inc." && about("standalone") != true => {
-            Retention::AWeek
-        }
-        true => Retention::Always,
     }
 }
 

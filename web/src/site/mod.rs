@@ -1,13 +1,14 @@
 //! The site around the lessons: the header, home page, glossary and search, and site-wide features (offline use, two
 //! languages, two themes, error reporting).
 
-mod header;
-pub use header::page_header;
+pub use shell::site::{RestoreOffer, failure, load_failure, progress, track};
+
+mod chrome;
+pub use chrome::{UpdateOffer, page_header};
 
 mod home;
 pub use home::HomePage;
 pub mod notebook;
-pub mod progress;
 mod raft_demo;
 pub mod swatch;
 
@@ -24,22 +25,10 @@ pub mod search;
 mod not_found;
 pub use not_found::not_found_page;
 
-pub mod load_failure;
-
 pub mod footer;
 pub use footer::footer;
 
-mod language;
-mod theme;
-pub mod track;
 mod tracks;
-
-mod offline;
-pub use offline::UpdateOffer;
-
-mod aside;
-pub mod failure;
-pub use aside::RestoreOffer;
 
 // Former names, kept for compatibility.
 #[doc(hidden)]

@@ -39,8 +39,12 @@ pub use zookeeper_stage::ZooKeeperStage;
 mod page_stage;
 pub use page_stage::Stage;
 
-mod workshop;
-pub use workshop::{RunScript, Variation, WorkshopInput};
+mod for_shell;
+pub(crate) use for_shell::ForShell;
+
+pub(crate) mod workshop;
+pub use shell::internal::{RunScript, Variation};
+pub use workshop::WorkshopInput;
 
 #[deprecated(note = "it is called `Visitor`")]
 #[doc(hidden)]

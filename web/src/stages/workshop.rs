@@ -1,6 +1,7 @@
 //! A world's workshop, shown below its lessons: experiments that produce runs, and files that open as runs.
 
 use lesson::{Branch, World};
+use shell::internal::{RunScript, Variation};
 use yew::prelude::*;
 
 use crate::page::{Assets, Page};
@@ -23,26 +24,15 @@ pub struct WorkshopInput<'a, W: World> {
     pub act: Callback<String>,
 }
 
-/// The current run with one command changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Variation {
-    /// The preferred name of its branch.
-    pub name: String,
-    /// The index of the command to replace.
-    pub at: usize,
-    /// The replacement command.
-    pub line: String,
-}
-
-/// A run to open, as commands grouped into steps.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RunScript {
-    /// The preferred name of its branch.
-    pub name: String,
-    /// Each step's name, which is a cell's ID or empty, and its commands.
-    pub steps: Vec<(String, Vec<String>)>,
-    /// The position at which to open it.
-    pub position: usize,
-    /// Whether to show the current run beside it.
-    pub beside: bool,
+/// Renders the workshop of `R` for the shell.
+pub(crate) fn draw<R: super::Stage>(input: &shell::internal::WorkshopInput<R::World>) -> Html {
+    R::workshop(&WorkshopInput {
+        branch: input.branch,
+        position: input.position,
+        page: &Page::of_shell(input.page),
+        assets: input.assets,
+        open: input.open.clone(),
+        vary: input.vary.clone(),
+        act: input.act.clone(),
+    })
 }

@@ -18,9 +18,9 @@ use yew::prelude::*;
 use self::filter::Filter;
 use super::Files;
 use crate::lab::browser::listen;
-use crate::lesson_page::description::table;
 use crate::strings::Lang;
-use crate::travel;
+use shell::internal::table;
+use shell::internal::travel;
 
 /// The time that objects take to travel, and that a step takes in all, in milliseconds.
 const TRAVEL_MS: u32 = 400;

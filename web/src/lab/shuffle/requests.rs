@@ -14,7 +14,7 @@ use super::settings::Settings;
 use super::view::Views;
 use crate::components::{Icon, icon};
 use crate::strings::Lang;
-use crate::travel;
+use shell::internal::travel;
 
 mod frames;
 use frames::{LAST, SERVERS_MAX, Side, caption, duration};

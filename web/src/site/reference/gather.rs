@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use labs::worlds::{NAMES, Task, visit};
 use lesson::{Book, Lesson, Link, Player, Playground, Reference, Verb, World, parse_script};
+use shell::internal::{blank_lesson, playground_title, starters, titled};
 
 use super::{Command, Manual};
-use crate::page::{Route, Starter};
+use crate::page::Route;
 use crate::strings::Lang;
 
 /// The most lines of one command's output that an example shows.
@@ -23,21 +24,6 @@ fn reference(world: &str) -> Reference {
     visit(world, GetReference).unwrap_or_default()
 }
 
-fn title(reference: &Reference, lang: Lang) -> String {
-    titled(reference, lang, ["playground", "演练场"])
-}
-
-/// The subject and a noun. Chinese has a space only after Latin letters.
-fn titled(reference: &Reference, lang: Lang, noun: [&str; 2]) -> String {
-    let subject = reference.title.in_lang(lang);
-    let is_spaced = subject.ends_with(|c: char| c.is_ascii());
-    format!(
-        "{subject}{}{}",
-        if is_spaced { " " } else { "" },
-        lang.of(&noun)
-    )
-}
-
 /// The playground of every world, for lists.
 #[must_use]
 pub fn playgrounds() -> Vec<Playground> {
@@ -45,7 +31,7 @@ pub fn playgrounds() -> Vec<Playground> {
         let reference = reference(world);
         Playground {
             world: world.to_owned(),
-            title: Lang::ALL.map(|lang| title(&reference, lang)),
+            title: Lang::ALL.map(|lang| playground_title(&reference, lang)),
             about: Lang::ALL.map(|lang| reference.about.in_lang(lang).to_owned()),
         }
     });
@@ -72,21 +58,14 @@ pub fn playgrounds_of(book: &Book) -> Vec<Playground> {
 /// The blank lesson of a world's playground.
 #[must_use]
 pub fn blank(world: &str, lang: Lang) -> Lesson {
-    let reference = reference(world);
-    let about = reference.about.in_lang(lang).to_owned();
-    Lesson::blank(world, title(&reference, lang), about)
+    blank_lesson(world, &reference(world), lang)
 }
 
 /// The playground page of a blank lesson or a laboratory's guide.
 #[must_use]
 pub fn playground(lesson: Lesson, lang: Lang) -> Route {
-    let starters = reference(&lesson.world).starters.into_iter();
-    let starters = starters.map(|(label, script)| Starter {
-        label: label.in_lang(lang).to_owned(),
-        script,
-    });
     Route::Playground {
-        starters: Rc::new(starters.collect()),
+        starters: starters(reference(&lesson.world), lang),
         lesson: Rc::new(lesson),
     }
 }
@@ -116,7 +95,7 @@ pub fn manual(world: &str, lang: Lang) -> Manual {
             Manual {
                 world: W::NAME.to_owned(),
                 title: manual_title(W::NAME, lang),
-                playground: title(&reference, lang),
+                playground: playground_title(&reference, lang),
                 commands: verbs
                     .map(|verb| command::<W>(verb, &reference, lang))
                     .collect(),

@@ -1,7 +1,8 @@
 //! Builds the search index from the book, in the pre-renderer.
 
-use lesson::prose::{plain, plain_all};
-use lesson::{Block, Book, Lesson, Playground, Prose, Term, Track};
+use lesson::prose::plain_all;
+use lesson::{Book, Playground, Track};
+use shell::internal::{lesson_entries, term_names};
 
 use super::index::{Entry, EntryKind, Index};
 use crate::page::{LOAD_PATH, Route, lesson_path, playground_path, reference_path};
@@ -15,7 +16,7 @@ pub fn gather(book: &Book) -> Index {
     let mut entries: Vec<Entry> = book
         .lessons
         .iter()
-        .flat_map(|both| lesson(book, both))
+        .flat_map(|both| lesson_entries(book, both))
         .collect();
     if book.summary.course.is_none() {
         entries.extend([
@@ -29,7 +30,7 @@ pub fn gather(book: &Book) -> Index {
         ]);
     }
     let guides = book.retired.iter().filter(|[guide, _]| guide.laboratory);
-    entries.extend(guides.flat_map(|both| lesson(book, both).into_iter().skip(1)));
+    entries.extend(guides.flat_map(|both| lesson_entries(book, both).into_iter().skip(1)));
     entries.extend(reference::playgrounds_of(book).into_iter().flat_map(world));
     entries.extend(book.summary.tracks.iter().map(track));
     entries.extend(book.glossary.terms.iter().map(|term| Entry {
@@ -40,22 +41,9 @@ pub fn gather(book: &Book) -> Index {
             let also = glossary::synonyms(term, lang).unwrap_or_default();
             format!("{} {also}", plain_all(lang.of(&term.meaning).as_slice()))
         }),
-        also: names(term),
+        also: term_names(term),
     }));
     Index { entries }
-}
-
-/// Everything that a term is called: `write-ahead log (WAL)` counts as `write-ahead log` and as `WAL`.
-fn names(term: &Term) -> Vec<String> {
-    let parts = term
-        .name
-        .iter()
-        .flat_map(|name| name.split(['(', ')', '（', '）']));
-    let parts = parts.map(str::trim).filter(|part| !part.is_empty());
-    parts
-        .map(str::to_owned)
-        .chain(term.also.iter().cloned())
-        .collect()
 }
 
 fn track(track: &Track) -> Entry {
@@ -66,75 +54,6 @@ fn track(track: &Track) -> Entry {
         text: track.about.clone(),
         also: Vec::new(),
     }
-}
-
-/// The entries of a lesson: its introduction (the text before the first heading), then each section.
-fn lesson(book: &Book, both: &[Lesson; 2]) -> Vec<Entry> {
-    let [en, zh] = both;
-    let path = match en.laboratory {
-        true => format!("lab/{}/", en.id),
-        false => lesson_path(&en.id),
-    };
-    let terms = book.glossary.terms.iter();
-    let taught = terms.filter(|term| term.lesson.as_ref() == Some(&en.id));
-    let titles = match book.summary.listed(&en.id) {
-        Some(listed) => listed.title.clone(),
-        None => [en.title.clone(), zh.title.clone()],
-    };
-    let sections = sections(en).into_iter().zip(sections(zh));
-    sections
-        .map(|(en, zh)| match en.heading {
-            None => Entry {
-                kind: EntryKind::Lesson,
-                path: path.clone(),
-                name: titles.clone(),
-                text: [en.words, zh.words],
-                also: taught.clone().flat_map(names).collect(),
-            },
-            Some((id, heading)) => Entry {
-                kind: EntryKind::Section,
-                path: format!("{path}#{id}"),
-                name: [
-                    heading,
-                    zh.heading.map(|(_, heading)| heading).unwrap_or_default(),
-                ],
-                text: [en.words, zh.words],
-                also: Vec::new(),
-            },
-        })
-        .collect()
-}
-
-/// The section below one heading; the first has none.
-struct Section {
-    heading: Option<(String, String)>,
-    words: String,
-}
-
-/// Splits a lesson into sections. Both languages have the same blocks, so their sections pair up.
-fn sections(lesson: &Lesson) -> Vec<Section> {
-    let mut sections = vec![Section {
-        heading: None,
-        words: format!("{} {} ", lesson.summary, lesson.learned),
-    }];
-    for block in &lesson.blocks {
-        match block {
-            Block::Prose(Prose::Heading { id, text, .. }) => sections.push(Section {
-                heading: Some((id.clone(), plain(text))),
-                words: String::new(),
-            }),
-            block => {
-                let section = sections.last_mut().expect("there is always the first");
-                for prose in block.prose() {
-                    for word in plain_all(prose).split_whitespace() {
-                        section.words.push_str(word);
-                        section.words.push(' ');
-                    }
-                }
-            }
-        }
-    }
-    sections
 }
 
 fn laboratory() -> Entry {

@@ -1,0 +1,100 @@
+//! Starts a page in the browser.
+
+use lesson::World;
+use stage_kit::Stage;
+use yew::prelude::*;
+
+use super::{LessonApp, LessonProps};
+use crate::lesson_page::{EarlyInput, Script, SharedSession, StaticHtml, load_initial_parts};
+use crate::page::{Assets, Page};
+use crate::workshop::Workshop;
+
+/// How a lesson takes over its pre-rendered page. It is a function, so that a program links only the way that it uses.
+#[derive(Clone, Copy)]
+pub struct Start(fn(LessonProps));
+
+impl Start {
+    /// Adopts the page.
+    pub const HYDRATE: Start = Start(hydrate::<LessonApp>);
+
+    /// Renders everything but the static content again, because an older program pre-rendered the page.
+    pub const RERENDER: Start = Start(|mut props| {
+        props.stills = StaticHtml::of_this_page();
+        mount::<LessonApp>(props, |page| {
+            page.render();
+        });
+    });
+}
+
+/// Plays a lesson in slices, then renders it. Until then the pre-rendered HTML stays on the page.
+pub fn start_lesson<R: Stage>(
+    page: Page,
+    assets: Assets,
+    workshop: Workshop<R::World>,
+    start: Start,
+) {
+    wasm_bindgen_futures::spawn_local(async move {
+        let lesson = page.lesson();
+        // The loader has reported a failed download, and the page stays readable.
+        if !load_initial_parts::<R::World>(lesson).await {
+            return;
+        }
+        let script = match lesson.world == R::World::NAME {
+            true => Some(Script::in_slices(lesson).await),
+            false => None,
+        };
+        let shared = script.clone().map(|script| {
+            SharedSession::new::<R>(lesson.clone(), script, data_block("staging"), workshop)
+        });
+        (start.0)(LessonProps {
+            page,
+            assets,
+            shared,
+            stills: StaticHtml::default(),
+        });
+        if let Some(script) = script {
+            script.work_out().await;
+        }
+    });
+}
+
+/// Hydrates the pre-rendered page and replays any input received before that.
+pub fn hydrate<Root: BaseComponent>(props: Root::Properties) {
+    mount::<Root>(props, |page| {
+        page.hydrate();
+    });
+}
+
+fn mount<Root: BaseComponent>(props: Root::Properties, draw: impl FnOnce(yew::Renderer<Root>)) {
+    let root = gloo_utils::document()
+        .get_element_by_id("app")
+        .expect("the shell has an element with id app");
+    let typed = EarlyInput::find();
+    draw(yew::Renderer::<Root>::with_root_and_props(root, props));
+    wasm_bindgen_futures::spawn_local(async move {
+        // Effects have run by then: saved work is on the page.
+        gloo_timers::future::TimeoutFuture::new(0).await;
+        typed.again();
+        // `static/waiting.js` has buffered the presses made before hydration.
+        if let Ok(answers) = web_sys::Event::new("lockstep-answers") {
+            let _ = gloo_utils::window().dispatch_event(&answers);
+        }
+    });
+}
+
+/// Installs the hook that reports panics.
+pub fn report_panics() {
+    crate::site::failure::install_panic_hook(|| data_block::<Assets>("assets").version);
+}
+
+/// Reads one of the page's data blocks.
+///
+/// # Panics
+/// If the page has no such block, or another version wrote it.
+pub fn data_block<T: serde::de::DeserializeOwned>(id: &str) -> T {
+    let text = gloo_utils::document()
+        .get_element_by_id(id)
+        .and_then(|element| element.text_content())
+        .unwrap_or_else(|| panic!("the page has no data block `{id}`"));
+    crate::page_data::read(&text).unwrap_or_else(|error| panic!("data block `{id}`: {error}"))
+}

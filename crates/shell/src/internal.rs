@@ -1,0 +1,42 @@
+//! What `web` and `subject-site` need beyond the public modules. It may change in any release.
+
+pub use crate::app::{LessonApp, LessonProps, lesson_app};
+pub use crate::components::prerequisites::prerequisites;
+pub use crate::lesson_page::description::table;
+pub use crate::lesson_page::judges::{JudgeReport, RunningJudge, set_judge};
+pub use crate::lesson_page::prose::{
+    blocks as prose_blocks, inline as prose_inline, view as prose_view,
+};
+pub use crate::lesson_page::root::lesson_page;
+pub use crate::lesson_page::session::SharedSession;
+pub use crate::lesson_page::static_html::StaticHtml;
+pub use crate::page::{
+    Assets, Crumb, Page, Route, Starter, example_path, laboratories_title, language_folder,
+    lesson_path, path_of, playground_path, reference_path, site_name, to_root,
+};
+pub use crate::site::header::page_header;
+pub use crate::site::notebook::section::NotebookSection;
+pub use crate::site::offline::UpdateOffer;
+pub use crate::site::retention::{ExpiryWarning, ExpiryWarningProps, Retention, use_retention};
+pub use crate::site::search::dialog::Search;
+pub use crate::workshop::{RunScript, Variation, Workshop, WorkshopInput, no_workshop};
+
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
+pub use crate::app::browser::{Start, data_block, hydrate, report_panics, start_lesson};
+
+#[cfg(not(target_arch = "wasm32"))]
+pub use crate::site::search::lessons::{lesson_entries, term_names};
+
+#[cfg(feature = "ssr")]
+pub use crate::lesson_page::playground_data::{blank_lesson, playground_title, starters, titled};
+
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub use crate::prerender::{
+    Document, Manifest, StageRenderer, Template, has_thumbnail, markdown, not_found, offline,
+    read_book, read_text, rendered, search_path, without_descriptions,
+};
+
+/// Moves the objects of a picture from one frame to the next.
+pub mod travel {
+    pub use crate::travel::{allows_motion, animation_frame, overlay, pose};
+}

@@ -1,0 +1,167 @@
+//! The left side of the page: the prose and its interactive blocks.
+
+use lesson::Block;
+use yew::prelude::*;
+
+use super::cell::CellView;
+use super::context::Context;
+use super::state::{Origin, RunOrigin};
+use super::static_html::{Segment, segments};
+use super::{attempt, export, finish, handoff, notice, predict};
+use crate::components::prerequisites::prerequisites;
+use crate::page::lesson_path;
+
+/// The article.
+pub fn view(context: &Context) -> Html {
+    html! {
+        <article class="prose">
+            { notice::view(context) }
+            { content(context) }
+            { handoff::link(context) }
+            { context.session.workshop(context.page, context.assets, &context.send) }
+            { export::view(context) }
+            { sources(context) }
+        </article>
+    }
+}
+
+/// The lesson from its title to its end.
+fn content(context: &Context) -> Html {
+    let lesson = &context.notebook_state.lesson;
+    html! {
+        <>
+            { curriculum_line(context) }
+            <h1>{ &lesson.title }</h1>
+            if !lesson.subtitle.is_empty() { <p class="subtitle">{ &lesson.subtitle }</p> }
+            { successors_note(context) }
+            { edits_note(context) }
+            { for segments(lesson).into_iter().map(|part| match part {
+                Segment::Static(number, _) => context.static_html.part(number),
+                Segment::Live(at) => interactive_block(&lesson.blocks[at], context),
+            }) }
+            { finish::view(context) }
+        </>
+    }
+}
+
+/// Renders an interactive block.
+pub(super) fn interactive_block(block: &Block, context: &Context) -> Html {
+    match block {
+        Block::Cell(cell) => cells(&cell.id, context),
+        Block::Predict(block) => predict::view(block, context),
+        Block::Challenge(block) => attempt::view(block, context),
+        Block::Program(program) => attempt::program(program, context),
+        Block::Prose(_) | Block::Figure(_) | Block::Callout(_) => html! {},
+    }
+}
+
+/// A cell of the lesson, followed by the cells that the learner added after it.
+fn cells(id: &str, context: &Context) -> Html {
+    let all = &context.notebook_state.cells;
+    let Some(first) = all.iter().position(|cell| cell.id == id) else {
+        return html! {};
+    };
+    let own = all[first + 1..]
+        .iter()
+        .take_while(|cell| matches!(cell.origin, Origin::Learner { .. }))
+        .count();
+    (first..=first + own)
+        .map(|index| cell(index, context))
+        .collect()
+}
+
+pub(super) fn cell(index: usize, context: &Context) -> Html {
+    let notebook_state = context.notebook_state;
+    let cell = &notebook_state.cells[index];
+    let is_playing = context.run.step == Some(&cell.id)
+        && context.projector.is_playing()
+        && !notebook_state.playing;
+    html! {
+        <CellView key={cell.id.clone()} {index} {is_playing} cell={cell.clone()} status={context.session.status(index)} done={context.session.done(index)}
+            language={context.session.language()} lang={context.lang()} send={context.send.clone()} />
+    }
+}
+
+/// Links to the lessons that replaced this one.
+fn successors_note(context: &Context) -> Html {
+    let (page, lang) = (context.page, context.lang());
+    let became = context.notebook_state.lesson.became.iter();
+    let listed: Vec<_> = became.filter_map(|id| page.summary.listed(id)).collect();
+    if listed.is_empty() {
+        return html! {};
+    }
+    html! {
+        <div class="became">
+            <p>{ lang.say(
+                "This lesson has been split into shorter ones. Your work here is still saved, and this address keeps working.",
+                "这一课已经拆成几节更短的课。你在这里做过的都还在，这个地址也一直有效。",
+            ) }</p>
+            <p class="do">{ for listed.into_iter().map(|listed| html! {
+                <a class="btn small" href={page.link(&lesson_path(listed.id.as_deref().unwrap_or_default()))}>{ lang.of(&listed.title) }</a>
+            }) }</p>
+        </div>
+    }
+}
+
+/// A note that the page differs from the lesson: it shows a shared run, or cells that the learner edited.
+fn edits_note(context: &Context) -> Html {
+    let (cells, lang) = (&context.notebook_state.cells, context.lang());
+    if context.session.whose() == RunOrigin::Shared {
+        return html! { <p class="changed small quiet">{ lang.say("The stage shows a run that was shared with you, not the lesson’s.", "舞台上是别人分享给你的运行，不是课程的。") }</p> };
+    }
+    let changed: Vec<_> = cells.iter().filter(|cell| !cell.is_original()).collect();
+    let Some(last) = changed.len().checked_sub(1) else {
+        return html! {};
+    };
+    let links = changed.iter().enumerate().map(|(i, cell)| html! {
+        <>{ (i > 0).then(|| if i == last { lang.say(" and ", "和") } else { lang.say(", ", "、") }) }<a href={format!("#{}", cell.id)}><code>{ &cell.id }</code></a></>
+    });
+    html! {
+        <p class="changed small quiet">
+            { lang.say("You have edited or added these cells: ", "这些单元格里是你自己的内容，不是课程原文：") }{ for links }{ lang.say(".", "。") }
+        </p>
+    }
+}
+
+/// The lesson's place in the curriculum, its duration and its prerequisites.
+fn curriculum_line(context: &Context) -> Html {
+    let (page, lang) = (context.page, context.lang());
+    let curriculum = &page.summary;
+    let id = &context.notebook_state.lesson.id;
+    let (Some(part), Some(listed)) = (curriculum.part_of(id), curriculum.listed(id)) else {
+        return html! {};
+    };
+    let (number, part) = (listed.number, lang.of(&part.title));
+    let minutes = listed.minutes;
+    html! {
+        <p class="no">{ match (lang, part.is_empty()) {
+            (_, true) => html! { { lang.say(format!("Lesson {number}"), format!("第 {number} 课")) } },
+            (crate::strings::Lang::En, _) => html! { <>{ format!("Lesson {number} ") }<span class="quiet">{ "in" }</span>{ format!(" {part}") }</> },
+            _ => html! { { format!("第 {number} 课，{part}") } },
+        } }
+            { lang.say(format!(" · {minutes} min"), format!(" · {minutes} 分钟")) }
+            { prerequisites(page, &context.notebook_state.lesson.needs) }
+        </p>
+    }
+}
+
+pub(super) fn sources(context: &Context) -> Html {
+    let (sources, lang) = (&context.notebook_state.lesson.sources, context.lang());
+    if sources.is_empty() {
+        return html! {};
+    }
+    let sources = sources.iter().enumerate().map(|(at, source)| {
+        let more = match source.more.as_str() {
+            "" => String::new(),
+            more => format!(", {more}"),
+        };
+        html! {
+            <>
+                if at > 0 { { lang.say("; ", "；") } }
+                if source.address.is_empty() { { &source.title } } else { <a href={source.address.clone()}>{ &source.title }</a> }
+                { more }
+            </>
+        }
+    });
+    html! { <p class="sources small quiet">{ lang.say("Sources: ", "参考资料：") }{ for sources }</p> }
+}

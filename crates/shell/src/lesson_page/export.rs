@@ -1,0 +1,349 @@
+//! Export and import of the run as a link, `iframe`, notebook, picture or table, and starting over.
+
+use std::rc::Rc;
+
+use lesson::{Deferred, Diagnostic, LinkError, Notebook, Sentence};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::context::Context;
+use super::embed::{self, EmbedButton};
+use super::session::SharedSession;
+use super::state::{Message, Notice};
+use crate::components::{button, download, picture, show_notice};
+use crate::site::notebook::{ImportError, WholeNotebook, other_course, text_of};
+use crate::site::retention::ExpiryWarning;
+use crate::strings::Lang;
+use crate::{optional, storage};
+
+/// What the learner can save as a file.
+#[derive(Clone, Copy)]
+pub enum Format {
+    Notebook,
+    Csv,
+    /// The rows of the latest query.
+    Result,
+    Svg,
+    Png,
+}
+
+/// Writing and reading files, and embedding: the optional part `export`.
+#[derive(Clone, Copy)]
+pub(super) struct Files {
+    save: fn(Format, &SharedSession, Lang) -> Result<(), JsValue>,
+    open: fn(web_sys::File, String, Callback<Message>),
+    pub offer_snippet: fn(&embed::EmbedButtonProps, UseStateHandle<Html>),
+    embedded_view: fn(&Context, Callback<KeyboardEvent>) -> Html,
+}
+
+const FUNCTIONS: Files = Files {
+    save,
+    open,
+    offer_snippet: embed::offer_snippet,
+    embedded_view: embed::view,
+};
+
+static FILES: Deferred<Files> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `export`.
+pub fn link_export() {
+    FILES.link(FUNCTIONS);
+}
+
+/// Runs `action` at once if the part is loaded, and otherwise after its download.
+pub(super) fn with_files(action: impl FnOnce(Files) + 'static) {
+    if let Ok(files) = FILES.get() {
+        return action(files);
+    }
+    spawn_local(async move {
+        if optional::load_or_report(optional::EXPORT).await {
+            action(FILES.get().expect("it has just been loaded"));
+        }
+    });
+}
+
+/// Everything above the player on an embedded page.
+pub fn embedded_view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+    let files = FILES
+        .get()
+        .expect("an embedded page loads the part before it starts");
+    (files.embedded_view)(context, onkeydown)
+}
+
+/// The click handler of a button that saves a file.
+pub fn on_save(context: &Context, format: Format) -> Callback<MouseEvent> {
+    let (lang, shared) = (context.lang(), context.shared.clone());
+    Callback::from(move |_| {
+        let shared = shared.clone();
+        with_files(move |files| report_failure((files.save)(format, &shared, lang)));
+    })
+}
+
+fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValue> {
+    let session = shared.borrow();
+    let lesson = &session.notebook_state().lesson;
+    let id = &lesson.id;
+    match format {
+        Format::Notebook => {
+            let notebook = session.notebook();
+            let course = storage::course_id().unwrap_or_default();
+            let markdown = notebook.to_markdown_in_course(lesson, &course);
+            let tables = notebook.unsaved_files().join(lang.say(", ", "、"));
+            if !tables.is_empty() {
+                show_notice(|lang| {
+                    lang.say(
+                    format!("The notebook lacks the data of an earlier import, which this browser could not store: {tables}. Keep the original files."),
+                    format!("笔记本缺少之前导入、但浏览器存不下的数据：{tables}。请保留原始文件。"),
+                )
+                });
+            }
+            download::save(&format!("{id}.notebook.md"), "text/markdown", &markdown)
+        }
+        Format::Csv => {
+            let csv = session.description(lang).table.csv();
+            download::save(&format!("{id}.csv"), "text/csv", &csv)
+        }
+        Format::Result => {
+            super::result_csv::save(format!("{id}.result.csv"), session.result());
+            Ok(())
+        }
+        Format::Svg => stage_svg(shared, lang, |svg| {
+            download::save(&format!("{id}.svg"), "image/svg+xml", svg)
+        }),
+        Format::Png => stage_svg(shared, lang, |svg| {
+            picture::save_png(format!("{id}.png"), svg)
+        }),
+    }
+}
+
+fn open(file: web_sys::File, lesson: String, send: Callback<Message>) {
+    spawn_local(async move {
+        let name = file.name();
+        match text_of(&file).await {
+            Ok(text) => match other_course(&text) {
+                Some(why) => show_notice(|lang| why.in_lang(lang).to_owned()),
+                None => send.emit(import_message(&text, &name, &lesson)),
+            },
+            Err(why) => send.emit(bad_file(&name, why)),
+        }
+    });
+}
+
+/// The "Save and export" section at the end of the article.
+pub fn view(context: &Context) -> Html {
+    let (lang, shared, send) = (context.lang(), context.shared.clone(), context.send.clone());
+    let [notebook, csv, svg, png] =
+        [Format::Notebook, Format::Csv, Format::Svg, Format::Png].map(|it| on_save(context, it));
+    let onchange = {
+        let (send, id) = (send.clone(), context.notebook_state.lesson.id.clone());
+        Callback::from(move |event: Event| {
+            let input: web_sys::HtmlInputElement = event.target_unchecked_into();
+            let Some(file) = input.files().and_then(|files| files.get(0)) else {
+                return;
+            };
+            // So that the same file can be chosen again.
+            input.set_value("");
+            let (send, id) = (send.clone(), id.clone());
+            with_files(move |files| (files.open)(file, id, send));
+        })
+    };
+    let has_results = context.session.has_results();
+    let attempts = &context.notebook_state.attempts;
+    let has_accepted = attempts.iter().any(|(_, it)| !it.accepted.is_empty());
+    html! {
+        <section class="take no-print" aria-labelledby="take-name">
+            <h2 id="take-name">{ lang.say("Save and export", "保存与导出") }</h2>
+            <p>{ lang.say("Your work is saved automatically in this browser. Export a notebook to open it elsewhere.", "你的进度自动存在这个浏览器里。存成文件后，在这里或别处都能再打开。") }</p>
+            <ExpiryWarning {lang} />
+            <div class="do">
+                <CopyLink shared={shared.clone()} {lang} send={send.clone()} small={false} />
+                <EmbedButton shared={shared.clone()} {lang} />
+                { button("btn", lang.say("Notebook (Markdown)", "笔记本（Markdown）"), notebook) }
+                { button("btn", "SVG", svg) }
+                { button("btn", "PNG", png) }
+                if has_results {
+                    { button("btn", lang.say("Query result (CSV)", "查询结果（CSV）"), on_save(context, Format::Result)) }
+                    { button("btn", lang.say("Stage data (CSV)", "舞台数据（CSV）"), csv) }
+                } else {
+                    { button("btn", "CSV", csv) }
+                }
+                <CopyTable shared={shared.clone()} {lang} />
+            </div>
+            <p class="small quiet">{ lang.say("In the table, a leading ' stops spreadsheets from converting IDs, formulas and dates.", "表格里，电子表格会改动的内容（长编号、公式、日期）前面加了 '。") }</p>
+            <div class="do">
+                <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
+                { button("btn text", lang.say("Start over", "从头开始"), context.on(Message::StartOver)) }
+            </div>
+            if has_accepted {
+                <p class="small quiet">{ lang.say("Starting over keeps the answers that solved a challenge, so they still count in an exported notebook.", "从头开始会保留已通过的挑战答案，它们在导出的笔记本里仍然有效。") }</p>
+            }
+            if context.notebook_state.before.is_some() {
+                <p class="do" role="status">
+                    <span>{ lang.say("You can still restore your earlier work on this page.", "你之前在本页的进度还可以找回。") }</span>
+                    { button("btn small", lang.say("Restore my work", "找回我的进度"), context.on(Message::BringBack)) }
+                </p>
+            }
+        </section>
+    }
+}
+
+fn bad_file(name: &str, why: Sentence) -> Message {
+    let error = Diagnostic {
+        file: name.to_string(),
+        line: 1,
+        message: why,
+    };
+    Message::Notice(Some(Notice::BadFile(vec![error])))
+}
+
+/// The message for an imported file: one lesson's Markdown, or this lesson's part of a whole notebook.
+fn import_message(text: &str, name: &str, lesson: &str) -> Message {
+    let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
+    if text.trim_start().starts_with('{') {
+        return match WholeNotebook::parse(text) {
+            Ok(whole) => match whole.of_lesson(lesson) {
+                Some(notebook) => Message::Open(Rc::new(notebook.clone())),
+                None => bad(
+                    format!("it contains no work for this page, `{lesson}`"),
+                    format!("里面没有本页（`{lesson}`）的进度"),
+                ),
+            },
+            Err(ImportError::TooNew(version)) => bad(
+                format!("it uses the newer format {version}"),
+                format!("它是更新的第 {version} 版格式"),
+            ),
+            Err(ImportError::Malformed(error)) => bad(error.clone(), error),
+            Err(ImportError::NoText(why)) => bad_file(name, why),
+            Err(ImportError::Misfiled { under, of }) => bad(
+                format!("work for the lesson `{of}` is stored under `{under}`"),
+                format!("课程 `{of}` 的进度放在了 `{under}` 名下"),
+            ),
+        };
+    }
+    match Notebook::parse(text, name) {
+        Ok(notebook) => Message::Open(Rc::new(notebook)),
+        Err(errors) => Message::Notice(Some(Notice::BadFile(errors))),
+    }
+}
+
+fn stage_svg(
+    shared: &SharedSession,
+    lang: Lang,
+    save: impl FnOnce(&str) -> Result<(), JsValue>,
+) -> Result<(), JsValue> {
+    let Some(stage) = gloo_utils::document().get_element_by_id("stage-panel") else {
+        return Ok(());
+    };
+    let title = shared.borrow().description(lang).sentence();
+    match picture::svg_of(&stage, &title)? {
+        Some(svg) => save(&svg),
+        None => Ok(()),
+    }
+}
+
+fn report_failure(result: Result<(), JsValue>) {
+    if let Err(error) = result {
+        web_sys::console::error_1(&error);
+    }
+}
+
+/// Properties of [`CopyTable`].
+#[derive(Clone, PartialEq, Properties)]
+struct CopyTableProps {
+    shared: SharedSession,
+    lang: Lang,
+}
+
+/// Copies the picture's data table, for pasting into a spreadsheet.
+#[component]
+fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
+    let lang = *lang;
+    let copied = use_state(|| None::<bool>);
+    let onclick = {
+        let (shared, copied) = (shared.clone(), copied.clone());
+        Callback::from(move |_: MouseEvent| {
+            let description = shared.borrow().description(lang);
+            let (text, copied) = (description.table.tabbed(), copied.clone());
+            spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
+        })
+    };
+    let status = match *copied {
+        None => "",
+        Some(true) => lang.say("copied", "已复制"),
+        Some(false) => lang.say(
+            "the browser blocked the clipboard; use the CSV",
+            "浏览器不允许，请用 CSV",
+        ),
+    };
+    html! {
+        <span class="copy-link">
+            { button("btn", lang.say("Copy table", "复制表格"), onclick) }
+            <span role="status">{ status }</span>
+        </span>
+    }
+}
+
+/// The longest URL, in bytes, that no chat app truncates: Discord allows 2,000 characters, Telegram 4,096.
+const MAX_SAFE_LINK: usize = 2_000;
+
+/// Properties of [`CopyLink`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CopyLinkProps {
+    /// The page's session.
+    pub shared: SharedSession,
+    /// The language.
+    pub lang: Lang,
+    /// Sends a message to the state.
+    pub send: Callback<Message>,
+    /// Whether it is the small variant for the player's bar.
+    pub small: bool,
+}
+
+/// Copies a link to the current run.
+#[component]
+pub fn CopyLink(props: &CopyLinkProps) -> Html {
+    let lang = props.lang;
+    // The result of the last click: copied, or the URL to copy manually.
+    let status = use_state(|| None::<Result<(), String>>);
+    let onclick = {
+        let (shared, send, status) = (props.shared.clone(), props.send.clone(), status.clone());
+        Callback::from(move |_: MouseEvent| {
+            let link = shared.borrow().link();
+            if super::files::overflows_link(&link, shared.borrow().language()) {
+                return send.emit(Message::Notice(Some(Notice::FileInLink)));
+            }
+            match link.encode() {
+                Err(LinkError::TooLong(bytes)) => {
+                    send.emit(Message::Notice(Some(Notice::TooLong(bytes))))
+                }
+                Err(error) => send.emit(Message::Notice(Some(Notice::BadLink(error)))),
+                Ok(hash) => {
+                    let address = gloo_utils::window().location();
+                    let here = address.href().unwrap_or_default();
+                    let link = format!("{}{hash}", here.split('#').next().unwrap_or_default());
+                    let (status, send) = (status.clone(), send.clone());
+                    spawn_local(async move {
+                        let copied = download::copy(&link).await;
+                        if copied && link.len() > MAX_SAFE_LINK {
+                            send.emit(Message::Notice(Some(Notice::LongLink(link.len()))));
+                        }
+                        status.set(Some(if copied { Ok(()) } else { Err(link) }));
+                    });
+                }
+            }
+        })
+    };
+    html! {
+        <span class="copy-link">
+            <button type="button" class={if props.small { "btn text small" } else { "btn" }} {onclick}>{ lang.say("Copy link", "复制链接") }</button>
+            <span role="status">
+                { match &*status {
+                    None => html! {},
+                    Some(Ok(())) => html! { { lang.say("copied", "已复制") } },
+                    Some(Err(link)) => html! { <a href={link.clone()}>{ lang.say("copy this link", "请复制此链接") }</a> },
+                } }
+            </span>
+        </span>
+    }
+}

@@ -1,0 +1,102 @@
+//! The lesson page. [`state::State`] owns all state; everything else is a function of its inputs.
+//!
+//! ```text
+//!            messages                      a view
+//!   page ───────────────> State::update ───────────> head steps · article · stage · timeline
+//! ```
+//!
+//! The article on the left is the lesson's prose with its cells, predictions and challenges. The stage on the right
+//! shows the world at the run's current position. The timeline below both is a slider over the run. A playground
+//! replaces most of the article with a terminal.
+//!
+//! After an attempt at a challenge, the stage shows the run that the verdict describes (`lesson::Evidence`). If that is another
+//! seed's, it gets a branch with its own initial world (`Player::fork_with_seed`), which is saved with an empty first step
+//! named `seed-<n>`. Commands that only look (`World::INSPECTIONS`, `World::QUERIES`) print their output and count as no
+//! attempt, unless they solve the challenge.
+
+pub mod state;
+
+mod script;
+pub use script::Script;
+
+mod body;
+pub(crate) mod root;
+
+pub(crate) mod session;
+pub(crate) use session::SharedSession;
+
+mod context;
+mod gate;
+#[cfg(target_arch = "wasm32")]
+pub use gate::load_initial_parts;
+mod language;
+mod log_entry;
+
+pub(crate) mod static_html;
+pub(crate) use static_html::StaticHtml;
+
+#[cfg(target_arch = "wasm32")]
+mod early_input;
+mod verdict;
+#[cfg(target_arch = "wasm32")]
+pub use early_input::EarlyInput;
+
+mod article;
+mod attempt;
+mod caret;
+mod cell;
+mod clock;
+mod completion;
+mod editor;
+pub(crate) mod judges;
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) use judges::has_program;
+pub use judges::is_program;
+mod output;
+mod point_marks;
+mod predict;
+pub(crate) mod prose;
+mod running;
+mod scroll;
+
+mod guide;
+mod handoff;
+mod playground;
+pub use playground::link_playground;
+#[cfg(feature = "ssr")]
+pub(crate) mod playground_data;
+mod terminal;
+
+mod drawer;
+mod embed;
+mod export;
+mod next;
+mod notice;
+mod result_csv;
+pub use export::link_export;
+
+mod finish;
+
+pub(crate) mod description;
+mod film;
+mod focus;
+mod rename;
+mod stage;
+
+mod keys;
+
+mod autosave;
+pub mod axis;
+mod files;
+mod save_alert;
+mod saved_work;
+pub use saved_work::link_saved_work;
+mod scale;
+mod threads;
+mod timeline;
+mod transport;
+
+// Former names, kept for compatibility.
+#[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
+pub use self::EarlyInput as Typed;

@@ -1,0 +1,422 @@
+//! The boundary between the lesson page and a world.
+//!
+//! ```text
+//!   article · stage · player · autosave ──> dyn Session ──> State<W>, Stage
+//!            compiled once                                  compiled for each world
+//! ```
+//!
+//! Markup is by far the largest part of the page's code. If it were generic over the stage, it would be compiled and
+//! downloaded again for each world. So nothing on the left of this trait names a world's types.
+
+use std::cell::{Ref, RefCell};
+use std::ops::Range;
+use std::rc::Rc;
+
+use charts::Description;
+use lesson::{Client, Entry, Fork, Lesson, Link, Notebook, ServerLog, Staging, World};
+use stage_kit::{Frame, Painter, Reel, ReelBuilder, Still, View};
+use yew::prelude::*;
+
+use super::language::CommandLanguage;
+use super::log_entry::{ExecutedCommands, LogEntry};
+use super::script::Script;
+use super::state::{Message, NotebookState, RunDriver, RunOrigin, State, StateRef, Status};
+use crate::page::{Assets, Page};
+use crate::strings::Lang;
+use crate::workshop::{RunScript, Workshop, WorkshopInput};
+use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
+
+/// A lesson page's state and stage, with the world's type erased. An undocumented method delegates to [`Stage`] at the
+/// current position.
+pub(super) trait Session {
+    /// Applies a message. A long attempt is left to run in the background.
+    fn update(&mut self, message: Message);
+    /// The state without its world's type, which the methods of `dyn Session` read.
+    fn state(&self) -> StateRef<'_>;
+
+    /// What the lesson's blocks ask the stage to show.
+    fn staging(&self) -> &Staging;
+    /// The language of the cells.
+    fn language(&self) -> CommandLanguage;
+    /// The entry that leads to a position of a branch.
+    fn entry(&self, branch: usize, position: usize) -> Option<LogEntry>;
+    /// The background run, if there is one.
+    fn background_run(&self) -> Option<RunDriver>;
+    /// The clients of the world, for a terminal's tabs.
+    fn clients(&self) -> Vec<Client>;
+    /// The logs of its servers.
+    fn server_logs(&self) -> Vec<ServerLog>;
+
+    /// Whether the stage has a [`Session::result`] to export.
+    fn has_results(&self) -> bool;
+
+    fn result(&self) -> Option<QueryResult>;
+
+    /// Renders the stage for the current run, and for the run beside it, if any.
+    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>);
+    /// Prepares the film of a range of the current run.
+    fn film(
+        &self,
+        range: Range<usize>,
+        view: View,
+        lang: Lang,
+        send: &Callback<Message>,
+    ) -> Box<dyn BuildReel>;
+    /// The name and title of each panel.
+    fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)>;
+    fn playground_panel(&self) -> Option<&'static str>;
+    fn description(&self, lang: Lang) -> Description;
+    fn timeline(&self, lang: Lang) -> Timeline;
+    fn points(&self, lang: Lang) -> Vec<Selectable>;
+    fn why(&self, point: &str, lang: Lang) -> Option<Explanation>;
+    fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html;
+    fn prompt(&self) -> &'static str;
+    fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html;
+}
+
+/// What needs neither the world's type nor the stage. An undocumented method is that of [`State`].
+impl dyn Session + '_ {
+    /// The part of the state that is the same for every world.
+    pub(super) fn notebook_state(&self) -> &NotebookState {
+        self.state().sheet
+    }
+
+    /// The shape of the run, and the position in it.
+    pub(super) fn outline(&self) -> RunOutline<'_> {
+        let player = self.state().player;
+        let branches = player.branches().iter().map(|branch| BranchOutline {
+            name: branch.name(),
+            len: branch.len(),
+            from: branch.from(),
+            seed: branch.seed(),
+        });
+        let (branch, position) = (player.branch(), player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        RunOutline {
+            branches: branches.collect(),
+            current: player.current(),
+            position,
+            len: player.len(),
+            step: begun.last().map(|step| step.name.as_str()),
+            step_start: begun.last().map_or(0, |step| step.start),
+            can_undo: player.can_undo(),
+        }
+    }
+
+    /// The names of the steps before the current position, latest first.
+    pub(super) fn steps_begun(&self) -> impl Iterator<Item = &str> {
+        let player = self.state().player;
+        let (branch, position) = (player.branch(), player.position());
+        let begun = &branch.steps()[..branch.steps_begun(position)];
+        begun.iter().rev().map(|step| step.name.as_str())
+    }
+
+    /// A share link to the current run.
+    pub(super) fn link(&self) -> Link {
+        let state = self.state();
+        state.player.link(state.seed())
+    }
+
+    /// The run up to the current position, for the world's playground.
+    pub(super) fn handoff(&self) -> Notebook {
+        let state = self.state();
+        state.player.playground_notebook(state.seed())
+    }
+
+    /// The line to save for a command whose file does not fit; `None` if the command was refused.
+    pub(super) fn with_unsaved_file(&self, line: &str) -> Option<String> {
+        let player = self.state().player;
+        let entries = player
+            .branches()
+            .iter()
+            .flat_map(|branch| branch.log().iter());
+        let mut refused = entries.filter(|entry| entry.is_refused());
+        let is_refused = refused.any(|entry| entry.command().to_string() == line);
+        player
+            .world_type()
+            .with_unsaved_file(line)
+            .filter(|_| !is_refused)
+    }
+
+    pub(super) fn is_idle(&self, position: usize) -> bool {
+        self.state().is_idle(position)
+    }
+
+    pub(super) fn status(&self, cell: usize) -> Status {
+        self.state().status(cell)
+    }
+
+    pub(super) fn done(&self, cell: usize) -> ExecutedCommands {
+        let state = self.state();
+        let branch = state.player.current();
+        ExecutedCommands::latest(state.done(cell), |index| self.entry(branch, index + 1))
+    }
+
+    pub(super) fn step(&self) -> (usize, usize) {
+        self.state().step()
+    }
+
+    pub(super) fn step_ends(&self) -> Vec<usize> {
+        self.state().step_ends()
+    }
+
+    pub(super) fn unseen(&self) -> Option<usize> {
+        self.state().unseen()
+    }
+
+    pub(super) fn looks_at(&self) -> Option<(String, String)> {
+        self.state().looks_at()
+    }
+
+    pub(super) fn whose(&self) -> RunOrigin {
+        self.state().whose()
+    }
+
+    pub(super) fn difference(&self) -> Option<usize> {
+        self.state().difference()
+    }
+
+    pub(super) fn consequence(&self) -> Option<usize> {
+        self.state().consequence()
+    }
+
+    pub(super) fn notebook(&self) -> Notebook {
+        self.state().notebook()
+    }
+}
+
+/// A [`ReelBuilder`] of any world.
+pub(super) trait BuildReel {
+    fn opening(&self) -> Reel;
+    fn advance(&mut self, hurry: bool) -> Option<Reel>;
+}
+
+impl<W: World> BuildReel for ReelBuilder<W> {
+    fn opening(&self) -> Reel {
+        ReelBuilder::opening(self)
+    }
+
+    fn advance(&mut self, hurry: bool) -> Option<Reel> {
+        ReelBuilder::advance(self, hurry)
+    }
+}
+
+/// A [`lesson::Player`] without its worlds and commands.
+pub(super) struct RunOutline<'a> {
+    /// Each branch's name, length and fork point.
+    pub branches: Vec<BranchOutline<'a>>,
+    /// The branch on the stage.
+    pub current: usize,
+    pub position: usize,
+    /// The length of that branch.
+    pub len: usize,
+    /// The name of the step at the current position.
+    pub step: Option<&'a str>,
+    /// The position at which that step begins.
+    pub step_start: usize,
+    pub can_undo: bool,
+}
+
+pub(super) struct BranchOutline<'a> {
+    pub name: &'a str,
+    pub len: usize,
+    pub from: Option<Fork>,
+    /// Its seed, if that is not the lesson's.
+    pub seed: Option<u64>,
+}
+
+/// The page's session, shared by its components and callbacks. Messages mutate it in place: cloning a run of ten
+/// thousand commands takes longer than rendering it.
+#[derive(Clone)]
+pub struct SharedSession(Rc<RefCell<dyn Session>>);
+
+impl SharedSession {
+    /// A lesson's initial session on stage `R`, with the panels and marks that its blocks ask for.
+    #[must_use]
+    pub fn new<R: Stage>(
+        lesson: Rc<Lesson>,
+        script: Script<R::World>,
+        staging: Staging,
+        workshop: Workshop<R::World>,
+    ) -> SharedSession {
+        let session = InStage::<R>(State::new(lesson, script), staging, workshop);
+        SharedSession(Rc::new(RefCell::new(session)))
+    }
+
+    /// No message may be sent while this borrow lasts.
+    pub(super) fn borrow(&self) -> Ref<'_, dyn Session> {
+        self.0.borrow()
+    }
+
+    pub(super) fn update(&self, message: Message) {
+        self.0.borrow_mut().update(message);
+    }
+}
+
+/// Compares by identity.
+impl PartialEq for SharedSession {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+struct InStage<R: Stage>(State<R::World>, Staging, Workshop<R::World>);
+
+impl<R: Stage> InStage<R> {
+    fn painter() -> Painter<R::World> {
+        Painter::new(R::draw, R::PANELS)
+    }
+
+    /// The log up to the current position.
+    fn log(&self) -> &[Rc<Entry<R::World>>] {
+        &self.0.player.branch().log()[..self.0.player.position()]
+    }
+
+    fn scene(&self, lang: Lang, send: &Callback<Message>) -> Scene<'_, R::World> {
+        Scene {
+            world: self.0.player.world(),
+            last: self.0.player.events(),
+            lang,
+            pointed: self.0.sheet.picked.as_deref().or(self.0.sheet.inspected()),
+            on_point: send.reform(point),
+            on_act: Some(send.reform(Message::Act)),
+            id: "a",
+        }
+    }
+}
+
+impl<R: Stage> Session for InStage<R> {
+    fn update(&mut self, message: Message) {
+        self.0.dispatch(message);
+    }
+
+    fn state(&self) -> StateRef<'_> {
+        self.0.read()
+    }
+
+    fn staging(&self) -> &Staging {
+        &self.1
+    }
+
+    fn language(&self) -> CommandLanguage {
+        CommandLanguage::of::<R::World>()
+    }
+
+    fn entry(&self, branch: usize, position: usize) -> Option<LogEntry> {
+        let log = self.0.player.branches()[branch].log();
+        log.get(position.checked_sub(1)?).map(LogEntry::of::<R>)
+    }
+
+    fn background_run(&self) -> Option<RunDriver> {
+        Some(self.0.errand.as_ref()?.driver())
+    }
+
+    fn clients(&self) -> Vec<Client> {
+        self.0.player.world().clients()
+    }
+
+    fn server_logs(&self) -> Vec<ServerLog> {
+        self.0.player.world().server_logs()
+    }
+
+    fn has_results(&self) -> bool {
+        R::HAS_RESULTS
+    }
+
+    fn result(&self) -> Option<QueryResult> {
+        R::result(self.0.player.branch(), self.0.player.position())
+    }
+
+    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>) {
+        let here = Frame::at_rest(self.scene(lang, send), self.log());
+        let beside = self.0.neighbour().map(|(branch, position, world)| {
+            let log = &self.0.player.branches()[branch].log()[..position];
+            let scene = Scene {
+                world: &world,
+                last: log.last().map_or(&[], |entry| entry.events()),
+                // Only the current run accepts actions.
+                on_act: None,
+                id: "b",
+                ..self.scene(lang, send)
+            };
+            Self::painter().paint(view, Frame::at_rest(scene, log))
+        });
+        (Self::painter().paint(view, here), beside)
+    }
+
+    fn film(
+        &self,
+        range: Range<usize>,
+        view: View,
+        lang: Lang,
+        send: &Callback<Message>,
+    ) -> Box<dyn BuildReel> {
+        let (player, scene) = (&self.0.player, self.scene(lang, send));
+        Box::new(ReelBuilder::new(
+            Self::painter(),
+            view,
+            player,
+            range,
+            &scene,
+        ))
+    }
+
+    fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)> {
+        let mut panels = Vec::new();
+        for panel in R::PANELS {
+            panels.push((panel.name(), panel.title(lang)));
+        }
+        panels
+    }
+
+    fn playground_panel(&self) -> Option<&'static str> {
+        R::playground_panel(self.0.player.world(), self.log())
+    }
+
+    fn description(&self, lang: Lang) -> Description {
+        R::description(self.0.player.world(), self.0.player.events(), lang)
+    }
+
+    fn timeline(&self, lang: Lang) -> Timeline {
+        R::timeline(self.0.player.branch(), lang)
+    }
+
+    fn points(&self, lang: Lang) -> Vec<Selectable> {
+        R::selectables(self.0.player.world(), lang)
+    }
+
+    fn why(&self, point: &str, lang: Lang) -> Option<Explanation> {
+        let player = &self.0.player;
+        R::explain(player.branch(), player.position(), point, lang)
+    }
+
+    fn workshop(&self, page: &Page, assets: &Assets, send: &Callback<Message>) -> Html {
+        (self.2)(&WorkshopInput {
+            branch: self.0.player.branch(),
+            position: self.0.player.position(),
+            page,
+            assets,
+            open: send.reform(open_run),
+            vary: send.reform(Message::Vary),
+            act: send.reform(Message::Act),
+        })
+    }
+
+    fn prompt(&self) -> &'static str {
+        R::PROMPT
+    }
+
+    fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html {
+        R::playground_tools(lang, send.reform(Message::Act))
+    }
+}
+
+// Closures in generic code would have one type for each world, and so would the callbacks that hold them.
+
+fn point(thing: AttrValue) -> Message {
+    Message::Point(thing.to_string())
+}
+
+fn open_run(run: RunScript) -> Message {
+    Message::OpenRun(Rc::new(run))
+}

@@ -1,0 +1,161 @@
+//! Work that was saved with an earlier version of its lesson.
+
+use std::fs;
+use std::path::Path;
+
+use lesson::Notebook;
+
+use super::*;
+
+/// Work with an edited cell `c` on a fork, a solved challenge and an answer.
+fn work() -> Rc<Notebook> {
+    let state = after([
+        Message::Answer("p".into(), "1/4".into()),
+        Message::EditAttempt("g".into(), "swap 0 3".into()),
+        Message::Try("g".into()),
+        Message::Switch(0),
+        Message::Edit(2, "swap 0 2".into()),
+        Message::Run(2),
+    ]);
+    assert!(state.sheet.attempts["g"].solved);
+    Rc::new(state.notebook())
+}
+
+fn opened_after(from: &str, to: &str, work: &Rc<Notebook>) -> State<ShuffleWorld> {
+    assert!(LESSON.contains(from));
+    let mut state = read(&LESSON.replace(from, to));
+    assert_ne!(state.sheet.lesson.version, work.version);
+    state.update(Message::Open(work.clone()));
+    state
+}
+
+fn commands(state: &State<ShuffleWorld>, branch: usize) -> Vec<String> {
+    let log = state.player.branches()[branch].log().iter();
+    log.map(|entry| entry.command.to_string()).collect()
+}
+
+fn branch_names(state: &State<ShuffleWorld>) -> Vec<&str> {
+    state.player.branches().iter().map(|it| it.name()).collect()
+}
+
+#[test]
+fn respelled_split_and_appended_cells_ask_nothing_and_change_nothing() {
+    let work = work();
+    let before = after([Message::Open(work.clone())]);
+    for (from, to) in [
+        ("swap 1 2\n", "swap  1   2\n"),
+        ("swap 1 2\n", "swap 1 2\n```\n\n```shuffle #b2\n"),
+        ("```predict", "```shuffle #d\nswap 0 1\n```\n\n```predict"),
+        ("limit: 3\n", "limit: 3\nforbid: swap\n"),
+    ] {
+        let state = opened_after(from, to, &work);
+        assert_eq!(
+            (&state.sheet.question, &state.sheet.notice),
+            (&None, &None),
+            "{to}"
+        );
+        assert_eq!(state.sheet.changed, []);
+        assert_eq!(branch_names(&state), branch_names(&before), "{to}");
+        assert_eq!(state.player.world(), before.player.world());
+        assert_eq!(
+            statuses(&state)
+                .iter()
+                .filter(|it| **it == Status::Edited)
+                .count(),
+            0
+        );
+        let attempt = &state.sheet.attempts["g"];
+        assert!(
+            attempt.solved,
+            "the mark stays, even under a stricter judge"
+        );
+        assert_eq!(attempt.outcome, None, "the old verdict does not");
+    }
+}
+
+#[test]
+fn a_changed_experiment_becomes_the_main_run_and_the_saved_one_stays_beside_it() {
+    let work = work();
+    let before = after([Message::Open(work.clone())]);
+    let state = opened_after("swap 2 3", "swap 1 3", &work);
+    assert_eq!(state.sheet.question, None);
+    assert_eq!(branch_names(&state), ["main", "earlier 1", "g 1", "fork 1"]);
+    assert!(commands(&state, 0).contains(&"swap 1 3".to_owned()));
+    for branch in 0..3 {
+        assert_eq!(commands(&state, branch + 1), commands(&before, branch));
+    }
+    assert_eq!(state.player.world(), before.player.world());
+}
+
+#[test]
+fn a_learner_on_the_earlier_script_is_told_and_can_switch() {
+    let mut work = (*work()).clone();
+    (work.branch, work.position) = (0, 2);
+    let mut state = opened_after("swap 2 3", "swap 1 3", &Rc::new(work));
+    assert_eq!(state.whose(), RunOrigin::Earlier);
+    state.update(Message::BackToLesson);
+    assert_eq!((state.player.current(), state.player.position()), (0, 2));
+}
+
+#[test]
+fn only_a_cell_that_both_sides_changed_is_a_question_and_the_axis_survives_it() {
+    let work = work();
+    let mut state = opened_after("show\n", "swap 0 0\n", &work);
+    assert_eq!(state.sheet.question, Some(Conflict::Updated(work.clone())));
+    state.update(Message::TurnAxis);
+    let axis = state.sheet.axis;
+    state.update(Message::Keep(work));
+    assert_eq!(
+        (state.sheet.cells[2].text.as_str(), state.sheet.axis),
+        ("swap 0 2", axis)
+    );
+}
+
+/// Opens stored work and returns the commands that the page reports as changed, or `None` if it asks which version to
+/// keep.
+struct ReportedChanges(Lesson, Notebook);
+
+impl labs::worlds::Task for ReportedChanges {
+    type Output = Option<Vec<String>>;
+
+    fn run<W: World>(self) -> Self::Output {
+        let script = Script::<W>::of(&self.0);
+        let mut state = State::new(Rc::new(self.0), script);
+        state.update(Message::Open(Rc::new(self.1)));
+        if let Some(background) = state.errand.clone() {
+            while background.advance() == Progress::More {}
+            state.update(Message::Ran(0.0));
+        }
+        let changed = state.sheet.changed.iter().map(|it| it.command.clone());
+        state.sheet.question.is_none().then(|| changed.collect())
+    }
+}
+
+/// Since that release, nearly every sentence and many commands were reworded.
+#[test]
+fn work_stored_with_fa12af9_opens_without_a_question_or_a_notice() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let (mut opened, mut wrong) = (0, Vec::new());
+    for file in fs::read_dir(root.join("tests/compat/fa12af9")).unwrap() {
+        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+        let browser: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
+        for (key, value) in browser["stored"].as_object().into_iter().flatten() {
+            let Some(id) = key.strip_prefix("lockstep.work.") else {
+                continue;
+            };
+            let source = fs::read_to_string(root.join(format!("lessons/{id}/en.md"))).unwrap();
+            let lesson = Lesson::parse(&source, id).unwrap();
+            let work = serde_json::from_str(value.as_str().unwrap()).unwrap();
+            let reported =
+                labs::worlds::visit(&lesson.world.clone(), ReportedChanges(lesson, work)).unwrap();
+            if reported != Some(Vec::new()) {
+                wrong.push(format!("{id}: {reported:?}"));
+            }
+            opened += 1;
+        }
+    }
+    assert!(
+        opened >= 15 && wrong.is_empty(),
+        "{opened} opened: {wrong:#?}"
+    );
+}

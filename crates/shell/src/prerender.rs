@@ -1,0 +1,54 @@
+//! The core of the pre-renderer: a [`StageRenderer`] renders the lessons of one stage, and a [`Template`] makes a whole
+//! HTML file of any page. The caller decides which pages exist.
+
+use lesson::Summary;
+use yew::{BaseComponent, LocalServerRenderer};
+
+mod manifest;
+pub use manifest::Manifest;
+
+pub mod not_found;
+pub mod offline;
+
+mod poster;
+pub use poster::has_thumbnail;
+
+mod sources;
+pub use sources::{markdown, read_book, read_text};
+
+mod stage;
+pub use stage::StageRenderer;
+
+mod template;
+pub use template::{Document, Template};
+
+/// A component's tree as HTML, ready to be hydrated.
+pub fn rendered<Root: BaseComponent>(props: Root::Properties) -> String {
+    pollster::block_on(LocalServerRenderer::<Root>::with_props(props).render())
+}
+
+/// Every page carries the curriculum; the summaries of all lessons would double the weight of its HTML.
+#[must_use]
+pub fn without_descriptions(mut summary: Summary) -> Summary {
+    for listed in summary.parts.iter_mut().flat_map(|part| &mut part.lessons) {
+        listed.summary = Default::default();
+        listed.needs.clear();
+    }
+    for track in &mut summary.tracks {
+        (track.about, track.omits) = Default::default();
+    }
+    summary
+}
+
+/// The path of the search index. `fingerprint` must change when the index does.
+#[must_use]
+pub fn search_path(fingerprint: &str) -> String {
+    format!("assets/search-{:016x}.json", digest(fingerprint))
+}
+
+/// A content hash for file names (64-bit FNV-1a). It need not be cryptographically strong.
+fn digest(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
+        (digest ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
+    })
+}

@@ -1,0 +1,177 @@
+//! Posters: panels as SVG files, for the home page's thumbnails and for the example that a playground opens with.
+//!
+//! A page shows them as images, which cost it no DOM nodes and no commands. An image cannot use the page's style sheet, so each
+//! file carries `scene.css` and the colours of both themes.
+
+use std::fmt::Write;
+
+use lesson::{Lesson, Player, Staging, World, parse_script};
+use stage_kit::{COMPACT, Frame, Painter, Scene, Stage, View};
+use yew::prelude::*;
+
+use super::template::escape;
+use crate::strings::Lang;
+
+const TOKENS: &str = include_str!("../../../../web/css/tokens.css");
+const SCENE: &str = include_str!("../../../../web/css/scene.css");
+
+/// The attributes that decide how a shape looks. The others serve motion and selection, and may hold a course's own text.
+const ATTRIBUTES: [&str; 15] = [
+    "class",
+    "transform",
+    "x",
+    "y",
+    "dx",
+    "width",
+    "height",
+    "rx",
+    "cx",
+    "cy",
+    "r",
+    "d",
+    "pathLength",
+    "stroke-dashoffset",
+    "stroke-dasharray",
+];
+
+/// Whether a cell of the lesson shows a panel.
+#[must_use]
+pub fn has_thumbnail(lesson: &Lesson, staging: &Staging) -> bool {
+    let mut shown = lesson.cells().filter_map(|cell| staging.of(&cell.id));
+    shown.any(|focus| !focus.panels.is_empty())
+}
+
+/// Draws a lesson's thumbnail: the richest picture that one of its cells ends with, without the text, which would be too small.
+pub(super) fn thumbnail<R: Stage>(lesson: &Lesson, staging: &Staging) -> String {
+    // `lessons check` reports parse errors, and the page shows them too.
+    let Ok(mut player) = lesson.player::<R::World>() else {
+        return file("");
+    };
+    let pictures = lesson.cells().filter_map(|cell| {
+        let panel = staging.of(&cell.id)?.panels.first()?;
+        let step = player.branch().step_named(&cell.id)?;
+        player.seek(player.branch().step_range(step).end);
+        Some(shapes::<R>(&player, panel, None))
+    });
+    file(&pictures.max_by_key(|it| richness(it)).unwrap_or_default())
+}
+
+/// The number of colours in a picture, and then of its shapes.
+fn richness(markup: &str) -> (usize, usize) {
+    let has = |colour: &&&str| markup.split(['"', ' ']).any(|word| word == **colour);
+    let colours = ["c1", "c2", "c3", "c4", "bad"].iter().filter(has);
+    (colours.count(), markup.matches("/>").count())
+}
+
+/// Draws the result of a playground's first example.
+pub(super) fn example<R: Stage>(blank: &Lesson, lang: Lang) -> String {
+    let mut player = Player::<R::World>::new(blank.seed);
+    if let Some((_, script)) = R::World::reference().starters.first() {
+        let commands = parse_script::<R::World>(script);
+        player.run("", commands.expect("a world's tests run its examples"));
+    }
+    let panel = R::playground_panel(player.world(), player.branch().log());
+    let panel = panel.or(R::PANELS.first().map(|it| it.name()));
+    file(&panel.map_or_else(String::new, |it| shapes::<R>(&player, it, Some(lang))))
+}
+
+/// The markup of a panel at the player's position, in the compact layout. Without a language it has no text.
+fn shapes<R: Stage>(player: &Player<R::World>, panel: &str, lang: Option<Lang>) -> String {
+    let scene = Scene {
+        world: player.world(),
+        last: player.events(),
+        lang: lang.unwrap_or(Lang::En),
+        pointed: None,
+        on_point: Callback::noop(),
+        on_act: None,
+        id: "a",
+    };
+    let frame = Frame::at_rest(scene, &player.branch().log()[..player.position()]);
+    let mut view = View::default();
+    (view.panels, view.is_compact) = (vec![panel.to_owned()], true);
+    let painter = Painter::new(|_| Html::default(), R::PANELS);
+    let mut markup = String::new();
+    write(&painter.paint(&view, frame).html, lang, &mut markup);
+    markup
+}
+
+fn write(html: &Html, lang: Option<Lang>, markup: &mut String) {
+    let tag = match html {
+        Html::VTag(tag) => tag,
+        Html::VList(list) => return list.iter().for_each(|it| write(it, lang, markup)),
+        Html::VText(text) => return markup.push_str(&escape(&text.text)),
+        _ => return,
+    };
+    let is_hidden = |it| matches!(it, ("data-transient", _) | ("class", "hit-area"));
+    if tag.attributes.iter().any(is_hidden) || (tag.tag() == "text" && lang.is_none()) {
+        return;
+    }
+    let mut content = String::new();
+    if let Some(children) = tag.children() {
+        write(children, lang, &mut content);
+    }
+    // The stage's boxes become plain groups, which keep the classes.
+    let name = match tag.tag() {
+        "div" | "svg" => "g",
+        name => name,
+    };
+    let mut start = name.to_owned();
+    for (key, value) in tag.attributes.iter() {
+        if ATTRIBUTES.contains(&key) {
+            write!(start, " {key}=\"{}\"", escape(value)).expect("a string takes all");
+        }
+    }
+    *markup += &match (content.is_empty(), name) {
+        (true, "g") => return,
+        (true, _) => format!("<{start}/>"),
+        (false, _) => format!("<{start}>{content}</{name}>"),
+    };
+}
+
+/// A complete file. It has its own background, because Safari gives an image the system's theme, not the page's.
+fn file(shapes: &str) -> String {
+    let (width, height) = COMPACT;
+    let (light, dark) = (tokens(":root {"), tokens(":root[data-theme=\"dark\"] {"));
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\">\
+         <style>svg{{{light}background:var(--stage)}}@media (prefers-color-scheme:dark){{svg{{{dark}}}}}{}</style>{shapes}</svg>\n",
+        escape(&rules())
+    )
+}
+
+/// The declarations in a rule of `tokens.css` that `scene.css` uses.
+fn tokens(opening: &str) -> String {
+    let (_, rest) = TOKENS.split_once(opening).expect("both themes have a rule");
+    let lines = rest.lines().take_while(|line| *line != "}").map(str::trim);
+    let is_used = |line: &&str| {
+        let name = line.split(':').next().unwrap_or_default();
+        SCENE.contains(&format!("var({name})"))
+    };
+    lines.filter(is_used).collect()
+}
+
+/// `scene.css` without its comments and indentation.
+fn rules() -> String {
+    let lines = SCENE.lines().filter(|line| !line.starts_with("/*"));
+    lines.map(str::trim).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_poster_defines_every_colour_that_it_uses_in_both_themes() {
+        let file = file("");
+        let used = file.split("var(").skip(1);
+        for name in used.filter_map(|it| it.split(')').next()) {
+            let themes = if ["--sans", "--mono"].contains(&name) {
+                1
+            } else {
+                2
+            };
+            let defined = file.matches(&format!("{name}: ")).count();
+            assert!(defined >= themes, "{name} is defined {defined} times");
+        }
+    }
+}

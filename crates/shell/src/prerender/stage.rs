@@ -1,0 +1,98 @@
+//! What the pre-renderer needs of a stage, without its type.
+
+use lesson::{Lang, Lesson, Reference, Staging, World};
+use stage_kit::Stage;
+
+use super::{Document, poster, rendered};
+use crate::app::{LessonApp, LessonProps};
+use crate::lesson_page::{Script, SharedSession, StaticHtml, has_program};
+use crate::optional;
+use crate::page::{Assets, Page};
+use crate::workshop::Workshop;
+
+type RenderBody = dyn Fn(&Page, &Assets, &Staging) -> String;
+
+/// Renders the lessons, the playground and the posters of one stage.
+pub struct StageRenderer {
+    /// The name of its world.
+    pub world: &'static str,
+    /// The world's introduction and examples.
+    pub reference: fn() -> Reference,
+    /// A copy of a Chinese lesson whose recorded output is in Chinese too.
+    pub with_chinese_output: fn(&Lesson) -> Lesson,
+    /// A lesson's thumbnail, as an SVG file.
+    pub thumbnail: fn(&Lesson, &Staging) -> String,
+    /// The result of the first example of a playground, given as its blank lesson, as an SVG file.
+    pub example: fn(&Lesson, Lang) -> String,
+    needed_part: fn(&Lesson) -> Option<&'static str>,
+    body: Box<RenderBody>,
+}
+
+impl StageRenderer {
+    /// The renderer of the stage `R`.
+    #[must_use]
+    pub fn of<R: Stage>(workshop: Workshop<R::World>) -> StageRenderer {
+        StageRenderer {
+            world: R::World::NAME,
+            reference: R::World::reference,
+            with_chinese_output: |lesson| lesson.clone().printing::<R::World>(Lang::Zh),
+            thumbnail: poster::thumbnail::<R>,
+            example: poster::example::<R>,
+            needed_part: needed_part::<R::World>,
+            body: Box::new(move |page, assets, staging| body::<R>(page, assets, staging, workshop)),
+        }
+    }
+
+    /// Renders a lesson or a playground. One of another world becomes an error page.
+    #[must_use]
+    pub fn document(&self, page: &Page, assets: &Assets, staging: Staging) -> Document {
+        let lesson = page.lesson();
+        let initial_parts = [
+            (self.needed_part)(lesson),
+            lesson.laboratory.then_some(optional::PLAYGROUND),
+            has_program(lesson).then_some(optional::JUDGE),
+        ];
+        Document {
+            title: format!("{} · {}", lesson.title, page.site_name()),
+            description: lesson.summary.replace('`', ""),
+            styles: vec!["style".to_owned(), format!("{}_style", lesson.world)],
+            part: self.world,
+            initial_parts: initial_parts.into_iter().flatten().collect(),
+            worker: None,
+            body: (self.body)(page, assets, &staging),
+            staging,
+        }
+    }
+}
+
+fn body<R: Stage>(
+    page: &Page,
+    assets: &Assets,
+    staging: &Staging,
+    workshop: Workshop<R::World>,
+) -> String {
+    let lesson = page.lesson();
+    let session = || {
+        SharedSession::new::<R>(
+            lesson.clone(),
+            Script::of(lesson),
+            staging.clone(),
+            workshop,
+        )
+    };
+    rendered::<LessonApp>(LessonProps {
+        page: page.clone(),
+        assets: assets.clone(),
+        shared: (lesson.world == R::World::NAME).then(session),
+        stills: StaticHtml::of::<R>(page),
+    })
+}
+
+/// The world's optional part, if the lesson's own commands need it.
+fn needed_part<W: World>(lesson: &Lesson) -> Option<&'static str> {
+    let part = W::OPTIONAL_PART?;
+    let mut scripts = lesson.scripts().into_iter();
+    scripts
+        .any(lesson::needs_optional_part::<W>)
+        .then_some(part.name)
+}

@@ -1,0 +1,157 @@
+//! Fills index.html with a page: its content, its data, and the files that it loads.
+
+use std::collections::BTreeMap;
+
+use lesson::{Lang, Staging};
+
+use super::Manifest;
+use crate::page::{Assets, Page, Route};
+use crate::{optional, page_data};
+
+/// The text of index.html, and the built files that its pages load.
+pub struct Template {
+    /// The text, with its `{{placeholders}}`.
+    pub html: String,
+    /// The files that a page's `<head>` loads.
+    pub files: Manifest,
+    /// The files that a running page loads.
+    pub assets: Assets,
+}
+
+/// A rendered page, before it is put into the [`Template`].
+#[derive(Default)]
+pub struct Document {
+    /// The title of its tab.
+    pub title: String,
+    /// Its description, for search engines.
+    pub description: String,
+    /// The names of its style sheets in the manifest.
+    pub styles: Vec<String>,
+    /// The part of the program that hydrates it.
+    pub part: &'static str,
+    /// The optional parts that it needs from the start.
+    pub initial_parts: Vec<&'static str>,
+    /// The name in the manifest of a worker that only this page starts.
+    pub worker: Option<&'static str>,
+    /// Its tree as HTML.
+    pub body: String,
+    /// What its lesson's blocks ask the stage to show.
+    pub staging: Staging,
+}
+
+impl Template {
+    /// The whole HTML file. `data` is the block from which the page's program reads the page.
+    #[must_use]
+    pub fn render(&self, page: &Page, document: &Document, data: &str) -> String {
+        let root = page.to_root();
+        let course = page.summary.course.as_ref();
+        let course = course.map(|course| format!(" data-course=\"{}\"", escape(&course.id)));
+        self.fill(&[
+            ("course", &course.unwrap_or_default()),
+            ("lang", page.lang.tag()),
+            ("root", &root),
+            ("title", &escape(&document.title)),
+            ("description", &escape(&document.description)),
+            ("head", &self.head(page, document, &root)),
+            ("app", &document.body),
+            ("page", data),
+            ("assets", &page_data::write(&self.assets)),
+            ("staging", &page_data::write(&document.staging)),
+        ])
+    }
+
+    /// The tags of `<head>`: styles, the early scripts (theme, waiting, language), the icon and the app's module. The
+    /// module fetches its WebAssembly after the first paint: the common program and, in parallel, the parts that this
+    /// page lists.
+    fn head(&self, page: &Page, document: &Document, root: &str) -> String {
+        let mut head = String::new();
+        let course = page.summary.course.as_ref();
+        if !self.files.is_empty() {
+            let script = self.files.path("page");
+            let integrity = |path| self.files.integrity(path);
+            let styles = document
+                .styles
+                .iter()
+                .map(String::as_str)
+                .chain(["course_style"]);
+            let styles = styles.map(|name| self.files.path(name));
+            for style in styles.filter(|path| !path.is_empty()) {
+                head += &format!(
+                    "<link rel=\"stylesheet\" href=\"{root}{style}\"{}>\n",
+                    integrity(style)
+                );
+            }
+            // Only the root page, whose URL names no language, loads the language script.
+            let is_first = matches!(page.place, Route::Home)
+                && page.lang == Lang::En
+                && page.summary.only_language().is_none();
+            for name in ["theme", "waiting"]
+                .into_iter()
+                .chain(is_first.then_some("language"))
+            {
+                let early = self.files.path(name);
+                // A sandboxed frame may block every file with an `integrity`, and this script then shows a link to the run.
+                let checked = (name != "theme").then(|| integrity(early));
+                let checked = checked.unwrap_or_default();
+                head += &format!("<script src=\"{root}{early}\"{checked}></script>\n");
+            }
+            head += &format!(
+                "<script type=\"module\" src=\"{root}{script}\"{}></script>\n",
+                integrity(script)
+            );
+            for part in self.files.of_part(document.part) {
+                head += &format!(
+                    "<link rel=\"part\" href=\"{root}{part}\"{}>\n",
+                    integrity(part)
+                );
+            }
+            if let Some(name) = document.worker {
+                let worker = self.files.path(name);
+                head += &format!("<meta name=\"worker\" content=\"{root}{worker}\">\n");
+            }
+            for (name, file) in self.files.optional_parts(document.part) {
+                let rel = match document.initial_parts.contains(&name) {
+                    true => "part",
+                    false if [optional::PLAYGROUND, optional::JUDGE].contains(&name) => continue,
+                    false => "optional-part",
+                };
+                head += &format!(
+                    "<link rel=\"{rel}\" data-part=\"{name}\" href=\"{root}{file}\"{}>\n",
+                    integrity(file)
+                );
+            }
+        }
+        head += &match course.filter(|course| !course.logo.is_empty()) {
+            Some(course) => format!(
+                "<link rel=\"icon\" href=\"{root}{}\">\n",
+                escape(&course.logo)
+            ),
+            None => format!("<link rel=\"icon\" href=\"{root}icon.svg\" type=\"image/svg+xml\">\n"),
+        };
+        head += &format!("<link rel=\"manifest\" href=\"{root}manifest.webmanifest\">");
+        head
+    }
+
+    /// One pass over the template, so that text which looks like a placeholder stays text.
+    fn fill(&self, values: &[(&str, &str)]) -> String {
+        let values: BTreeMap<_, _> = values.iter().copied().collect();
+        let mut parts = self.html.split("{{");
+        let mut html = parts.next().unwrap_or_default().to_string();
+        for part in parts {
+            let (name, rest) = part
+                .split_once("}}")
+                .expect("a placeholder of the shell ends with }}");
+            html += values
+                .get(name)
+                .unwrap_or_else(|| panic!("the shell asks for `{name}`"));
+            html += rest;
+        }
+        html
+    }
+}
+
+pub(super) fn escape(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('"', "&quot;")
+}

@@ -1,0 +1,20 @@
+//! What every page has around its content: the header and its search, offline use, two languages, two themes, the
+//! learner's progress, and error reporting.
+
+pub mod failure;
+pub mod load_failure;
+pub mod notebook;
+pub mod progress;
+pub mod search;
+pub mod track;
+
+mod aside;
+pub use aside::RestoreOffer;
+
+pub(crate) mod header;
+pub(crate) use header::page_header;
+
+mod language;
+pub(crate) mod offline;
+pub(crate) mod retention;
+mod theme;

@@ -1,0 +1,334 @@
+//! The whole notebook: the learner's work on all lessons, as one file that can be imported again.
+//!
+//! ```json
+//! { "lockstep": 1, "course": "", "name": "Ada",
+//!   "lessons": { "shuffle": { "work": { "lesson": "shuffle", .. }, "progress": { "done": false, .. } } } }
+//! ```
+//!
+//! A single lesson is exported as readable Markdown (`lesson_page::export`). This file is for moving to another browser
+//! or machine, or for a backup. It holds the browser's stored work, and importing it restores that. Existing work is
+//! set aside, not overwritten, and its lesson offers to restore it (see `site::aside`).
+
+use std::collections::BTreeMap;
+
+use js_sys::Uint8Array;
+use lesson::{Notebook, Sentence};
+use serde::{Deserialize, Serialize};
+use small_sort::SmallCollect;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+use super::aside;
+use super::progress::{self, Progress};
+use crate::storage;
+
+mod identity;
+pub(crate) use identity::other_course;
+
+pub(crate) mod section;
+mod summary;
+
+/// The version that this code writes, and the only one it reads.
+const VERSION: u32 = 1;
+
+/// All saved work.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WholeNotebook {
+    /// The version of the format.
+    lockstep: u32,
+    /// The id of its course; empty for Lockstep's own site, and absent in files of earlier releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    course: Option<String>,
+    /// The name that the learner gave, if any.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    name: String,
+    /// By the lesson's id.
+    lessons: BTreeMap<String, SavedLesson>,
+}
+
+/// The saved work of a lesson.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct SavedLesson {
+    work: Notebook,
+    #[serde(default)]
+    progress: Progress,
+    /// The entries named in [`EXTRAS`] that the lesson has.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    extras: BTreeMap<String, String>,
+}
+
+/// What else the browser stores per lesson, as `lockstep.<name>.<lesson>`: work that was replaced or set aside, and view settings.
+const EXTRAS: [&str; 3] = ["before", "aside", "view"];
+
+fn extra_key(name: &str, lesson: &str) -> String {
+    format!("lockstep.{name}.{lesson}")
+}
+
+/// Reads and decodes a chosen file. The browser's own decoding assumes UTF-8 and silently replaces invalid bytes.
+///
+/// # Errors
+/// If the file cannot be read or decoded.
+pub async fn text_of(file: &File) -> Result<String, Sentence> {
+    let gone = || Sentence::new("the browser cannot read it", "浏览器读不了这个文件");
+    let bytes = JsFuture::from(file.array_buffer())
+        .await
+        .map_err(|_| gone())?;
+    lesson::text::read(&Uint8Array::new(&bytes).to_vec()).map_err(lesson::text::refusal)
+}
+
+/// Why a file can't be opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ImportError {
+    /// It has a newer format version.
+    TooNew(u32),
+    /// It is not a notebook file. Holds the parser's message.
+    Malformed(String),
+    /// It cannot be read as text.
+    NoText(Sentence),
+    /// Work is stored under another lesson's ID.
+    Misfiled {
+        /// The ID that it is stored under.
+        under: String,
+        /// The lesson that it belongs to.
+        of: String,
+    },
+}
+
+impl WholeNotebook {
+    /// The saved work of these lessons. Call it only in response to a click: the pre-renderer has no storage.
+    fn from_storage<'a>(lessons: impl Iterator<Item = &'a str>, name: &str) -> WholeNotebook {
+        let lessons = lessons.filter_map(|id| {
+            let work = storage::get(&aside::work_key(id))?;
+            let progress = storage::get(&progress::key(id)).unwrap_or_default();
+            let extra = |name: &str| Some((name.to_owned(), storage::text(&extra_key(name, id))?));
+            let extras = EXTRAS.into_iter().filter_map(extra).small_collect();
+            Some((
+                id.to_owned(),
+                SavedLesson {
+                    work,
+                    progress,
+                    extras,
+                },
+            ))
+        });
+        WholeNotebook {
+            lockstep: VERSION,
+            course: Some(storage::course_id().unwrap_or_default()),
+            name: name.trim().to_owned(),
+            lessons: lessons.small_collect(),
+        }
+    }
+
+    /// Parses a notebook file.
+    ///
+    /// # Errors
+    /// If any part of it is invalid; a file is never imported partially.
+    pub fn parse(text: &str) -> Result<WholeNotebook, ImportError> {
+        #[derive(Deserialize)]
+        struct Version {
+            lockstep: u32,
+        }
+        let malformed = |error: serde_json::Error| ImportError::Malformed(error.to_string());
+        // Check the version first: a newer file may differ in everything else.
+        let Version { lockstep } = serde_json::from_str(text).map_err(malformed)?;
+        if lockstep > VERSION {
+            return Err(ImportError::TooNew(lockstep));
+        }
+        let whole: WholeNotebook = serde_json::from_str(text).map_err(malformed)?;
+        match whole
+            .lessons
+            .iter()
+            .find(|(id, kept)| **id != kept.work.lesson)
+        {
+            None => Ok(whole),
+            Some((under, kept)) => Err(ImportError::Misfiled {
+                under: under.clone(),
+                of: kept.work.lesson.clone(),
+            }),
+        }
+    }
+
+    /// The id of the course that it was exported from, which is empty for Lockstep's own site. `None` if it names none.
+    #[must_use]
+    pub fn course(&self) -> Option<&str> {
+        self.course.as_deref()
+    }
+
+    /// The name that the learner gave; empty if none.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// The work on one lesson.
+    #[must_use]
+    pub fn of_lesson(&self, id: &str) -> Option<&Notebook> {
+        Some(&self.lessons.get(id)?.work)
+    }
+
+    /// The work on every lesson, ordered by the lesson's id.
+    pub fn into_notebooks(self) -> impl Iterator<Item = Notebook> {
+        self.lessons.into_values().map(|saved| saved.work)
+    }
+
+    /// The content of the exported file.
+    fn to_json(&self) -> String {
+        serde_json::to_string_pretty(self).expect("texts and numbers are written as JSON") + "\n"
+    }
+
+    /// Imports it into the browser's storage.
+    fn open<'a>(&self, known: impl Iterator<Item = &'a str>) -> ImportReport {
+        let known: Vec<&str> = known.collect();
+        let mut opened = ImportReport::default();
+        for (id, kept) in &self.lessons {
+            let name = id.clone();
+            if !known.contains(&id.as_str()) {
+                opened.unknown.push(name);
+                continue;
+            }
+            let here = storage::get::<Notebook>(&aside::work_key(id));
+            if here.as_ref() != Some(&kept.work) {
+                if here.is_some() {
+                    aside::set_aside(id);
+                    opened.aside = true;
+                }
+                if !storage::set(&aside::work_key(id), &kept.work) {
+                    opened.refused.push(name);
+                    continue;
+                }
+            }
+            // A failure is harmless: progress only marks the lesson list, and the lesson rewrites it.
+            storage::set(&progress::key(id), &kept.progress);
+            for extra in EXTRAS {
+                let key = extra_key(extra, id);
+                if let Some(text) = kept.extras.get(extra).filter(|_| !storage::has(&key)) {
+                    storage::set_text(&key, text);
+                }
+            }
+            opened.opened.push(name);
+        }
+        opened
+    }
+}
+
+/// The outcome of importing each lesson of a file, by ID.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct ImportReport {
+    opened: Vec<String>,
+    /// Whether existing work was set aside.
+    aside: bool,
+    /// The lessons that this site does not have.
+    unknown: Vec<String>,
+    /// The lessons that could not be stored.
+    refused: Vec<String>,
+}
+
+// Former names, kept for compatibility.
+#[doc(hidden)]
+pub use self::ImportError as Unreadable;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn work(lesson: &str) -> SavedLesson {
+        SavedLesson {
+            work: Notebook {
+                lesson: lesson.to_owned(),
+                version: "1".to_owned(),
+                position: 3,
+                ..Notebook::default()
+            },
+            progress: Progress {
+                done: false,
+                steps_done: 2,
+                steps: 9,
+            },
+            extras: [("view".to_owned(), "\"time\"".to_owned())].into(),
+        }
+    }
+
+    fn filed_under(id: &str) -> WholeNotebook {
+        WholeNotebook {
+            lockstep: VERSION,
+            course: Some("caching".to_owned()),
+            name: "Ada".to_owned(),
+            lessons: [(id.to_owned(), work("shuffle"))].into(),
+        }
+    }
+
+    #[test]
+    fn an_export_names_the_tables_and_the_work_that_it_lacks() {
+        let mut whole = filed_under("shuffle");
+        let mut sql = work("play-sql");
+        sql.work.branches.push(lesson::SavedBranch {
+            name: "main".to_owned(),
+            from: None,
+            steps: vec![lesson::SavedStep {
+                name: String::new(),
+                continues: false,
+                script: "import small \"a\"\nimport sales --not-saved\nimport old\n".to_owned(),
+            }],
+        });
+        whole.lessons.insert("play-sql".to_owned(), sql);
+        let pages = [("play-sql", "SQL"), ("mvcc", "MVCC"), ("wheel", "Wheel")];
+        let pages = pages.map(|(id, title)| (id.to_owned(), title.to_owned()));
+        let status = summary::of_export(&whole, &pages, |id| id != "wheel", Lang::En);
+        assert!(
+            status.starts_with("Saved: one lesson and one playground. "),
+            "{status}"
+        );
+        assert!(status.contains(": sales, old (SQL). "), "{status}");
+        assert!(status.ends_with(": MVCC."), "{status}");
+    }
+
+    #[test]
+    fn what_is_written_is_read_again() {
+        let whole = filed_under("shuffle");
+        assert_eq!(WholeNotebook::parse(&whole.to_json()), Ok(whole.clone()));
+        assert_eq!(
+            whole.of_lesson("shuffle").map(|work| work.position),
+            Some(3)
+        );
+        assert_eq!(whole.of_lesson("mvcc"), None);
+    }
+
+    #[test]
+    fn a_file_of_another_kind_says_what_is_wrong() {
+        let malformed = |text: &str| match WholeNotebook::parse(text) {
+            Err(ImportError::Malformed(words)) => words,
+            other => panic!("{text}: {other:?}"),
+        };
+        assert!(malformed("---\nlesson: shuffle\n").contains("line 1"));
+        assert!(malformed("{}").contains("lockstep"));
+        assert!(malformed(r#"{"lockstep":1}"#).contains("lessons"));
+        assert!(malformed(r#"{"lockstep":1,"lessons":{"a":{"work":{}}}}"#).contains("lesson"));
+        assert_eq!(
+            WholeNotebook::parse(r#"{"lockstep":2,"shelves":[]}"#),
+            Err(ImportError::TooNew(2))
+        );
+        let misfiled = filed_under("mvcc");
+        assert_eq!(
+            WholeNotebook::parse(&misfiled.to_json()),
+            Err(ImportError::Misfiled {
+                under: "mvcc".to_owned(),
+                of: "shuffle".to_owned(),
+            })
+        );
+    }
+
+    #[test]
+    fn no_damage_to_a_file_panics() {
+        let whole = filed_under("shuffle");
+        let text = whole.to_json();
+        for at in 0..text.len() {
+            for letter in [b'{', b'9', b'"', b' '] {
+                let mut bytes = text.clone().into_bytes();
+                bytes[at] = letter;
+                // Any result is fine, as long as it does not panic.
+                let _ = WholeNotebook::parse(&String::from_utf8_lossy(&bytes));
+            }
+            let _ = WholeNotebook::parse(&text[..at]);
+        }
+    }
+}

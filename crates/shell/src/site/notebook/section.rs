@@ -1,0 +1,197 @@
+//! The controls that export and import the whole notebook, and what they report.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::{
+    ImportError, ImportReport, VERSION, WholeNotebook, extra_key, identity, summary, text_of,
+};
+use crate::components::{button, download};
+use crate::site::aside;
+use crate::storage;
+use crate::strings::Lang;
+
+/// The status message after a click.
+#[derive(Clone, Debug, PartialEq)]
+enum StatusMessage {
+    Nothing,
+    /// A finished text.
+    Said(String),
+    NotSaved,
+    Opened(ImportReport),
+    Unreadable(ImportError),
+}
+
+/// Properties of [`NotebookSection`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct NotebookSectionProps {
+    /// The page's language.
+    pub lang: Lang,
+    /// The ID and title of every page that saves work.
+    pub pages: Rc<[(String, String)]>,
+    /// Called after an import, which makes the displayed progress stale.
+    pub changed: Callback<()>,
+}
+
+/// The section that exports and imports all work.
+#[component]
+pub fn NotebookSection(
+    NotebookSectionProps {
+        lang,
+        pages,
+        changed,
+    }: &NotebookSectionProps,
+) -> Html {
+    let lang = *lang;
+    let status = use_state_eq(|| StatusMessage::Nothing);
+    let name = use_node_ref();
+    let export = {
+        let (status, pages, name) = (status.clone(), pages.clone(), name.clone());
+        Callback::from(move |()| {
+            let name = name.cast::<HtmlInputElement>().map(|it| it.value());
+            let ids = pages.iter().map(|(id, _)| id.as_str());
+            let whole = WholeNotebook::from_storage(ids, &name.unwrap_or_default());
+            let save = || {
+                download::save(
+                    &identity::file_name(&whole.name),
+                    "application/json",
+                    &whole.to_json(),
+                )
+            };
+            let has_entry = |id: &str| {
+                storage::has(&aside::work_key(id)) || storage::has(&extra_key("aside", id))
+            };
+            status.set(match whole.lessons.is_empty() || save().is_ok() {
+                true => StatusMessage::Said(summary::of_export(&whole, &pages, has_entry, lang)),
+                false => StatusMessage::NotSaved,
+            });
+        })
+    };
+    let onkeydown = export.filter_reform(|event: KeyboardEvent| {
+        // 229 is the Enter with which an input method commits a word.
+        (event.key() == "Enter" && event.key_code() != 229).then_some(())
+    });
+    let onkeydown = Callback::from(move |event| onkeydown.emit(event).unwrap_or_default());
+    let onchange = {
+        let (status, pages, changed) = (status.clone(), pages.clone(), changed.clone());
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let Some(file) = input.files().and_then(|files| files.get(0)) else {
+                return;
+            };
+            let (status, pages, changed) = (status.clone(), pages.clone(), changed.clone());
+            spawn_local(async move {
+                let read = text_of(&file).await.map_err(ImportError::NoText);
+                status.set(match read.and_then(|text| WholeNotebook::parse(&text)) {
+                    Ok(whole) => match identity::mismatch(whole.course.as_deref()) {
+                        Some(why) => StatusMessage::Said(why.in_lang(lang).to_owned()),
+                        None => StatusMessage::Opened(
+                            whole.open(pages.iter().map(|(id, _)| id.as_str())),
+                        ),
+                    },
+                    Err(error) => StatusMessage::Unreadable(error),
+                });
+                changed.emit(());
+                // So that the same file can be chosen again.
+                input.set_value("");
+            });
+        })
+    };
+    html! {
+        <section class="notebook needs-script no-print" aria-labelledby="mine">
+            <h2 id="mine">{ lang.say("Your notebook", "你的笔记本") }</h2>
+            <div>
+                <p>{ lang.say(
+                    "Your work is saved in this browser and nowhere else. Export it as one file, and open that here in any browser.",
+                    "你在课程里做的一切都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
+                ) }</p>
+                <label class="owner">
+                    { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }
+                    <input ref={name} type="text" autocomplete="name" maxlength="80" {onkeydown} />
+                </label>
+                <p class="do">
+                    { button("btn", lang.say("Export my notebook", "导出我的笔记本"), export.reform(|_| ())) }
+                    <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
+                </p>
+                <p class="said" role="status">{ status_text(&status, pages, lang) }</p>
+            </div>
+        </section>
+    }
+}
+
+fn status_text(status: &StatusMessage, pages: &[(String, String)], lang: Lang) -> String {
+    match status {
+        StatusMessage::Nothing => String::new(),
+        StatusMessage::Said(text) => text.clone(),
+        StatusMessage::NotSaved => lang
+            .say(
+                "The browser refused to save the file.",
+                "浏览器拒绝保存文件。",
+            )
+            .to_owned(),
+        StatusMessage::Opened(opened) => import_report_text(opened, pages, lang),
+        StatusMessage::Unreadable(ImportError::TooNew(version)) => lang.say(
+            format!("Nothing was opened: the file has format version {version}, and this site reads version {VERSION}."),
+            format!("没有打开：文件是第 {version} 版格式，本站只能读第 {VERSION} 版。"),
+        ),
+        StatusMessage::Unreadable(ImportError::Malformed(error)) => lang.say(
+            format!("Nothing was opened: this is not an exported notebook ({error}). A single lesson’s Markdown opens on the page of its lesson."),
+            format!("没有打开：这不是导出的笔记本（{error}）。单课的 Markdown 请在那一课的页面打开。"),
+        ),
+        StatusMessage::Unreadable(ImportError::NoText(why)) => lang.say(
+            format!("Nothing was opened: {why}."),
+            format!("没有打开：{}。", why.zh()),
+        ),
+        StatusMessage::Unreadable(ImportError::Misfiled { under, of }) => lang.say(
+            format!("Nothing was opened: the file stores work for lesson “{of}” under “{under}”."),
+            format!("没有打开：文件把课程“{of}”的内容放在了“{under}”名下。"),
+        ),
+    }
+}
+
+fn import_report_text(opened: &ImportReport, pages: &[(String, String)], lang: Lang) -> String {
+    let names = |ids: &[String]| {
+        let title = |id: &String| {
+            let page = pages.iter().find(|(known, _)| known == id);
+            page.map_or(id, |(_, title)| title).clone()
+        };
+        let titles: Vec<String> = ids.iter().map(title).collect();
+        titles.join(lang.say(", ", "、"))
+    };
+    let mut status = Vec::new();
+    if !opened.opened.is_empty() {
+        let names = names(&opened.opened);
+        status.push(lang.say(format!("Opened: {names}."), format!("已打开：{names}。")));
+        if opened.aside {
+            let words = lang.say(
+                "Where your work here differed, it was set aside; you can restore it on its page.",
+                "这里原有的不同内容已放在一边，可在对应页面取回。",
+            );
+            status.push(words.to_owned());
+        }
+    }
+    if !opened.unknown.is_empty() {
+        let names = names(&opened.unknown);
+        status.push(lang.say(
+            format!("Not in this version of the site: {names}."),
+            format!("本站没有的课程：{names}。"),
+        ));
+    }
+    if !opened.refused.is_empty() {
+        let names = names(&opened.refused);
+        status.push(lang.say(
+            format!("Browser storage is full. Not saved: {names}."),
+            format!("浏览器存不下：{names}。"),
+        ));
+    }
+    if status.is_empty() {
+        status.push(lang.say(
+            "The file contains no work.".to_owned(),
+            "文件里没有内容。".to_owned(),
+        ));
+    }
+    status.join(lang.say(" ", ""))
+}

@@ -1,0 +1,10 @@
+//! Search over lessons and terms.
+
+pub(crate) mod dialog;
+pub mod index;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod lessons;
+mod results;
+mod slash;
+
+pub use results::link_site_search;

@@ -1,0 +1,69 @@
+//! The optional part `site_search`: reads the index, and renders the results of a query.
+
+use lesson::Deferred;
+use yew::prelude::*;
+
+use super::dialog::MAX_RESULTS;
+use super::index::{EntryKind, Index, SearchResult};
+use crate::page::Page;
+use crate::page_data;
+
+/// A result as the list shows it.
+pub(super) struct Found {
+    pub href: String,
+    pub content: Html,
+}
+
+/// The functions of the part.
+#[derive(Clone, Copy)]
+pub(super) struct Code {
+    pub read: fn(&str) -> Option<Index>,
+    pub find: fn(&Index, &str, &Page) -> Vec<Found>,
+}
+
+const FUNCTIONS: Code = Code {
+    read: |text| page_data::read(text).ok(),
+    find,
+};
+
+pub(super) static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `site_search`.
+pub fn link_site_search() {
+    CODE.link(FUNCTIONS);
+}
+
+fn find(index: &Index, question: &str, page: &Page) -> Vec<Found> {
+    let results = index.find(question, page.lang);
+    let shown = results.iter().take(MAX_RESULTS).map(|found| Found {
+        href: page.link(&found.entry.path),
+        content: option(page, found),
+    });
+    shown.collect()
+}
+
+/// One search result.
+fn option(page: &Page, found: &SearchResult<'_>) -> Html {
+    let lang = page.lang;
+    // A heading alone does not say which lesson it is in.
+    let lesson = found.entry.path.split('/').nth(1);
+    let lesson = lesson.and_then(|id| page.summary.title_of(id));
+    let kind = match found.entry.kind {
+        EntryKind::Lesson => lang.say("Lesson", "课程"),
+        EntryKind::Section => match lesson {
+            Some(title) => lang.of(title).as_str(),
+            None => lang.say("Laboratory", "实验室"),
+        },
+        EntryKind::Laboratory => lang.say("Laboratory", "实验室"),
+        EntryKind::Track => lang.say("Track", "学习路线"),
+        EntryKind::Term => lang.say("Term", "术语"),
+    };
+    let [before, it, after] = &found.around;
+    html! {
+        <>
+            <span class="name">{ found.entry.name(lang) }</span>
+            <span class="kind">{ kind }</span>
+            <span class="around" lang={found.lang.tag()}>{ before }<mark>{ it }</mark>{ after }</span>
+        </>
+    }
+}

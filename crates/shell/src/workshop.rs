@@ -1,0 +1,56 @@
+//! A world's workshop, shown below its lessons: experiments that produce runs, and files that open as runs.
+
+use lesson::{Branch, World};
+use yew::prelude::*;
+
+use crate::page::{Assets, Page};
+
+/// Renders a world's workshop.
+pub type Workshop<W> = fn(&WorkshopInput<W>) -> Html;
+
+/// The workshop of a world that has none.
+pub fn no_workshop<W: World>(_: &WorkshopInput<W>) -> Html {
+    Html::default()
+}
+
+/// The inputs of a workshop.
+pub struct WorkshopInput<'a, W: World> {
+    /// The run on the stage.
+    pub branch: &'a Branch<W>,
+    /// The run's current position.
+    pub position: usize,
+    /// The page's data.
+    pub page: &'a Page,
+    /// The locations of the workers' files.
+    pub assets: &'a Assets,
+    /// Called to open a run on the stage, as a new branch.
+    pub open: Callback<RunScript>,
+    /// Called to replace one command. The resulting run is shown beside the current one.
+    pub vary: Callback<Variation>,
+    /// Called to run a command at the current position, as a stage's controls do.
+    pub act: Callback<String>,
+}
+
+/// The current run with one command changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Variation {
+    /// The preferred name of its branch.
+    pub name: String,
+    /// The index of the command to replace.
+    pub at: usize,
+    /// The replacement command.
+    pub line: String,
+}
+
+/// A run to open, as commands grouped into steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RunScript {
+    /// The preferred name of its branch.
+    pub name: String,
+    /// Each step's name, which is a cell's ID or empty, and its commands.
+    pub steps: Vec<(String, Vec<String>)>,
+    /// The position at which to open it.
+    pub position: usize,
+    /// Whether to show the current run beside it.
+    pub beside: bool,
+}

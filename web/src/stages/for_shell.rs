@@ -1,0 +1,67 @@
+//! Passes a [`Stage`] to the shell, which takes the kit's trait. Other crates may implement either trait alone.
+
+use std::marker::PhantomData;
+use std::rc::Rc;
+
+use charts::Description;
+use lesson::{Branch, Entry, Lang, World};
+use stage_kit::{Explanation, Panel, QueryResult, Scene, Selectable, Timeline};
+use yew::prelude::*;
+
+use super::Stage;
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct ForShell<R>(PhantomData<R>);
+
+impl<R: Stage> stage_kit::Stage for ForShell<R> {
+    type World = R::World;
+
+    const PROMPT: &'static str = R::PROMPT;
+    const HAS_RESULTS: bool = R::HAS_RESULTS;
+    const PANELS: &'static [Panel<R::World>] = R::PANELS;
+
+    fn result(branch: &Branch<R::World>, position: usize) -> Option<QueryResult> {
+        R::result(branch, position)
+    }
+
+    fn playground_panel(world: &R::World, log: &[Rc<Entry<R::World>>]) -> Option<&'static str> {
+        R::playground_panel(world, log)
+    }
+
+    fn draw(scene: &Scene<R::World>) -> Html {
+        R::draw(scene)
+    }
+
+    fn description(
+        world: &R::World,
+        last: &[<R::World as World>::Event],
+        lang: Lang,
+    ) -> Description {
+        R::description(world, last, lang)
+    }
+
+    fn timeline(branch: &Branch<R::World>, lang: Lang) -> Timeline {
+        R::timeline(branch, lang)
+    }
+
+    fn summary(entry: &Entry<R::World>, lang: Lang) -> String {
+        R::moment(entry, lang)
+    }
+
+    fn selectables(world: &R::World, lang: Lang) -> Vec<Selectable> {
+        R::points(world, lang)
+    }
+
+    fn explain(
+        branch: &Branch<R::World>,
+        position: usize,
+        point: &str,
+        lang: Lang,
+    ) -> Option<Explanation> {
+        R::why(branch, position, point, lang)
+    }
+
+    fn playground_tools(lang: Lang, on_act: Callback<String>) -> Html {
+        R::playground_tools(lang, on_act)
+    }
+}
