@@ -1,7 +1,7 @@
 //! Embeds the site's assets and our lessons, so that the program needs no other file.
 //!
-//! The assets are the folder that `LOCKSTEP_ASSETS` names, if it is set. Otherwise a release build, such as that of
-//! `cargo install`, runs `cargo xtask assets`. Other builds embed none, so that tests and lints need not wait for them.
+//! The assets are the folder that `LOCKSTEP_ASSETS` names, if it is set. Otherwise a build without debug assertions, such as
+//! that of `cargo install`, runs `cargo xtask assets`. Other builds embed none, so that tests and lints need not wait for them.
 //!
 //! Page data is positional, so assets whose source hash differs from the renderer's are refused. `cargo install` ignores
 //! rust-toolchain.toml, so if the splitter fails on another compiler, the build falls back to `--whole`.
@@ -47,7 +47,9 @@ fn embed() -> Result<()> {
             watch(&given);
             Some(given)
         }
-        None if env::var("PROFILE")? == "release" => Some(build_assets(root, &out)?),
+        None if env::var_os("CARGO_CFG_DEBUG_ASSERTIONS").is_none() => {
+            Some(build_assets(root, &out)?)
+        }
         None => None,
     };
     let assets = match assets {

@@ -25,7 +25,16 @@ pub fn run(mut args: Vec<String>) -> Result<ExitCode> {
     }
     delegate(
         cargo()
-            .args(["run", "--quiet", "-p", "tests", "--bin", "conform", "--"])
+            .args([
+                "run",
+                "--quiet",
+                "--profile=test",
+                "-p",
+                "tests",
+                "--bin",
+                "conform",
+                "--",
+            ])
             .args(args),
     )
 }

@@ -16,6 +16,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
             .args([
                 "run",
                 "--quiet",
+                "--profile=test",
                 "-p",
                 "course",
                 "--no-default-features",

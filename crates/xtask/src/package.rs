@@ -78,6 +78,7 @@ pub fn package_dev(site: Profile) -> Result<()> {
     compile.args([
         "build",
         "--quiet",
+        "--profile=test",
         "--bin",
         "lockstep",
         "--test",

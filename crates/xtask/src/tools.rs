@@ -42,7 +42,7 @@ fn compilation(name: &str) -> Command {
 
 fn cargo(verb: &str, packages: &[&str]) -> Command {
     let mut command = process::dev_cargo();
-    command.args([verb, "--quiet", "--target-dir"]);
+    command.args([verb, "--quiet", "--profile=dev", "--target-dir"]);
     command.arg(target_dir().join("wasm-tools"));
     command.args(packages.iter().flat_map(|name| ["-p", name]));
     command

@@ -18,7 +18,15 @@ pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
     if options.native {
         return beside_tests(name);
     }
-    let alone = ["build", "-p", package, "--bin", name, "--all-features"];
+    let alone = [
+        "build",
+        "--profile=test",
+        "-p",
+        package,
+        "--bin",
+        name,
+        "--all-features",
+    ];
     find(&build(&alone)?, name)
 }
 
