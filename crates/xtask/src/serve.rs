@@ -1,23 +1,28 @@
 //! `cargo xtask serve`: builds the site and serves it on loopback.
 
+mod first_run;
+mod unfinished;
+
 use crate::build::{self, Profile};
-use crate::process::root;
-use crate::{subjects, tools, watch};
-use anyhow::{Context, Result, ensure};
+use crate::watch;
+use anyhow::{Result, ensure};
 use preview::{Folder, Server, Site};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use unfinished::Unfinished;
 
 pub const HELP: &str = "\
 Usage: cargo xtask serve [subject] [--port N] [--release]
        cargo xtask serve --no-build [--dir dist] [--prefix /some/path/] [--port N]
 
 Makes a quick build of the site, serves it on loopback as a plain static host would, and prints the URL. It then watches
-the sources, rebuilds on changes, and reloads open pages. On the first run it serves the pages as soon as they are
-readable, while the wasm programs still compile. The lessons of the first lesson's world become playable first, or those
-of the named subject. Playgrounds and long experiments follow with the rest.
+the sources, rebuilds on changes, and reloads open pages.
+
+The first run builds one subject before all others: the named one, or that of the first lesson. You can play its lessons
+and playgrounds while the rest compiles; its workshops and long experiments follow with the rest. A page that is not
+built yet says so, and reloads when it is.
 
   --port N      the port (default: 8017, or a free one if that is taken; 0: any free one)
   --release     serve the optimised release build, compressed; it takes about twice as long and is not watched
@@ -81,94 +86,46 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         watches || subject.is_none(),
         "a subject cannot be combined with --release or --no-build"
     );
-    let is_first =
-        subject.is_some() || (watches && !build::folder(profile).join("index.html").is_file());
-    let mut first = Vec::new();
-    if is_first {
-        first = first_worlds(subject.as_deref())?;
-        std::thread::spawn(|| tools::prebuild("wasm-bind"));
-        build::build_pages_only()?;
-    } else if build {
-        build::build(profile)?;
-    }
     let folder = folder.unwrap_or_else(|| build::folder(profile));
-    ensure!(
-        folder.join("index.html").is_file(),
-        "{} holds no site; run `cargo xtask build`",
-        folder.display()
-    );
+    let is_built = || folder.join("index.html").is_file();
+    let first = match watches && (subject.is_some() || !is_built()) {
+        true => Some(first_run::subject(subject)?),
+        false => None,
+    };
+    if first.is_none() {
+        if build {
+            build::build(profile)?;
+        }
+        ensure!(
+            is_built() || folder.join("lessons").is_dir(),
+            "{} holds no site; run `cargo xtask build`",
+            folder.display()
+        );
+    }
     let server = match port {
         Some(port) => Server::bind(port)?,
         None => Server::bind(PORT).or_else(|_| Server::bind(0))?,
     };
-    println!("serving http://{}{prefix}", server.address());
-    let site = Site::new(Folder(folder)).under(prefix);
+    let url = format!("http://{}{prefix}", server.address());
+    println!("serving {url}");
+    let site = match first {
+        Some(_) => Site::new(Unfinished::new(folder, prefix.clone())),
+        None => Site::new(Folder(folder)),
+    };
+    let site = site.under(prefix);
     let site = Arc::new(match profile.is_quick() {
         true => site.live(),
         false => site.compressed(|bytes| compression::compressed(bytes, LEVEL.load(Relaxed)).ok()),
     });
     if watches {
-        if is_first {
-            println!(
-                "the pages are readable now, and become interactive once the programs are built"
-            );
-        }
         let site = site.clone();
         std::thread::spawn(move || {
-            if is_first {
-                make_playable(&first, &site);
+            if let Some(subject) = &first {
+                first_run::build(subject, &site, &url);
             }
-            watch::rebuild_forever(&site, is_first);
+            watch::rebuild_forever(&site, first.is_some());
         });
     }
     server.serve(site)?;
     Ok(ExitCode::SUCCESS)
-}
-
-/// The worlds of the named subject, or else the world of the curriculum's first lesson.
-fn first_worlds(subject: Option<&str>) -> Result<Vec<String>> {
-    if let Some(name) = subject {
-        let found = subjects::all(root())?
-            .into_iter()
-            .find(|it| it.name == name);
-        return Ok(found
-            .with_context(|| {
-                format!("there is no subject `{name}`; see `cargo xtask test --list`")
-            })?
-            .worlds);
-    }
-    let read = |file: &str| std::fs::read_to_string(root().join("lessons").join(file));
-    let summary = read("SUMMARY.md")?;
-    let link = summary
-        .lines()
-        .find_map(|line| line.strip_suffix(')')?.split_once("]("));
-    let lesson = read(link.context("SUMMARY.md lists no lesson")?.1)?;
-    let world = lesson.lines().find_map(|line| line.strip_prefix("world: "));
-    Ok(vec![
-        world.context("the first lesson names no world")?.to_owned(),
-    ])
-}
-
-fn make_playable(worlds: &[String], site: &Site) {
-    match build::incremental::build_lessons_of(worlds) {
-        Ok(()) => {
-            println!("the lessons of {} are playable", worlds.join(", "));
-            site.reload();
-        }
-        Err(error) => eprintln!("error: {error:#}"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_lesson_s_world_is_built_first_unless_a_subject_is_named() {
-        let first = first_worlds(None).unwrap();
-        let subjects = subjects::all(root()).unwrap();
-        assert!(subjects.iter().any(|it| it.worlds.contains(&first[0])));
-        assert_eq!(first_worlds(Some("timers")).unwrap(), ["tasks", "timers"]);
-        assert!(first_worlds(Some("nosuch")).is_err());
-    }
 }

@@ -30,7 +30,7 @@ pub fn rebuild_forever(site: &Site, at_once: bool) {
         match rebuild(edited.as_ref()) {
             Ok(()) => {
                 edited = Some(BTreeSet::new());
-                println!("built");
+                println!("built: every page is playable");
                 site.reload();
             }
             Err(error) => eprintln!("error: {error:#}"),

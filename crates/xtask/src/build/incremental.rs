@@ -38,7 +38,10 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
         .map(|file| world_of(file, &subjects))
         .collect();
     if let Some(worlds) = worlds.filter(|worlds| !worlds.is_empty()) {
-        build_lessons_of(&Vec::from_iter(worlds))?;
+        for world in &worlds {
+            rebuild_stage(&site, world)?;
+        }
+        load_stages(&site)?;
         return Ok(true);
     }
     if changed.is_empty() || !changed.iter().all(|file| is_style(file, &subjects)) {
@@ -46,15 +49,6 @@ pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
     }
     rebuild_styles(&site, &list)?;
     Ok(true)
-}
-
-/// Gives the lessons of these worlds programs of their own, which compile much faster than that of all pages.
-pub fn build_lessons_of(worlds: &[String]) -> Result<()> {
-    let site = folder(Profile::Dev);
-    for world in worlds {
-        rebuild_stage(&site, world)?;
-    }
-    load_stages(&site)
 }
 
 /// The lesson that a file under `lessons/` belongs to.
@@ -88,7 +82,8 @@ fn stages() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Compiles a separate program for a world's lessons, with the current source of its stage.
+/// Compiles a separate program for a world's lessons, with the current source of its stage. It compiles much faster
+/// than the program of all pages.
 fn rebuild_stage(site: &Path, world: &str) -> Result<()> {
     let mut stage = build_stage(world)?;
     let mut assets = Assets::new(site)?;

@@ -20,6 +20,7 @@ pub mod native;
 pub mod programs;
 pub mod sources;
 mod style;
+pub mod subject;
 
 use crate::process::{dist, output, root, target_dir};
 use crate::{cpu, install};
@@ -86,41 +87,35 @@ pub fn build_assets(profile: Profile) -> Result<()> {
 
 /// Builds the site. The previous build stays in place until every fallible step has succeeded.
 pub fn build(profile: Profile) -> Result<()> {
-    build_with(profile, |assets| {
+    let programs = |assets: &mut Assets| {
         std::thread::scope(|scope| {
             // The quick build's programs hold the lock that this needs; it follows them instead.
             if !profile.is_quick() {
                 cpu::spawn(scope, prebuild_renderer);
             }
             add_programs(profile, assets)
-        })?;
+        })
+    };
+    build_with(profile, programs, |manifest, site| {
         let steps = programs::steps(profile) + 1;
         print_step(steps, steps, "rendering the pages");
-        Ok(())
+        render_pages(profile, manifest, site)
     })
 }
 
-/// Builds the pages of a quick site without the wasm programs, which take longest, so that the pages can be read while
-/// those compile.
-pub fn build_pages_only() -> Result<()> {
-    build_with(Profile::Dev, |assets| {
-        let coming = fs::read(root().join("web/coming.js"))?;
-        assets.add("page", "page", "js", &coming)?;
-        println!(
-            "building the pages first, to be read while the programs compile; both take a few minutes the first time"
-        );
-        Ok(())
-    })
-}
-
-fn build_with(profile: Profile, programs: impl FnOnce(&mut Assets) -> Result<()>) -> Result<()> {
+/// Builds a site from its programs, and from the pages that `render` writes given the manifest and the site's folder.
+fn build_with(
+    profile: Profile,
+    programs: impl FnOnce(&mut Assets) -> Result<()>,
+    render: impl FnOnce(&Path, &Path) -> Result<()>,
+) -> Result<()> {
     install::rust(&[])?;
     write_assets(profile, programs)?;
     let (work, assets) = (work_dir(profile), assets_dir(profile));
     let (next, list) = (work.join("site"), work.join("assets.json"));
     copy_folder(&assets, &next)?;
     fs::rename(next.join("assets.json"), &list)?;
-    render_pages(profile, &list, &next)?;
+    render(&list, &next)?;
     replace(&folder(profile), &next, &work.join("before"))
 }
 

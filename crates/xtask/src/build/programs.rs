@@ -244,19 +244,30 @@ fn compile(programs: &[Program], profile: Profile) -> Result<String> {
     process::output(&mut command)
 }
 
-/// The single cargo command that compiles all programs, so that shared dependencies are compiled once with unified
-/// features.
-fn quick_compilation() -> Command {
+/// A cargo command that compiles these binaries for the quick build. It always selects the packages of all programs, so
+/// that shared dependencies are compiled once, with unified features.
+fn quick_compilation<'a>(binaries: impl IntoIterator<Item = &'a str>) -> Command {
     let mut command = dev_cargo();
-    command
-        .args(["build", "--target", WASM])
-        .args(packages(Profile::Dev));
-    for program in PROGRAMS {
-        command.args(["--bin", program.name]);
+    command.args(["build", "--target", WASM]);
+    command.args(packages(Profile::Dev));
+    for name in binaries {
+        command.args(["--bin", name]);
     }
     command.args(["--message-format", "json-render-diagnostics"]);
     command.args(super::quiet_flag());
     command
+}
+
+/// Builds a program of another package, which `args` select, with the dependencies of the quick build.
+pub fn build_beside_page(name: &str, args: &[String]) -> Result<BoundProgram> {
+    let messages = process::output(quick_compilation([name]).args(args))?;
+    let wasm = artifact(&messages, name)
+        .with_context(|| format!("cargo produced no .wasm file for {name}"))?;
+    bind(
+        &wasm,
+        &super::work_dir(Profile::Dev).join(name),
+        Profile::Dev,
+    )
 }
 
 fn build_quickly() -> Result<Vec<(&'static Program, BoundProgram)>> {
@@ -264,7 +275,9 @@ fn build_quickly() -> Result<Vec<(&'static Program, BoundProgram)>> {
     thread::scope(|scope| {
         // The last crates leave a core idle, so prebuild the binder and the pre-renderer.
         cpu::spawn(scope, || tools::prebuild("wasm-bind"));
-        let messages = process::output(&mut quick_compilation())?;
+        let messages = process::output(&mut quick_compilation(
+            PROGRAMS.iter().map(|program| program.name),
+        ))?;
         cpu::spawn(scope, super::prebuild_renderer);
         let bind =
             |program: &'static Program| Ok((program, program.bind(&messages, Profile::Dev)?));

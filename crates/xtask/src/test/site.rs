@@ -47,8 +47,9 @@ pub fn compat(_: Options) -> Result<Outcome> {
 const IN_FIREFOX: &str = "firefox.test.mjs";
 const IN_WEBKIT: &str = "webkit.test.mjs";
 
-/// The files that run on the quick build, and on its pages before their programs are built.
+/// The files that run on the quick build, on one subject's site, and on its pages before their program is built.
 const ON_QUICK: &str = "quick.test.mjs";
+const ON_SUBJECT: &str = "subject.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
 /// The files that test each page and each world.
@@ -78,7 +79,8 @@ pub fn e2e(_: Options) -> Result<Outcome> {
     }
     names.retain(|name| {
         name.ends_with(".test.mjs")
-            && ![IN_FIREFOX, IN_WEBKIT, ON_QUICK, ON_PAGES_ONLY].contains(&name.as_str())
+            && ![IN_FIREFOX, IN_WEBKIT, ON_QUICK, ON_SUBJECT, ON_PAGES_ONLY]
+                .contains(&name.as_str())
             && !groups.contains(&format!("\nimport './{name}';"))
     });
     // The slowest start first, so that no core idles at the end.
@@ -122,8 +124,10 @@ pub fn quick(options: Options) -> Result<Outcome> {
     let mut outcome = Outcome::default();
     if options.build {
         share_renderer(options);
-        build::build_pages_only()?;
+        build::subject::build_pages("etcd")?;
         outcome = on_site(ON_PAGES_ONLY)?;
+        build::subject::build_playable("etcd")?;
+        outcome = outcome.and(on_site(ON_SUBJECT)?);
         build::build(Profile::Dev)?;
         // Simulate an edit of this stage, which gives its lessons a separate program.
         let stage = root().join("subjects/etcd/stage/src/etcd.rs");
@@ -185,7 +189,7 @@ fn in_browser_with(
     packages: &[fn() -> Result<()>],
     env: &[(&str, String)],
 ) -> Result<Outcome> {
-    if !site.join("index.html").is_file() {
+    if !site.join("lessons").is_dir() {
         return Ok(Outcome::not_run(format!(
             "there is no site in {}",
             site.display()
