@@ -19,7 +19,7 @@ Usage: cargo xtask bench [area..] [--wasm]
        cargo xtask bench --weights
 
 Benchmarks our engines against peer libraries in one run. For each workload it prints our time, the fastest peer, our
-speed relative to it, and the goal. The areas are the features of crates/tools/bench; by default all are measured.
+speed relative to it, and the goal, as soon as its area ends. The areas are the features of crates/tools/bench; by default all are measured.
 Absolute times vary with the machine and its load, so compare the ratios.
 
   --wasm      also measure in headless Chromium, and print the slowdown of WebAssembly
@@ -65,15 +65,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         None
     };
     let mut native = cargo();
-    native.args([
-        "run",
-        "--quiet",
-        "--profile=fast",
-        "-p",
-        "bench",
-        "--bin",
-        "bench",
-    ]);
+    native.args(["run", "--profile=fast", "-p", "bench", "--bin", "bench"]);
     native.args(features(&areas)).arg("--").args(&areas);
     if let Some(rows) = rows {
         native.arg("--wasm").arg(rows);
@@ -123,7 +115,7 @@ fn measure_in_browser(areas: &[String]) -> Result<PathBuf> {
             WASM,
         ])
         .args(features(areas));
-    compile.args(["--quiet", "--message-format", "json-render-diagnostics"]);
+    compile.args(["--message-format", "json-render-diagnostics"]);
     let wasm = build::programs::artifact(&output(&mut compile)?, "bench")
         .context("cargo produced no .wasm file")?;
     let page = root().join("target/bench");

@@ -6,10 +6,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
     match native::run(std::env::args().skip(1)) {
-        Ok(text) => {
-            println!("{text}");
-            std::process::ExitCode::SUCCESS
-        }
+        Ok(()) => std::process::ExitCode::SUCCESS,
         Err(message) => {
             eprintln!("{message}");
             std::process::ExitCode::FAILURE
@@ -19,10 +16,10 @@ fn main() -> std::process::ExitCode {
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
-    use bench::Row;
+    use bench::{AREAS, Row};
 
-    /// Runs the benchmarks and returns the report.
-    pub(crate) fn run(mut args: impl Iterator<Item = String>) -> Result<String, String> {
+    /// Runs the benchmarks and prints each area's rows as it ends.
+    pub(crate) fn run(mut args: impl Iterator<Item = String>) -> Result<(), String> {
         let (mut names, mut json, mut wasm) = (Vec::new(), false, Vec::new());
         while let Some(arg) = args.next() {
             match arg.as_str() {
@@ -32,12 +29,30 @@ mod native {
                 _ => names.push(arg),
             }
         }
-        let report = bench::measure(&names)?;
-        Ok(if json {
-            report.to_json()
-        } else {
-            report.table(&wasm)
-        })
+        if json {
+            println!("{}", bench::measure(&names)?.to_json());
+            return Ok(());
+        }
+        let is_known = |name: &String| AREAS.iter().any(|(area, _)| area == name);
+        if !names.iter().all(is_known) {
+            // It refuses them before it measures anything.
+            bench::measure(&names)?;
+        }
+        let areas = AREAS.iter().map(|(area, _)| area.to_string());
+        let areas = areas.filter(|area| names.is_empty() || names.contains(area));
+        for (index, area) in areas.enumerate() {
+            eprintln!("measuring {area}");
+            let table = bench::measure(&[area])?.table(&wasm);
+            // Only the first area has the heading.
+            for line in table
+                .lines()
+                .skip(usize::from(index > 0))
+                .filter(|line| !line.is_empty())
+            {
+                println!("{line}");
+            }
+        }
+        Ok(())
     }
 
     fn read(path: &str) -> Result<Vec<Row>, String> {
