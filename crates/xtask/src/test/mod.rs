@@ -5,6 +5,7 @@
 //! suite that cannot run here is reported as 'not run' with the reason, and never counts as passed.
 
 mod binaries;
+mod budget;
 mod conformance;
 mod deny;
 pub mod docs;
@@ -33,7 +34,7 @@ use std::time::Instant;
 use summary::Row;
 
 pub const HELP: &str = "\
-Usage: cargo xtask test [suite..] [--strict] [--no-build]
+Usage: cargo xtask test [suite..] [--strict] [--no-build] [--after-cargo-test]
        cargo xtask test <subject> [e2e]
        cargo xtask test --list
 
@@ -48,11 +49,13 @@ site. With `e2e`, its pages in dist/ are tested in a browser too; add `site` to 
 The table gives each suite's wall-clock time, and on Unix its CPU time with all the processes that it started. Builds
 that several suites need have their own rows: `(test build)` compiles and lints the native tests and programs, and
 `(tools)` the WebAssembly tools. Any other shared crate counts for the first suite that compiles it.
-Outside Linux, the time of a browser's helper processes may be missing.
+Outside Linux, the time of a browser's helper processes may be missing. A run from scratch also warns of each row that
+is over its budget.
 
-  --list        list the suites and what they check, and the subjects
-  --strict      exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
-  --no-build    test the existing dist/";
+  --list              list the suites and what they check, and the subjects
+  --strict            exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
+  --no-build          test the existing dist/
+  --after-cargo-test  leave out `native`, whose tests `cargo test` runs";
 
 /// A test suite: its name, its description, and its entry point.
 struct Suite {
@@ -72,8 +75,6 @@ struct Options {
     release: bool,
     /// Whether the programs of the quick site are built anyway.
     quick: bool,
-    /// Whether the `lessons` suite runs.
-    lessons: bool,
 }
 
 const SUITES: &[Suite] = &[
@@ -99,7 +100,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "native",
-        about: "native tests of all crates, including golden files and repository lints",
+        about: "the tests of `cargo test`: all crates, lessons, golden files and repository lints",
         run: native::native,
     },
     Suite {
@@ -144,7 +145,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "lessons",
-        about: "every step of every lesson, in every language",
+        about: "every step of every lesson, which `native` checks too (only when named)",
         run: conformance::lessons,
     },
     Suite {
@@ -219,9 +220,10 @@ const SUITES: &[Suite] = &[
     },
 ];
 
-/// Slow suites, which run only when they are named.
-const OPTIONAL: [&str; 7] = [
+/// Slow or redundant suites, which run only when they are named.
+const OPTIONAL: [&str; 8] = [
     "quick",
+    "lessons",
     "matrix",
     "production",
     "mariadb",
@@ -257,8 +259,8 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         native: false,
         release: false,
         quick: false,
-        lessons: false,
     };
+    let mut after_cargo_test = false;
     let mut names = Vec::new();
     let mut subjects = subjects::all(root())?;
     let mut parser = lexopt::Parser::from_args(args);
@@ -276,6 +278,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
                 return Ok(ExitCode::SUCCESS);
             }
             Long("strict") => strict = true,
+            Long("after-cargo-test") => after_cargo_test = true,
             Long("no-build") => options.build = false,
             // The former name of the suite.
             Value(name) if name == "traces" => names.push("external".to_owned()),
@@ -296,7 +299,8 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
         false => names.iter().any(|it| it == name),
     };
     options.native = is_chosen("native");
-    options.lessons = is_chosen("lessons");
+    // `cargo test` has run them, and the other suites reuse its build.
+    let is_chosen = |name| is_chosen(name) && !(after_cargo_test && name == "native");
     options.release = options.build && is_chosen("site");
     options.quick = options.build && is_chosen("quick");
     if SHARE_BUILDS.into_iter().any(is_chosen) {

@@ -9,18 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-/// The test that `world_tests!` gives each world, for `cargo xtask test <subject>`. The `lessons` suite makes the same
-/// checks.
-const LESSON_CHECK: &str = "its_lessons_pass_their_checks";
-
-pub fn native(options: Options) -> Result<Outcome> {
+pub fn native(_: Options) -> Result<Outcome> {
     let mut programs = test_programs(binaries::with_tests()?);
     ensure!(!programs.is_empty(), "cargo produced no test binaries");
-    if options.lessons {
-        for (_, program) in &mut programs {
-            program.args(["--skip", LESSON_CHECK]);
-        }
-    }
     let mut examples = dev_cargo();
     examples.args(["test", "--quiet", "--doc", "--no-fail-fast"]);
     programs.push(("doc tests".to_string(), examples));

@@ -24,7 +24,11 @@ const TESTED_TARGETS: [&str; 4] = ["--lib", "--bins", "--tests", "--examples"];
 pub fn clippy(options: Options) -> Result<Outcome> {
     let mut outcome = if options.native {
         binaries::with_tests()?;
-        lint_build(dev_cargo().args(["build", "--quiet"]).args(TESTED_TARGETS))?
+        lint_build(
+            dev_cargo()
+                .args(["build", "--quiet", "--profile=test"])
+                .args(TESTED_TARGETS),
+        )?
     } else {
         lint(["--all-targets"])?
     };
@@ -54,8 +58,13 @@ fn lint_build(build: &mut Command) -> Result<Outcome> {
 /// Lints the site's programs and the crates they use, with the features that the site enables.
 pub fn clippy_wasm(options: Options) -> Result<Outcome> {
     let packages = programs::packages(Profile::Dev);
+    let subject = ["-p", "subject-site", "--features=subject-site/time-stage"];
     let targets = ["--target", WASM, "--lib", "--bins"];
-    let args = packages.iter().map(String::as_str).chain(targets);
+    let args = packages
+        .iter()
+        .map(String::as_str)
+        .chain(subject)
+        .chain(targets);
     match options.quick {
         true => lint_build(dev_cargo().args(["build", "--quiet"]).args(args)),
         false => {
@@ -99,7 +108,7 @@ const XTASK: [&str; 2] = ["xtask", "compression"];
 /// One build tests and lints them, and reuses the dependencies of the running xtask.
 fn xtask_cargo(verb: &str) -> Command {
     let mut cargo = dev_cargo();
-    cargo.args([verb, "--quiet"]);
+    cargo.args([verb, "--quiet", "--profile=dev"]);
     cargo.args(XTASK.iter().flat_map(|name| ["-p", name]));
     cargo
 }
