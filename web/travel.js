@@ -1,5 +1,5 @@
 // Moves the objects of a picture from one frame to the next. The build appends this file to the page's program, which calls it
-// from `web/src/travel.rs`.
+// from `crates/shell/src/travel.rs`.
 //
 // The page draws the new frame, and the previous one over it as an opaque overlay. `travel` moves the overlay's objects to their
 // new places and then fades the overlay out, so counts, labels and colours change when the traveller arrives. It uses the Web

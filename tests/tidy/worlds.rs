@@ -4,6 +4,7 @@
 use std::path::PathBuf;
 
 use labs::worlds::NAMES;
+use web::stages::{Stage, Visitor, with_stage};
 
 use super::{files, read, read_if_there, root, shown};
 
@@ -39,6 +40,31 @@ fn every_world_of_a_subject_is_listed_and_its_stage_is_tested() {
         assert!(
             read(source.join(format!("tests/{world}.rs"))).contains("test_kit::stage_tests!("),
             "{world}"
+        );
+    }
+}
+
+#[test]
+fn a_subject_s_own_site_has_each_of_its_stages() {
+    struct TypeName;
+    impl Visitor for TypeName {
+        type Out = &'static str;
+        fn run<R: Stage>(self) -> &'static str {
+            std::any::type_name::<R>()
+        }
+    }
+    let list = read("crates/subject-site/src/stages.rs");
+    let manifest = read("crates/subject-site/Cargo.toml");
+    for world in NAMES {
+        let path = with_stage(world, TypeName).expect("every world has a stage");
+        let (library, _) = path.split_once("::").expect("a type is in a crate");
+        let (_, stage) = path.rsplit_once("::").expect("a type is in a crate");
+        let package = library.replace('_', "-");
+        let entry = format!("feature = \"{package}\")]\n    visitor.visit::<{library}::{stage}>");
+        assert!(list.contains(&entry), "subject-site does not list {stage}");
+        assert!(
+            manifest.contains(&format!("\n{package} = ")),
+            "subject-site does not depend on {package}"
         );
     }
 }

@@ -1,6 +1,6 @@
 // Before the first paint: the theme the reader chose (kept by the switch in the head), and a mark that scripts run.
 document.documentElement.dataset.script = '';
-// `?embed` shows a run alone, in another site's frame: see web/src/frame.rs.
+// `?embed` shows a run alone, in another site's frame: see crates/shell/src/frame.rs.
 if (/[?&]embed(&|=|$)/.test(location.search) && /\/(lessons\/[^/]+|play\/[^/]+|lab\/etcd)\/(index\.html)?$/.test(location.pathname)) {
   document.documentElement.dataset.embed = '';
   // A frame that is sandboxed without `allow-same-origin` gets neither styles nor program, unless the host sends CORS headers.

@@ -70,7 +70,8 @@ pub fn cargo() -> Command {
 
 static LINTS: AtomicBool = AtomicBool::new(false);
 
-/// Makes [`dev_cargo`] compile workspace crates with clippy. That takes a tenth longer, and saves a separate lint pass.
+/// Makes [`dev_cargo`] compile workspace crates with clippy. That takes a tenth longer, and saves a separate lint pass of
+/// over three CPU-minutes.
 pub fn lint_while_compiling() {
     LINTS.store(true, Ordering::Relaxed);
 }

@@ -1,1 +1,45 @@
+//! Each suite's share of the CPU time of a run from scratch.
+//!
+//! Machines differ by a factor of two, so a budget scales with a fixed piece of work in the same run: compiling the
+//! WebAssembly tools, which are other people's code. Timings are noisy, so an overrun is only a warning.
 
+use crate::tools;
+use std::time::Duration;
+
+/// The CPU seconds that the tools take on two 2 GHz Xeon cores.
+const TOOLS: f64 = 300.0;
+
+/// Below this part of [`TOOLS`], they were already compiled, so the run is not from scratch.
+const FROM_SCRATCH: f64 = 0.25;
+
+/// The CPU seconds that a row may take on that machine. With `cargo test`, they add up to the budget in CONTRIBUTING.md.
+const BUDGETS: &[(&str, f64)] = &[("site", 1500.0)];
+
+/// A warning if the row is over its budget.
+pub fn overrun(row: &str, used_by: impl Fn(&str) -> Duration) -> Option<String> {
+    let scale = used_by(tools::ACCOUNT).as_secs_f64() / TOOLS;
+    let (_, budget) = BUDGETS.iter().find(|(name, _)| *name == row)?;
+    let budget = budget * scale;
+    let is_over = scale >= FROM_SCRATCH && used_by(row).as_secs_f64() > budget;
+    is_over.then(|| format!("warning: over its budget of {budget:.0} CPU s"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_budget_scales_with_the_machine_and_applies_only_from_scratch() {
+        let (row, budget) = BUDGETS[0];
+        let warns = |tools: f64, used: f64| {
+            let seconds = |account: &str| match account {
+                tools::ACCOUNT => Duration::from_secs_f64(TOOLS * tools),
+                _ => Duration::from_secs_f64(budget * used),
+            };
+            overrun(row, seconds).is_some()
+        };
+        assert!(!warns(1.0, 0.9) && warns(1.0, 1.1));
+        assert!(!warns(2.0, 1.9) && warns(0.5, 0.6));
+        assert!(!warns(0.01, 1.0));
+    }
+}

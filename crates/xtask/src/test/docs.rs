@@ -1,7 +1,7 @@
 //! Checks that rustdoc builds every library without warnings or broken links.
 //!
 //! `cargo doc` checks the workspace and its dependencies again, and rewrites one search index after each crate. That
-//! takes most of its time. `cargo test --doc` calls rustdoc with the libraries of the native tests instead. So when
+//! takes over three CPU-minutes. `cargo test --doc` calls rustdoc with the libraries of the native tests instead. So when
 //! those are built anyway, xtask stands in for that rustdoc, and turns each call into one that writes documentation.
 
 use super::outcome::Outcome;

@@ -1,7 +1,7 @@
 //! The table and the summary line that end a test run.
 
 use super::outcome::Outcome;
-use super::{MAY_BE_MISSING, binaries};
+use super::{MAY_BE_MISSING, binaries, budget};
 use crate::{cpu, tools};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -78,8 +78,9 @@ fn table(
             false => "",
         };
         let (word, wall, cpu) = (outcome.word(), seconds(*wall_time), cpu(used_by(name)));
+        let overrun = budget::overrun(name, &used_by).unwrap_or_default();
         lines.push(format!(
-            "{name:12} {word:8} {passed:8} {failed:7} {wall} {cpu}  {note}{excuse}"
+            "{name:12} {word:8} {passed:8} {failed:7} {wall} {cpu}  {note}{excuse} {overrun}"
         ));
     }
     let shared = [binaries::ACCOUNT, tools::ACCOUNT];
@@ -89,7 +90,8 @@ fn table(
     let shared = shared.map(|name| (name, used_by(name)));
     for (name, time) in shared.into_iter().chain([("(other)", other)]) {
         if !time.is_zero() {
-            lines.push(format!("{name:48} {}", seconds(time)));
+            let overrun = budget::overrun(name, &used_by).unwrap_or_default();
+            lines.push(format!("{name:48} {}  {overrun}", seconds(time)));
         }
     }
     lines.push(format!(
