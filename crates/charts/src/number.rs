@@ -72,21 +72,21 @@ pub(crate) enum Audience {
 }
 
 impl Audience {
-    pub fn count(self, value: u64) -> String {
+    pub(crate) fn count(self, value: u64) -> String {
         match self {
             Audience::Person => grouped(value),
             Audience::Program => value.to_string(),
         }
     }
 
-    pub fn times(self, value: f64, lang: Lang) -> String {
+    pub(crate) fn times(self, value: f64, lang: Lang) -> String {
         match self {
             Audience::Person => times(value, lang),
             Audience::Program => plain(value),
         }
     }
 
-    pub fn percent(self, value: f64, lang: Lang) -> String {
+    pub(crate) fn percent(self, value: f64, lang: Lang) -> String {
         match self {
             Audience::Person => percent(value, lang),
             Audience::Program => plain(value),

@@ -84,7 +84,7 @@ pub(crate) struct Context<'a> {
 }
 
 impl Context<'_> {
-    pub fn report(&mut self, kind: EventKind) {
+    pub(crate) fn report(&mut self, kind: EventKind) {
         let at_ms = self.now_ms;
         self.events.push(crate::Event { at_ms, kind });
     }

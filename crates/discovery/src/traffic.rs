@@ -117,12 +117,12 @@ pub(crate) struct Request {
 
 impl Traffic {
     /// The number of requests that an instance is working on.
-    pub fn in_flight(&self, id: Id) -> usize {
+    pub(crate) fn in_flight(&self, id: Id) -> usize {
         let is_there = |request: &&Request| request.target == id && request.response_ms.is_some();
         self.requests.iter().filter(is_there).count()
     }
 
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         client: &mut Client,
         instances: &[Instance],
@@ -186,7 +186,7 @@ impl Traffic {
     }
 
     /// Completes the requests that have a response or have timed out.
-    pub fn finish(&mut self, now_ms: u64) {
+    pub(crate) fn finish(&mut self, now_ms: u64) {
         self.requests.retain(|request| {
             let outcome = match request.response_ms {
                 Some(at_ms) if at_ms <= now_ms => Outcome::Ok,
@@ -201,7 +201,7 @@ impl Traffic {
 
     /// Aborts the requests of an instance whose process has ended. Only a running host can reset their connections.
     /// Returns the number of resets.
-    pub fn abort(&mut self, instance: &Instance, now_ms: u64) -> usize {
+    pub(crate) fn abort(&mut self, instance: &Instance, now_ms: u64) -> usize {
         if instance.phase.is_running() {
             return 0;
         }

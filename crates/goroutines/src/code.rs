@@ -7,11 +7,11 @@ use crate::Value;
 use crate::types::{Numeric, Type};
 
 /// The first heap address. Lower addresses belong to named variables.
-pub const HEAP: usize = 1 << 24;
+pub(crate) const HEAP: usize = 1 << 24;
 
 /// A compiled function.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Code {
+pub(crate) struct Code {
     pub name: String,
     /// The number of variables in its frame, parameters first.
     pub slots: usize,
@@ -27,7 +27,7 @@ pub struct Code {
 
 /// An allocation site.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Site {
+pub(crate) struct Site {
     /// The name that steps show for this memory.
     pub name: Rc<str>,
     /// For a slice, the type of its elements.
@@ -36,7 +36,7 @@ pub struct Site {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Storage {
+pub(crate) enum Storage {
     /// A named variable of one cell, which is always treated as shared.
     Variable,
     /// A heap object that is shared from the start.
@@ -49,7 +49,7 @@ pub enum Storage {
 
 /// One instruction. Operands are taken from the stack, the last on top, and the results are left there.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Instruction {
+pub(crate) enum Instruction {
     Constant(Value),
     Local(usize),
     SetLocal(usize),
@@ -133,7 +133,7 @@ pub enum Instruction {
 
 /// An instruction on a string, a slice or a map.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Collection {
+pub(crate) enum Collection {
     /// The length of a string or a slice.
     Length,
     /// The capacity of a slice or a channel.
@@ -174,7 +174,7 @@ pub enum Collection {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Operator {
+pub(crate) enum Operator {
     Add,
     Subtract,
     Multiply,
@@ -197,7 +197,7 @@ pub enum Operator {
 }
 
 impl Operator {
-    pub fn of(sign: &str) -> Operator {
+    pub(crate) fn of(sign: &str) -> Operator {
         match sign {
             "+" => Operator::Add,
             "-" => Operator::Subtract,
@@ -223,7 +223,7 @@ impl Operator {
     }
 
     /// The result of a comparison whose operands have this order; `None` for any other operator.
-    pub fn compare(self, order: Option<Ordering>) -> Option<bool> {
+    pub(crate) fn compare(self, order: Option<Ordering>) -> Option<bool> {
         Some(match self {
             Operator::Equal => order.is_some_and(Ordering::is_eq),
             Operator::NotEqual => !order.is_some_and(Ordering::is_eq),
@@ -235,7 +235,7 @@ impl Operator {
         })
     }
 
-    pub fn on_floats(self, a: f64, b: f64) -> f64 {
+    pub(crate) fn on_floats(self, a: f64, b: f64) -> f64 {
         match self {
             Operator::Add => a + b,
             Operator::Subtract => a - b,
@@ -250,7 +250,7 @@ impl Operator {
 
 /// A library function that is built into the machine. Each is documented where the library declares it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Native {
+pub(crate) enum Native {
     Sync(Sync),
     Atomic(Atomic, Numeric),
     Timing(Timing),
@@ -271,7 +271,7 @@ pub enum Native {
 
 /// A function of package `host`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Host {
+pub(crate) enum Host {
     Call,
     Notify,
     Seeded,
@@ -279,7 +279,7 @@ pub enum Host {
 
 /// An operation of package `sync` on the variable whose address is the first argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sync {
+pub(crate) enum Sync {
     Lock,
     TryLock,
     Unlock,
@@ -303,7 +303,7 @@ pub enum Sync {
 
 /// An operation of package `sync/atomic`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Atomic {
+pub(crate) enum Atomic {
     Add,
     Load,
     Store,
@@ -313,7 +313,7 @@ pub enum Atomic {
 
 /// An operation of package `time` or `context`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timing {
+pub(crate) enum Timing {
     Now,
     Sleep,
     StartTimer,
@@ -326,7 +326,7 @@ pub enum Timing {
 
 /// A function whose result depends only on its arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pure {
+pub(crate) enum Pure {
     Sqrt,
     Floor,
     FloatBits,

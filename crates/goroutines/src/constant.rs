@@ -10,7 +10,7 @@ use crate::types::Numeric;
 
 /// The value of a constant expression.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Constant {
+pub(crate) enum Constant {
     Bool(bool),
     Int(i128),
     Float(f64),
@@ -19,7 +19,7 @@ pub enum Constant {
 
 impl Constant {
     /// The value as an integer, if it is one.
-    pub fn integer(&self) -> Option<i128> {
+    pub(crate) fn integer(&self) -> Option<i128> {
         match *self {
             Constant::Int(number) => Some(number),
             Constant::Float(number) if number.fract() == 0.0 => Some(number as i128),
@@ -27,7 +27,7 @@ impl Constant {
         }
     }
 
-    pub fn real(&self) -> Option<f64> {
+    pub(crate) fn real(&self) -> Option<f64> {
         match *self {
             Constant::Int(number) => Some(number as f64),
             Constant::Float(number) => Some(number),
@@ -36,7 +36,7 @@ impl Constant {
     }
 
     /// The same number in a numeric type, if that can represent it.
-    pub fn fit(&self, numeric: Numeric) -> Option<Constant> {
+    pub(crate) fn fit(&self, numeric: Numeric) -> Option<Constant> {
         let range = match numeric {
             Numeric::Float(_) => {
                 let rounded = numeric.round(self.real()?);
@@ -50,7 +50,7 @@ impl Constant {
             .map(Constant::Int)
     }
 
-    pub fn value(&self) -> Value {
+    pub(crate) fn value(&self) -> Value {
         match self {
             Constant::Bool(truth) => Value::Bool(*truth),
             Constant::Int(number) => Value::Int(*number as i64),
@@ -60,7 +60,7 @@ impl Constant {
     }
 
     /// Applies an operator that is defined on both operands. `None` means overflow.
-    pub fn apply(&self, operator: Operator, other: &Constant) -> Option<Constant> {
+    pub(crate) fn apply(&self, operator: Operator, other: &Constant) -> Option<Constant> {
         use Constant::{Bool, Float, Int, Text};
         let order = match (self, other) {
             (Bool(a), Bool(b)) => a.cmp(b),

@@ -5,7 +5,7 @@ use std::ops::{Deref, DerefMut};
 
 /// A 128-bit hash that also measures its input.
 #[derive(Default)]
-pub struct Digest {
+pub(crate) struct Digest {
     lanes: (u64, u64),
     /// The size of the input, in 8-byte words.
     pub words: usize,
@@ -13,15 +13,15 @@ pub struct Digest {
 
 impl Digest {
     /// Strings beyond this many words are counted but not hashed, so the hash of a larger input is not meaningful.
-    pub const WORDS_MAX: usize = 1 << 20;
+    pub(crate) const WORDS_MAX: usize = 1 << 20;
 
-    pub fn of(value: &impl Hash) -> Digest {
+    pub(crate) fn of(value: &impl Hash) -> Digest {
         let mut digest = Digest::default();
         value.hash(&mut digest);
         digest
     }
 
-    pub fn key(&self) -> (u64, u64) {
+    pub(crate) fn key(&self) -> (u64, u64) {
         self.lanes
     }
 }
@@ -70,7 +70,7 @@ impl Hasher for Digest {
 const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
 
 /// `splitmix64`.
-pub fn random(state: &mut u64) -> u64 {
+pub(crate) fn random(state: &mut u64) -> u64 {
     *state = state.wrapping_add(GOLDEN_RATIO);
     let mut mixed = *state;
     mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -79,13 +79,13 @@ pub fn random(state: &mut u64) -> u64 {
 }
 
 /// A random number below `end`.
-pub fn below(state: &mut u64, end: usize) -> usize {
+pub(crate) fn below(state: &mut u64, end: usize) -> usize {
     (random(state) % end as u64) as usize
 }
 
 /// Bookkeeping that is not part of a state's identity: hashing and comparison skip it.
 #[derive(Clone, Debug, Default)]
-pub struct Ignored<T>(pub T);
+pub(crate) struct Ignored<T>(pub T);
 
 impl<T> PartialEq for Ignored<T> {
     fn eq(&self, _: &Self) -> bool {

@@ -13,20 +13,20 @@ const WORDS_MAX: usize = 16_000_000;
 
 /// A state that was reached.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Node {
+pub(crate) struct Node {
     parent: Option<(usize, Choice)>,
     /// Its successors; `None` for one beyond the budget.
     pub edges: Vec<(Choice, Option<usize>)>,
 }
 
 impl Node {
-    pub fn successors(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn successors(&self) -> impl Iterator<Item = usize> {
         self.edges.iter().filter_map(|it| it.1)
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Frontier {
+pub(crate) struct Frontier {
     /// States with the same 128-bit hash are treated as equal.
     known: BTreeMap<(u64, u64), usize>,
     pub nodes: Vec<Node>,
@@ -39,7 +39,7 @@ pub struct Frontier {
 }
 
 impl Frontier {
-    pub fn new(start: Machine<'_>, states: usize) -> Frontier {
+    pub(crate) fn new(start: Machine<'_>, states: usize) -> Frontier {
         let digest = Digest::of(&start);
         Frontier {
             known: BTreeMap::from([(digest.key(), 0)]),
@@ -52,7 +52,7 @@ impl Frontier {
         }
     }
 
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.waiting.is_empty()
     }
 
@@ -66,7 +66,11 @@ impl Frontier {
     }
 
     /// Expands the next state and returns it. Pauses when the work reaches `end`.
-    pub fn next<'p>(&mut self, program: &'p Program, end: usize) -> Option<(usize, Machine<'p>)> {
+    pub(crate) fn next<'p>(
+        &mut self,
+        program: &'p Program,
+        end: usize,
+    ) -> Option<(usize, Machine<'p>)> {
         if self.work >= end {
             return None;
         }
@@ -120,13 +124,13 @@ impl Frontier {
     }
 
     /// Counts a result that the caller keeps against the budget.
-    pub fn keep(&mut self, outcome: &Outcome, schedule: &[Choice]) {
+    pub(crate) fn keep(&mut self, outcome: &Outcome, schedule: &[Choice]) {
         self.words += outcome.stdout.len() / 8 + 2 * schedule.len();
         self.work += schedule.len();
     }
 
     /// The shortest schedule that leads to a state.
-    pub fn schedule_to(&self, at: usize) -> Vec<Choice> {
+    pub(crate) fn schedule_to(&self, at: usize) -> Vec<Choice> {
         let mut schedule: Vec<Choice> =
             std::iter::successors(self.nodes[at].parent, |it| self.nodes[it.0].parent)
                 .map(|it| it.1)

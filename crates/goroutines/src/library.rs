@@ -14,7 +14,7 @@ use crate::{CompileError, Position, parse};
 mod native;
 mod packages;
 
-pub use native::native;
+pub(crate) use native::native;
 use packages::{Class, PACKAGES, Package};
 
 /// After the line `// For each Name: A B`, the rest of a source is repeated with `A` for `Name` and `a` for `name`, and then with `B`.
@@ -68,7 +68,7 @@ fn public_paths() -> impl Iterator<Item = &'static str> {
 }
 
 /// The packages that have been parsed.
-pub struct Library {
+pub(crate) struct Library {
     files: Vec<OnceCell<File>>,
 }
 
@@ -80,7 +80,7 @@ impl Default for Library {
 }
 
 impl Library {
-    pub fn file(&self, path: &str, position: Position) -> CompileResult<&File> {
+    pub(crate) fn file(&self, path: &str, position: Position) -> CompileResult<&File> {
         let at = PACKAGES.iter().position(|it| it.path == path);
         let at = at.ok_or_else(|| unknown_package(path, position))?;
         Ok(self.files[at].get_or_init(|| {
@@ -118,7 +118,7 @@ fn unknown_package(path: &str, position: Position) -> Box<CompileError> {
 }
 
 /// Rejects a package that is not in the library.
-pub fn check(path: &str, position: Position) -> CompileResult<()> {
+pub(crate) fn check(path: &str, position: Position) -> CompileResult<()> {
     match public_paths().any(|it| it == path) {
         true => Ok(()),
         false => Err(unknown_package(path, position)),
@@ -126,7 +126,7 @@ pub fn check(path: &str, position: Position) -> CompileResult<()> {
 }
 
 /// Like `check`, for an undefined name before a dot in a cell without imports.
-pub fn check_name(name: &Name) -> CompileResult<()> {
+pub(crate) fn check_name(name: &Name) -> CompileResult<()> {
     match UNSUPPORTED_PACKAGES.split(' ').any(|it| *it == *name.text) {
         true => check(&name.text, name.position),
         false if named(&name.text).is_some_and(|it| it.class == Class::Internal) => {
@@ -136,7 +136,7 @@ pub fn check_name(name: &Name) -> CompileResult<()> {
     }
 }
 
-pub fn name_of(path: &str) -> &str {
+pub(crate) fn name_of(path: &str) -> &str {
     let last = path.trim_end_matches("/v2").rsplit('/').next();
     last.unwrap_or(path).trim_start_matches("go-")
 }
@@ -145,18 +145,18 @@ fn named(name: &str) -> Option<&'static Package> {
     PACKAGES.iter().find(|it| name_of(it.path) == name)
 }
 
-pub fn path_of(name: &str) -> Option<&'static str> {
+pub(crate) fn path_of(name: &str) -> Option<&'static str> {
     named(name).map(|it| it.path)
 }
 
 /// Whether a package is safe for concurrent use, so that its own memory accesses are neither steps nor races.
-pub fn is_quiet(path: &str) -> bool {
+pub(crate) fn is_quiet(path: &str) -> bool {
     let mut packages = PACKAGES.iter();
     packages.any(|it| it.path == path && it.class != Class::Plain)
 }
 
 /// The interfaces that have more methods in Go than here.
-pub const PARTIAL_INTERFACES: [&str; 6] = [
+pub(crate) const PARTIAL_INTERFACES: [&str; 6] = [
     "hash.Hash",
     "hash.Hash32",
     "hash.Hash64",
@@ -166,7 +166,7 @@ pub const PARTIAL_INTERFACES: [&str; 6] = [
 ];
 
 /// The error for a member of a package or a method of its types that the library lacks.
-pub fn missing<'a>(
+pub(crate) fn missing<'a>(
     full: &str,
     known: impl Iterator<Item = &'a Rc<str>>,
     name: &Name,

@@ -190,7 +190,7 @@ pub(crate) struct UnitFile {
 
 impl Unit {
     /// A program that is a single file of the user's.
-    pub fn single(syntax: File) -> Unit {
+    pub(crate) fn single(syntax: File) -> Unit {
         Unit {
             name: "main".into(),
             files: vec![UnitFile {

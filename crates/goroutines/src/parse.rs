@@ -16,12 +16,12 @@ mod statement;
 mod types;
 
 /// Parses a file. In a cell, statements outside of functions are the body of `main`.
-pub fn file(source: &str, is_cell: bool) -> CompileResult<File> {
+pub(crate) fn file(source: &str, is_cell: bool) -> CompileResult<File> {
     file_at(source, is_cell, 1)
 }
 
 /// Like `file`, for a source whose first line has this number.
-pub fn file_at(source: &str, is_cell: bool, line: u32) -> CompileResult<File> {
+pub(crate) fn file_at(source: &str, is_cell: bool, line: u32) -> CompileResult<File> {
     let mut parser = Parser {
         source,
         lexemes: tokens(source, line)?,

@@ -7,7 +7,7 @@ use crate::types::{Numeric, Type};
 
 /// A built-in function that works on values of any type, or on the call stack. Each is documented where the library declares it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reflect {
+pub(crate) enum Reflect {
     Encode,
     Decode,
     Identify,
@@ -25,7 +25,7 @@ pub enum Reflect {
 
 /// A function of package `mirror`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mirror {
+pub(crate) enum Mirror {
     Shape,
     Scalar,
     Load,
@@ -41,11 +41,11 @@ pub enum Mirror {
 
 /// The plan of each type. There are none unless the program uses a package that needs them.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Plans(pub Vec<Plan>);
+pub(crate) struct Plans(pub Vec<Plan>);
 
 /// How to encode and build the values of a type.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub form: Form,
     /// The type at the end of its pointers, or itself.
     pub base: Type,
@@ -61,7 +61,7 @@ pub struct Plan {
 
 /// The structure of a type as gob sees it.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Form {
+pub(crate) enum Form {
     Bool,
     Number(Numeric),
     String,
@@ -79,7 +79,7 @@ pub enum Form {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct SentField {
+pub(crate) struct SentField {
     pub name: Rc<str>,
     pub kind: Type,
     pub is_embedded: bool,
@@ -97,13 +97,13 @@ impl Index<Type> for Plans {
 
 impl Plans {
     /// The form at the end of a type's pointers.
-    pub fn base_form(&self, kind: Type) -> &Form {
+    pub(crate) fn base_form(&self, kind: Type) -> &Form {
         &self[self[kind].base].form
     }
 }
 
 /// The name of a defined type without its package, as `reflect.Type.Name` gives it; empty for any other type.
-pub fn own_name(types: &crate::types::Types, kind: Type) -> &str {
+pub(crate) fn own_name(types: &crate::types::Types, kind: Type) -> &str {
     let name = &*types[kind].name;
     match types[kind].package {
         Some(_) => name.split_once('.').map_or(name, |it| it.1),

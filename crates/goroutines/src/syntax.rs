@@ -7,7 +7,7 @@ use crate::Position;
 use crate::constant::Constant;
 use crate::types::Direction;
 
-pub struct File {
+pub(crate) struct File {
     pub source: String,
     /// The name in the package clause.
     pub package: Option<Name>,
@@ -19,7 +19,7 @@ pub struct File {
     pub in_generics: BTreeSet<Rc<str>>,
 }
 
-pub struct Import {
+pub(crate) struct Import {
     /// A name, `_` or `.`.
     pub alias: Option<Rc<str>>,
     pub path: String,
@@ -27,12 +27,12 @@ pub struct Import {
 }
 
 #[derive(Clone)]
-pub struct Name {
+pub(crate) struct Name {
     pub text: Rc<str>,
     pub position: Position,
 }
 
-pub enum Declaration {
+pub(crate) enum Declaration {
     /// Constants without values of their own share those of the line above. The number is `iota`.
     Constant(Vec<Name>, Rc<Initializer>, usize),
     Variable(Vec<Name>, Initializer),
@@ -46,7 +46,7 @@ pub enum Declaration {
 }
 
 impl Declaration {
-    pub fn names(&self) -> &[Name] {
+    pub(crate) fn names(&self) -> &[Name] {
         match self {
             Declaration::Constant(names, ..) | Declaration::Variable(names, _) => names,
             Declaration::Type { name, .. } | Declaration::Function(name, _) => {
@@ -55,7 +55,7 @@ impl Declaration {
         }
     }
 
-    pub fn type_parameters(&self) -> &[TypeParameter] {
+    pub(crate) fn type_parameters(&self) -> &[TypeParameter] {
         match self {
             Declaration::Type { parameters, .. } => parameters,
             Declaration::Function(_, function) => &function.type_parameters,
@@ -64,19 +64,19 @@ impl Declaration {
     }
 }
 
-pub struct TypeParameter {
+pub(crate) struct TypeParameter {
     pub name: Name,
     pub constraint: Rc<Expression>,
 }
 
 /// What follows the names in a `var` or `const` declaration.
-pub struct Initializer {
+pub(crate) struct Initializer {
     pub kind: Option<Expression>,
     pub values: Vec<Expression>,
 }
 
 #[derive(Default)]
-pub struct Function {
+pub(crate) struct Function {
     pub receiver: Option<Field>,
     pub type_parameters: Vec<TypeParameter>,
     pub signature: Signature,
@@ -90,23 +90,23 @@ pub struct Function {
 }
 
 impl Function {
-    pub fn has_pointer_receiver(&self) -> bool {
+    pub(crate) fn has_pointer_receiver(&self) -> bool {
         let receiver = self.receiver.as_ref();
         receiver.is_some_and(|it| matches!(it.kind.kind, ExpressionKind::Unary("*", _)))
     }
 
     /// For the receiver `*List[T]`, it is `List` and `[T]`.
-    pub fn receiver_type(&self) -> Option<(&Expression, &[Expression])> {
+    pub(crate) fn receiver_type(&self) -> Option<(&Expression, &[Expression])> {
         self.receiver.as_ref().map(|it| it.kind.base_type())
     }
 
-    pub fn has_generic_receiver(&self) -> bool {
+    pub(crate) fn has_generic_receiver(&self) -> bool {
         self.receiver_type().is_some_and(|it| !it.1.is_empty())
     }
 }
 
 #[derive(Default)]
-pub struct Signature {
+pub(crate) struct Signature {
     pub parameters: Vec<Field>,
     pub results: Vec<Field>,
     pub is_variadic: bool,
@@ -114,7 +114,7 @@ pub struct Signature {
 
 impl Signature {
     /// The types of the parameters, then of the results.
-    pub fn types(&self) -> impl Iterator<Item = &Expression> {
+    pub(crate) fn types(&self) -> impl Iterator<Item = &Expression> {
         self.parameters
             .iter()
             .chain(&self.results)
@@ -123,7 +123,7 @@ impl Signature {
 }
 
 /// A parameter, a result, a struct field or an interface method. It has no name if it is embedded.
-pub struct Field {
+pub(crate) struct Field {
     pub name: Option<Name>,
     pub kind: Rc<Expression>,
     /// Only a struct field can have one.
@@ -131,13 +131,13 @@ pub struct Field {
 }
 
 impl Field {
-    pub fn new(name: Option<Name>, kind: Rc<Expression>) -> Field {
+    pub(crate) fn new(name: Option<Name>, kind: Rc<Expression>) -> Field {
         let tag = None;
         Field { name, kind, tag }
     }
 }
 
-pub struct Expression {
+pub(crate) struct Expression {
     pub position: Position,
     /// Its bytes in the source.
     pub span: (usize, usize),
@@ -146,7 +146,7 @@ pub struct Expression {
     pub kind: ExpressionKind,
 }
 
-pub enum ExpressionKind {
+pub(crate) enum ExpressionKind {
     Name(Rc<str>),
     Literal(Constant),
     Rune(u32),
@@ -182,7 +182,7 @@ pub enum ExpressionKind {
 
 impl Expression {
     /// The identifier, if the expression is one.
-    pub fn name(&self) -> Option<Name> {
+    pub(crate) fn name(&self) -> Option<Name> {
         match &self.kind {
             ExpressionKind::Name(text) => Some(Name {
                 text: text.clone(),
@@ -193,7 +193,7 @@ impl Expression {
     }
 
     /// A receiver or an embedded field without its `*`, and apart from its type arguments.
-    pub fn base_type(&self) -> (&Expression, &[Expression]) {
+    pub(crate) fn base_type(&self) -> (&Expression, &[Expression]) {
         let base = match &self.kind {
             ExpressionKind::Unary("*", to) => to,
             _ => self,
@@ -205,7 +205,7 @@ impl Expression {
     }
 
     /// The types that a type is directly made of.
-    pub fn inner_types(&self) -> Vec<&Expression> {
+    pub(crate) fn inner_types(&self) -> Vec<&Expression> {
         match &self.kind {
             ExpressionKind::Unary(_, of)
             | ExpressionKind::ArrayType(_, of)
@@ -222,17 +222,17 @@ impl Expression {
         }
     }
 
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         matches!(&self.kind, ExpressionKind::Name(text) if &**text == "_")
     }
 }
 
-pub struct Statement {
+pub(crate) struct Statement {
     pub position: Position,
     pub action: Box<StatementKind>,
 }
 
-pub enum StatementKind {
+pub(crate) enum StatementKind {
     Declare(Vec<Declaration>),
     Expression(Expression),
     Send(Expression, Expression),
@@ -271,7 +271,7 @@ pub enum StatementKind {
     Select(Vec<Case>),
 }
 
-pub struct Assignment {
+pub(crate) struct Assignment {
     pub targets: Vec<Expression>,
     /// Whether it is written with `:=`.
     pub defines: bool,
@@ -279,7 +279,7 @@ pub struct Assignment {
 }
 
 /// A clause of a `switch`, which has values, or of a `select`, which has a communication. `default` has neither.
-pub struct Case {
+pub(crate) struct Case {
     pub position: Position,
     pub values: Vec<Expression>,
     pub communication: Option<Statement>,
@@ -287,7 +287,7 @@ pub struct Case {
 }
 
 impl Case {
-    pub fn is_default(&self) -> bool {
+    pub(crate) fn is_default(&self) -> bool {
         self.values.is_empty() && self.communication.is_none()
     }
 }

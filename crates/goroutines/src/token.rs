@@ -7,7 +7,7 @@ use crate::constant::Constant;
 use crate::error::CompileResult;
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Token {
+pub(crate) enum Token {
     Name(Rc<str>),
     Literal(Constant),
     Rune(u32),
@@ -17,7 +17,7 @@ pub enum Token {
 }
 
 /// A token and its position.
-pub struct Lexeme {
+pub(crate) struct Lexeme {
     pub token: Token,
     pub position: Position,
     /// Its bytes in the source; none for an inserted semicolon.
@@ -37,7 +37,7 @@ struct Lexer<'a> {
 }
 
 /// The tokens of a source whose first line has this number.
-pub fn tokens(source: &str, line: u32) -> CompileResult<Vec<Lexeme>> {
+pub(crate) fn tokens(source: &str, line: u32) -> CompileResult<Vec<Lexeme>> {
     let mut lexer = Lexer {
         source,
         at: 0,
@@ -295,7 +295,7 @@ fn hexadecimal_float(text: &str) -> Option<f64> {
     Some((0..exponent.abs().min(2200)).fold(digits, |number, _| number * factor))
 }
 
-pub fn too_large(position: Position) -> Box<crate::CompileError> {
+pub(crate) fn too_large(position: Position) -> Box<crate::CompileError> {
     position.unsupported(
         ["a constant this large", "这么大的常量"],
         [

@@ -18,7 +18,7 @@ pub(crate) struct Trial {
 }
 
 impl Trial {
-    pub fn new(start: Machine<'_>, run: u64) -> Trial {
+    pub(crate) fn new(start: Machine<'_>, run: u64) -> Trial {
         Trial {
             snapshot: start.into_moment(),
             run,
@@ -28,7 +28,7 @@ impl Trial {
     }
 
     /// Does about [`PART_WORK`] more work. Returns the machine and its schedule once the run is over.
-    pub fn go_on<'p>(&mut self, program: &'p Program) -> Option<(Machine<'p>, Vec<Choice>)> {
+    pub(crate) fn go_on<'p>(&mut self, program: &'p Program) -> Option<(Machine<'p>, Vec<Choice>)> {
         let mut machine = Machine::at(program, std::mem::take(&mut self.snapshot));
         let (end, random) = (machine.work() + PART_WORK, &mut self.random);
         while machine.work() < end {

@@ -12,11 +12,11 @@ mod universe;
 
 /// A type, by its number in [`Types`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Type(pub u32);
+pub(crate) struct Type(pub u32);
 
 /// The structure of a type.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub(crate) enum Kind {
     Bool,
     String,
     Number(Numeric),
@@ -37,21 +37,21 @@ pub enum Kind {
 
 /// A numeric representation and its bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Numeric {
+pub(crate) enum Numeric {
     Signed(u8),
     Unsigned(u8),
     Float(u8),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Direction {
+pub(crate) enum Direction {
     Both,
     Send,
     Receive,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Signature {
+pub(crate) struct Signature {
     /// The last parameter of a variadic function is a slice.
     pub parameters: Vec<Type>,
     pub results: Vec<Type>,
@@ -59,7 +59,7 @@ pub struct Signature {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Field {
+pub(crate) struct Field {
     pub name: Rc<str>,
     pub kind: Type,
     pub is_embedded: bool,
@@ -67,7 +67,7 @@ pub struct Field {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct TypeInfo {
+pub(crate) struct TypeInfo {
     /// As `%T` prints it.
     pub name: Rc<str>,
     kind: Rc<Kind>,
@@ -85,7 +85,7 @@ pub struct TypeInfo {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Layout {
+pub(crate) struct Layout {
     /// At least 1, once it is computed.
     pub cells: usize,
     /// The size and alignment in real Go, which decide how `append` grows a slice.
@@ -99,44 +99,44 @@ pub struct Layout {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Method {
+pub(crate) struct Method {
     pub name: Rc<str>,
     pub signature: Type,
     pub function: usize,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Types {
+pub(crate) struct Types {
     pub infos: Vec<TypeInfo>,
     unnamed: BTreeMap<Rc<Kind>, Type>,
 }
 
 /// The package number of predeclared types.
-pub const UNIVERSE: usize = usize::MAX;
+pub(crate) const UNIVERSE: usize = usize::MAX;
 
 impl Type {
-    pub const UNTYPED_INT: Type = Type(0);
-    pub const UNTYPED_RUNE: Type = Type(1);
-    pub const UNTYPED_FLOAT: Type = Type(2);
-    pub const UNTYPED_BOOL: Type = Type(3);
-    pub const UNTYPED_STRING: Type = Type(4);
-    pub const NIL: Type = Type(5);
-    pub const INT: Type = Type(6);
-    pub const RUNE: Type = Type(7);
-    pub const BOOL: Type = Type(9);
-    pub const STRING: Type = Type(10);
-    pub const BYTE: Type = Type(11);
-    pub const ANY: Type = Type(12);
+    pub(crate) const UNTYPED_INT: Type = Type(0);
+    pub(crate) const UNTYPED_RUNE: Type = Type(1);
+    pub(crate) const UNTYPED_FLOAT: Type = Type(2);
+    pub(crate) const UNTYPED_BOOL: Type = Type(3);
+    pub(crate) const UNTYPED_STRING: Type = Type(4);
+    pub(crate) const NIL: Type = Type(5);
+    pub(crate) const INT: Type = Type(6);
+    pub(crate) const RUNE: Type = Type(7);
+    pub(crate) const BOOL: Type = Type(9);
+    pub(crate) const STRING: Type = Type(10);
+    pub(crate) const BYTE: Type = Type(11);
+    pub(crate) const ANY: Type = Type(12);
     /// `func() string`
-    pub const DESCRIBER: Type = Type(13);
-    pub const ERROR: Type = Type(14);
+    pub(crate) const DESCRIBER: Type = Type(13);
+    pub(crate) const ERROR: Type = Type(14);
 
-    pub fn is_untyped(self) -> bool {
+    pub(crate) fn is_untyped(self) -> bool {
         self <= Type::NIL
     }
 
     /// The default type of an untyped constant.
-    pub fn or_default(self) -> Type {
+    pub(crate) fn or_default(self) -> Type {
         if self < Type::NIL {
             Type(self.0 + Type::INT.0)
         } else {
@@ -147,7 +147,7 @@ impl Type {
 
 impl Numeric {
     /// Wraps an integer around to this many bits.
-    pub fn wrap(self, number: i64) -> i64 {
+    pub(crate) fn wrap(self, number: i64) -> i64 {
         match self {
             Numeric::Signed(bits) => number << (64 - bits) >> (64 - bits),
             Numeric::Unsigned(bits) => number & (u64::MAX >> (64 - bits)) as i64,
@@ -155,7 +155,7 @@ impl Numeric {
         }
     }
 
-    pub fn round(self, number: f64) -> f64 {
+    pub(crate) fn round(self, number: f64) -> f64 {
         if self == Numeric::Float(32) {
             f64::from(number as f32)
         } else {
@@ -173,7 +173,7 @@ impl Index<Type> for Types {
 }
 
 impl Types {
-    pub fn add(&mut self, name: &str, kind: Kind, package: Option<usize>) -> Type {
+    pub(crate) fn add(&mut self, name: &str, kind: Kind, package: Option<usize>) -> Type {
         let new = Type(self.infos.len() as u32);
         // Names of nested types can double with each level.
         let name = name[..name.floor_char_boundary(400)].into();
@@ -190,12 +190,12 @@ impl Types {
         new
     }
 
-    pub fn info(&mut self, kind: Type) -> &mut TypeInfo {
+    pub(crate) fn info(&mut self, kind: Type) -> &mut TypeInfo {
         &mut self.infos[kind.0 as usize]
     }
 
     /// The unnamed type with this structure.
-    pub fn intern(&mut self, kind: Kind) -> Type {
+    pub(crate) fn intern(&mut self, kind: Kind) -> Type {
         if let Some(known) = self.unnamed.get(&kind) {
             return *known;
         }
@@ -256,7 +256,7 @@ impl Types {
         }
     }
 
-    pub fn underlying(&self, mut kind: Type) -> Type {
+    pub(crate) fn underlying(&self, mut kind: Type) -> Type {
         while self[kind].definition != kind {
             kind = self[kind].definition;
         }
@@ -264,12 +264,12 @@ impl Types {
     }
 
     /// The structure of its underlying type.
-    pub fn kind(&self, kind: Type) -> &Rc<Kind> {
+    pub(crate) fn kind(&self, kind: Type) -> &Rc<Kind> {
         &self[self.underlying(kind)].kind
     }
 
     /// Whether two structures are identical but for the tags of fields, which a conversion ignores.
-    pub fn differ_only_in_tags(&self, a: &Kind, b: &Kind) -> bool {
+    pub(crate) fn differ_only_in_tags(&self, a: &Kind, b: &Kind) -> bool {
         let same = |a: Type, b: Type| {
             let are_unnamed = self[a].package.is_none() && self[b].package.is_none();
             a == b || are_unnamed && self.differ_only_in_tags(self.kind(a), self.kind(b))
@@ -287,30 +287,30 @@ impl Types {
         }
     }
 
-    pub fn numeric(&self, kind: Type) -> Option<Numeric> {
+    pub(crate) fn numeric(&self, kind: Type) -> Option<Numeric> {
         match **self.kind(kind) {
             Kind::Number(numeric) => Some(numeric),
             _ => None,
         }
     }
 
-    pub fn is_integer(&self, kind: Type) -> bool {
+    pub(crate) fn is_integer(&self, kind: Type) -> bool {
         matches!(
             self.numeric(kind),
             Some(Numeric::Signed(_) | Numeric::Unsigned(_))
         )
     }
 
-    pub fn is_interface(&self, kind: Type) -> bool {
+    pub(crate) fn is_interface(&self, kind: Type) -> bool {
         matches!(**self.kind(kind), Kind::Interface(_))
     }
 
-    pub fn is_string(&self, kind: Type) -> bool {
+    pub(crate) fn is_string(&self, kind: Type) -> bool {
         **self.kind(kind) == Kind::String
     }
 
     /// The type that a pointer points to.
-    pub fn pointee(&self, kind: Type) -> Option<Type> {
+    pub(crate) fn pointee(&self, kind: Type) -> Option<Type> {
         match **self.kind(kind) {
             Kind::Pointer(to) => Some(to),
             _ => None,
@@ -318,17 +318,17 @@ impl Types {
     }
 
     /// Whether it is a struct defined by the library, whose fields are hidden from the user.
-    pub fn is_library_struct(&self, kind: Type) -> bool {
+    pub(crate) fn is_library_struct(&self, kind: Type) -> bool {
         self[kind].is_library && matches!(**self.kind(kind), Kind::Struct(_))
     }
 
     /// The number of its cells. Its layout must have been computed.
-    pub fn cells(&self, kind: Type) -> usize {
+    pub(crate) fn cells(&self, kind: Type) -> usize {
         self[kind].layout.cells
     }
 
     /// Appends the cells of its zero value. Its layout must have been computed.
-    pub fn fill(&self, kind: Type, cells: &mut Vec<Value>) {
+    pub(crate) fn fill(&self, kind: Type, cells: &mut Vec<Value>) {
         match &**self.kind(kind) {
             Kind::Struct(fields) if !fields.is_empty() => {
                 fields.iter().for_each(|it| self.fill(it.kind, cells))
@@ -344,7 +344,7 @@ impl Types {
         }
     }
 
-    pub fn fill_many(&self, kind: Type, count: usize, cells: &mut Vec<Value>) {
+    pub(crate) fn fill_many(&self, kind: Type, count: usize, cells: &mut Vec<Value>) {
         let start = cells.len();
         if count > 0 {
             self.fill(kind, cells);
@@ -353,13 +353,13 @@ impl Types {
         (1..count).for_each(|_| cells.extend_from_within(first.clone()));
     }
 
-    pub fn zero(&self, kind: Type) -> Value {
+    pub(crate) fn zero(&self, kind: Type) -> Value {
         let mut cells = Vec::new();
         self.fill(kind, &mut cells);
         Value::of_cells(&cells)
     }
 
-    pub fn method(&self, kind: Type, name: &str) -> Option<&Method> {
+    pub(crate) fn method(&self, kind: Type, name: &str) -> Option<&Method> {
         let methods = &self[kind].methods;
         methods
             .binary_search_by(|it| (*it.name).cmp(name))
@@ -368,7 +368,7 @@ impl Types {
     }
 
     /// The first method of an interface that a dynamic type lacks.
-    pub fn missing_method(&self, kind: Type, interface: Type) -> Option<&str> {
+    pub(crate) fn missing_method(&self, kind: Type, interface: Type) -> Option<&str> {
         let Kind::Interface(wanted) = &**self.kind(interface) else {
             return None;
         };
@@ -380,6 +380,6 @@ impl Types {
     }
 }
 
-pub fn is_exported(name: &str) -> bool {
+pub(crate) fn is_exported(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
 }

@@ -232,7 +232,7 @@ impl Value {
 }
 
 /// The first rune of a string and its width, as `utf8.DecodeRuneInString` gives them.
-pub fn decode(bytes: &[u8]) -> (char, usize) {
+pub(crate) fn decode(bytes: &[u8]) -> (char, usize) {
     let chunk = bytes[..bytes.len().min(4)].utf8_chunks().next();
     match chunk.and_then(|it| it.valid().chars().next()) {
         Some(rune) => (rune, rune.len_utf8()),
@@ -241,7 +241,7 @@ pub fn decode(bytes: &[u8]) -> (char, usize) {
 }
 
 /// The runes of a string.
-pub fn runes(mut bytes: &[u8]) -> impl Iterator<Item = char> {
+pub(crate) fn runes(mut bytes: &[u8]) -> impl Iterator<Item = char> {
     std::iter::from_fn(move || {
         let (rune, width) = decode(bytes);
         bytes = bytes.get(width..)?;
@@ -250,7 +250,7 @@ pub fn runes(mut bytes: &[u8]) -> impl Iterator<Item = char> {
 }
 
 /// The rune with this code point, or U+FFFD.
-pub fn rune(code: i64) -> char {
+pub(crate) fn rune(code: i64) -> char {
     let rune = u32::try_from(code).ok().and_then(char::from_u32);
     rune.unwrap_or(char::REPLACEMENT_CHARACTER)
 }

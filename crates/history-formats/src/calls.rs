@@ -44,7 +44,7 @@ pub(crate) struct Calls<'a> {
 }
 
 impl<'a> Calls<'a> {
-    pub fn add(&mut self, record: Record<'a>) -> Result<(), Error> {
+    pub(crate) fn add(&mut self, record: Record<'a>) -> Result<(), Error> {
         let (line, index) = (record.line, self.records);
         self.records += 1;
         let spelled = |datum: &Datum| excerpt(&datum.clone().into_value().to_string());
@@ -101,7 +101,7 @@ impl<'a> Calls<'a> {
         Ok(())
     }
 
-    pub fn finish(self, format: Format) -> Result<History, Error> {
+    pub(crate) fn finish(self, format: Format) -> Result<History, Error> {
         let is_mutex = |call: &Call| matches!(call.function, Function::Acquire | Function::Release);
         let first = self.calls.first().ok_or(Problem::NoOperations)?;
         if let Some(other) = self

@@ -26,7 +26,7 @@ pub(crate) enum Datum<'a> {
 
 impl Datum<'_> {
     /// The name of a keyword, or of the string that stands for it in JSON.
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         let text = match self {
             Datum::Text(text) => &**text,
             Datum::Token(text) => text,
@@ -35,7 +35,7 @@ impl Datum<'_> {
         Some(text.strip_prefix(':').unwrap_or(text))
     }
 
-    pub fn into_value(self) -> Value {
+    pub(crate) fn into_value(self) -> Value {
         let spell = |datum: Datum| datum.into_value().to_string();
         let unordered = |mut members: Vec<String>, separator| {
             members.sort();
@@ -73,7 +73,7 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub fn new(text: &'a str, line: u32) -> Self {
+    pub(crate) fn new(text: &'a str, line: u32) -> Self {
         Reader {
             rest: text,
             line,
@@ -83,7 +83,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Skips white space, commas and comments, and returns the next byte.
-    pub fn peek(&mut self) -> Option<u8> {
+    pub(crate) fn peek(&mut self) -> Option<u8> {
         loop {
             let next = self.rest.chars().next()?;
             let length = match next {
@@ -104,17 +104,17 @@ impl<'a> Reader<'a> {
         }
     }
 
-    pub fn take(&mut self, length: usize) -> &'a str {
+    pub(crate) fn take(&mut self, length: usize) -> &'a str {
         let taken;
         (taken, self.rest) = self.rest.split_at(length);
         taken
     }
 
-    pub fn unexpected(&self) -> Error {
+    pub(crate) fn unexpected(&self) -> Error {
         Problem::Unexpected(excerpt(self.rest.lines().next().unwrap_or_default())).at(self.line)
     }
 
-    pub fn datum(&mut self) -> Result<Datum<'a>, Error> {
+    pub(crate) fn datum(&mut self) -> Result<Datum<'a>, Error> {
         if self.depth == DEPTH_MAX {
             return Err(Problem::TooDeep.at(self.line));
         }

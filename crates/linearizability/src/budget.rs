@@ -11,7 +11,7 @@ pub(crate) struct Budget<'a> {
 }
 
 impl<'a> Budget<'a> {
-    pub fn new(total: u64, progress: &'a mut dyn FnMut(u64)) -> Self {
+    pub(crate) fn new(total: u64, progress: &'a mut dyn FnMut(u64)) -> Self {
         Budget {
             spent: 0,
             total,
@@ -22,11 +22,11 @@ impl<'a> Budget<'a> {
     }
 
     /// Gives the next search at most this many of the remaining steps.
-    pub fn allow(&mut self, steps: u64) {
+    pub(crate) fn allow(&mut self, steps: u64) {
         self.limit = self.total.min(self.spent.saturating_add(steps));
     }
 
-    pub fn spend(&mut self, steps: u64) -> bool {
+    pub(crate) fn spend(&mut self, steps: u64) -> bool {
         self.spent += steps;
         if self.spent - self.reported >= 1 << 20 {
             self.reported = self.spent;

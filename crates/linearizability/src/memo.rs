@@ -13,7 +13,7 @@ pub(crate) struct Memo {
 }
 
 impl Memo {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Memo {
             slots: vec![0; 64],
             used: 0,
@@ -23,7 +23,12 @@ impl Memo {
 
     /// Records a visit and returns true, unless an earlier visit has a set that `is_subset` accepts. That one could do
     /// all that this one can, because a timed-out operation need never take effect.
-    pub fn visit(&mut self, hash: u128, set: u32, mut is_subset: impl FnMut(u32) -> bool) -> bool {
+    pub(crate) fn visit(
+        &mut self,
+        hash: u128,
+        set: u32,
+        mut is_subset: impl FnMut(u32) -> bool,
+    ) -> bool {
         if self.used * 4 >= self.slots.len() * 3 {
             let larger = vec![0; self.slots.len() * 2];
             for slot in std::mem::replace(&mut self.slots, larger) {

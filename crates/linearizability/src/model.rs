@@ -60,7 +60,7 @@ pub(crate) struct Model<'a> {
 }
 
 impl<'a> Model<'a> {
-    pub fn new(operations: &[&'a Operation], initial: &'a Value, is_exact: bool) -> Self {
+    pub(crate) fn new(operations: &[&'a Operation], initial: &'a Value, is_exact: bool) -> Self {
         let any = |test: fn(&Action) -> bool| operations.iter().any(|it| test(&it.action));
         let is_mutex = any(|it| matches!(it, Action::Acquire | Action::Release));
         let has_batches = any(|it| matches!(it, Action::Batch(_)));
@@ -99,7 +99,7 @@ impl<'a> Model<'a> {
         model
     }
 
-    pub fn step(&mut self, operation: &'a Operation) -> Step {
+    pub(crate) fn step(&mut self, operation: &'a Operation) -> Step {
         if self.registers.is_empty() {
             return self.simple_step(&operation.action);
         }
@@ -132,7 +132,7 @@ impl<'a> Model<'a> {
     }
 
     /// Whether a step leaves every state as it is.
-    pub fn is_read_only(&self, step: Step) -> bool {
+    pub(crate) fn is_read_only(&self, step: Step) -> bool {
         match step {
             Step::Nothing | Step::Read(_) | Step::Differs(_) => true,
             Step::Write(_) | Step::Cas(..) | Step::Append(_) => false,
@@ -143,7 +143,7 @@ impl<'a> Model<'a> {
     }
 
     /// The budget that applying a step takes, which also bounds the memory of derived states.
-    pub fn cost(&self, step: Step) -> u64 {
+    pub(crate) fn cost(&self, step: Step) -> u64 {
         match step {
             Step::Append(_) => 24,
             Step::Batch(_) => 24 + 2 * self.registers.len() as u64,
@@ -153,7 +153,7 @@ impl<'a> Model<'a> {
 
     /// The state after a step, or `None` if the step is impossible in this one.
     #[inline]
-    pub fn apply(&mut self, state: State, step: Step) -> Option<State> {
+    pub(crate) fn apply(&mut self, state: State, step: Step) -> Option<State> {
         match step {
             Step::Nothing => Some(state),
             Step::Read(value) => (state == value).then_some(state),
@@ -220,7 +220,7 @@ impl<'a> Model<'a> {
     }
 
     /// A state of an exact model, as a user knows it.
-    pub fn value(&self, mut state: State) -> Value {
+    pub(crate) fn value(&self, mut state: State) -> Value {
         let mut suffixes = Vec::new();
         while let Some(Derived::Appended(before, suffix)) = self.derived(state) {
             suffixes.push(self.suffixes[*suffix as usize]);

@@ -98,7 +98,7 @@ pub(crate) struct Search<'a> {
 impl<'a> Search<'a> {
     /// A search among the operations `key` of a history. With a `horizon`, it ends before that operation's response; with
     /// `probes` too, it ends after it, and treats that operation as the probe.
-    pub fn new(
+    pub(crate) fn new(
         history: &'a [Operation],
         key: &[usize],
         initial: &'a Value,
@@ -182,7 +182,7 @@ impl<'a> Search<'a> {
     }
 
     /// The values that the probe can see, and whether these are all.
-    pub fn possible_values(mut self, budget: &mut Budget) -> (Vec<Value>, bool) {
+    pub(crate) fn possible_values(mut self, budget: &mut Budget) -> (Vec<Value>, bool) {
         let is_complete = matches!(self.run(budget), Ending::Stuck(..));
         let values = Vec::from_iter(
             self.found
@@ -196,7 +196,7 @@ impl<'a> Search<'a> {
         (values, is_complete)
     }
 
-    pub fn run(&mut self, budget: &mut Budget) -> Ending {
+    pub(crate) fn run(&mut self, budget: &mut Budget) -> Ending {
         // The order that got furthest, and how much of it the current path still shares.
         let (mut furthest, mut best, mut shared) = (0, Vec::new(), 0);
         let mut last = Choice::Start;

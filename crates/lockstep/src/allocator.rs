@@ -13,7 +13,7 @@ static IS_LIMITED: AtomicBool = AtomicBool::new(false);
 static ALLOCATOR: Allocator = Allocator;
 
 /// From now on, allocating more than this many further bytes aborts the process.
-pub fn limit(bytes: usize) {
+pub(crate) fn limit(bytes: usize) {
     // Freeing an earlier block raises the allowance, which must not overflow.
     let set = CAPPED.set_limit(bytes.min(usize::MAX / 2));
     set.expect("nothing has been counted yet");

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     folder: folder::Args,
     /// The output folder: new, empty, or that of an earlier build [default: dist in the course's folder]
@@ -17,7 +17,7 @@ pub struct Args {
     dest_dir: Option<PathBuf>,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let folder = args.folder.find()?;
     let course = folder.load()?;
     folder.warn_of_typos(&course, course.own_lessons());

@@ -7,7 +7,7 @@ use lesson::plural;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     folder: folder::Args,
     /// Check only this lesson; may be repeated
@@ -15,7 +15,7 @@ pub struct Args {
     lessons: Vec<String>,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let folder = args.folder.find()?;
     let course = folder.load()?;
     let lessons = folder::select(&course, &args.lessons)?;

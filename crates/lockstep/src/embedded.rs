@@ -8,10 +8,10 @@ use std::borrow::Cow;
 static ASSETS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/assets.rs"));
 
 /// Our `lessons/` folder.
-pub static LESSONS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+pub(crate) static LESSONS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// The programs, styles and template of every site.
-pub fn assets() -> Result<Assets> {
+pub(crate) fn assets() -> Result<Assets> {
     ensure!(
         !ASSETS.is_empty(),
         "this development build has no site in it\n\
@@ -24,7 +24,7 @@ pub fn assets() -> Result<Assets> {
 }
 
 /// Our lessons, which the notebook shows and a course may include.
-pub fn lessons() -> Markdown {
+pub(crate) fn lessons() -> Markdown {
     let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
     let files = LESSONS.iter();
     files

@@ -7,23 +7,23 @@ use lesson::{CheckReport, Diagnostic, Lesson, plural};
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     /// The course's folder [default: the current folder, or the nearest course above it]
     dir: Option<PathBuf>,
 }
 
 /// A folder with a lockstep.toml. The path is as the user gave it, so that the paths in errors work in their shell.
-pub struct Folder(PathBuf);
+pub(crate) struct Folder(PathBuf);
 
 impl Args {
-    pub fn find(self) -> Result<Folder> {
+    pub(crate) fn find(self) -> Result<Folder> {
         Folder::find(self.dir)
     }
 }
 
 impl Folder {
     /// The given folder, or else the nearest one at or above the working directory that holds a course.
-    pub fn find(given: Option<PathBuf>) -> Result<Folder> {
+    pub(crate) fn find(given: Option<PathBuf>) -> Result<Folder> {
         const ADVICE: &str = "Create a course with `lockstep new DIR`.";
         if let Some(given) = given {
             let shown = given.display();
@@ -48,24 +48,24 @@ impl Folder {
         }
     }
 
-    pub fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         &self.0
     }
 
     /// The path of a file in the course, without a leading `./`.
-    pub fn join(&self, file: &str) -> PathBuf {
+    pub(crate) fn join(&self, file: &str) -> PathBuf {
         let path = self.0.join(file);
         path.strip_prefix(".").unwrap_or(&path).to_owned()
     }
 
     /// Reads the course and prints its warnings, or prints its errors and fails.
-    pub fn load(&self) -> Result<Course> {
+    pub(crate) fn load(&self) -> Result<Course> {
         self.try_load()
             .map_err(|errors| self.fail("load", &errors.into()))
     }
 
     /// Reads the course and prints its warnings.
-    pub fn try_load(&self) -> Result<Course, Vec<Diagnostic>> {
+    pub(crate) fn try_load(&self) -> Result<Course, Vec<Diagnostic>> {
         let course = Course::load(&self.0, &embedded::lessons())?;
         for warning in course.warnings() {
             terminal::warning(self.describe(warning));
@@ -74,7 +74,7 @@ impl Folder {
     }
 
     /// Warns of failing commands and misspelt fields in these lessons.
-    pub fn warn_of_typos<'a>(
+    pub(crate) fn warn_of_typos<'a>(
         &self,
         course: &Course,
         lessons: impl IntoIterator<Item = &'a Lesson>,
@@ -87,7 +87,7 @@ impl Folder {
     }
 
     /// Prints the errors, and returns the one that sums them up.
-    pub fn fail(&self, verb: &str, report: &CheckReport) -> Error {
+    pub(crate) fn fail(&self, verb: &str, report: &CheckReport) -> Error {
         self.print(report);
         anyhow!(
             "could not {verb} the course due to {}",
@@ -95,7 +95,7 @@ impl Folder {
         )
     }
 
-    pub fn print(&self, report: &CheckReport) {
+    pub(crate) fn print(&self, report: &CheckReport) {
         for error in &report.errors {
             terminal::error(self.describe(error));
         }
@@ -105,7 +105,7 @@ impl Folder {
     }
 
     /// `file:line: message`, which editors and terminals turn into a link.
-    pub fn describe(&self, error: &Diagnostic) -> String {
+    pub(crate) fn describe(&self, error: &Diagnostic) -> String {
         let Diagnostic {
             file,
             line,
@@ -115,7 +115,7 @@ impl Folder {
     }
 
     /// The command that fixes some of these errors, if there is one.
-    pub fn advice(&self, report: &CheckReport) -> Option<String> {
+    pub(crate) fn advice(&self, report: &CheckReport) -> Option<String> {
         let argument = match self.0 == Path::new(".") {
             true => String::new(),
             false => format!(" {}", shell_word(&self.0)),
@@ -126,7 +126,7 @@ impl Folder {
 }
 
 /// A path as it can be pasted into a shell, if it has spaces.
-pub fn shell_word(path: &Path) -> String {
+pub(crate) fn shell_word(path: &Path) -> String {
     let path = path.display().to_string();
     match path.contains(' ') {
         true => format!("\"{path}\""),
@@ -135,7 +135,7 @@ pub fn shell_word(path: &Path) -> String {
 }
 
 /// The course's own lessons with these ids, or all of them if there are no ids.
-pub fn select<'a>(course: &'a Course, ids: &[String]) -> Result<Vec<&'a Lesson>> {
+pub(crate) fn select<'a>(course: &'a Course, ids: &[String]) -> Result<Vec<&'a Lesson>> {
     let mut lessons = Vec::from_iter(course.own_lessons());
     let known = Vec::from_iter(lessons.iter().map(|lesson| lesson.id.as_str()));
     if let Some(unknown) = ids.iter().find(|id| !known.contains(&id.as_str())) {

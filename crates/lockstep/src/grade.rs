@@ -16,7 +16,7 @@ use crate::folder::Folder;
 use crate::terminal::say;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     /// The folder with the exported notebooks, which may be in subfolders
     dir: PathBuf,
     /// The course's folder [default: the course in or above the current folder, or else Lockstep's own lessons]
@@ -32,7 +32,7 @@ pub struct Args {
     memory_limit: u32,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let Args { dir, csv, .. } = &args;
     let (course, name) = load(args.course.clone().or(args.course_option.clone()))?;
     ensure_replaceable(csv, dir)?;

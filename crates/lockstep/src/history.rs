@@ -13,7 +13,7 @@ use std::process::ExitCode;
 #[command(
     after_help = "Exit codes: 0 linearizable, 1 not linearizable, 2 the file or an option is refused, 3 unknown."
 )]
-pub struct Args {
+pub(crate) struct Args {
     /// Jepsen's history.edn, its log, or JSON; `-` reads standard input
     file: PathBuf,
     /// The value that each key starts with, such as nil or 0 [default: by the file's format]
@@ -33,7 +33,7 @@ pub struct Args {
     order: bool,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let mut assumptions = Assumptions::default();
     assumptions.initial = args.initial;
     assumptions.nil_is_unknown = args.nil.map(|meaning| meaning == "unknown");

@@ -5,12 +5,12 @@ use anyhow::Result;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     /// The memory limit, in MB
     megabytes: usize,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     // Long before the machine would start to swap.
     allocator::limit(args.megabytes.saturating_mul(1_000_000));
     course::grade::serve_judge()?;

@@ -9,7 +9,7 @@ use std::thread;
 
 #[derive(clap::Args)]
 #[group(id = "listen")]
-pub struct Args {
+pub(crate) struct Args {
     /// The port on 127.0.0.1; 0 picks a free one [default: 8020 for the notebook, 8030 for a course]
     #[arg(short, long)]
     port: Option<u16>,
@@ -22,12 +22,12 @@ pub struct Args {
 }
 
 // A browser keeps saved work per port, so these must never change.
-pub const NOTEBOOK_PORT: u16 = 8020;
-pub const COURSE_PORT: u16 = 8030;
+pub(crate) const NOTEBOOK_PORT: u16 = 8020;
+pub(crate) const COURSE_PORT: u16 = 8030;
 
 impl Args {
     /// Listens on the chosen port. Without one, it takes the default, or a free one if that is busy.
-    pub fn bind(&self, default: u16) -> Result<Server> {
+    pub(crate) fn bind(&self, default: u16) -> Result<Server> {
         if let Some(port) = self.port {
             return Server::bind(port)
                 .map_err(|error| anyhow!("{error}\nChoose another port with `--port`."));
@@ -44,7 +44,7 @@ impl Args {
     }
 
     /// Prints the server's address, and opens it in the browser.
-    pub fn announce(&self, what: &str, server: &Server) {
+    pub(crate) fn announce(&self, what: &str, server: &Server) {
         let url = format!("http://{}/", server.address());
         say(format_args!(
             "Serving {what} at {url}\nPress Ctrl+C to stop."
@@ -56,7 +56,7 @@ impl Args {
 }
 
 /// Opens an address in the browser.
-pub fn launch(url: String) {
+pub(crate) fn launch(url: String) {
     // Some launchers return only when the browser exits.
     thread::spawn(move || {
         if opener::open_browser(&url).is_err() {
@@ -69,10 +69,10 @@ pub fn launch(url: String) {
 
 /// The latest version of a site that could be loaded, if any. Its pages are rendered when they are requested.
 #[derive(Clone, Default)]
-pub struct Pages(Arc<RwLock<Option<Arc<course::Site>>>>);
+pub(crate) struct Pages(Arc<RwLock<Option<Arc<course::Site>>>>);
 
 impl Pages {
-    pub fn replace(&self, site: course::Site) {
+    pub(crate) fn replace(&self, site: course::Site) {
         *self.0.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(site));
     }
 

@@ -8,13 +8,13 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     /// The world [default: list the worlds, and the code fence of their cells]
     #[arg(value_parser = PossibleValuesParser::new(worlds::NAMES))]
     world: Option<String>,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let mut out = io::stdout().lock();
     if let Some(world) = args.world {
         let metrics = worlds::metrics(&world)

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     /// The folder to create; it may exist if it is empty
     #[arg(default_value = ".")]
     dir: PathBuf,
@@ -22,7 +22,7 @@ pub struct Args {
     title: Option<String>,
 }
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let dir = &args.dir;
     ensure!(
         !dir.exists() || is_empty(dir)?,

@@ -7,7 +7,7 @@ use course::{Assets, Course, Site};
 use std::process::ExitCode;
 use std::sync::Arc;
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let assets = embedded::assets()?;
     let server = args.bind(NOTEBOOK_PORT)?;
     // The browser starts while the lessons are parsed. Its request waits in the socket's queue.
@@ -17,7 +17,7 @@ pub fn run(args: Args) -> Result<ExitCode> {
 }
 
 /// The site of our own lessons.
-pub fn pages(assets: &Assets) -> Result<Pages> {
+pub(crate) fn pages(assets: &Assets) -> Result<Pages> {
     let notebook = Course::built_in(&embedded::lessons())
         .map_err(|errors| anyhow!("the built-in lessons are invalid: {}", errors[0]))?;
     let pages = Pages::default();

@@ -21,7 +21,7 @@ Simulated time passes only when a command advances it.
 
 A file or a pipe runs to its end, past errors. The exit code is 1 if any command does not parse or, as in a
 shell script, if the last one fails.")]
-pub struct Args {
+pub(crate) struct Args {
     /// The world to start
     #[arg(value_parser = PossibleValuesParser::new(labs::worlds::NAMES))]
     world: Option<String>,
@@ -42,7 +42,7 @@ enum Language {
 }
 
 /// Runs the commands of a file or a pipe, or prompts for them.
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let lang = match args.lang {
         Language::En => Lang::En,
         Language::Zh => Lang::Zh,

@@ -20,7 +20,7 @@ use std::time::Instant;
     after_help = "Exit codes: 0 nothing failed, 1 a violation, 2 the program or an option is refused, \
                   3 a missed deadline or budget, 4 a limit of the simulator."
 )]
-pub struct Args {
+pub(crate) struct Args {
     /// Your raft folder, or the repository that contains it
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -63,7 +63,7 @@ enum Verdict {
 /// The Go compiler and the interpreter's formatting recurse, and a main thread may have only 1 MiB.
 const STACK_SIZE: usize = 64 << 20;
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let thread = thread::Builder::new().stack_size(STACK_SIZE);
     let checked = thread::scope(|scope| {
         thread

@@ -17,7 +17,7 @@ use std::thread;
 use std::time::Duration;
 
 #[derive(clap::Args)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     folder: folder::Args,
     #[command(flatten)]
@@ -27,7 +27,7 @@ pub struct Args {
 /// How long a reload waits for the checks. After slower ones, pages reload a second time if there are errors to show.
 const CHECK_WAIT: Duration = Duration::from_millis(300);
 
-pub fn run(args: Args) -> Result<ExitCode> {
+pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let folder = args.folder.find()?;
     let assets = embedded::assets()?;
     let server = args.listen.bind(COURSE_PORT)?;

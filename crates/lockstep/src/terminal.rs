@@ -6,19 +6,19 @@ use std::fmt::Display;
 use std::io::{self, IsTerminal, Write};
 
 /// Prints a line of progress or a result to standard output.
-pub fn say(message: impl Display) {
+pub(crate) fn say(message: impl Display) {
     let _ = writeln!(io::stdout(), "{message}");
 }
 
-pub fn error(message: impl Display) {
+pub(crate) fn error(message: impl Display) {
     labelled("error", AnsiColor::Red, message);
 }
 
-pub fn warning(message: impl Display) {
+pub(crate) fn warning(message: impl Display) {
     labelled("warning", AnsiColor::Yellow, message);
 }
 
-pub fn help(message: impl Display) {
+pub(crate) fn help(message: impl Display) {
     labelled("help", AnsiColor::Cyan, message);
 }
 

@@ -25,7 +25,7 @@ pub const MIN_LEASE_TTL: i64 = 2;
 pub const LEASE_CHECK_MS: u64 = 500;
 
 /// The maximum number of leases revoked in one round.
-pub const REVOKES_PER_ROUND: usize = 500;
+pub(crate) const REVOKES_PER_ROUND: usize = 500;
 
 /// The extension that a new leader gives every lease: the old leader may have received a renewal up to an election
 /// timeout ago.

@@ -18,25 +18,25 @@ pub(crate) struct Context {
 
 impl Context {
     #[inline]
-    pub fn client(&self, id: ClientId) -> Option<&Client> {
+    pub(crate) fn client(&self, id: ClientId) -> Option<&Client> {
         let client = self.clients.get(id.slot())?.as_ref();
         client.filter(|client| client.id == id)
     }
 
     #[inline]
-    pub fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
+    pub(crate) fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
         self.connection(id).map(|(client, _)| client)
     }
 
     /// A client, and the list that its frames go to.
     #[inline]
-    pub fn connection(&mut self, id: ClientId) -> Option<(&mut Client, &mut Vec<Received>)> {
+    pub(crate) fn connection(&mut self, id: ClientId) -> Option<(&mut Client, &mut Vec<Received>)> {
         let client = self.clients.get_mut(id.slot())?.as_mut()?;
         (client.id == id).then_some((client, &mut self.frames))
     }
 
     #[inline]
-    pub fn report(&mut self, location: &Rc<Place>, message: &Message, kind: EventKind) {
+    pub(crate) fn report(&mut self, location: &Rc<Place>, message: &Message, kind: EventKind) {
         if let Some(events) = &mut self.events {
             events.push(Event {
                 at: self.now,
@@ -49,7 +49,7 @@ impl Context {
 
     /// Reports an event that names a client.
     #[inline]
-    pub fn report_by(
+    pub(crate) fn report_by(
         &mut self,
         id: ClientId,
         location: &Rc<Place>,

@@ -19,7 +19,7 @@ pub(crate) struct Identify {
 
 impl Identify {
     /// Parses a JSON object. Unknown fields are skipped, as in nsqd, and their values are not validated.
-    pub fn parse(json: &str) -> Option<Self> {
+    pub(crate) fn parse(json: &str) -> Option<Self> {
         let mut request = Self::default();
         let inside = json.trim().strip_prefix('{')?.strip_suffix('}')?;
         if inside.trim().is_empty() {
@@ -49,7 +49,7 @@ impl Identify {
     }
 
     /// A feature that nsqd would enable and the engine lacks. Asking for both compressions is an error of nsqd's.
-    pub fn unsupported(&self) -> Option<&'static str> {
+    pub(crate) fn unsupported(&self) -> Option<&'static str> {
         match (self.feature_negotiation, self.snappy, self.deflate) {
             _ if (1..=99).contains(&self.sample_rate) => Some("sample_rate"),
             (true, true, false) => Some("snappy"),

@@ -33,11 +33,11 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    pub fn earliest(&self) -> Option<u64> {
+    pub(crate) fn earliest(&self) -> Option<u64> {
         (self.len > 0).then_some(self.earliest)
     }
 
@@ -60,7 +60,7 @@ impl Table {
 
     /// Adds an entry, unless its ID is already in flight.
     #[inline]
-    pub fn insert(&mut self, entry: InFlight) {
+    pub(crate) fn insert(&mut self, entry: InFlight) {
         if self.len * 2 >= self.slots.len() {
             self.resize();
         }
@@ -88,7 +88,11 @@ impl Table {
 
     /// Removes a message on behalf of a client. The error is nsqd's.
     #[inline]
-    pub fn take(&mut self, id: MessageId, client: ClientId) -> Result<InFlight, &'static str> {
+    pub(crate) fn take(
+        &mut self,
+        id: MessageId,
+        client: ClientId,
+    ) -> Result<InFlight, &'static str> {
         let mut hole = self.probe(id);
         let slot = self.slots.get_mut(hole).filter(|slot| slot.is_some());
         let entry = (slot.ok_or("ID not in flight")?)
@@ -109,7 +113,7 @@ impl Table {
     }
 
     /// Removes the entries whose deadline is before `time`, earliest first.
-    pub fn take_before(&mut self, time: u64) -> Vec<InFlight> {
+    pub(crate) fn take_before(&mut self, time: u64) -> Vec<InFlight> {
         if self.len == 0 || self.earliest >= time {
             return Vec::new();
         }
@@ -136,7 +140,7 @@ impl Table {
     }
 
     /// All entries, earliest deadline first.
-    pub fn sorted(&self) -> impl Iterator<Item = &InFlight> {
+    pub(crate) fn sorted(&self) -> impl Iterator<Item = &InFlight> {
         let mut sorted = BTreeMap::new();
         for entry in self.slots.iter().flatten() {
             sorted.insert((entry.deadline, entry.serial), entry);

@@ -24,7 +24,7 @@ struct Version {
 }
 
 impl Live {
-    pub fn new() -> Live {
+    pub(crate) fn new() -> Live {
         // Numbers differ between processes, so that pages also reload when the server is restarted.
         let number = u64::from(std::process::id()) << 32;
         let errors = Vec::new();
@@ -34,7 +34,7 @@ impl Live {
         }
     }
 
-    pub fn reload(&self, errors: Vec<String>) {
+    pub(crate) fn reload(&self, errors: Vec<String>) {
         let mut version = lock(&self.version);
         version.number += 1;
         version.errors = errors;
@@ -42,7 +42,7 @@ impl Live {
     }
 
     /// The response, if the URL is one of live reload's own.
-    pub fn respond(&self, uri: &Uri) -> Option<Response<Body>> {
+    pub(crate) fn respond(&self, uri: &Uri) -> Option<Response<Body>> {
         let (kind, text) = match uri.path() {
             "/-/builds" => {
                 let since = uri.query().and_then(|query| query.strip_prefix("since="));
@@ -61,13 +61,13 @@ impl Live {
     }
 
     /// Adds the reload script and the current errors to a page.
-    pub fn inject(&self, page: &str) -> String {
+    pub(crate) fn inject(&self, page: &str) -> String {
         let version = lock(&self.version);
         decorate(page, version.number, &version.errors)
     }
 
     /// A page with nothing but the current errors, or `message` if there are none.
-    pub fn error_page(&self, message: String) -> Html<String> {
+    pub(crate) fn error_page(&self, message: String) -> Html<String> {
         let page = "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
                     <meta name=\"viewport\" content=\"width=device-width\"><title>Error</title></head><body></body></html>";
         let version = lock(&self.version);

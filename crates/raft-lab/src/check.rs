@@ -75,7 +75,7 @@ pub(crate) struct Checker {
 }
 
 impl Checker {
-    pub fn new(servers: usize, contract: Contract) -> Checker {
+    pub(crate) fn new(servers: usize, contract: Contract) -> Checker {
         Checker {
             contract,
             servers: vec![Server::default(); servers],
@@ -84,19 +84,19 @@ impl Checker {
     }
 
     /// Marks the beginning of a call.
-    pub fn stamp(&mut self) -> Stamp {
+    pub(crate) fn stamp(&mut self) -> Stamp {
         self.clock += 1;
         self.clock
     }
 
     /// A command is about to be given to `Start`.
-    pub fn submit(&mut self, command: i64) -> Stamp {
+    pub(crate) fn submit(&mut self, command: i64) -> Stamp {
         self.commands.insert(command, None);
         self.stamp()
     }
 
     /// `GetState` returned. Calls of it on one server must not overlap.
-    pub fn state(&mut self, began: Stamp, s: usize, term: i64, is_leader: bool) -> Checked {
+    pub(crate) fn state(&mut self, began: Stamp, s: usize, term: i64, is_leader: bool) -> Checked {
         let server = &mut self.servers[s];
         let before = server.term.replace(term);
         let was_leader = std::mem::replace(&mut server.is_leader, is_leader);
@@ -147,7 +147,7 @@ impl Checker {
     }
 
     /// `Start` accepted a command.
-    pub fn started(
+    pub(crate) fn started(
         &mut self,
         began: Stamp,
         s: usize,

@@ -19,27 +19,27 @@ use persister::{hook_persister, persister, tester_package};
 /// The kinds of request that the Go side makes, with their operands.
 pub(crate) mod kind {
     /// An RPC: the receiver; the method and the arguments. It is answered with 1 and the reply, or with 0.
-    pub const SEND: i64 = 1;
+    pub(crate) const SEND: i64 = 1;
     /// A handler returned: the RPC's number; the reply.
-    pub const REPLY: i64 = 2;
+    pub(crate) const REPLY: i64 = 2;
     /// `Make` returned.
-    pub const MADE: i64 = 3;
+    pub(crate) const MADE: i64 = 3;
     /// A probe's result: the term, and 1 for a leader.
-    pub const STATE: i64 = 4;
+    pub(crate) const STATE: i64 = 4;
     /// `Start` accepted a command: the command, its index and its term.
-    pub const STARTED: i64 = 5;
+    pub(crate) const STARTED: i64 = 5;
     /// A command was applied: its index and number; its text if it has no number. It is answered with 1 if a snapshot is due.
-    pub const APPLY: i64 = 6;
+    pub(crate) const APPLY: i64 = 6;
     /// `Snapshot` is about to be called: the index; the bytes.
-    pub const SNAPSHOT: i64 = 7;
+    pub(crate) const SNAPSHOT: i64 = 7;
     /// The service installs a snapshot: the index; the bytes.
-    pub const INSTALL: i64 = 8;
+    pub(crate) const INSTALL: i64 = 8;
     /// The persister holds this state and this snapshot.
-    pub const SAVE: i64 = 9;
+    pub(crate) const SAVE: i64 = 9;
     /// This field is unexported.
-    pub const UNEXPORTED: i64 = 10;
+    pub(crate) const UNEXPORTED: i64 = 10;
     /// This field is not zero before decoding.
-    pub const NON_ZERO: i64 = 11;
+    pub(crate) const NON_ZERO: i64 = 11;
 }
 
 const KINDS: [(&str, i64); 11] = [
@@ -84,7 +84,7 @@ pub(crate) struct Harness {
 }
 
 impl Harness {
-    pub fn new(mut others: Vec<SourceFile>) -> Result<Harness, OpenError> {
+    pub(crate) fn new(mut others: Vec<SourceFile>) -> Result<Harness, OpenError> {
         let package = Package::take(&mut others)?;
         if package.files.iter().map(|it| it.text.len()).sum::<usize>() > MODULE_MAX {
             let size = MODULE_MAX >> 20;
@@ -188,7 +188,7 @@ impl Harness {
     }
 
     /// The file and line of one of the interpreter's line numbers.
-    pub fn locate(&self, line: u32) -> Option<SourceLine> {
+    pub(crate) fn locate(&self, line: u32) -> Option<SourceLine> {
         let (file, line) = self.program.locate(line)?;
         Some(SourceLine {
             file: file.into(),

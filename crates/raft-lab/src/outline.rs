@@ -26,7 +26,7 @@ pub(crate) struct Outline<'a> {
 }
 
 impl<'a> Outline<'a> {
-    pub fn new(source: &'a str) -> Outline<'a> {
+    pub(crate) fn new(source: &'a str) -> Outline<'a> {
         let (mut tokens, mut offset, mut line, mut depth) = (Vec::new(), 0, 1, 0_u32);
         while let Some(first) = source[offset..].chars().next() {
             let text = &source[offset..offset + token_length(&source[offset..], first)];
@@ -66,12 +66,12 @@ impl<'a> Outline<'a> {
     }
 
     /// Whether the identifier occurs outside comments and strings.
-    pub fn mentions(&self, name: &str) -> bool {
+    pub(crate) fn mentions(&self, name: &str) -> bool {
         self.tokens.iter().any(|it| it.text == name)
     }
 
     /// The import paths, and whether each is a dot import.
-    pub fn imports(&self) -> Vec<(&'a str, bool)> {
+    pub(crate) fn imports(&self) -> Vec<(&'a str, bool)> {
         let mut imports = Vec::new();
         for at in self.declarations("import") {
             let count = if self.text(at + 1) == "(" {
@@ -89,7 +89,7 @@ impl<'a> Outline<'a> {
         imports
     }
 
-    pub fn functions(&self) -> Vec<Function<'a>> {
+    pub(crate) fn functions(&self) -> Vec<Function<'a>> {
         self.declarations("func")
             .filter_map(|at| self.function(at))
             .collect()
@@ -118,7 +118,7 @@ impl<'a> Outline<'a> {
     }
 
     /// Whether a function, type, variable or constant of the package has this name.
-    pub fn declares(&self, name: &str) -> bool {
+    pub(crate) fn declares(&self, name: &str) -> bool {
         let keywords = ["func", "type", "var", "const"].into_iter();
         keywords.flat_map(|it| self.declarations(it)).any(|at| {
             let is_group = self.text(at) != "func" && self.text(at + 1) == "(";
@@ -128,7 +128,7 @@ impl<'a> Outline<'a> {
     }
 
     /// The names and types of a struct's fields. A type is its tokens without spaces.
-    pub fn fields(&self, name: &str) -> Option<Vec<(&'a str, String)>> {
+    pub(crate) fn fields(&self, name: &str) -> Option<Vec<(&'a str, String)>> {
         let mut heads = self.tokens.windows(3);
         let at =
             heads.position(|it| [it[0].text, it[1].text, it[2].text] == [name, "struct", "{"])?;

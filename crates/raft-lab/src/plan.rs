@@ -124,7 +124,7 @@ pub(crate) fn stream(seed: u64, identity: [u64; 3]) -> Rng {
 
 impl Plan {
     /// Three servers, and nothing else.
-    pub fn quiet() -> Plan {
+    pub(crate) fn quiet() -> Plan {
         Plan {
             servers: 3,
             rounds: Vec::new(),
@@ -137,7 +137,7 @@ impl Plan {
         }
     }
 
-    pub fn new(case: &Case) -> Plan {
+    pub(crate) fn new(case: &Case) -> Plan {
         use Move::{
             BareMajority, Blackout, Bounce, Bridge, Comeback, Depose, Lag, LateReplies,
             LateRequests, LateSnapshot, LateVotes, Noise, Pause, Relay, Rival, SecondVote,

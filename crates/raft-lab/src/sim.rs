@@ -96,7 +96,7 @@ pub(crate) struct Survey {
 }
 
 impl<'l> Simulation<'l> {
-    pub fn new(
+    pub(crate) fn new(
         harness: &'l Harness,
         case: &Case,
         plan: Plan,
@@ -133,7 +133,7 @@ impl<'l> Simulation<'l> {
     }
 
     /// Steps until about `work` more is done, or the run is over.
-    pub fn advance(&mut self, work: u64) {
+    pub(crate) fn advance(&mut self, work: u64) {
         let end = self.report.work.saturating_add(work);
         while !self.is_over && self.report.work < end {
             self.step();
@@ -213,7 +213,7 @@ impl<'l> Simulation<'l> {
     }
 
     /// After a survey: what the program showed.
-    pub fn survey(mut self) -> Survey {
+    pub(crate) fn survey(mut self) -> Survey {
         let is_cut_short = self.report.findings.iter().any(|it| it.class().ends_run());
         if is_cut_short {
             let tried = if self.checker.has_snapshots() {

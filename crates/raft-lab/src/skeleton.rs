@@ -68,7 +68,7 @@ pub(crate) struct Package {
 
 impl Package {
     /// Takes the package that declares `Make` out of `files`.
-    pub fn take(files: &mut Vec<SourceFile>) -> Result<Package, OpenError> {
+    pub(crate) fn take(files: &mut Vec<SourceFile>) -> Result<Package, OpenError> {
         let mut directories: Vec<&str> = files
             .iter()
             .filter(|it| declares_make(it))
@@ -112,7 +112,7 @@ impl Package {
     }
 
     /// The Go files among `others` in the directory `name` next to this package.
-    pub fn beside<'a>(
+    pub(crate) fn beside<'a>(
         &self,
         name: &str,
         others: &'a [SourceFile],
@@ -122,7 +122,7 @@ impl Package {
         files.filter(move |it| split(split(&it.path).0) == place)
     }
 
-    pub fn skeleton(outlines: &[Outline]) -> Skeleton {
+    pub(crate) fn skeleton(outlines: &[Outline]) -> Skeleton {
         let imports: Vec<&str> = outlines
             .iter()
             .flat_map(Outline::imports)

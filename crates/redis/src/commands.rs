@@ -13,7 +13,7 @@ mod set_algebra;
 mod bits;
 
 mod connection;
-pub use connection::wait_duration;
+pub(crate) use connection::wait_duration;
 
 mod expiry;
 
@@ -32,7 +32,8 @@ mod sorted_sets;
 mod strings;
 
 mod table;
-pub use table::{command_names, find, is_command, is_missing};
+pub use table::{command_names, is_command};
+pub(crate) use table::{find, is_missing};
 
 mod transactions;
 
@@ -40,7 +41,7 @@ mod transactions;
 type CommandResult = Result<Reply, String>;
 
 /// A command in execution.
-pub struct Call<'a> {
+pub(crate) struct Call<'a> {
     pub server: &'a mut Server,
     pub session: u64,
     pub database: usize,
@@ -49,7 +50,7 @@ pub struct Call<'a> {
 }
 
 /// An entry of the command table.
-pub struct Spec {
+pub(crate) struct Spec {
     pub name: &'static str,
     /// The arity, including the name; a negative value means at least that many.
     words: i32,
@@ -64,7 +65,7 @@ pub struct Spec {
 
 impl Spec {
     /// Runs the command, and charges for its arguments and its reply.
-    pub fn execute(&self, call: &mut Call) -> Reply {
+    pub(crate) fn execute(&self, call: &mut Call) -> Reply {
         let bytes: usize = call
             .words
             .iter()
@@ -81,7 +82,7 @@ impl Spec {
         reply
     }
 
-    pub fn takes(&self, words: usize) -> bool {
+    pub(crate) fn takes(&self, words: usize) -> bool {
         match usize::try_from(self.words) {
             Ok(exact) => words == exact,
             Err(_) => words >= self.words.unsigned_abs() as usize,
@@ -94,14 +95,14 @@ const NOT_AN_INTEGER: &str = "ERR value is not an integer or out of range";
 const NOT_A_FLOAT: &str = "ERR value is not a valid float";
 const OVERFLOW: &str = "ERR increment or decrement would overflow";
 const WRONG_TYPE: &str = "WRONGTYPE Operation against a key holding the wrong kind of value";
-pub const READ_ONLY: &str = "READONLY You can't write against a read only replica.";
+pub(crate) const READ_ONLY: &str = "READONLY You can't write against a read only replica.";
 
-pub fn arity_error(name: &str) -> String {
+pub(crate) fn arity_error(name: &str) -> String {
     format!("ERR wrong number of arguments for '{name}' command")
 }
 
 /// The error for an unknown command, which quotes up to 128 bytes of its arguments.
-pub fn unknown(words: &[Bytes]) -> String {
+pub(crate) fn unknown(words: &[Bytes]) -> String {
     const SHOWN: usize = 128;
     let begin = |word: &[u8], length: usize| {
         String::from_utf8_lossy(&word[..word.len().min(length)]).into_owned()

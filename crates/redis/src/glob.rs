@@ -3,7 +3,7 @@
 /// Whether a text matches a pattern with `*`, `?`, `[a-z]`, `[^a]` and `\`. Gives up once it has used all the steps.
 ///
 /// Only the last `*` is ever retried, so the time is at most the product of the two lengths.
-pub fn matches(mut pattern: &[u8], mut text: &[u8], steps: &mut i64) -> bool {
+pub(crate) fn matches(mut pattern: &[u8], mut text: &[u8], steps: &mut i64) -> bool {
     let mut retry: Option<(&[u8], &[u8])> = None;
     while *steps >= 0 {
         *steps -= 1;

@@ -7,8 +7,8 @@ use std::sync::OnceLock;
 use crate::{Bytes, SharedMap, SortedSet};
 
 /// The bytes that count towards the data limit for each key and for each element, besides their contents.
-pub const KEY_OVERHEAD: usize = 96;
-pub const ELEMENT_OVERHEAD: usize = 64;
+pub(crate) const KEY_OVERHEAD: usize = 96;
+pub(crate) const ELEMENT_OVERHEAD: usize = 64;
 
 /// The value of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,38 +95,38 @@ impl Entry {
 /// One database. Clones share its keys and entries, and a write copies only the entry that it changes, so a checkpoint
 /// allocates nothing per key.
 #[derive(Clone, Debug, Default)]
-pub struct Database {
+pub(crate) struct Database {
     entries: SharedMap<Rc<[u8]>, Rc<Entry>>,
     /// The result of [`Database::snapshot`], until the next write.
     snapshot: OnceLock<Rc<BTreeMap<Bytes, Entry>>>,
 }
 
 impl Database {
-    pub fn get(&self, key: &[u8]) -> Option<&Entry> {
+    pub(crate) fn get(&self, key: &[u8]) -> Option<&Entry> {
         self.entries.get(key).map(Rc::as_ref)
     }
 
-    pub fn get_mut(&mut self, key: &[u8]) -> Option<&mut Entry> {
+    pub(crate) fn get_mut(&mut self, key: &[u8]) -> Option<&mut Entry> {
         self.snapshot.take();
         self.entries.get_mut(key).map(Rc::make_mut)
     }
 
-    pub fn insert(&mut self, key: Rc<[u8]>, entry: Rc<Entry>) {
+    pub(crate) fn insert(&mut self, key: Rc<[u8]>, entry: Rc<Entry>) {
         self.snapshot.take();
         self.entries.insert(key, entry);
     }
 
-    pub fn remove(&mut self, key: &[u8]) -> Option<(Rc<[u8]>, Rc<Entry>)> {
+    pub(crate) fn remove(&mut self, key: &[u8]) -> Option<(Rc<[u8]>, Rc<Entry>)> {
         self.snapshot.take();
         self.entries.remove(key)
     }
 
-    pub fn iter(&self) -> impl ExactSizeIterator<Item = (&[u8], &Entry)> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (&[u8], &Entry)> {
         self.entries.iter().map(|(key, entry)| (&**key, &**entry))
     }
 
     /// A copy of all entries as a plain map.
-    pub fn snapshot(&self) -> &BTreeMap<Bytes, Entry> {
+    pub(crate) fn snapshot(&self) -> &BTreeMap<Bytes, Entry> {
         self.snapshot.get_or_init(|| {
             let mut copy = BTreeMap::new();
             copy.extend(

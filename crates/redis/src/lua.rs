@@ -15,10 +15,10 @@ use crate::number::Random;
 use crate::{Bytes, Reply};
 
 mod bytecode;
-pub use bytecode::Prototype;
+pub(crate) use bytecode::Prototype;
 
 mod compile;
-pub use compile::compile;
+pub(crate) use compile::compile;
 
 mod convert;
 
@@ -27,7 +27,7 @@ mod lex;
 mod library;
 
 mod machine;
-pub use machine::run;
+pub(crate) use machine::run;
 
 mod pattern;
 
@@ -36,7 +36,7 @@ mod table;
 mod value;
 
 /// The server behind a script.
-pub trait Host {
+pub(crate) trait Host {
     /// Runs a command. An `Err` ends the script, even inside `pcall`.
     fn call(&mut self, words: &[Bytes]) -> Result<Reply, String>;
 

@@ -1,7 +1,7 @@
 //! Numbers as Redis parses and formats them.
 
 /// Parses a canonical integer: `0`, or digits without a leading zero and with an optional minus sign.
-pub fn integer(text: &[u8]) -> Option<i64> {
+pub(crate) fn integer(text: &[u8]) -> Option<i64> {
     let digits = text.strip_prefix(b"-").unwrap_or(text);
     let is_plain = match digits {
         [b'0'] => text == b"0",
@@ -15,14 +15,14 @@ pub fn integer(text: &[u8]) -> Option<i64> {
 }
 
 /// Parses a decimal number with an optional fraction and exponent.
-pub fn float(text: &[u8]) -> Option<f64> {
+pub(crate) fn float(text: &[u8]) -> Option<f64> {
     let text = std::str::from_utf8(text).ok()?;
     let is_number = !text.is_empty() && text.bytes().all(|byte| b"+-.0123456789eE".contains(&byte));
     text.parse().ok().filter(|_| is_number)
 }
 
 /// C's `strtod` on a whole text: decimal or hexadecimal, `inf` or `nan`.
-pub fn strtod(text: &[u8]) -> Option<f64> {
+pub(crate) fn strtod(text: &[u8]) -> Option<f64> {
     let text = std::str::from_utf8(text).ok()?;
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let Some(hex) = unsigned.strip_prefix("0x").or(unsigned.strip_prefix("0X")) else {
@@ -45,30 +45,30 @@ pub fn strtod(text: &[u8]) -> Option<f64> {
 
 /// The generator `lrand48`, which Redis uses for `math.random`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Random(u64);
+pub(crate) struct Random(u64);
 
 impl Random {
     /// The state of a server that has just started.
-    pub const INITIAL: Random = Random::seeded(0x1234_abcd);
+    pub(crate) const INITIAL: Random = Random::seeded(0x1234_abcd);
 
-    pub const fn seeded(seed: u32) -> Random {
+    pub(crate) const fn seeded(seed: u32) -> Random {
         Random((seed as u64) << 16 | 0x330e)
     }
 
     /// A number below a bound.
-    pub fn below(&mut self, bound: usize) -> usize {
+    pub(crate) fn below(&mut self, bound: usize) -> usize {
         (u64::from(self.draw()) % bound as u64) as usize
     }
 
     /// The next 31 bits.
-    pub fn draw(&mut self) -> u32 {
+    pub(crate) fn draw(&mut self) -> u32 {
         self.0 = self.0.wrapping_mul(0x5_deec_e66d).wrapping_add(11) % (1 << 48);
         (self.0 >> 17) as u32
     }
 }
 
 /// `printf`'s `%.6e`, for a finite number.
-pub fn scientific(value: f64, decimals: usize) -> String {
+pub(crate) fn scientific(value: f64, decimals: usize) -> String {
     let text = format!("{value:.decimals$e}");
     let (mantissa, exponent) = text.split_once('e').expect("it was asked for");
     format!(
@@ -78,7 +78,7 @@ pub fn scientific(value: f64, decimals: usize) -> String {
 }
 
 /// `printf`'s `%.17g`: `digits` significant digits, without trailing zeros.
-pub fn general(value: f64, digits: usize) -> String {
+pub(crate) fn general(value: f64, digits: usize) -> String {
     if value.is_nan() {
         return if value.is_sign_negative() {
             "-nan"
@@ -110,7 +110,7 @@ pub fn general(value: f64, digits: usize) -> String {
 
 /// Adds two numbers given as text. Redis uses 80-bit floats, which keep decimal digits that 64 bits would lose; here
 /// they are added as decimals, and only large sums are rounded as Redis rounds them.
-pub fn sum(a: &[u8], b: &[u8]) -> Option<String> {
+pub(crate) fn sum(a: &[u8], b: &[u8]) -> Option<String> {
     let (first, second) = (float(a)?, float(b)?);
     if let (Some((a, a_scale)), Some((b, b_scale))) = (decimal(a), decimal(b)) {
         let scale = a_scale.max(b_scale);

@@ -17,7 +17,7 @@ mod replication;
 use replication::Backlog;
 
 /// The number of databases on a server.
-pub const DATABASES: usize = 16;
+pub(crate) const DATABASES: usize = 16;
 
 /// One Redis server, with its databases and client sessions.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,7 +61,7 @@ pub enum Role {
 
 /// A connection.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Session {
+pub(crate) struct Session {
     pub database: usize,
     /// The commands queued since MULTI.
     pub queue: Option<Vec<Vec<Bytes>>>,

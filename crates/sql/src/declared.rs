@@ -6,8 +6,8 @@
 mod caveats;
 mod convert;
 
-pub use caveats::caveats;
-pub use convert::{Mode, from_hex, to_hex};
+pub(crate) use caveats::caveats;
+pub(crate) use convert::{Mode, from_hex, to_hex};
 
 use crate::bind;
 use crate::column::Column;
@@ -18,11 +18,11 @@ use crate::syntax::{Form, Term};
 use crate::value::Value;
 
 /// What stands in for the current time, because a run must be repeatable.
-pub const NOW: Value = Value::DateTime(20_250_101_000_000);
+pub(crate) const NOW: Value = Value::DateTime(20_250_101_000_000);
 
 /// The declarations of one table.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Details {
+pub(crate) struct Details {
     /// One for each column, or none if the table was not made by CREATE TABLE.
     pub columns: Vec<Declared>,
     /// The collation of a column that names none.
@@ -33,7 +33,7 @@ pub struct Details {
 
 /// The declaration of one column.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Declared {
+pub(crate) struct Declared {
     pub kind: Kind,
     /// The type as DESCRIBE prints it, unless that is the stored type.
     pub written: Option<String>,
@@ -47,7 +47,7 @@ pub struct Declared {
 
 /// A declared type, as far as it differs from the stored one.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Kind {
+pub(crate) enum Kind {
     #[default]
     Plain,
     /// TINYTEXT to LONGTEXT, with the most bytes.
@@ -80,7 +80,7 @@ pub enum Kind {
 
 /// What a column gets if an INSERT leaves it out.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Fallback {
+pub(crate) enum Fallback {
     /// The schema's default.
     #[default]
     Constant,
@@ -92,7 +92,7 @@ pub enum Fallback {
 
 /// The expression of a generated column.
 #[derive(Clone, Debug)]
-pub struct Formula {
+pub(crate) struct Formula {
     pub text: String,
     /// `None` if this engine cannot compute it.
     pub term: Option<Term>,
@@ -105,7 +105,7 @@ impl PartialEq for Formula {
 }
 
 impl Details {
-    pub fn column(&self, position: usize) -> &Declared {
+    pub(crate) fn column(&self, position: usize) -> &Declared {
         const PLAIN: &Declared = &Declared {
             kind: Kind::Plain,
             written: None,
@@ -119,7 +119,12 @@ impl Details {
     }
 
     /// Computes the generated columns of whole rows. A dump's own value is kept if the computation fails.
-    pub fn generate(&self, table: &TableSchema, columns: &mut [Column], mode: Mode) -> Result<()> {
+    pub(crate) fn generate(
+        &self,
+        table: &TableSchema,
+        columns: &mut [Column],
+        mode: Mode,
+    ) -> Result<()> {
         for (position, declared) in self.columns.iter().enumerate() {
             let Some(term) = declared.formula.as_ref().and_then(|it| it.term.as_ref()) else {
                 continue;
@@ -142,7 +147,11 @@ impl Details {
 }
 
 /// The value of an expression over one row of a table.
-pub fn evaluate(term: &Term, table: &TableSchema, row: &dyn Fn(usize) -> Value) -> Result<Value> {
+pub(crate) fn evaluate(
+    term: &Term,
+    table: &TableSchema,
+    row: &dyn Fn(usize) -> Value,
+) -> Result<Value> {
     fn fill(term: &mut Term, table: &TableSchema, row: &dyn Fn(usize) -> Value) {
         if let Form::Column(path) = &term.form
             && let Some(position) = path.last().and_then(|name| table.column(name))
@@ -158,7 +167,7 @@ pub fn evaluate(term: &Term, table: &TableSchema, row: &dyn Fn(usize) -> Value) 
 
 impl Declared {
     /// The collation and the warning about it, unless it compares as `utf8mb4_bin` does.
-    pub fn other_collation(&self) -> Option<(&str, Difference)> {
+    pub(crate) fn other_collation(&self) -> Option<(&str, Difference)> {
         let name = self.collation.as_deref()?;
         if name.ends_with("_bin") && !name.contains("_0900_") && !name.contains("_nopad_") {
             None
@@ -170,7 +179,7 @@ impl Declared {
     }
 
     /// How the stored type differs from the declared one.
-    pub fn difference(&self, column: &ColumnSchema) -> Option<Difference> {
+    pub(crate) fn difference(&self, column: &ColumnSchema) -> Option<Difference> {
         Some(match self.kind {
             _ if self.is_uncomputed() => difference::UNKNOWN_FORMULA,
             Kind::Enum(_) | Kind::Set(_) => difference::MEMBERS,
@@ -190,12 +199,12 @@ impl Declared {
         })
     }
 
-    pub fn is_uncomputed(&self) -> bool {
+    pub(crate) fn is_uncomputed(&self) -> bool {
         self.formula.as_ref().is_some_and(|it| it.term.is_none())
     }
 }
 
 /// A column as the subject of a warning.
-pub fn subject(table: &TableSchema, column: usize) -> String {
+pub(crate) fn subject(table: &TableSchema, column: usize) -> String {
     format!("`{}.{}`", table.name, table.columns[column].name)
 }

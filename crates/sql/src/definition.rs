@@ -14,7 +14,7 @@ const MAX_KEY_BYTES: u64 = 3072;
 
 /// A table whose keys may name columns that come later.
 #[derive(Default)]
-pub struct Definition {
+pub(crate) struct Definition {
     /// The name and the options.
     pub schema: TableSchema,
     pub columns: Vec<ColumnDefinition>,
@@ -25,7 +25,7 @@ pub struct Definition {
     pub differences: Differences,
 }
 
-pub struct ColumnDefinition {
+pub(crate) struct ColumnDefinition {
     /// The column, without its default.
     pub schema: ColumnSchema,
     pub declared: Declared,
@@ -35,7 +35,7 @@ pub struct ColumnDefinition {
     pub span: Span,
 }
 
-pub struct Key {
+pub(crate) struct Key {
     pub index: IndexDefinition,
     pub role: Role,
     /// The length of the indexed prefix of each column that has one, by its place in the key.
@@ -45,7 +45,7 @@ pub struct Key {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Role {
+pub(crate) enum Role {
     /// With `Some(true)` for CLUSTERED, and `Some(false)` for NONCLUSTERED.
     Primary(Option<bool>),
     Index,
@@ -55,7 +55,10 @@ pub enum Role {
 
 impl Definition {
     /// Checks the table. `collation` is that of its database.
-    pub fn finish(self, collation: Option<&str>) -> Result<(TableSchema, Details, Differences)> {
+    pub(crate) fn finish(
+        self,
+        collation: Option<&str>,
+    ) -> Result<(TableSchema, Details, Differences)> {
         let Definition {
             mut schema,
             columns,
@@ -119,7 +122,7 @@ impl Definition {
 
 impl ColumnDefinition {
     /// Gives the column its table's collation, and checks its default.
-    pub fn finish(self, table: &Details) -> Result<(ColumnSchema, Declared)> {
+    pub(crate) fn finish(self, table: &Details) -> Result<(ColumnSchema, Declared)> {
         let ColumnDefinition {
             mut schema,
             mut declared,
@@ -176,7 +179,7 @@ fn check_formula(schema: &mut TableSchema, details: &mut Details, position: usiz
 }
 
 /// Names what a new column will do differently.
-pub fn report_column(
+pub(crate) fn report_column(
     schema: &TableSchema,
     details: &Details,
     position: usize,
@@ -198,7 +201,7 @@ pub fn report_column(
 
 impl Key {
     /// The index to add to a table, or `None` for a foreign key that needs none.
-    pub fn check(
+    pub(crate) fn check(
         &self,
         table: &TableSchema,
         details: &Details,
@@ -276,7 +279,7 @@ fn key_bytes(column: &ColumnSchema, declared: &Declared, prefix: Option<u64>) ->
 }
 
 /// Checks AUTO_INCREMENT, AUTO_RANDOM and the options that shard row IDs.
-pub fn check_ids(schema: &mut TableSchema) -> Result<()> {
+pub(crate) fn check_ids(schema: &mut TableSchema) -> Result<()> {
     let clustered = !schema.primary_key.is_empty() && !schema.nonclustered;
     if schema.shard_row_id_bits > 0 && clustered {
         return Err(Error::new(
@@ -321,13 +324,13 @@ pub fn check_ids(schema: &mut TableSchema) -> Result<()> {
     Ok(())
 }
 
-pub fn null_in_primary_key() -> Error {
+pub(crate) fn null_in_primary_key() -> Error {
     Error::new(
         1171,
         "All parts of a PRIMARY KEY must be NOT NULL; if you need NULL in a key, use UNIQUE instead",
     )
 }
 
-pub fn invalid_random(reason: &str) -> Error {
+pub(crate) fn invalid_random(reason: &str) -> Error {
     Error::new(8216, format!("Invalid auto random: {reason}"))
 }

@@ -8,10 +8,10 @@ use std::cmp::Ordering;
 use crate::column::{Column, Values};
 
 /// Key columns, each with whether it is descending.
-pub type Keys = [(Column, bool)];
+pub(crate) type Keys = [(Column, bool)];
 
 /// The row numbers in key order. Equal rows keep their order.
-pub fn sorted(keys: &Keys, rows: usize) -> Vec<u32> {
+pub(crate) fn sorted(keys: &Keys, rows: usize) -> Vec<u32> {
     let mut order: Vec<u32> = (0..rows as u32).collect();
     sort(keys, &mut order);
     order
@@ -49,7 +49,7 @@ fn sort(keys: &Keys, rows: &mut [u32]) {
 
 /// An integer that orders rows as their key does, except that different keys may get the same one.
 #[inline]
-pub fn abbreviate((column, descending): &(Column, bool), row: usize) -> u64 {
+pub(crate) fn abbreviate((column, descending): &(Column, bool), row: usize) -> u64 {
     let signed = |number: i64| number as u64 ^ 1 << 63;
     let ascending = match column.values() {
         _ if column.is_null(row) => 0,
@@ -76,7 +76,7 @@ pub fn abbreviate((column, descending): &(Column, bool), row: usize) -> u64 {
 }
 
 /// Compares two rows by their keys, and then by their position.
-pub fn compare_keys(keys: &Keys, a: u32, b: u32) -> Ordering {
+pub(crate) fn compare_keys(keys: &Keys, a: u32, b: u32) -> Ordering {
     for (column, descending) in keys {
         let order = column.compare(a as usize, column, b as usize);
         if order.is_ne() {
@@ -87,7 +87,7 @@ pub fn compare_keys(keys: &Keys, a: u32, b: u32) -> Ordering {
 }
 
 /// Compares rows of two sets of columns, ascending, as far as the shorter set goes.
-pub fn compare(a: &[Column], a_row: usize, b: &[Column], b_row: usize) -> Ordering {
+pub(crate) fn compare(a: &[Column], a_row: usize, b: &[Column], b_row: usize) -> Ordering {
     a.iter()
         .zip(b)
         .map(|(a, b)| a.compare(a_row, b, b_row))

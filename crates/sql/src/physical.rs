@@ -19,7 +19,7 @@ use crate::value::Value;
 
 /// An operator with its inputs.
 #[derive(Clone)]
-pub struct Physical {
+pub(crate) struct Physical {
     /// Counts from 1, parents first.
     pub id: u32,
     pub op: Op,
@@ -33,7 +33,7 @@ pub struct Physical {
 }
 
 #[derive(Clone)]
-pub enum Op {
+pub(crate) enum Op {
     Scan(Scan),
     /// TableReader or IndexReader.
     Reader,
@@ -70,19 +70,19 @@ pub enum Op {
 
 /// OFFSET and LIMIT.
 #[derive(Clone, Copy)]
-pub struct Window {
+pub(crate) struct Window {
     pub offset: u64,
     pub count: u64,
 }
 
 impl Window {
     /// The rows that must be read to fill it.
-    pub fn end(self) -> u64 {
+    pub(crate) fn end(self) -> u64 {
         self.offset.saturating_add(self.count)
     }
 
     /// What each region, or each input of a union, has to deliver: any of its first rows may be skipped or kept.
-    pub fn partial(self) -> Window {
+    pub(crate) fn partial(self) -> Window {
         Window {
             offset: 0,
             count: self.end(),
@@ -91,7 +91,7 @@ impl Window {
 }
 
 #[derive(Clone)]
-pub struct Scan {
+pub(crate) struct Scan {
     pub table: Rc<Table>,
     pub alias: String,
     pub index: Option<usize>,
@@ -106,7 +106,7 @@ pub struct Scan {
 
 /// Which entries a scan reads.
 #[derive(Clone)]
-pub enum Keys {
+pub(crate) enum Keys {
     Ranges(Rc<[Range<Key>]>),
     /// Those whose first key column equals a value of this outer column.
     DecidedBy(Field),
@@ -115,7 +115,7 @@ pub enum Keys {
 }
 
 #[derive(Clone)]
-pub struct Aggregate {
+pub(crate) struct Aggregate {
     pub keys: Vec<(Field, Expr)>,
     pub calls: Vec<(Field, AggCall)>,
     /// Whether the input is sorted by the keys: StreamAgg instead of HashAgg.
@@ -126,7 +126,7 @@ pub struct Aggregate {
 }
 
 #[derive(Clone)]
-pub struct Join {
+pub(crate) struct Join {
     pub kind: JoinKind,
     pub keys: Vec<JoinKey>,
     /// What a pair of rows with equal keys must also satisfy.
@@ -137,7 +137,7 @@ pub struct Join {
 }
 
 #[derive(Clone)]
-pub struct JoinKey {
+pub(crate) struct JoinKey {
     pub left: Expr,
     pub right: Expr,
     /// Whether NULL matches NULL.
@@ -145,7 +145,7 @@ pub struct JoinKey {
 }
 
 impl Physical {
-    pub fn new(
+    pub(crate) fn new(
         op: Op,
         inputs: Vec<Physical>,
         output: Vec<Field>,
@@ -163,19 +163,19 @@ impl Physical {
     }
 
     /// Puts an operator that passes its columns on above this one.
-    pub fn then(self, op: Op, rows: f64, span: Span) -> Physical {
+    pub(crate) fn then(self, op: Op, rows: f64, span: Span) -> Physical {
         let output = self.output.clone();
         Physical::new(op, vec![self], output, rows, span)
     }
 
     /// Drops the output columns that are not needed.
-    pub fn keeping(mut self, needed: &[ColumnId]) -> Physical {
+    pub(crate) fn keeping(mut self, needed: &[ColumnId]) -> Physical {
         self.output.retain(|field| needed.contains(&field.id));
         self
     }
 
     /// The scan at the bottom of a storage node's chain of operators.
-    pub fn scan(&self) -> &Scan {
+    pub(crate) fn scan(&self) -> &Scan {
         match &self.op {
             Op::Scan(scan) => scan,
             _ => self.inputs[0].scan(),
@@ -183,7 +183,7 @@ impl Physical {
     }
 
     /// Gives each operator its id, and returns the last.
-    pub fn number(&mut self, previous: u32) -> u32 {
+    pub(crate) fn number(&mut self, previous: u32) -> u32 {
         self.id = previous + 1;
         self.inputs
             .iter_mut()
@@ -191,7 +191,7 @@ impl Physical {
     }
 
     /// A batch with this operator's columns and no rows.
-    pub fn empty(&self) -> Batch {
+    pub(crate) fn empty(&self) -> Batch {
         let (ids, columns) = self
             .output
             .iter()
@@ -201,7 +201,7 @@ impl Physical {
     }
 
     /// Fills in the outer columns that `outer` has: key ranges from all its rows, and constants from its first.
-    pub fn bind(&mut self, outer: &Batch) {
+    pub(crate) fn bind(&mut self, outer: &Batch) {
         let constant = |expr: &Expr| match &expr.kind {
             ExprKind::Outer(field) => Some(Expr {
                 ty: expr.ty,

@@ -18,7 +18,7 @@ use crate::{explain, optimize, simulate};
 const ROWS_PER_STEP: u64 = 32_768;
 const PULLS_PER_STEP: usize = 256;
 
-pub struct Query {
+pub(crate) struct Query {
     logical: Plan,
     /// What is running: an independent subquery, or at last the query itself.
     plan: Box<Physical>,
@@ -50,7 +50,7 @@ struct Planning {
 }
 
 impl Query {
-    pub fn new(query: &BoundQuery, db: &Database) -> Result<Query> {
+    pub(crate) fn new(query: &BoundQuery, db: &Database) -> Result<Query> {
         let (columns, ids): (Vec<_>, Vec<_>) = query.columns.iter().cloned().unzip();
         let mut cx = Box::new(Context {
             settings: db.settings,
@@ -84,21 +84,21 @@ impl Query {
         })
     }
 
-    pub fn progress(&self) -> Progress {
+    pub(crate) fn progress(&self) -> Progress {
         self.cx.progress
     }
 
-    pub fn take_trace(&mut self) -> Trace {
+    pub(crate) fn take_trace(&mut self) -> Trace {
         std::mem::take(&mut self.cx.trace)
     }
 
     /// The first warnings so far.
-    pub fn warnings(&self) -> &[Error] {
+    pub(crate) fn warnings(&self) -> &[Error] {
         &self.cx.warnings.list
     }
 
     /// Does a bounded amount of work, and tells whether the query has finished.
-    pub fn step(&mut self) -> Result<bool> {
+    pub(crate) fn step(&mut self) -> Result<bool> {
         if self.planning.is_some() {
             return self.step_planning().map(|_| false);
         }
@@ -109,7 +109,7 @@ impl Query {
     }
 
     /// Does a bounded amount of the independent subqueries' work, and tells whether the query has its plan.
-    pub fn step_planning(&mut self) -> Result<bool> {
+    pub(crate) fn step_planning(&mut self) -> Result<bool> {
         let Some(planning) = &mut self.planning else {
             return Ok(true);
         };
@@ -142,12 +142,12 @@ impl Query {
     }
 
     /// The output since the last call, with the columns of the select list.
-    pub fn take_rows(&mut self) -> Vec<Batch> {
+    pub(crate) fn take_rows(&mut self) -> Vec<Batch> {
         std::mem::take(&mut self.pending)
     }
 
     /// Adds the output since the last call to the result.
-    pub fn keep_rows(&mut self) -> Result<()> {
+    pub(crate) fn keep_rows(&mut self) -> Result<()> {
         for batch in self.take_rows() {
             if (self.result.rows.len() + batch.rows) as u64 > self.max_rows {
                 return Err(Error::other(format!(
@@ -166,7 +166,7 @@ impl Query {
     }
 
     /// A plain EXPLAIN shows only the answers of independent subqueries, as TiDB's does. Otherwise their work counts.
-    pub fn report(mut self, executed: bool) -> Report {
+    pub(crate) fn report(mut self, executed: bool) -> Report {
         for (subquery, answer) in self.evaluated.into_iter().rev().filter(|_| executed) {
             let (rest, counters) = (*self.plan, &mut self.cx.counters);
             let (output, rows, span) = (rest.output.clone(), rest.rows, subquery.span);

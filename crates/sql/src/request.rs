@@ -7,9 +7,9 @@ use crate::statement::{Insert, Name, Statement, TableName};
 use crate::syntax::Term;
 
 /// What makes the name of a user variable that of a system variable, which the binder can look up.
-pub const USER_PREFIX: &str = "user$";
+pub(crate) const USER_PREFIX: &str = "user$";
 
-pub enum Request {
+pub(crate) enum Request {
     Statement(Statement),
     /// `lenient` is INSERT IGNORE or REPLACE. They run as long as they do what INSERT does.
     Insert {
@@ -48,7 +48,7 @@ pub enum Request {
 
 impl Request {
     /// The request as a public statement, if one can describe it.
-    pub fn statement(self) -> Result<Statement> {
+    pub(crate) fn statement(self) -> Result<Statement> {
         let unsupported = || Error::unsupported("this statement outside a database");
         Ok(match self {
             Request::Statement(statement) => statement,
@@ -104,7 +104,7 @@ impl Request {
 }
 
 /// One part of ALTER TABLE.
-pub enum Change {
+pub(crate) enum Change {
     AddKey {
         key: Key,
         if_not_exists: bool,

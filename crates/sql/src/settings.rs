@@ -42,7 +42,7 @@ impl Default for Limits {
 
 /// The variables, in the order of [`VARIABLES`].
 #[derive(Clone, Copy)]
-pub enum Variable {
+pub(crate) enum Variable {
     HashJoinMode,
     PartialAggPushDown,
     PredicatePushDown,
@@ -106,7 +106,7 @@ const VARIABLES: [(&str, Kind, i64); 14] = [
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings([i64; VARIABLES.len()]);
+pub(crate) struct Settings([i64; VARIABLES.len()]);
 
 impl Default for Settings {
     fn default() -> Settings {
@@ -115,22 +115,22 @@ impl Default for Settings {
 }
 
 impl Settings {
-    pub fn on(&self, switch: Variable) -> bool {
+    pub(crate) fn on(&self, switch: Variable) -> bool {
         self.0[switch as usize] == 1
     }
 
-    pub fn number(&self, variable: Variable) -> usize {
+    pub(crate) fn number(&self, variable: Variable) -> usize {
         usize::try_from(self.0[variable as usize])
             .unwrap_or(self.0[Variable::ExecutorConcurrency as usize] as usize)
     }
 
-    pub fn join_mode(&self) -> JoinMode {
+    pub(crate) fn join_mode(&self) -> JoinMode {
         [JoinMode::Shared, JoinMode::Partitioned, JoinMode::Broadcast]
             [self.number(Variable::HashJoinMode)]
     }
 
     /// Every variable with its value as SHOW VARIABLES prints it, by name.
-    pub fn list(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn list(&self) -> Vec<(&'static str, String)> {
         let text = |kind: &Kind, value: i64| match kind {
             Kind::Word(words) => words[value as usize].to_owned(),
             _ => value.to_string(),
@@ -143,7 +143,7 @@ impl Settings {
     }
 
     /// The value of `@@name`, where a switch is 0 or 1.
-    pub fn get(&self, name: &str) -> Option<Value> {
+    pub(crate) fn get(&self, name: &str) -> Option<Value> {
         let position = position(name)?;
         Some(match VARIABLES[position].1 {
             Kind::Word(words) if words[0] != "OFF" => words[self.0[position] as usize].into(),
@@ -152,7 +152,7 @@ impl Settings {
     }
 
     /// Sets a variable; `None` is its default.
-    pub fn set(&mut self, name: &str, value: Option<&str>) -> Result<()> {
+    pub(crate) fn set(&mut self, name: &str, value: Option<&str>) -> Result<()> {
         let position = position(name).ok_or_else(|| Error::no_such_variable(name))?;
         let (name, kind, default) = &VARIABLES[position];
         let Some(text) = value else {

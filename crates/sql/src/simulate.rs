@@ -14,7 +14,7 @@ use crate::report::{JoinMode, Pool, PoolKind, Task, TaskKind, Totals, Worker};
 use crate::settings::Variable;
 
 /// The times of a query that has run.
-pub struct Timeline {
+pub(crate) struct Timeline {
     pub tasks: Vec<Task>,
     pub pools: Vec<Pool>,
     /// When each operator finished, by id, in microseconds.
@@ -22,7 +22,7 @@ pub struct Timeline {
     pub totals: Totals,
 }
 
-pub fn run(plan: &Physical, cx: &Context, seed: u64) -> Timeline {
+pub(crate) fn run(plan: &Physical, cx: &Context, seed: u64) -> Timeline {
     let timeline = Timeline {
         tasks: Vec::new(),
         pools: Vec::new(),

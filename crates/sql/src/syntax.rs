@@ -165,7 +165,7 @@ pub(crate) struct Aggregate {
 }
 
 impl Term {
-    pub fn new(form: Form, args: Vec<Term>, span: Span) -> Term {
+    pub(crate) fn new(form: Form, args: Vec<Term>, span: Span) -> Term {
         let depth = 1 + args.iter().map(|arg| arg.depth).max().unwrap_or(0);
         Term {
             form,
@@ -175,7 +175,7 @@ impl Term {
         }
     }
 
-    pub fn literal(value: Value, span: Span) -> Term {
+    pub(crate) fn literal(value: Value, span: Span) -> Term {
         Term::new(Form::Literal(value), Vec::new(), span)
     }
 }

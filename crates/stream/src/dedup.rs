@@ -11,7 +11,7 @@ pub(crate) struct RecentIds<Id> {
 }
 
 impl<Id: Ord + Clone> RecentIds<Id> {
-    pub fn new(window: u64) -> Self {
+    pub(crate) fn new(window: u64) -> Self {
         RecentIds {
             window,
             sequences: BTreeMap::new(),
@@ -20,12 +20,12 @@ impl<Id: Ord + Clone> RecentIds<Id> {
     }
 
     /// The sequence under which `id` was stored, unless its window has ended.
-    pub fn find(&mut self, id: &Id, now: u64) -> Option<u64> {
+    pub(crate) fn find(&mut self, id: &Id, now: u64) -> Option<u64> {
         self.expire(now);
         self.sequences.get(id).copied()
     }
 
-    pub fn insert(&mut self, id: Id, seq: u64, now: u64) {
+    pub(crate) fn insert(&mut self, id: Id, seq: u64, now: u64) {
         self.expire(now);
         self.sequences.insert(id.clone(), seq);
         self.by_age.push_back((now, id));

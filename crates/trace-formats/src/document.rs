@@ -125,7 +125,7 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    pub fn new(service: String, attributes: Vec<Attribute>) -> Process {
+    pub(crate) fn new(service: String, attributes: Vec<Attribute>) -> Process {
         Process {
             service: name(&service),
             host: name(host(&attributes)),

@@ -89,7 +89,7 @@ fn all_tags(Tags(mut tags): Tags, Tags(fields): Tags) -> Vec<Attribute> {
 
 impl<'a> JaegerSpan<'a> {
     /// For a span without a trace around it: reads the value of `key`, if only Jaeger's spans have that field.
-    pub fn read_field<A: MapAccess<'a>>(
+    pub(crate) fn read_field<A: MapAccess<'a>>(
         &mut self,
         key: &str,
         map: &mut A,
@@ -110,12 +110,12 @@ impl<'a> JaegerSpan<'a> {
     }
 
     /// Whether [`Self::read_field`] has met a span.
-    pub fn has_id(&self) -> bool {
+    pub(crate) fn has_id(&self) -> bool {
         !self.span_id.0.is_empty() && self.start_time.0.is_some()
     }
 
     /// Adds the fields that [`Self::read_field`] left to others.
-    pub fn completed(
+    pub(crate) fn completed(
         self,
         trace_id: Text<'a>,
         ZipkinSpan { duration, tags, .. }: ZipkinSpan,
@@ -129,7 +129,7 @@ impl<'a> JaegerSpan<'a> {
     }
 
     /// The record, still without its process. An object with neither ID belongs to some other format.
-    pub fn into_record(self) -> Option<Record<'a>> {
+    pub(crate) fn into_record(self) -> Option<Record<'a>> {
         if self.trace_id.0.is_empty() && self.span_id.0.is_empty() {
             return None;
         }

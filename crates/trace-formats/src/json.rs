@@ -17,7 +17,7 @@ pub(crate) struct Text<'a>(pub Cow<'a, str>);
 
 impl Text<'_> {
     /// The ID in lower case, with base64 as hex; `None` if it is empty or all zeros.
-    pub fn id(&self) -> Option<String> {
+    pub(crate) fn id(&self) -> Option<String> {
         let text = &*self.0;
         let decode = || {
             STANDARD
@@ -69,7 +69,7 @@ pub(crate) type Nanos = Time<1>;
 
 impl<const NS: i64> Time<NS> {
     /// The time, in a format where 0 means that none was set.
-    pub fn nonzero(self) -> Option<i64> {
+    pub(crate) fn nonzero(self) -> Option<i64> {
         self.0.filter(|&ns| ns != 0)
     }
 

@@ -73,7 +73,7 @@ impl From<Resource> for Process {
 
 impl<'a> OtlpSpan<'a> {
     /// The record, still without its resource.
-    pub fn into_record(self) -> Record<'a> {
+    pub(crate) fn into_record(self) -> Record<'a> {
         let start_ns = self.start_time_unix_nano.nonzero();
         let times = start_ns.zip(self.end_time_unix_nano.nonzero());
         let status = self.status.unwrap_or_default();

@@ -33,7 +33,7 @@ pub(crate) struct Sink<'de, 'p> {
 }
 
 impl<'de, 'p> Sink<'de, 'p> {
-    pub fn new(text: &'de str, progress: &'p mut dyn FnMut(u8)) -> Self {
+    pub(crate) fn new(text: &'de str, progress: &'p mut dyn FnMut(u8)) -> Self {
         Sink {
             text,
             progress,
@@ -48,7 +48,7 @@ impl<'de, 'p> Sink<'de, 'p> {
         }
     }
 
-    pub fn push(&mut self, format: Format, record: Record<'de>) -> Result<(), &'static str> {
+    pub(crate) fn push(&mut self, format: Format, record: Record<'de>) -> Result<(), &'static str> {
         if self.records.len() == MAX_SPANS {
             return Err(self.refuse(Error::TooManySpans));
         }
@@ -68,13 +68,13 @@ impl<'de, 'p> Sink<'de, 'p> {
         Ok(())
     }
 
-    pub fn refuse(&mut self, error: Error) -> &'static str {
+    pub(crate) fn refuse(&mut self, error: Error) -> &'static str {
         self.refusal = Some(error);
         "refused"
     }
 
     /// Keeps the first gap of each kind.
-    pub fn report(&mut self, gap: Gap) {
+    pub(crate) fn report(&mut self, gap: Gap) {
         if !self
             .gaps
             .iter()
@@ -84,14 +84,14 @@ impl<'de, 'p> Sink<'de, 'p> {
         }
     }
 
-    pub fn server_error(&self) -> Option<String> {
+    pub(crate) fn server_error(&self) -> Option<String> {
         self.gaps.iter().find_map(|gap| match gap {
             Gap::ServerError(message) => Some(message.clone()),
             _ => None,
         })
     }
 
-    pub fn finish(mut self, format: Format) -> Opened {
+    pub(crate) fn finish(mut self, format: Format) -> Opened {
         if self.without_id > 0 {
             self.report(Gap::WithoutId(self.without_id));
         }

@@ -45,7 +45,7 @@ struct Annotation {
 
 impl<'de> ZipkinSpan<'de> {
     /// Reads the value of `key`, or skips it if a span has no such field.
-    pub fn read_field<A: MapAccess<'de>>(
+    pub(crate) fn read_field<A: MapAccess<'de>>(
         &mut self,
         key: &str,
         map: &mut A,
@@ -73,7 +73,7 @@ impl<'de> ZipkinSpan<'de> {
     }
 
     /// Only v1 has an endpoint in each annotation.
-    pub fn is_v1(&self) -> bool {
+    pub(crate) fn is_v1(&self) -> bool {
         self.annotations
             .iter()
             .flatten()
@@ -81,22 +81,22 @@ impl<'de> ZipkinSpan<'de> {
     }
 
     /// Whether the object was a span.
-    pub fn has_ids(&self) -> bool {
+    pub(crate) fn has_ids(&self) -> bool {
         !self.trace_id.0.is_empty() && !self.id.0.is_empty()
     }
 
     /// Whether the object has a span's times.
-    pub fn is_timed(&self) -> bool {
+    pub(crate) fn is_timed(&self) -> bool {
         self.timestamp.0.is_some() && self.duration.0.is_some()
     }
 
     /// The console exporter of OpenTelemetry's JavaScript SDK has Zipkin's names for IDs and times, but not for the
     /// parent, service, status and attributes.
-    pub fn is_console_output(&self, has_resource_or_status: bool) -> bool {
+    pub(crate) fn is_console_output(&self, has_resource_or_status: bool) -> bool {
         (self.has_foreign_field || has_resource_or_status) && self.local.is_none()
     }
 
-    pub fn into_record(self) -> Record<'de> {
+    pub(crate) fn into_record(self) -> Record<'de> {
         let start_ns = self.timestamp.nonzero();
         let (local, remote) = (
             self.local.unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! Paths and their validation. The client checks a path, and sends nothing if it is invalid.
 
 /// Validates a path, with the client's messages.
-pub fn check(path: &str) -> Result<(), String> {
+pub(crate) fn check(path: &str) -> Result<(), String> {
     if path.is_empty() {
         return Err("Path length must be > 0".to_string());
     }
@@ -40,7 +40,7 @@ fn reason(chars: &[char]) -> Option<String> {
 }
 
 /// The path of a node's parent; empty for the root.
-pub fn parent(path: &str) -> &str {
+pub(crate) fn parent(path: &str) -> &str {
     match path.rfind('/') {
         Some(0) if path.len() > 1 => "/",
         Some(at) => &path[..at],
@@ -49,7 +49,7 @@ pub fn parent(path: &str) -> &str {
 }
 
 /// The path of a child.
-pub fn join(parent: &str, name: &str) -> String {
+pub(crate) fn join(parent: &str, name: &str) -> String {
     match parent {
         "/" => format!("/{name}"),
         parent => format!("{parent}/{name}"),
@@ -57,7 +57,7 @@ pub fn join(parent: &str, name: &str) -> String {
 }
 
 /// Whether `path` is `root` or one of its descendants.
-pub fn is_within(path: &str, root: &str) -> bool {
+pub(crate) fn is_within(path: &str, root: &str) -> bool {
     root == "/"
         || path == root
         || path

@@ -59,7 +59,7 @@ type BySession = BTreeMap<String, BTreeSet<u64>>;
 
 /// All watches of a server.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Watches {
+pub(crate) struct Watches {
     /// Data and exists watches.
     data: BySession,
     children: BySession,
@@ -67,34 +67,34 @@ pub struct Watches {
 }
 
 impl Watches {
-    pub fn on_data(&mut self, session: u64, path: &str) {
+    pub(crate) fn on_data(&mut self, session: u64, path: &str) {
         self.data
             .entry(path.to_string())
             .or_default()
             .insert(session);
     }
 
-    pub fn on_children(&mut self, session: u64, path: &str) {
+    pub(crate) fn on_children(&mut self, session: u64, path: &str) {
         self.children
             .entry(path.to_string())
             .or_default()
             .insert(session);
     }
 
-    pub fn add(&mut self, session: u64, path: &str, kind: AddWatchMode) {
+    pub(crate) fn add(&mut self, session: u64, path: &str, kind: AddWatchMode) {
         self.persistent.insert((path.to_string(), session), kind);
     }
 
     /// The sessions that have a data or exists watch on a path, for drawing.
-    pub fn data_of(&self, path: &str) -> impl Iterator<Item = u64> + '_ {
+    pub(crate) fn data_of(&self, path: &str) -> impl Iterator<Item = u64> + '_ {
         self.data.get(path).into_iter().flatten().copied()
     }
 
-    pub fn children_of(&self, path: &str) -> impl Iterator<Item = u64> + '_ {
+    pub(crate) fn children_of(&self, path: &str) -> impl Iterator<Item = u64> + '_ {
         self.children.get(path).into_iter().flatten().copied()
     }
 
-    pub fn paths_of(&self, session: u64) -> Vec<&str> {
+    pub(crate) fn paths_of(&self, session: u64) -> Vec<&str> {
         let mut paths = BTreeSet::new();
         let one_time = self.data.iter().chain(&self.children);
         let one_time = one_time.filter(|it| it.1.contains(&session));
@@ -105,7 +105,7 @@ impl Watches {
     }
 
     /// Removes a session's watches of these kinds on a path, and returns the kinds that it had.
-    pub fn remove(&mut self, session: u64, path: &str, kinds: WatchKinds) -> WatchKinds {
+    pub(crate) fn remove(&mut self, session: u64, path: &str, kinds: WatchKinds) -> WatchKinds {
         let mut take = |of: fn(&mut Watches) -> &mut BySession| {
             let sessions = of(self).get_mut(path);
             sessions.is_some_and(|sessions| sessions.remove(&session))
@@ -124,7 +124,7 @@ impl Watches {
         }
     }
 
-    pub fn end(&mut self, session: u64) {
+    pub(crate) fn end(&mut self, session: u64) {
         for sessions in self.data.values_mut().chain(self.children.values_mut()) {
             sessions.remove(&session);
         }
@@ -132,7 +132,7 @@ impl Watches {
     }
 
     /// Fires the watches on a node, and returns the events by session. One-time watches are removed.
-    pub fn fire(&mut self, change: EventType, path: &str) -> BTreeSet<(u64, Event)> {
+    pub(crate) fn fire(&mut self, change: EventType, path: &str) -> BTreeSet<(u64, Event)> {
         let mut told = BTreeSet::new();
         let mut tell = |session: u64, change: EventType, path: &str| {
             let path = path.to_string();

@@ -36,7 +36,7 @@ pub(super) enum Step {
 }
 
 impl Chain {
-    pub fn of(shuffle: Shuffle, n: usize) -> Chain {
+    pub(crate) fn of(shuffle: Shuffle, n: usize) -> Chain {
         let steps = match shuffle {
             Shuffle::TwoRandom { swaps } => vec![Step::SwapAny; swaps as usize],
             Shuffle::SwapWithAny => (0..n)
@@ -78,14 +78,14 @@ impl Chain {
     }
 
     /// The number of equally likely outcomes of all draws, or `None` if it is 2^128 or more.
-    pub fn outcomes(&self, n: usize) -> Option<u128> {
+    pub(crate) fn outcomes(&self, n: usize) -> Option<u128> {
         self.steps.iter().try_fold(self.out_of, |product, step| {
             product.checked_mul(step.out_of(n))
         })
     }
 
     /// The mass that enters at `start`. Earlier steps are skipped, so all their outcomes count.
-    pub fn entering<T: Mass>(&self, start: &Start, n: usize) -> T {
+    pub(crate) fn entering<T: Mass>(&self, start: &Start, n: usize) -> T {
         let own = T::ALL.part(start.ways, self.out_of);
         self.steps[..start.before].iter().fold(own, |amount, step| {
             amount.part(step.out_of(n), step.out_of(n))
@@ -95,7 +95,7 @@ impl Chain {
 
 impl Step {
     /// The number of equally likely cases of this step.
-    pub fn out_of(&self, n: usize) -> u128 {
+    pub(crate) fn out_of(&self, n: usize) -> u128 {
         match self {
             Step::SwapAny => (n * n) as u128,
             Step::SwapWith { bound, .. } => *bound as u128,

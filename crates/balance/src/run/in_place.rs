@@ -17,7 +17,7 @@ pub(super) struct InPlace {
 }
 
 impl InPlace {
-    pub fn new(n: usize, schedule: Schedule) -> InPlace {
+    pub(crate) fn new(n: usize, schedule: Schedule) -> InPlace {
         let down = |(at, step): (usize, &Step)| {
             step.position == Some((n - 1 - at) as u8) && step.bound as usize <= n - at
         };
@@ -31,7 +31,7 @@ impl InPlace {
     }
 
     /// Runs and counts `blocks` blocks of eight trials.
-    pub fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
+    pub(crate) fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
         let mut block = sorted();
         if let (true, Bins::Positions { positions, pairs }) = (self.from_the_end, &mut tally.bins) {
             tally.trials += blocks * LANES as u64;
@@ -97,7 +97,7 @@ impl InPlace {
 
     /// Runs eight trials. `block[lane][..n]` is each lane's permutation.
     #[inline(always)]
-    pub fn block<L: Lanes>(&self, feed: &mut Feed<L>, block: &mut Block) {
+    pub(crate) fn block<L: Lanes>(&self, feed: &mut Feed<L>, block: &mut Block) {
         let n = self.n;
         let mut drawn: [Words; MAX_STEPS] = [[0; LANES]; MAX_STEPS];
         reset(block, n);

@@ -19,7 +19,7 @@ pub(super) struct Feed<L> {
 
 impl<L: Lanes> Feed<L> {
     /// The generators of a chunk.
-    pub fn of_chunk(seed: u64, chunk: u64) -> Feed<L> {
+    pub(crate) fn of_chunk(seed: u64, chunk: u64) -> Feed<L> {
         Feed {
             lanes: L::of_chunk(seed, chunk),
             rest: [0; LANES],

@@ -18,7 +18,7 @@ pub(super) struct ReferenceRun {
 }
 
 impl ReferenceRun {
-    pub fn new(settings: Settings) -> Result<ReferenceRun, Refusal> {
+    pub(crate) fn new(settings: Settings) -> Result<ReferenceRun, Refusal> {
         settings.shuffle.check(settings.n)?;
         let bounds = settings.shuffle.bounds(settings.n).map(|bounds| {
             let groups = digits::groups(&bounds, settings.shuffle.draws_in_a_step());
@@ -36,7 +36,7 @@ impl ReferenceRun {
     }
 
     /// The draws of one trial. The generators must not have advanced past it.
-    pub fn draws_of(&mut self, trial: u64) -> Vec<u32> {
+    pub(crate) fn draws_of(&mut self, trial: u64) -> Vec<u32> {
         if !self.settings.generator.is_one_stream() {
             let first_of_lane = trial / CHUNK * CHUNK + trial % CHUNK % LANES as u64;
             for earlier in (first_of_lane..trial).step_by(LANES) {
@@ -65,7 +65,7 @@ impl ReferenceRun {
     }
 
     /// Runs `trial`, which must be the next of its lane, and returns it with its draws.
-    pub fn trial(&mut self, trial: u64) -> (Trial, Vec<u32>) {
+    pub(crate) fn trial(&mut self, trial: u64) -> (Trial, Vec<u32>) {
         let one_stream = self.settings.generator.is_one_stream();
         if !one_stream && trial / CHUNK != self.chunk {
             self.enter(trial / CHUNK);

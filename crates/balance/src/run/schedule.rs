@@ -40,7 +40,7 @@ pub(super) const MAX_STEPS: usize = 28;
 
 impl Schedule {
     /// `None` for the sorts.
-    pub fn of(shuffle: Shuffle, n: usize) -> Option<Schedule> {
+    pub(crate) fn of(shuffle: Shuffle, n: usize) -> Option<Schedule> {
         let bounds = shuffle.bounds(n)?;
         let together = shuffle.draws_in_a_step();
         let position = |step: usize| match shuffle {
@@ -79,7 +79,12 @@ impl Schedule {
 
     /// Draws a group for eight trials at once. `drawn[step][lane]` is below the bound of that step.
     #[inline(always)]
-    pub fn draw<L: Lanes>(&self, group: Group, feed: &mut Feed<L>, drawn: &mut [Words; MAX_STEPS]) {
+    pub(crate) fn draw<L: Lanes>(
+        &self,
+        group: Group,
+        feed: &mut Feed<L>,
+        drawn: &mut [Words; MAX_STEPS],
+    ) {
         let steps = &self.steps[group.first..group.last];
         if self.trials_in_a_number > 1 {
             feed.reserve_trial(group, self.trials_in_a_number);
@@ -101,7 +106,7 @@ impl Schedule {
     /// Runs `blocks` blocks of eight trials, for a schedule with one group. `trial` receives the number to draw from
     /// and returns its rest. Trials do not run in index order.
     #[inline(always)]
-    pub fn each_trial<L: Lanes>(
+    pub(crate) fn each_trial<L: Lanes>(
         &self,
         feed: &mut Feed<L>,
         blocks: u64,
@@ -170,7 +175,7 @@ fn draw_again<L: Lanes>(
 impl<L: Lanes> Feed<L> {
     /// Reserves one trial's share of the current numbers, generating new ones if they are used up.
     #[inline(always)]
-    pub fn reserve_trial(&mut self, group: Group, trials_in_a_number: u32) {
+    pub(crate) fn reserve_trial(&mut self, group: Group, trials_in_a_number: u32) {
         if self.left == 0 {
             self.rest = group.accepted::<L, 1>(&mut self.lanes)[0];
             self.left = trials_in_a_number;
@@ -182,7 +187,7 @@ impl<L: Lanes> Feed<L> {
 impl Group {
     /// The next `N` accepted numbers of each lane.
     #[inline(always)]
-    pub fn accepted<L: Lanes, const N: usize>(self, lanes: &mut L) -> [Words; N] {
+    pub(crate) fn accepted<L: Lanes, const N: usize>(self, lanes: &mut L) -> [Words; N] {
         let mut numbers = [[0; LANES]; N];
         match &mut numbers[..] {
             [only] => *only = lanes.next(),

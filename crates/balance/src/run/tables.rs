@@ -37,7 +37,7 @@ pub(super) struct Tables {
 const MAX_OUTCOMES: usize = 1 << 15;
 
 impl Tables {
-    pub fn new(n: usize, schedule: Schedule) -> Tables {
+    pub(crate) fn new(n: usize, schedule: Schedule) -> Tables {
         let bound = |step: usize| schedule.steps[step].bound as usize;
         let in_first_number = schedule.groups.first().map_or(0, |group| group.last);
         let (mut at_once, mut outcomes) = (0, 1);
@@ -112,7 +112,7 @@ impl Tables {
     }
 
     /// The rank for each joint outcome, if the first lookup covers all draws. Empty otherwise.
-    pub fn orders_of_outcomes(&self) -> Vec<u16> {
+    pub(crate) fn orders_of_outcomes(&self) -> Vec<u16> {
         if self.at_once == self.schedule.steps.len() {
             self.first.clone()
         } else {
@@ -121,7 +121,7 @@ impl Tables {
     }
 
     /// Runs and counts `blocks` blocks of eight trials.
-    pub fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
+    pub(crate) fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
         let Bins::Orders {
             orders, outcomes, ..
         } = &mut tally.bins
@@ -141,7 +141,7 @@ impl Tables {
     }
 
     /// Runs eight trials and writes their permutations to `block`.
-    pub fn block<L: Lanes>(&self, feed: &mut Feed<L>, block: &mut Block) {
+    pub(crate) fn block<L: Lanes>(&self, feed: &mut Feed<L>, block: &mut Block) {
         for (list, rank) in block.iter_mut().zip(self.orders(feed)) {
             list[..self.n].copy_from_slice(&order::unrank(self.n, rank as usize));
         }

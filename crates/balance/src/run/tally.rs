@@ -37,7 +37,7 @@ pub(super) const ROW_WINDOW: usize = 256;
 impl Tally {
     /// Counts by permutation if possible, unless `by_position` is set. `order_of` maps outcomes to ranks, and is empty
     /// if outcomes are not counted.
-    pub fn new(n: usize, by_position: bool, order_of: Vec<u16>) -> Tally {
+    pub(crate) fn new(n: usize, by_position: bool, order_of: Vec<u16>) -> Tally {
         let bins = if n <= MAX_N_ORDERS && !by_position {
             Bins::Orders {
                 orders: vec![0; order::count(n)],
@@ -55,7 +55,7 @@ impl Tally {
 
     /// Counts one trial.
     #[inline(always)]
-    pub fn count(&mut self, order: &[u8]) {
+    pub(crate) fn count(&mut self, order: &[u8]) {
         self.trials += 1;
         match &mut self.bins {
             Bins::Orders { orders, .. } => orders[order::rank(order)] += 1,
@@ -69,7 +69,7 @@ impl Tally {
     }
 
     /// Flushes the counters into `counts`.
-    pub fn flush_into(&mut self, counts: &mut Counts) {
+    pub(crate) fn flush_into(&mut self, counts: &mut Counts) {
         counts.trials += std::mem::take(&mut self.trials);
         match &mut self.bins {
             Bins::Orders {

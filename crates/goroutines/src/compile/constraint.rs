@@ -37,7 +37,7 @@ impl TypeSet {
     }
 
     /// The only type in it.
-    pub fn single(&self) -> Option<Type> {
+    pub(crate) fn single(&self) -> Option<Type> {
         let terms = self.terms.as_ref().filter(|it| it.len() == 1)?;
         terms.first().filter(|it| !it.has_tilde).map(|it| it.kind)
     }

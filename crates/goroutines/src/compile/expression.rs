@@ -358,7 +358,7 @@ impl<'a> Compiler<'a> {
 
 impl Operand {
     /// [`Compiler::operand`] fills in the first instruction.
-    pub fn new(kind: Type, mode: Mode) -> Operand {
+    pub(crate) fn new(kind: Type, mode: Mode) -> Operand {
         Operand {
             kind,
             mode,
@@ -366,7 +366,7 @@ impl Operand {
         }
     }
 
-    pub fn value(kind: Type) -> Operand {
+    pub(crate) fn value(kind: Type) -> Operand {
         Operand::new(kind, Mode::Value)
     }
 }

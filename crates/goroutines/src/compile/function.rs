@@ -41,7 +41,7 @@ pub(super) struct Context {
 }
 
 impl Context {
-    pub fn new(name: &str, number: usize) -> Context {
+    pub(crate) fn new(name: &str, number: usize) -> Context {
         Context {
             code: Code {
                 name: name.to_string(),
@@ -53,7 +53,7 @@ impl Context {
     }
 
     /// For the declaration of an instance, as opposed to its code.
-    pub fn of_instance(environment: Environment) -> Context {
+    pub(crate) fn of_instance(environment: Environment) -> Context {
         Context {
             environment,
             ..Context::default()

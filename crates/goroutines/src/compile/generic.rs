@@ -60,15 +60,15 @@ pub(super) struct Environment {
 }
 
 impl<'a> Generic<'a> {
-    pub fn name(&self) -> &'a Name {
+    pub(crate) fn name(&self) -> &'a Name {
         &self.declaration.names()[0]
     }
 
-    pub fn parameters(&self) -> &'a [TypeParameter] {
+    pub(crate) fn parameters(&self) -> &'a [TypeParameter] {
         self.declaration.type_parameters()
     }
 
-    pub fn is_function(&self) -> bool {
+    pub(crate) fn is_function(&self) -> bool {
         matches!(self.declaration, Declaration::Function(..))
     }
 }

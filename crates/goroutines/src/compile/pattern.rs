@@ -20,7 +20,7 @@ pub(super) struct Inference<'a> {
 
 impl Inference<'_> {
     /// The type parameter that a pattern is.
-    pub fn parameter(&self, pattern: &Expression) -> Option<usize> {
+    pub(crate) fn parameter(&self, pattern: &Expression) -> Option<usize> {
         let name = pattern.name()?.text;
         self.parameters.iter().position(|it| it.name.text == name)
     }
@@ -31,11 +31,11 @@ impl Inference<'_> {
             || (pattern.inner_types().into_iter()).any(|it| self.mentions(it, test))
     }
 
-    pub fn is_known(&self, pattern: &Expression) -> bool {
+    pub(crate) fn is_known(&self, pattern: &Expression) -> bool {
         !self.mentions(pattern, &|at| self.types[at].is_none())
     }
 
-    pub fn complete(&self) -> Option<Vec<Type>> {
+    pub(crate) fn complete(&self) -> Option<Vec<Type>> {
         self.types.iter().copied().collect()
     }
 }

@@ -6,13 +6,13 @@ use super::reader::{Failure, Reader};
 use super::{Id, put_bytes, put_signed, put_unsigned, signed};
 
 #[derive(Debug)]
-pub struct Definition {
+pub(crate) struct Definition {
     pub name: Rc<str>,
     pub structure: Structure,
 }
 
 #[derive(Debug)]
-pub enum Structure {
+pub(crate) enum Structure {
     /// The type of the elements, and their number.
     Array(Id, usize),
     Slice(Id),
@@ -24,7 +24,7 @@ pub enum Structure {
 
 impl Definition {
     /// Appends the negated number of the type, and its definition.
-    pub fn write(&self, id: Id, output: &mut Vec<u8>) {
+    pub(crate) fn write(&self, id: Id, output: &mut Vec<u8>) {
         let (field, numbers) = match self.structure {
             Structure::Array(of, length) => (1, [of, length as i64]),
             Structure::Slice(of) => (2, [of, 0]),

@@ -10,7 +10,7 @@ const MESSAGE_MAX: u64 = 1 << 30;
 
 /// A value as it was sent. Its type says what it means.
 #[derive(Debug)]
-pub enum Node<'a> {
+pub(crate) enum Node<'a> {
     Number(u64),
     Bytes(&'a [u8]),
     /// The elements of a slice or an array, or the keys and elements of a map in turn.
@@ -25,7 +25,7 @@ pub enum Node<'a> {
 
 /// Why no value could be read.
 #[derive(Debug)]
-pub enum Failure {
+pub(crate) enum Failure {
     /// The input must have at least this length. The flag says whether it ends between two values.
     Short(usize, bool),
     /// The text of Go's error.
@@ -34,7 +34,7 @@ pub enum Failure {
 }
 
 impl Failure {
-    pub fn corrupt() -> Failure {
+    pub(crate) fn corrupt() -> Failure {
         "gob: unknown type id or corrupted data".into()
     }
 }
@@ -47,14 +47,14 @@ impl From<&str> for Failure {
 
 /// The types that a stream has defined so far.
 #[derive(Debug, Default)]
-pub struct Definitions(BTreeMap<Id, Definition>);
+pub(crate) struct Definitions(BTreeMap<Id, Definition>);
 
 impl Definitions {
-    pub fn get(&self, id: Id) -> Option<&Definition> {
+    pub(crate) fn get(&self, id: Id) -> Option<&Definition> {
         self.0.get(&id)
     }
 
-    pub fn name(&self, id: Id) -> &str {
+    pub(crate) fn name(&self, id: Id) -> &str {
         const PREDEFINED: &str = "invalid bool int uint float bytes string complex interface";
         let predefined = || PREDEFINED.split(' ').nth(usize::try_from(id).ok()?);
         let name = self.get(id).map(|it| &*it.name);
@@ -62,13 +62,13 @@ impl Definitions {
     }
 
     /// The definitions as bytes, which a decoder keeps between two values.
-    pub fn save(&self) -> Vec<u8> {
+    pub(crate) fn save(&self) -> Vec<u8> {
         let mut saved = Vec::new();
         self.0.iter().for_each(|(id, it)| it.write(*id, &mut saved));
         saved
     }
 
-    pub fn restore(saved: &[u8]) -> Definitions {
+    pub(crate) fn restore(saved: &[u8]) -> Definitions {
         let mut reader = Reader::new(&[], Definitions::default());
         reader.message = saved;
         while let Ok(id) = reader.unsigned()
@@ -78,7 +78,7 @@ impl Definitions {
     }
 }
 
-pub struct Reader<'a> {
+pub(crate) struct Reader<'a> {
     input: &'a [u8],
     /// Where the next message starts in the input.
     pub used: usize,
@@ -90,7 +90,7 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub fn new(input: &'a [u8], definitions: Definitions) -> Reader<'a> {
+    pub(crate) fn new(input: &'a [u8], definitions: Definitions) -> Reader<'a> {
         Reader {
             input,
             used: 0,
@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the next value and the definitions before it.
-    pub fn next_value(&mut self) -> Result<(Id, Node<'a>), Failure> {
+    pub(crate) fn next_value(&mut self) -> Result<(Id, Node<'a>), Failure> {
         if self.used == self.input.len() {
             return Err(Failure::Short(self.used + 1, true));
         }

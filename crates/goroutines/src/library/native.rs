@@ -5,7 +5,7 @@ use crate::reflect::{Mirror, Reflect};
 use crate::types::Numeric;
 
 /// The implementation of a function without a body.
-pub fn native(name: &str, receiver: &str) -> Native {
+pub(crate) fn native(name: &str, receiver: &str) -> Native {
     let sync = Native::Sync;
     let mirror = |it| Native::Reflect(Reflect::Mirror(it));
     match (receiver, name) {

@@ -2,7 +2,7 @@
 
 /// Who can import a package, and whether the memory that it touches is the user's.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Class {
+pub(crate) enum Class {
     /// Safe for concurrent use, so that its own memory accesses are neither steps nor races.
     Quiet,
     /// Its memory accesses count as the user's.
@@ -11,7 +11,7 @@ pub enum Class {
     Internal,
 }
 
-pub struct Package {
+pub(crate) struct Package {
     pub path: &'static str,
     pub class: Class,
     pub source: &'static str,
@@ -36,7 +36,7 @@ const SLICES: &str = include_str!("slices.go");
 const SLOG: &str = include_str!("slog.go");
 
 /// Of two packages with the same name, code without imports gets the first.
-pub static PACKAGES: &[Package] = packages![
+pub(crate) static PACKAGES: &[Package] = packages![
     Plain "bufio" include_str!("bufio.go"),
     Plain "bytes" include_str!("bytes.go"),
     Plain "cmp" include_str!("cmp.go"),

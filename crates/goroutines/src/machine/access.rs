@@ -19,7 +19,7 @@ pub(super) struct Access {
 }
 
 impl Access {
-    pub fn new(address: usize, cells: usize, writes: bool) -> Access {
+    pub(crate) fn new(address: usize, cells: usize, writes: bool) -> Access {
         Access {
             address,
             cells,

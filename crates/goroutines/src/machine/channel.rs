@@ -45,7 +45,7 @@ struct Parked {
 }
 
 impl Channel {
-    pub fn seen(&self) -> ChannelView<'_> {
+    pub(crate) fn seen(&self) -> ChannelView<'_> {
         ChannelView {
             capacity: self.capacity,
             buffer: self.buffer.iter().collect(),
@@ -55,7 +55,7 @@ impl Channel {
         }
     }
 
-    pub fn values(&self) -> impl Iterator<Item = &Value> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &Value> {
         let reason = self.context.iter().flat_map(|it| &it.reason);
         self.buffer
             .iter()
@@ -64,11 +64,11 @@ impl Channel {
     }
 
     /// Whether a goroutine is blocked on it.
-    pub fn is_awaited(&self) -> bool {
+    pub(crate) fn is_awaited(&self) -> bool {
         !self.receivers.is_empty() || !self.senders.is_empty()
     }
 
-    pub fn can_send(&self) -> bool {
+    pub(crate) fn can_send(&self) -> bool {
         self.is_closed || !self.receivers.is_empty() || self.buffer.len() < self.capacity
     }
 

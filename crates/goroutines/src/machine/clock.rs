@@ -55,7 +55,7 @@ struct Timer {
 }
 
 impl Clock {
-    pub fn new(ignores_sleep: bool, is_read: bool) -> Clock {
+    pub(crate) fn new(ignores_sleep: bool, is_read: bool) -> Clock {
         Clock {
             ignores_sleep,
             is_read,
@@ -63,25 +63,25 @@ impl Clock {
         }
     }
 
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         TIMER_BYTES * self.timers.len()
     }
 
     /// What `time.Now` reads at a virtual time.
-    pub fn unix(&self, time: i64) -> i64 {
+    pub(crate) fn unix(&self, time: i64) -> i64 {
         EPOCH.saturating_add(self.offset).saturating_add(time)
     }
 
-    pub fn timer_count(&self) -> usize {
+    pub(crate) fn timer_count(&self) -> usize {
         self.timers.len()
     }
 
-    pub fn start_tagging(&mut self) {
+    pub(crate) fn start_tagging(&mut self) {
         self.untagged = self.timers.len();
     }
 
     /// The timers that are pending, and those that have neither a tag nor a channel to be found by.
-    pub fn roots(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn roots(&self) -> impl Iterator<Item = usize> {
         let pending = self.alarms.iter().filter_map(|it| match it.1 {
             Alarm::Timer(timer) => Some(timer),
             Alarm::Wake(_) => None,
@@ -91,11 +91,11 @@ impl Clock {
     }
 
     /// What a timer refers to.
-    pub fn values(&self, timer: usize) -> [&Value; 2] {
+    pub(crate) fn values(&self, timer: usize) -> [&Value; 2] {
         [&self.timers[timer].target, &self.timers[timer].reason]
     }
 
-    pub fn sweep(&mut self, marks: &Marks) {
+    pub(crate) fn sweep(&mut self, marks: &Marks) {
         self.free = marks.missing(Table::Timers);
         for &timer in &self.free {
             let it = &mut self.timers[timer];
@@ -104,7 +104,7 @@ impl Clock {
     }
 
     /// Whether polling can make time pass.
-    pub fn is_pending(&self) -> bool {
+    pub(crate) fn is_pending(&self) -> bool {
         !self.alarms.is_empty() && !self.ignores_sleep
     }
 

@@ -30,12 +30,12 @@ pub(super) enum Table {
 pub(super) struct Marks([Vec<bool>; 5]);
 
 impl Marks {
-    pub fn has(&self, table: Table, number: usize) -> bool {
+    pub(crate) fn has(&self, table: Table, number: usize) -> bool {
         self.0[table as usize][number]
     }
 
     /// The other entries, the lowest last.
-    pub fn missing(&self, table: Table) -> Vec<usize> {
+    pub(crate) fn missing(&self, table: Table) -> Vec<usize> {
         let marks = &self.0[table as usize];
         (0..marks.len()).rev().filter(|at| !marks[*at]).collect()
     }

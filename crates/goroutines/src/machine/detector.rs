@@ -83,7 +83,7 @@ pub(super) struct Detector {
 }
 
 impl Detector {
-    pub fn is_exhausted(&self) -> bool {
+    pub(crate) fn is_exhausted(&self) -> bool {
         self.points.len() > CLOCKS_MAX
             || self.accesses.len() > ACCESSES_MAX
             || self.nodes > NODES_MAX
@@ -125,7 +125,7 @@ impl Detector {
     }
 
     /// Records an access, and returns some earlier ones that race with it, with their addresses.
-    pub fn access(
+    pub(crate) fn access(
         &mut self,
         me: usize,
         access: Access,

@@ -23,15 +23,15 @@ impl From<Limit> for Fault {
 }
 
 impl Fault {
-    pub fn runtime_error(message: &str) -> Fault {
+    pub(crate) fn runtime_error(message: &str) -> Fault {
         Fault::Runtime(format!("runtime error: {message}"))
     }
 
-    pub fn nil() -> Fault {
+    pub(crate) fn nil() -> Fault {
         Fault::runtime_error("invalid memory address or nil pointer dereference")
     }
 
-    pub fn text(message: &str) -> Fault {
+    pub(crate) fn text(message: &str) -> Fault {
         Fault::Panic(Value::boxed(Type::STRING, Value::Text(message.into())))
     }
 }

@@ -109,7 +109,7 @@ fn join(into: &mut Clock, from: &Clock) {
 
 impl Lanes {
     /// Gives a new goroutine the lane that has been free for longest, roughly, and an empty clock.
-    pub fn start(&mut self, goroutine: usize, is_probe: bool) {
+    pub(crate) fn start(&mut self, goroutine: usize, is_probe: bool) {
         self.lanes.resize(LANES, (0, false));
         let mut lane = 0;
         if !is_probe {
@@ -151,7 +151,7 @@ impl Lanes {
 
     /// Like [`Lanes::access`], for a plain access to one cell.
     #[inline]
-    pub fn access_cell(&mut self, me: usize, address: usize, writes: bool, line: u32) {
+    pub(crate) fn access_cell(&mut self, me: usize, address: usize, writes: bool, line: u32) {
         let Some(stamp) = self.stamp(me, u8::from(writes), line) else {
             return;
         };
@@ -168,7 +168,7 @@ impl Lanes {
     }
 
     /// Records an access, and a conflict if an earlier one races with it.
-    pub fn access(&mut self, me: usize, access: Access, line: u32) {
+    pub(crate) fn access(&mut self, me: usize, access: Access, line: u32) {
         let flags = u8::from(access.writes) * WRITES + u8::from(access.is_atomic) * ATOMIC;
         let Some(stamp) = self.stamp(me, flags, line) else {
             return;
@@ -205,7 +205,7 @@ impl Lanes {
     }
 
     /// Forgets the accesses to memory that has been freed.
-    pub fn clear(&mut self, address: usize, cells: usize) {
+    pub(crate) fn clear(&mut self, address: usize, cells: usize) {
         if address >= BYTES {
             let freed = address..address + cells;
             return self.ranges.retain(|it| !freed.contains(&it.0.start));

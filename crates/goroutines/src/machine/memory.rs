@@ -20,7 +20,7 @@ use bytes::{Arena, BYTE_VALUES, GRANULE};
 
 /// The size of a cell in the memory budget.
 pub(super) const CELL_BYTES: usize = 24;
-pub const CELLS_MAX: usize = MEMORY_MAX / CELL_BYTES;
+pub(crate) const CELLS_MAX: usize = MEMORY_MAX / CELL_BYTES;
 /// For the race detector, a map is one cell at this address plus its number.
 pub(super) const MAPS: usize = 1 << 28;
 /// The first address of the compact bytes.
@@ -62,12 +62,12 @@ pub(super) struct Map {
 }
 
 impl Memory {
-    pub fn heap(&self) -> &[Value] {
+    pub(crate) fn heap(&self) -> &[Value] {
         &self.heap
     }
 
     /// The size of the heap and the compact bytes, with their holes.
-    pub fn extent(&self) -> usize {
+    pub(crate) fn extent(&self) -> usize {
         self.heap
             .len()
             .saturating_mul(CELL_BYTES)
@@ -76,7 +76,7 @@ impl Memory {
 
     /// The number of the object that contains an address.
     #[inline]
-    pub fn owner(&self, address: usize) -> usize {
+    pub(crate) fn owner(&self, address: usize) -> usize {
         (match address.checked_sub(BYTES) {
             Some(at) => self.byte_owners[at / GRANULE],
             None => self.owners[address - HEAP],
@@ -89,13 +89,13 @@ impl Memory {
     }
 
     /// The cells of an object, or the number of its compact bytes.
-    pub fn contents(&self, object: usize) -> Result<&[Value], usize> {
+    pub(crate) fn contents(&self, object: usize) -> Result<&[Value], usize> {
         let (start, end) = self.objects[object].cells;
         self.heap.get(start..end).ok_or(end - start)
     }
 
     #[inline]
-    pub fn is_published(&self, address: usize) -> bool {
+    pub(crate) fn is_published(&self, address: usize) -> bool {
         match address {
             ..HEAP => true,
             MAPS..BYTES => self.maps[address - MAPS].is_shared,
@@ -112,7 +112,7 @@ impl Memory {
     }
 
     #[inline]
-    pub fn cell(&self, address: usize) -> &Value {
+    pub(crate) fn cell(&self, address: usize) -> &Value {
         match address {
             ..HEAP => &self.variables[address].1,
             BYTES.. => &BYTE_VALUES[usize::from(self.bytes.0[address - BYTES])],
@@ -122,7 +122,7 @@ impl Memory {
 
     /// A cell that is not a compact byte.
     #[inline]
-    pub fn cell_mut(&mut self, address: usize) -> &mut Value {
+    pub(crate) fn cell_mut(&mut self, address: usize) -> &mut Value {
         match address.checked_sub(HEAP) {
             Some(at) => &mut self.heap[at],
             None => &mut self.variables[address].1,
@@ -130,7 +130,7 @@ impl Memory {
     }
 
     #[inline]
-    pub fn set(&mut self, address: usize, value: Value) {
+    pub(crate) fn set(&mut self, address: usize, value: Value) {
         match address.checked_sub(BYTES) {
             Some(at) => self.bytes.0[at] = value.int() as u8,
             None => *self.cell_mut(address) = value,

@@ -16,7 +16,7 @@ pub(super) struct Spec {
 }
 
 impl Spec {
-    pub fn of(verb: char) -> Spec {
+    pub(crate) fn of(verb: char) -> Spec {
         Spec {
             verb,
             ..Spec::default()
@@ -24,7 +24,7 @@ impl Spec {
     }
 
     /// Pads to the width.
-    pub fn pad(&self, text: &[u8]) -> Vec<u8> {
+    pub(crate) fn pad(&self, text: &[u8]) -> Vec<u8> {
         let missing = self
             .width
             .saturating_sub(runes(text).take(self.width).count());
@@ -56,7 +56,7 @@ impl Spec {
         .pad(format!("{sign}{prefix}{}{digits}", "0".repeat(zeros)).as_bytes())
     }
 
-    pub fn integer(&self, number: i64, is_unsigned: bool) -> Option<Vec<u8>> {
+    pub(crate) fn integer(&self, number: i64, is_unsigned: bool) -> Option<Vec<u8>> {
         let size = if is_unsigned {
             number as u64
         } else {
@@ -102,7 +102,7 @@ impl Spec {
         ))
     }
 
-    pub fn float(&self, number: f64, bits: u8) -> Option<Vec<u8>> {
+    pub(crate) fn float(&self, number: f64, bits: u8) -> Option<Vec<u8>> {
         // A float has at most 1,074 digits after the point.
         let (size, precision) = (number.abs(), self.precision.map(|it| it.min(1100)));
         let digits = match self.verb.to_ascii_lowercase() {
@@ -146,7 +146,7 @@ impl Spec {
         Some(self.signed(number.is_sign_negative(), "", &digits))
     }
 
-    pub fn string(&self, bytes: &[u8]) -> Option<Vec<u8>> {
+    pub(crate) fn string(&self, bytes: &[u8]) -> Option<Vec<u8>> {
         let end = self.precision.map_or(bytes.len(), |count| {
             (0..count.min(bytes.len()))
                 .fold(0, |at, _| (at + decode(&bytes[at..]).1).min(bytes.len()))

@@ -37,7 +37,7 @@ impl Race {
 
 impl Bookkeeping {
     /// The detector that is in use.
-    pub fn happens_before(&mut self) -> Option<&mut dyn HappensBefore> {
+    pub(crate) fn happens_before(&mut self) -> Option<&mut dyn HappensBefore> {
         match &mut self.host {
             Some(host) => Some(host.lanes.as_mut()?),
             None => Some(self.detector.as_mut()?),

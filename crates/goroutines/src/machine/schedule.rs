@@ -36,7 +36,7 @@ pub(super) struct Scheduler {
 }
 
 impl Scheduler {
-    pub fn rest(&mut self) {
+    pub(crate) fn rest(&mut self) {
         self.busy = (0, 0);
     }
 }

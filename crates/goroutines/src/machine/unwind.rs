@@ -28,7 +28,7 @@ impl Panic {
         }
     }
 
-    pub fn values(&self) -> impl Iterator<Item = &Value> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &Value> {
         self.earlier.iter().map(|it| &it.0).chain([&self.value])
     }
 

@@ -28,7 +28,7 @@ fn digit(goroutine: usize, level: usize) -> usize {
 }
 
 impl VectorClock {
-    pub fn get(&self, goroutine: usize) -> u32 {
+    pub(crate) fn get(&self, goroutine: usize) -> u32 {
         let leaf = (1..=HEIGHT).rev().try_fold(self, |vector, level| {
             vector.0.as_ref()?.children.get(digit(goroutine, level))
         });
@@ -36,7 +36,7 @@ impl VectorClock {
             .unwrap_or(0)
     }
 
-    pub fn set(&mut self, goroutine: usize, time: u32) {
+    pub(crate) fn set(&mut self, goroutine: usize, time: u32) {
         let mut node = Rc::make_mut(self.0.get_or_insert_default());
         for level in (1..=HEIGHT).rev() {
             let at = digit(goroutine, level);
@@ -54,7 +54,7 @@ impl VectorClock {
     }
 
     /// The element-wise maximum of two clocks.
-    pub fn join(&self, other: &VectorClock, cost: &mut Cost) -> VectorClock {
+    pub(crate) fn join(&self, other: &VectorClock, cost: &mut Cost) -> VectorClock {
         let (Some(mine), Some(theirs), false) = (&self.0, &other.0, self.is(other)) else {
             return if self.0.is_some() { self } else { other }.clone();
         };

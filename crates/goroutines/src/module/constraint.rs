@@ -6,7 +6,7 @@ const SYSTEMS: &str = "aix android darwin dragonfly freebsd hurd illumos ios js 
 const ARCHITECTURES: &str =
     "386 amd64 arm arm64 loong64 mips mips64 mips64le mipsle ppc64 ppc64le riscv64 s390x wasm";
 
-pub fn is_built(name: &str, text: &str) -> bool {
+pub(crate) fn is_built(name: &str, text: &str) -> bool {
     name.strip_suffix(".go").is_some_and(name_allows) && header_allows(text)
 }
 

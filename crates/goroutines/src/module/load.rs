@@ -9,7 +9,7 @@ use crate::error::CompileResult;
 use crate::syntax::{File, Import};
 use crate::{NESTING_MAX, Position, parse};
 
-pub fn units(module: &Module, main: &str, lines: &mut Lines) -> CompileResult<Vec<Unit>> {
+pub(crate) fn units(module: &Module, main: &str, lines: &mut Lines) -> CompileResult<Vec<Unit>> {
     let mut loader = Loader {
         module,
         lines,

@@ -8,7 +8,7 @@ const OWN_LOOP_VARIABLES: u32 = 22;
 const NEW_TIMERS: u32 = 23;
 
 #[derive(Default)]
-pub struct Manifest<'m> {
+pub(crate) struct Manifest<'m> {
     /// The directory that it is in.
     pub root: &'m str,
     pub module: Option<&'m str>,
@@ -20,7 +20,7 @@ pub struct Manifest<'m> {
 
 impl<'m> Manifest<'m> {
     /// The `go.mod` in a directory or in the nearest one above it. Without one, the manifest is empty.
-    pub fn of(module: &'m Module, mut directory: &'m str) -> Manifest<'m> {
+    pub(crate) fn of(module: &'m Module, mut directory: &'m str) -> Manifest<'m> {
         loop {
             let files = module.directories.get(directory);
             if let Some(file) = files.and_then(|it| it.get("go.mod")) {
@@ -60,11 +60,11 @@ impl<'m> Manifest<'m> {
         manifest
     }
 
-    pub fn has_old_timers(&self) -> bool {
+    pub(crate) fn has_old_timers(&self) -> bool {
         self.minor_version < NEW_TIMERS
     }
 
-    pub fn shares_loop_variables(&self) -> bool {
+    pub(crate) fn shares_loop_variables(&self) -> bool {
         self.minor_version < OWN_LOOP_VARIABLES
     }
 }

@@ -13,13 +13,13 @@ const STANDARD: &str = "C archive bufio bytes cmp compress container context cry
 
 /// Where a package outside the standard library comes from.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Origin<'m> {
+pub(crate) enum Origin<'m> {
     Provided(&'m str),
     Directory(&'m str),
 }
 
 /// Removes `.`, `..` and empty elements from a path. The root is the empty path.
-pub fn clean(path: &str) -> String {
+pub(crate) fn clean(path: &str) -> String {
     let mut elements = Vec::new();
     for element in path.split(['/', '\\']) {
         match element {
@@ -110,7 +110,7 @@ impl Module {
 }
 
 /// Whether `from` may import a directory. One below `internal` is only for the tree that contains `internal`.
-pub fn is_importable(directory: &str, from: &str) -> bool {
+pub(crate) fn is_importable(directory: &str, from: &str) -> bool {
     match format!("/{directory}/").rsplit_once("/internal/") {
         Some((parent, _)) => below(from, parent.trim_start_matches('/')).is_some(),
         None => true,

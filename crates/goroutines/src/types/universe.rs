@@ -7,7 +7,7 @@ use crate::{Once, RwMutex, Value};
 
 impl Types {
     /// The predeclared types, in the order of the constants of [`Type`].
-    pub fn new() -> Types {
+    pub(crate) fn new() -> Types {
         use Numeric::{Float, Signed, Unsigned};
         let mut types = Types {
             infos: Vec::new(),
@@ -65,7 +65,7 @@ impl Types {
         types
     }
 
-    pub fn predeclared(&self, name: &str) -> Option<Type> {
+    pub(crate) fn predeclared(&self, name: &str) -> Option<Type> {
         match name {
             "byte" => Some(Type::BYTE),
             "rune" => Some(Type::RUNE),
@@ -80,7 +80,7 @@ impl Types {
     }
 
     /// The types that only the library can name.
-    pub fn opaque(&mut self, name: &str) -> Option<Type> {
+    pub(crate) fn opaque(&mut self, name: &str) -> Option<Type> {
         Some(self.intern(Kind::Opaque(match name {
             "mutexState" => Value::Mutex(false),
             "rwMutexState" => Value::RwMutex(RwMutex::default()),

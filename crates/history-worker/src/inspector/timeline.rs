@@ -22,7 +22,7 @@ struct Event {
 pub(super) struct Timeline(Vec<Event>);
 
 impl Timeline {
-    pub fn of(operations: &[Operation], key: &Value) -> Self {
+    pub(crate) fn of(operations: &[Operation], key: &Value) -> Self {
         let mut events = Vec::new();
         for (operation, it) in operations
             .iter()
@@ -50,12 +50,18 @@ impl Timeline {
             .position(|it| (it.operation, it.is_response) == (operation, is_response))
     }
 
-    pub fn violation(&self, opened: &Opened) -> Option<u32> {
+    pub(crate) fn violation(&self, opened: &Opened) -> Option<u32> {
         Some(self.column(opened.violation()?, true)? as u32)
     }
 
     /// Moves an operation towards a column, one event at a time.
-    pub fn shift(&mut self, opened: &mut Opened, operation: usize, handle: Handle, target: usize) {
+    pub(crate) fn shift(
+        &mut self,
+        opened: &mut Opened,
+        operation: usize,
+        handle: Handle,
+        target: usize,
+    ) {
         let Some(from) = self.column(operation, handle == Handle::End) else {
             return;
         };
@@ -110,7 +116,7 @@ impl Timeline {
         Some(other)
     }
 
-    pub fn window(&self, opened: &Opened, key: &Value, first: u32) -> Window {
+    pub(crate) fn window(&self, opened: &Opened, key: &Value, first: u32) -> Window {
         let columns = self.0.len() as u32;
         let first = first.min(columns.saturating_sub(COLUMNS));
         let shown = first..first + COLUMNS;

@@ -3,7 +3,7 @@
 use super::ParseError;
 
 /// `strconv.ParseInt(text, base, 64)` for a base other than 0: a sign, digits, no underscores.
-pub fn parse_int(text: &[u8], base: u64) -> Result<i64, ParseError> {
+pub(crate) fn parse_int(text: &[u8], base: u64) -> Result<i64, ParseError> {
     let syntax = || ParseError::Syntax {
         text: text.to_vec(),
     };
@@ -40,7 +40,7 @@ pub fn parse_int(text: &[u8], base: u64) -> Result<i64, ParseError> {
 }
 
 /// `base64.StdEncoding.DecodeString`: padding is required, line breaks are skipped, trailing bits are ignored.
-pub fn decode_base64(text: &[u8]) -> Result<Vec<u8>, ParseError> {
+pub(crate) fn decode_base64(text: &[u8]) -> Result<Vec<u8>, ParseError> {
     let corrupt = |at| Err(ParseError::Base64 { at });
     let is_break = |at: usize| matches!(text.get(at), Some(b'\n' | b'\r'));
     let mut decoded = Vec::new();
@@ -101,7 +101,7 @@ fn digit_of_base64(byte: u8) -> Option<u32> {
 }
 
 /// `strconv.Quote`.
-pub fn quote(text: &[u8]) -> String {
+pub(crate) fn quote(text: &[u8]) -> String {
     let mut quoted = String::from("\"");
     for chunk in text.utf8_chunks() {
         for letter in chunk.valid().chars() {
@@ -115,7 +115,7 @@ pub fn quote(text: &[u8]) -> String {
 }
 
 /// Appends one character, escaped as Go does between `quotes`.
-pub fn push_quoted(quoted: &mut String, letter: char, quotes: char) {
+pub(crate) fn push_quoted(quoted: &mut String, letter: char, quotes: char) {
     let short = match letter {
         '\x07' => 'a',
         '\x08' => 'b',

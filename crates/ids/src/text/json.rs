@@ -33,7 +33,7 @@ impl fmt::Display for JsonError {
 
 /// Validates a document and returns its value without the surrounding whitespace. Iterative, with a stack of open
 /// brackets that is at most as deep as the text is long.
-pub fn document(text: &[u8]) -> Result<&[u8], JsonError> {
+pub(crate) fn document(text: &[u8]) -> Result<&[u8], JsonError> {
     let mut scanner = Scanner { text, at: 0 };
     scanner.skip_whitespace();
     let start = scanner.at;

@@ -17,7 +17,7 @@ use rustyline::{CompletionType, Config, Editor};
 const HISTORY_MAX: usize = 1_000;
 
 /// Prompts for commands until Ctrl-D, `exit` or `quit`.
-pub fn run(console: &mut dyn Console, world: &str, lang: Lang) -> Result<()> {
+pub(crate) fn run(console: &mut dyn Console, world: &str, lang: Lang) -> Result<()> {
     let (verbs, offers) = console.vocabulary();
     let config = Config::builder().completion_type(CompletionType::List);
     let config = config.max_history_size(HISTORY_MAX)?.build();

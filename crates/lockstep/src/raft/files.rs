@@ -13,7 +13,7 @@ const ENTRIES_MAX: usize = 20_000;
 const LEVELS_MAX: usize = 3;
 
 /// Reads a folder, or the folder of a file. If it is part of a Go module, also reads go.mod and the packages that it imports.
-pub fn read(given: &Path) -> Result<Vec<SourceFile>> {
+pub(crate) fn read(given: &Path) -> Result<Vec<SourceFile>> {
     let path = given
         .canonicalize()
         .with_context(|| given.display().to_string())?;

@@ -16,7 +16,7 @@ use std::sync::Arc;
 const FILES: [&str; 2] = ["lab/raft/files.json", "zh/lab/raft/files.json"];
 
 /// Opens the laboratory on a case, and serves until the process is stopped.
-pub fn serve(folder: &Path, case: Option<&Case>, port: Option<u16>) -> Result<()> {
+pub(crate) fn serve(folder: &Path, case: Option<&Case>, port: Option<u16>) -> Result<()> {
     let pages = notebook::pages(&embedded::assets()?)?;
     let server = Server::bind(port.unwrap_or(0))?;
     let case = case.map(|it| format!("&scenario={}&seed={}", it.scenario.name(), it.seed));

@@ -12,7 +12,7 @@ use std::thread;
 const SLICE: u64 = 1_000_000;
 
 /// Finishes a search. The files must be ones that [`Lab::open`] accepts.
-pub fn run(files: &[SourceFile], search: Search) -> Search {
+pub(crate) fn run(files: &[SourceFile], search: Search) -> Search {
     let shared = Mutex::new(search);
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
@@ -68,7 +68,7 @@ impl Drop for Worker<'_> {
 }
 
 /// Replaces the line of progress, if somebody is watching.
-pub fn show_progress(text: &str) {
+pub(crate) fn show_progress(text: &str) {
     if io::stderr().is_terminal() {
         eprint!("\r{text:40}\r");
     }

@@ -15,7 +15,7 @@ use std::time::Duration;
 const PER_CLASS_MAX: usize = 5;
 
 /// Says what was recognised.
-pub fn introduce(lab: &Lab) {
+pub(crate) fn introduce(lab: &Lab) {
     let files = Vec::from_iter(lab.files().iter().map(|it| &*it.path)).join(", ");
     say(format_args!(
         "Skeleton: {}\nFiles: {files}",
@@ -27,7 +27,7 @@ pub fn introduce(lab: &Lab) {
 }
 
 /// A line for each scenario that was run or skipped.
-pub fn table(search: &Search, skipped: &[Scenario]) {
+pub(crate) fn table(search: &Search, skipped: &[Scenario]) {
     say("");
     for scenario in Scenario::ALL {
         let class =
@@ -49,7 +49,7 @@ pub fn table(search: &Search, skipped: &[Scenario]) {
 }
 
 /// Prints each distinct finding. Shrinks the most serious one unless nothing failed, and returns the smaller case.
-pub fn findings(lab: &Lab, search: &Search, folder: &Path) -> Option<Case> {
+pub(crate) fn findings(lab: &Lab, search: &Search, folder: &Path) -> Option<Case> {
     let mut sightings = search.sightings().to_vec();
     sightings.sort_by_key(|it| it.finding.class());
     let mut shrunk = None;
@@ -124,7 +124,7 @@ fn faults(whole: &Report, small: &Report) {
 }
 
 /// Prints a run's events.
-pub fn trace(trace: &Trace) {
+pub(crate) fn trace(trace: &Trace) {
     say("");
     if trace.omitted > 0 {
         say(format_args!(
@@ -146,7 +146,7 @@ pub fn trace(trace: &Trace) {
 }
 
 /// Prints the last lines.
-pub fn conclude(search: &Search, elapsed: Duration) -> Verdict {
+pub(crate) fn conclude(search: &Search, elapsed: Duration) -> Verdict {
     if search.counted() == 0 {
         say("\nNothing was run. These scenarios need a part that does not work yet.");
         return Verdict::Missed;

@@ -6,7 +6,7 @@ use super::response::{CancelReason, QueuedResponse, UnreadResponse};
 
 /// The interval between progress notifications to an idle watcher, in milliseconds. (A real server adds up to 10%
 /// jitter.)
-pub const PROGRESS_INTERVAL_MS: u64 = 600_000;
+pub(crate) const PROGRESS_INTERVAL_MS: u64 = 600_000;
 
 /// One connection.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use sqlparser::ast::{
 };
 
 /// Aggregations by name.
-pub type NamedAggregations = Vec<(String, Aggregation)>;
+pub(crate) type NamedAggregations = Vec<(String, Aggregation)>;
 
 /// The number of buckets on the first level. Deeper levels use 0, which old servers read as all and later ones reject.
 const FIRST_LEVEL: u64 = 200;

@@ -1,5 +1,8 @@
 //! Tokenizes and parses a statement, and gives the errors of both steps a byte range.
 
+// `derive_dialect!` always declares its struct `pub`.
+#![allow(unreachable_pub)]
+
 use super::source_map::SourceMap;
 use super::{MAX_DEPTH, MAX_TOKENS};
 use crate::error::SpannedError;
@@ -24,7 +27,7 @@ derive_dialect!(
 );
 
 /// Parses a text that holds one query. Also returns the ranges of its tokens.
-pub fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
+pub(crate) fn parse(sql: &str) -> Result<(Query, SourceMap<'_>), SpannedError> {
     let dialect = SearchDialect::new();
     let mut tokens = Vec::new();
     let read = Tokenizer::new(&dialect, sql).tokenize_with_location_into_buf(&mut tokens);

@@ -5,7 +5,7 @@ use sqlparser::tokenizer::{Span, Token, TokenWithSpan};
 use std::ops::Range;
 
 /// The byte ranges of a statement's tokens.
-pub struct SourceMap<'a> {
+pub(crate) struct SourceMap<'a> {
     sql: &'a str,
     /// The byte offset of each line.
     lines: Vec<usize>,
@@ -14,7 +14,7 @@ pub struct SourceMap<'a> {
 }
 
 impl<'a> SourceMap<'a> {
-    pub fn new(sql: &'a str, tokens: &[TokenWithSpan]) -> SourceMap<'a> {
+    pub(crate) fn new(sql: &'a str, tokens: &[TokenWithSpan]) -> SourceMap<'a> {
         let breaks = sql.char_indices().filter(|(_, c)| *c == '\n');
         let lines = [0]
             .into_iter()
@@ -35,7 +35,7 @@ impl<'a> SourceMap<'a> {
     }
 
     /// The byte offset of a 1-based line and column; the end of the text if they are out of range.
-    pub fn at(&self, line: u64, column: u64) -> usize {
+    pub(crate) fn at(&self, line: u64, column: u64) -> usize {
         let Some(&start) = self.lines.get((line as usize).wrapping_sub(1)) else {
             return self.sql.len();
         };
@@ -45,19 +45,19 @@ impl<'a> SourceMap<'a> {
     }
 
     /// The end of the text, without trailing whitespace.
-    pub fn end(&self) -> usize {
+    pub(crate) fn end(&self) -> usize {
         self.sql.trim_end().len()
     }
 
     /// The token that starts at this offset, or else the character there.
-    pub fn token_at(&self, start: usize) -> Range<usize> {
+    pub(crate) fn token_at(&self, start: usize) -> Range<usize> {
         let found = self.tokens.iter().find(|token| token.start == start);
         let next = || self.sql[start..].chars().next().map_or(0, char::len_utf8);
         found.cloned().unwrap_or_else(|| start..start + next())
     }
 
     /// The token with this index; an empty range at the end if there is none.
-    pub fn of_token(&self, number: usize) -> Range<usize> {
+    pub(crate) fn of_token(&self, number: usize) -> Range<usize> {
         self.tokens
             .get(number)
             .cloned()
@@ -65,12 +65,12 @@ impl<'a> SourceMap<'a> {
     }
 
     /// The first word.
-    pub fn first_word(&self) -> Range<usize> {
+    pub(crate) fn first_word(&self) -> Range<usize> {
         self.of_token(0)
     }
 
     /// The first occurrence of a keyword, or else the first word.
-    pub fn of_word(&self, word: &str) -> Range<usize> {
+    pub(crate) fn of_word(&self, word: &str) -> Range<usize> {
         let is_it = |token: &&Range<usize>| self.sql[(*token).clone()].eq_ignore_ascii_case(word);
         self.tokens
             .iter()
@@ -80,7 +80,7 @@ impl<'a> SourceMap<'a> {
     }
 
     /// The first occurrence of two consecutive keywords.
-    pub fn of_words(&self, words: [&str; 2]) -> Option<Range<usize>> {
+    pub(crate) fn of_words(&self, words: [&str; 2]) -> Option<Range<usize>> {
         let pair = self.tokens.windows(2).find(|pair| {
             let is_it = |(token, word): (&Range<usize>, &str)| {
                 self.sql[token.clone()].eq_ignore_ascii_case(word)
@@ -90,12 +90,12 @@ impl<'a> SourceMap<'a> {
         Some(pair[0].start..pair[1].end)
     }
 
-    pub fn of_ident(&self, ident: &Ident) -> Range<usize> {
+    pub(crate) fn of_ident(&self, ident: &Ident) -> Range<usize> {
         self.range(ident.span).unwrap_or_else(|| self.first_word())
     }
 
     /// The range of an expression: from the first to the last token that the parser recorded, with its parentheses.
-    pub fn of(&self, expr: &Expr) -> Range<usize> {
+    pub(crate) fn of(&self, expr: &Expr) -> Range<usize> {
         let inner = match expr {
             // The parser records no span for these, but it does for their operands.
             Expr::RLike { expr, pattern, .. } => {

@@ -35,28 +35,28 @@ pub(super) struct Entry {
 
 impl Checker {
     /// The last index that a server's service has.
-    pub fn applied(&self, s: usize) -> i64 {
+    pub(crate) fn applied(&self, s: usize) -> i64 {
         self.servers[s].applied
     }
 
     /// How many indexes have been applied by any server.
-    pub fn entry_count(&self) -> usize {
+    pub(crate) fn entry_count(&self) -> usize {
         self.entries.len()
     }
 
     /// Whether any service has taken a snapshot.
-    pub fn has_snapshots(&self) -> bool {
+    pub(crate) fn has_snapshots(&self) -> bool {
         !self.snapshots.is_empty()
     }
 
     /// Whether every server has applied the command.
-    pub fn is_everywhere(&self, command: i64) -> bool {
+    pub(crate) fn is_everywhere(&self, command: i64) -> bool {
         self.places
             .get(&command)
             .is_some_and(|index| self.servers.iter().all(|it| it.applied >= *index))
     }
 
-    pub fn crash(&mut self, s: usize) {
+    pub(crate) fn crash(&mut self, s: usize) {
         let Server {
             highest_term,
             highest_applied,
@@ -81,7 +81,7 @@ impl Checker {
     }
 
     /// A server starts, and its service restores the snapshot that is stored. A program may have wrapped it in data of its own.
-    pub fn boot(&mut self, s: usize, stored: &[u8]) -> Checked {
+    pub(crate) fn boot(&mut self, s: usize, stored: &[u8]) -> Checked {
         self.servers[s].is_up = true;
         if stored.is_empty() || self.snapshots.is_empty() {
             return Ok(());
@@ -106,12 +106,12 @@ impl Checker {
     }
 
     /// A service gives these bytes, which are not empty, to `Snapshot`. All services have the same bytes for an index.
-    pub fn snapshot(&mut self, index: i64, bytes: Rc<[u8]>) {
+    pub(crate) fn snapshot(&mut self, index: i64, bytes: Rc<[u8]>) {
         self.snapshots.insert(index, bytes);
     }
 
     /// A service installs a snapshot from the apply channel.
-    pub fn install(&mut self, s: usize, index: i64, bytes: &[u8]) -> Checked {
+    pub(crate) fn install(&mut self, s: usize, index: i64, bytes: &[u8]) -> Checked {
         let server = &mut self.servers[s];
         let applied = server.applied;
         // Before the first snapshot the service takes none, and the course's tester ignores any that it is sent.
@@ -155,7 +155,7 @@ impl Checker {
     }
 
     /// A service receives a command.
-    pub fn apply(&mut self, s: usize, index: i64, command: Command) -> Checked {
+    pub(crate) fn apply(&mut self, s: usize, index: i64, command: Command) -> Checked {
         let ours = match command {
             Command::Number(number) if self.commands.contains_key(&number) => Some(number),
             _ => None,

@@ -30,7 +30,7 @@ pub(super) struct Api {
 }
 
 impl Api {
-    pub fn find(
+    pub(crate) fn find(
         package: &Package,
         outlines: &[Outline],
         others: &[SourceFile],
@@ -93,7 +93,11 @@ impl Api {
     }
 
     /// The statements that handle the `ApplyMsg` `m`.
-    pub fn receive(&self, skeleton: Skeleton, is_conditional: bool) -> Result<String, OpenError> {
+    pub(crate) fn receive(
+        &self,
+        skeleton: Skeleton,
+        is_conditional: bool,
+    ) -> Result<String, OpenError> {
         if self.fields.is_empty() {
             return Ok(String::new());
         }
@@ -120,7 +124,7 @@ impl Api {
         ))
     }
 
-    pub fn main(&self, directory: &str, receive: &str) -> String {
+    pub(crate) fn main(&self, directory: &str, receive: &str) -> String {
         let directory = if directory.is_empty() { "." } else { directory };
         let head = format!(
             "package main\nimport learner {:?}\nimport \"labrpc\"\n{}",

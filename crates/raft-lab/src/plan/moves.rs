@@ -63,7 +63,7 @@ pub(super) struct Planner {
 
 impl Planner {
     /// Adds a move, chosen by its weight.
-    pub fn add_one_of(&mut self, moves: &[(Move, u32)]) {
+    pub(crate) fn add_one_of(&mut self, moves: &[(Move, u32)]) {
         let mut ticket = self.rng.u32(..moves.iter().map(|it| it.1).sum::<u32>());
         for &(kind, weight) in moves {
             if ticket < weight {

@@ -35,28 +35,28 @@ impl Director {
         self.active.iter().any(|it| test(&it.fault.kind))
     }
 
-    pub fn has(&self, kind: &FaultKind) -> bool {
+    pub(crate) fn has(&self, kind: &FaultKind) -> bool {
         self.any(|it| it == kind)
     }
 
-    pub fn is_cut(&self, a: usize, b: usize) -> bool {
+    pub(crate) fn is_cut(&self, a: usize, b: usize) -> bool {
         self.any(|it| it.separates(a, b))
     }
 
-    pub fn is_paused(&self, s: usize) -> bool {
+    pub(crate) fn is_paused(&self, s: usize) -> bool {
         self.any(|it| matches!(it, FaultKind::Pause(paused) if *paused == s))
     }
 
-    pub fn is_crashed(&self, s: usize) -> bool {
+    pub(crate) fn is_crashed(&self, s: usize) -> bool {
         self.any(|it| matches!(it, FaultKind::Crash(servers) if servers.contains(&s)))
     }
 
-    pub fn awaits(&self, trigger: Trigger) -> bool {
+    pub(crate) fn awaits(&self, trigger: Trigger) -> bool {
         self.awaited == Some(trigger)
     }
 
     /// The fault that holds a request of this caller's, or a reply to it.
-    pub fn holder(&self, now: i64, caller: usize, is_reply: bool) -> Option<u32> {
+    pub(crate) fn holder(&self, now: i64, caller: usize, is_reply: bool) -> Option<u32> {
         let holds = |it: &&Active| match &it.fault.kind {
             FaultKind::HoldRequests(servers) => !is_reply && servers.contains(&caller),
             FaultKind::HoldReplies(servers) => is_reply && servers.contains(&caller),

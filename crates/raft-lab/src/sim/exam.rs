@@ -103,7 +103,7 @@ pub(super) struct Exam {
 }
 
 impl Exam {
-    pub fn new(script: Script) -> Exam {
+    pub(crate) fn new(script: Script) -> Exam {
         let steps = script.steps().into_iter().rev().collect();
         Exam {
             script,
@@ -116,15 +116,15 @@ impl Exam {
         }
     }
 
-    pub fn has_begun(&self) -> bool {
+    pub(crate) fn has_begun(&self) -> bool {
         self.since.is_some()
     }
 
-    pub fn is_survey(&self) -> bool {
+    pub(crate) fn is_survey(&self) -> bool {
         self.script == Script::Survey
     }
 
-    pub fn has_budgets(&self) -> bool {
+    pub(crate) fn has_budgets(&self) -> bool {
         matches!(
             self.script,
             Script::Of(Scenario::FirstElection | Scenario::Agreement)

@@ -95,7 +95,7 @@ pub(super) struct Network {
 }
 
 impl Network {
-    pub fn new(servers: usize) -> Network {
+    pub(crate) fn new(servers: usize) -> Network {
         Network {
             links: vec![vec![Link::default(); servers]; servers],
             serving: BTreeMap::new(),

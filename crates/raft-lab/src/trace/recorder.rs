@@ -25,7 +25,7 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    pub fn new(servers: usize, target: Option<Finding>) -> Recorder {
+    pub(crate) fn new(servers: usize, target: Option<Finding>) -> Recorder {
         let timeline = Timeline {
             start: Cluster::new(servers),
             events: VecDeque::new(),
@@ -40,7 +40,7 @@ impl Recorder {
         }
     }
 
-    pub fn push(&mut self, event: Event) {
+    pub(crate) fn push(&mut self, event: Event) {
         self.now.apply(&event);
         let mut cuts = None;
         match (&event.kind, event.server) {
@@ -84,7 +84,7 @@ impl Recorder {
     }
 
     /// Records a probe's result, if it is news.
-    pub fn state(&mut self, time: i64, s: usize, term: i64, is_leader: bool) {
+    pub(crate) fn state(&mut self, time: i64, s: usize, term: i64, is_leader: bool) {
         self.is_campaigning[s] &= !is_leader;
         let role = match (is_leader, self.is_campaigning[s]) {
             (true, _) => Role::Leader,
@@ -102,7 +102,7 @@ impl Recorder {
     }
 
     /// Records the fields of the `Raft` struct that have changed.
-    pub fn variables(&mut self, time: i64, s: usize, raft: Datum) {
+    pub(crate) fn variables(&mut self, time: i64, s: usize, raft: Datum) {
         let Datum::Struct(_, mut fields) = raft else {
             return;
         };
@@ -129,7 +129,7 @@ impl Recorder {
     }
 
     /// The trace, in which faults and messages tell when they really end.
-    pub fn finish(self, report: Report) -> Trace {
+    pub(crate) fn finish(self, report: Report) -> Trace {
         let Timeline {
             mut start,
             events,

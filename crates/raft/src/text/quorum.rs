@@ -36,7 +36,7 @@ impl fmt::Display for VoteResult {
 
 /// Formats a commit index, which is infinite for an empty majority.
 #[must_use]
-pub fn committed_index(index: Index) -> String {
+pub(crate) fn committed_index(index: Index) -> String {
     if index == INFINITY {
         "∞".to_owned()
     } else {

@@ -12,13 +12,13 @@ fn locate(offset: &[u8]) -> Result<(usize, u8), &'static str> {
     Ok((offset as usize / 8, 0x80 >> (offset % 8)))
 }
 
-pub fn get(call: &mut Call) -> CommandResult {
+pub(crate) fn get(call: &mut Call) -> CommandResult {
     let (at, mask) = locate(&call.words[2])?;
     let byte = call.text(&call.words[1])?.and_then(|text| text.get(at));
     Ok(Reply::flag(byte.is_some_and(|byte| byte & mask != 0)))
 }
 
-pub fn set(call: &mut Call) -> CommandResult {
+pub(crate) fn set(call: &mut Call) -> CommandResult {
     let (at, mask) = locate(&call.words[2])?;
     let bit = match &call.words[3][..] {
         b"0" => 0,
@@ -32,7 +32,7 @@ pub fn set(call: &mut Call) -> CommandResult {
     Ok(Reply::flag(was_set))
 }
 
-pub fn count(call: &mut Call) -> CommandResult {
+pub(crate) fn count(call: &mut Call) -> CommandResult {
     let Some(text) = call.text(&call.words[1])? else {
         return Ok(Reply::Integer(0));
     };

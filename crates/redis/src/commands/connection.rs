@@ -5,7 +5,7 @@ use crate::limits::{LIMIT, WAIT_DAYS_MAX};
 use crate::server::{DATABASES, Role, Server};
 use crate::{Bytes, Reply};
 
-pub fn ping(call: &mut Call) -> CommandResult {
+pub(crate) fn ping(call: &mut Call) -> CommandResult {
     match call.words {
         [_] => Ok(Reply::Status("PONG".to_string())),
         [_, text] => Ok(Reply::text(text)),
@@ -13,15 +13,15 @@ pub fn ping(call: &mut Call) -> CommandResult {
     }
 }
 
-pub fn echo(call: &mut Call) -> CommandResult {
+pub(crate) fn echo(call: &mut Call) -> CommandResult {
     Ok(Reply::text(&call.words[1]))
 }
 
-pub fn quit(_: &mut Call) -> CommandResult {
+pub(crate) fn quit(_: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn select(call: &mut Call) -> CommandResult {
+pub(crate) fn select(call: &mut Call) -> CommandResult {
     let number = usize::try_from(int(&call.words[1])?).ok();
     let number = number.filter(|number| *number < DATABASES);
     let number = number.ok_or("ERR DB index is out of range")?;
@@ -29,13 +29,13 @@ pub fn select(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn time(call: &mut Call) -> CommandResult {
+pub(crate) fn time(call: &mut Call) -> CommandResult {
     let now = call.server.now;
     let texts = [(now / 1000).to_string(), (now % 1000 * 1000).to_string()];
     Ok(Reply::list(texts.map(String::into_bytes)))
 }
 
-pub fn publish(call: &mut Call) -> CommandResult {
+pub(crate) fn publish(call: &mut Call) -> CommandResult {
     let (channel, message) = (&call.words[1], &call.words[2]);
     let sessions = call.server.sessions.values();
     let steps = sessions.map(|it| {
@@ -64,7 +64,7 @@ fn reply_per_channel(call: &mut Call, mut replies: Vec<Reply>) -> CommandResult 
     Ok(last)
 }
 
-pub fn subscribe(call: &mut Call) -> CommandResult {
+pub(crate) fn subscribe(call: &mut Call) -> CommandResult {
     let session = call.server.session(call.session);
     let channels = call.words[1..].iter().map(|channel| {
         session.channels.insert(channel.clone());
@@ -74,7 +74,7 @@ pub fn subscribe(call: &mut Call) -> CommandResult {
     reply_per_channel(call, replies)
 }
 
-pub fn unsubscribe(call: &mut Call) -> CommandResult {
+pub(crate) fn unsubscribe(call: &mut Call) -> CommandResult {
     let session = call.server.session(call.session);
     let named: Vec<Bytes> = match &call.words[1..] {
         [] => session.channels.iter().cloned().collect(),
@@ -93,7 +93,7 @@ pub fn unsubscribe(call: &mut Call) -> CommandResult {
 
 const HOST: &str = "127.0.0.1";
 
-pub fn role(call: &mut Call) -> CommandResult {
+pub(crate) fn role(call: &mut Call) -> CommandResult {
     let offset = call.server.offset as i64;
     Ok(Reply::List(match call.server.role {
         Role::Primary => {
@@ -119,7 +119,7 @@ pub fn role(call: &mut Call) -> CommandResult {
     }))
 }
 
-pub fn replicaof(call: &mut Call) -> CommandResult {
+pub(crate) fn replicaof(call: &mut Call) -> CommandResult {
     let (host, port) = (&call.words[1], &call.words[2]);
     let server = &mut *call.server;
     if super::is(host, "no") && super::is(port, "one") {
@@ -142,7 +142,7 @@ pub fn replicaof(call: &mut Call) -> CommandResult {
 }
 
 /// The number of replicas that have this client's writes. [`wait_duration`] determines how long the command blocks.
-pub fn wait(call: &mut Call) -> CommandResult {
+pub(crate) fn wait(call: &mut Call) -> CommandResult {
     if call.server.role != Role::Primary {
         return Err("ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.".to_string());
     }
@@ -164,7 +164,12 @@ pub fn wait(call: &mut Call) -> CommandResult {
 }
 
 /// How long a WAIT with this reply blocks, in milliseconds; `None` for forever.
-pub fn wait_duration(server: &Server, session: u64, words: &[Bytes], reply: &Reply) -> Option<i64> {
+pub(crate) fn wait_duration(
+    server: &Server,
+    session: u64,
+    words: &[Bytes],
+    reply: &Reply,
+) -> Option<i64> {
     let is_queued = server.sessions[&session].queue.is_some();
     let (Reply::Integer(have), false) = (reply, is_queued) else {
         return Some(0);

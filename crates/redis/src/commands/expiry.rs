@@ -6,7 +6,7 @@ use crate::number::integer;
 
 /// How an expiry time is given: in seconds or milliseconds, relative to now or to the Unix epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub(crate) enum Unit {
     Ex,
     Px,
     ExAt,
@@ -14,7 +14,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    pub fn of_option(word: &[u8]) -> Option<Unit> {
+    pub(crate) fn of_option(word: &[u8]) -> Option<Unit> {
         let names = [
             ("ex", Unit::Ex),
             ("px", Unit::Px),
@@ -37,13 +37,13 @@ impl Unit {
 }
 
 /// An expiry argument, as given.
-pub struct Expiry {
+pub(crate) struct Expiry {
     number: i64,
     unit: Unit,
 }
 
 impl Expiry {
-    pub fn read(number: &[u8], unit: Unit) -> Result<Expiry, String> {
+    pub(crate) fn read(number: &[u8], unit: Unit) -> Result<Expiry, String> {
         let number = integer(number).ok_or(NOT_AN_INTEGER)?;
         Ok(Expiry { number, unit })
     }
@@ -56,7 +56,7 @@ impl Expiry {
     }
 
     /// The expiry time for a command that sets a value. The number must be positive, and must not overflow.
-    pub fn of_value(&self, now: i64, name: &str) -> Result<i64, String> {
+    pub(crate) fn of_value(&self, now: i64, name: &str) -> Result<i64, String> {
         let at = self.at(now).filter(|_| self.number > 0);
         at.ok_or_else(|| invalid(name))
     }
@@ -67,7 +67,7 @@ fn invalid(name: &str) -> String {
 }
 
 /// EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT.
-pub fn expire(call: &mut Call) -> CommandResult {
+pub(crate) fn expire(call: &mut Call) -> CommandResult {
     let name = call.name();
     let unit = match name.as_str() {
         "expire" => Unit::Ex,
@@ -124,7 +124,7 @@ pub fn expire(call: &mut Call) -> CommandResult {
 }
 
 /// TTL, PTTL, EXPIRETIME, PEXPIRETIME. Seconds are rounded to the nearest.
-pub fn ttl(call: &mut Call) -> CommandResult {
+pub(crate) fn ttl(call: &mut Call) -> CommandResult {
     let name = call.name();
     let number = match call.entry(&call.words[1]).map(|entry| entry.until) {
         None => -2,
@@ -146,7 +146,7 @@ pub fn ttl(call: &mut Call) -> CommandResult {
     Ok(Reply::Integer(number))
 }
 
-pub fn persist(call: &mut Call) -> CommandResult {
+pub(crate) fn persist(call: &mut Call) -> CommandResult {
     let key = &call.words[1];
     let had = call.entry(key).is_some_and(|entry| entry.until.is_some());
     if had {
@@ -156,7 +156,7 @@ pub fn persist(call: &mut Call) -> CommandResult {
 }
 
 /// Parses a non-negative count.
-pub fn not_negative(word: &[u8]) -> Result<usize, String> {
+pub(crate) fn not_negative(word: &[u8]) -> Result<usize, String> {
     let number = integer(word).filter(|number| *number >= 0);
     let number = number.map(|number| usize::try_from(number).unwrap_or(usize::MAX));
     number.ok_or_else(|| "ERR value is out of range, must be positive".to_string())

@@ -53,7 +53,7 @@ impl Call<'_> {
 }
 
 /// HSET and HMSET.
-pub fn hset(call: &mut Call) -> CommandResult {
+pub(crate) fn hset(call: &mut Call) -> CommandResult {
     let name = call.name();
     if !call.words.len().is_multiple_of(2) {
         return Err(arity_error(&name));
@@ -71,7 +71,7 @@ pub fn hset(call: &mut Call) -> CommandResult {
     })
 }
 
-pub fn hsetnx(call: &mut Call) -> CommandResult {
+pub(crate) fn hsetnx(call: &mut Call) -> CommandResult {
     let [_, key, field, value] = call.words else {
         return Err(arity_error("hsetnx"));
     };
@@ -83,18 +83,18 @@ pub fn hsetnx(call: &mut Call) -> CommandResult {
     Ok(Reply::flag(is_free))
 }
 
-pub fn hget(call: &mut Call) -> CommandResult {
+pub(crate) fn hget(call: &mut Call) -> CommandResult {
     Ok(Reply::maybe(call.field(&call.words[1], &call.words[2])?))
 }
 
-pub fn hmget(call: &mut Call) -> CommandResult {
+pub(crate) fn hmget(call: &mut Call) -> CommandResult {
     let fields = call.words[2..].iter();
     let values = fields.map(|field| Ok(Reply::maybe(call.field(&call.words[1], field)?)));
     Ok(Reply::List(values.collect::<Result<_, String>>()?))
 }
 
 /// HGETALL, HKEYS, HVALS.
-pub fn all(call: &mut Call) -> CommandResult {
+pub(crate) fn all(call: &mut Call) -> CommandResult {
     let name = call.name();
     let fields = call
         .hash(&call.words[1])?
@@ -108,7 +108,7 @@ pub fn all(call: &mut Call) -> CommandResult {
     Ok(Reply::list(texts.cloned()))
 }
 
-pub fn hlen(call: &mut Call) -> CommandResult {
+pub(crate) fn hlen(call: &mut Call) -> CommandResult {
     Ok(Reply::count(
         call.hash(&call.words[1])?
             .and_then(Value::elements)
@@ -116,18 +116,18 @@ pub fn hlen(call: &mut Call) -> CommandResult {
     ))
 }
 
-pub fn hexists(call: &mut Call) -> CommandResult {
+pub(crate) fn hexists(call: &mut Call) -> CommandResult {
     Ok(Reply::flag(
         call.field(&call.words[1], &call.words[2])?.is_some(),
     ))
 }
 
-pub fn hstrlen(call: &mut Call) -> CommandResult {
+pub(crate) fn hstrlen(call: &mut Call) -> CommandResult {
     let value = call.field(&call.words[1], &call.words[2])?;
     Ok(Reply::count(value.map_or(0, |value| value.len())))
 }
 
-pub fn hdel(call: &mut Call) -> CommandResult {
+pub(crate) fn hdel(call: &mut Call) -> CommandResult {
     let key = &call.words[1];
     if call.hash(key)?.is_none() {
         return Ok(Reply::Integer(0));
@@ -150,7 +150,7 @@ pub fn hdel(call: &mut Call) -> CommandResult {
     Ok(Reply::count(removed))
 }
 
-pub fn hincrby(call: &mut Call) -> CommandResult {
+pub(crate) fn hincrby(call: &mut Call) -> CommandResult {
     let [_, key, field, by] = call.words else {
         return Err(arity_error("hincrby"));
     };
@@ -165,7 +165,7 @@ pub fn hincrby(call: &mut Call) -> CommandResult {
     Ok(Reply::Integer(after))
 }
 
-pub fn hincrbyfloat(call: &mut Call) -> CommandResult {
+pub(crate) fn hincrbyfloat(call: &mut Call) -> CommandResult {
     let [_, key, field, by] = call.words else {
         return Err(arity_error("hincrbyfloat"));
     };

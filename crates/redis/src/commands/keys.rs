@@ -8,20 +8,20 @@ use crate::server::DATABASES;
 use crate::{Bytes, Reply};
 
 /// DEL and UNLINK.
-pub fn del(call: &mut Call) -> CommandResult {
+pub(crate) fn del(call: &mut Call) -> CommandResult {
     let removed = call.words[1..].iter().filter(|key| call.remove(key));
     Ok(Reply::count(removed.count()))
 }
 
 /// EXISTS and TOUCH count a key as often as it is named.
-pub fn exists(call: &mut Call) -> CommandResult {
+pub(crate) fn exists(call: &mut Call) -> CommandResult {
     let there = call.words[1..]
         .iter()
         .filter(|key| call.entry(key).is_some());
     Ok(Reply::count(there.count()))
 }
 
-pub fn kind(call: &mut Call) -> CommandResult {
+pub(crate) fn kind(call: &mut Call) -> CommandResult {
     let entry = call.entry(&call.words[1]);
     let name = entry.map_or("none", |entry| entry.value.name());
     Ok(Reply::Status(name.to_string()))
@@ -40,12 +40,12 @@ impl Call<'_> {
     }
 }
 
-pub fn keys(call: &mut Call) -> CommandResult {
+pub(crate) fn keys(call: &mut Call) -> CommandResult {
     Ok(Reply::list(call.matching(&call.words[1])?))
 }
 
 /// SCAN, HSCAN, SSCAN and ZSCAN. COUNT is only a hint, so they return everything at once, with the cursor 0.
-pub fn scan(call: &mut Call) -> CommandResult {
+pub(crate) fn scan(call: &mut Call) -> CommandResult {
     let name = call.name();
     let words = &call.words[if name == "scan" { 1 } else { 2 }..];
     let cursor = String::from_utf8_lossy(&words[0]).parse::<i128>();
@@ -100,7 +100,7 @@ pub fn scan(call: &mut Call) -> CommandResult {
 }
 
 /// RENAME and RENAMENX. The key keeps its TTL.
-pub fn rename(call: &mut Call) -> CommandResult {
+pub(crate) fn rename(call: &mut Call) -> CommandResult {
     let (from, to) = (&call.words[1], &call.words[2]);
     call.entry(from).ok_or("ERR no such key")?;
     let only_if_free = call.name() == "renamenx";
@@ -121,7 +121,7 @@ pub fn rename(call: &mut Call) -> CommandResult {
     })
 }
 
-pub fn copy(call: &mut Call) -> CommandResult {
+pub(crate) fn copy(call: &mut Call) -> CommandResult {
     let (from, to) = (&call.words[1], &call.words[2]);
     let mut database = call.database;
     let mut replaces = false;
@@ -155,12 +155,12 @@ pub fn copy(call: &mut Call) -> CommandResult {
 }
 
 /// The count includes expired keys that have not been removed yet, as on a replica.
-pub fn dbsize(call: &mut Call) -> CommandResult {
+pub(crate) fn dbsize(call: &mut Call) -> CommandResult {
     Ok(Reply::count(call.server.entries(call.database).len()))
 }
 
 /// FLUSHDB and FLUSHALL.
-pub fn flush(call: &mut Call) -> CommandResult {
+pub(crate) fn flush(call: &mut Call) -> CommandResult {
     let is_known = |word: &Bytes| is(word, "async") || is(word, "sync");
     if call.words.len() > 2 || !call.words[1..].iter().all(is_known) {
         return Err(SYNTAX.to_string());

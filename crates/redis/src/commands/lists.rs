@@ -49,7 +49,7 @@ fn offset(index: &[u8], length: usize) -> Result<Option<usize>, String> {
 }
 
 /// LPUSH and RPUSH, and LPUSHX and RPUSHX, which need an existing list.
-pub fn push(call: &mut Call) -> CommandResult {
+pub(crate) fn push(call: &mut Call) -> CommandResult {
     let name = call.name();
     let key = &call.words[1];
     if name.ends_with('x') && call.elements(key)?.is_none() {
@@ -67,7 +67,7 @@ pub fn push(call: &mut Call) -> CommandResult {
 }
 
 /// LPOP and RPOP, with an optional count.
-pub fn pop(call: &mut Call) -> CommandResult {
+pub(crate) fn pop(call: &mut Call) -> CommandResult {
     let name = call.name();
     if call.words.len() > 3 {
         return Err(arity_error(&name));
@@ -100,12 +100,12 @@ pub fn pop(call: &mut Call) -> CommandResult {
     })
 }
 
-pub fn llen(call: &mut Call) -> CommandResult {
+pub(crate) fn llen(call: &mut Call) -> CommandResult {
     let elements = call.elements(&call.words[1])?;
     Ok(Reply::count(elements.map_or(0, |elements| elements.len())))
 }
 
-pub fn lrange(call: &mut Call) -> CommandResult {
+pub(crate) fn lrange(call: &mut Call) -> CommandResult {
     let (first, last) = (int(&call.words[2])?, int(&call.words[3])?);
     let list = call.elements(&call.words[1])?.into_iter();
     Ok(Reply::list(
@@ -114,7 +114,7 @@ pub fn lrange(call: &mut Call) -> CommandResult {
     ))
 }
 
-pub fn lindex(call: &mut Call) -> CommandResult {
+pub(crate) fn lindex(call: &mut Call) -> CommandResult {
     let Some(elements) = call.elements(&call.words[1])? else {
         return Ok(Reply::Nil);
     };
@@ -123,7 +123,7 @@ pub fn lindex(call: &mut Call) -> CommandResult {
 }
 
 /// Removes up to `count` occurrences of a value: from the head, from the tail if negative, or all if 0.
-pub fn lrem(call: &mut Call) -> CommandResult {
+pub(crate) fn lrem(call: &mut Call) -> CommandResult {
     let count = int(&call.words[2])?;
     let (key, value) = (&call.words[1], &call.words[3]);
     if call.searched(key, value)? == 0 {
@@ -144,7 +144,7 @@ pub fn lrem(call: &mut Call) -> CommandResult {
     Ok(Reply::Integer(doomed.end - doomed.start))
 }
 
-pub fn ltrim(call: &mut Call) -> CommandResult {
+pub(crate) fn ltrim(call: &mut Call) -> CommandResult {
     let (key, first, last) = (&call.words[1], int(&call.words[2])?, int(&call.words[3])?);
     if call.elements(key)?.is_some() {
         let list = call.list(key)?;
@@ -156,7 +156,7 @@ pub fn ltrim(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn lset(call: &mut Call) -> CommandResult {
+pub(crate) fn lset(call: &mut Call) -> CommandResult {
     let (key, value) = (&call.words[1], call.words[3].clone());
     let length = call.elements(key)?.ok_or("ERR no such key")?.len();
     let at = offset(&call.words[2], length)?.ok_or("ERR index out of range")?;
@@ -174,7 +174,7 @@ fn is_second(word: &[u8], choices: [&str; 2]) -> Result<bool, &'static str> {
         .ok_or(SYNTAX)
 }
 
-pub fn linsert(call: &mut Call) -> CommandResult {
+pub(crate) fn linsert(call: &mut Call) -> CommandResult {
     let (key, pivot, value) = (&call.words[1], &call.words[3], call.words[4].clone());
     let is_after = is_second(&call.words[2], ["before", "after"])?;
     let length = call.searched(key, pivot)?;
@@ -191,7 +191,7 @@ pub fn linsert(call: &mut Call) -> CommandResult {
 }
 
 /// LMOVE and RPOPLPUSH.
-pub fn lmove(call: &mut Call) -> CommandResult {
+pub(crate) fn lmove(call: &mut Call) -> CommandResult {
     let (from, to) = (&call.words[1], &call.words[2]);
     let (from_right, to_right) = match &call.words[3..] {
         [source, target] => (

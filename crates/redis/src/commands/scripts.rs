@@ -109,7 +109,7 @@ fn cached(call: &Call, sha: &[u8]) -> Option<Rc<[u8]>> {
 }
 
 /// EVAL, EVALSHA, EVAL_RO and EVALSHA_RO.
-pub fn eval(call: &mut Call) -> CommandResult {
+pub(crate) fn eval(call: &mut Call) -> CommandResult {
     const NO_SCRIPT: &str = "NOSCRIPT No matching script. Please use EVAL.";
     let (name, given) = (call.name(), &call.words[1]);
     let (keys, arguments) = parameters(call.words)?;
@@ -140,7 +140,7 @@ pub fn eval(call: &mut Call) -> CommandResult {
 }
 
 /// SCRIPT LOAD, EXISTS, FLUSH and KILL.
-pub fn script(call: &mut Call) -> CommandResult {
+pub(crate) fn script(call: &mut Call) -> CommandResult {
     let given = String::from_utf8_lossy(&call.words[1]);
     let subcommand = given.to_ascii_lowercase();
     match (subcommand.as_str(), &call.words[2..]) {

@@ -88,7 +88,7 @@ fn counted_keys<'w>(name: &str, words: &'w [Bytes]) -> Result<(&'w [Bytes], &'w 
 }
 
 /// SUNION, SINTER, SDIFF, ZUNION, ZINTER and ZDIFF, with their STORE and CARD forms.
-pub fn combine(call: &mut Call) -> CommandResult {
+pub(crate) fn combine(call: &mut Call) -> CommandResult {
     let name = call.name();
     let (stores, counts, is_sorted) = (
         name.ends_with("store"),

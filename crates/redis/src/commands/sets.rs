@@ -10,12 +10,15 @@ use crate::keyspace::Value;
 use crate::number::{general, integer};
 use crate::{Reply, SortedSet};
 
-pub fn score_reply(score: f64) -> Reply {
+pub(crate) fn score_reply(score: f64) -> Reply {
     Reply::text(general(score, 17))
 }
 
 /// Members, each followed by its score if asked for.
-pub fn listing(members: &mut dyn Iterator<Item = (&[u8], f64)>, with_scores: bool) -> Vec<Reply> {
+pub(crate) fn listing(
+    members: &mut dyn Iterator<Item = (&[u8], f64)>,
+    with_scores: bool,
+) -> Vec<Reply> {
     let mut replies = Vec::new();
     for (member, score) in members {
         replies.push(Reply::text(member));
@@ -25,7 +28,7 @@ pub fn listing(members: &mut dyn Iterator<Item = (&[u8], f64)>, with_scores: boo
 }
 
 /// The members of a set. Redis lists integers in ascending order, and others in no particular one.
-pub fn members(set: &SortedSet) -> Vec<Reply> {
+pub(crate) fn members(set: &SortedSet) -> Vec<Reply> {
     let numbers: Option<Vec<i64>> = set.iter().map(|it| integer(it.0)).collect();
     match numbers {
         Some(mut numbers) => {
@@ -95,7 +98,7 @@ impl Call<'_> {
     }
 }
 
-pub fn add(call: &mut Call) -> CommandResult {
+pub(crate) fn add(call: &mut Call) -> CommandResult {
     let (key, members) = (&call.words[1], &call.words[2..]);
     let set = call.set_mut(key, members.len())?;
     let added = members
@@ -109,7 +112,7 @@ pub fn add(call: &mut Call) -> CommandResult {
 }
 
 /// SREM and ZREM.
-pub fn remove(call: &mut Call) -> CommandResult {
+pub(crate) fn remove(call: &mut Call) -> CommandResult {
     let (key, members) = (&call.words[1], &call.words[2..]);
     if call.set(key)?.is_none() {
         return Ok(Reply::Integer(0));
@@ -123,20 +126,20 @@ pub fn remove(call: &mut Call) -> CommandResult {
 }
 
 /// SCARD and ZCARD.
-pub fn cardinality(call: &mut Call) -> CommandResult {
+pub(crate) fn cardinality(call: &mut Call) -> CommandResult {
     Ok(Reply::count(
         call.set(&call.words[1])?.map_or(0, SortedSet::len),
     ))
 }
 
-pub fn all(call: &mut Call) -> CommandResult {
+pub(crate) fn all(call: &mut Call) -> CommandResult {
     Ok(Reply::List(
         call.set(&call.words[1])?.map(members).unwrap_or_default(),
     ))
 }
 
 /// SISMEMBER, SMISMEMBER, ZSCORE and ZMSCORE.
-pub fn look_up(call: &mut Call) -> CommandResult {
+pub(crate) fn look_up(call: &mut Call) -> CommandResult {
     let mut replies = Vec::new();
     for member in &call.words[2..] {
         let score = call.score(&call.words[1], member)?;
@@ -152,7 +155,7 @@ pub fn look_up(call: &mut Call) -> CommandResult {
     })
 }
 
-pub fn transfer(call: &mut Call) -> CommandResult {
+pub(crate) fn transfer(call: &mut Call) -> CommandResult {
     let (from, to, member) = (&call.words[1], &call.words[2], &call.words[3]);
     if call.set(from)?.is_none() {
         return Ok(Reply::Integer(0));
@@ -168,7 +171,7 @@ pub fn transfer(call: &mut Call) -> CommandResult {
     Ok(Reply::flag(is_member))
 }
 
-pub fn pop(call: &mut Call) -> CommandResult {
+pub(crate) fn pop(call: &mut Call) -> CommandResult {
     let count = match &call.words[2..] {
         [] => None,
         [count] => Some(not_negative(count)?),
@@ -190,7 +193,7 @@ pub fn pop(call: &mut Call) -> CommandResult {
 }
 
 /// SRANDMEMBER and ZRANDMEMBER. A negative count allows repeats.
-pub fn random(call: &mut Call) -> CommandResult {
+pub(crate) fn random(call: &mut Call) -> CommandResult {
     if !call.is_sorted() && call.words.len() > 3 {
         return Err(SYNTAX.to_string());
     }

@@ -12,14 +12,14 @@ use crate::number::strtod;
 use crate::{Bytes, Reply, SortedSet};
 
 /// A score: any number or infinity, but no NaN and nothing that overflows.
-pub fn score(word: &[u8]) -> Result<f64, String> {
+pub(crate) fn score(word: &[u8]) -> Result<f64, String> {
     let is_spelled_out = !word.iter().any(u8::is_ascii_digit);
     let score = strtod(word).filter(|it| it.is_finite() || it.is_infinite() && is_spelled_out);
     score.ok_or_else(|| NOT_A_FLOAT.to_string())
 }
 
 /// ZADD and ZINCRBY.
-pub fn add(call: &mut Call) -> CommandResult {
+pub(crate) fn add(call: &mut Call) -> CommandResult {
     const FLAGS: [&str; 6] = ["nx", "xx", "gt", "lt", "ch", "incr"];
     let (key, words) = (&call.words[1], &call.words[2..]);
     let flags = words
@@ -85,7 +85,7 @@ pub fn add(call: &mut Call) -> CommandResult {
 }
 
 /// ZRANK and ZREVRANK.
-pub fn rank(call: &mut Call) -> CommandResult {
+pub(crate) fn rank(call: &mut Call) -> CommandResult {
     let rank = call.set(&call.words[1])?.and_then(|set| {
         let rank = set.rank(&call.words[2])?;
         Some(if call.name() == "zrank" {
@@ -98,7 +98,7 @@ pub fn rank(call: &mut Call) -> CommandResult {
 }
 
 /// ZPOPMIN and ZPOPMAX.
-pub fn pop(call: &mut Call) -> CommandResult {
+pub(crate) fn pop(call: &mut Call) -> CommandResult {
     let count = match &call.words[2..] {
         [] => 1,
         [count] => not_negative(count)?,
@@ -222,21 +222,21 @@ impl Call<'_> {
 }
 
 /// ZCOUNT and ZLEXCOUNT.
-pub fn count(call: &mut Call) -> CommandResult {
+pub(crate) fn count(call: &mut Call) -> CommandResult {
     Ok(Reply::count(
         call.ranks(&call.words[1..], call.by(), false)?.len(),
     ))
 }
 
 /// ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX.
-pub fn remove_range(call: &mut Call) -> CommandResult {
+pub(crate) fn remove_range(call: &mut Call) -> CommandResult {
     let ranks = call.ranks(&call.words[1..], call.by(), false)?;
     call.remove_ranks(&call.words[1], ranks.clone())?;
     Ok(Reply::count(ranks.len()))
 }
 
 /// ZRANGE, ZRANGESTORE, and the older commands that have an option of ZRANGE in their name.
-pub fn select(call: &mut Call) -> CommandResult {
+pub(crate) fn select(call: &mut Call) -> CommandResult {
     let name = call.name();
     let stores = name == "zrangestore";
     let is_general = stores || name == "zrange";

@@ -8,7 +8,7 @@ use crate::keyspace::Value;
 use crate::number::{float, integer, sum};
 use crate::{Bytes, Reply};
 
-pub fn get(call: &mut Call) -> CommandResult {
+pub(crate) fn get(call: &mut Call) -> CommandResult {
     Ok(Reply::maybe(call.text(&call.words[1])?.cloned()))
 }
 
@@ -65,7 +65,7 @@ impl Options {
     }
 }
 
-pub fn set(call: &mut Call) -> CommandResult {
+pub(crate) fn set(call: &mut Call) -> CommandResult {
     let words = call.words;
     let options = Options::read(&words[3..], true)?;
     let until = options.until(call.server.now, "set")?;
@@ -88,7 +88,7 @@ pub fn set(call: &mut Call) -> CommandResult {
     Ok(before)
 }
 
-pub fn setnx(call: &mut Call) -> CommandResult {
+pub(crate) fn setnx(call: &mut Call) -> CommandResult {
     let is_free = call.entry(&call.words[1]).is_none();
     if is_free {
         call.put(&call.words[1], Value::Text(call.words[2].clone()), None);
@@ -98,7 +98,7 @@ pub fn setnx(call: &mut Call) -> CommandResult {
 }
 
 /// SETEX and PSETEX.
-pub fn setex(call: &mut Call) -> CommandResult {
+pub(crate) fn setex(call: &mut Call) -> CommandResult {
     let name = call.name();
     let unit = if name == "setex" { Unit::Ex } else { Unit::Px };
     let until = Expiry::read(&call.words[2], unit)?.of_value(call.server.now, &name)?;
@@ -110,19 +110,19 @@ pub fn setex(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn getset(call: &mut Call) -> CommandResult {
+pub(crate) fn getset(call: &mut Call) -> CommandResult {
     let before = Reply::maybe(call.text(&call.words[1])?.cloned());
     call.put(&call.words[1], Value::Text(call.words[2].clone()), None);
     Ok(before)
 }
 
-pub fn getdel(call: &mut Call) -> CommandResult {
+pub(crate) fn getdel(call: &mut Call) -> CommandResult {
     let before = Reply::maybe(call.text(&call.words[1])?.cloned());
     call.remove(&call.words[1]);
     Ok(before)
 }
 
-pub fn getex(call: &mut Call) -> CommandResult {
+pub(crate) fn getex(call: &mut Call) -> CommandResult {
     let key = &call.words[1];
     let options = Options::read(&call.words[2..], false)?;
     let Some(text) = call.text(key)?.cloned() else {
@@ -143,7 +143,7 @@ pub fn getex(call: &mut Call) -> CommandResult {
     Ok(Reply::Text(text))
 }
 
-pub fn mget(call: &mut Call) -> CommandResult {
+pub(crate) fn mget(call: &mut Call) -> CommandResult {
     let mut replies = Vec::new();
     for key in &call.words[1..] {
         let reply = Reply::maybe(call.text(key).ok().flatten().cloned());
@@ -153,7 +153,7 @@ pub fn mget(call: &mut Call) -> CommandResult {
     Ok(Reply::List(replies))
 }
 
-pub fn mset(call: &mut Call) -> CommandResult {
+pub(crate) fn mset(call: &mut Call) -> CommandResult {
     if call.words.len().is_multiple_of(2) {
         return Err(arity_error("mset"));
     }
@@ -164,7 +164,7 @@ pub fn mset(call: &mut Call) -> CommandResult {
 }
 
 /// Sets all the keys, or none if any of them exists.
-pub fn msetnx(call: &mut Call) -> CommandResult {
+pub(crate) fn msetnx(call: &mut Call) -> CommandResult {
     if call.words.len().is_multiple_of(2) {
         return Err(arity_error("msetnx"));
     }
@@ -176,7 +176,7 @@ pub fn msetnx(call: &mut Call) -> CommandResult {
     Ok(Reply::Integer(1))
 }
 
-pub fn append(call: &mut Call) -> CommandResult {
+pub(crate) fn append(call: &mut Call) -> CommandResult {
     let length = call.text(&call.words[1])?.map_or(0, Vec::len);
     overwrite(call, length, &call.words[2])
 }
@@ -191,18 +191,18 @@ fn overwrite(call: &mut Call, offset: usize, new: &[u8]) -> CommandResult {
     Ok(Reply::count(length))
 }
 
-pub fn strlen(call: &mut Call) -> CommandResult {
+pub(crate) fn strlen(call: &mut Call) -> CommandResult {
     Ok(Reply::count(call.text(&call.words[1])?.map_or(0, Vec::len)))
 }
 
-pub fn getrange(call: &mut Call) -> CommandResult {
+pub(crate) fn getrange(call: &mut Call) -> CommandResult {
     let (first, last) = (int(&call.words[2])?, int(&call.words[3])?);
     let text = call.text(&call.words[1])?.map_or(&[][..], Vec::as_slice);
     Ok(Reply::text(&text[inclusive_range(first, last, text.len())]))
 }
 
 /// A range of a string. An end before the start of the string is its first byte, unless the range is backwards.
-pub fn inclusive_range(first: i64, last: i64, length: usize) -> std::ops::Range<usize> {
+pub(crate) fn inclusive_range(first: i64, last: i64, length: usize) -> std::ops::Range<usize> {
     let is_backwards = first < 0 && first > last;
     let is_before = last < -(length as i64);
     range(
@@ -215,7 +215,7 @@ pub fn inclusive_range(first: i64, last: i64, length: usize) -> std::ops::Range<
 /// The longest string of a real server.
 const PROTO_MAX_BULK_LEN: i64 = 512 * 1024 * 1024;
 
-pub fn setrange(call: &mut Call) -> CommandResult {
+pub(crate) fn setrange(call: &mut Call) -> CommandResult {
     let offset = int(&call.words[2])?;
     if offset < 0 {
         return Err("ERR offset is out of range".to_string());
@@ -233,7 +233,7 @@ pub fn setrange(call: &mut Call) -> CommandResult {
 }
 
 /// INCR, DECR, INCRBY, DECRBY.
-pub fn incr(call: &mut Call) -> CommandResult {
+pub(crate) fn incr(call: &mut Call) -> CommandResult {
     let by = match call.name().as_str() {
         "incr" => 1,
         "decr" => -1,
@@ -252,7 +252,7 @@ pub fn incr(call: &mut Call) -> CommandResult {
     Ok(Reply::Integer(after))
 }
 
-pub fn incrbyfloat(call: &mut Call) -> CommandResult {
+pub(crate) fn incrbyfloat(call: &mut Call) -> CommandResult {
     let before = call.text(&call.words[1])?.cloned();
     let before = before.unwrap_or_else(|| b"0".to_vec());
     call.spend(200 + 20 * (before.len() + call.words[2].len()))?;

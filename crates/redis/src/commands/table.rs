@@ -198,14 +198,14 @@ const MISSING: &str = "acl asking auth bgrewriteaof bgsave bitfield bitfield_ro 
     delex digest hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime hpttl hsetex httl \
     msetex waitaof";
 
-pub fn find(name: &[u8]) -> Option<&'static Spec> {
+pub(crate) fn find(name: &[u8]) -> Option<&'static Spec> {
     SPECS
         .iter()
         .find(|spec| name.eq_ignore_ascii_case(spec.name.as_bytes()))
 }
 
 /// Whether Redis has a command that this engine lacks.
-pub fn is_missing(name: &[u8]) -> bool {
+pub(crate) fn is_missing(name: &[u8]) -> bool {
     MISSING.split(' ').any(|missing| super::is(name, missing))
 }
 

@@ -3,7 +3,7 @@
 use super::{Call, CommandResult, find};
 use crate::Reply;
 
-pub fn multi(call: &mut Call) -> CommandResult {
+pub(crate) fn multi(call: &mut Call) -> CommandResult {
     let session = call.server.session(call.session);
     if session.queue.is_some() {
         return Err("ERR MULTI calls can not be nested".to_string());
@@ -13,7 +13,7 @@ pub fn multi(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn exec(call: &mut Call) -> CommandResult {
+pub(crate) fn exec(call: &mut Call) -> CommandResult {
     let Some(queue) = call.server.session(call.session).queue.take() else {
         return Err("ERR EXEC without MULTI".to_string());
     };
@@ -33,7 +33,7 @@ pub fn exec(call: &mut Call) -> CommandResult {
     Ok(Reply::List(replies.collect()))
 }
 
-pub fn discard(call: &mut Call) -> CommandResult {
+pub(crate) fn discard(call: &mut Call) -> CommandResult {
     let session = call.server.session(call.session);
     if session.queue.take().is_none() {
         return Err("ERR DISCARD without MULTI".to_string());
@@ -42,7 +42,7 @@ pub fn discard(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn watch(call: &mut Call) -> CommandResult {
+pub(crate) fn watch(call: &mut Call) -> CommandResult {
     if call.server.session(call.session).queue.is_some() {
         return Err("ERR WATCH inside MULTI is not allowed".to_string());
     }
@@ -52,7 +52,7 @@ pub fn watch(call: &mut Call) -> CommandResult {
     Ok(Reply::ok())
 }
 
-pub fn unwatch(call: &mut Call) -> CommandResult {
+pub(crate) fn unwatch(call: &mut Call) -> CommandResult {
     call.server.session(call.session).watched.clear();
     Ok(Reply::ok())
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::value::Value;
 
 #[derive(Clone, Copy, Debug)]
-pub enum Op {
+pub(crate) enum Op {
     Constant(usize),
     Varargs,
     /// Instantiates a nested function.
@@ -65,7 +65,7 @@ pub enum Op {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum Arithmetic {
+pub(crate) enum Arithmetic {
     Add,
     Subtract,
     Multiply,
@@ -75,18 +75,18 @@ pub enum Arithmetic {
 }
 
 /// How an error names an operand, if it can: `local` and `n`.
-pub type Name = Option<(&'static str, Rc<str>)>;
+pub(crate) type Name = Option<(&'static str, Rc<str>)>;
 
 /// Where a closure finds an upvalue in the function that creates it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Variable {
+pub(crate) enum Variable {
     Local(usize),
     Upvalue(usize),
 }
 
 /// A compiled function.
 #[derive(Debug, Default)]
-pub struct Prototype {
+pub(crate) struct Prototype {
     pub code: Vec<Op>,
     /// The source line of each instruction.
     pub lines: Vec<u32>,

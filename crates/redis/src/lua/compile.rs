@@ -17,7 +17,7 @@ const UPVALUES_MAX: usize = 60;
 type CompileResult<T = ()> = Result<T, String>;
 
 /// Compiles a script.
-pub fn compile(source: &[u8]) -> CompileResult<Rc<Prototype>> {
+pub(crate) fn compile(source: &[u8]) -> CompileResult<Rc<Prototype>> {
     let mut compiler = Compiler {
         tokens: tokens(source),
         at: 0,

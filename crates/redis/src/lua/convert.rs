@@ -6,7 +6,7 @@ use crate::Reply;
 use crate::limits::{LIMIT, TABLE_DEPTH_MAX};
 use crate::number::general;
 
-pub fn from_reply(machine: &mut Machine, reply: Reply) -> LuaResult<Value> {
+pub(crate) fn from_reply(machine: &mut Machine, reply: Reply) -> LuaResult<Value> {
     Ok(match reply {
         Reply::Integer(number) => Value::Number(number as f64),
         Reply::Text(text) => machine.new_text(&text)?,
@@ -27,14 +27,14 @@ fn one_line(text: &[u8]) -> String {
 }
 
 /// Redis trims line ends from an error, but keeps spaces.
-pub fn without_final_newlines(mut text: &[u8]) -> &[u8] {
+pub(crate) fn without_final_newlines(mut text: &[u8]) -> &[u8] {
     while let [rest @ .., b'\r' | b'\n'] = text {
         text = rest;
     }
     text
 }
 
-pub fn to_reply(machine: &Machine, value: &Value, depth: usize) -> LuaResult<Reply> {
+pub(crate) fn to_reply(machine: &Machine, value: &Value, depth: usize) -> LuaResult<Reply> {
     machine.meter.allocate(64 + value.bytes());
     machine.spend(1)?;
     Ok(match value {
@@ -88,7 +88,7 @@ fn table_to_reply(machine: &Machine, table: usize, depth: usize) -> LuaResult<Re
 }
 
 /// The error reply for an error that ended a script.
-pub fn to_message(machine: &Machine, error: &Error) -> String {
+pub(crate) fn to_message(machine: &Machine, error: &Error) -> String {
     match &error.value {
         Value::Table(table) => match machine.field(*table, "err") {
             Value::Text(text) => one_line(&text),

@@ -3,7 +3,7 @@
 use crate::Bytes;
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Token {
+pub(crate) enum Token {
     Name(String),
     Number(f64),
     Text(Bytes),
@@ -18,7 +18,7 @@ pub enum Token {
 
 /// A token with its line and source text.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lexeme {
+pub(crate) struct Lexeme {
     pub token: Token,
     pub line: u32,
     pub shown: String,
@@ -36,11 +36,11 @@ const SYMBOLS: [&str; 26] = [
 ];
 
 /// Formats a syntax error as Lua does: `user_script:1: unexpected symbol near '<eof>'`.
-pub fn syntax_error(line: u32, message: &str, near: &str) -> String {
+pub(crate) fn syntax_error(line: u32, message: &str, near: &str) -> String {
     format!("user_script:{line}: {message} near '{near}'")
 }
 
-pub fn tokens(text: &[u8]) -> Vec<Lexeme> {
+pub(crate) fn tokens(text: &[u8]) -> Vec<Lexeme> {
     let mut lexer = Lexer {
         text,
         at: 0,

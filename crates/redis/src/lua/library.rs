@@ -16,14 +16,14 @@ mod string;
 mod table;
 
 /// The tables that exist before all others.
-pub const GLOBALS: usize = 0;
-pub const STRING_METATABLE: usize = 1;
+pub(crate) const GLOBALS: usize = 0;
+pub(crate) const STRING_METATABLE: usize = 1;
 
 /// The most values that a library function returns, as in Lua.
 const RESULTS_MAX: i64 = 7990;
 
 type Results = LuaResult<Vec<Value>>;
-pub type Function = fn(&mut Call) -> Results;
+pub(crate) type Function = fn(&mut Call) -> Results;
 
 /// The functions, grouped by library. A name without a dot is a global; those that begin with `(` have no variable.
 const LIBRARIES: [&[(&str, Function)]; 8] = [
@@ -75,13 +75,13 @@ fn refuse(call: &mut Call) -> Results {
 const INDEX_BITS: usize = 8;
 
 /// A library function and its name.
-pub fn native(index: usize) -> (Function, &'static str) {
+pub(crate) fn native(index: usize) -> (Function, &'static str) {
     let (name, function) = LIBRARIES[index >> INDEX_BITS][index % (1 << INDEX_BITS)];
     (function, name)
 }
 
 /// Creates the globals in a new machine.
-pub fn open(machine: &mut Machine, keys: &[Bytes], arguments: &[Bytes]) {
+pub(crate) fn open(machine: &mut Machine, keys: &[Bytes], arguments: &[Bytes]) {
     assert_eq!(machine.new_table(0, 64), GLOBALS);
     assert_eq!(machine.new_table(0, 1), STRING_METATABLE);
     for (library, functions) in LIBRARIES.into_iter().enumerate() {
@@ -127,7 +127,7 @@ fn define(machine: &mut Machine, path: &str, value: Value) {
 }
 
 /// A call of a library function. Arguments are counted from 0.
-pub struct Call<'m, 'h> {
+pub(crate) struct Call<'m, 'h> {
     pub machine: &'m mut Machine<'h>,
     pub values: Vec<Value>,
     pub name: &'static str,

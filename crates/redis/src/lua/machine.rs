@@ -20,7 +20,7 @@ const STACK_MAX: usize = 500_000;
 
 /// A Lua error.
 #[derive(Debug)]
-pub struct Error {
+pub(crate) struct Error {
     pub value: Value,
     /// The line that was running; 0 once the script has returned.
     pub line: u32,
@@ -28,10 +28,10 @@ pub struct Error {
     pub is_fatal: bool,
 }
 
-pub type LuaResult<T = ()> = Result<T, Box<Error>>;
+pub(crate) type LuaResult<T = ()> = Result<T, Box<Error>>;
 
 /// A function with state.
-pub enum Closure {
+pub(crate) enum Closure {
     /// Its upvalues are indices into [`Machine::upvalues`].
     Lua(Rc<Prototype>, Vec<usize>),
     /// A library function that is always called with one table, which holds its state.
@@ -57,7 +57,7 @@ struct Frame {
     has_caller: bool,
 }
 
-pub struct Machine<'h> {
+pub(crate) struct Machine<'h> {
     pub host: &'h mut dyn Host,
     pub meter: Meter,
     pub tables: Vec<Table>,
@@ -71,7 +71,7 @@ pub struct Machine<'h> {
 }
 
 /// Runs a script. An error is its message, and its line or 0.
-pub fn run(
+pub(crate) fn run(
     script: &Rc<Prototype>,
     keys: &[Bytes],
     arguments: &[Bytes],
@@ -100,7 +100,7 @@ pub fn run(
 /// Errors and budgets.
 impl Machine<'_> {
     /// The current line of the function at a call level: 1 is the running one, and 2 its caller.
-    pub fn line(&self, level: usize) -> Option<u32> {
+    pub(crate) fn line(&self, level: usize) -> Option<u32> {
         let frames = &self.frames[self.frames.len().checked_sub(level)?..];
         let (frame, callees) = frames.split_first()?;
         let line = frame.prototype.lines[frame.next.saturating_sub(1)];
@@ -111,12 +111,12 @@ impl Machine<'_> {
     }
 
     /// The name of an operand of the running instruction.
-    pub fn operand_name(&self, operand: usize) -> Name {
+    pub(crate) fn operand_name(&self, operand: usize) -> Name {
         let frame = self.frames.last()?;
         frame.prototype.names.get(&frame.next.checked_sub(1)?)?[operand].clone()
     }
 
-    pub fn raise(&self, value: Value) -> Box<Error> {
+    pub(crate) fn raise(&self, value: Value) -> Box<Error> {
         self.meter.spend(40);
         Box::new(Error {
             value,
@@ -126,7 +126,7 @@ impl Machine<'_> {
     }
 
     /// An error whose message begins with the line of a level, if that has one.
-    pub fn error_at(&self, level: usize, message: &[u8]) -> Box<Error> {
+    pub(crate) fn error_at(&self, level: usize, message: &[u8]) -> Box<Error> {
         let position = self.line(level).map(|line| format!("user_script:{line}: "));
         self.meter.allocate(message.len());
         self.raise(Value::text(
@@ -134,11 +134,11 @@ impl Machine<'_> {
         ))
     }
 
-    pub fn error(&self, message: &str) -> Box<Error> {
+    pub(crate) fn error(&self, message: &str) -> Box<Error> {
         self.error_at(1, message.as_bytes())
     }
 
-    pub fn fatal(&self, message: &str) -> Box<Error> {
+    pub(crate) fn fatal(&self, message: &str) -> Box<Error> {
         let mut error = self.raise(Value::text(message));
         error.is_fatal = true;
         error
@@ -146,7 +146,7 @@ impl Machine<'_> {
 
     /// Charges steps, and fails if a budget is exhausted.
     #[inline]
-    pub fn spend(&self, steps: usize) -> LuaResult {
+    pub(crate) fn spend(&self, steps: usize) -> LuaResult {
         self.meter.spend(steps);
         match self.meter.steps.get() < 0 || self.meter.bytes.get() > SCRIPT_BYTES_MAX {
             true => Err(self.exhausted()),
@@ -163,7 +163,7 @@ impl Machine<'_> {
     }
 
     /// Fails if a string of this length would be too long.
-    pub fn check_length(&self, length: usize) -> LuaResult {
+    pub(crate) fn check_length(&self, length: usize) -> LuaResult {
         match length > STRING_BYTES_MAX {
             true => Err(self.fatal(&limits::too_large("a string", STRING_BYTES_MAX))),
             false => self.spend(1),
@@ -173,49 +173,49 @@ impl Machine<'_> {
 
 /// Allocation and raw table access.
 impl Machine<'_> {
-    pub fn new_text(&self, text: &[u8]) -> LuaResult<Value> {
+    pub(crate) fn new_text(&self, text: &[u8]) -> LuaResult<Value> {
         self.meter.allocate(32 + text.len());
         self.check_length(text.len())?;
         Ok(Value::text(text))
     }
 
-    pub fn new_table(&mut self, slots: usize, entries: usize) -> usize {
+    pub(crate) fn new_table(&mut self, slots: usize, entries: usize) -> usize {
         self.tables.push(Table::new(slots, entries, &self.meter));
         self.tables.len() - 1
     }
 
-    pub fn new_list(&mut self, values: Vec<Value>) -> usize {
+    pub(crate) fn new_list(&mut self, values: Vec<Value>) -> usize {
         let table = self.new_table(0, 0);
         self.tables[table].fill(values, &self.meter);
         table
     }
 
     /// A table with one field.
-    pub fn new_record(&mut self, name: &str, value: Value) -> Value {
+    pub(crate) fn new_record(&mut self, name: &str, value: Value) -> Value {
         let table = self.new_table(0, 1);
         self.tables[table].set(Value::text(name), value, &self.meter);
         Value::Table(table)
     }
 
-    pub fn get(&self, table: usize, key: &Value) -> Value {
+    pub(crate) fn get(&self, table: usize, key: &Value) -> Value {
         self.tables[table].get(key, &self.meter)
     }
 
-    pub fn element(&self, table: usize, index: i64) -> Value {
+    pub(crate) fn element(&self, table: usize, index: i64) -> Value {
         self.get(table, &Value::Number(index as f64))
     }
 
-    pub fn field(&self, table: usize, name: &str) -> Value {
+    pub(crate) fn field(&self, table: usize, name: &str) -> Value {
         self.meter.spend(4);
         self.get(table, &Value::text(name))
     }
 
-    pub fn length(&self, table: usize) -> i64 {
+    pub(crate) fn length(&self, table: usize) -> i64 {
         self.tables[table].len(&self.meter) as i64
     }
 
     /// `rawset`
-    pub fn set(&mut self, table: usize, key: Value, value: Value) -> LuaResult {
+    pub(crate) fn set(&mut self, table: usize, key: Value, value: Value) -> LuaResult {
         match key {
             _ if self.tables[table].is_readonly => Err(self.raise(Value::text(READONLY))),
             Value::Nil => Err(self.error("table index is nil")),
@@ -228,7 +228,7 @@ impl Machine<'_> {
     }
 
     /// Coerces a string to a number, and charges for it.
-    pub fn to_number(&self, value: &Value) -> Option<f64> {
+    pub(crate) fn to_number(&self, value: &Value) -> Option<f64> {
         if let Value::Text(text) = value {
             self.meter.spend(4 + text.len() / 2);
         }
@@ -236,12 +236,12 @@ impl Machine<'_> {
     }
 
     /// Coerces a number to a string, and charges for it.
-    pub fn to_text(&self, value: &Value) -> Option<Rc<[u8]>> {
+    pub(crate) fn to_text(&self, value: &Value) -> Option<Rc<[u8]>> {
         self.charge_formatting(value);
         value.to_text()
     }
 
-    pub fn charge_formatting(&self, value: &Value) {
+    pub(crate) fn charge_formatting(&self, value: &Value) {
         if let Value::Number(number) = value {
             let is_small_integer = number.fract() == 0.0 && number.abs() < 1e14;
             self.meter.spend(if is_small_integer { 8 } else { 100 });
@@ -249,12 +249,12 @@ impl Machine<'_> {
     }
 }
 
-pub const READONLY: &str = "Attempt to modify a readonly table";
+pub(crate) const READONLY: &str = "Attempt to modify a readonly table";
 
 /// Calls.
 impl Machine<'_> {
     /// Calls a function from Rust. After an error, the stack is as it was before the call.
-    pub fn call(&mut self, function: Value, arguments: Vec<Value>) -> LuaResult<Vec<Value>> {
+    pub(crate) fn call(&mut self, function: Value, arguments: Vec<Value>) -> LuaResult<Vec<Value>> {
         if self.nesting == NESTING_MAX {
             return Err(self.raise(Value::text("C stack overflow")));
         }
@@ -271,7 +271,11 @@ impl Machine<'_> {
         done.map(|()| results)
     }
 
-    pub fn call_for_one(&mut self, function: Value, arguments: Vec<Value>) -> LuaResult<Value> {
+    pub(crate) fn call_for_one(
+        &mut self,
+        function: Value,
+        arguments: Vec<Value>,
+    ) -> LuaResult<Value> {
         Ok(self
             .call(function, arguments)?
             .into_iter()

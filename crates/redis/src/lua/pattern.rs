@@ -10,7 +10,7 @@ const CAPTURES_MAX: usize = 32;
 const DEPTH_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
-pub enum Capture {
+pub(crate) enum Capture {
     Open(usize),
     Text(Range<usize>),
     /// `()`
@@ -20,7 +20,7 @@ pub enum Capture {
 /// The end of a match, if there is one, or an error in the pattern.
 type MatchResult = Result<Option<usize>, &'static str>;
 
-pub struct Matcher<'a> {
+pub(crate) struct Matcher<'a> {
     pub subject: &'a [u8],
     pub captures: Vec<Capture>,
     pub meter: &'a Meter,
@@ -28,7 +28,7 @@ pub struct Matcher<'a> {
 
 impl Matcher<'_> {
     /// Matches a pattern at a position. Fails once the steps are used up, so check the budget before reporting an error.
-    pub fn matches(&mut self, at: usize, pattern: &[u8], depth: usize) -> MatchResult {
+    pub(crate) fn matches(&mut self, at: usize, pattern: &[u8], depth: usize) -> MatchResult {
         if depth > DEPTH_MAX || self.meter.steps.get() < 0 {
             return Err("pattern too complex");
         }

@@ -9,7 +9,7 @@ use super::value::Value;
 
 /// Counts the work of a script. Lookups add to it too, so it is shared.
 #[derive(Debug, Default)]
-pub struct Meter {
+pub(crate) struct Meter {
     /// The steps that are left.
     pub steps: Cell<i64>,
     /// The bytes allocated so far.
@@ -17,11 +17,11 @@ pub struct Meter {
 }
 
 impl Meter {
-    pub fn spend(&self, steps: usize) {
+    pub(crate) fn spend(&self, steps: usize) {
         self.steps.set(self.steps.get() - steps as i64);
     }
 
-    pub fn allocate(&self, bytes: usize) {
+    pub(crate) fn allocate(&self, bytes: usize) {
         self.bytes.set(self.bytes.get().saturating_add(bytes));
         self.spend(bytes / 16);
     }
@@ -43,7 +43,7 @@ struct Node {
 }
 
 #[derive(Debug, Default)]
-pub struct Table {
+pub(crate) struct Table {
     array: Vec<Value>,
     nodes: Vec<Node>,
     /// All nodes from here on are in use.
@@ -64,7 +64,7 @@ fn offset(key: &Value) -> Option<usize> {
 
 impl Table {
     /// A table with capacity for this many array slots and hash entries.
-    pub fn new(slots: usize, entries: usize, meter: &Meter) -> Table {
+    pub(crate) fn new(slots: usize, entries: usize, meter: &Meter) -> Table {
         let mut table = Table::default();
         meter.allocate(64);
         table.resize(slots, entries, meter);
@@ -108,7 +108,7 @@ impl Table {
         }
     }
 
-    pub fn get(&self, key: &Value, meter: &Meter) -> Value {
+    pub(crate) fn get(&self, key: &Value, meter: &Meter) -> Value {
         match offset(key).and_then(|at| self.array.get(at)) {
             Some(value) => value.clone(),
             None => self
@@ -118,7 +118,7 @@ impl Table {
     }
 
     /// Sets a key, which is neither nil nor NaN.
-    pub fn set(&mut self, key: Value, value: Value, meter: &Meter) {
+    pub(crate) fn set(&mut self, key: Value, value: Value, meter: &Meter) {
         if let Some(slot) = offset(&key).and_then(|at| self.array.get_mut(at)) {
             *slot = value;
         } else if let Some(at) = self.find(&key, meter) {
@@ -207,7 +207,7 @@ impl Table {
     }
 
     /// Stores values under the keys from 1 on.
-    pub fn fill(&mut self, values: Vec<Value>, meter: &Meter) {
+    pub(crate) fn fill(&mut self, values: Vec<Value>, meter: &Meter) {
         if values.len() > self.array.len() {
             self.resize(values.len(), self.nodes.len(), meter);
         }
@@ -218,7 +218,7 @@ impl Table {
     }
 
     /// `#`: a border, which is an index with a value whose successor has none.
-    pub fn len(&self, meter: &Meter) -> u64 {
+    pub(crate) fn len(&self, meter: &Meter) -> u64 {
         let has = |index: u64| {
             meter.spend(1);
             !self.get(&Value::Number(index as f64), meter).is_nil()
@@ -245,7 +245,7 @@ impl Table {
     }
 
     /// The position from which [`Table::entry`] continues after a key. `None` if the table never had it.
-    pub fn after(&self, key: &Value, meter: &Meter) -> Option<usize> {
+    pub(crate) fn after(&self, key: &Value, meter: &Meter) -> Option<usize> {
         match offset(key) {
             _ if key.is_nil() => Some(0),
             Some(at) if at < self.array.len() => Some(at + 1),
@@ -254,7 +254,7 @@ impl Table {
     }
 
     /// The next key and value from a position on. Moves the position past them.
-    pub fn entry(&self, position: &mut usize, meter: &Meter) -> Option<(Value, Value)> {
+    pub(crate) fn entry(&self, position: &mut usize, meter: &Meter) -> Option<(Value, Value)> {
         loop {
             let at = *position;
             *position += 1;

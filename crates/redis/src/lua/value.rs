@@ -6,7 +6,7 @@ use crate::number::{general, strtod};
 
 /// A value. Tables and closures are indices into the machine's arenas.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Value {
+pub(crate) enum Value {
     #[default]
     Nil,
     Bool(bool),
@@ -21,28 +21,28 @@ pub enum Value {
 }
 
 impl Value {
-    pub fn text(text: impl AsRef<[u8]>) -> Value {
+    pub(crate) fn text(text: impl AsRef<[u8]>) -> Value {
         Value::Text(text.as_ref().into())
     }
 
-    pub fn count(count: usize) -> Value {
+    pub(crate) fn count(count: usize) -> Value {
         Value::Number(count as f64)
     }
 
-    pub fn is_nil(&self) -> bool {
+    pub(crate) fn is_nil(&self) -> bool {
         matches!(self, Value::Nil)
     }
 
-    pub fn is_true(&self) -> bool {
+    pub(crate) fn is_true(&self) -> bool {
         !matches!(self, Value::Nil | Value::Bool(false))
     }
 
-    pub fn is_function(&self) -> bool {
+    pub(crate) fn is_function(&self) -> bool {
         matches!(self, Value::Closure(_) | Value::Native(_))
     }
 
     /// The name of its type.
-    pub fn kind(&self) -> &'static str {
+    pub(crate) fn kind(&self) -> &'static str {
         match self {
             Value::Nil => "nil",
             Value::Bool(_) => "boolean",
@@ -55,7 +55,7 @@ impl Value {
     }
 
     /// The length of a string, and 0 for other values.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         match self {
             Value::Text(text) => text.len(),
             _ => 0,
@@ -63,7 +63,7 @@ impl Value {
     }
 
     /// Coerces a numeric string to a number.
-    pub fn to_number(&self) -> Option<f64> {
+    pub(crate) fn to_number(&self) -> Option<f64> {
         match self {
             Value::Number(number) => Some(*number),
             Value::Text(text) => strtod(text.trim_ascii()),
@@ -72,7 +72,7 @@ impl Value {
     }
 
     /// Coerces a number to a string.
-    pub fn to_text(&self) -> Option<Rc<[u8]>> {
+    pub(crate) fn to_text(&self) -> Option<Rc<[u8]>> {
         match self {
             Value::Text(text) => Some(text.clone()),
             Value::Number(number) => Some(general(*number, 14).as_bytes().into()),
@@ -81,7 +81,7 @@ impl Value {
     }
 
     /// `tostring`, with arena indices for addresses.
-    pub fn display(&self) -> Rc<[u8]> {
+    pub(crate) fn display(&self) -> Rc<[u8]> {
         let text = match self {
             Value::Text(_) | Value::Number(_) => return self.to_text().unwrap_or_default(),
             Value::Nil => "nil".to_string(),
@@ -96,7 +96,7 @@ impl Value {
 }
 
 /// C's cast of a double on x86-64: it truncates, and gives the smallest integer for what does not fit.
-pub fn truncate(number: f64) -> i64 {
+pub(crate) fn truncate(number: f64) -> i64 {
     const LIMIT: f64 = 9_223_372_036_854_775_808.0;
     match (-LIMIT..LIMIT).contains(&number) {
         true => number as i64,
@@ -105,6 +105,6 @@ pub fn truncate(number: f64) -> i64 {
 }
 
 /// Gives every NaN the sign that x86-64 computes: WebAssembly leaves it open, and `tostring` shows it.
-pub fn canonical(number: f64) -> f64 {
+pub(crate) fn canonical(number: f64) -> f64 {
     if number.is_nan() { -f64::NAN } else { number }
 }

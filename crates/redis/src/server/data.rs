@@ -10,7 +10,7 @@ use crate::{Bytes, SharedMap};
 
 /// What a replica copies in a full synchronization.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Data {
+pub(crate) struct Data {
     pub databases: Vec<Database>,
     /// The keys that have a TTL, as expiry time, database and key.
     expiries: SharedMap<(i64, usize, Rc<[u8]>), ()>,
@@ -22,7 +22,7 @@ pub struct Data {
 }
 
 impl Data {
-    pub fn new() -> Data {
+    pub(crate) fn new() -> Data {
         Data {
             databases: vec![Database::default(); DATABASES],
             expiries: SharedMap::default(),
@@ -44,7 +44,7 @@ pub enum KeyChange {
     Claimed,
 }
 
-pub type Changes = BTreeMap<Bytes, KeyChange>;
+pub(crate) type Changes = BTreeMap<Bytes, KeyChange>;
 
 impl Server {
     /// A key, unless it has expired.

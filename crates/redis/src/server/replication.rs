@@ -11,7 +11,7 @@ const BACKLOG_BYTES_MAX: usize = 1 << 20;
 
 /// The writes since the replica last caught up.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Backlog {
+pub(crate) struct Backlog {
     /// The offset before the first of them.
     start: u64,
     writes: Vec<Write>,

@@ -182,14 +182,14 @@ fn without_aggregates(term: &Term) -> Result<&Term> {
 
 impl BoundEdit {
     /// Some of the query's rows as they are stored: the handle, and then all columns.
-    pub fn old_rows(&self, found: &Batch) -> Batch {
+    pub(crate) fn old_rows(&self, found: &Batch) -> Batch {
         let handle = found.columns.last().into_iter();
         let columns = handle.chain(&found.columns[..self.table.columns.len()]);
         Batch::new(Vec::new(), columns.cloned().collect(), found.rows)
     }
 
     /// The same rows after the assignments, converted as in strict mode. `before` rows have been seen already.
-    pub fn new_rows(&self, found: &Batch, before: usize) -> Result<Batch> {
+    pub(crate) fn new_rows(&self, found: &Batch, before: usize) -> Result<Batch> {
         let mut rows = self.old_rows(found);
         let values = &found.columns[self.table.columns.len()..];
         for (target, values) in self.targets.iter().zip(values) {

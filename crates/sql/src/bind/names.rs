@@ -39,7 +39,7 @@ pub(super) enum Place {
 
 impl Place {
     /// TiDB's name for it in errors.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Place::Values | Place::SelectList => "field list",
             Place::On => "on clause",
@@ -61,7 +61,7 @@ fn ambiguous(name: &str, clause: &str) -> Error {
 
 impl Scope {
     /// The columns of one table.
-    pub fn of(table: &str, columns: Vec<(String, Field)>) -> Scope {
+    pub(crate) fn of(table: &str, columns: Vec<(String, Field)>) -> Scope {
         let bare: Vec<_> = columns
             .into_iter()
             .map(|(name, field)| Visible {
@@ -78,7 +78,7 @@ impl Scope {
     }
 
     /// Adds a column that must be asked for by name.
-    pub fn add_hidden(&mut self, table: &str, name: &str, field: Field) {
+    pub(crate) fn add_hidden(&mut self, table: &str, name: &str, field: Field) {
         let column = Visible {
             table: table.to_owned(),
             name: name.to_owned(),
@@ -89,12 +89,12 @@ impl Scope {
         self.bare.push(column);
     }
 
-    pub fn has(&self, id: ColumnId) -> bool {
+    pub(crate) fn has(&self, id: ColumnId) -> bool {
         self.qualified.iter().any(|column| column.field.id == id)
     }
 
     /// The columns that a qualifier, such as `shop.t`, `t` or none, selects.
-    pub fn under<'s>(
+    pub(crate) fn under<'s>(
         &'s self,
         qualifier: &'s [String],
         database: &'s str,
@@ -112,7 +112,12 @@ impl Scope {
         })
     }
 
-    pub fn find(&self, path: &[String], database: &str, clause: &str) -> Result<Option<Field>> {
+    pub(crate) fn find(
+        &self,
+        path: &[String],
+        database: &str,
+        clause: &str,
+    ) -> Result<Option<Field>> {
         let (qualifier, name) = (&path[..path.len() - 1], &path[path.len() - 1]);
         let mut found = self
             .under(qualifier, database)

@@ -25,7 +25,7 @@ pub(super) enum Style {
 
 impl Style {
     /// A drawn table has a ruler that marks its columns, right below its header.
-    pub fn of(file: &str) -> Style {
+    pub(crate) fn of(file: &str) -> Style {
         let lines = file.split(['\n', '\r']).map(str::trim);
         let lines: Vec<&str> = lines.filter(|it| !it.is_empty()).take(SAMPLE).collect();
         for pair in lines.windows(2) {

@@ -48,7 +48,7 @@ pub(super) struct Row {
 
 impl Grid {
     /// An empty grid, with the separator that the file declares or that splits its first rows most evenly.
-    pub fn new(file: &str) -> Grid {
+    pub(crate) fn new(file: &str) -> Grid {
         let body = file.trim_start_matches('\u{feff}');
         let start = |separator, offset, lines| Grid {
             separator,
@@ -103,7 +103,7 @@ impl Grid {
     }
 
     /// Splits about `bytes` more of the file.
-    pub fn split(&mut self, file: &str, bytes: usize) -> Result<(), Error> {
+    pub(crate) fn split(&mut self, file: &str, bytes: usize) -> Result<(), Error> {
         let file = file.as_bytes();
         let end = file.len().min(self.offset + bytes);
         // The empty line keeps the `csv` crate from looking for a byte order mark.
@@ -270,7 +270,7 @@ impl Grid {
     }
 
     /// The notes about lines and cells that did not reach the grid as they were.
-    pub fn notes(&self) -> impl Iterator<Item = Remark> {
+    pub(crate) fn notes(&self) -> impl Iterator<Item = Remark> {
         [
             self.empty.note(Cause::EmptyRow, None),
             self.padded.note(Cause::Padded, None),
@@ -283,7 +283,7 @@ impl Grid {
     }
 
     /// Whether a cell is the word NULL without quotes.
-    pub fn is_null_word(&self, row: usize, column: usize) -> bool {
+    pub(crate) fn is_null_word(&self, row: usize, column: usize) -> bool {
         self.cell(row, column) == "NULL" && !self.is_quoted_null(self.rows[row].line, column)
     }
 
@@ -292,7 +292,7 @@ impl Grid {
     }
 
     /// A cell, which is empty if the row is too short.
-    pub fn cell(&self, row: usize, column: usize) -> &str {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
         let row = &self.rows[row];
         if column >= row.span {
             return "";
@@ -303,16 +303,16 @@ impl Grid {
     }
 
     /// A row's cells, up to the last that has a value.
-    pub fn cells(&self, row: usize) -> impl Iterator<Item = &str> {
+    pub(crate) fn cells(&self, row: usize) -> impl Iterator<Item = &str> {
         (0..self.rows[row].span).map(move |column| self.cell(row, column))
     }
 
     /// A row's cells that have a value.
-    pub fn values(&self, row: usize) -> impl Iterator<Item = &str> {
+    pub(crate) fn values(&self, row: usize) -> impl Iterator<Item = &str> {
         self.cells(row).filter(|cell| !cell.is_empty())
     }
 
-    pub fn row_text(&self, row: usize) -> String {
+    pub(crate) fn row_text(&self, row: usize) -> String {
         let separator = char::from(self.separator).to_string();
         self.cells(row).collect::<Vec<_>>().join(separator.as_str())
     }

@@ -57,7 +57,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn find(grid: &Grid, notes: &mut Vec<Remark>) -> Result<Layout, Error> {
+    pub(crate) fn find(grid: &Grid, notes: &mut Vec<Remark>) -> Result<Layout, Error> {
         if grid.rows.is_empty() {
             return Err(Error::Empty);
         }
@@ -98,7 +98,7 @@ impl Layout {
     }
 
     /// Checks a row of the body, and remembers what is odd about it.
-    pub fn check(&mut self, grid: &Grid, index: usize) -> Result<(), Error> {
+    pub(crate) fn check(&mut self, grid: &Grid, index: usize) -> Result<(), Error> {
         let row = grid.rows[index];
         let top = grid.rows[self.header.unwrap_or(self.body.start)];
         // If every line ends with a separator, a row with one cell too many still fits under the header.
@@ -138,7 +138,7 @@ impl Layout {
     }
 
     /// Whether a row is a copy of the header, as in files that were concatenated.
-    pub fn repeats_header(&self, grid: &Grid, row: usize) -> bool {
+    pub(crate) fn repeats_header(&self, grid: &Grid, row: usize) -> bool {
         self.width > 1
             && self.header.is_some_and(|header| {
                 let mut pairs = grid.cells(header).zip(grid.cells(row));
@@ -148,7 +148,7 @@ impl Layout {
     }
 
     /// The notes about the rows that were checked.
-    pub fn notes(&self) -> impl Iterator<Item = Remark> {
+    pub(crate) fn notes(&self) -> impl Iterator<Item = Remark> {
         let repeated = self.repeated.note(Cause::RepeatedHeader, None);
         let short = self.short.note(Cause::ShortRow, None);
         [
@@ -165,7 +165,7 @@ impl Layout {
     }
 
     /// The columns' names, which differ in more than case.
-    pub fn names(&self, grid: &Grid, notes: &mut Vec<Remark>) -> Vec<String> {
+    pub(crate) fn names(&self, grid: &Grid, notes: &mut Vec<Remark>) -> Vec<String> {
         let written = |column| self.header.map_or("", |header| grid.cell(header, column));
         let tidy = |column| {
             let words = written(column).split(|c: char| c.is_whitespace() || c.is_control());

@@ -215,13 +215,13 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    pub fn of(line: u32, value: &str) -> Tally {
+    pub(crate) fn of(line: u32, value: &str) -> Tally {
         let mut tally = Tally::default();
         tally.add(line, value);
         tally
     }
 
-    pub fn add(&mut self, line: u32, value: &str) {
+    pub(crate) fn add(&mut self, line: u32, value: &str) {
         if self.count == 0 {
             (self.line, self.value) = (line, excerpt(value));
         }
@@ -229,7 +229,7 @@ impl Tally {
     }
 
     /// The note, if anything was counted.
-    pub fn note(&self, reason: impl Into<Reason>, column: Option<usize>) -> Option<Remark> {
+    pub(crate) fn note(&self, reason: impl Into<Reason>, column: Option<usize>) -> Option<Remark> {
         let Reason(cause, detail) = reason.into();
         let note = Note {
             cause,

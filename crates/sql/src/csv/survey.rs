@@ -84,7 +84,7 @@ pub(super) struct Conventions {
 }
 
 impl Conventions {
-    pub fn of(surveys: &[Survey], separator: u8) -> Conventions {
+    pub(crate) fn of(surveys: &[Survey], separator: u8) -> Conventions {
         let agreed = |readings: fn(&Survey) -> &Readings| {
             let proves = |reading| {
                 surveys
@@ -103,7 +103,7 @@ impl Conventions {
 }
 
 impl Survey {
-    pub fn add(&mut self, line: u32, cell: &str, is_null_word: bool) {
+    pub(crate) fn add(&mut self, line: u32, cell: &str, is_null_word: bool) {
         if is_null(cell) {
             return;
         }
@@ -166,7 +166,7 @@ impl Survey {
     }
 
     /// Chooses the column's type, and notes whatever its user should know.
-    pub fn decide(
+    pub(crate) fn decide(
         &self,
         column: usize,
         name: &str,
@@ -372,7 +372,7 @@ impl Format {
     };
 
     /// The value of a cell in a column of numbers or dates. The survey has shown that only missing values do not parse.
-    pub fn read(self, cell: &str) -> Value {
+    pub(crate) fn read(self, cell: &str) -> Value {
         let number = || number::parse(cell, MARKS[self.reading]);
         let date = || calendar(date::parse(cell)?, self.reading);
         let value = match self.ty {

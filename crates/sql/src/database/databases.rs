@@ -28,7 +28,7 @@ const SYSTEM: [&str; 5] = [
 
 /// A database other than the current one.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Other {
+pub(crate) struct Other {
     name: String,
     collation: Option<String>,
     tables: Vec<Rc<Table>>,

@@ -92,12 +92,12 @@ impl Database {
 }
 
 impl Inserting {
-    pub fn progress(&self) -> Progress {
+    pub(crate) fn progress(&self) -> Progress {
         self.query.as_ref().map(Query::progress).unwrap_or_default()
     }
 
     /// Collects some more of the query's rows, and tells whether there are no others.
-    pub fn step(&mut self, database: &Database) -> Result<bool> {
+    pub(crate) fn step(&mut self, database: &Database) -> Result<bool> {
         let Some(query) = &mut self.query else {
             return Ok(true);
         };
@@ -120,7 +120,7 @@ impl Inserting {
         Ok(finished)
     }
 
-    pub fn finish(mut self, database: &mut Database) -> Result<Writes> {
+    pub(crate) fn finish(mut self, database: &mut Database) -> Result<Writes> {
         // The query shares the table's pages, which the write would otherwise have to copy.
         let mut warnings = self
             .query

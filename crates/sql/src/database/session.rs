@@ -60,11 +60,11 @@ const MAX_VARIABLES: usize = 256;
 
 /// The variables that have been set.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Session(Vec<(String, Value)>);
+pub(crate) struct Session(Vec<(String, Value)>);
 
 impl Session {
     /// The value of `@@name`, where a switch is 0 or 1.
-    pub fn get(&self, name: &str) -> Option<Value> {
+    pub(crate) fn get(&self, name: &str) -> Option<Value> {
         let set = self.0.iter().find(|(known, _)| known == name);
         set.map(|(_, value)| value.clone())
             .or_else(|| match default(name) {
@@ -74,12 +74,12 @@ impl Session {
             })
     }
 
-    pub fn is_on(&self, switch: &str) -> bool {
+    pub(crate) fn is_on(&self, switch: &str) -> bool {
         self.get(switch) == Some(Value::Int(1))
     }
 
     /// Every system variable with its value as SHOW VARIABLES prints it.
-    pub fn list(&self) -> impl Iterator<Item = (&'static str, String)> {
+    pub(crate) fn list(&self) -> impl Iterator<Item = (&'static str, String)> {
         VARIABLES.iter().map(|&(name, default)| match default {
             ON | OFF => (name, if self.is_on(name) { ON } else { OFF }.to_owned()),
             _ => (name, self.get(name).unwrap_or(Value::Null).to_string()),
@@ -95,7 +95,7 @@ impl Session {
         self.has_mode(&["STRICT_TRANS_TABLES", "STRICT_ALL_TABLES", "TRADITIONAL"])
     }
 
-    pub fn mode(&self) -> Mode {
+    pub(crate) fn mode(&self) -> Mode {
         Mode {
             zero_is_id: self.has_mode(&["NO_AUTO_VALUE_ON_ZERO"]),
             zero_dates: !self.is_strict() || !self.has_mode(&["NO_ZERO_DATE", "TRADITIONAL"]),

@@ -51,7 +51,7 @@ struct Survey<'a> {
 }
 
 /// The differences that can change a query's result.
-pub fn caveats(query: &BoundQuery, database: &Database) -> Differences {
+pub(crate) fn caveats(query: &BoundQuery, database: &Database) -> Differences {
     let mut survey = Survey {
         database,
         origins: BTreeMap::new(),

@@ -10,7 +10,7 @@ use crate::value::{Type, Value};
 
 /// The parts of `sql_mode` that a dump relies on.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Mode {
+pub(crate) struct Mode {
     /// `NO_AUTO_VALUE_ON_ZERO`.
     pub zero_is_id: bool,
     /// Whether `0000-00-00` and `2024-00-00` can be stored.
@@ -21,7 +21,7 @@ pub struct Mode {
 
 impl Declared {
     /// Like [`ColumnSchema::coerce`], for the declared type.
-    pub fn convert(
+    pub(crate) fn convert(
         &self,
         column: &ColumnSchema,
         value: &Value,
@@ -127,7 +127,7 @@ impl Declared {
     }
 
     /// Converts a hexadecimal or bit literal, which is a number or a string, depending on the column.
-    pub fn convert_bytes(
+    pub(crate) fn convert_bytes(
         &self,
         column: &ColumnSchema,
         bytes: &[u8],
@@ -310,7 +310,7 @@ fn fixed(fraction: &str, digits: u8) -> String {
     }
 }
 
-pub fn to_hex(bytes: &[u8]) -> String {
+pub(crate) fn to_hex(bytes: &[u8]) -> String {
     let digit = |nibble: u8| char::from(b"0123456789ABCDEF"[usize::from(nibble)]);
     bytes
         .iter()
@@ -319,7 +319,7 @@ pub fn to_hex(bytes: &[u8]) -> String {
 }
 
 /// The bytes of some hexadecimal digits. An odd number of them starts with a 0.
-pub fn from_hex(digits: &str) -> Option<Vec<u8>> {
+pub(crate) fn from_hex(digits: &str) -> Option<Vec<u8>> {
     let append = |byte: u8, &digit: &u8| Some(byte << 4 | char::from(digit).to_digit(16)? as u8);
     let pairs = digits.as_bytes().rchunks(2).rev();
     pairs.map(|pair| pair.iter().try_fold(0, append)).collect()

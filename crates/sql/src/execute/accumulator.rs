@@ -20,7 +20,7 @@ use crate::value::{Type, Value, compare_text};
 const MAX_CONCAT: usize = 1024;
 
 /// Each vector is indexed by group, and only those that the function needs are filled.
-pub struct Accumulator {
+pub(crate) struct Accumulator {
     call: AggCall,
     /// Whether the arguments are partial results.
     merges: bool,
@@ -40,7 +40,7 @@ pub struct Accumulator {
 }
 
 impl Accumulator {
-    pub fn new(call: &AggCall, merges: bool) -> Accumulator {
+    pub(crate) fn new(call: &AggCall, merges: bool) -> Accumulator {
         Accumulator {
             call: call.clone(),
             merges: merges && !call.distinct,
@@ -54,7 +54,7 @@ impl Accumulator {
         }
     }
 
-    pub fn memory(&self) -> u64 {
+    pub(crate) fn memory(&self) -> u64 {
         let words = self.counts.len()
             + 2 * self.exact.len()
             + self.float.len()
@@ -64,7 +64,7 @@ impl Accumulator {
     }
 
     /// Adds a batch, given the group of each row and the number of groups so far.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         batch: &Batch,
         groups: &[u32],
@@ -205,7 +205,7 @@ impl Accumulator {
     }
 
     /// The results of some groups.
-    pub fn finish(&mut self, groups: Range<usize>, cx: &mut Context) -> Result<Column> {
+    pub(crate) fn finish(&mut self, groups: Range<usize>, cx: &mut Context) -> Result<Column> {
         self.counts.resize(self.counts.len().max(groups.end), 0);
         if self.call.func == AggFunc::Count {
             return Ok(Column::from_ints(

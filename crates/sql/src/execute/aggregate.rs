@@ -12,7 +12,7 @@ use crate::expr::{Expr, Field};
 use crate::physical::Aggregate;
 use crate::storage::keyspace::PAGE_ROWS;
 
-pub struct Aggregation {
+pub(crate) struct Aggregation {
     id: u32,
     input: Stream,
     keys: Vec<(Field, Expr)>,
@@ -24,7 +24,7 @@ pub struct Aggregation {
 }
 
 impl Aggregation {
-    pub fn new(id: u32, plan: &Aggregate, input: Stream) -> Aggregation {
+    pub(crate) fn new(id: u32, plan: &Aggregate, input: Stream) -> Aggregation {
         let accumulators = plan
             .calls
             .iter()

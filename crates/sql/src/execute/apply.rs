@@ -15,7 +15,7 @@ use crate::value::{Type, Value};
 const START_BUDGET: u64 = 100;
 
 /// Adds a column that a subquery decides.
-pub struct Apply {
+pub(crate) struct Apply {
     id: u32,
     input: Stream,
     subquery: Physical,
@@ -38,7 +38,7 @@ struct Run {
 }
 
 impl Apply {
-    pub fn new(
+    pub(crate) fn new(
         plan: &Physical,
         test: &SubqueryTest,
         result: &Field,
@@ -164,7 +164,7 @@ impl Operator for Apply {
 }
 
 /// For each batch of outer rows, reads the inner rows with their keys through an index, and joins the two.
-pub struct IndexJoin {
+pub(crate) struct IndexJoin {
     plan: Physical,
     join: Join,
     key: ColumnId,
@@ -173,7 +173,7 @@ pub struct IndexJoin {
 }
 
 impl IndexJoin {
-    pub fn new(plan: &Physical, join: &Join, key: ColumnId, outer: Stream) -> IndexJoin {
+    pub(crate) fn new(plan: &Physical, join: &Join, key: ColumnId, outer: Stream) -> IndexJoin {
         IndexJoin {
             plan: plan.clone(),
             join: join.clone(),

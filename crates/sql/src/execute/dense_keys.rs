@@ -12,7 +12,7 @@ const WIDTH_PER_KEY: u64 = 8;
 const WIDTH_PER_ROW: u64 = 64;
 
 #[derive(Default)]
-pub struct DenseKeys {
+pub(crate) struct DenseKeys {
     /// The key of the first element.
     least: i64,
     numbers: Vec<u32>,
@@ -20,7 +20,7 @@ pub struct DenseKeys {
 
 impl DenseKeys {
     /// Holds the given keys and their numbers, or none if that takes more than `width_max` elements.
-    pub fn of(keys: impl Iterator<Item = (i64, u32)> + Clone, width_max: u64) -> DenseKeys {
+    pub(crate) fn of(keys: impl Iterator<Item = (i64, u32)> + Clone, width_max: u64) -> DenseKeys {
         let mut dense = DenseKeys::default();
         if dense.cover(keys.clone().map(|(key, _)| key), width_max) {
             keys.for_each(|(key, number)| dense.numbers[(key - dense.least) as usize] = number);
@@ -28,12 +28,12 @@ impl DenseKeys {
         dense
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.numbers.is_empty()
     }
 
     /// The keys and their numbers.
-    pub fn iter(&self) -> impl Iterator<Item = (i64, u32)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (i64, u32)> {
         let used = (0..)
             .zip(&self.numbers)
             .filter(|(_, number)| **number != MISSING);
@@ -41,7 +41,7 @@ impl DenseKeys {
     }
 
     /// The number of each key, or [`MISSING`].
-    pub fn find(&self, keys: &[i64]) -> Vec<u32> {
+    pub(crate) fn find(&self, keys: &[i64]) -> Vec<u32> {
         let number = |&key: &i64| {
             let distance = usize::try_from(key.wrapping_sub(self.least) as u64).ok();
             distance
@@ -53,7 +53,7 @@ impl DenseKeys {
 
     /// The number of each key. New keys are numbered from `len` on, which counts them. Adds nothing and returns `None` if
     /// the keys are too far apart.
-    pub fn insert(&mut self, keys: &[i64], len: &mut u32) -> Option<Vec<u32>> {
+    pub(crate) fn insert(&mut self, keys: &[i64], len: &mut u32) -> Option<Vec<u32>> {
         // With few groups most batches have no new key, and a loop that only reads is faster.
         let mut found = self.find(keys);
         if !found.contains(&MISSING) {

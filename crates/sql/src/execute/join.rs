@@ -13,7 +13,7 @@ use crate::logical::JoinKind;
 use crate::physical::{Join, Op, Physical};
 use crate::storage::keyspace::PAGE_ROWS;
 
-pub struct HashJoin {
+pub(crate) struct HashJoin {
     id: u32,
     join: Join,
     /// False within an index join, which has no pool of probe workers.
@@ -57,7 +57,7 @@ struct Probing {
 
 impl HashJoin {
     /// `no_rows` has the build side's columns.
-    pub fn new(
+    pub(crate) fn new(
         plan: &Physical,
         join: Join,
         build: Stream,

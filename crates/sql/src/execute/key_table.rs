@@ -11,11 +11,11 @@ use crate::column::{Column, Values};
 use crate::value::text_key;
 
 /// The number of a key that is not in the table.
-pub const MISSING: u32 = u32::MAX;
+pub(crate) const MISSING: u32 = u32::MAX;
 
 const SLOTS_MIN: usize = 256;
 
-pub struct KeyTable {
+pub(crate) struct KeyTable {
     /// A word and the number of its key. The length is a power of two, and at most half are in use. Empty
     /// while `dense` holds the keys.
     slots: Vec<(u64, u32)>,
@@ -44,12 +44,12 @@ impl Default for KeyTable {
 }
 
 impl KeyTable {
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len as usize
     }
 
     /// The bytes that it takes as a hash table. Lessons report this, so it does not depend on `dense`.
-    pub fn memory(&self) -> u64 {
+    pub(crate) fn memory(&self) -> u64 {
         16 * self.slot_count() as u64 + 8 * self.extents.len() as u64 + self.bytes.len() as u64
     }
 
@@ -62,7 +62,7 @@ impl KeyTable {
     }
 
     /// The number of each row's key, adding those that are new. NULL equals NULL.
-    pub fn insert(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
+    pub(crate) fn insert(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
         if self.slots.is_empty()
             && let Some(values) = integers(keys)
             && let Some(numbers) = self
@@ -78,7 +78,7 @@ impl KeyTable {
     }
 
     /// The number of each row's key, or [`MISSING`].
-    pub fn find(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
+    pub(crate) fn find(&mut self, keys: &[Column], rows: usize) -> Vec<u32> {
         if let Some(values) = integers(keys) {
             let dense = self.dense.get_or_insert_with(|| {
                 let used = self.slots.iter().filter(|(_, number)| *number != MISSING);
@@ -283,7 +283,7 @@ fn encode(columns: &[(Values, Option<&[bool]>)], row: usize, key: &mut Vec<u8>) 
 }
 
 /// The rows at which each key numbered `known` or more first occurs.
-pub fn first_rows(numbers: &[u32], known: usize) -> Vec<u32> {
+pub(crate) fn first_rows(numbers: &[u32], known: usize) -> Vec<u32> {
     // Whether a key is new is unpredictable, so the loop has no branch on it.
     let (mut rows, mut found) = (vec![0; numbers.len()], 0);
     for (row, &number) in numbers.iter().enumerate() {

@@ -18,9 +18,9 @@ mod sort;
 mod task;
 mod workers;
 
-pub use read::Read;
-pub use task::Request;
-pub use workers::JoinWork;
+pub(crate) use read::Read;
+pub(crate) use task::Request;
+pub(crate) use workers::JoinWork;
 
 use crate::batch::{Batch, ColumnId};
 use crate::column::Column;
@@ -31,11 +31,11 @@ use crate::report::{Progress, Trace};
 use crate::settings::{Settings, Variable};
 use crate::storage::cluster::Cluster;
 
-pub trait Operator {
+pub(crate) trait Operator {
     fn pull(&mut self, cx: &mut Context) -> Result<Pull>;
 }
 
-pub enum Pull {
+pub(crate) enum Pull {
     Rows(Batch),
     /// No rows yet: pull again.
     Busy,
@@ -43,7 +43,7 @@ pub enum Pull {
 }
 
 /// What the operators of one query share.
-pub struct Context {
+pub(crate) struct Context {
     pub settings: Settings,
     pub cluster: Cluster,
     pub warnings: Warnings,
@@ -60,7 +60,7 @@ pub struct Context {
 
 /// What one operator has done, over all the times that it ran.
 #[derive(Default)]
-pub struct Counter {
+pub(crate) struct Counter {
     pub rows: u64,
     pub memory: u64,
     /// For a reader, one entry each time that it ran.
@@ -92,7 +92,7 @@ impl Context {
     }
 
     /// Fails if the operators and `more` bytes exceed the quota. TiDB would first try to spill to disk.
-    pub fn check_memory(&self, more: u64) -> Result<()> {
+    pub(crate) fn check_memory(&self, more: u64) -> Result<()> {
         if self.memory + more > self.settings.number(Variable::MemoryQuota) as u64 {
             let message = "Your query has been cancelled due to exceeding the allowed memory limit for a single SQL query. \
                 Please try narrowing your query scope or increase the tidb_mem_quota_query limit and try again.";
@@ -114,7 +114,7 @@ impl Context {
 }
 
 /// A running operator. Its batches are never empty, and have exactly the plan's output columns.
-pub struct Stream {
+pub(crate) struct Stream {
     id: u32,
     output: Vec<ColumnId>,
     /// `None` once it is done, which frees its memory.
@@ -123,7 +123,7 @@ pub struct Stream {
 
 impl Stream {
     /// Starts a plan of the SQL server.
-    pub fn new(plan: &Physical) -> Stream {
+    pub(crate) fn new(plan: &Physical) -> Stream {
         Stream::over(plan, &mut None)
     }
 
@@ -226,7 +226,7 @@ fn ids(plan: &Physical) -> Vec<ColumnId> {
 }
 
 /// Those of the columns `ids` that a batch has, in that order.
-pub fn project(batch: &Batch, ids: &[ColumnId]) -> Batch {
+pub(crate) fn project(batch: &Batch, ids: &[ColumnId]) -> Batch {
     let (ids, columns) = ids
         .iter()
         .filter_map(|&id| Some((id, batch.column(id)?.clone())))

@@ -21,21 +21,21 @@ use crate::value::{Type, Value};
 
 /// One run of a reader.
 #[derive(Default)]
-pub struct Read {
+pub(crate) struct Read {
     /// The tasks that scanned ranges, in the order sent.
     pub scans: Vec<Request>,
     /// An index lookup's batches of handles.
     pub lookups: Vec<Lookup>,
 }
 
-pub struct Lookup {
+pub(crate) struct Lookup {
     /// How many of the scans had to finish first.
     pub after: usize,
     pub requests: Vec<Request>,
 }
 
 /// TableReader and IndexReader, and the index side of IndexLookUp.
-pub struct Reader {
+pub(crate) struct Reader {
     id: u32,
     plan: Physical,
     waiting: VecDeque<RegionTask<Key>>,
@@ -45,7 +45,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub fn new(id: u32, plan: &Physical) -> Reader {
+    pub(crate) fn new(id: u32, plan: &Physical) -> Reader {
         let scan = plan.scan();
         let Keys::Ranges(ranges) = &scan.keys else {
             unreachable!("outer columns are bound before a plan starts")
@@ -116,7 +116,7 @@ impl Operator for Reader {
 ///
 /// As in TiDB, the first batch is one chunk, and each is twice the last until `tidb_index_lookup_size`. An
 /// IndexMerge does the same with the handles from several indexes.
-pub struct IndexLookUp {
+pub(crate) struct IndexLookUp {
     index: Reader,
     /// The indexes that an IndexMerge has yet to read.
     others: VecDeque<Reader>,
@@ -139,7 +139,7 @@ pub struct IndexLookUp {
 }
 
 impl IndexLookUp {
-    pub fn new(plan: &Physical, keep_order: bool, limit: Option<Window>) -> IndexLookUp {
+    pub(crate) fn new(plan: &Physical, keep_order: bool, limit: Option<Window>) -> IndexLookUp {
         let last = plan.inputs.len() - 1;
         // All indexes count as one run, so their tasks are sent together.
         let other = |input| Reader {

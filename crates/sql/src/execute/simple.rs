@@ -8,7 +8,7 @@ use crate::error::Result;
 use crate::expr::{self, Expr, Field};
 use crate::physical::Window;
 
-pub struct Once(pub Option<Batch>);
+pub(crate) struct Once(pub Option<Batch>);
 
 impl Operator for Once {
     fn pull(&mut self, _: &mut Context) -> Result<Pull> {
@@ -16,7 +16,7 @@ impl Operator for Once {
     }
 }
 
-pub struct Selection {
+pub(crate) struct Selection {
     pub input: Stream,
     pub conditions: Vec<Expr>,
     pub output: Vec<ColumnId>,
@@ -37,7 +37,7 @@ impl Operator for Selection {
     }
 }
 
-pub struct Projection {
+pub(crate) struct Projection {
     pub input: Stream,
     pub exprs: Vec<(Field, Expr)>,
 }
@@ -57,7 +57,7 @@ impl Operator for Projection {
     }
 }
 
-pub struct Limit {
+pub(crate) struct Limit {
     pub input: Stream,
     /// What is still to be skipped and kept.
     pub window: Window,
@@ -78,7 +78,7 @@ impl Operator for Limit {
 }
 
 /// The rows of the next batch that are within a window, which then moves on.
-pub fn cut(batch: &Batch, window: &mut Window) -> Batch {
+pub(crate) fn cut(batch: &Batch, window: &mut Window) -> Batch {
     let skipped = window.offset.min(batch.rows as u64);
     let kept = window.count.min(batch.rows as u64 - skipped);
     *window = Window {
@@ -88,7 +88,7 @@ pub fn cut(batch: &Batch, window: &mut Window) -> Batch {
     batch.slice(skipped as usize..(skipped + kept) as usize)
 }
 
-pub struct Union {
+pub(crate) struct Union {
     /// Each input, with its columns that become the output.
     pub inputs: VecDeque<(Stream, Vec<ColumnId>)>,
     pub output: Vec<ColumnId>,

@@ -14,7 +14,7 @@ use crate::order;
 use crate::physical::Window;
 use crate::storage::keyspace::PAGE_ROWS;
 
-pub struct Sort {
+pub(crate) struct Sort {
     id: u32,
     input: Stream,
     keys: Vec<SortKey>,
@@ -26,7 +26,7 @@ pub struct Sort {
 }
 
 impl Sort {
-    pub fn new(id: u32, keys: &[SortKey], window: Option<Window>, input: Stream) -> Sort {
+    pub(crate) fn new(id: u32, keys: &[SortKey], window: Option<Window>, input: Stream) -> Sort {
         let window = window.unwrap_or(Window {
             offset: 0,
             count: u64::MAX,

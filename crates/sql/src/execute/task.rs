@@ -16,7 +16,7 @@ const TASK_BUDGET: u64 = 1000;
 
 /// The work of one task.
 #[derive(Clone, Copy)]
-pub struct Request {
+pub(crate) struct Request {
     pub operator: u32,
     pub kind: TaskKind,
     pub region: u32,
@@ -32,7 +32,7 @@ pub struct Request {
 }
 
 /// One request, as a storage node runs it.
-pub struct Task {
+pub(crate) struct Task {
     stream: Stream,
     request: Request,
     /// Whether it reduces the whole region to one row.
@@ -40,7 +40,7 @@ pub struct Task {
 }
 
 impl Task {
-    pub fn new(
+    pub(crate) fn new(
         plan: &Physical,
         kind: TaskKind,
         region: &Rc<StoredRegion>,
@@ -89,7 +89,7 @@ impl Task {
     }
 
     /// Pulls once, adding any rows to `response`. Returns the finished request at the end.
-    pub fn advance(
+    pub(crate) fn advance(
         &mut self,
         response: &mut VecDeque<Batch>,
         cx: &mut Context,
@@ -118,7 +118,7 @@ impl Task {
 }
 
 /// Some rows of one page.
-pub enum Rows {
+pub(crate) enum Rows {
     Range(Range<usize>),
     List(Vec<u32>),
 }

@@ -5,7 +5,7 @@ use crate::report::{JoinMode, Worker};
 use crate::settings::{Settings, Variable};
 
 #[derive(Default)]
-pub struct JoinWork {
+pub(crate) struct JoinWork {
     /// In a shared join, the probe rows and the matches of each chunk. Who takes a chunk depends on who is free, so the
     /// simulation decides.
     pub chunks: Vec<(u64, u64)>,
@@ -17,7 +17,13 @@ pub struct JoinWork {
 }
 
 impl JoinWork {
-    pub fn build(&mut self, mode: JoinMode, settings: &Settings, keys: &[Column], rows: usize) {
+    pub(crate) fn build(
+        &mut self,
+        mode: JoinMode,
+        settings: &Settings,
+        keys: &[Column],
+        rows: usize,
+    ) {
         let workers = self.workers(settings);
         match mode {
             JoinMode::Shared => {}
@@ -30,7 +36,7 @@ impl JoinWork {
     }
 
     /// `matches` has the number of build rows with each probe row's key.
-    pub fn probe(
+    pub(crate) fn probe(
         &mut self,
         mode: JoinMode,
         settings: &Settings,
@@ -72,7 +78,7 @@ impl JoinWork {
         }
     }
 
-    pub fn workers(&mut self, settings: &Settings) -> &mut [Worker] {
+    pub(crate) fn workers(&mut self, settings: &Settings) -> &mut [Worker] {
         self.workers.resize(
             settings.number(Variable::HashJoinConcurrency),
             Worker::default(),

@@ -5,7 +5,7 @@ use super::{aggregation, bytes, join_kind, list, order, projection};
 use crate::logical::{LogicalPlan, Node};
 use crate::report::Plan;
 
-pub fn logical(plan: &LogicalPlan) -> Plan {
+pub(crate) fn logical(plan: &LogicalPlan) -> Plan {
     visit(plan, &mut 0)
 }
 

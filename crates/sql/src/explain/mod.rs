@@ -7,8 +7,8 @@ mod table;
 use std::fmt::Display;
 use std::ops::Range;
 
-pub use logical::logical;
-pub use table::table;
+pub(crate) use logical::logical;
+pub(crate) use table::table;
 
 use crate::error::Span;
 use crate::execute::Counter;
@@ -18,7 +18,7 @@ use crate::physical::{Op, Physical};
 use crate::report::{Plan, Role, Site};
 
 /// The plan as it runs. `actual` has the counters and end times of a query that has run.
-pub fn distributed(plan: &Physical, actual: Option<(&[Counter], &[u64])>) -> Plan {
+pub(crate) fn distributed(plan: &Physical, actual: Option<(&[Counter], &[u64])>) -> Plan {
     fn visit(plan: &Physical, site: Site, actual: Option<(&[Counter], &[u64])>) -> Plan {
         let below = if matches!(
             plan.op,
@@ -43,7 +43,7 @@ pub fn distributed(plan: &Physical, actual: Option<(&[Counter], &[u64])>) -> Pla
 }
 
 /// The plan without the division of labour: no readers, and no partial steps. Operators keep their ids.
-pub fn physical(plan: &Physical) -> Plan {
+pub(crate) fn physical(plan: &Physical) -> Plan {
     fn undivided(plan: &Physical) -> Plan {
         match plan.op {
             Op::Aggregate(_) | Op::Sort(..) | Op::Limit(_) => physical(&plan.inputs[0]),

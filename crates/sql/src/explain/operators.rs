@@ -13,7 +13,7 @@ use crate::value::Value;
 /// The most ranges or handles that are spelt out.
 const SHOWN: usize = 20;
 
-pub fn name(plan: &Physical) -> &'static str {
+pub(crate) fn name(plan: &Physical) -> &'static str {
     match &plan.op {
         Op::Scan(scan) => match (scan.index, &scan.keys) {
             (_, Keys::Handles) => "TableRowIDScan",
@@ -44,7 +44,7 @@ pub fn name(plan: &Physical) -> &'static str {
     }
 }
 
-pub fn access(plan: &Physical) -> String {
+pub(crate) fn access(plan: &Physical) -> String {
     if !matches!(plan.op, Op::Scan(_) | Op::PointGet) {
         return String::new();
     }
@@ -67,7 +67,7 @@ pub fn access(plan: &Physical) -> String {
     format!("table:{alias}, index:{}({columns})", index.name)
 }
 
-pub fn info(plan: &Physical) -> String {
+pub(crate) fn info(plan: &Physical) -> String {
     let window = |window: &Window| format!("offset:{}, count:{}", window.offset, window.count);
     match &plan.op {
         Op::Scan(scan) => scan_info(scan),
@@ -118,7 +118,7 @@ pub fn info(plan: &Physical) -> String {
     }
 }
 
-pub fn subquery(test: &SubqueryTest, result: &Field, correlated: bool) -> String {
+pub(crate) fn subquery(test: &SubqueryTest, result: &Field, correlated: bool) -> String {
     let test = match test {
         SubqueryTest::Scalar => "subquery".into(),
         SubqueryTest::Exists => "exists(subquery)".into(),

@@ -3,7 +3,7 @@
 use crate::report::{Plan, PoolKind, Report, Role, Rows};
 use crate::value::{Type, Value};
 
-pub fn table(report: &Report) -> Rows {
+pub(crate) fn table(report: &Report) -> Rows {
     let names: &[&str] = if report.executed {
         &[
             "id",

@@ -18,23 +18,23 @@ const HALF_PI: [f64; 3] = [
 /// The largest angle that [`HALF_PI`] reduces precisely.
 const MAX_ANGLE: f64 = 1e9;
 
-pub fn exp(x: f64) -> f64 {
+pub(crate) fn exp(x: f64) -> f64 {
     refine(libm::exp(x), || exponential(x.into()))
 }
 
-pub fn ln(x: f64) -> f64 {
+pub(crate) fn ln(x: f64) -> f64 {
     refine(libm::log(x), || logarithm(x))
 }
 
-pub fn log2(x: f64) -> f64 {
+pub(crate) fn log2(x: f64) -> f64 {
     refine(libm::log2(x), || logarithm(x) / LN_2)
 }
 
-pub fn log10(x: f64) -> f64 {
+pub(crate) fn log10(x: f64) -> f64 {
     refine(libm::log10(x), || logarithm(x) / LN_10)
 }
 
-pub fn pow(x: f64, y: f64) -> f64 {
+pub(crate) fn pow(x: f64, y: f64) -> f64 {
     let rough = libm::pow(x, y);
     let size = refine(rough.abs(), || {
         if y.fract() == 0.0 && (1.0..=64.0).contains(&y) {
@@ -47,33 +47,33 @@ pub fn pow(x: f64, y: f64) -> f64 {
     size.copysign(rough)
 }
 
-pub fn sin(x: f64) -> f64 {
+pub(crate) fn sin(x: f64) -> f64 {
     of_angle(x, libm::sin, |sin, _| sin)
 }
 
-pub fn cos(x: f64) -> f64 {
+pub(crate) fn cos(x: f64) -> f64 {
     of_angle(x, libm::cos, |_, cos| cos)
 }
 
-pub fn tan(x: f64) -> f64 {
+pub(crate) fn tan(x: f64) -> f64 {
     of_angle(x, libm::tan, |sin, cos| sin / cos)
 }
 
-pub fn asin(x: f64) -> f64 {
+pub(crate) fn asin(x: f64) -> f64 {
     match x.abs() < 1.0 {
         true => corrected(libm::asin(x), |sin, cos| (Pair::from(x) - sin) / cos),
         false => libm::asin(x),
     }
 }
 
-pub fn acos(x: f64) -> f64 {
+pub(crate) fn acos(x: f64) -> f64 {
     match x.abs() < 1.0 {
         true => corrected(libm::acos(x), |sin, cos| (cos - x.into()) / sin),
         false => libm::acos(x),
     }
 }
 
-pub fn atan2(y: f64, x: f64) -> f64 {
+pub(crate) fn atan2(y: f64, x: f64) -> f64 {
     let rough = libm::atan2(y, x);
     if !has_room(x.abs().max(y.abs())) {
         return rough;

@@ -17,7 +17,7 @@ use crate::storage::table::Table;
 use crate::value::Type;
 
 /// A table and the conditions on it.
-pub struct Source<'a> {
+pub(crate) struct Source<'a> {
     pub table: Rc<Table>,
     alias: &'a str,
     /// The table's columns, and then the hidden row id if the statement needs it.
@@ -34,7 +34,7 @@ pub struct Source<'a> {
 
 /// What the consumer of a table's rows would like.
 #[derive(Clone, Copy, Default)]
-pub struct Wanted<'a> {
+pub(crate) struct Wanted<'a> {
     pub order: &'a [SortKey],
     /// It stops after this many rows in that order.
     pub limit: Option<u64>,
@@ -167,14 +167,14 @@ impl Planner<'_> {
 
 impl Source<'_> {
     /// Whether a key space that may be used is sorted by this column first.
-    pub fn is_sorted_by(&self, column: ColumnId) -> bool {
+    pub(crate) fn is_sorted_by(&self, column: ColumnId) -> bool {
         self.spaces()
             .into_iter()
             .any(|index| self.key(index).first() == Some(&column))
     }
 
     /// The key spaces that the hints allow. If they allow none, the table is scanned.
-    pub fn spaces(&self) -> Vec<Option<usize>> {
+    pub(crate) fn spaces(&self) -> Vec<Option<usize>> {
         let named = |index: Option<usize>, ignore: bool| {
             let name = self
                 .table
@@ -198,19 +198,19 @@ impl Source<'_> {
         }
     }
 
-    pub fn is_forced(&self) -> bool {
+    pub(crate) fn is_forced(&self) -> bool {
         self.hints
             .iter()
             .any(|hint| hint.kind != IndexHintKind::Ignore)
     }
 
     /// The fields without the hidden row id.
-    pub fn columns(&self) -> &[Field] {
+    pub(crate) fn columns(&self) -> &[Field] {
         &self.fields[..self.table.schema.columns.len()]
     }
 
     /// The columns that a key space is sorted by.
-    pub fn key(&self, index: Option<usize>) -> Vec<ColumnId> {
+    pub(crate) fn key(&self, index: Option<usize>) -> Vec<ColumnId> {
         let columns = self.table.key_columns(index).into_iter();
         let row_id = self.fields.get(self.columns().len());
         let key = columns.map(|column| &self.fields[column]).chain(row_id);
@@ -218,12 +218,12 @@ impl Source<'_> {
     }
 
     /// Whether a key space has a column. Columns of other tables do not count as missing, and all have the row id.
-    pub fn has(&self, index: Option<usize>, id: ColumnId) -> bool {
+    pub(crate) fn has(&self, index: Option<usize>, id: ColumnId) -> bool {
         let column = self.columns().iter().position(|field| field.id == id);
         column.is_none_or(|column| self.table.stored_position(index, column).is_some())
     }
 
-    pub fn selectivity(&self, conditions: &[Expr]) -> f64 {
+    pub(crate) fn selectivity(&self, conditions: &[Expr]) -> f64 {
         estimate::selectivity(&self.table, self.fields, conditions)
     }
 
@@ -265,7 +265,7 @@ impl Source<'_> {
     }
 
     /// What the storage nodes run for a path: its scan, in the given order if there is one, and its filters.
-    pub fn on_storage(
+    pub(crate) fn on_storage(
         &self,
         path: Path,
         sent: &[ColumnId],

@@ -15,13 +15,13 @@ use crate::storage::key::Key;
 use crate::storage::table::Table;
 
 /// The share of rows that pass an unknown condition, and the share that are distinct in an unknown column.
-pub const UNKNOWN: f64 = 0.8;
+pub(crate) const UNKNOWN: f64 = 0.8;
 const EQUAL: f64 = 0.001;
 const ONE_SIDED: f64 = 1.0 / 3.0;
 const TWO_SIDED: f64 = 1.0 / 40.0;
 
 /// TiDB keeps a row count even without statistics, and assumes 10,000 rows while that is zero.
-pub fn table_rows(table: &Table) -> f64 {
+pub(crate) fn table_rows(table: &Table) -> f64 {
     match table.rows.rows() {
         0 => 10_000.0,
         rows => rows as f64,
@@ -29,12 +29,12 @@ pub fn table_rows(table: &Table) -> f64 {
 }
 
 /// A share of some rows, but at least one of them.
-pub fn scaled(rows: f64, share: f64) -> f64 {
+pub(crate) fn scaled(rows: f64, share: f64) -> f64 {
     (rows * share).max(1.0).min(rows)
 }
 
 /// The share of a table's rows that satisfy all conditions. `fields` are those of its scan.
-pub fn selectivity(table: &Table, fields: &[Field], conditions: &[Expr]) -> f64 {
+pub(crate) fn selectivity(table: &Table, fields: &[Field], conditions: &[Expr]) -> f64 {
     let mut groups: Vec<(Vec<ColumnId>, Vec<Expr>)> = Vec::new();
     for condition in conditions {
         let columns = condition.columns();
@@ -75,7 +75,7 @@ pub fn selectivity(table: &Table, fields: &[Field], conditions: &[Expr]) -> f64 
 }
 
 /// The share of rows in at least one of some independent sets.
-pub fn any_of(shares: impl Iterator<Item = f64>) -> f64 {
+pub(crate) fn any_of(shares: impl Iterator<Item = f64>) -> f64 {
     shares.fold(0.0, |any, share| any + (1.0 - any) * share.min(1.0))
 }
 
@@ -124,7 +124,7 @@ fn pseudo(range: &Range<Key>, handles: Option<f64>) -> f64 {
 }
 
 /// The number of distinct values in a table's column. The hidden row id follows the last column.
-pub fn column_distinct(table: &Table, column: usize) -> f64 {
+pub(crate) fn column_distinct(table: &Table, column: usize) -> f64 {
     if column == table.schema.columns.len() {
         return table_rows(table);
     }
@@ -138,7 +138,7 @@ pub fn column_distinct(table: &Table, column: usize) -> f64 {
 
 /// The number of distinct combinations of some expressions in a plan's output. Like TiDB, this takes the largest
 /// number of any one column.
-pub fn distinct<'a>(plan: &Physical, exprs: impl IntoIterator<Item = &'a Expr>) -> f64 {
+pub(crate) fn distinct<'a>(plan: &Physical, exprs: impl IntoIterator<Item = &'a Expr>) -> f64 {
     let columns = exprs.into_iter().flat_map(Expr::columns);
     columns
         .map(|column| distinct_in(plan, column))

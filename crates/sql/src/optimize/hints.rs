@@ -7,7 +7,7 @@ use crate::physical::{Op, Physical};
 use crate::schema::same_name;
 use crate::statement::HintKind;
 
-pub fn warn_of_unused(query: &BoundQuery, plans: &[&Physical], warnings: &mut Warnings) {
+pub(crate) fn warn_of_unused(query: &BoundQuery, plans: &[&Physical], warnings: &mut Warnings) {
     for hint in &query.hints {
         let unknown = hint.args.iter().find(|name| !has_table(&query.plan, name));
         if let Some(name) = unknown {

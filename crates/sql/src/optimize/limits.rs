@@ -8,7 +8,7 @@ use crate::error::Span;
 use crate::logical::{JoinKind, LogicalPlan, Node, SortKey};
 
 /// Moves sorts and limits below projections. With `copy`, it also puts copies below left joins and unions.
-pub fn push(plan: &mut LogicalPlan, copy: bool) {
+pub(crate) fn push(plan: &mut LogicalPlan, copy: bool) {
     lift_projections(plan);
     if copy {
         copy_limit(plan);

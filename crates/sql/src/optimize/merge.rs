@@ -10,7 +10,7 @@ use crate::expr::{Expr, Field};
 use crate::physical::{Keys, Op, Physical};
 
 /// A way to read a table through several key spaces.
-pub struct Merge {
+pub(crate) struct Merge {
     scans: Vec<PartialScan>,
     /// The conditions to check on the fetched rows.
     filters: Vec<Expr>,
@@ -28,7 +28,7 @@ struct PartialScan {
 
 impl Source<'_> {
     /// The cheapest merge for one of the conditions, if it costs less than `rival`.
-    pub fn merge(&self, rival: &Path, wanted: Wanted) -> Option<Merge> {
+    pub(crate) fn merge(&self, rival: &Path, wanted: Wanted) -> Option<Merge> {
         let needs_its_order = wanted.must_be_ordered && rival.ordered && !wanted.order.is_empty();
         if rival.point_get || needs_its_order || self.join_key.is_some() {
             return None;
@@ -98,7 +98,12 @@ impl Source<'_> {
     }
 
     /// The reader for a merge, which sends the columns `sent`.
-    pub fn merging_reader(&self, merge: Merge, sent: &[ColumnId], handle: &Field) -> Physical {
+    pub(crate) fn merging_reader(
+        &self,
+        merge: Merge,
+        sent: &[ColumnId],
+        handle: &Field,
+    ) -> Physical {
         let partial = |scan: PartialScan| {
             let (keys, span) = (Keys::Ranges(scan.ranges.into()), span_of(&scan.used));
             let path = Path::plain(scan.index, keys, scan.rows, Vec::new(), span);

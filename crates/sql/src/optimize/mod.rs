@@ -31,11 +31,11 @@ use crate::settings::Variable;
 use crate::statement::{Hint, HintKind};
 use crate::value::Type;
 use access::Wanted;
-pub use hints::warn_of_unused;
-pub use subqueries::{Independent, next_independent, substitute_answer};
+pub(crate) use hints::warn_of_unused;
+pub(crate) use subqueries::{Independent, next_independent, substitute_answer};
 
 /// Plans a query or one of its independent subqueries, for the `needed` columns. The operators are not numbered yet.
-pub fn plan(
+pub(crate) fn plan(
     query: &BoundQuery,
     mut logical: LogicalPlan,
     needed: &[ColumnId],

@@ -16,7 +16,7 @@ use crate::physical::Keys;
 use crate::value::Type;
 
 /// One way to read a table.
-pub struct Path {
+pub(crate) struct Path {
     pub index: Option<usize>,
     pub keys: Keys,
     /// The estimated entries read.
@@ -33,7 +33,7 @@ pub struct Path {
 
 impl Path {
     /// A scan with its filters, as one side of a reader.
-    pub fn plain(
+    pub(crate) fn plain(
         index: Option<usize>,
         keys: Keys,
         rows: f64,
@@ -56,7 +56,12 @@ impl Path {
 
 impl Source<'_> {
     /// Reading through one key space, or `None` if that has no advantage.
-    pub fn path(&self, index: Option<usize>, sent: &[ColumnId], wanted: Wanted) -> Option<Path> {
+    pub(crate) fn path(
+        &self,
+        index: Option<usize>,
+        sent: &[ColumnId],
+        wanted: Wanted,
+    ) -> Option<Path> {
         let (table, key) = (&*self.table, self.key(index));
         let unique_columns = match index.map(|index| &table.indexes[index].schema) {
             Some(schema) => schema.unique.then_some(schema.columns.len()),
@@ -183,7 +188,7 @@ impl Source<'_> {
     }
 
     /// The estimated entries in some ranges.
-    pub fn rows_in(&self, access: &Access) -> f64 {
+    pub(crate) fn rows_in(&self, access: &Access) -> f64 {
         let share = |access: &Access| match self.table.statistics {
             Some(_) => self.selectivity(&access.used),
             // TiDB lets each equality before the last column of a range keep a hundredth instead of a thousandth.

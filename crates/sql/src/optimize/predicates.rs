@@ -13,7 +13,7 @@ use crate::logical::{JoinKind, LogicalPlan, Node};
 use crate::value::Value;
 
 /// A plan for those rows of `plan` that satisfy `conditions`.
-pub fn push(mut plan: LogicalPlan, conditions: Vec<Expr>) -> LogicalPlan {
+pub(crate) fn push(mut plan: LogicalPlan, conditions: Vec<Expr>) -> LogicalPlan {
     let mut conditions: Vec<Expr> = conditions
         .into_iter()
         .map(refined)

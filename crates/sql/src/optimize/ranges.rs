@@ -14,7 +14,7 @@ use crate::like;
 use crate::storage::key::Key;
 use crate::value::Value;
 
-pub type Ranges = Vec<Range<Key>>;
+pub(crate) type Ranges = Vec<Range<Key>>;
 
 /// The most ranges that combining the values of several columns may give.
 const MAX_COMBINATIONS: usize = 4096;
@@ -23,7 +23,7 @@ const MAX_DISJUNCTIONS: usize = 8;
 const MAX_COPIED: usize = 200_000;
 
 /// What a scan reads.
-pub struct Access {
+pub(crate) struct Access {
     pub ranges: Ranges,
     /// The conditions that the ranges stand for.
     pub used: Vec<Expr>,
@@ -36,7 +36,7 @@ pub struct Access {
 }
 
 /// The ranges of a key space with these key columns that can hold rows that satisfy `conditions`.
-pub fn for_key(key: &[ColumnId], conditions: &[Expr]) -> Access {
+pub(crate) fn for_key(key: &[ColumnId], conditions: &[Expr]) -> Access {
     let plain = for_conjuncts(key, conditions);
     if plain.columns == key.len() {
         return plain;
@@ -47,7 +47,7 @@ pub fn for_key(key: &[ColumnId], conditions: &[Expr]) -> Access {
 }
 
 /// The first conditions that are an OR, each with its [`alternatives`].
-pub fn disjunctions(conditions: &[Expr]) -> impl Iterator<Item = (&Expr, Vec<Vec<Expr>>)> {
+pub(crate) fn disjunctions(conditions: &[Expr]) -> impl Iterator<Item = (&Expr, Vec<Vec<Expr>>)> {
     let all = conditions
         .iter()
         .filter_map(|it| Some((it, alternatives(it)?)));
@@ -55,7 +55,7 @@ pub fn disjunctions(conditions: &[Expr]) -> impl Iterator<Item = (&Expr, Vec<Vec
 }
 
 /// The conjuncts of each alternative of an OR.
-pub fn alternatives(condition: &Expr) -> Option<Vec<Vec<Expr>>> {
+pub(crate) fn alternatives(condition: &Expr) -> Option<Vec<Vec<Expr>>> {
     let (Func::Or, parts) = condition.as_call()? else {
         return None;
     };
@@ -136,7 +136,7 @@ fn for_conjuncts(key: &[ColumnId], conditions: &[Expr]) -> Access {
 }
 
 /// The values of one column that `conditions` allow, and the conditions that say so. `None` if none of them does.
-pub fn for_column(column: ColumnId, conditions: &[Expr]) -> Option<(Ranges, Vec<&Expr>)> {
+pub(crate) fn for_column(column: ColumnId, conditions: &[Expr]) -> Option<(Ranges, Vec<&Expr>)> {
     let (each, used): (Vec<_>, Vec<_>) = conditions
         .iter()
         .filter_map(|it| Some((allowed(column, it)?, it)))
@@ -145,16 +145,16 @@ pub fn for_column(column: ColumnId, conditions: &[Expr]) -> Option<(Ranges, Vec<
 }
 
 /// Whether a condition's ranges hold only rows that satisfy it, so that it need not be checked again.
-pub fn is_exact(condition: &Expr) -> bool {
+pub(crate) fn is_exact(condition: &Expr) -> bool {
     !condition.any(&|part| matches!(part.as_call(), Some((Func::Like, _))))
 }
 
 /// Whether a range is all entries with one value, or one list of values.
-pub fn is_point(range: &Range<Key>) -> bool {
+pub(crate) fn is_point(range: &Range<Key>) -> bool {
     !range.start.values.is_empty() && range.start.values == range.end.values
 }
 
-pub fn not_null() -> Range<Key> {
+pub(crate) fn not_null() -> Range<Key> {
     Key::after(vec![Value::Null])..Key::MAX
 }
 
@@ -243,7 +243,7 @@ fn starting_with(mut prefix: String) -> Option<Range<Key>> {
 }
 
 /// Sorts ranges, and joins those that touch.
-pub fn union(mut ranges: Ranges) -> Ranges {
+pub(crate) fn union(mut ranges: Ranges) -> Ranges {
     ranges.small_sort_by(|a, b| a.start.cmp(&b.start));
     ranges.dedup_by(|next, merged| {
         let touches = next.start <= merged.end;

@@ -10,7 +10,7 @@ use crate::value::{Type, Value};
 const EXACT_DOUBLES: f64 = (1u64 << 53) as f64;
 
 /// A condition that is true for the same rows. Where the original is NULL, this one may be false.
-pub fn refined(condition: Expr) -> Expr {
+pub(crate) fn refined(condition: Expr) -> Expr {
     let span = condition.span;
     match condition.kind {
         ExprKind::Call(func @ (Func::And | Func::Or), args) => {

@@ -10,7 +10,7 @@ use crate::logical::{LogicalPlan, Node, SubqueryTest};
 use crate::value::Value;
 
 /// A subquery that can run on its own.
-pub struct Independent {
+pub(crate) struct Independent {
     pub plan: LogicalPlan,
     /// A scalar subquery or EXISTS.
     pub test: SubqueryTest,
@@ -20,7 +20,7 @@ pub struct Independent {
 }
 
 /// The first independent subquery that contains no other.
-pub fn next_independent(plan: &LogicalPlan) -> Option<Independent> {
+pub(crate) fn next_independent(plan: &LogicalPlan) -> Option<Independent> {
     let below = plan.inputs().into_iter().find_map(next_independent);
     below.or_else(|| match &plan.node {
         Node::Apply {
@@ -60,7 +60,7 @@ fn reads_outside(plan: &mut LogicalPlan) -> bool {
 }
 
 /// Replaces the subquery for the column `output` by its answer.
-pub fn substitute_answer(plan: &mut LogicalPlan, output: &Field, answer: &Value) {
+pub(crate) fn substitute_answer(plan: &mut LogicalPlan, output: &Field, answer: &Value) {
     let constant = Expr {
         ty: output.ty,
         ..Expr::constant(answer.clone())

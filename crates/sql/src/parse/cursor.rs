@@ -19,22 +19,22 @@ pub(super) struct Cursor<'a> {
 }
 
 impl Cursor<'_> {
-    pub fn peek(&self, ahead: usize) -> &Token {
+    pub(crate) fn peek(&self, ahead: usize) -> &Token {
         &self.parser.peek_nth_token_ref(ahead).token
     }
 
     /// The span of the next token.
-    pub fn here(&self) -> Span {
+    pub(crate) fn here(&self) -> Span {
         self.grammar.token(self.parser.index())
     }
 
     /// Whether the next token is one of the words in a list that has a space on both sides of each.
-    pub fn at_one_of(&self, list: &str) -> bool {
+    pub(crate) fn at_one_of(&self, list: &str) -> bool {
         bare_word(self.peek(0)).is_some_and(|word| listed(list, word))
     }
 
     /// Reads the words, which are separated by spaces, if they all come next.
-    pub fn eat(&mut self, words: &str) -> bool {
+    pub(crate) fn eat(&mut self, words: &str) -> bool {
         let found = words
             .split(' ')
             .enumerate()
@@ -45,11 +45,11 @@ impl Cursor<'_> {
         found
     }
 
-    pub fn eat_token(&mut self, token: &Token) -> bool {
+    pub(crate) fn eat_token(&mut self, token: &Token) -> bool {
         self.parser.consume_token(token)
     }
 
-    pub fn expect(&mut self, word: &str) -> Result<()> {
+    pub(crate) fn expect(&mut self, word: &str) -> Result<()> {
         if self.eat(word) {
             Ok(())
         } else {
@@ -57,7 +57,7 @@ impl Cursor<'_> {
         }
     }
 
-    pub fn expect_token(&mut self, token: &Token) -> Result<()> {
+    pub(crate) fn expect_token(&mut self, token: &Token) -> Result<()> {
         if self.eat_token(token) {
             Ok(())
         } else {
@@ -66,12 +66,12 @@ impl Cursor<'_> {
     }
 
     /// A syntax error at the next token.
-    pub fn unexpected(&self) -> Error {
+    pub(crate) fn unexpected(&self) -> Error {
         self.grammar.syntax_error(self.here())
     }
 
     /// Error 1235 for the next word, which follows `context`. A syntax error if no word comes next.
-    pub fn unsupported(&self, context: &str) -> Error {
+    pub(crate) fn unsupported(&self, context: &str) -> Error {
         match bare_word(self.peek(0)) {
             Some(word) => Error::unsupported(&format!("{context}{}", word.to_ascii_uppercase()))
                 .at(self.here()),
@@ -80,7 +80,7 @@ impl Cursor<'_> {
     }
 
     /// Like [`Cursor::unsupported`], but also names the word after each one that is in `unfinished`.
-    pub fn unsupported_phrase(&mut self, context: &str, unfinished: &str) -> Error {
+    pub(crate) fn unsupported_phrase(&mut self, context: &str, unfinished: &str) -> Error {
         let mut phrase = context.to_owned();
         while self.at_one_of(unfinished) && bare_word(self.peek(1)).is_some() {
             phrase += &self.here().of(&self.grammar.sql).to_ascii_uppercase();
@@ -91,7 +91,7 @@ impl Cursor<'_> {
     }
 
     /// Error 1235 if one of these words comes next.
-    pub fn refuse(&self, list: &str, context: &str) -> Result<()> {
+    pub(crate) fn refuse(&self, list: &str, context: &str) -> Result<()> {
         if self.at_one_of(list) {
             Err(self.unsupported(context))
         } else {
@@ -99,19 +99,19 @@ impl Cursor<'_> {
         }
     }
 
-    pub fn at_end(&self) -> bool {
+    pub(crate) fn at_end(&self) -> bool {
         matches!(self.peek(0), Token::EOF | Token::SemiColon)
     }
 
     /// Skips the tokens that start before a byte.
-    pub fn skip_to(&mut self, end: usize) {
+    pub(crate) fn skip_to(&mut self, end: usize) {
         while *self.peek(0) != Token::EOF && (self.here().start as usize) < end {
             self.parser.advance_token();
         }
     }
 
     /// Skips anything in parentheses, and returns the bytes between them.
-    pub fn parenthesized(&mut self) -> Result<Range<usize>> {
+    pub(crate) fn parenthesized(&mut self) -> Result<Range<usize>> {
         let (start, mut depth) = (self.here().end as usize, 1);
         self.expect_token(&Token::LParen)?;
         while !self.at_end() {
@@ -126,11 +126,11 @@ impl Cursor<'_> {
         Err(self.unexpected())
     }
 
-    pub fn at_name(&self) -> bool {
+    pub(crate) fn at_name(&self) -> bool {
         matches!(self.peek(0), Token::Word(_)) && !bare_word(self.peek(0)).is_some_and(is_reserved)
     }
 
-    pub fn name(&mut self) -> Result<Name> {
+    pub(crate) fn name(&mut self) -> Result<Name> {
         if self.at_name() {
             self.word()
         } else {
@@ -139,7 +139,7 @@ impl Cursor<'_> {
     }
 
     /// A name that may be a reserved word.
-    pub fn word(&mut self) -> Result<Name> {
+    pub(crate) fn word(&mut self) -> Result<Name> {
         let Token::Word(word) = self.peek(0) else {
             return Err(self.unexpected());
         };
@@ -161,7 +161,7 @@ impl Cursor<'_> {
         Ok(name)
     }
 
-    pub fn table(&mut self) -> Result<TableName> {
+    pub(crate) fn table(&mut self) -> Result<TableName> {
         let mut names = vec![self.name()?];
         if self.eat_token(&Token::Period) {
             names.push(self.word()?);
@@ -169,7 +169,7 @@ impl Cursor<'_> {
         self.grammar.table_name(names)
     }
 
-    pub fn number(&mut self) -> Result<u64> {
+    pub(crate) fn number(&mut self) -> Result<u64> {
         let number = self
             .here()
             .of(&self.grammar.sql)
@@ -179,14 +179,14 @@ impl Cursor<'_> {
         Ok(number)
     }
 
-    pub fn string(&mut self) -> Result<String> {
+    pub(crate) fn string(&mut self) -> Result<String> {
         let text = string(self.peek(0)).ok_or_else(|| self.unexpected())?;
         self.parser.advance_token();
         Ok(text)
     }
 
     /// One or more items with commas between them.
-    pub fn list<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
+    pub(crate) fn list<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
         let mut items = vec![item(self)?];
         while self.eat_token(&Token::Comma) {
             items.push(item(self)?);
@@ -195,7 +195,7 @@ impl Cursor<'_> {
     }
 
     /// A list in parentheses.
-    pub fn tuple<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
+    pub(crate) fn tuple<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
         self.expect_token(&Token::LParen)?;
         let items = self.list(item)?;
         self.expect_token(&Token::RParen)?;
@@ -203,7 +203,7 @@ impl Cursor<'_> {
     }
 
     /// A list in parentheses that may be empty.
-    pub fn optional_tuple<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
+    pub(crate) fn optional_tuple<T>(&mut self, item: fn(&mut Self) -> Result<T>) -> Result<Vec<T>> {
         if self.parser.consume_tokens(&[Token::LParen, Token::RParen]) {
             Ok(Vec::new())
         } else {
@@ -211,24 +211,24 @@ impl Cursor<'_> {
         }
     }
 
-    pub fn term(&mut self) -> Result<Term> {
+    pub(crate) fn term(&mut self) -> Result<Term> {
         self.grammar.operand(&mut self.parser, 0)
     }
 
     /// An expression that needs no table, and its value.
-    pub fn constant(&mut self) -> Result<Value> {
+    pub(crate) fn constant(&mut self) -> Result<Value> {
         crate::bind::constant(&self.term()?)
     }
 
     /// Whether a query comes next.
-    pub fn at_query(&self) -> bool {
+    pub(crate) fn at_query(&self) -> bool {
         let first = (0..)
             .map(|ahead| self.peek(ahead))
             .find(|token| **token != Token::LParen);
         first.is_some_and(|token| is_word(token, "SELECT") || is_word(token, "WITH"))
     }
 
-    pub fn query(&mut self) -> Result<Query> {
+    pub(crate) fn query(&mut self) -> Result<Query> {
         let first = self.parser.index();
         let query = self.parser.parse_query();
         let query = self.grammar.check(&self.parser, query)?;

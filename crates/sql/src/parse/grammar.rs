@@ -41,7 +41,7 @@ pub(super) struct Grammar {
 }
 
 impl Grammar {
-    pub fn new(sql: &str) -> Grammar {
+    pub(crate) fn new(sql: &str) -> Grammar {
         Grammar {
             sql: sql.to_owned(),
             ..Grammar::default()
@@ -49,7 +49,7 @@ impl Grammar {
     }
 
     /// Error 1064 at a token that cannot be used, unless it is valid syntax that we lack.
-    pub fn syntax_error(&self, at: Span) -> Error {
+    pub(crate) fn syntax_error(&self, at: Span) -> Error {
         if let Some(refusal) = self.lacking(at) {
             return refusal;
         }
@@ -68,7 +68,7 @@ impl Grammar {
     }
 
     /// A token's span, or the empty span at the end.
-    pub fn token(&self, index: usize) -> Span {
+    pub(crate) fn token(&self, index: usize) -> Span {
         let end = self.sql.len() as u32;
         self.spans
             .get(index)
@@ -77,12 +77,12 @@ impl Grammar {
     }
 
     /// The token that follows a span.
-    pub fn after(&self, span: Span) -> Span {
+    pub(crate) fn after(&self, span: Span) -> Span {
         self.token(self.spans.partition_point(|token| token.start < span.end))
     }
 
     /// A span together with the `count` tokens before it.
-    pub fn with_keywords(&self, count: usize, span: Span) -> Span {
+    pub(crate) fn with_keywords(&self, count: usize, span: Span) -> Span {
         self.token(
             self.spans
                 .partition_point(|token| token.start < span.start)
@@ -92,12 +92,12 @@ impl Grammar {
     }
 
     /// From a token to the last one that the parser has read.
-    pub fn since(&self, first: usize, parser: &Parser) -> Span {
+    pub(crate) fn since(&self, first: usize, parser: &Parser) -> Span {
         self.token(first).to(self.token(parser.get_current_index()))
     }
 
     /// Takes a result from `sqlparser`, with its error in MySQL's form.
-    pub fn check<T>(&self, parser: &Parser, result: Parsed<T>) -> Result<T> {
+    pub(crate) fn check<T>(&self, parser: &Parser, result: Parsed<T>) -> Result<T> {
         match (self.failure.borrow().clone(), result) {
             (Some(first), _) => Err(first),
             (None, result) => result.map_err(|error| self.translate(parser, &error)),
@@ -123,20 +123,20 @@ impl Grammar {
     }
 
     /// The term that a ticket stands for. `blame` is used if `sqlparser` has built something else around it.
-    pub fn redeem(&self, ticket: &ast::Expr, blame: Span) -> Result<Term> {
+    pub(crate) fn redeem(&self, ticket: &ast::Expr, blame: Span) -> Result<Term> {
         let term = ticket_number(ticket).and_then(|number| self.terms.borrow_mut()[number].take());
         term.ok_or_else(|| self.syntax_error(blame))
     }
 
     /// Lets `sqlparser` parse the next operand.
-    pub fn delegate_prefix(&self, parser: &mut Parser) -> Result<ast::Expr> {
+    pub(crate) fn delegate_prefix(&self, parser: &mut Parser) -> Result<ast::Expr> {
         self.delegating.set(true);
         let node = parser.parse_prefix();
         self.check(parser, node)
     }
 
     /// Lets `sqlparser` parse the next operator and its right side.
-    pub fn delegate_infix(
+    pub(crate) fn delegate_infix(
         &self,
         parser: &mut Parser,
         left: Term,
@@ -148,7 +148,7 @@ impl Grammar {
     }
 
     /// Parses an expression whose operators bind more tightly than `precedence`.
-    pub fn operand(&self, parser: &mut Parser, precedence: u8) -> Result<Term> {
+    pub(crate) fn operand(&self, parser: &mut Parser, precedence: u8) -> Result<Term> {
         let ticket = parser.parse_subexpr(precedence);
         self.redeem(&self.check(parser, ticket)?, self.token(parser.index()))
     }

@@ -18,7 +18,7 @@ use crate::value::Value;
 
 impl Writer<'_> {
     /// Removes stored rows.
-    pub fn delete(&mut self, table: &mut Table, rows: &Batch) -> Result<Writes> {
+    pub(crate) fn delete(&mut self, table: &mut Table, rows: &Batch) -> Result<Writes> {
         let mutation = |index| {
             let removed = sort(entries(table, index, rows), table.space(index).key_columns);
             Mutation {
@@ -34,7 +34,7 @@ impl Writer<'_> {
     }
 
     /// Replaces each stored row of `old` by the one in the same position of `new`.
-    pub fn update(&mut self, table: &mut Table, old: &Batch, new: &Batch) -> Result<Writes> {
+    pub(crate) fn update(&mut self, table: &mut Table, old: &Batch, new: &Batch) -> Result<Writes> {
         let (old, new) = differing(old, new);
         check_keys(table, &old, &new)?;
         let mutation = |index| {
@@ -60,7 +60,7 @@ impl Writer<'_> {
 }
 
 /// The size of stored rows without their handles, as [`Table::bytes`] counts it.
-pub fn value_bytes(rows: &Batch) -> u64 {
+pub(crate) fn value_bytes(rows: &Batch) -> u64 {
     rows.columns.iter().skip(1).map(Column::bytes).sum()
 }
 

@@ -27,7 +27,7 @@ pub fn node_name(node: usize) -> String {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub health: Vec<Health>,
     /// The keys written to each node.
     pub written: Vec<u64>,
@@ -36,7 +36,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    pub fn new(nodes: usize) -> Cluster {
+    pub(crate) fn new(nodes: usize) -> Cluster {
         Cluster {
             health: vec![Health::Up; nodes],
             written: vec![0; nodes],
@@ -46,7 +46,7 @@ impl Cluster {
     }
 
     /// How many times as long as usual a region's work takes, or error 9005 if it does not answer.
-    pub fn slowdown(&self, region: &StoredRegion) -> Result<u64> {
+    pub(crate) fn slowdown(&self, region: &StoredRegion) -> Result<u64> {
         let factor = |health| match health {
             Health::Up => Ok(1),
             Health::Slow(factor) => Ok(u64::from(factor)),
@@ -64,7 +64,7 @@ impl Cluster {
     }
 
     /// An empty key space of one region. The nodes take turns.
-    pub fn keyspace(&mut self, key_columns: usize) -> Keyspace {
+    pub(crate) fn keyspace(&mut self, key_columns: usize) -> Keyspace {
         let nodes = self.candidates();
         let region = StoredRegion {
             id: self.next_region,
@@ -77,7 +77,7 @@ impl Cluster {
     }
 
     /// Like [`Keyspace::split`], with a fresh id.
-    pub fn split(&mut self, space: &mut Keyspace, key: Key) -> Option<usize> {
+    pub(crate) fn split(&mut self, space: &mut Keyspace, key: Key) -> Option<usize> {
         let lower = space.split(key, self.next_region)?;
         self.next_region += 1;
         Some(lower)
@@ -86,7 +86,7 @@ impl Cluster {
     /// Cuts a region that has outgrown `limit` into equal parts, making at most `room` new regions, and returns how
     /// many it made. Each lower part moves to the node with the fewest regions of this key space. The uppermost stays,
     /// and so do the writes of ascending keys.
-    pub fn split_oversized(
+    pub(crate) fn split_oversized(
         &mut self,
         space: &mut Keyspace,
         mut region: usize,
@@ -119,7 +119,7 @@ impl Cluster {
     }
 
     /// Deals the regions out to the nodes in turn, and returns how many moved. An unavailable region cannot move.
-    pub fn scatter(&self, space: &mut Keyspace) -> u32 {
+    pub(crate) fn scatter(&self, space: &mut Keyspace) -> u32 {
         let nodes = self.candidates();
         let first = nodes
             .iter()

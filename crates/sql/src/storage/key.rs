@@ -10,31 +10,31 @@ use crate::value::{Value, compare_text};
 /// A key never equals an entry, so every range of keys is half-open: `a <= 5` ends at "after 5", and `a < 5` at
 /// "before 5".
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Key {
+pub(crate) struct Key {
     pub values: Vec<Value>,
     pub after: bool,
 }
 
 impl Key {
     /// Before every entry.
-    pub const MIN: Key = Key {
+    pub(crate) const MIN: Key = Key {
         values: Vec::new(),
         after: false,
     };
     /// After every entry.
-    pub const MAX: Key = Key {
+    pub(crate) const MAX: Key = Key {
         values: Vec::new(),
         after: true,
     };
 
-    pub fn before(values: Vec<Value>) -> Key {
+    pub(crate) fn before(values: Vec<Value>) -> Key {
         Key {
             values,
             after: false,
         }
     }
 
-    pub fn after(values: Vec<Value>) -> Key {
+    pub(crate) fn after(values: Vec<Value>) -> Key {
         Key {
             values,
             after: true,
@@ -42,12 +42,12 @@ impl Key {
     }
 
     /// The position just before an entry.
-    pub fn of(columns: &[Column], row: usize) -> Key {
+    pub(crate) fn of(columns: &[Column], row: usize) -> Key {
         Key::before(columns.iter().map(|column| column.get(row)).collect())
     }
 
     /// Whether an entry comes before this position.
-    pub fn follows(&self, columns: &[Column], row: usize) -> bool {
+    pub(crate) fn follows(&self, columns: &[Column], row: usize) -> bool {
         for (column, value) in columns.iter().zip(&self.values) {
             let order = match (column.values(), value) {
                 _ if column.is_null(row) => Value::Null.cmp(value),
@@ -65,7 +65,7 @@ impl Key {
     }
 
     /// The values, joined by `separator`.
-    pub fn text(&self, separator: &str) -> String {
+    pub(crate) fn text(&self, separator: &str) -> String {
         self.values
             .iter()
             .map(Value::to_string)
@@ -98,7 +98,7 @@ impl PartialOrd for Key {
 }
 
 /// The first of `0..count` for which `before` is false. It must be true for a prefix only.
-pub fn partition(count: usize, before: impl Fn(usize) -> bool) -> usize {
+pub(crate) fn partition(count: usize, before: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, count);
     while low < high {
         let middle = low + (high - low) / 2;

@@ -14,11 +14,11 @@ use crate::order;
 use crate::tasks::{RegionTask, region_tasks};
 
 /// The most entries in a page, and the most rows that an operator handles at a time.
-pub const PAGE_ROWS: usize = 4096;
+pub(crate) const PAGE_ROWS: usize = 4096;
 
 /// Entries in key order. The key is their first `key_columns` columns.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Keyspace {
+pub(crate) struct Keyspace {
     pub key_columns: usize,
     /// Where each region but the first starts.
     pub borders: Vec<Key>,
@@ -27,7 +27,7 @@ pub struct Keyspace {
 
 /// A region and its entries.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct StoredRegion {
+pub(crate) struct StoredRegion {
     pub id: u32,
     pub node: usize,
     pub health: Health,
@@ -41,7 +41,7 @@ pub struct StoredRegion {
 
 /// Consecutive entries, as a batch without column ids.
 #[derive(Clone, Debug)]
-pub struct Page(pub Batch);
+pub(crate) struct Page(pub Batch);
 
 impl PartialEq for Page {
     fn eq(&self, other: &Page) -> bool {
@@ -53,10 +53,10 @@ impl PartialEq for Page {
 }
 
 /// Some consecutive entries of one page.
-pub type Piece = (usize, Range<usize>);
+pub(crate) type Piece = (usize, Range<usize>);
 
 impl Keyspace {
-    pub fn new(key_columns: usize, region: StoredRegion) -> Keyspace {
+    pub(crate) fn new(key_columns: usize, region: StoredRegion) -> Keyspace {
         Keyspace {
             key_columns,
             borders: Vec::new(),
@@ -64,23 +64,23 @@ impl Keyspace {
         }
     }
 
-    pub fn rows(&self) -> u64 {
+    pub(crate) fn rows(&self) -> u64 {
         self.regions.iter().map(|region| region.rows).sum()
     }
 
-    pub fn pages(&self) -> impl Iterator<Item = &Batch> {
+    pub(crate) fn pages(&self) -> impl Iterator<Item = &Batch> {
         self.regions
             .iter()
             .flat_map(|region| &region.pages)
             .map(|page| &page.0)
     }
 
-    pub fn tasks(&self, ranges: &[Range<Key>]) -> Vec<RegionTask<Key>> {
+    pub(crate) fn tasks(&self, ranges: &[Range<Key>]) -> Vec<RegionTask<Key>> {
         region_tasks(&self.borders, ranges)
     }
 
     /// The number of entries in some ranges.
-    pub fn count(&self, ranges: &[Range<Key>]) -> u64 {
+    pub(crate) fn count(&self, ranges: &[Range<Key>]) -> u64 {
         let pieces = self
             .tasks(ranges)
             .into_iter()
@@ -89,7 +89,7 @@ impl Keyspace {
     }
 
     /// The id of the region that contains `key`, and the number of its entries before that key.
-    pub fn place_of(&self, key: Key) -> (u32, u64) {
+    pub(crate) fn place_of(&self, key: Key) -> (u32, u64) {
         let region = &self.regions[self.borders.partition_point(|border| *border <= key)];
         let (page, row) = region.seek(&key);
         let earlier: usize = region.pages[..page].iter().map(|page| page.0.rows).sum();
@@ -97,7 +97,7 @@ impl Keyspace {
     }
 
     /// Which of some sorted entries belong to each region. Regions that get none are left out.
-    pub fn divide(&self, sorted: &Batch) -> Vec<(usize, Range<usize>)> {
+    pub(crate) fn divide(&self, sorted: &Batch) -> Vec<(usize, Range<usize>)> {
         let (mut parts, mut start) = (Vec::new(), 0);
         while start < sorted.rows {
             let region = self
@@ -115,7 +115,7 @@ impl Keyspace {
 
     /// Cuts the region that contains `key`. As in TiKV, the upper part keeps the id, and the lower one becomes region
     /// `id`. Returns the position of the lower part, or `None` if `key` is a border already.
-    pub fn split(&mut self, key: Key, id: u32) -> Option<usize> {
+    pub(crate) fn split(&mut self, key: Key, id: u32) -> Option<usize> {
         let position = self.borders.binary_search(&key).err()?;
         let upper = Rc::make_mut(&mut self.regions[position]);
         let (page, row) = upper.seek(&key);
@@ -141,7 +141,7 @@ impl Keyspace {
     }
 
     /// The key of a region's entry number `nth`.
-    pub fn key_at(&self, region: usize, mut nth: u64) -> Option<Key> {
+    pub(crate) fn key_at(&self, region: usize, mut nth: u64) -> Option<Key> {
         for Page(page) in &self.regions[region].pages {
             if nth < page.rows as u64 {
                 return Some(Key::of(&page.columns[..self.key_columns], nth as usize));
@@ -163,7 +163,7 @@ impl StoredRegion {
     }
 
     /// The entries in some ranges.
-    pub fn pieces(&self, ranges: &[Range<Key>]) -> Vec<Piece> {
+    pub(crate) fn pieces(&self, ranges: &[Range<Key>]) -> Vec<Piece> {
         let mut pieces = Vec::new();
         for range in ranges {
             let ((first, start), (last, end)) = (self.seek(&range.start), self.seek(&range.end));
@@ -181,7 +181,7 @@ impl StoredRegion {
     }
 
     /// Where the rows with some ascending handles are: each page, with the rows in it. Every handle must exist.
-    pub fn locate(&self, mut handles: &[i64]) -> Vec<(usize, Vec<u32>)> {
+    pub(crate) fn locate(&self, mut handles: &[i64]) -> Vec<(usize, Vec<u32>)> {
         let mut found = Vec::new();
         for (position, Page(page)) in self.pages.iter().enumerate() {
             let stored = page.columns[0].ints();
@@ -197,7 +197,7 @@ impl StoredRegion {
     }
 
     /// Removes sorted entries, all of which are stored.
-    pub fn remove(&mut self, sorted: &Batch, key_columns: usize) {
+    pub(crate) fn remove(&mut self, sorted: &Batch, key_columns: usize) {
         let (key, mut next) = (&sorted.columns[..key_columns], 0);
         for Page(page) in &mut self.pages {
             let order = |entry, row| order::compare(key, entry, &page.columns, row);
@@ -217,7 +217,7 @@ impl StoredRegion {
     }
 
     /// Merges sorted entries into the pages that they belong to.
-    pub fn insert(&mut self, sorted: &Batch, key_columns: usize) {
+    pub(crate) fn insert(&mut self, sorted: &Batch, key_columns: usize) {
         let less = |a: &Batch, i, b: &Batch, j| {
             order::compare(&a.columns[..key_columns], i, &b.columns, j).is_lt()
         };

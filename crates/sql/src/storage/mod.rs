@@ -4,10 +4,10 @@
 //! other primary key is a unique index, like a `NONCLUSTERED` one in TiDB. An index entry holds the indexed values and
 //! the handle. A table's rows and each of its indexes have regions of their own.
 
-pub mod change;
-pub mod cluster;
-pub mod key;
-pub mod keyspace;
-pub mod statistics;
-pub mod table;
-pub mod write;
+pub(crate) mod change;
+pub(crate) mod cluster;
+pub(crate) mod key;
+pub(crate) mod keyspace;
+pub(crate) mod statistics;
+pub(crate) mod table;
+pub(crate) mod write;

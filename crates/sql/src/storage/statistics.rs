@@ -11,7 +11,7 @@ use crate::column::Column;
 const SAMPLE_ROWS: u64 = 10_000;
 
 #[derive(Debug, PartialEq)]
-pub struct Statistics {
+pub(crate) struct Statistics {
     /// Stored rows, so column 0 is the handle.
     pub sample: Page,
     /// The estimated number of distinct values in each table column.
@@ -20,7 +20,7 @@ pub struct Statistics {
 
 impl Statistics {
     /// `None` for an empty table, about which there is nothing to learn.
-    pub fn collect(rows: &Keyspace, random: &mut fastrand::Rng) -> Option<Statistics> {
+    pub(crate) fn collect(rows: &Keyspace, random: &mut fastrand::Rng) -> Option<Statistics> {
         let total = rows.rows();
         let size = total.min(SAMPLE_ROWS);
         // One random row from each of `size` equal stretches: a fixed stride would be fooled by periodic data.

@@ -13,7 +13,7 @@ use crate::schema::{Auto, IndexSchema, TableSchema, same_name};
 use crate::value::{Type, Value};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub(crate) struct Table {
     pub id: u32,
     pub schema: Rc<TableSchema>,
     pub details: Rc<Details>,
@@ -32,7 +32,7 @@ pub struct Table {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Index {
+pub(crate) struct Index {
     pub id: u32,
     pub schema: IndexSchema,
     /// Each entry is the indexed columns, and then the handle.
@@ -40,7 +40,7 @@ pub struct Index {
 }
 
 impl Table {
-    pub fn new(id: u32, schema: TableSchema, cluster: &mut Cluster) -> Table {
+    pub(crate) fn new(id: u32, schema: TableSchema, cluster: &mut Cluster) -> Table {
         let handle = match schema.primary_key[..] {
             [column]
                 if !schema.nonclustered && schema.columns[column].ty.value_type() == Type::Int =>
@@ -84,7 +84,7 @@ impl Table {
     }
 
     /// A new table has two to the power of this many row regions. Only shard bits can be split on in advance.
-    pub fn pre_split_bits(schema: &TableSchema) -> u8 {
+    pub(crate) fn pre_split_bits(schema: &TableSchema) -> u8 {
         let random = schema.columns.iter().find_map(|column| match column.auto {
             Some(Auto::Random(bits)) => Some(bits),
             _ => None,
@@ -95,21 +95,21 @@ impl Table {
     }
 
     /// The rows for `None`, or the entries of an index.
-    pub fn space(&self, index: Option<usize>) -> &Keyspace {
+    pub(crate) fn space(&self, index: Option<usize>) -> &Keyspace {
         index.map_or(&self.rows, |index| &self.indexes[index].entries)
     }
 
-    pub fn space_mut(&mut self, index: Option<usize>) -> &mut Keyspace {
+    pub(crate) fn space_mut(&mut self, index: Option<usize>) -> &mut Keyspace {
         index.map_or(&mut self.rows, |index| &mut self.indexes[index].entries)
     }
 
     /// The argument of [`Table::space`] for each key space.
-    pub fn spaces(&self) -> impl Iterator<Item = Option<usize>> + use<> {
+    pub(crate) fn spaces(&self) -> impl Iterator<Item = Option<usize>> + use<> {
         [None].into_iter().chain((0..self.indexes.len()).map(Some))
     }
 
     /// All values of a column, in the order of the rows.
-    pub fn column(&self, position: usize) -> Column {
+    pub(crate) fn column(&self, position: usize) -> Column {
         let mut values = Column::new(self.schema.columns[position].ty.value_type());
         for page in self.rows.pages() {
             values.append(&page.columns[position + 1]);
@@ -117,7 +117,7 @@ impl Table {
         values
     }
 
-    pub fn remove_index(&mut self, name: &str) {
+    pub(crate) fn remove_index(&mut self, name: &str) {
         let stays = |other: &str| !same_name(other, name);
         Rc::make_mut(&mut self.schema)
             .indexes
@@ -128,18 +128,18 @@ impl Table {
         self.indexes.retain(|index| stays(&index.schema.name));
     }
 
-    pub fn index_name(&self, index: Option<usize>) -> Option<String> {
+    pub(crate) fn index_name(&self, index: Option<usize>) -> Option<String> {
         index.map(|index| self.indexes[index].schema.name.clone())
     }
 
     /// The table columns that a key space is sorted by. A hidden row id is not among them.
-    pub fn key_columns(&self, index: Option<usize>) -> Vec<usize> {
+    pub(crate) fn key_columns(&self, index: Option<usize>) -> Vec<usize> {
         let indexed = index.map_or(&[][..], |index| &self.indexes[index].schema.columns);
         indexed.iter().copied().chain(self.handle).collect()
     }
 
     /// Where a key space's entries have a table column, if they have it.
-    pub fn stored_position(&self, index: Option<usize>, column: usize) -> Option<usize> {
+    pub(crate) fn stored_position(&self, index: Option<usize>, column: usize) -> Option<usize> {
         match index {
             None => Some(column + 1),
             Some(_) => self
@@ -151,7 +151,7 @@ impl Table {
 }
 
 impl Index {
-    pub fn new(id: u32, schema: IndexSchema, cluster: &mut Cluster) -> Index {
+    pub(crate) fn new(id: u32, schema: IndexSchema, cluster: &mut Cluster) -> Index {
         Index {
             id,
             entries: cluster.keyspace(schema.columns.len() + 1),
@@ -160,7 +160,7 @@ impl Index {
     }
 
     /// The entries for some stored rows, in the order of the rows.
-    pub fn entries_for(&self, rows: &Batch) -> Batch {
+    pub(crate) fn entries_for(&self, rows: &Batch) -> Batch {
         let positions = self
             .schema
             .columns

@@ -19,7 +19,7 @@ use crate::value::{Type, Value};
 use crate::{cost, order};
 
 /// One write, and what it needs besides the table.
-pub struct Writer<'a> {
+pub(crate) struct Writer<'a> {
     pub cluster: &'a mut Cluster,
     pub random: fastrand::Rng,
     /// TiDB picks one shard per transaction, so the rows of an INSERT share it. A bulk load stands for many INSERTs.
@@ -54,7 +54,7 @@ impl Mutation {
 
 impl Writer<'_> {
     /// Inserts one column for each of the table's. Every check comes before the first change.
-    pub fn insert(&mut self, table: &mut Table, mut columns: Vec<Column>) -> Result<Writes> {
+    pub(crate) fn insert(&mut self, table: &mut Table, mut columns: Vec<Column>) -> Result<Writes> {
         let count = columns[0].len();
         let (mut last_auto, mut last_row_id) = (table.last_auto, table.last_row_id);
         for (column, schema) in columns.iter_mut().zip(&table.schema.columns) {
@@ -163,7 +163,7 @@ impl Writer<'_> {
     }
 
     /// Adds an index, with an entry for every row.
-    pub fn add_index(&mut self, table: &mut Table, schema: IndexSchema) -> Result<()> {
+    pub(crate) fn add_index(&mut self, table: &mut Table, schema: IndexSchema) -> Result<()> {
         table
             .rows
             .regions

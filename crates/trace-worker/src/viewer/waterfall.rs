@@ -20,7 +20,7 @@ pub(super) struct Waterfall {
 }
 
 impl Waterfall {
-    pub fn new(
+    pub(crate) fn new(
         View {
             trace, analysis, ..
         }: View,
@@ -52,7 +52,7 @@ impl Waterfall {
     }
 
     /// Applies an action, and returns the row of the selection.
-    pub fn act(&mut self, view: View, action: Action) -> usize {
+    pub(crate) fn act(&mut self, view: View, action: Action) -> usize {
         let nodes = &view.trace.nodes;
         let current = self.selected.unwrap_or(self.visible[0]);
         let is_open = !self.collapsed[current] && !nodes[current].children.is_empty();
@@ -117,14 +117,14 @@ impl Waterfall {
     }
 
     /// The window around a row, which the page scrolls into view.
-    pub fn rows_around(&self, view: View, row: usize) -> Rows {
+    pub(crate) fn rows_around(&self, view: View, row: usize) -> Rows {
         Rows {
             reveal: Some(row),
             ..self.rows_from(view, row.saturating_sub(WINDOW / 2))
         }
     }
 
-    pub fn rows_from(&self, view: View, first: usize) -> Rows {
+    pub(crate) fn rows_from(&self, view: View, first: usize) -> Rows {
         let total = self.visible.len();
         let first = first.min(total.saturating_sub(WINDOW));
         let (from, to) = self.axis;

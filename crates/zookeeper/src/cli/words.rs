@@ -2,7 +2,7 @@
 
 /// Splits at whitespace, except within a word that starts with a quote. There are no escapes, and an unclosed quote is
 /// dropped.
-pub fn words(line: &str) -> Vec<String> {
+pub(crate) fn words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = line.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -23,29 +23,29 @@ pub fn words(line: &str) -> Vec<String> {
 }
 
 /// A command's options, and its other words, starting with its name.
-pub struct Parsed {
+pub(crate) struct Parsed {
     options: Vec<(char, Option<String>)>,
     pub words: Vec<String>,
 }
 
 impl Parsed {
-    pub fn has(&self, option: char) -> bool {
+    pub(crate) fn has(&self, option: char) -> bool {
         self.options.iter().any(|(name, _)| *name == option)
     }
 
-    pub fn value(&self, option: char) -> Option<&str> {
+    pub(crate) fn value(&self, option: char) -> Option<&str> {
         let found = self.options.iter().find(|(name, _)| *name == option)?;
         found.1.as_deref()
     }
 
     /// The word at an index; 0 is the command's name.
-    pub fn word(&self, at: usize) -> Option<&str> {
+    pub(crate) fn word(&self, at: usize) -> Option<&str> {
         self.words.get(at).map(String::as_str)
     }
 }
 
 /// Parses options in any position. `known` lists their letters, with a colon after each that takes a value.
-pub fn parse(words: &[String], known: &str) -> Result<Parsed, String> {
+pub(crate) fn parse(words: &[String], known: &str) -> Result<Parsed, String> {
     const LIBRARY: &str = "org.apache.commons.cli";
     let mut parsed = Parsed {
         options: Vec::new(),

@@ -10,7 +10,7 @@ use lesson::format::is_id;
 use crate::{folder, print_diagnostics};
 
 /// Creates a folder with English and Chinese drafts for lesson `number`, and links it in SUMMARY.md.
-pub fn create_draft(id: &str, number: &str, world: &str) -> io::Result<bool> {
+pub(crate) fn create_draft(id: &str, number: &str, world: &str) -> io::Result<bool> {
     let folder = folder()?;
     let path = folder.join("SUMMARY.md");
     let source = fs::read_to_string(&path)?;
@@ -73,7 +73,7 @@ fn linked(summary: &str, number: usize, id: &str) -> String {
     format!("{before}[{title}]({id}/en.md){after}")
 }
 
-pub fn english_draft(id: &str, world: &str, language: &str, title: &str) -> String {
+pub(crate) fn english_draft(id: &str, world: &str, language: &str, title: &str) -> String {
     format!(
         "---\nid: {id}\nworld: {world}\nseed: 1\nminutes: 10\nneeds: []\nsources: []\nsummary: One sentence for lists and \
          search.\n---\n# {title}\n\nWhat it is about, in one paragraph.\n\n```{language} #first\n# commands, one a line\n```\n\n\

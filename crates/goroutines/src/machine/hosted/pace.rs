@@ -63,7 +63,7 @@ impl Default for Pace {
 
 impl Pace {
     /// Forgets the past, because the goroutine has blocked or communicated.
-    pub fn cool(&mut self) {
+    pub(crate) fn cool(&mut self) {
         *self = Pace {
             fuel: self.fuel,
             ..Pace::default()

@@ -41,7 +41,7 @@ impl Hash for Arena {
 
 impl Memory {
     /// The bytes of a string or a `[]byte`.
-    pub fn bytes_of<'a>(&'a self, value: &'a Value) -> Cow<'a, [u8]> {
+    pub(crate) fn bytes_of<'a>(&'a self, value: &'a Value) -> Cow<'a, [u8]> {
         let Value::Slice(slice @ Slice { length: 1.., .. }) = value else {
             return Cow::Borrowed(value.bytes());
         };

@@ -31,7 +31,7 @@ pub(super) struct Holes {
 
 impl Holes {
     /// The start of this many free units: from the current hole, or else from the smallest that fits.
-    pub fn take(&mut self, length: usize) -> Option<usize> {
+    pub(crate) fn take(&mut self, length: usize) -> Option<usize> {
         if self.current.len() < length {
             let hole = *self.others.range((length, 0)..).next()?;
             self.others.remove(&hole);
@@ -61,7 +61,7 @@ impl Holes {
 
 impl Memory {
     /// Frees what is not marked, and reports the address and the cells of each part that was shared.
-    pub fn sweep(&mut self, marks: &Marks, mut freed: impl FnMut(usize, usize)) {
+    pub(crate) fn sweep(&mut self, marks: &Marks, mut freed: impl FnMut(usize, usize)) {
         let free = &mut *self.free;
         free.variables = marks.missing(Table::Variables);
         for &address in &free.variables {

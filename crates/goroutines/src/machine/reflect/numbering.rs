@@ -10,7 +10,7 @@ use crate::{Limit, NESTING_MAX, Program};
 
 /// Go names a type in a stream after the place where it first meets it.
 #[derive(Clone, Copy)]
-pub enum Naming {
+pub(crate) enum Naming {
     /// An element of a map or an array, or a slice's element through a pointer: no name.
     Anonymous,
     /// A whole value or an element of a slice: the name of a defined type.
@@ -27,7 +27,7 @@ struct Entry {
 }
 
 /// The types of one stream, in the order of their numbers.
-pub struct Numbering<'p> {
+pub(crate) struct Numbering<'p> {
     program: &'p Program,
     entries: Vec<Entry>,
     indexes: BTreeMap<Type, usize>,
@@ -36,7 +36,7 @@ pub struct Numbering<'p> {
 }
 
 impl<'p> Numbering<'p> {
-    pub fn restore(program: &'p Program, saved: &[u8]) -> Numbering<'p> {
+    pub(crate) fn restore(program: &'p Program, saved: &[u8]) -> Numbering<'p> {
         let mut numbering = Numbering {
             program,
             entries: Vec::new(),
@@ -51,7 +51,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// The numbering as bytes, which an encoder keeps between two values.
-    pub fn save(&self) -> Vec<u8> {
+    pub(crate) fn save(&self) -> Vec<u8> {
         let mut saved = Vec::new();
         for entry in &self.entries {
             saved.extend(entry.kind.0.to_le_bytes());
@@ -70,7 +70,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// The number of a type, once it has one.
-    pub fn id(&self, kind: Type) -> Option<Id> {
+    pub(crate) fn id(&self, kind: Type) -> Option<Id> {
         let plans = &self.program.plans;
         Some(match plans.base_form(kind) {
             Form::Bool => gob::BOOL,
@@ -85,7 +85,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// Numbers a type and its parts: a struct before its fields, and a collection after its elements.
-    pub fn number(&mut self, kind: Type, naming: Naming, depth: usize) -> GobResult {
+    pub(crate) fn number(&mut self, kind: Type, naming: Naming, depth: usize) -> GobResult {
         let (types, plans) = (&self.program.types, &self.program.plans);
         let kind = plans[kind].base;
         if self.id(kind).is_some() || self.pending.contains(&kind) {
@@ -117,7 +117,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// Marks a numbered type and its parts as sent, and returns those that were not, in the order in which Go sends them.
-    pub fn unsent(&mut self, kind: Type) -> Vec<Type> {
+    pub(crate) fn unsent(&mut self, kind: Type) -> Vec<Type> {
         let (plans, mut unsent, mut stack) = (&self.program.plans, Vec::new(), vec![kind]);
         while let Some(kind) = stack.pop().map(|it| plans[it].base) {
             if let Some(&at) = self.indexes.get(&kind)
@@ -131,7 +131,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// Appends the definition of a numbered type.
-    pub fn define(&self, kind: Type, output: &mut Vec<u8>) {
+    pub(crate) fn define(&self, kind: Type, output: &mut Vec<u8>) {
         let types = &self.program.types;
         let id = |kind: &Type| self.id(*kind).expect("its parts are numbered");
         let naming = self.entries[self.indexes[&kind]].naming;
@@ -155,7 +155,7 @@ impl<'p> Numbering<'p> {
     }
 
     /// Rejects a struct that has fields, but none to send.
-    pub fn check_exported(&self, kind: Type) -> GobResult {
+    pub(crate) fn check_exported(&self, kind: Type) -> GobResult {
         let types = &self.program.types;
         match (&self.program.plans[kind].form, &**types.kind(kind)) {
             (Form::Struct(sent), Kind::Struct(all)) if sent.is_empty() && !all.is_empty() => {

@@ -3,19 +3,19 @@
 use std::arch::x86_64::*;
 
 /// The number of lanes.
-pub const WIDTH: usize = 8;
+pub(crate) const WIDTH: usize = 8;
 
 /// Eight 32-bit lanes.
-pub type Vector = __m256i;
+pub(crate) type Vector = __m256i;
 
 /// Whether this processor supports the instructions. The standard library caches the result.
-pub fn is_there() -> bool {
+pub(crate) fn is_there() -> bool {
     is_x86_feature_detected!("avx2") && is_x86_feature_detected!("popcnt")
 }
 
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn load(from: &[u32; 8]) -> Vector {
+pub(crate) fn load(from: &[u32; 8]) -> Vector {
     // SAFETY: the reference covers 32 bytes, and this load needs no alignment.
     unsafe { _mm256_loadu_si256(from.as_ptr().cast()) }
 }
@@ -28,14 +28,14 @@ fn splat(number: u32) -> Vector {
 
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn add(numbers: Vector, shift: u32) -> Vector {
+pub(crate) fn add(numbers: Vector, shift: u32) -> Vector {
     _mm256_add_epi32(numbers, splat(shift))
 }
 
 /// All ones in each lane of `a` that equals any lane of `b`, else zero.
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn among(a: Vector, b: Vector) -> Vector {
+pub(crate) fn among(a: Vector, b: Vector) -> Vector {
     // Rotating within the halves is cheaper than across them: swap the halves once, and rotate each variant three
     // times.
     let c = _mm256_permute2x128_si256::<1>(b, b);
@@ -64,21 +64,21 @@ fn equal(a: Vector, b: Vector) -> Vector {
 
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn or(a: Vector, b: Vector) -> Vector {
+pub(crate) fn or(a: Vector, b: Vector) -> Vector {
     _mm256_or_si256(a, b)
 }
 
 /// A mask with one bit per lane. Each lane must be all ones or zero.
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn bits(numbers: Vector) -> u32 {
+pub(crate) fn bits(numbers: Vector) -> u32 {
     _mm256_movemask_ps(_mm256_castsi256_ps(numbers)).cast_unsigned()
 }
 
 /// Packs the lanes that `bits` selects at the front; the remaining lanes are unspecified.
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn front(numbers: Vector, bits: u32) -> [u32; 8] {
+pub(crate) fn front(numbers: Vector, bits: u32) -> [u32; 8] {
     let positions = _mm_cvtsi64_si128(PLACES[bits as usize & 255].cast_signed());
     let front = _mm256_permutevar8x32_epi32(numbers, _mm256_cvtepu8_epi32(positions));
     let mut out = [0; 8];
@@ -90,7 +90,7 @@ pub fn front(numbers: Vector, bits: u32) -> [u32; 8] {
 /// Whether the block contains `number`.
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn holds(block: &[u32; 16], number: u32) -> bool {
+pub(crate) fn holds(block: &[u32; 16], number: u32) -> bool {
     let number = splat(number);
     let (halves, _) = block.as_chunks::<8>();
     let any = or(
@@ -103,7 +103,7 @@ pub fn holds(block: &[u32; 16], number: u32) -> bool {
 /// The number of the block's entries that are below `number`.
 #[target_feature(enable = "avx2,popcnt")]
 #[inline]
-pub fn below(block: &[u32; 16], number: u32) -> usize {
+pub(crate) fn below(block: &[u32; 16], number: u32) -> usize {
     let number = splat(number);
     let (halves, _) = block.as_chunks::<8>();
     // AVX2 has no unsigned comparison: an entry is not below if it is the maximum of the two.
@@ -120,7 +120,7 @@ pub fn below(block: &[u32; 16], number: u32) -> usize {
 /// bitmap.
 #[target_feature(enable = "avx2")]
 #[inline]
-pub fn look(words: &[u64], first: u32, numbers: Vector) -> u32 {
+pub(crate) fn look(words: &[u64], first: u32, numbers: Vector) -> u32 {
     let positions = _mm256_sub_epi32(numbers, splat(first));
     let last = words.len() * 2 - 1;
     let at = _mm256_srli_epi32::<5>(positions);

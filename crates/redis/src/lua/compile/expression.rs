@@ -8,7 +8,7 @@ use crate::lua::lex::Token;
 use crate::lua::value::Value;
 
 /// An expression whose last instruction depends on how it is used.
-pub enum Operand {
+pub(crate) enum Operand {
     /// One value, on the stack.
     Pushed(Name),
     /// The results of a call, or `...`, from a slot on.

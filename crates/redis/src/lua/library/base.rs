@@ -8,7 +8,7 @@ use crate::lua::value::Value;
 const NEXT: Value = Value::Native(0);
 const NEXT_INDEX: Value = Value::Native(1);
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("next", next),
     ("(ipairs)", next_index),
     ("pairs", |call| {

@@ -14,7 +14,7 @@ struct Spec<'a> {
     kind: u8,
 }
 
-pub fn format(call: &mut Call) -> Results {
+pub(crate) fn format(call: &mut Call) -> Results {
     let template = call.text(0)?;
     let (mut rest, mut text, mut at) = (&template[..], Bytes::new(), 0);
     while let Some((&byte, after)) = rest.split_first() {

@@ -7,7 +7,8 @@ use crate::lua::machine::{Error, LuaResult};
 use crate::lua::value::Value;
 use crate::number::strtod;
 
-pub const FUNCTIONS: &[(&str, Function)] = &[("cjson.encode", encode), ("cjson.decode", decode)];
+pub(crate) const FUNCTIONS: &[(&str, Function)] =
+    &[("cjson.encode", encode), ("cjson.decode", decode)];
 
 fn check_count(call: &Call) -> LuaResult {
     match call.values.len() {

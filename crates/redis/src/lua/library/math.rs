@@ -5,7 +5,7 @@ use crate::lua::machine::LuaResult;
 use crate::lua::value::Value;
 use crate::number::Random;
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("math.abs", |call| unary(call, f64::abs)),
     ("math.ceil", |call| unary(call, f64::ceil)),
     ("math.floor", |call| unary(call, f64::floor)),

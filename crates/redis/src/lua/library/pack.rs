@@ -4,7 +4,7 @@ use super::{Call, Function, Results, return_number};
 use crate::lua::machine::LuaResult;
 use crate::lua::value::{Value, canonical, truncate};
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("struct.pack", pack),
     ("struct.unpack", unpack),
     ("struct.size", size),

@@ -8,7 +8,7 @@ use crate::lua::machine::LuaResult;
 use crate::lua::value::Value;
 use crate::number::general;
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("redis.call", |call| command(call, true)),
     ("redis.pcall", |call| command(call, false)),
     ("redis.error_reply", error_reply),

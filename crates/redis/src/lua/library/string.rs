@@ -7,7 +7,7 @@ use crate::lua::machine::{Closure, LuaResult};
 use crate::lua::pattern::{Capture, Matcher};
 use crate::lua::value::{Value, truncate};
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("string.len", |call| {
         return_number(call.text(0)?.len() as f64)
     }),

@@ -4,7 +4,7 @@ use super::{Call, Function, Results, return_number};
 use crate::lua::machine::LuaResult;
 use crate::lua::value::Value;
 
-pub const FUNCTIONS: &[(&str, Function)] = &[
+pub(crate) const FUNCTIONS: &[(&str, Function)] = &[
     ("table.concat", concat),
     ("table.insert", insert),
     ("table.remove", remove),

@@ -9,7 +9,7 @@ use crate::lua::value::{Value, canonical};
 const CHAIN_MAX: usize = 100;
 
 impl Machine<'_> {
-    pub fn metatable(&self, value: &Value) -> Option<usize> {
+    pub(crate) fn metatable(&self, value: &Value) -> Option<usize> {
         match value {
             Value::Table(table) => self.tables[*table].metatable,
             Value::Text(_) => Some(STRING_METATABLE),
@@ -17,7 +17,7 @@ impl Machine<'_> {
         }
     }
 
-    pub fn metamethod(&self, value: &Value, event: &str) -> Value {
+    pub(crate) fn metamethod(&self, value: &Value, event: &str) -> Value {
         self.metatable(value)
             .map_or(Value::Nil, |metatable| self.field(metatable, event))
     }
@@ -41,7 +41,7 @@ impl Machine<'_> {
     }
 
     /// `container[key]`
-    pub fn index(&mut self, mut container: Value, key: &Value) -> LuaResult<Value> {
+    pub(crate) fn index(&mut self, mut container: Value, key: &Value) -> LuaResult<Value> {
         for link in 0..CHAIN_MAX {
             if let Value::Table(table) = container {
                 match self.get(table, key) {
@@ -171,7 +171,7 @@ impl Machine<'_> {
     }
 
     /// `<` or `<=`. An error has the line of `level`, which is 0 for a library function.
-    pub fn less(
+    pub(crate) fn less(
         &mut self,
         left: Value,
         right: Value,
