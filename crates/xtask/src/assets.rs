@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf, absolute};
 use std::process::ExitCode;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask assets --out DIR [--whole | --dev] [--target-dir DIR]
 
 Builds the part of the site that does not depend on the lessons. `lockstep` embeds the folder that LOCKSTEP_ASSETS names
@@ -21,7 +21,7 @@ when it is compiled. This command installs nothing.
   --whole, --dev    as for `cargo xtask build`
   --target-dir DIR  compile there, and write nothing into the repository";
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut profile = Profile::Release;
     let mut out = None;
     let mut parser = lexopt::Parser::from_args(args);

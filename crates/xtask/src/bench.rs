@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::sync::Arc;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask bench [area..] [--wasm]
        cargo xtask bench --pages
        cargo xtask bench --weights
@@ -26,7 +26,7 @@ Absolute times vary with the machine and its load, so compare the ratios.
   --pages     measure the pages in dist/ instead: load time and responsiveness
   --weights   measure the pages in dist/ instead: their size after brotli at its highest level";
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut areas = Vec::new();
     let mut wasm = false;
     let mut pages = false;

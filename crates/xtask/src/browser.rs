@@ -10,13 +10,13 @@ use std::process::{Command, ExitCode};
 ///
 /// The runner is a separate package, so that building the site does not compile it. It finds chromedriver on `PATH`,
 /// and the browser's flags in tests/webdriver.json (see .cargo/config.toml).
-pub fn run_wasm_test(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run_wasm_test(args: Vec<String>) -> Result<ExitCode> {
     install::browser()?;
     delegate(Command::new(tools::program("wasm-test")?).args(args))
 }
 
 /// The command that runs a file with Node's test runner: the named tests, or all if `names` is empty.
-pub fn node(file: &Path, names: &[String]) -> Command {
+pub(crate) fn node(file: &Path, names: &[String]) -> Command {
     let mut node = Command::new("node");
     node.current_dir(root())
         .args(["--test", "--test-reporter=spec"]);

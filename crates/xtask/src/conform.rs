@@ -4,7 +4,7 @@ use crate::process::{cargo, delegate};
 use anyhow::Result;
 use std::process::ExitCode;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask conform <suite> [dir]
        cargo xtask conform <suite> --live [..]
        cargo xtask conform --list
@@ -19,7 +19,7 @@ is 0 if something ran and nothing failed.
   --live    compare the engine with the real program, started on loopback, if the suite supports that
   --list    list the suites, tagged `live` if they support --live and `foreign` if their cases are another project's";
 
-pub fn run(mut args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(mut args: Vec<String>) -> Result<ExitCode> {
     if let Some(dir) = args.get_mut(1) {
         *dir = resolve_dir(dir);
     }

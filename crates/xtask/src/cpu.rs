@@ -20,7 +20,7 @@ thread_local! {
 }
 
 /// Charges `work` to an account, except for what it charges to another.
-pub fn charge_to<R>(account: &'static str, work: impl FnOnce() -> R) -> R {
+pub(crate) fn charge_to<R>(account: &'static str, work: impl FnOnce() -> R) -> R {
     let outer = switch_to(Some(account));
     let result = work();
     switch_to(outer);
@@ -28,7 +28,7 @@ pub fn charge_to<R>(account: &'static str, work: impl FnOnce() -> R) -> R {
 }
 
 /// Starts a thread that charges this thread's account.
-pub fn spawn<'scope, R: Send + 'scope>(
+pub(crate) fn spawn<'scope, R: Send + 'scope>(
     scope: &'scope Scope<'scope, '_>,
     work: impl FnOnce() -> R + Send + 'scope,
 ) -> ScopedJoinHandle<'scope, R> {
@@ -40,20 +40,20 @@ pub fn spawn<'scope, R: Send + 'scope>(
 }
 
 /// Waits for a child process, and charges its time to this thread's account.
-pub fn wait(child: Child) -> io::Result<ExitStatus> {
+pub(crate) fn wait(child: Child) -> io::Result<ExitStatus> {
     let (status, time) = system::wait(child)?;
     charge(time);
     Ok(status)
 }
 
 /// The time that has been charged to an account.
-pub fn used_by(account: &str) -> Duration {
+pub(crate) fn used_by(account: &str) -> Duration {
     let used = USED.lock().expect("adding times does not panic");
     used.get(account).copied().unwrap_or_default()
 }
 
 /// The time of this process and of all children that have ended, charged or not. `None` if it is not measured.
-pub fn total() -> Option<Duration> {
+pub(crate) fn total() -> Option<Duration> {
     system::total()
 }
 
@@ -76,7 +76,7 @@ mod system {
     use super::{Child, Duration, ExitStatus, io};
     use std::os::unix::process::ExitStatusExt;
 
-    pub fn wait(child: Child) -> io::Result<(ExitStatus, Duration)> {
+    pub(crate) fn wait(child: Child) -> io::Result<(ExitStatus, Duration)> {
         let (mut status, mut usage) = (0, no_usage());
         // SAFETY: both pointers are valid, and the child is consumed, so its ID is not used again.
         while unsafe { libc::wait4(child.id().cast_signed(), &mut status, 0, &mut usage) } < 0 {
@@ -88,7 +88,7 @@ mod system {
         Ok((ExitStatus::from_raw(status), time_of(&usage)))
     }
 
-    pub fn total() -> Option<Duration> {
+    pub(crate) fn total() -> Option<Duration> {
         let of = |who| {
             let mut usage = no_usage();
             // SAFETY: the pointer is valid.
@@ -97,7 +97,7 @@ mod system {
         Some(of(libc::RUSAGE_SELF)? + of(libc::RUSAGE_CHILDREN)?)
     }
 
-    pub fn of_thread() -> Duration {
+    pub(crate) fn of_thread() -> Duration {
         // SAFETY: the struct holds only integers.
         let mut time: libc::timespec = unsafe { std::mem::zeroed() };
         // SAFETY: the pointer is valid. On failure the time stays zero.

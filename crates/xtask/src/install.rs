@@ -19,7 +19,7 @@ fn which(name: &str) -> Option<PathBuf> {
 
 /// Installs what later suites need while the compiler runs, so that no core idles during a download. Errors are
 /// ignored: the suite retries and reports them.
-pub fn prefetch() {
+pub(crate) fn prefetch() {
     for install in [
         browser,
         node,
@@ -37,7 +37,7 @@ pub fn prefetch() {
 /// Installs the WebAssembly target and the given toolchain components.
 ///
 /// rust-toolchain.toml lists them, but rustup's automatic installation may be disabled.
-pub fn rust(components: &[&str]) -> Result<()> {
+pub(crate) fn rust(components: &[&str]) -> Result<()> {
     if process::which("rustup").is_none() {
         // Without rustup (a distribution's compiler), let cargo report what is missing.
         return Ok(());
@@ -71,7 +71,7 @@ pub fn rust(components: &[&str]) -> Result<()> {
 }
 
 /// Installs Chromium, its driver, and the Chinese font that the style sheet prefers on Linux.
-pub fn browser() -> Result<()> {
+pub(crate) fn browser() -> Result<()> {
     let mut missing = Vec::new();
     if which("chromium").is_none() {
         missing.push("chromium");
@@ -86,7 +86,7 @@ pub fn browser() -> Result<()> {
 }
 
 /// Installs Chromium's headless shell, which opens pages in half the time. It is optional.
-pub fn headless_shell() {
+pub(crate) fn headless_shell() {
     if which("chromium-headless-shell").is_none()
         && let Err(error) = apt(&["chromium-headless-shell"])
     {
@@ -95,7 +95,7 @@ pub fn headless_shell() {
 }
 
 /// Installs Firefox, in which a few tests run.
-pub fn firefox() -> Result<()> {
+pub(crate) fn firefox() -> Result<()> {
     match which("firefox-esr").or(which("firefox")) {
         Some(_) => Ok(()),
         None => apt(&["firefox-esr"]),
@@ -103,7 +103,7 @@ pub fn firefox() -> Result<()> {
 }
 
 /// Installs WebKit's driver and a virtual display for it.
-pub fn webkit() -> Result<()> {
+pub(crate) fn webkit() -> Result<()> {
     let mut missing = Vec::new();
     if which("WebKitWebDriver").is_none() {
         missing.push("webkit2gtk-driver");
@@ -115,7 +115,7 @@ pub fn webkit() -> Result<()> {
 }
 
 /// Installs Node 18 or later with npm, for the tests that drive the built site.
-pub fn node() -> Result<()> {
+pub(crate) fn node() -> Result<()> {
     if node_major().is_some_and(|major| major >= 18) && which("npm").is_some() {
         return Ok(());
     }
@@ -129,7 +129,7 @@ pub fn node() -> Result<()> {
 
 /// Provides etcd and etcdctl for live conformance tests. Returns their folder, or `None` if they are already installed.
 /// Debian's packages are unpacked under target/, because installing them would start a server.
-pub fn etcd() -> Result<Option<PathBuf>> {
+pub(crate) fn etcd() -> Result<Option<PathBuf>> {
     if which("etcd").is_some() && which("etcdctl").is_some() {
         return Ok(None);
     }
@@ -142,7 +142,7 @@ pub fn etcd() -> Result<Option<PathBuf>> {
 }
 
 /// Unpacks Debian packages into a folder. Installing them would start their servers.
-pub fn unpack(packages: &[&str], folder: &Path) -> Result<()> {
+pub(crate) fn unpack(packages: &[&str], folder: &Path) -> Result<()> {
     let names = packages.join(", ");
     if which("apt-get").is_none() {
         bail!("please install the programs of Debian's {names}");
@@ -168,7 +168,7 @@ pub fn unpack(packages: &[&str], folder: &Path) -> Result<()> {
 }
 
 /// Installs Redis for live conformance tests. Debian's redis-tools includes the server binary and starts no service.
-pub fn redis() -> Result<()> {
+pub(crate) fn redis() -> Result<()> {
     match which("redis-server").or(which("redis-check-rdb")) {
         Some(_) => Ok(()),
         None => apt(&["redis-tools"]),
@@ -176,7 +176,7 @@ pub fn redis() -> Result<()> {
 }
 
 /// Installs MariaDB's server and client. Debian's core packages have the programs only, and start no service.
-pub fn mariadb() -> Result<()> {
+pub(crate) fn mariadb() -> Result<()> {
     let has_server = which("mariadbd").is_some() || Path::new("/usr/sbin/mariadbd").is_file();
     if has_server && which("mariadb").is_some() {
         return Ok(());
@@ -185,7 +185,7 @@ pub fn mariadb() -> Result<()> {
 }
 
 /// Checks for PostgreSQL 15's server. Installing Debian's package would start a service, so that is left to the user.
-pub fn postgres() -> Result<()> {
+pub(crate) fn postgres() -> Result<()> {
     if !Path::new("/usr/lib/postgresql/15/bin/postgres").is_file() && which("postgres").is_none() {
         bail!("please install PostgreSQL 15 (on Debian: apt-get install postgresql-15)");
     }
@@ -193,7 +193,7 @@ pub fn postgres() -> Result<()> {
 }
 
 /// Finds `cargo deny`, or installs it from conda-forge if micromamba is available, since compiling it takes minutes.
-pub fn deny() -> Result<PathBuf> {
+pub(crate) fn deny() -> Result<PathBuf> {
     let folder = process::root().join("target/tools");
     let ours = folder.join("bin/cargo-deny");
     if let Some(found) = which("cargo-deny").or(Some(ours.clone()).filter(|ours| ours.is_file())) {
@@ -210,18 +210,18 @@ pub fn deny() -> Result<PathBuf> {
 }
 
 /// Installs Playwright and axe from tests/e2e/package-lock.json, without running install scripts.
-pub fn npm_ci() -> Result<()> {
+pub(crate) fn npm_ci() -> Result<()> {
     npm("tests/e2e", &["ci"])
 }
 
 /// Installs Lighthouse from tests/lighthouse/package-lock.json. One of its dependencies asks for the latest version of
 /// another, which makes npm 9's `ci` reject the lock file as out of date.
-pub fn npm_lighthouse() -> Result<()> {
+pub(crate) fn npm_lighthouse() -> Result<()> {
     npm("tests/lighthouse", &["install", "--no-save"])
 }
 
 /// Installs ESLint from tests/eslint/package-lock.json.
-pub fn npm_eslint() -> Result<()> {
+pub(crate) fn npm_eslint() -> Result<()> {
     npm("tests/eslint", &["ci"])
 }
 
@@ -241,7 +241,7 @@ fn npm(folder: &'static str, args: &[&str]) -> Result<()> {
 }
 
 /// Installs Debian packages as root or with passwordless sudo. Otherwise the error gives the command to run.
-pub fn apt(packages: &[&str]) -> Result<()> {
+pub(crate) fn apt(packages: &[&str]) -> Result<()> {
     if packages.is_empty() {
         return Ok(());
     }

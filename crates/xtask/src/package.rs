@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask package [--dev]
 
 Builds the site and the `lockstep` program, and leaves two archives in target/package/:
@@ -32,7 +32,7 @@ const NOTICES: &str = "THIRD-PARTY.txt";
 /// The manual, and the page that it links to. They keep their paths, so that the links work.
 const MANUAL: [&str; 2] = ["docs/courses.md", "lessons/README.md"];
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut is_dev = false;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
@@ -66,13 +66,13 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
 }
 
 /// Whether a build has left both its site and its assets.
-pub fn is_built(site: Profile) -> bool {
+pub(crate) fn is_built(site: Profile) -> bool {
     build::folder(site).join("index.html").is_file()
         && build::assets_dir(site).join("assets.json").is_file()
 }
 
 /// Packages an existing site with an unoptimised program. After the native tests, only `lockstep` is compiled again.
-pub fn package_dev(site: Profile) -> Result<()> {
+pub(crate) fn package_dev(site: Profile) -> Result<()> {
     let mut compile = dev_cargo();
     // Naming a test enables the features of dev-dependencies, as `cargo test` did.
     compile.args([

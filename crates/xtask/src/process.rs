@@ -11,10 +11,10 @@ use std::sync::{Mutex, OnceLock};
 use std::thread;
 
 /// The target that the site is compiled for.
-pub const WASM: &str = "wasm32-unknown-unknown";
+pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
 /// The root of the repository.
-pub fn root() -> &'static Path {
+pub(crate) fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
         .nth(2)
@@ -22,12 +22,12 @@ pub fn root() -> &'static Path {
 }
 
 /// The output folder of the release build.
-pub fn dist() -> PathBuf {
+pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
 
 /// The path of the running xtask. A rebuild replaces the file, but on Linux it stays available under `/proc`.
-pub fn xtask_path() -> Option<PathBuf> {
+pub(crate) fn xtask_path() -> Option<PathBuf> {
     let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
     let file = std::env::current_exe().ok();
     [Some(running), file]
@@ -40,18 +40,18 @@ static TARGET: OnceLock<PathBuf> = OnceLock::new();
 
 /// Makes every later build use this target directory. A build script needs that: the cargo that runs it holds the lock
 /// on the usual one.
-pub fn use_target_dir(folder: PathBuf) {
+pub(crate) fn use_target_dir(folder: PathBuf) {
     TARGET.get_or_init(|| folder);
 }
 
 /// The folder for build products and intermediate files.
-pub fn target_dir() -> PathBuf {
+pub(crate) fn target_dir() -> PathBuf {
     let chosen = TARGET.get().cloned();
     chosen.unwrap_or_else(|| root().join("target"))
 }
 
 /// A command for the cargo that started xtask, run in the repository root.
-pub fn cargo() -> Command {
+pub(crate) fn cargo() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.current_dir(root());
     if let Some(folder) = TARGET.get() {
@@ -72,17 +72,17 @@ static LINTS: AtomicBool = AtomicBool::new(false);
 
 /// Makes [`dev_cargo`] compile workspace crates with clippy. That takes a tenth longer, and saves a separate lint pass of
 /// over three CPU-minutes.
-pub fn lint_while_compiling() {
+pub(crate) fn lint_while_compiling() {
     LINTS.store(true, Ordering::Relaxed);
 }
 
 /// Whether [`lint_while_compiling`] has been called.
-pub fn lints_while_compiling() -> bool {
+pub(crate) fn lints_while_compiling() -> bool {
     LINTS.load(Ordering::Relaxed)
 }
 
 /// A cargo command for the dev builds that test suites share. Release builds never use it.
-pub fn dev_cargo() -> Command {
+pub(crate) fn dev_cargo() -> Command {
     let mut cargo = cargo();
     if lints_while_compiling() {
         cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
@@ -91,12 +91,12 @@ pub fn dev_cargo() -> Command {
 }
 
 /// Whether this runs in CI, where every build starts from scratch.
-pub fn is_ci() -> bool {
+pub(crate) fn is_ci() -> bool {
     std::env::var_os("CI").is_some_and(|ci| !ci.is_empty() && ci != "false")
 }
 
 /// Runs a command to completion. On failure, the error includes the command line.
-pub fn run(command: &mut Command) -> Result<()> {
+pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = cpu::wait(start(command)?)?;
     if !status.success() {
         bail!("{} failed ({status})", command_line(command));
@@ -105,7 +105,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Runs a command to completion and returns its standard output.
-pub fn output(command: &mut Command) -> Result<String> {
+pub(crate) fn output(command: &mut Command) -> Result<String> {
     let (text, status) = output_and_status(command)?;
     if !status.success() {
         bail!("{} failed ({status})", command_line(command));
@@ -114,14 +114,14 @@ pub fn output(command: &mut Command) -> Result<String> {
 }
 
 /// Runs a command to completion, and returns its standard output even if it fails.
-pub fn output_and_status(command: &mut Command) -> Result<(String, ExitStatus)> {
+pub(crate) fn output_and_status(command: &mut Command) -> Result<(String, ExitStatus)> {
     let mut child = start(command.stdin(Stdio::null()).stdout(Stdio::piped()))?;
     let text = read_all(child.stdout.take().expect("standard output is piped"))?;
     Ok((text, cpu::wait(child)?))
 }
 
 /// Like [`output_and_status`], but with standard error mixed into the text.
-pub fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
+pub(crate) fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
     let (reader, writer) = std::io::pipe()?;
     command.stdin(Stdio::null()).stdout(writer.try_clone()?);
     let child = start(command.stderr(writer))?;
@@ -132,7 +132,7 @@ pub fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
 
 /// Runs a build silently and, on Unix, at a low priority, so that it takes only the cores that other builds leave idle.
 /// Errors are ignored: whatever needs the result builds it again, and reports them.
-pub fn in_background(build: &mut Command) {
+pub(crate) fn in_background(build: &mut Command) {
     #[cfg(unix)]
     // SAFETY: the closure makes only system calls, and does not allocate.
     unsafe {
@@ -145,7 +145,7 @@ pub fn in_background(build: &mut Command) {
 }
 
 /// Starts a command. Wait for it with [`cpu::wait`].
-pub fn start(command: &mut Command) -> Result<Child> {
+pub(crate) fn start(command: &mut Command) -> Result<Child> {
     let child = command.spawn();
     child.with_context(|| format!("could not start {}", command_line(command)))
 }
@@ -164,7 +164,7 @@ thread_local! {
 /// Runs a command to completion, echoing its standard output. Returns that output and whether the command succeeded.
 /// When commands run in parallel, the output is buffered and printed at the end, below the command line. The time of
 /// orphaned descendants is counted too.
-pub fn tee(command: &mut Command) -> Result<(String, bool)> {
+pub(crate) fn tee(command: &mut Command) -> Result<(String, bool)> {
     let mut wrapped = reap::wrap(command);
     let mut child = start(wrapped.as_mut().unwrap_or(command).stdout(Stdio::piped()))?;
     let mut text = String::new();
@@ -185,13 +185,13 @@ pub fn tee(command: &mut Command) -> Result<(String, bool)> {
 }
 
 /// Parses cargo's messages, which are JSON lines.
-pub fn messages(text: &str) -> impl Iterator<Item = serde_json::Value> {
+pub(crate) fn messages(text: &str) -> impl Iterator<Item = serde_json::Value> {
     text.lines()
         .filter_map(|line| serde_json::from_str(line).ok())
 }
 
 /// Finds a binary in cargo's messages, ignoring its test harness.
-pub fn executable(text: &str, name: &str) -> Option<PathBuf> {
+pub(crate) fn executable(text: &str, name: &str) -> Option<PathBuf> {
     let mut found = messages(text).filter(|message| {
         message["target"]["name"] == name
             && message["target"]["kind"][0] == "bin"
@@ -201,19 +201,19 @@ pub fn executable(text: &str, name: &str) -> Option<PathBuf> {
 }
 
 /// Runs a command and returns its exit code for xtask to exit with.
-pub fn delegate(command: &mut Command) -> Result<ExitCode> {
+pub(crate) fn delegate(command: &mut Command) -> Result<ExitCode> {
     let status = cpu::wait(start(command)?)?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from)) // killed by a signal: no code
 }
 
 /// The available parallelism.
-pub fn processors() -> usize {
+pub(crate) fn processors() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }
 
 /// Maps `work` over the items with one thread per core. The results are unordered.
-pub fn parallel_map<T: Send, R: Send>(
+pub(crate) fn parallel_map<T: Send, R: Send>(
     items: Vec<T>,
     work: impl Fn(T) -> Result<R> + Sync,
 ) -> Result<Vec<R>> {
@@ -240,7 +240,7 @@ pub fn parallel_map<T: Send, R: Send>(
 }
 
 /// Finds a program on `PATH`.
-pub fn which(name: &str) -> Option<PathBuf> {
+pub(crate) fn which(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     std::env::split_paths(&path)
         .map(|dir| dir.join(name))

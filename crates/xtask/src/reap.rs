@@ -7,7 +7,7 @@ use crate::process::{delegate, xtask_path};
 use anyhow::{Context, Result};
 use std::process::{Command, ExitCode};
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let (program, args) = args.split_first().context("reap needs a program")?;
     let mut command = Command::new(program);
     command.args(args);
@@ -15,7 +15,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
 }
 
 /// The same program, arguments, folder and variables, run through `xtask reap`. `None` where that would not help.
-pub fn wrap(command: &Command) -> Option<Command> {
+pub(crate) fn wrap(command: &Command) -> Option<Command> {
     // In unit tests, the running program is the test harness.
     if cfg!(any(test, not(target_os = "linux"))) {
         return None;

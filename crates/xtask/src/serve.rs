@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use unfinished::Unfinished;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask serve [subject] [--port N] [--release]
        cargo xtask serve --no-build [--dir dist] [--prefix /some/path/] [--port N]
 
@@ -33,7 +33,7 @@ built yet says so, and reloads when it is.
   --brotli N    the compression level of a release build, from 0 (fastest) to 11 (default: 6)";
 
 /// The default compression level, which is typical of hosts that compress on the fly.
-pub const BROTLI_LEVEL: u32 = 6;
+pub(crate) const BROTLI_LEVEL: u32 = 6;
 
 /// The level in use. It is static because the server takes a plain function.
 static LEVEL: AtomicU32 = AtomicU32::new(BROTLI_LEVEL);
@@ -41,7 +41,7 @@ static LEVEL: AtomicU32 = AtomicU32::new(BROTLI_LEVEL);
 /// The default port.
 const PORT: u16 = 8017;
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut subject = None;
     let mut port = None;
     let mut profile = None;

@@ -5,7 +5,7 @@ use crate::process::{delegate, root};
 use anyhow::{Result, ensure};
 use std::process::{Command, ExitCode};
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask strip <lesson | lesson#cell>.. [--blind]
 
 Writes a PNG for each argument to target/films/, and reports shapes that leave a panel's box and labels that overlap. It
@@ -15,7 +15,7 @@ needs no site, but the films that `UPDATE=1 cargo xtask test <subject>` saves.
   lesson#cell   each frame of that cell in mid-travel, then its last frame in both layouts, themes and languages
   --blind       four frames of a cell without captions, for a reader who does not know the lesson";
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut names = args.iter().filter(|arg| *arg != "--blind").peekable();
     ensure!(
         names.peek().is_some(),

@@ -6,7 +6,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-pub struct Subject {
+pub(crate) struct Subject {
     pub name: String,
     pub folder: PathBuf,
     /// The stems of `world/samples/*.txt`, in order.
@@ -14,7 +14,7 @@ pub struct Subject {
 }
 
 /// All subjects, by name. It is an error if there are none, or if one has no world.
-pub fn all(root: &Path) -> io::Result<Vec<Subject>> {
+pub(crate) fn all(root: &Path) -> io::Result<Vec<Subject>> {
     let mut subjects = Vec::new();
     for folder in entries(&root.join("subjects"), Path::is_dir)? {
         let is_sample = |file: &Path| file.extension().is_some_and(|it| it == "txt");

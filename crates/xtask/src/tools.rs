@@ -9,19 +9,19 @@ use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::Command;
 
-pub const ALL: [&str; 3] = ["wasm-bind", "wasm-split", "wasm-test"];
+pub(crate) const ALL: [&str; 3] = ["wasm-bind", "wasm-split", "wasm-test"];
 
 /// The account for the CPU time of [`program`].
-pub const ACCOUNT: &str = "(tools)";
+pub(crate) const ACCOUNT: &str = "(tools)";
 
 /// A cargo command for all the tools, so that one build serves to run, test and lint them. Any other package selection
 /// changes the features, and would recompile the dependencies.
-pub fn cargo_for_all(verb: &str) -> Command {
+pub(crate) fn cargo_for_all(verb: &str) -> Command {
     cargo(verb, &ALL)
 }
 
 /// The path of a tool, which is built if it is not up to date.
-pub fn program(name: &str) -> Result<PathBuf> {
+pub(crate) fn program(name: &str) -> Result<PathBuf> {
     let mut build = compilation(name);
     build.args(["--message-format", "json-render-diagnostics"]);
     let built = cpu::charge_to(ACCOUNT, || output(&mut build))?;
@@ -29,7 +29,7 @@ pub fn program(name: &str) -> Result<PathBuf> {
 }
 
 /// Compiles a tool on idle cores. [`program`] reports any errors.
-pub fn prebuild(name: &str) {
+pub(crate) fn prebuild(name: &str) {
     cpu::charge_to(ACCOUNT, || process::in_background(&mut compilation(name)));
 }
 

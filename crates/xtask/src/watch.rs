@@ -18,7 +18,7 @@ const SOURCES: &[&str] = &[
 ];
 
 /// Rebuilds on every change, and also immediately if `at_once` is set.
-pub fn rebuild_forever(site: &Site, at_once: bool) {
+pub(crate) fn rebuild_forever(site: &Site, at_once: bool) {
     println!("watching {}", SOURCES.join(", "));
     let mut watcher = Watcher::new(SOURCES.iter().map(|source| root().join(source)));
     // The edited files that the site does not reflect yet. They accumulate across failed builds.

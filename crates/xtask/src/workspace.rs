@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-pub struct Package {
+pub(crate) struct Package {
     pub name: String,
     pub folder: PathBuf,
     /// Whether it is a default member, which a plain `cargo test` includes.
@@ -16,14 +16,14 @@ pub struct Package {
 
 impl Package {
     /// Whether it has a target of this kind (`bin`, `test`, `lib`) and name.
-    pub fn has(&self, kind: &str, name: &str) -> bool {
+    pub(crate) fn has(&self, kind: &str, name: &str) -> bool {
         self.targets
             .iter()
             .any(|(its_kind, its_name)| its_kind == kind && its_name == name)
     }
 }
 
-pub fn packages() -> Result<Vec<Package>> {
+pub(crate) fn packages() -> Result<Vec<Package>> {
     let metadata = metadata()?;
     let defaults = list(&metadata["workspace_default_members"]);
     Ok(list(&metadata["packages"])
@@ -41,7 +41,7 @@ pub fn packages() -> Result<Vec<Package>> {
 }
 
 /// The default features of a package.
-pub fn default_features(package: &str) -> Result<Vec<String>> {
+pub(crate) fn default_features(package: &str) -> Result<Vec<String>> {
     let metadata = metadata()?;
     let packages = list(&metadata["packages"]);
     let package = packages

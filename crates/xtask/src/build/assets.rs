@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A site's `assets/` folder, and the manifest that the pre-renderer reads.
-pub struct Assets {
+pub(crate) struct Assets {
     site: PathBuf,
     /// Maps keys to paths relative to the site's root, as in `web::prerender::Files`.
     paths: Map<String, Value>,
@@ -18,13 +18,13 @@ pub struct Assets {
 }
 
 /// An added file: its path relative to the site's root, and its `integrity` value.
-pub struct Asset {
+pub(crate) struct Asset {
     pub path: String,
     pub integrity: String,
 }
 
 impl Assets {
-    pub fn new(site: &Path) -> Result<Assets> {
+    pub(crate) fn new(site: &Path) -> Result<Assets> {
         fs::create_dir_all(site.join("assets"))?;
         Ok(Assets {
             site: site.to_path_buf(),
@@ -35,7 +35,13 @@ impl Assets {
     }
 
     /// Writes `assets/<stem>-<hash>.<extension>` and lists it under `key`.
-    pub fn add(&mut self, key: &str, stem: &str, extension: &str, content: &[u8]) -> Result<Asset> {
+    pub(crate) fn add(
+        &mut self,
+        key: &str,
+        stem: &str,
+        extension: &str,
+        content: &[u8],
+    ) -> Result<Asset> {
         let path = format!("assets/{stem}-{}.{extension}", short_hash(content));
         fs::write(self.site.join(&path), content)?;
         let integrity = format!("sha384-{}", STANDARD.encode(Sha384::digest(content)));
@@ -45,13 +51,13 @@ impl Assets {
     }
 
     /// Records the files that a part of the page program needs.
-    pub fn add_part(&mut self, part: String, paths: Vec<&str>) {
+    pub(crate) fn add_part(&mut self, part: String, paths: Vec<&str>) {
         self.parts.insert(part, json!(paths));
     }
 
     /// The manifest, assets.json. Its `version` hashes the paths, so it changes with the content of any asset.
     /// `source` is the hash of the sources that the assets were built from.
-    pub fn to_json(&self, source: &str) -> String {
+    pub(crate) fn to_json(&self, source: &str) -> String {
         let mut list = self.paths.clone();
         let version = short_hash(Value::from(list.clone()).to_string().as_bytes());
         list.insert("version".to_string(), json!(version));

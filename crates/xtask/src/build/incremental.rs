@@ -13,7 +13,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Patches the site for these changed files. Returns false if they need a full build.
-pub fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
+pub(crate) fn rebuild_changed(changed: &BTreeSet<PathBuf>) -> Result<bool> {
     let (site, list) = (
         folder(Profile::Dev),
         work_dir(Profile::Dev).join("assets.json"),

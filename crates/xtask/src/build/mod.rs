@@ -15,18 +15,18 @@
 //! All URLs are relative: one `dist/` works at the root of a host and under any sub-path.
 
 mod assets;
-pub mod incremental;
-pub mod native;
-pub mod programs;
-pub mod sources;
+pub(crate) mod incremental;
+pub(crate) mod native;
+pub(crate) mod programs;
+pub(crate) mod sources;
 mod style;
-pub mod subject;
+pub(crate) mod subject;
 
 use crate::process::{dist, output, root, target_dir};
 use crate::{cpu, install};
 use anyhow::{Context, Result};
 use assets::Assets;
-pub use programs::Profile;
+pub(crate) use programs::Profile;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::IsTerminal;
@@ -34,7 +34,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::OnceLock;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask build [--whole | --dev]
 
 Builds the site into dist/: relative URLs, hashed file names, pages pre-rendered in both languages, a service worker.
@@ -43,7 +43,7 @@ The folder works under any path of a plain static host.
   --whole  do not split the wasm program, as a fallback if splitting fails; every page then loads every world
   --dev    a quick build in target/site-dev/: unoptimised, with names in stack traces and no service worker";
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut profile = Profile::Release;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
@@ -60,7 +60,7 @@ pub fn run(args: Vec<String>) -> Result<ExitCode> {
 }
 
 /// The output folder for a profile. A quick build never overwrites the release build.
-pub fn folder(profile: Profile) -> PathBuf {
+pub(crate) fn folder(profile: Profile) -> PathBuf {
     match profile.is_quick() {
         true => root().join("target/site-dev"),
         false => dist(),
@@ -76,17 +76,17 @@ fn work_dir(profile: Profile) -> PathBuf {
 }
 
 /// The assets of the latest build, in the layout of `cargo xtask assets`.
-pub fn assets_dir(profile: Profile) -> PathBuf {
+pub(crate) fn assets_dir(profile: Profile) -> PathBuf {
     work_dir(profile).join("assets")
 }
 
 /// Builds the assets into [`assets_dir`], without any pages.
-pub fn build_assets(profile: Profile) -> Result<()> {
+pub(crate) fn build_assets(profile: Profile) -> Result<()> {
     write_assets(profile, |assets| add_programs(profile, assets))
 }
 
 /// Builds the site. The previous build stays in place until every fallible step has succeeded.
-pub fn build(profile: Profile) -> Result<()> {
+pub(crate) fn build(profile: Profile) -> Result<()> {
     let programs = |assets: &mut Assets| {
         std::thread::scope(|scope| {
             // The quick build's programs hold the lock that this needs; it follows them instead.
@@ -138,7 +138,7 @@ fn write_assets(profile: Profile, programs: impl FnOnce(&mut Assets) -> Result<(
 }
 
 /// Copies the files under `from` to the same paths under `to`.
-pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Result<()> {
     for file in files(from)? {
         let copy = to.join(file.strip_prefix(from)?);
         fs::create_dir_all(copy.parent().unwrap_or(to))?;
@@ -211,7 +211,7 @@ fn add_files(assets: &mut Assets, site: &Path) -> Result<()> {
 static RENDERER: OnceLock<fn() -> Result<PathBuf>> = OnceLock::new();
 
 /// Makes all later builds get the pre-renderer from `find`, which is called on demand.
-pub fn share_renderer(find: fn() -> Result<PathBuf>) {
+pub(crate) fn share_renderer(find: fn() -> Result<PathBuf>) {
     RENDERER.get_or_init(|| find);
 }
 
@@ -294,7 +294,7 @@ fn ensure_no_machine_path(name: &str, wasm: &[u8], profile: Profile) -> Result<(
 }
 
 /// All files under a folder, recursively, sorted by path.
-pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_path_buf()];
     while let Some(folder) = folders.pop() {

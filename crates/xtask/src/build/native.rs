@@ -9,18 +9,18 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The path of one of these programs, which is built if it is not up to date.
-pub fn program(name: &str) -> Result<PathBuf> {
+pub(crate) fn program(name: &str) -> Result<PathBuf> {
     program_with(name, &[])
 }
 
 /// Like [`program`], with further arguments for cargo.
-pub fn program_with(name: &str, args: &[String]) -> Result<PathBuf> {
+pub(crate) fn program_with(name: &str, args: &[String]) -> Result<PathBuf> {
     let built = output(compilation(name).args(args).args(super::quiet_flag()))?;
     executable(&built, name).with_context(|| format!("cargo built no binary `{name}`"))
 }
 
 /// Compiles a program on idle cores. [`program`] reports any errors.
-pub fn prebuild(name: &str) {
+pub(crate) fn prebuild(name: &str) {
     in_background(&mut compilation(name));
 }
 

@@ -9,7 +9,7 @@ use std::process::Command;
 use std::thread;
 
 /// A program of the site.
-pub struct Program {
+pub(crate) struct Program {
     /// The binary's name, and the prefix of its output files.
     pub name: &'static str,
     pub package: &'static str,
@@ -17,7 +17,7 @@ pub struct Program {
     pub feature: &'static str,
 }
 
-pub const PROGRAMS: &[Program] = &[
+pub(crate) const PROGRAMS: &[Program] = &[
     Program {
         name: "page",
         package: "web",
@@ -57,7 +57,7 @@ const fn worker(name: &'static str) -> Program {
 
 /// The build profile of the site.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Profile {
+pub(crate) enum Profile {
     /// For publishing: the `web` profile of Cargo.toml.
     Release,
     /// Like `Release`, but with the page program in one file, as a fallback if splitting fails. Every page then loads
@@ -68,7 +68,7 @@ pub enum Profile {
 }
 
 impl Profile {
-    pub fn is_quick(self) -> bool {
+    pub(crate) fn is_quick(self) -> bool {
         self == Profile::Dev
     }
 
@@ -86,7 +86,7 @@ const SLOTS: &str = "slots";
 
 /// The parts that a program loads lazily.
 #[derive(Default)]
-pub struct Parts {
+pub(crate) struct Parts {
     /// The file contents by name.
     pub files: BTreeMap<String, Vec<u8>>,
     /// For each part the files that it takes, in the order in which they are started. `raft+export` is the optional
@@ -117,7 +117,7 @@ fn split_program(wasm: &Path, folder: &Path) -> Result<(PathBuf, Parts)> {
 }
 
 /// A program after wasm-bindgen, ready for the browser.
-pub struct BoundProgram {
+pub(crate) struct BoundProgram {
     pub js: String,
     pub wasm: Vec<u8>,
     /// Its lazily loaded parts.
@@ -139,7 +139,7 @@ parts.catch(failed);
 
 /// Builds the page's program, then the workers. The tools compile while the page is linked, which takes one core for
 /// minutes, and the page is split and bound while the workers compile.
-pub fn build(profile: Profile) -> Result<Vec<(&'static Program, BoundProgram)>> {
+pub(crate) fn build(profile: Profile) -> Result<Vec<(&'static Program, BoundProgram)>> {
     if profile.is_quick() {
         return build_quickly();
     }
@@ -178,7 +178,7 @@ fn by_step() -> impl Iterator<Item = &'static [Program]> {
 }
 
 /// The number of compilation steps.
-pub fn steps(profile: Profile) -> usize {
+pub(crate) fn steps(profile: Profile) -> usize {
     match profile.is_quick() {
         true => 1,
         false => by_step().count(),
@@ -186,7 +186,7 @@ pub fn steps(profile: Profile) -> usize {
 }
 
 /// Cargo's arguments for the packages of all programs, with their features.
-pub fn packages(profile: Profile) -> Vec<String> {
+pub(crate) fn packages(profile: Profile) -> Vec<String> {
     let mut args = vec!["--no-default-features".to_owned()];
     for package in by_package() {
         let name = package[0].package;
@@ -209,7 +209,7 @@ const FAST: [&str; 6] = [
 ];
 
 /// A cargo command with the settings of the release build. Commands with the same settings share their libraries.
-pub fn release_cargo(verb: &str) -> Command {
+pub(crate) fn release_cargo(verb: &str) -> Command {
     let mut command = cargo();
     command.args([verb, "--target", WASM, "--profile", "web"]);
     command.env("CARGO_ENCODED_RUSTFLAGS", remap_flags());
@@ -259,7 +259,7 @@ fn quick_compilation<'a>(binaries: impl IntoIterator<Item = &'a str>) -> Command
 }
 
 /// Builds a program of another package, which `args` select, with the dependencies of the quick build.
-pub fn build_beside_page(name: &str, args: &[String]) -> Result<BoundProgram> {
+pub(crate) fn build_beside_page(name: &str, args: &[String]) -> Result<BoundProgram> {
     let messages = process::output(quick_compilation([name]).args(args))?;
     let wasm = artifact(&messages, name)
         .with_context(|| format!("cargo produced no .wasm file for {name}"))?;
@@ -287,7 +287,7 @@ fn build_quickly() -> Result<Vec<(&'static Program, BoundProgram)>> {
 
 /// Builds a program for the lessons of one world, with its edited stage. The features match the quick build, so the
 /// dependencies are already compiled.
-pub fn build_stage(world: &str) -> Result<BoundProgram> {
+pub(crate) fn build_stage(world: &str) -> Result<BoundProgram> {
     let mut command = dev_cargo();
     command.args(["rustc", "--package", "web", "--bin", "stage"]);
     command.args(["--target", WASM, "--no-default-features"]);
@@ -346,7 +346,11 @@ impl BoundProgram {
     ///
     /// wasm-bindgen's default loader would fetch a fixed name, skip the integrity check, and not report which file is
     /// missing.
-    pub fn start_with(&mut self, program: &Program, wasm: &super::assets::Asset) -> Result<()> {
+    pub(crate) fn start_with(
+        &mut self,
+        program: &Program,
+        wasm: &super::assets::Asset,
+    ) -> Result<()> {
         let name = wasm.path.rsplit('/').next().unwrap_or(&wasm.path);
         let painted = if program.is_page() {
             AWAIT_FIRST_PAINT
@@ -421,7 +425,7 @@ const {};
 }
 
 /// Minifies a script by removing indentation, blank lines and comment lines. No string literal in it may span lines.
-pub fn minify(script: &str) -> String {
+pub(crate) fn minify(script: &str) -> String {
     let lines = script.lines().map(str::trim);
     let mut is_in_doc = false;
     let lines = lines.filter(|line| {
@@ -435,7 +439,7 @@ pub fn minify(script: &str) -> String {
 
 /// Runs wasm-bindgen on a compiled program to produce an ES module. Each program needs its own folder, since several
 /// may be bound concurrently.
-pub fn bind(wasm: &Path, folder: &Path, profile: Profile) -> Result<BoundProgram> {
+pub(crate) fn bind(wasm: &Path, folder: &Path, profile: Profile) -> Result<BoundProgram> {
     let mut bind = Command::new(tools::program("wasm-bind")?);
     bind.args([wasm, folder]).arg(LOADER);
     bind.args(profile.is_quick().then_some("--names"));
@@ -448,7 +452,7 @@ pub fn bind(wasm: &Path, folder: &Path, profile: Profile) -> Result<BoundProgram
 }
 
 /// Finds the .wasm file in cargo's messages, which are JSON lines.
-pub fn artifact(messages: &str, name: &str) -> Option<PathBuf> {
+pub(crate) fn artifact(messages: &str, name: &str) -> Option<PathBuf> {
     process::messages(messages).find_map(|message| {
         if message["reason"] != "compiler-artifact" || message["target"]["name"] != name {
             return None;
@@ -466,7 +470,7 @@ pub fn artifact(messages: &str, name: &str) -> Option<PathBuf> {
 
 /// The source locations on this machine, each with the path that replaces it: cargo's home, with its registry and git
 /// checkouts, and the project.
-pub fn machine_paths() -> Vec<(PathBuf, &'static str)> {
+pub(crate) fn machine_paths() -> Vec<(PathBuf, &'static str)> {
     let cargo = std::env::var_os("CARGO_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(std::env::home_dir()?.join(".cargo")));

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 const NATIVE_ONLY: [&str; 5] = ["course", "lockstep", "preview", "tools", "xtask"];
 
 /// The files and folders that the assets depend on.
-pub fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
+pub(crate) fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::from(["Cargo.lock", "index.html", "web"].map(|path| root.join(path)));
     for entry in fs::read_dir(root.join("crates"))? {
         let package = entry?.path();
@@ -31,7 +31,7 @@ pub fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 /// FNV-1a over the sources. Carriage returns are skipped, so that a checkout on Windows has the same hash.
-pub fn hash(root: &Path) -> io::Result<String> {
+pub(crate) fn hash(root: &Path) -> io::Result<String> {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64;
     for path in paths(root)? {
         for file in visible_files(&path)? {
@@ -46,7 +46,7 @@ pub fn hash(root: &Path) -> io::Result<String> {
 }
 
 /// The files at or under `path` in order, without hidden ones and editors' backups.
-pub fn visible_files(path: &Path) -> io::Result<Vec<PathBuf>> {
+pub(crate) fn visible_files(path: &Path) -> io::Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path.to_path_buf()]);
     }

@@ -8,7 +8,7 @@ use std::path::Path;
 
 /// The site's style sheets by name: one for most pages, one for laboratories, and extra sheets for the home page and
 /// for each world's stage.
-pub fn all() -> Result<Vec<(String, String)>> {
+pub(crate) fn all() -> Result<Vec<(String, String)>> {
     let index = root().join("web/css/index.css");
     let is_of_labs = |name: &str| name.starts_with("lab");
     let most = bundle(&index, |name| !is_of_labs(name) && !is_of_home(name))?;

@@ -13,7 +13,7 @@ use std::process::Command;
 const BINARY: &str = "subject_site";
 
 /// Builds the subject's pages without their program, so that they can be read while it compiles.
-pub fn build_pages(subject: &str) -> Result<()> {
+pub(crate) fn build_pages(subject: &str) -> Result<()> {
     build(subject, |assets| {
         let coming = fs::read(root().join("web/coming.js"))?;
         assets.add("page", "page", "js", &coming).map(drop)
@@ -21,7 +21,7 @@ pub fn build_pages(subject: &str) -> Result<()> {
 }
 
 /// Builds the subject's pages and their program.
-pub fn build_playable(subject: &str) -> Result<()> {
+pub(crate) fn build_playable(subject: &str) -> Result<()> {
     build(subject, |assets| {
         let mut bound = programs::build_beside_page(BINARY, &cargo_args(subject))?;
         let wasm = assets.add("page_wasm", "page", "wasm", &bound.wasm)?;

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 /// Lists the libraries with their licences, then each distinct licence text once, below the libraries that have it.
-pub fn text() -> Result<String> {
+pub(crate) fn text() -> Result<String> {
     let mut linked = libraries(&["--package".into(), "lockstep".into()])?;
     let mut site = programs::packages(Profile::Release);
     site.extend(["--target".into(), WASM.into()]);

@@ -9,7 +9,7 @@ use preview::Site;
 use std::time::Instant;
 
 /// The named subject, or else that of the curriculum's first lesson.
-pub fn subject(named: Option<String>) -> Result<String> {
+pub(crate) fn subject(named: Option<String>) -> Result<String> {
     let mut subjects = subjects::all(root())?.into_iter();
     let found = match named {
         Some(name) => subjects
@@ -39,7 +39,7 @@ fn first_world() -> Result<String> {
 }
 
 /// Builds the subject's site, and reports each stage. After an error the whole site is still built.
-pub fn build(subject: &str, site: &Site, url: &str) {
+pub(crate) fn build(subject: &str, site: &Site, url: &str) {
     if let Err(error) = build_in_stages(subject, site, url) {
         eprintln!("error: {error:#}");
     }

@@ -6,14 +6,14 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-pub struct Unfinished {
+pub(crate) struct Unfinished {
     site: Folder,
     /// The URL path of the site's root.
     prefix: String,
 }
 
 impl Unfinished {
-    pub fn new(folder: PathBuf, prefix: String) -> Unfinished {
+    pub(crate) fn new(folder: PathBuf, prefix: String) -> Unfinished {
         let site = Folder(folder);
         Unfinished { site, prefix }
     }
@@ -74,7 +74,7 @@ impl Files for Unfinished {
 }
 
 /// The IDs of the lessons that the site has, in the order of the curriculum.
-pub fn playable_lessons(site: &Path) -> io::Result<Vec<String>> {
+pub(crate) fn playable_lessons(site: &Path) -> io::Result<Vec<String>> {
     let summary = fs::read_to_string(root().join("lessons/SUMMARY.md"))?;
     let ids = summary
         .lines()

@@ -11,10 +11,10 @@ use std::path::PathBuf;
 use std::sync::LazyLock;
 
 /// The account for the CPU time of [`with_tests`].
-pub const ACCOUNT: &str = "(test build)";
+pub(crate) const ACCOUNT: &str = "(test build)";
 
 /// The path of a package's binary, which is built if necessary.
-pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
+pub(crate) fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
     if options.native {
         return beside_tests(name);
     }
@@ -31,13 +31,13 @@ pub fn program(package: &str, name: &str, options: Options) -> Result<PathBuf> {
 }
 
 /// The path of a binary that is built along with the native tests.
-pub fn beside_tests(name: &str) -> Result<PathBuf> {
+pub(crate) fn beside_tests(name: &str) -> Result<PathBuf> {
     find(with_tests()?, name)
 }
 
 /// Builds the native tests and returns cargo's messages. The result is cached, since a second call would wait for
 /// cargo's lock.
-pub fn with_tests() -> Result<&'static str> {
+pub(crate) fn with_tests() -> Result<&'static str> {
     static BUILT: LazyLock<Result<String>> =
         LazyLock::new(|| cpu::charge_to(ACCOUNT, || build(&["test", "--no-run"])));
     BUILT.as_deref().map_err(|error| anyhow!("{error:#}"))

@@ -16,7 +16,7 @@ const FROM_SCRATCH: f64 = 0.25;
 const BUDGETS: &[(&str, f64)] = &[("site", 1500.0)];
 
 /// A warning if the row is over its budget.
-pub fn overrun(row: &str, used_by: impl Fn(&str) -> Duration) -> Option<String> {
+pub(crate) fn overrun(row: &str, used_by: impl Fn(&str) -> Duration) -> Option<String> {
     let scale = used_by(tools::ACCOUNT).as_secs_f64() / TOOLS;
     let (_, budget) = BUDGETS.iter().find(|(name, _)| *name == row)?;
     let budget = budget * scale;

@@ -7,24 +7,24 @@ use crate::process::{output, root, tee};
 use anyhow::Result;
 use std::process::Command;
 
-pub fn lessons(options: Options) -> Result<Outcome> {
+pub(crate) fn lessons(options: Options) -> Result<Outcome> {
     let mut check = Command::new(binaries::program("course", "lessons", options)?);
     let (text, success) = tee(check.current_dir(root()).arg("check"))?;
     Ok(Outcome::counted(outcome::of_summary_line(&text), success))
 }
 
 /// Runs every conformance suite whose cases are in the repository.
-pub fn conform(options: Options) -> Result<Outcome> {
+pub(crate) fn conform(options: Options) -> Result<Outcome> {
     run_suites(options, |traits| !traits.contains(&"foreign"), |_| {})
 }
 
 /// Runs the conformance suites whose cases belong to another project, if those are present.
-pub fn foreign(options: Options) -> Result<Outcome> {
+pub(crate) fn foreign(options: Options) -> Result<Outcome> {
     run_suites(options, |traits| traits.contains(&"foreign"), |_| {})
 }
 
 /// Runs every conformance suite that can compare against the real program, which it starts on loopback.
-pub fn live(options: Options) -> Result<Outcome> {
+pub(crate) fn live(options: Options) -> Result<Outcome> {
     let programs = match install::redis().and_then(|()| install::etcd()) {
         Ok(programs) => programs,
         Err(error) => return Ok(Outcome::not_run(format!("{error:#}"))),

@@ -12,7 +12,7 @@ const CHECKS: [&str; 3] = ["bans", "licenses", "sources"];
 /// The message of `cargo deny` when the advisory database can't be fetched.
 const FETCH_FAILED: &str = "failed to fetch advisory database";
 
-pub fn deny(_: Options) -> Result<Outcome> {
+pub(crate) fn deny(_: Options) -> Result<Outcome> {
     let program = match install::deny() {
         Ok(program) => program,
         Err(error) => return Ok(Outcome::not_run(format!("{error:#}"))),

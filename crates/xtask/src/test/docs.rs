@@ -13,7 +13,7 @@ use std::path::Path;
 use std::process::{Command, ExitCode};
 
 /// The variable that makes xtask stand in for rustdoc. It holds the output folder.
-pub const DOCS_FOLDER: &str = "XTASK_DOCS_FOLDER";
+pub(crate) const DOCS_FOLDER: &str = "XTASK_DOCS_FOLDER";
 
 pub(super) fn docs(options: Options) -> Result<Outcome> {
     let Some(xtask) = xtask_path().filter(|_| options.native) else {
@@ -39,7 +39,7 @@ pub(super) fn docs(options: Options) -> Result<Outcome> {
 }
 
 /// Documents the library whose doc tests these arguments would run, in a folder of its own under `folder`.
-pub fn rustdoc(folder: &Path, args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn rustdoc(folder: &Path, args: Vec<String>) -> Result<ExitCode> {
     let name = args.iter().skip_while(|it| *it != "--crate-name").nth(1);
     let name = name.context("cargo named no crate")?;
     let mut rustdoc = Command::new("rustdoc");

@@ -7,7 +7,7 @@ use crate::process::{root, run};
 use anyhow::Result;
 use std::process::Command;
 
-pub fn eslint(_: Options) -> Result<Outcome> {
+pub(crate) fn eslint(_: Options) -> Result<Outcome> {
     if let Err(error) = install::node().and_then(|()| install::npm_eslint()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }

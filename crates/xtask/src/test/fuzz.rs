@@ -39,7 +39,7 @@ const LONGER: &[(&str, &str, u64)] = &[
 ];
 
 /// Runs them from `FIRST_SEED`, or else from a seed taken from the clock.
-pub fn fuzz(_: Options) -> Result<Outcome> {
+pub(crate) fn fuzz(_: Options) -> Result<Outcome> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
     let first =
         std::env::var("FIRST_SEED").unwrap_or_else(|_| (now % 100_000 * 20_000).to_string());

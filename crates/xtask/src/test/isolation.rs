@@ -7,7 +7,7 @@ use crate::process::{cargo, tee};
 use anyhow::Result;
 
 /// Honours `SEEDS`, `FIRST_SEED` and `UPDATE`.
-pub fn isolation(_: Options) -> Result<Outcome> {
+pub(crate) fn isolation(_: Options) -> Result<Outcome> {
     if let Err(error) = install::postgres().and_then(|()| install::mariadb()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }

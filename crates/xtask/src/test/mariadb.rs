@@ -7,7 +7,7 @@ use crate::process::{cargo, tee};
 use anyhow::Result;
 
 /// Honours `SEEDS` and `FIRST_SEED`.
-pub fn mariadb(_: Options) -> Result<Outcome> {
+pub(crate) fn mariadb(_: Options) -> Result<Outcome> {
     if let Err(error) = install::mariadb() {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }

@@ -8,7 +8,7 @@ mod binaries;
 mod budget;
 mod conformance;
 mod deny;
-pub mod docs;
+pub(crate) mod docs;
 mod eslint;
 mod fuzz;
 mod isolation;
@@ -20,7 +20,7 @@ mod program;
 mod retry;
 mod rust;
 mod site;
-pub mod sizes;
+pub(crate) mod sizes;
 mod subject;
 mod summary;
 
@@ -33,7 +33,7 @@ use std::thread;
 use std::time::Instant;
 use summary::Row;
 
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Usage: cargo xtask test [suite..] [--strict] [--no-build] [--after-cargo-test]
        cargo xtask test <subject> [e2e]
        cargo xtask test --list
@@ -252,7 +252,7 @@ const SHARE_BUILDS: [&str; 7] = [
 /// release build run alongside it, and short ones come last, so that no long suite finishes alone.
 const PARALLEL_GROUPS: [(&str, &str); 2] = [("site", "external"), ("compat", "sizes")];
 
-pub fn run(args: Vec<String>) -> Result<ExitCode> {
+pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut strict = is_ci();
     let mut options = Options {
         build: true,

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-pub fn native(_: Options) -> Result<Outcome> {
+pub(crate) fn native(_: Options) -> Result<Outcome> {
     let mut programs = test_programs(binaries::with_tests()?);
     ensure!(!programs.is_empty(), "cargo produced no test binaries");
     let mut examples = dev_cargo();

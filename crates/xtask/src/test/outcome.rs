@@ -2,7 +2,7 @@
 
 /// The counts of one suite. With no passes and no failures, the suite was not run.
 #[derive(Debug, Default, PartialEq)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub passed: u64,
     pub failed: u64,
     /// Whether part of the suite could not run, regardless of what else passed.
@@ -15,7 +15,7 @@ pub struct Outcome {
 
 impl Outcome {
     /// A suite that could not run here, with the reason.
-    pub fn not_run(why: impl Into<String>) -> Outcome {
+    pub(crate) fn not_run(why: impl Into<String>) -> Outcome {
         Outcome {
             incomplete: true,
             note: why.into(),
@@ -24,7 +24,7 @@ impl Outcome {
     }
 
     /// A suite that failed before it could report counts. Counts as one failure.
-    pub fn broken(why: impl Into<String>) -> Outcome {
+    pub(crate) fn broken(why: impl Into<String>) -> Outcome {
         Outcome {
             failed: 1,
             note: why.into(),
@@ -33,7 +33,7 @@ impl Outcome {
     }
 
     /// The result of a single check.
-    pub fn of(good: bool) -> Outcome {
+    pub(crate) fn of(good: bool) -> Outcome {
         Outcome {
             passed: good.into(),
             failed: (!good).into(),
@@ -43,7 +43,7 @@ impl Outcome {
 
     /// The counts of a test program. If it failed without reporting a failure, as on a compile error, that counts as
     /// one.
-    pub fn counted(counts: Option<(u64, u64)>, success: bool) -> Outcome {
+    pub(crate) fn counted(counts: Option<(u64, u64)>, success: bool) -> Outcome {
         let (passed, failed) = counts.unwrap_or((success.into(), 0));
         let failed = if success { failed } else { failed.max(1) };
         Outcome {
@@ -55,7 +55,7 @@ impl Outcome {
     }
 
     /// Adds the counts of another part of the same suite.
-    pub fn and(mut self, part: Outcome) -> Outcome {
+    pub(crate) fn and(mut self, part: Outcome) -> Outcome {
         self.passed += part.passed;
         self.failed += part.failed;
         self.incomplete |= part.incomplete;
@@ -67,21 +67,21 @@ impl Outcome {
         self
     }
 
-    pub fn with_note(mut self, note: impl Into<String>) -> Outcome {
+    pub(crate) fn with_note(mut self, note: impl Into<String>) -> Outcome {
         self.note = note.into();
         self
     }
 
-    pub fn with_times(mut self, times: Vec<(f64, String)>) -> Outcome {
+    pub(crate) fn with_times(mut self, times: Vec<(f64, String)>) -> Outcome {
         self.times = times;
         self
     }
 
-    pub fn was_not_run(&self) -> bool {
+    pub(crate) fn was_not_run(&self) -> bool {
         self.failed == 0 && (self.passed == 0 || self.incomplete)
     }
 
-    pub fn word(&self) -> &'static str {
+    pub(crate) fn word(&self) -> &'static str {
         match self.failed {
             0 if self.was_not_run() => "not run",
             0 => "passed",
@@ -91,7 +91,7 @@ impl Outcome {
 }
 
 /// Sums cargo's lines `test result: ok. 4 passed; 0 failed; ..`, if there are any.
-pub fn of_cargo_test(text: &str) -> Option<(u64, u64)> {
+pub(crate) fn of_cargo_test(text: &str) -> Option<(u64, u64)> {
     let lines = text
         .lines()
         .filter_map(|line| line.trim().strip_prefix("test result: "));
@@ -100,12 +100,12 @@ pub fn of_cargo_test(text: &str) -> Option<(u64, u64)> {
 }
 
 /// Why a conformance suite could not run, from its first line `not run: ..`.
-pub fn reason(text: &str) -> Option<&str> {
+pub(crate) fn reason(text: &str) -> Option<&str> {
     text.lines().find_map(|line| line.strip_prefix("not run: "))
 }
 
 /// Parses the summary line of our own programs: `4 passed, 0 failed`.
-pub fn of_summary_line(text: &str) -> Option<(u64, u64)> {
+pub(crate) fn of_summary_line(text: &str) -> Option<(u64, u64)> {
     let line = text
         .lines()
         .rev()
@@ -114,7 +114,7 @@ pub fn of_summary_line(text: &str) -> Option<(u64, u64)> {
 }
 
 /// Parses Node's summary: lines that end in `pass 4`, `fail 0`, `cancelled 0`.
-pub fn of_node_test(text: &str) -> Option<(u64, u64)> {
+pub(crate) fn of_node_test(text: &str) -> Option<(u64, u64)> {
     let count = |name: &str| {
         let lines = text
             .lines()
@@ -130,7 +130,7 @@ pub fn of_node_test(text: &str) -> Option<(u64, u64)> {
 
 /// Parses test durations as Node prints them: `✔ its name (1234.5ms)`. Node lists failed tests twice; they are counted
 /// once.
-pub fn times_of_node_test(text: &str) -> Vec<(f64, String)> {
+pub(crate) fn times_of_node_test(text: &str) -> Vec<(f64, String)> {
     let lines = text
         .lines()
         .take_while(|line| !line.contains("failing tests:"));
@@ -143,7 +143,7 @@ pub fn times_of_node_test(text: &str) -> Vec<(f64, String)> {
 }
 
 /// The names of the failed tests, from the list at the end of Node's output.
-pub fn failures_of_node_test(text: &str) -> Vec<String> {
+pub(crate) fn failures_of_node_test(text: &str) -> Vec<String> {
     let lines = text
         .lines()
         .skip_while(|line| !line.contains("failing tests:"));

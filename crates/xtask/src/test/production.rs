@@ -49,7 +49,7 @@ enum Checked {
     NotPackaged,
 }
 
-pub fn production(_: Options) -> Result<Outcome> {
+pub(crate) fn production(_: Options) -> Result<Outcome> {
     let programs = match install_tools() {
         Ok(programs) => programs,
         Err(error) => return Ok(Outcome::not_run(format!("{error:#}"))),

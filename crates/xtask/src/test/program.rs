@@ -12,7 +12,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// Packages the site that is already built, and uses the unpacked program as a learner and a teacher would.
-pub fn package(_: Options) -> Result<Outcome> {
+pub(crate) fn package(_: Options) -> Result<Outcome> {
     if !package::is_built(Profile::Release) {
         return Ok(Outcome::not_run("there is no release build of the site"));
     }
@@ -22,7 +22,7 @@ pub fn package(_: Options) -> Result<Outcome> {
 }
 
 /// Installs the latest commit as a user would, and builds a new course with it.
-pub fn install(_: Options) -> Result<Outcome> {
+pub(crate) fn install(_: Options) -> Result<Outcome> {
     install::rust(&[])?;
     let folder = std::env::temp_dir().join(format!("lockstep-install-{}", std::process::id()));
     fs::create_dir(&folder)?;

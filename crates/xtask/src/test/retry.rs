@@ -13,7 +13,7 @@ const FAILURES_MAX: usize = 2;
 /// Runs the failed tests of a file once more, alone. A test that passes then still fails, unless it is listed in [`FLAKY`].
 ///
 /// `rerun` runs the named tests, and returns their output and whether they passed.
-pub fn failed_tests(
+pub(crate) fn failed_tests(
     first: Outcome,
     output: &str,
     rerun: impl FnOnce(&[String]) -> Result<(String, bool)>,

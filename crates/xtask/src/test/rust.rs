@@ -11,7 +11,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-pub fn format(_: Options) -> Result<Outcome> {
+pub(crate) fn format(_: Options) -> Result<Outcome> {
     install::rust(&["rustfmt"])?;
     check(cargo().args(["fmt", "--all", "--check"]))
 }
@@ -21,7 +21,7 @@ const TESTED_TARGETS: [&str; 4] = ["--lib", "--bins", "--tests", "--examples"];
 
 /// Lints the default members, then each other package separately. Linting them together would unify features
 /// differently, and share no artifacts with other suites.
-pub fn clippy(options: Options) -> Result<Outcome> {
+pub(crate) fn clippy(options: Options) -> Result<Outcome> {
     let mut outcome = if options.native {
         binaries::with_tests()?;
         lint_build(
@@ -56,7 +56,7 @@ fn lint_build(build: &mut Command) -> Result<Outcome> {
 }
 
 /// Lints the site's programs and the crates they use, with the features that the site enables.
-pub fn clippy_wasm(options: Options) -> Result<Outcome> {
+pub(crate) fn clippy_wasm(options: Options) -> Result<Outcome> {
     let packages = programs::packages(Profile::Dev);
     let subject = ["-p", "subject-site", "--features=subject-site/time-stage"];
     let targets = ["--target", WASM, "--lib", "--bins"];
@@ -113,14 +113,14 @@ fn xtask_cargo(verb: &str) -> Command {
     cargo
 }
 
-pub fn xtask(_: Options) -> Result<Outcome> {
+pub(crate) fn xtask(_: Options) -> Result<Outcome> {
     let own = counted(&mut xtask_cargo("test"))?;
     Ok(own.and(counted(&mut tools::cargo_for_all("test"))?))
 }
 
 /// Runs every package's `browser` test target in wasm-bindgen's stock runner. Beside a release build they test its
 /// libraries, so that the engines are not compiled once more. Otherwise they use the dev profile, with overflow checks.
-pub fn wasm(options: Options) -> Result<Outcome> {
+pub(crate) fn wasm(options: Options) -> Result<Outcome> {
     if let Err(error) = install::rust(&[]).and_then(|()| install::browser()) {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
@@ -148,7 +148,7 @@ pub fn wasm(options: Options) -> Result<Outcome> {
 }
 
 /// Runs `cargo test`.
-pub fn counted(test: &mut Command) -> Result<Outcome> {
+pub(crate) fn counted(test: &mut Command) -> Result<Outcome> {
     let (text, success) = tee(test)?;
     Ok(Outcome::counted(outcome::of_cargo_test(&text), success))
 }

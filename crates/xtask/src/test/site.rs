@@ -11,7 +11,7 @@ use anyhow::{Result, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub fn build(options: Options) -> Result<Outcome> {
+pub(crate) fn build(options: Options) -> Result<Outcome> {
     if !options.build {
         return Ok(Outcome::not_run("--no-build"));
     }
@@ -27,7 +27,7 @@ fn share_renderer(options: Options) {
     }
 }
 
-pub fn sizes(_: Options) -> Result<Outcome> {
+pub(crate) fn sizes(_: Options) -> Result<Outcome> {
     if !dist().join("index.html").is_file() {
         return Ok(Outcome::not_run("there is no dist/"));
     }
@@ -35,7 +35,7 @@ pub fn sizes(_: Options) -> Result<Outcome> {
 }
 
 /// Backward compatibility: work stored with earlier releases, opened on the built site.
-pub fn compat(_: Options) -> Result<Outcome> {
+pub(crate) fn compat(_: Options) -> Result<Outcome> {
     in_browser(
         &dist(),
         &[root().join("tests/compat/open.test.mjs")],
@@ -66,7 +66,7 @@ const PER_WORLD: [&str; 5] = [
 const GROUP: &str = "group-";
 
 /// Runs tests/e2e with Node's test runner and Playwright.
-pub fn e2e(_: Options) -> Result<Outcome> {
+pub(crate) fn e2e(_: Options) -> Result<Outcome> {
     let folder = root().join("tests/e2e");
     let mut names = Vec::new();
     let mut groups = String::new();
@@ -93,14 +93,14 @@ pub fn e2e(_: Options) -> Result<Outcome> {
 }
 
 /// Runs the tests of each page and each world, for the given worlds only.
-pub fn pages_of(worlds: &[String], _: Options) -> Result<Outcome> {
+pub(crate) fn pages_of(worlds: &[String], _: Options) -> Result<Outcome> {
     let files = PER_WORLD.map(|name| root().join("tests/e2e").join(name));
     let env = [("WORLDS", worlds.join(","))];
     in_browser_with(&dist(), &files, &[install::npm_ci], &env)
 }
 
 /// Checks every page in every combination of language, theme and width, and every world where the default run samples.
-pub fn matrix(_: Options) -> Result<Outcome> {
+pub(crate) fn matrix(_: Options) -> Result<Outcome> {
     let names = [
         "matrix-en.mjs",
         "matrix-zh.mjs",
@@ -115,7 +115,7 @@ pub fn matrix(_: Options) -> Result<Outcome> {
 
 /// Tests the site as `serve` builds it. Its program is unsplit, which is also the fallback if a new compiler breaks the
 /// splitter.
-pub fn quick(options: Options) -> Result<Outcome> {
+pub(crate) fn quick(options: Options) -> Result<Outcome> {
     let site = build::folder(Profile::Dev);
     let on_site = |test| {
         let test = root().join("tests/e2e").join(test);
@@ -146,7 +146,7 @@ pub fn quick(options: Options) -> Result<Outcome> {
 }
 
 /// Runs a few end-to-end tests in Firefox, which not every machine has.
-pub fn firefox(_: Options) -> Result<Outcome> {
+pub(crate) fn firefox(_: Options) -> Result<Outcome> {
     if let Err(error) = install::firefox() {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
@@ -155,7 +155,7 @@ pub fn firefox(_: Options) -> Result<Outcome> {
 }
 
 /// Runs a smaller set of end-to-end tests in WebKit.
-pub fn webkit(_: Options) -> Result<Outcome> {
+pub(crate) fn webkit(_: Options) -> Result<Outcome> {
     if let Err(error) = install::webkit() {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
@@ -164,7 +164,7 @@ pub fn webkit(_: Options) -> Result<Outcome> {
 }
 
 /// Runs Lighthouse on the built site, emulating a phone.
-pub fn lighthouse(_: Options) -> Result<Outcome> {
+pub(crate) fn lighthouse(_: Options) -> Result<Outcome> {
     in_browser(
         &dist(),
         &[root().join("tests/lighthouse/pages.mjs")],
@@ -174,7 +174,7 @@ pub fn lighthouse(_: Options) -> Result<Outcome> {
 
 /// Runs test files that drive the built site, in parallel and each with its own browser. Needs Chromium, Node and
 /// whatever `packages` install.
-pub fn in_browser(
+pub(crate) fn in_browser(
     site: &Path,
     files: &[PathBuf],
     packages: &[fn() -> Result<()>],

@@ -99,7 +99,7 @@ fn by_group(code: &[File]) -> BTreeMap<&str, u64> {
 }
 
 /// Prints the weights of a precompressed site.
-pub fn print_weights(site: &Path) -> Result<()> {
+pub(crate) fn print_weights(site: &Path) -> Result<()> {
     let code = code(site, PRECOMPRESSED)?;
     let lessons = files(site)?
         .into_iter()
@@ -129,7 +129,7 @@ pub fn print_weights(site: &Path) -> Result<()> {
     Ok(())
 }
 
-pub fn check(site: &Path) -> Result<Outcome> {
+pub(crate) fn check(site: &Path) -> Result<Outcome> {
     let code = code(site, BROTLI_LEVEL)?;
     let sizes = by_group(&code);
     let limits = limits()?;

@@ -7,7 +7,7 @@ use crate::subjects::Subject;
 use anyhow::Result;
 
 /// Runs the library tests of its world and its stage.
-pub fn tests(subject: &Subject) -> Result<Outcome> {
+pub(crate) fn tests(subject: &Subject) -> Result<Outcome> {
     let mut test = cargo();
     test.args(["test", "--quiet", "--lib", "--no-fail-fast"]);
     for package in ["world", "stage"] {

@@ -10,7 +10,7 @@ use std::time::Duration;
 const SLOWEST: usize = 10;
 
 /// A suite that has ended.
-pub struct Row {
+pub(crate) struct Row {
     /// Also the account of its CPU time.
     pub name: &'static str,
     pub outcome: Outcome,
@@ -18,7 +18,7 @@ pub struct Row {
 }
 
 /// Prints the table and the summary line, and returns the exit code.
-pub fn print(rows: &[Row], strict: bool, wall_time: Duration) -> ExitCode {
+pub(crate) fn print(rows: &[Row], strict: bool, wall_time: Duration) -> ExitCode {
     for line in table(rows, wall_time, cpu::total(), cpu::used_by) {
         println!("{}", line.trim_end());
     }

@@ -65,7 +65,7 @@ const NOT_PACKAGED: &[&str] = &[
 ];
 
 /// Vets the snippet, and runs tests/production/<id>_test.go with it if there is one.
-pub fn check(id: &str, code: &str, folder: &Path, programs: &Path) -> Result<Checked> {
+pub(crate) fn check(id: &str, code: &str, folder: &Path, programs: &Path) -> Result<Checked> {
     fs::write(folder.join("snippet.go"), source(code))?;
     if NOT_PACKAGED.iter().any(|name| uses(code, name)) {
         succeeds(Command::new("gofmt").arg("-e").arg(folder))?;
@@ -95,7 +95,7 @@ pub fn check(id: &str, code: &str, folder: &Path, programs: &Path) -> Result<Che
 }
 
 /// The snippet as a file of the package `snippet`.
-pub fn source(code: &str) -> String {
+pub(crate) fn source(code: &str) -> String {
     let imports = IMPORTS.iter().filter(|path| uses(code, path));
     let mut imports: String = imports.map(|path| format!("import \"{path}\"\n")).collect();
     if code.contains("rand.Read(") {

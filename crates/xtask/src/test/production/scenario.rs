@@ -12,12 +12,12 @@ use std::process::{Command, Stdio};
 const SKIPPED: i32 = 77;
 
 /// The lesson's scenario, which may not exist.
-pub fn file(id: &str) -> PathBuf {
+pub(crate) fn file(id: &str) -> PathBuf {
     root().join(format!("tests/production/{id}.test.sh"))
 }
 
 /// Runs the lesson's scenario, if it has one, in a folder that holds its snippets as `1.sql`, `2.go` and so on.
-pub fn run(id: &str, snippets: &[Snippet], programs: &Path) -> Option<Result<Checked>> {
+pub(crate) fn run(id: &str, snippets: &[Snippet], programs: &Path) -> Option<Result<Checked>> {
     file(id)
         .is_file()
         .then(|| run_script(id, snippets, programs))

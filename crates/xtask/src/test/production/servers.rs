@@ -9,7 +9,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// Both servers. Dropping it stops them.
-pub struct Servers {
+pub(crate) struct Servers {
     etcd_port: u16,
     pub redis_port: u16,
     children: Vec<Child>,
@@ -17,7 +17,7 @@ pub struct Servers {
 
 impl Servers {
     /// Starts them with their data in `folder`, and waits until they listen.
-    pub fn start(folder: &Path, programs: &Path) -> Result<Self> {
+    pub(crate) fn start(folder: &Path, programs: &Path) -> Result<Self> {
         let listeners = [(); 3].map(|()| TcpListener::bind("127.0.0.1:0"));
         let [etcd, peer, redis] = listeners.map(|it| it?.local_addr().map(|at| at.port()));
         let mut servers = Self {
@@ -68,7 +68,7 @@ impl Servers {
         bail!("etcd or Redis did not start within 30 s")
     }
 
-    pub fn etcd_address(&self) -> String {
+    pub(crate) fn etcd_address(&self) -> String {
         format!("127.0.0.1:{}", self.etcd_port)
     }
 }
