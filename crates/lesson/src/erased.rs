@@ -15,6 +15,7 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::attempt::AnyJudging;
 use crate::player::{AnyBranch, AnyPlayer, AnyReplay, AnyStepInProgress};
+use crate::{Judging, StepInProgress, World};
 
 mod command;
 pub use command::{AnyCommand, DynCommand};
@@ -46,6 +47,17 @@ unwind_safe!(
     AnyReplay,
     AnyStepInProgress
 );
+
+/// Nor are they `Send` or `Sync`. This lets the generic types that hold no `Rc` be so whenever their world's types are.
+macro_rules! thread_safe {
+    ($marker:ident: $($typed:ident),+) => {$(
+        // SAFETY: its trait objects are uniquely owned values of `W`, `W::Command` and `W::Event`, and a reference to the
+        // stateless `WorldType`. Keep `Rc` and `Cell` out of these types.
+        unsafe impl<W: World<Command: $marker, Event: $marker> + $marker> $marker for $typed<W> {}
+    )+};
+}
+thread_safe!(Send: Judging, StepInProgress);
+thread_safe!(Sync: Judging, StepInProgress);
 
 pub(crate) fn downcast<T: Any>(value: &dyn Any) -> &T {
     match value.downcast_ref() {

@@ -48,6 +48,7 @@ static SUBFIELDS: Deferred<Views> = Deferred::new(FUNCTIONS);
 /// The entry point of the optional part `playground`.
 pub fn link_playground() {
     SUBFIELDS.link(FUNCTIONS);
+    super::state::link_playground_handlers();
 }
 
 fn views() -> Views {

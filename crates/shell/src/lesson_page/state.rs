@@ -72,6 +72,9 @@ mod input;
 pub(super) use input::Echo;
 pub use input::{Input, RejectedLine};
 
+mod deferred;
+pub(super) use deferred::link_playground_handlers;
+
 mod questions;
 
 mod run_origin;
@@ -79,9 +82,6 @@ pub use run_origin::RunOrigin;
 
 mod message;
 pub use message::Message;
-
-#[cfg(test)]
-mod internal;
 
 /// The state of a lesson page.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@ use lesson::{Book, Playground, Track};
 use shell::internal::{lesson_entries, term_names};
 
 use super::index::{Entry, EntryKind, Index};
-use crate::page::{LOAD_PATH, Route, lesson_path, playground_path, reference_path};
+use crate::page::{LOAD_PATH, Route, playground_path, reference_path};
 use crate::site::reference::gather as reference;
 use crate::site::{glossary, laboratories, tracks};
 use crate::strings::Lang;
@@ -168,6 +168,7 @@ mod tests {
     use std::path::Path;
 
     use super::*;
+    use crate::page::lesson_path;
 
     fn book() -> Book {
         let files = [

@@ -19,6 +19,7 @@ use lesson::{Link, Notebook, Sentence, World};
 
 use super::attempt_run::AttemptRun;
 use super::cells::RunPlan;
+use super::deferred::handlers;
 use super::{CellState, Conflict, Input, Notice, StateMut, StateRef};
 use crate::lesson_page::clock::now;
 use crate::workshop::RunScript;
@@ -399,7 +400,7 @@ impl StateMut<'_> {
         while self.errand.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
                 QueuedAction::Link(link) => self.open_link(&link),
-                QueuedAction::Input(input) => self.enter(&input),
+                QueuedAction::Input(input) => (handlers().enter)(self, &input),
                 QueuedAction::Cell(id) => {
                     if let Some(cell) = self.sheet.cells.iter().position(|cell| cell.id == id) {
                         self.run_cell(cell);

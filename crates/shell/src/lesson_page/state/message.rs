@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lesson::{Link, Notebook, Sentence};
 
 use super::cells::{CellState, LEARNER_CELL_PREFIX, Origin, Status};
+use super::deferred::handlers;
 use super::{
     Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, StateMut,
 };
@@ -434,10 +435,10 @@ impl StateMut<'_> {
             Message::OpenRun(run) => self.open_run(&run),
             Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
             Message::Act(line) => self.act(&line),
-            Message::Enter(input) => self.enter(&input),
+            Message::Enter(input) => (handlers().enter)(self, &input),
             Message::Reparse => *self.agreed = Default::default(),
-            Message::Elapse(ms) => self.elapse(ms),
-            Message::Guide(message) => self.guide(message),
+            Message::Elapse(ms) => (handlers().elapse)(self, ms),
+            Message::Guide(message) => (handlers().guide)(self, message),
             Message::Recover(notebook) => self.recover(&notebook),
             Message::Pause
             | Message::Speed(_)

@@ -213,7 +213,12 @@ fn the_terminal_remembers_what_was_typed() {
     enter(&mut state, "$ etcdctl --write-out=table endpoint status");
     state.update(input("etcdctl get a", Some("m2")));
     finish(&mut state);
-    let typed = internal::typed(&state.sheet);
+    let typed: Vec<_> = state
+        .sheet
+        .typed
+        .iter()
+        .map(|it| (it.position, &*it.text))
+        .collect();
     assert_eq!(
         typed,
         [
@@ -227,17 +232,17 @@ fn the_terminal_remembers_what_was_typed() {
 fn stopped_and_dropped_input_stays_in_the_terminal() {
     let mut state = playground::<labs::sql::SqlWorld>();
     state.update(input("sample t", None));
-    assert_eq!(internal::running(&state.sheet)[0].1, "sample t");
+    assert_eq!(state.sheet.running[0].text, "sample t");
     state.update(input("SELECT 1;", None));
     state.update(Message::Halt);
     let shown: Vec<_> = state
         .sheet
         .rejected
         .iter()
-        .map(|it| (&*it.text, internal::is_stopped(it)))
+        .map(|it| (&*it.text, it.is_stopped()))
         .collect();
     assert_eq!(shown, [("sample t", true), ("SELECT 1;", true)]);
-    assert!(log(&state).is_empty() && internal::running(&state.sheet).is_empty());
+    assert!(log(&state).is_empty() && state.sheet.running.is_empty());
 }
 
 /// A Go playground whose `run` has paused once. Each iteration counts as 16,000 instructions, but is quick.
@@ -272,6 +277,6 @@ fn stopping_an_endless_run_returns_to_its_first_pause() {
         assert_eq!(background.advance(), Progress::More);
     }
     state.update(Message::Halt);
-    assert!(state.errand.is_none() && internal::is_stopped(&state.sheet.rejected[0]));
+    assert!(state.errand.is_none() && state.sheet.rejected[0].is_stopped());
     assert_eq!(log(&state)[1..], ["run"]);
 }
