@@ -369,6 +369,3 @@ fn next_point(trials: u64) -> u64 {
 fn is_point(trials: u64) -> bool {
     trials > 0 && next_point(trials - 1) == trials
 }
-
-#[cfg(test)]
-mod tests;

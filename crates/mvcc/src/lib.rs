@@ -91,7 +91,7 @@
 //! | `lease` | keys that expire |
 //! | [`watch`] | change notifications |
 //! | `time`, `apply`, `server`, `size` | background tasks, the log, crash recovery, size limits |
-//! | `invariants`, `model` | invariant checks, and tests against a reference model |
+//! | `invariants` | invariant checks |
 //!
 //! # Not implemented
 //!
@@ -128,9 +128,6 @@ mod size;
 mod time;
 
 mod invariants;
-
-#[cfg(test)]
-mod model;
 
 pub use apply::Response;
 pub use backend::{BATCH_INTERVAL_MS, BATCH_LIMIT, Backend, LeaseRows, Meta, Row, RowId};

@@ -202,9 +202,6 @@ impl Feed {
     }
 }
 
-#[cfg(test)]
-mod tests;
-
 // Former names, kept for compatibility.
 #[doc(hidden)]
 pub use self::{FeedMode as Way, RowSelector as Place, TimestampPolicy as Stamp};

@@ -73,9 +73,6 @@ mod lookalikes;
 #[cfg(feature = "sql")]
 pub mod sql;
 
-#[cfg(test)]
-mod model;
-
 pub use analysis::Analyzer;
 pub use error::{Message, SpannedError};
 pub use index::Index;

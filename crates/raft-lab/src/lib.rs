@@ -61,6 +61,3 @@ pub const MILLISECOND: i64 = 1_000_000;
 
 /// A second of virtual time.
 pub const SECOND: i64 = 1_000 * MILLISECOND;
-
-#[cfg(test)]
-mod tests;

@@ -1,8 +1,8 @@
 //! The reference model: answers every query by scanning every document.
 
-use crate::mapping::Document;
-use crate::query::{Bool, MinimumShouldMatch, MultiMatchType, Query};
-use crate::value::Value;
+use postings::mapping::Document;
+use postings::query::{Bool, MinimumShouldMatch, MultiMatchType, Query};
+use postings::value::Value;
 
 /// Documents by ID. It shares no logic with the engine: tokenization, number parsing and `minimum_should_match` are
 /// reimplemented here in the simplest way.

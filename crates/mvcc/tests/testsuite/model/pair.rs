@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::generate::{delete, put, span, txn};
 use super::naive::Model;
-use crate::watch::WatchRequest;
-use crate::*;
 use fastrand::Rng;
+use mvcc::watch::WatchRequest;
+use mvcc::*;
 
 /// A server, its model, and the watches on it.
 pub(super) struct Pair {

@@ -3,11 +3,11 @@
 
 use fastrand::Rng;
 
-use crate::index::Index;
-use crate::mapping::{Document, FieldType};
-use crate::query::{Bool, Query, Search};
-use crate::value::Value;
-use crate::{Analyzer, dsl, run, single_char};
+use postings::index::Index;
+use postings::mapping::{Document, FieldType};
+use postings::query::{Bool, Query, Search};
+use postings::value::Value;
+use postings::{Analyzer, dsl, run, single_char};
 
 mod naive;
 use naive::*;
@@ -369,7 +369,7 @@ fn any_text_is_read_or_refused_with_a_place() {
             .into_iter()
             .chain(dsl::read_document(&text).err());
         #[cfg(feature = "sql")]
-        let json = json.chain(crate::sql::translate(&text).err());
+        let json = json.chain(postings::sql::translate(&text).err());
         for error in json {
             let position = text.get(error.span.clone());
             assert!(

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::*;
 use fastrand::Rng;
+use mvcc::*;
 
 const KEYS: [&[u8]; 8] = [b"a", b"b", b"foo", b"foo/1", b"foo/2", b"\0", b"\xff", b"z"];
 

@@ -1,8 +1,8 @@
 //! Searching, replaying, shrinking and tracing.
 
 use super::open;
-use crate::example::Variant;
-use crate::{
+use raft_lab::example::Variant;
+use raft_lab::{
     Case, EVENTS_MAX, EventKind, Feature, Lab, ParseCaseError, Property, Report, Role, Scenario,
     Shrinker, search_order,
 };

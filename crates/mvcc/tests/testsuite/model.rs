@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::watch::{Event, WatchRequest};
-use crate::*;
 use fastrand::Rng;
+use mvcc::watch::{Event, WatchRequest};
+use mvcc::*;
 
 mod naive;
 
@@ -131,8 +131,11 @@ fn what_was_committed_is_there_even_without_the_log() {
                 .filter(|&(id, _)| store.backend().is_committed(id))
                 .collect();
             let expected: Vec<Vec<u8>> = committed.iter().map(|(_, row)| row.key_bytes()).collect();
-            let mut backend = store.backend().clone();
-            backend.crash();
+            // A new server has no log to replay.
+            let mut crashed = Server::default();
+            *crashed.store_mut() = store.clone();
+            crashed.crash();
+            let backend = crashed.store().backend();
             let left: Vec<Vec<u8>> = backend.rows().map(|(_, row)| row.key_bytes()).collect();
             assert_eq!(left, expected, "seed {seed}");
         }

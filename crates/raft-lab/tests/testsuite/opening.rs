@@ -1,8 +1,8 @@
 //! Recognising skeletons, and refusing what cannot be run.
 
 use super::edited;
-use crate::example::Variant;
-use crate::{
+use raft_lab::example::Variant;
+use raft_lab::{
     Case, Feature, Lab, OpenError, Property, Scenario, Skeleton, SourceFile, search_order,
 };
 
@@ -39,6 +39,7 @@ fn ported(variant: Variant, skeleton: Skeleton) -> String {
         Skeleton::Y2023 => source.clone(),
         Skeleton::Y2025 => new + "func (rf *Raft) Kill() {}\n",
         Skeleton::Y2026 => new,
+        other => panic!("the example is not ported to {other:?}"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Findings about Go, deadlines, budgets and the service.
 
 use super::{edited, open};
-use crate::{Case, Class, EventKind, Feature, Finding, Lab, Property, Scenario};
+use raft_lab::{Case, Class, EventKind, Feature, Finding, Lab, Property, Scenario};
 
 /// The most serious finding without faults, and the text of its first line.
 fn diagnose(edits: &[(&str, &str)]) -> (Finding, String) {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::watch::WatchRequest;
-use crate::*;
+use mvcc::watch::WatchRequest;
+use mvcc::*;
 
 /// One version, as the model keeps it.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,14 +1,16 @@
 //! Compares a run with its reference model, with itself under other slicings, and with the exact values.
 
-use super::*;
-use crate::exact::{first_two, order_chances, position_matrix};
-use crate::stats;
+use balance::exact::{first_two, order_chances, position_matrix};
+use balance::generator::{Kind, splitmix64};
+use balance::run::{CHUNK, Counts, Run, Settings, trial_draws, trial_orders};
+use balance::{Refusal, Shuffle, stats};
 
 /// Counts with the reference implementation.
 fn reference_counts(settings: Settings, trials: u64) -> Counts {
     let mut counts = Counts::none(settings);
-    let mut plain = ReferenceRun::new(settings).unwrap();
-    (0..trials).for_each(|trial| count(&mut counts, plain.trial(trial).0.order()));
+    for (_, order) in (0..trials).zip(trial_orders(settings).unwrap()) {
+        count(&mut counts, &order);
+    }
     counts
 }
 
@@ -19,7 +21,7 @@ fn count(counts: &mut Counts, order: &[u8]) {
     }
     *counts.pairs.at_mut(order[0] as usize, order[1] as usize) += 1;
     if let Some(orders) = &mut counts.orders {
-        orders[crate::order::rank(order)] += 1;
+        orders[balance::order::rank(order)] += 1;
     }
 }
 
@@ -192,7 +194,7 @@ fn any_trial_of_a_run_can_be_replayed() {
     for settings in every_setting(&[4, 9], 8) {
         let mut replayed = Counts::none(settings);
         for trial in 0..40 {
-            let mut replay = crate::Trial::new(settings.shuffle, settings.n).unwrap();
+            let mut replay = balance::Trial::new(settings.shuffle, settings.n).unwrap();
             for draw in trial_draws(settings, trial).unwrap() {
                 replay.give(draw).unwrap();
             }
@@ -211,11 +213,11 @@ fn any_trial_of_a_run_can_be_replayed() {
         counts_of(settings, CHUNK + 100),
         counts_of(settings, CHUNK + 101),
     );
-    let mut replay = crate::Trial::new(settings.shuffle, settings.n).unwrap();
+    let mut replay = balance::Trial::new(settings.shuffle, settings.n).unwrap();
     for draw in trial_draws(settings, CHUNK + 100).unwrap() {
         replay.give(draw).unwrap();
     }
-    let rank = crate::order::rank(replay.order());
+    let rank = balance::order::rank(replay.order());
     assert_eq!(
         after.orders.unwrap()[rank],
         before.orders.unwrap()[rank] + 1

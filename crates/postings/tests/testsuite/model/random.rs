@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use fastrand::Rng;
 
 use super::naive::Model;
-use crate::Analyzer;
-use crate::index::Index;
-use crate::mapping::{Document, FieldType, Mapping};
-use crate::query::{Bool, MinimumShouldMatch, MultiMatchType, Query, Range};
-use crate::value::Value;
+use postings::Analyzer;
+use postings::index::Index;
+use postings::mapping::{Document, FieldType, Mapping};
+use postings::query::{Bool, MinimumShouldMatch, MultiMatchType, Query, Range};
+use postings::value::Value;
 
 pub(super) const LETTERS: [&str; 10] = ["天", "气", "很", "好", "，", " ", "a", "b", "ab", "1"];
 

@@ -1,8 +1,13 @@
 //! Tests the feed against a naive reference model, and each failure in the module documentation's table.
 
-use super::*;
-use crate::Value;
+use std::collections::BTreeMap;
+
 use fastrand::Rng;
+use postings::feed::{
+    Difference, Feed, FeedMode, Poll, RowSelector, Table, TimestampPolicy, compare,
+};
+use postings::mapping::Document;
+use postings::{Index, Value};
 
 fn document(text: &str) -> Document {
     Document::from([("text".to_string(), Value::from(text))])

@@ -1,7 +1,7 @@
 //! Tests of whole labs. Their programs are the example, with edits.
 
-use crate::example::{PATH, Variant};
-use crate::{Lab, SourceFile};
+use raft_lab::example::{PATH, Variant};
+use raft_lab::{Lab, SourceFile};
 
 mod diagnoses;
 mod opening;

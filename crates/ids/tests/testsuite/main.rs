@@ -1,0 +1,8 @@
+//! The integration tests of `ids`, in one binary so that they are linked once.
+
+mod allocate;
+mod calendar;
+mod generator;
+mod layout;
+mod sonyflake;
+mod text;

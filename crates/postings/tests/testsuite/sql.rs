@@ -1,0 +1,5 @@
+//! The translation of SQL.
+
+mod current;
+mod grouping;
+mod source_map;
