@@ -23,9 +23,6 @@ pub use map::Map;
 mod text;
 pub use text::{OutOfRange, Text};
 
-#[cfg(test)]
-mod tests;
-
 /// The permanent name of a character, an assignment or an addition to a set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]

@@ -13,9 +13,6 @@
 //! and their output are skipped.
 
 mod lines;
-#[cfg(test)]
-mod tests;
-
 use std::ops::Range;
 
 use crate::SessionId;

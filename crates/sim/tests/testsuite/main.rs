@@ -1,5 +1,6 @@
 //! The integration tests of `sim`, in one binary so that they are linked once.
 
+mod actions;
 mod browser;
 mod rules;
 mod simulation;

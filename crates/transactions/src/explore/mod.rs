@@ -23,9 +23,6 @@ mod problem;
 mod program;
 mod run;
 mod scenario;
-#[cfg(test)]
-mod tests;
-
 pub use problem::{Fault, Place, Problem};
 pub use program::{MAX_LINES, MAX_RETRIES, Program};
 pub use scenario::{MAX_INVARIANTS, Scenario};

@@ -1,4 +1,8 @@
-use super::*;
+//! Reading statements from pasted transcripts and scripts.
+
+use std::ops::Range;
+
+use transactions::script::{Item, Malformed, SESSIONS, commands, is_unfinished, read};
 
 fn lines(text: &str) -> Vec<String> {
     let line = |range: Range<usize>| match read(&text[range.clone()]).unwrap() {

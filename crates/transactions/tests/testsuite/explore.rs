@@ -1,5 +1,7 @@
-use super::*;
-use crate::{ErrorKind, Flavor, Level};
+//! The search through all interleavings of some transactions.
+
+use transactions::explore::{Explorer, Fault, Finding, Problem, Report, Scenario};
+use transactions::{ErrorKind, Flavor, Level, Rules, Sql};
 
 const SETUP: &str =
     "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT INTO t VALUES (1, 0), (2, 0);";
@@ -53,7 +55,7 @@ fn enumerate(rules: Rules, programs: &[Vec<&str>; 2], invariant: &str) -> [u64; 
         }
         if left.iter().all(Vec::is_empty) && seen.insert(order) {
             let rows = send(2, invariant).0.remove(0).result.unwrap().rows.unwrap();
-            found[1] = rows.values[0][0] != crate::Value::Int(1);
+            found[1] = rows.values[0][0] != transactions::Value::Int(1);
             (0..5).for_each(|at| counts[at] += u64::from(found[at]));
         }
     }

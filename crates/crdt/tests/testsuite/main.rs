@@ -2,12 +2,11 @@
 
 use std::fmt::Debug;
 
+use crdt::counter::{Counter, Layout, Merge};
+use crdt::set::{Kind, RemoveError, Set};
+use crdt::{Map, OutOfRange, Text};
 use fastrand::Rng;
 use test_kit::seeds;
-
-use crate::counter::{Counter, Layout, Merge};
-use crate::set::{Kind, RemoveError, Set};
-use crate::{Map, OutOfRange, Text};
 
 const REPLICAS: u32 = 3;
 
@@ -162,9 +161,10 @@ fn an_edit_beyond_the_end_changes_nothing() {
     let mut text = Text::default();
     text.splice(0, 0, 0, "ab").unwrap();
     for (index, count) in [(3, 0), (1, 2), (1, usize::MAX)] {
-        assert_eq!(
-            text.splice(0, index, count, "x"),
-            Err(OutOfRange { length: 2 })
+        let spliced = text.splice(0, index, count, "x");
+        assert!(
+            matches!(spliced, Err(OutOfRange { length: 2, .. })),
+            "{spliced:?}"
         );
     }
     assert_eq!(text.to_string(), "ab");
