@@ -159,22 +159,29 @@ mod tests {
 
     #[test]
     fn a_run_tells_what_it_counts_then_the_seeds_then_that_it_is_over() {
-        let what = ShuffleUnderTest::Shuffle("two_random_n_swaps".into());
-        let update = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 40.0);
-        let partials: Vec<u64> = update
-            .iter()
-            .filter_map(|update| match update {
-                Update::Partial(partial, 50_000) => Some(partial.trials),
-                _ => None,
-            })
-            .collect();
-        assert_eq!(partials[0], FIRST_BUDGET, "the first slice is told");
-        assert!(partials.len() > 2 && partials.is_sorted(), "{partials:?}");
-        assert_eq!(partials.last(), Some(&50_000));
-        let Some(Update::Seeds(verdicts)) = update.iter().rev().nth(1) else {
-            panic!("seeds come last: {update:?}")
-        };
-        assert_eq!(verdicts.biased, [true; 8]);
+        // Slices of 8 ms keep their size. Slower ones shrink to a single trial within the first 2,700.
+        for (tick, trials) in [(8.0, 50_000), (40.0, 3_000)] {
+            let what = ShuffleUnderTest::Shuffle("two_random_n_swaps".into());
+            let experiment = Experiment {
+                trials,
+                ..experiment(what)
+            };
+            let update = all_updates(of(&Request::Run(1, experiment)).unwrap(), tick);
+            let partials: Vec<u64> = update
+                .iter()
+                .filter_map(|update| match update {
+                    Update::Partial(partial, total) if *total == trials => Some(partial.trials),
+                    _ => None,
+                })
+                .collect();
+            assert_eq!(partials[0], FIRST_BUDGET, "the first slice is told");
+            assert!(partials.len() > 2 && partials.is_sorted(), "{partials:?}");
+            assert_eq!(partials.last(), Some(&trials));
+            let Some(Update::Seeds(verdicts)) = update.iter().rev().nth(1) else {
+                panic!("seeds come last: {update:?}")
+            };
+            assert_eq!(verdicts.biased, [true; 8]);
+        }
     }
 
     #[test]
