@@ -1,5 +1,8 @@
 //! Worlds print the same natively and in WebAssembly: their output must hash to the digests that they declare.
-//! `cargo xtask test wasm` runs this in Chromium. Natively, each subject also checks its own digests.
+//! `cargo xtask test wasm` runs this in Chromium. Natively, each subject checks its own digests.
+
+// The native build only lints this file.
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 
 use labs::worlds::{NAMES, Task, visit};
 use lesson::World;
@@ -28,7 +31,6 @@ impl Task for WrongDigest {
     }
 }
 
-#[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn sample_runs_are_the_same_natively_and_in_webassembly() {
     link_optional_parts();
@@ -49,8 +51,6 @@ impl Task for RandomDigests {
     }
 }
 
-// These runs are slow, so natively only their subjects check them.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn runs_of_random_lines_are_the_same_natively_and_in_webassembly() {
     link_optional_parts();

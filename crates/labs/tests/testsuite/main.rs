@@ -3,4 +3,5 @@
 mod browser;
 mod durations;
 mod links;
+mod play;
 mod synonyms;
