@@ -1,22 +1,15 @@
 //! The standards that our own lessons meet beyond the lesson format.
 
-use std::path::Path;
-
 use lesson::prose::plain;
-use lesson::{Answer, Block, Book, Challenge, ChallengeKind, Lesson, Prose, Test};
+use lesson::{Answer, Block, Challenge, ChallengeKind, Lesson, Prose, Test};
 
-fn book() -> Book {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
-    let files = web::prerender::markdown(&folder).expect("the lessons are there");
-    Book::read(&files).unwrap_or_else(|diagnostics| panic!("{diagnostics:?}"))
-}
+use crate::book::BOOK;
 
 /// Fails with everything that `problems` finds in the curriculum's lessons and the laboratories' guides.
 fn assert_for_all(problems: impl Fn(&[Lesson; 2]) -> Vec<String>) {
-    let book = book();
-    let guides = book.retired.iter().filter(|[guide, _]| guide.laboratory);
+    let guides = BOOK.retired.iter().filter(|[guide, _]| guide.laboratory);
     let mut found = Vec::new();
-    for both in book.lessons.iter().chain(guides) {
+    for both in BOOK.lessons.iter().chain(guides) {
         found.extend(
             problems(both)
                 .iter()
@@ -134,9 +127,8 @@ fn every_lesson_ends_with_the_same_production_code_in_both_languages() {
 
 #[test]
 fn a_lesson_s_heading_is_its_title_in_the_curriculum() {
-    let book = book();
-    for both in &book.lessons {
-        let listed = book.summary.listed(&both[0].id).expect("it is listed");
+    for both in &BOOK.lessons {
+        let listed = BOOK.summary.listed(&both[0].id).expect("it is listed");
         assert_eq!(
             both.each_ref().map(|lesson| lesson.title.clone()),
             listed.title
@@ -146,7 +138,7 @@ fn a_lesson_s_heading_is_its_title_in_the_curriculum() {
 
 #[test]
 fn a_track_leads_into_every_chapter() {
-    let summary = book().summary;
+    let summary = &BOOK.summary;
     let is_on_track = |id: &String| summary.tracks.iter().any(|it| it.lessons.contains(id));
     for part in &summary.parts {
         let mut ids = part.lessons.iter().filter_map(|it| it.id.as_ref());
@@ -160,7 +152,7 @@ fn a_track_leads_into_every_chapter() {
 
 #[test]
 fn the_first_hour_takes_at_most_an_hour() {
-    let summary = book().summary;
+    let summary = &BOOK.summary;
     let track = summary
         .track(Some("first-hour"))
         .expect("there is such a track");
@@ -171,10 +163,9 @@ fn the_first_hour_takes_at_most_an_hour() {
 
 #[test]
 fn the_position_of_a_choice_does_not_give_the_answer_away() {
-    let book = book();
     // How often the first, a middle and the last choice is right.
     let mut counts = [0; 3];
-    for [lesson, _] in &book.lessons {
+    for [lesson, _] in &BOOK.lessons {
         let positions = lesson.blocks.iter().filter_map(|block| {
             let Block::Predict(predict) = block else {
                 return None;

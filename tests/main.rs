@@ -1,6 +1,8 @@
 //! The tests across crates, as one binary.
 
+mod book;
 mod charts;
+mod conform_program;
 mod curriculum;
 mod durability;
 mod former_names;

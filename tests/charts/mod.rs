@@ -9,6 +9,7 @@ mod run;
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use charts::{
     BiasKey, BiasMatrix, Chart, ChiSquared, Fairness, FirstPosition, Lang, Permutations, SeedStrip,
@@ -24,9 +25,14 @@ use tests::golden::assert_matches;
 const WIDE: u32 = 330;
 const NARROW: u32 = 288;
 
+// The runs that several pictures show.
+static RANDOM_SWAPS: LazyLock<Run> = LazyLock::new(|| Run::new(7, 100_000, random_swaps));
+static LONG_RANDOM_SWAPS: LazyLock<Run> = LazyLock::new(|| Run::new(7, 1_000_000, random_swaps));
+static FISHER_YATES: LazyLock<Run> = LazyLock::new(|| Run::new(7, 100_000, fisher_yates));
+
 #[test]
 fn bias_matrix_of_random_swaps() {
-    let run = Run::new(7, 100_000, random_swaps);
+    let run = &*RANDOM_SWAPS;
     let exact = random_swaps_exact(7);
     golden(
         "bias-matrix-random-swaps",
@@ -41,7 +47,7 @@ fn bias_matrix_of_random_swaps() {
 
 #[test]
 fn bias_matrix_of_fisher_yates() {
-    let run = Run::new(7, 100_000, fisher_yates);
+    let run = &*FISHER_YATES;
     golden(
         "bias-matrix-fisher-yates",
         &BiasMatrix {
@@ -118,7 +124,7 @@ fn bias_key() {
 
 #[test]
 fn first_position_of_random_swaps() {
-    let run = Run::new(7, 100_000, random_swaps);
+    let run = &*RANDOM_SWAPS;
     let exact: Vec<f64> = random_swaps_exact(7).into_iter().step_by(7).collect();
     let chart = FirstPosition {
         exact: Some(&exact),
@@ -227,7 +233,7 @@ fn chi_squared_before_the_run() {
 
 #[test]
 fn permutations_of_random_swaps() {
-    let run = Run::new(7, 1_000_000, random_swaps);
+    let run = &*LONG_RANDOM_SWAPS;
     golden(
         "permutations-random-swaps",
         &Permutations {
@@ -243,7 +249,7 @@ fn permutations_of_random_swaps() {
 fn permutations_beside_their_exact_chances() {
     let shuffle = balance::Shuffle::TwoRandom { swaps: 7 };
     let exact = balance::exact::order_chances(shuffle, 7).unwrap();
-    let run = Run::new(7, 1_000_000, random_swaps);
+    let run = &*LONG_RANDOM_SWAPS;
     golden(
         "permutations-exact-run",
         &Permutations {
@@ -268,7 +274,7 @@ fn permutations_beside_their_exact_chances() {
         ..before
     }
     .description(Lang::En);
-    let counted = Run::new(7, 100_000, fisher_yates);
+    let counted = &*FISHER_YATES;
     golden(
         "permutations-exact-fair-run",
         &Permutations {
@@ -460,7 +466,7 @@ fn sparkline_against_a_reference() {
 
 #[test]
 fn a_file_stands_alone() {
-    let run = Run::new(7, 100_000, random_swaps);
+    let run = &*RANDOM_SWAPS;
     let chart = BiasMatrix {
         p_value: Some(0.0),
         ..run.matrix()
@@ -484,7 +490,7 @@ fn a_file_stands_alone() {
 
 #[test]
 fn a_table_in_a_file_has_every_row_and_plain_numbers() {
-    let run = Run::new(7, 100_000, fisher_yates);
+    let run = &*FISHER_YATES;
     let orders = run.permutations().sheet(Lang::En);
     assert_eq!(orders.rows.len(), 5_040);
     assert_eq!(orders.rows[999][0], "1000");

@@ -2,6 +2,9 @@
 
 use charts::{BiasMatrix, FirstPosition, Permutations};
 
+/// A shuffle in place.
+type Shuffle = fn(&mut [usize], &mut SplitMix64);
+
 /// The counts of a run of a naive shuffle.
 pub struct Run {
     pub n: usize,
@@ -9,31 +12,43 @@ pub struct Run {
     pub matrix: Vec<u64>,
     pub first: Vec<u64>,
     pub permutations: Vec<u64>,
+    shuffle: Shuffle,
+    rng: SplitMix64,
 }
 
 impl Run {
-    pub fn new(n: usize, trials: u64, shuffle: fn(&mut [usize], &mut SplitMix64)) -> Run {
-        let mut rng = SplitMix64(42);
+    pub fn new(n: usize, trials: u64, shuffle: Shuffle) -> Run {
         let orders = if n <= 7 { (1..=n).product() } else { 0 };
         let mut run = Run {
             n,
-            trials,
+            trials: 0,
             matrix: vec![0; n * n],
             first: vec![0; n],
             permutations: vec![0; orders],
+            shuffle,
+            rng: SplitMix64(42),
         };
-        for _ in 0..trials {
-            let mut a: Vec<usize> = (0..n).collect();
-            shuffle(&mut a, &mut rng);
-            run.first[a[0]] += 1;
-            for (p, &v) in a.iter().enumerate() {
-                run.matrix[v * n + p] += 1;
-            }
-            if orders > 0 {
-                run.permutations[rank(&a)] += 1;
-            }
-        }
+        run.continue_to(trials);
         run
+    }
+
+    /// Runs until there are this many trials in all.
+    fn continue_to(&mut self, trials: u64) {
+        let sorted: Vec<usize> = (0..self.n).collect();
+        let mut order = sorted.clone();
+        let (order, matrix) = (&mut order[..], &mut self.matrix[..]);
+        while self.trials < trials {
+            order.copy_from_slice(&sorted);
+            (self.shuffle)(order, &mut self.rng);
+            self.first[order[0]] += 1;
+            for (position, &value) in order.iter().enumerate() {
+                matrix[value * self.n + position] += 1;
+            }
+            if !self.permutations.is_empty() {
+                self.permutations[rank(order)] += 1;
+            }
+            self.trials += 1;
+        }
     }
 
     pub fn matrix(&self) -> BiasMatrix<'_> {
@@ -79,22 +94,27 @@ impl Run {
 }
 
 /// The chi-squared series of a run with 7 elements, from 10 to 100,000 trials.
-pub fn chi_squared_series(shuffle: fn(&mut [usize], &mut SplitMix64)) -> Vec<(u64, f64)> {
+pub fn chi_squared_series(shuffle: Shuffle) -> Vec<(u64, f64)> {
     let steps = (0..=40).map(|step| 10f64.powf(1.0 + f64::from(step) / 10.0).round() as u64);
-    steps
-        .map(|trials| (trials, Run::new(7, trials, shuffle).chi_squared()))
-        .collect()
+    let mut run = Run::new(7, 0, shuffle);
+    let point = |trials| {
+        run.continue_to(trials);
+        (trials, run.chi_squared())
+    };
+    steps.map(point).collect()
 }
 
 /// A permutation's lexicographic rank.
 fn rank(order: &[usize]) -> usize {
-    let smaller_after = |at: usize| {
-        order[at + 1..]
-            .iter()
-            .filter(|&&other| other < order[at])
-            .count()
-    };
-    (0..order.len()).fold(0, |rank, at| rank * (order.len() - at) + smaller_after(at))
+    let mut rank = 0;
+    // The values that are still to come, as bits.
+    let mut left: u32 = (1 << order.len()) - 1;
+    for &value in order {
+        let smaller = left & ((1 << value) - 1);
+        rank = rank * left.count_ones() + smaller.count_ones();
+        left ^= 1 << value;
+    }
+    rank as usize
 }
 
 /// splitmix64: small, and good enough for a picture.

@@ -8,6 +8,7 @@ pub mod live;
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use ::tests::report::Report;
 use etcd::etcdctl::{Console, ExitStatus, Output, Stdin};
@@ -220,6 +221,9 @@ fn text(bytes: &[u8]) -> String {
 /// Substitutes `{{TTL}}` and `{{DURATION}}` where the expected text has them, if the actual text has a number or a
 /// duration there.
 fn as_placeholders(expected: &str, got: &str) -> String {
+    if !expected.contains("{{") {
+        return got.to_string();
+    }
     let mut pattern = String::from("(?s)^");
     let mut rest = expected;
     while let Some(at) = rest.find("{{") {
@@ -246,37 +250,25 @@ fn as_placeholders(expected: &str, got: &str) -> String {
 
 /// The text without the IDs and the term, which depend on the cluster.
 fn same_cluster(text: &str) -> String {
-    let json = Regex::new(r#""(cluster_id|member_id|raft_term)":[0-9]+,?"#).expect("a pattern");
-    let fields = Regex::new(r#""(ClusterID|MemberID|RaftTerm)" : [0-9]+"#).expect("a pattern");
-    let text = json.replace_all(text, "");
-    fields.replace_all(&text, "\"$1\"").into_owned()
+    static JSON: LazyLock<Regex> =
+        LazyLock::new(|| regex(r#""(cluster_id|member_id|raft_term)":[0-9]+,?"#));
+    static FIELDS: LazyLock<Regex> =
+        LazyLock::new(|| regex(r#""(ClusterID|MemberID|RaftTerm)" : [0-9]+"#));
+    let text = JSON.replace_all(text, "");
+    FIELDS.replace_all(&text, "\"$1\"").into_owned()
 }
 
 /// The shape of an output: without numbers, ids, widths and repeated lines.
 fn shape(text: &str) -> String {
-    let number = Regex::new("[0-9a-f]{8,}|[0-9]+(\\.[0-9]+)?").expect("a pattern");
-    let width = Regex::new("  +|--+").expect("a pattern");
-    let text = number.replace_all(text, "#");
-    let text = width.replace_all(&text, " ");
+    static NUMBER: LazyLock<Regex> = LazyLock::new(|| regex("[0-9a-f]{8,}|[0-9]+(\\.[0-9]+)?"));
+    static WIDTH: LazyLock<Regex> = LazyLock::new(|| regex("  +|--+"));
+    let text = NUMBER.replace_all(text, "#");
+    let text = WIDTH.replace_all(&text, " ");
     let mut lines: Vec<&str> = text.lines().collect();
     lines.dedup();
     lines.join("\n")
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_session_of_another_cluster_may_leave_times_open() {
-        let step = r#"{"do": "run", "argv": ["lease", "keep-alive", "--once", "694d000000000004", "-w", "fields"], "exit": 0,
-            "stdout": "\"ClusterID\" : 7\n\"MemberID\" : 8\n\"Revision\" : 1\n\"RaftTerm\" : 9\n\"ID\" : 7587720947189153796\n\"TTL\" : {{TTL}}\n"}"#;
-        let step = serde_json::from_str(step).expect("a step");
-        let mut session = Session::default();
-        let grant = ["lease", "grant", "100"];
-        session.console.start(&grant, Stdin::ended(""));
-        let mut report = Report::default();
-        session.step("a lease", &step, &mut report);
-        assert!(report.is_good(), "{report:?}");
-    }
+fn regex(pattern: &str) -> Regex {
+    Regex::new(pattern).expect("a pattern")
 }

@@ -1,7 +1,9 @@
 //! Every test is built and run, and a package links one integration binary.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
@@ -17,7 +19,9 @@ struct Target {
     sources: Vec<PathBuf>,
 }
 
-fn targets() -> Vec<Target> {
+static TARGETS: LazyLock<Vec<Target>> = LazyLock::new(read_targets);
+
+fn read_targets() -> Vec<Target> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["metadata", "--no-deps", "--offline", "--format-version=1"]);
     let output = cargo.current_dir(root()).output().expect("cargo runs");
@@ -44,7 +48,7 @@ fn targets() -> Vec<Target> {
 /// A file and the modules that it declares, whose files are in `folder`.
 fn sources(file: &Path, folder: &Path) -> Vec<PathBuf> {
     let mut found = vec![file.to_path_buf()];
-    for line in read(file).lines() {
+    for line in read(file).lines().filter(|line| line.contains("mod ")) {
         let words: Vec<&str> = line.split_whitespace().collect();
         if let ["mod", name] | [_, "mod", name] = words[..]
             && let Some(name) = name.strip_suffix(';')
@@ -107,14 +111,13 @@ fn tests_and_examples_are_told_from_other_text() {
 
 #[test]
 fn no_test_or_example_is_in_a_target_that_cargo_skips() {
-    let targets = targets();
-    let tested = targets.iter().filter(|target| target.is_tested);
-    let tested: Vec<&PathBuf> = tested.flat_map(|target| &target.sources).collect();
+    let tested = TARGETS.iter().filter(|target| target.is_tested);
+    let tested: BTreeSet<&PathBuf> = tested.flat_map(|target| &target.sources).collect();
     let mut skipped = Vec::new();
-    for target in &targets {
+    for target in &*TARGETS {
         for file in &target.sources {
             let source = read(file);
-            if has_test(&without_exported_macros(&source)) && !tested.contains(&file) {
+            if !tested.contains(file) && has_test(&without_exported_macros(&source)) {
                 skipped.push(format!("{}: remove `test = false`", shown(file)));
             }
             if target.kind.ends_with("lib") && !target.has_doc_tests && has_example(&source) {
@@ -127,7 +130,7 @@ fn no_test_or_example_is_in_a_target_that_cargo_skips() {
 
 #[test]
 fn a_package_has_at_most_one_integration_binary() {
-    let mut binaries = targets();
+    let mut binaries: Vec<&Target> = TARGETS.iter().collect();
     binaries.retain(|target| target.kind == "test" && target.is_tested);
     let extra: Vec<String> = binaries
         .windows(2)
@@ -143,7 +146,7 @@ fn a_package_has_at_most_one_integration_binary() {
 /// An ignored test names its suite, which must pass cargo the package, the test's module and `--ignored`.
 #[test]
 fn a_suite_runs_every_ignored_test() {
-    for target in targets() {
+    for target in &*TARGETS {
         for file in &target.sources {
             let module = file.file_stem().unwrap_or_default().to_string_lossy();
             let arguments = [&format!("-p {} ", target.package), &*module, "--ignored"];
