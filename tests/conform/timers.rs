@@ -90,34 +90,12 @@ fn schedules(dir: &Path, report: &mut Report) {
             report.fail(&case, "ascending times", format!("{times:?}"));
             continue;
         }
-        schedule(
-            Heap::<2>::new(),
-            &format!("{location} {} on a binary heap", row.name),
-            &row,
-            &ops,
-            report,
-        );
-        schedule(
-            Heap::<4>::new(),
-            &format!("{location} {} on a 4-ary heap", row.name),
-            &row,
-            &ops,
-            report,
-        );
-        schedule(
-            HashedWheel::new(65_536),
-            &format!("{location} {} on a hashed wheel", row.name),
-            &row,
-            &ops,
-            report,
-        );
-        schedule(
-            Wheel::default(),
-            &format!("{location} {} on a hierarchical wheel", row.name),
-            &row,
-            &ops,
-            report,
-        );
+        let case = |structure| format!("{location} {} on a {structure}", row.name);
+        let mut replay = Replay::new(&row, &ops);
+        replay.check(Heap::<2>::new(), &case("binary heap"), report);
+        replay.check(Heap::<4>::new(), &case("4-ary heap"), report);
+        replay.check(HashedWheel::new(65_536), &case("hashed wheel"), report);
+        replay.check(Wheel::default(), &case("hierarchical wheel"), report);
     }
 }
 
@@ -153,58 +131,91 @@ fn generated(wish: &Generated) -> Vec<Op> {
     ops
 }
 
-fn schedule<Q: Queue>(queue: Q, case: &str, row: &Schedule, ops: &[Op], report: &mut Report) {
-    let mut timers = Timers::new(queue);
-    // A file's timer IDs are arbitrary; the engine's are indexes into a table.
-    let mut names: Vec<u64> = ops.iter().map(|op| op.id).collect();
-    names.sort_unstable();
-    names.dedup();
-    let mut fires = Vec::new();
-    let mut results = Vec::new();
-    for op in ops {
-        timers.advance(op.at, |at, id| fires.push((at, names[id as usize])));
-        let id = names
-            .binary_search(&op.id)
-            .expect("the id is of an operation") as u32;
-        let result = match op.op.as_str() {
-            "add" => timers.add(id, op.delay, op.period).map(|_| None),
-            "cancel" => Ok(Some(timers.cancel(id))),
-            "reset" => timers.reset(id, op.delay).map(Some),
-            other => return report.not_run(case, format!("there is no operation `{other}`")),
-        };
-        match result {
-            Ok(result) => results.push(result),
-            Err(refusal) => {
-                return report.fail(case, format!("{} {} is done", op.op, op.id), refusal);
+/// A schedule, with what its four runs share. Preparing a million operations takes longer than running them.
+struct Replay<'a> {
+    row: &'a Schedule,
+    ops: &'a [Op],
+    /// The file's timer IDs, in order. They are arbitrary; the engine's are indexes into this table.
+    names: Vec<u64>,
+    /// The engine's ID for each operation.
+    ids: Vec<u32>,
+    /// The latest firings, and their digest.
+    digested: (Vec<(u64, u64)>, u64),
+}
+
+impl<'a> Replay<'a> {
+    fn new(row: &'a Schedule, ops: &'a [Op]) -> Self {
+        let mut names: Vec<u64> = ops.iter().map(|op| op.id).collect();
+        names.sort_unstable();
+        names.dedup();
+        let index = |op: &Op| names.binary_search(&op.id).expect("it is listed") as u32;
+        Self {
+            row,
+            ops,
+            ids: ops.iter().map(index).collect(),
+            names,
+            digested: (Vec::new(), FNV_BASIS),
+        }
+    }
+
+    fn check<Q: Queue>(&mut self, queue: Q, case: &str, report: &mut Report) {
+        let Self { row, ref names, .. } = *self;
+        let mut timers = Timers::new(queue);
+        let mut fires = Vec::new();
+        let mut results = Vec::new();
+        for (op, &id) in self.ops.iter().zip(&self.ids) {
+            timers.advance(op.at, |at, id| fires.push((at, names[id as usize])));
+            let result = match op.op.as_str() {
+                "add" => timers.add(id, op.delay, op.period).map(|_| None),
+                "cancel" => Ok(Some(timers.cancel(id))),
+                "reset" => timers.reset(id, op.delay).map(Some),
+                other => return report.not_run(case, format!("there is no operation `{other}`")),
+            };
+            match result {
+                Ok(result) => results.push(result),
+                Err(refusal) => {
+                    return report.fail(case, format!("{} {} is done", op.op, op.id), refusal);
+                }
             }
         }
-    }
-    timers.advance(row.until, |at, id| fires.push((at, names[id as usize])));
-    fires.sort_unstable();
-    report.equal(&format!("{case}: fired"), row.fired, fires.len());
-    report.equal(
-        &format!("{case}: pending_at_end"),
-        row.pending_at_end,
-        timers.pending(),
-    );
-    let digest = fires.iter().fold(FNV_BASIS, |hash, (at, id)| {
-        format!("{at}:{id}\n").bytes().fold(hash, fnv)
-    });
-    report.equal(
-        &format!("{case}: digest"),
-        row.digest_fnv1a64.clone(),
-        format!("{digest:016x}"),
-    );
-    if let Some(expected) = &row.op_results {
-        report.equal(&format!("{case}: op_results"), expected, &results);
-    }
-    if let Some(expected) = &row.fires {
-        let mut by_time = BTreeMap::<u64, Vec<u64>>::new();
-        for (at, id) in fires {
-            by_time.entry(at).or_default().push(id);
+        timers.advance(row.until, |at, id| fires.push((at, names[id as usize])));
+        // Timers fire in order of time, and in any order within a tick.
+        fires
+            .chunk_by_mut(|a, b| a.0 == b.0)
+            .for_each(<[_]>::sort_unstable);
+        report.equal(&format!("{case}: fired"), row.fired, fires.len());
+        report.equal(
+            &format!("{case}: pending_at_end"),
+            row.pending_at_end,
+            timers.pending(),
+        );
+        let digest = self.digest(&fires);
+        report.equal(
+            &format!("{case}: digest"),
+            row.digest_fnv1a64.clone(),
+            format!("{digest:016x}"),
+        );
+        if let Some(expected) = &row.op_results {
+            report.equal(&format!("{case}: op_results"), expected, &results);
         }
-        let got: Vec<_> = by_time.into_iter().collect();
-        report.equal(&format!("{case}: fires"), expected, &got);
+        if let Some(expected) = &row.fires {
+            let mut by_time = BTreeMap::<u64, Vec<u64>>::new();
+            for (at, id) in fires {
+                by_time.entry(at).or_default().push(id);
+            }
+            let got: Vec<_> = by_time.into_iter().collect();
+            report.equal(&format!("{case}: fires"), expected, &got);
+        }
+    }
+
+    fn digest(&mut self, fires: &[(u64, u64)]) -> u64 {
+        if self.digested.0 != fires {
+            let digest = fires.iter().fold(FNV_BASIS, |hash, (at, id)| {
+                format!("{at}:{id}\n").bytes().fold(hash, fnv)
+            });
+            self.digested = (fires.to_vec(), digest);
+        }
+        self.digested.1
     }
 }
 
