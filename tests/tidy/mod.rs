@@ -520,7 +520,8 @@ fn no_picture_helper_or_golden_file_is_dead() {
         &charts,
         stem,
     ));
-    // A golden stage must belong to a lesson, which may be a superseded one.
+    // A stage's golden folder must belong to a lesson, which may be a superseded one, or to a world's panels. The stage's
+    // own test finds the stale files in these folders.
     let book = book();
     let current = book.lessons.len();
     let lessons = [book.lessons, book.retired].concat();
@@ -531,14 +532,14 @@ fn no_picture_helper_or_golden_file_is_dead() {
         "only {} golden files",
         golden.len()
     );
-    dead.extend(golden.into_iter().filter(|file| {
-        !lessons.iter().any(|[lesson, _]| {
-            let folder = worlds::subject_of(&lesson.world)
-                .join("stage/golden")
-                .join(&lesson.id);
-            file.parent() == Some(&folder)
-        })
-    }));
+    let mut folders = Vec::new();
+    for [lesson, _] in &lessons {
+        let golden = worlds::subject_of(&lesson.world).join("stage/golden");
+        folders.push(golden.join(&lesson.id));
+        folders.push(golden.join("panels").join(&lesson.world));
+    }
+    golden.retain(|file| !folders.iter().any(|folder| file.parent() == Some(folder)));
+    dead.extend(golden);
     let dead: Vec<String> = dead.iter().map(|file| shown(file)).collect();
     assert!(dead.is_empty(), "nobody reads {dead:?}");
 }

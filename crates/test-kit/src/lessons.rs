@@ -18,8 +18,8 @@ pub fn lessons(world: &str) -> Vec<Lesson> {
         let source = fs::read_to_string(folder.path().join("en.md"));
         let source = source.unwrap_or_else(|error| panic!("{file}: {error}"));
         // Parsing is slow, and most lessons never name this world.
-        let names_world = |line: &str| line.starts_with("world:") && line.contains(world);
-        if !source.lines().any(names_world) {
+        let field = source.lines().find(|line| line.starts_with("world:"));
+        if !field.is_some_and(|field| field.contains(world)) {
             continue;
         }
         let lesson = Lesson::parse(&source, &file).unwrap_or_else(|errors| panic!("{errors:?}"));

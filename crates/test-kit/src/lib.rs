@@ -14,6 +14,8 @@ pub mod line;
 #[cfg(feature = "worlds")]
 mod metrics;
 #[cfg(feature = "worlds")]
+mod report;
+#[cfg(feature = "worlds")]
 mod samples;
 #[cfg(feature = "worlds")]
 pub mod script;

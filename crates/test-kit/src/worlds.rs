@@ -1,13 +1,19 @@
 //! The properties of every world, tested on its lessons and on random runs of its samples.
 
-use std::collections::BTreeSet;
-
-use lesson::{Filming, Judge, Player, ProgramError};
+use lesson::{Judge, Player, ProgramError};
 use world_kit::Declared;
 
 use crate::golden::updating;
 use crate::lessons::{folder, source};
-use crate::{commands, lessons, played, seeds};
+use crate::{commands, lessons};
+
+mod random_runs;
+pub use random_runs::{
+    a_refused_or_read_only_command_changes_nothing,
+    a_replay_gives_the_same_events_and_an_equal_world,
+    filming_changes_neither_the_events_nor_the_world,
+    random_runs_replay_and_film_alike_and_refusals_change_nothing,
+};
 
 mod reference;
 pub use reference::every_verb_has_an_example_that_runs;
@@ -21,9 +27,7 @@ macro_rules! world_tests {
     ($world:ty, $judge:path) => {
         $crate::tests_of!($world, worlds:
             a_command_round_trips_through_its_text
-            a_refused_or_read_only_command_changes_nothing
-            a_replay_gives_the_same_events_and_an_equal_world
-            filming_changes_neither_the_events_nor_the_world
+            random_runs_replay_and_film_alike_and_refusals_change_nothing
             every_verb_has_a_usage_that_begins_with_it_and_both_languages
             help_describes_every_verb
             the_parser_survives_arbitrary_lines
@@ -88,56 +92,6 @@ pub fn a_command_round_trips_through_its_text<W: Declared>() {
     for command in commands::<W>() {
         let line = command.to_string();
         assert_eq!(line.parse().as_ref(), Ok(&command), "{}: `{line}`", W::NAME);
-    }
-}
-
-/// A replay skips refused and read-only commands, so any change that they made would be lost.
-pub fn a_refused_or_read_only_command_changes_nothing<W: Declared>() {
-    let mut refused = BTreeSet::new();
-    for seed in seeds(10) {
-        let mut world = W::new(seed);
-        for entry in played::<W>(seed, 60).branch().log() {
-            let line = entry.command.to_string();
-            let before = world.clone();
-            let is_refused = world.apply(&entry.command).is_err();
-            if is_refused || W::only_looks(&entry.command) {
-                assert!(world == before, "{}, seed {seed}: `{line}`", W::NAME);
-            }
-            if is_refused {
-                refused.insert(line);
-            }
-        }
-    }
-    let name = W::NAME;
-    assert!(refused.len() > 2, "{name}: only {refused:?} were refused");
-}
-
-pub fn a_replay_gives_the_same_events_and_an_equal_world<W: Declared>() {
-    for seed in seeds(4) {
-        let player = played::<W>(seed, 40);
-        let mut world = W::new(seed);
-        for (position, entry) in (1..).zip(player.branch().log()) {
-            let at = format!("{}, seed {seed}: `{}`", W::NAME, entry.command);
-            assert_eq!(world.apply(&entry.command), entry.outcome, "{at}");
-            assert!(world == player.branch().world_at(position), "{at}");
-        }
-    }
-}
-
-pub fn filming_changes_neither_the_events_nor_the_world<W: Declared>() {
-    for seed in seeds(2) {
-        let player = played::<W>(seed, 30);
-        let mut world = W::new(seed);
-        for (position, entry) in player.branch().log().iter().enumerate() {
-            let at = format!("{}, seed {seed}: `{}`", W::NAME, entry.command);
-            let mut filming = Filming::new(player.branch(), position..position + 1, world.clone());
-            while filming.advance() {}
-            drop(world.apply(&entry.command));
-            assert!(*filming.world() == world, "{at}");
-            assert_eq!(filming.events(), entry.events(), "{at}");
-            let frames = filming.finish(world.clone());
-            assert!(frames[1..].is_sorted_by_key(|frame| frame.events), "{at}");
-        }
     }
 }
 

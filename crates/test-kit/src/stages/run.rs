@@ -1,0 +1,188 @@
+//! A stage and a run of its world, without their types. This is all of the checks' code that is compiled for each world.
+
+use std::ops::Range;
+
+use lesson::{Diagnostic, Entry, Lang, Lesson, Localized, Player, Refusal, Staging, World};
+use stage_kit::{
+    Explanation, Frame, Painter, Reel, ReelBuilder, Scene, Selectable, Stage, Still, Timeline, View,
+};
+use world_kit::Declared;
+use yew::prelude::*;
+
+use crate::{played, script};
+
+pub(super) struct StageUnderTest {
+    pub(super) world: &'static str,
+    pub(super) panels: Vec<&'static str>,
+    /// An empty run on the world of a seed.
+    pub(super) start: fn(u64) -> Box<dyn Run>,
+    pub(super) check_staging: fn(&Lesson, &Staging) -> Vec<Diagnostic>,
+}
+
+impl StageUnderTest {
+    pub(super) fn of<R: Stage>() -> Self {
+        StageUnderTest {
+            world: R::World::NAME,
+            panels: R::PANELS.iter().map(|panel| panel.name()).collect(),
+            start: |seed| Box::new(Staged::<R>(Player::new(seed))),
+            check_staging: |lesson, staging| Painter::of::<R>().check(lesson, staging),
+        }
+    }
+}
+
+/// Plays a random run of sample commands, given its seed and its length.
+pub(super) type Sampled = fn(u64, usize) -> Box<dyn Run>;
+
+pub(super) fn sampled<R: Stage<World: Declared>>(seed: u64, length: usize) -> Box<dyn Run> {
+    Box::new(Staged::<R>(played(seed, length)))
+}
+
+/// A player, and what its stage makes of the current position.
+pub(super) trait Run {
+    /// Appends a script's commands, and calls `visit` after each.
+    fn play(&mut self, script: &str, visit: &mut dyn FnMut(&dyn Run));
+    /// An empty run that starts with the world at a position of this one.
+    fn starting_at(&self, position: usize) -> Box<dyn Run>;
+    fn position(&self) -> usize;
+    fn seek(&mut self, position: usize);
+    /// The entry that led to a position; `None` for position 0.
+    fn entry(&self, position: usize) -> Option<Box<dyn LogEntry + '_>>;
+
+    fn complete_drawing(&self, lang: Lang) -> Html;
+    fn at_rest(&self, view: &View, lang: Lang) -> Still;
+    fn reel(&self, range: Range<usize>, view: &View, lang: Lang) -> Reel;
+    fn playground_panel(&self) -> Option<&'static str>;
+    fn description(&self, lang: Lang) -> Description;
+    fn timeline(&self, lang: Lang) -> Timeline;
+    fn selectables(&self, lang: Lang) -> Vec<Selectable>;
+    fn explain(&self, id: &str, lang: Lang) -> Option<Explanation>;
+}
+
+/// The text alternative of a picture.
+pub(super) struct Description {
+    pub(super) sentence: String,
+    pub(super) headers: Vec<String>,
+    pub(super) rows: Vec<Vec<String>>,
+}
+
+/// A command and its outcome.
+pub(super) trait LogEntry {
+    fn command(&self) -> String;
+    fn refusal(&self) -> Option<&Refusal>;
+    /// All events, including those that a cell does not print.
+    fn events(&self) -> Vec<&dyn Localized>;
+    fn output(&self, lang: Lang) -> String;
+    fn summary(&self, lang: Lang) -> String;
+}
+
+struct Staged<R: Stage>(Player<R::World>);
+
+impl<R: Stage> Staged<R> {
+    fn scene(&self, lang: Lang) -> Scene<'_, R::World> {
+        Scene {
+            world: self.0.world(),
+            last: self.0.events(),
+            lang,
+            pointed: None,
+            on_point: Callback::noop(),
+            on_act: Some(Callback::noop()),
+            id: "a",
+        }
+    }
+}
+
+impl<R: Stage> Run for Staged<R> {
+    fn play(&mut self, script: &str, visit: &mut dyn FnMut(&dyn Run)) {
+        for command in script::parse::<R::World>(script) {
+            self.0.act(command);
+            visit(self);
+        }
+    }
+
+    fn starting_at(&self, position: usize) -> Box<dyn Run> {
+        let world = self.0.world_at(0, position);
+        Box::new(Self(Player::starting_at(world)))
+    }
+
+    fn position(&self) -> usize {
+        self.0.position()
+    }
+
+    fn seek(&mut self, position: usize) {
+        self.0.seek(position);
+    }
+
+    fn entry(&self, position: usize) -> Option<Box<dyn LogEntry + '_>> {
+        Some(Box::new(StagedEntry::<R>(self.0.branch().entry(position)?)))
+    }
+
+    fn complete_drawing(&self, lang: Lang) -> Html {
+        R::draw(&self.scene(lang))
+    }
+
+    fn at_rest(&self, view: &View, lang: Lang) -> Still {
+        let log = &self.0.branch().log()[..self.position()];
+        Painter::of::<R>().paint(view, Frame::at_rest(self.scene(lang), log))
+    }
+
+    fn reel(&self, range: Range<usize>, view: &View, lang: Lang) -> Reel {
+        let scene = self.scene(lang);
+        let mut builder =
+            ReelBuilder::new(Painter::of::<R>(), view.clone(), &self.0, range, &scene);
+        loop {
+            if let Some(reel) = builder.advance(false) {
+                return reel;
+            }
+        }
+    }
+
+    fn playground_panel(&self) -> Option<&'static str> {
+        R::playground_panel(self.0.world(), &self.0.branch().log()[..self.position()])
+    }
+
+    fn description(&self, lang: Lang) -> Description {
+        let description = R::description(self.0.world(), self.0.events(), lang);
+        Description {
+            sentence: description.sentence(),
+            headers: description.table.headers,
+            rows: description.table.rows,
+        }
+    }
+
+    fn timeline(&self, lang: Lang) -> Timeline {
+        R::timeline(self.0.branch(), lang)
+    }
+
+    fn selectables(&self, lang: Lang) -> Vec<Selectable> {
+        R::selectables(self.0.world(), lang)
+    }
+
+    fn explain(&self, id: &str, lang: Lang) -> Option<Explanation> {
+        R::explain(self.0.branch(), self.position(), id, lang)
+    }
+}
+
+struct StagedEntry<'a, R: Stage>(&'a Entry<R::World>);
+
+impl<R: Stage> LogEntry for StagedEntry<'_, R> {
+    fn command(&self) -> String {
+        self.0.command.to_string()
+    }
+
+    fn refusal(&self) -> Option<&Refusal> {
+        self.0.outcome.as_ref().err()
+    }
+
+    fn events(&self) -> Vec<&dyn Localized> {
+        let events = self.0.events().iter();
+        events.map(|event| event as &dyn Localized).collect()
+    }
+
+    fn output(&self, lang: Lang) -> String {
+        self.0.told(lang)
+    }
+
+    fn summary(&self, lang: Lang) -> String {
+        R::summary(self.0, lang)
+    }
+}
