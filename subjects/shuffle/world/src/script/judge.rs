@@ -397,7 +397,7 @@ mod tests {
 
     #[test]
     fn where_outcomes_are_too_many_trials_stand_in() {
-        let wasteful = "for x in 0..17 { rand(2); }\nfor i in range(n - 1, 0, -1) { swap(a, i, rand(i + 1)); }";
+        let wasteful = "rand(131072);\nfor i in range(n - 1, 0, -1) { swap(a, i, rand(i + 1)); }";
         let lines = judge(wasteful).unwrap();
         assert!(
             lines[0].contains("20000 trials") && lines[0].ends_with("no bias found"),
