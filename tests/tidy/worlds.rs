@@ -28,17 +28,13 @@ fn every_world_of_a_subject_is_listed_and_its_stage_is_tested() {
     });
     assert_eq!(samples.len(), NAMES.len(), "{samples:#?}");
     for world in NAMES {
-        let source = subject_of(world).join("stage/src");
+        let tests = subject_of(world).join("stage/tests/testsuite");
         assert!(
-            read(source.join("lib.rs")).contains("mod tests;"),
+            read(tests.join("main.rs")).contains(&format!("mod {world};")),
             "{world}"
         );
         assert!(
-            read(source.join("tests.rs")).contains(&format!("mod {world};")),
-            "{world}"
-        );
-        assert!(
-            read(source.join(format!("tests/{world}.rs"))).contains("test_kit::stage_tests!("),
+            read(tests.join(format!("{world}.rs"))).contains("test_kit::stage_tests!("),
             "{world}"
         );
     }

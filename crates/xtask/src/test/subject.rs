@@ -6,10 +6,10 @@ use crate::process::cargo;
 use crate::subjects::Subject;
 use anyhow::Result;
 
-/// Runs the library tests of its world and its stage.
+/// Runs the tests of its world and its stage.
 pub(crate) fn tests(subject: &Subject) -> Result<Outcome> {
     let mut test = cargo();
-    test.args(["test", "--quiet", "--lib", "--no-fail-fast"]);
+    test.args(["test", "--quiet", "--tests", "--no-fail-fast"]);
     for package in ["world", "stage"] {
         test.arg("-p").arg(format!("{}-{package}", subject.name));
     }

@@ -8,6 +8,3 @@ pub use self::run::{Drawn, RunStage};
 
 mod saga;
 pub use self::saga::SagaStage;
-
-#[cfg(test)]
-mod tests;

@@ -2,6 +2,3 @@
 
 mod history;
 pub use self::history::HistoryStage;
-
-#[cfg(test)]
-mod tests;

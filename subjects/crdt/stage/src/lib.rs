@@ -2,6 +2,3 @@
 
 mod crdt;
 pub use self::crdt::CrdtStage;
-
-#[cfg(test)]
-mod tests;

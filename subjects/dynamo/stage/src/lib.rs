@@ -4,9 +4,6 @@ mod dynamo;
 mod repair;
 pub use self::{dynamo::DynamoStage, repair::RepairStage};
 
-#[cfg(test)]
-mod tests;
-
 /// A line of output as the start of a sentence. A node's name stays as it is.
 fn capitalised(line: &str) -> String {
     let mut line = line.to_owned();

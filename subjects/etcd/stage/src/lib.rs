@@ -8,6 +8,3 @@ pub use self::etcd::EtcdStage;
 
 mod wal;
 pub use self::wal::WalStage;
-
-#[cfg(test)]
-mod tests;

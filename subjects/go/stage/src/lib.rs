@@ -2,6 +2,3 @@
 
 mod go;
 pub use self::go::GoStage;
-
-#[cfg(test)]
-mod tests;

@@ -2,6 +2,3 @@
 
 mod gossip;
 pub use self::gossip::GossipStage;
-
-#[cfg(test)]
-mod tests;

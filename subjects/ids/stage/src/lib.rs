@@ -2,6 +2,3 @@
 
 mod ids;
 pub use self::ids::IdStage;
-
-#[cfg(test)]
-mod tests;

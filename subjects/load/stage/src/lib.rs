@@ -7,6 +7,3 @@ pub mod overload;
 pub use self::overload::OverloadStage;
 
 mod nginx;
-
-#[cfg(test)]
-mod tests;

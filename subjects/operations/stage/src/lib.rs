@@ -8,6 +8,3 @@ pub use self::discovery::DiscoveryStage;
 
 mod operator;
 pub use self::operator::OperatorStage;
-
-#[cfg(test)]
-mod tests;

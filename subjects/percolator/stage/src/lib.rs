@@ -2,6 +2,3 @@
 
 mod percolator;
 pub use self::percolator::PercolatorStage;
-
-#[cfg(test)]
-mod tests;

@@ -10,6 +10,3 @@ mod sketch;
 
 mod stream;
 pub use self::stream::StreamStage;
-
-#[cfg(test)]
-mod tests;

@@ -9,6 +9,3 @@ mod simulation;
 pub use simulation::SimulationStage;
 
 mod shapes;
-
-#[cfg(test)]
-mod tests;

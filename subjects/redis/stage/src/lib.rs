@@ -5,6 +5,3 @@ pub use self::cache::CacheStage;
 
 mod redis;
 pub use self::redis::RedisStage;
-
-#[cfg(test)]
-mod tests;

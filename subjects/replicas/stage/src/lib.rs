@@ -2,6 +2,3 @@
 
 mod replicas;
 pub use self::replicas::ReplicasStage;
-
-#[cfg(test)]
-mod tests;

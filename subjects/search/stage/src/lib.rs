@@ -2,6 +2,3 @@
 
 mod search;
 pub use self::search::SearchStage;
-
-#[cfg(test)]
-mod tests;

@@ -2,6 +2,3 @@
 
 mod shuffle;
 pub use self::shuffle::ShuffleStage;
-
-#[cfg(test)]
-mod tests;

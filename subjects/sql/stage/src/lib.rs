@@ -2,6 +2,3 @@
 
 mod sql;
 pub use self::sql::SqlStage;
-
-#[cfg(test)]
-mod tests;

@@ -8,6 +8,3 @@ mod diagram;
 
 mod timeouts;
 pub use self::timeouts::TimeoutsStage;
-
-#[cfg(test)]
-mod tests;

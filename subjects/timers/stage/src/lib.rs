@@ -6,6 +6,3 @@ pub use self::tasks::TaskStage;
 
 mod timers;
 pub use self::timers::TimerStage;
-
-#[cfg(test)]
-mod tests;

@@ -2,6 +2,3 @@
 
 mod tracing;
 pub use self::tracing::TracingStage;
-
-#[cfg(test)]
-mod tests;

@@ -2,6 +2,3 @@
 
 mod transactions;
 pub use self::transactions::TransactionsStage;
-
-#[cfg(test)]
-mod tests;

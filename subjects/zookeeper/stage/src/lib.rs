@@ -2,6 +2,3 @@
 
 mod zookeeper;
 pub use self::zookeeper::ZooKeeperStage;
-
-#[cfg(test)]
-mod tests;

@@ -1,6 +1,0 @@
-//! What stays English on a Chinese page of the world `repair`.
-
-test_kit::stage_tests!(crate::RepairStage, WORDS);
-
-/// The keys and values that the lessons and samples write.
-const WORDS: &[&str] = &["cart", "bread", "milk", "eggs", "tea", "jam", "old", "new"];

@@ -1,0 +1,41 @@
+//! What stays English on a Chinese page of the world `load`.
+
+test_kit::stage_tests!(load_stage::LoadStage, WORDS);
+
+/// Verbs, their arguments and the names of algorithms.
+const WORDS: &[&str] = &[
+    "run",
+    "time",
+    "load",
+    "start",
+    "pause",
+    "status",
+    "help",
+    "random",
+    "weighted",
+    "fastest",
+    "hash",
+    "sticky",
+    "speeds",
+    "speed",
+    "weights",
+    "weight",
+    "queue",
+    "off",
+    "ring",
+    "vnodes",
+    "clients",
+    "count",
+    "restart",
+    "reset",
+    "without",
+    "next",
+    "requests",
+    "server",
+    "slo",
+    "success",
+    "percent",
+    "nginx",
+    "upstream",
+    "configuration",
+];

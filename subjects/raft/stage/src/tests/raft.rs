@@ -1,3 +1,0 @@
-//! The world's own tests check its Chinese, since they know which events come from etcd-raft and which are ours.
-
-test_kit::stage_tests!(crate::RaftStage);

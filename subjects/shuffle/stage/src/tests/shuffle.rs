@@ -1,8 +1,0 @@
-//! What stays English on a Chinese page of the world `shuffle`.
-
-test_kit::stage_tests!(crate::ShuffleStage, WORDS);
-
-/// Names of shuffles and generators, questions and their numbers.
-const WORDS: &[&str] = &[
-    "pcg", "less", "show", "swap", "rand", "sattolo", "fisher", "for", "let",
-];

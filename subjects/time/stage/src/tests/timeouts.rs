@@ -1,6 +1,0 @@
-//! Nothing but commands and the words of a plan stays English on a Chinese page of the world `timeouts`.
-
-test_kit::stage_tests!(
-    crate::TimeoutsStage,
-    &["check", "cancel", "retry", "fail", "succeed", "unknown"]
-);

@@ -1,6 +1,0 @@
-//! What stays English on a Chinese page of the world `tasks`.
-
-test_kit::stage_tests!(crate::TaskStage, WORDS);
-
-/// The command that creates a cluster.
-const WORDS: &[&str] = &["cluster"];
