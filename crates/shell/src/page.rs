@@ -132,7 +132,8 @@ impl Page {
     /// The path relative to the site's root: `zh/lessons/shuffle/`.
     #[must_use]
     pub fn path(&self) -> String {
-        language_folder(&self.summary, self.lang).to_owned() + &self.place.path()
+        let folder = language_folder(&self.summary, self.lang);
+        format!("{folder}{}", self.place.path())
     }
 
     /// The relative path from this page to the site's root.

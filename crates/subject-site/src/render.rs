@@ -92,7 +92,11 @@ impl Site<'_> {
     fn write_playground(&self, stage: &StageRenderer, lang: Lang) -> io::Result<()> {
         let reference = (stage.reference)();
         let blank = blank_lesson(stage.world, &reference, lang);
-        let example = language_folder(&self.summary, lang).to_owned() + &example_path(stage.world);
+        let example = [
+            language_folder(&self.summary, lang),
+            &example_path(stage.world),
+        ]
+        .concat();
         self.write(&example, &(stage.example)(&blank, lang))?;
         let page = Page {
             lang,

@@ -30,7 +30,7 @@ pub fn use_widths(board: NodeRef) -> (u32, u32) {
 }
 
 /// Adds an event listener and returns a function that removes it.
-pub fn listen(
+pub(crate) fn listen(
     target: EventTarget,
     event: &'static str,
     act: impl FnMut() + 'static,

@@ -25,7 +25,7 @@ pub(crate) struct Client {
 
 impl Client {
     /// Starts the worker that the page's head names.
-    pub fn of_page<R: DeserializeOwned + 'static>(
+    pub(crate) fn of_page<R: DeserializeOwned + 'static>(
         lang: Lang,
         tell: Callback<Result<R, String>>,
     ) -> Client {
@@ -38,7 +38,7 @@ impl Client {
     }
 
     /// Starts the worker at `url`. `tell` gets each response, or the reason why the worker failed to load or crashed.
-    pub fn spawn<R: DeserializeOwned + 'static>(
+    pub(crate) fn spawn<R: DeserializeOwned + 'static>(
         url: String,
         lang: Lang,
         tell: Callback<Result<R, String>>,
@@ -88,7 +88,7 @@ impl Client {
     }
 
     /// Posts a request. A `Blob` is only a handle, so the file's bytes never reach this thread.
-    pub fn send(&self, request: impl Serialize, file: Option<Blob>) {
+    pub(crate) fn send(&self, request: impl Serialize, file: Option<Blob>) {
         message::post(&request, |bytes| {
             let message = Array::of2(bytes, &file.into());
             match (&mut *self.queue.borrow_mut(), &self.worker) {

@@ -10,7 +10,7 @@ use crate::strings::Lang;
 
 /// A rendered chart.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RenderedChart {
+pub(crate) struct RenderedChart {
     /// The picture, as an `<svg>` element.
     pub svg: AttrValue,
     /// Its text alternative.
@@ -19,7 +19,7 @@ pub struct RenderedChart {
 
 impl RenderedChart {
     /// Renders a chart at the given width.
-    pub fn new(chart: &impl Chart, width: u32, lang: Lang) -> RenderedChart {
+    pub(crate) fn new(chart: &impl Chart, width: u32, lang: Lang) -> RenderedChart {
         let (svg, description) = charts::drawn(chart, width, lang);
         RenderedChart {
             svg: svg.into(),
@@ -30,7 +30,7 @@ impl RenderedChart {
 
 /// Properties of [`Picture`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct PictureProps {
+pub(crate) struct PictureProps {
     /// The language.
     pub lang: Lang,
     /// The chart.
@@ -45,7 +45,7 @@ pub struct PictureProps {
 
 /// A chart with its description and data table.
 #[component]
-pub fn Picture(
+pub(crate) fn Picture(
     PictureProps {
         lang,
         drawn,

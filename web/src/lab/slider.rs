@@ -9,7 +9,7 @@ use charts::grouped;
 
 /// Properties of [`Slider`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct SliderProps {
+pub(crate) struct SliderProps {
     /// The language.
     pub lang: Lang,
     /// The prefix of the elements' IDs.
@@ -35,7 +35,7 @@ pub struct SliderProps {
 
 /// A slider and a field for the same number.
 #[component]
-pub fn Slider(props: &SliderProps) -> Html {
+pub(crate) fn Slider(props: &SliderProps) -> Html {
     let SliderProps {
         lang,
         id,

@@ -68,7 +68,7 @@ fn term(page: &Page, term: &Term) -> Html {
 
 /// A term's synonyms. Chinese pages also list the English ones, which their readers know; English pages omit the
 /// Chinese.
-pub fn synonyms(term: &Term, lang: Lang) -> Option<String> {
+pub(crate) fn synonyms(term: &Term, lang: Lang) -> Option<String> {
     let is_read = |name: &&String| lang == Lang::Zh || name.is_ascii();
     let names = term.also.iter().filter(is_read).map(String::as_str);
     let names = names.collect::<Vec<_>>().join(lang.say(", ", "、"));

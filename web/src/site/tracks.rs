@@ -10,7 +10,7 @@ use crate::page::{Page, RAFT_PATH, lesson_path};
 use crate::strings::{Lang, plural};
 
 /// All tracks. `choose` is called with the id of the track to follow, or with `None` to leave it.
-pub fn view(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
+pub(crate) fn view(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     let (lang, tracks) = (page.lang, &page.summary.tracks);
     if tracks.is_empty() {
         return html! {};
@@ -25,7 +25,7 @@ pub fn view(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -
 
 /// The path of a track's card, relative to the language's root.
 #[must_use]
-pub fn path(track: &Track) -> String {
+pub(crate) fn path(track: &Track) -> String {
     format!("#track-{}", track.id)
 }
 

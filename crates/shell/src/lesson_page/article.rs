@@ -12,7 +12,7 @@ use crate::components::prerequisites::prerequisites;
 use crate::page::lesson_path;
 
 /// The article.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     html! {
         <article class="prose">
             { notice::view(context) }

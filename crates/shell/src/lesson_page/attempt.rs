@@ -16,7 +16,7 @@ use crate::page::Page;
 use crate::strings::{Lang, in_lines, plural};
 
 /// Renders a challenge.
-pub fn view(challenge: &Challenge, context: &Context) -> Html {
+pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
     let (notebook_state, lang, page) = (context.notebook_state, context.lang(), context.page);
     let attempt = &notebook_state.attempts[&challenge.id];
     html! {
@@ -338,7 +338,7 @@ fn solution(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html
 }
 
 /// A program that a judge runs.
-pub fn program(program: &Program, context: &Context) -> Html {
+pub(crate) fn program(program: &Program, context: &Context) -> Html {
     let attempt = &context.notebook_state.attempts[&program.id];
     html! {
         <div id={program.id.clone()}>

@@ -32,7 +32,7 @@ use stage_kit::Timeline;
 
 /// Properties of [`LessonBody`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct LessonBodyProps {
+pub(crate) struct LessonBodyProps {
     /// The page's data.
     pub page: Page,
     /// The locations of the workers.
@@ -45,7 +45,7 @@ pub struct LessonBodyProps {
 
 /// A lesson.
 #[component]
-pub fn LessonBody(props: &LessonBodyProps) -> Html {
+pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let LessonBodyProps {
         page,
         assets,

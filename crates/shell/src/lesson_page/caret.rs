@@ -6,7 +6,7 @@ use super::state::ParseFailure;
 use crate::strings::Lang;
 
 /// The error message and the offending line, with a caret under the error.
-pub fn caret(text: &str, failure: &ParseFailure, lang: Lang) -> Html {
+pub(crate) fn caret(text: &str, failure: &ParseFailure, lang: Lang) -> Html {
     let start = failure.span.start.min(text.len());
     let line_start = text[..start].rfind('\n').map_or(0, |at| at + 1);
     let line_end = text[start..].find('\n').map_or(text.len(), |at| start + at);

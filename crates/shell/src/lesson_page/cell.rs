@@ -14,7 +14,7 @@ use crate::strings::Lang;
 
 /// One cell.
 #[component]
-pub fn CellView(props: &CellViewProps) -> Html {
+pub(crate) fn CellView(props: &CellViewProps) -> Html {
     let CellViewProps {
         index,
         cell,

@@ -34,17 +34,17 @@ pub(super) struct Context<'a> {
 
 impl Context<'_> {
     /// The language of the page.
-    pub fn lang(&self) -> Lang {
+    pub(crate) fn lang(&self) -> Lang {
         self.page.lang
     }
 
     /// The log entry that leads to `position` in the current branch.
-    pub fn entry(&self, position: usize) -> Option<LogEntry> {
+    pub(crate) fn entry(&self, position: usize) -> Option<LogEntry> {
         self.session.entry(self.run.current, position)
     }
 
     /// A callback that sends a message.
-    pub fn on<E>(&self, message: Message) -> Callback<E> {
+    pub(crate) fn on<E>(&self, message: Message) -> Callback<E> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(message.clone()))
     }

@@ -8,7 +8,7 @@ use crate::strings::Lang;
 
 /// Properties of [`DescriptionView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct DescriptionViewProps {
+pub(crate) struct DescriptionViewProps {
     /// The text alternative of a picture.
     pub description: Description,
     /// A panel's one sentence, which moves the description under "The numbers". Empty for the complete drawing.
@@ -22,7 +22,7 @@ pub struct DescriptionViewProps {
 /// The sentence, followed by the table. On a phone two lines show under the picture, and a button expands the rest over
 /// the prose, so the picture does not move. It then stays open across frames.
 #[component]
-pub fn DescriptionView(props: &DescriptionViewProps) -> Html {
+pub(crate) fn DescriptionView(props: &DescriptionViewProps) -> Html {
     let DescriptionViewProps {
         description,
         caption,

@@ -10,7 +10,7 @@ use crate::strings::Lang;
 use stage_kit::{Explanation, Reason};
 
 /// The drawer, if it is open.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let (heading, content) = match &notebook_state.drawer {
         None => return html! {},
@@ -72,7 +72,7 @@ fn reason_text(reason: &Reason, lang: Lang) -> String {
 const MAX_COMMAND_CHARS: usize = 600;
 
 /// Truncates a command for display in a list.
-pub fn shortened(mut command: String) -> String {
+pub(crate) fn shortened(mut command: String) -> String {
     if let Some((at, _)) = command.char_indices().nth(MAX_COMMAND_CHARS) {
         command.truncate(at);
         command.push('…');

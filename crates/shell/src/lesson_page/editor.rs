@@ -21,7 +21,7 @@ use limit::use_limit;
 
 /// Properties of [`Editor`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct EditorProps {
+pub(crate) struct EditorProps {
     pub text: String,
     /// Its accessible name.
     pub label: String,
@@ -50,7 +50,7 @@ pub struct EditorProps {
 
 /// The owner of a text that is edited and run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum EditTarget {
+pub(crate) enum EditTarget {
     /// The cell at this index.
     Cell(usize),
     /// The challenge or program with this ID.
@@ -78,7 +78,7 @@ impl EditTarget {
 /// Completions appear while typing (Tab accepts one, Escape closes the list). A verb's usage is shown below while the
 /// cursor is on its line.
 #[component]
-pub fn Editor(props: &EditorProps) -> Html {
+pub(crate) fn Editor(props: &EditorProps) -> Html {
     let EditorProps {
         text,
         label,

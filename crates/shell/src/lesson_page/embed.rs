@@ -56,14 +56,14 @@ pub(super) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Htm
 
 /// Properties of [`EmbedButton`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct EmbedButtonProps {
+pub(crate) struct EmbedButtonProps {
     pub shared: SharedSession,
     pub lang: Lang,
 }
 
 /// Copies an `iframe` of the current run, and shows its code.
 #[component]
-pub fn EmbedButton(props: &EmbedButtonProps) -> Html {
+pub(crate) fn EmbedButton(props: &EmbedButtonProps) -> Html {
     let offer = use_state(Html::default);
     let onclick = {
         let (props, offer) = (props.clone(), offer.clone());

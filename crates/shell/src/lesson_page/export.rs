@@ -19,7 +19,7 @@ use crate::{optional, storage};
 
 /// What the learner can save as a file.
 #[derive(Clone, Copy)]
-pub enum Format {
+pub(crate) enum Format {
     Notebook,
     Csv,
     /// The rows of the latest query.
@@ -64,7 +64,7 @@ pub(super) fn with_files(action: impl FnOnce(Files) + 'static) {
 }
 
 /// Everything above the player on an embedded page.
-pub fn embedded_view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+pub(crate) fn embedded_view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let files = FILES
         .get()
         .expect("an embedded page loads the part before it starts");
@@ -72,7 +72,7 @@ pub fn embedded_view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> H
 }
 
 /// The click handler of a button that saves a file.
-pub fn on_save(context: &Context, format: Format) -> Callback<MouseEvent> {
+pub(crate) fn on_save(context: &Context, format: Format) -> Callback<MouseEvent> {
     let (lang, shared) = (context.lang(), context.shared.clone());
     Callback::from(move |_| {
         let shared = shared.clone();
@@ -131,7 +131,7 @@ fn open(file: web_sys::File, lesson: String, send: Callback<Message>) {
 }
 
 /// The "Save and export" section at the end of the article.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     let (lang, shared, send) = (context.lang(), context.shared.clone(), context.send.clone());
     let [notebook, csv, svg, png] =
         [Format::Notebook, Format::Csv, Format::Svg, Format::Png].map(|it| on_save(context, it));
@@ -289,7 +289,7 @@ const MAX_SAFE_LINK: usize = 2_000;
 
 /// Properties of [`CopyLink`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct CopyLinkProps {
+pub(crate) struct CopyLinkProps {
     /// The page's session.
     pub shared: SharedSession,
     /// The language.
@@ -302,7 +302,7 @@ pub struct CopyLinkProps {
 
 /// Copies a link to the current run.
 #[component]
-pub fn CopyLink(props: &CopyLinkProps) -> Html {
+pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
     let lang = props.lang;
     // The result of the last click: copied, or the URL to copy manually.
     let status = use_state(|| None::<Result<(), String>>);

@@ -26,7 +26,7 @@ pub(super) struct FileBudget {
 }
 
 impl FileBudget {
-    pub fn new() -> FileBudget {
+    pub(crate) fn new() -> FileBudget {
         FileBudget {
             bytes: STORED_MAX,
             omitted: 0,
@@ -35,7 +35,7 @@ impl FileBudget {
     }
 
     /// Returns `false` if the notebook cannot be stored even without its files. `unsaved` gives the line that replaces one.
-    pub fn store(
+    pub(crate) fn store(
         &mut self,
         key: &str,
         mut notebook: Notebook,
@@ -62,12 +62,12 @@ impl FileBudget {
     }
 
     /// Whether the last save left out a file.
-    pub fn has_omitted(&self) -> bool {
+    pub(crate) fn has_omitted(&self) -> bool {
         self.omitted > 0
     }
 
     /// Whether a file has been left out since this was last asked.
-    pub fn take_news(&mut self) -> bool {
+    pub(crate) fn take_news(&mut self) -> bool {
         std::mem::replace(&mut self.reported, self.omitted) < self.omitted
     }
 

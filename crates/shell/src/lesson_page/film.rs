@@ -142,7 +142,7 @@ pub(super) fn use_projection(projector: &Projector, send: Callback<Message>, is_
 
 impl Projector {
     /// What the stage shows at the current position.
-    pub fn view(&self) -> View {
+    pub(crate) fn view(&self) -> View {
         let (session, state) = (self.0.session.borrow(), self.0.state.borrow());
         let mut view = focus::view(&*session, state.choice);
         let is_shared = session.notebook_state().beside.is_some();
@@ -151,7 +151,7 @@ impl Projector {
     }
 
     /// The frame to show, unless that is the present.
-    pub fn projection(&self) -> Option<Projection> {
+    pub(crate) fn projection(&self) -> Option<Projection> {
         let state = self.0.state.borrow();
         let film = state.film.as_ref().filter(|film| !film.is_over())?;
         let (stills, Playhead { index, travel, .. }) = (film.reel.stills(), film.playhead());
@@ -164,19 +164,19 @@ impl Projector {
     }
 
     /// Whether a film is playing, or is about to.
-    pub fn is_playing(&self) -> bool {
+    pub(crate) fn is_playing(&self) -> bool {
         let state = self.0.state.borrow();
         let plays = |film: &Film| film.playback.is_some() || film.pending == Some(Action::Play);
         state.film.as_ref().is_some_and(plays)
     }
 
     /// Whether the learner has left the choice of the view to the page.
-    pub fn is_automatic(&self) -> bool {
+    pub(crate) fn is_automatic(&self) -> bool {
         self.0.state.borrow().choice == Choice::Automatic
     }
 
     /// Ends the film at once.
-    pub fn skip(&self) {
+    pub(crate) fn skip(&self) {
         let mut state = self.0.state.borrow_mut();
         match &mut state.film {
             Some(film) if film.pending.is_some() => state.film = None,

@@ -14,7 +14,7 @@ const MAX_EXPANDED: usize = 3;
 const MAX_LABEL_CHARS: usize = 60;
 
 /// The closing section below the last block.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let open: Vec<&Block> = notebook_state
         .tasks()

@@ -18,10 +18,10 @@ mod effects;
 mod exercise;
 
 mod navigation;
-pub use navigation::progress;
+pub(crate) use navigation::progress;
 
 /// The guide.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     let (lesson, guide) = (
         &context.notebook_state.lesson,
         &context.notebook_state.guide,

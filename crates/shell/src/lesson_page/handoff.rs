@@ -16,7 +16,7 @@ use crate::storage;
 const KEY: &str = "lockstep.handoff";
 
 /// The link from a lesson to its playground.
-pub fn link(context: &Context) -> Html {
+pub(crate) fn link(context: &Context) -> Html {
     let href = context
         .page
         .link(&playground_path(&context.notebook_state.lesson.world));
@@ -48,12 +48,12 @@ pub fn is_waiting(lesson: &Lesson) -> bool {
 }
 
 /// The run that a lesson has left for this playground.
-pub fn peek(playground: &Lesson) -> Option<Notebook> {
+pub(crate) fn peek(playground: &Lesson) -> Option<Notebook> {
     super::saved_work::notebook(KEY).filter(|run| run.lesson == playground.id)
 }
 
 /// Takes the run that a lesson has left for this playground.
-pub fn take(playground: &Lesson) -> Option<Message> {
+pub(crate) fn take(playground: &Lesson) -> Option<Message> {
     let run = peek(playground)?;
     storage::remove(KEY);
     Some(Message::Open(Rc::new(run)))

@@ -50,7 +50,7 @@ pub fn set_judge(start: Start) {
 
 /// The running judges, by block ID. Dropping one terminates its worker.
 #[derive(Clone, Debug, Default)]
-pub struct Judges(Rc<RefCell<ById<RunningJudge>>>);
+pub(crate) struct Judges(Rc<RefCell<ById<RunningJudge>>>);
 
 impl PartialEq for Judges {
     fn eq(&self, other: &Self) -> bool {
@@ -60,7 +60,7 @@ impl PartialEq for Judges {
 
 impl Judges {
     /// Starts a judge for a block's program, replacing any that is still running for that block.
-    pub fn call(
+    pub(crate) fn call(
         &self,
         id: &str,
         text: &str,
@@ -98,7 +98,7 @@ impl Judges {
     }
 
     /// Terminates the judge of a block, after its verdict or on a stop.
-    pub fn dismiss(&self, id: &str) {
+    pub(crate) fn dismiss(&self, id: &str) {
         self.0.borrow_mut().remove(id);
     }
 }
@@ -111,7 +111,7 @@ pub fn is_program(lesson: &Lesson, id: &str) -> bool {
 
 /// Whether a lesson has such a block.
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub fn has_program(lesson: &Lesson) -> bool {
+pub(crate) fn has_program(lesson: &Lesson) -> bool {
     lesson.blocks.iter().any(needs_judge)
 }
 

@@ -8,7 +8,7 @@ use crate::components::button;
 use crate::strings::Lang;
 
 /// A keyboard shortcut.
-pub enum Shortcut {
+pub(crate) enum Shortcut {
     /// Sends a message.
     Send(Message),
     /// Toggles the list of shortcuts.
@@ -17,7 +17,7 @@ pub enum Shortcut {
 
 /// The shortcut of a key event.
 #[must_use]
-pub fn message(event: &KeyboardEvent) -> Option<Shortcut> {
+pub(crate) fn message(event: &KeyboardEvent) -> Option<Shortcut> {
     let target = event.target_dyn_into::<web_sys::Element>();
     let tag = target
         .map(|element| element.tag_name().to_ascii_lowercase())
@@ -55,7 +55,7 @@ fn shortcut_for(key: &str, shift: bool, command: bool, on_button: bool) -> Optio
 }
 
 /// The list of shortcuts, as a panel above the player. A world without a clock has no shortcut for the axis.
-pub fn help(lang: Lang, timed: bool, open: UseStateHandle<bool>) -> Html {
+pub(crate) fn help(lang: Lang, timed: bool, open: UseStateHandle<bool>) -> Html {
     let rows = [
         (
             "→ ←",

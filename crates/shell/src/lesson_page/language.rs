@@ -6,7 +6,7 @@ use lesson::{Offer, Verb, World};
 
 /// The parsing functions of a [`World`], with its type erased.
 #[derive(Clone, Copy)]
-pub struct CommandLanguage {
+pub(crate) struct CommandLanguage {
     pub world: &'static str,
     pub verbs: &'static [Verb],
     pub offers: &'static [Offer],
@@ -18,7 +18,7 @@ pub struct CommandLanguage {
 }
 
 impl CommandLanguage {
-    pub fn of<W: World>() -> CommandLanguage {
+    pub(crate) fn of<W: World>() -> CommandLanguage {
         CommandLanguage {
             world: W::NAME,
             verbs: W::verbs(),

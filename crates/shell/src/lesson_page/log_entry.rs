@@ -10,9 +10,9 @@ use stage_kit::Stage;
 
 /// A log entry of any world. It is formatted lazily: most entries are only compared with those of the previous frame.
 #[derive(Clone)]
-pub struct LogEntry(Rc<dyn Printable>);
+pub(crate) struct LogEntry(Rc<dyn Printable>);
 
-pub trait Printable {
+pub(crate) trait Printable {
     /// The command, as its canonical line, without the contents of any file that it carries.
     fn line(&self) -> String;
     fn refusal(&self) -> Option<&Refusal>;
@@ -36,7 +36,7 @@ pub trait Printable {
 }
 
 impl LogEntry {
-    pub fn of<R: Stage>(entry: &Rc<Entry<R::World>>) -> LogEntry {
+    pub(crate) fn of<R: Stage>(entry: &Rc<Entry<R::World>>) -> LogEntry {
         LogEntry(Rc::new(InStage::<R>(entry.clone())))
     }
 }
@@ -131,7 +131,7 @@ impl<R: Stage> Printable for InStage<R> {
 /// The latest executed commands of a cell, whose output it shows. Limited, because a cell with thousands would be
 /// re-rendered at every step.
 #[derive(Clone, PartialEq)]
-pub struct ExecutedCommands {
+pub(crate) struct ExecutedCommands {
     /// The number of earlier commands omitted.
     pub before: usize,
     pub entries: Vec<LogEntry>,
@@ -142,11 +142,11 @@ const PRINTED_MAX: usize = 200;
 
 /// Output is rendered in chunks of this many commands, and only changed chunks are re-rendered. Chunk boundaries do not
 /// depend on the position, so a step re-renders only the last chunk.
-pub const OUTPUT_CHUNK: usize = 50;
+pub(crate) const OUTPUT_CHUNK: usize = 50;
 
 impl ExecutedCommands {
     /// The latest of a cell's executed commands, given by their indexes in the log.
-    pub fn latest(
+    pub(crate) fn latest(
         all: Range<usize>,
         entry: impl Fn(usize) -> Option<LogEntry>,
     ) -> ExecutedCommands {
@@ -161,7 +161,7 @@ impl ExecutedCommands {
     }
 
     /// Whether no command was executed.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 }

@@ -8,14 +8,14 @@ use crate::site::track;
 
 /// Properties of [`NextLesson`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct NextLessonProps {
+pub(crate) struct NextLessonProps {
     /// A lesson's page.
     pub page: Page,
 }
 
 /// The buttons at the end of a lesson.
 #[component]
-pub fn NextLesson(NextLessonProps { page }: &NextLessonProps) -> Html {
+pub(crate) fn NextLesson(NextLessonProps { page }: &NextLessonProps) -> Html {
     let chosen = use_state_eq(|| None);
     use_effect_with((), {
         let chosen = chosen.setter();

@@ -21,7 +21,7 @@ use crate::optional;
 use crate::strings::Lang;
 
 /// The notices and their buttons, placed above the article so that they cover nothing.
-pub fn view(context: &Context) -> Html {
+pub(crate) fn view(context: &Context) -> Html {
     let (state, lang) = (context.notebook_state, context.lang());
     let background = context.session.background_run();
     let played = background.and_then(|background| replay_text(&background.task, lang));
@@ -47,7 +47,7 @@ pub fn view(context: &Context) -> Html {
 }
 
 /// Whether a notice cannot be shown until its code is loaded.
-pub fn is_waiting(state: &NotebookState) -> bool {
+pub(crate) fn is_waiting(state: &NotebookState) -> bool {
     let is_deferred = !matches!(state.notice, None | Some(About::StartedOver(_)));
     saved_work::code().is_none()
         && (is_deferred || state.question.is_some() || has_changed_results(state))
@@ -84,7 +84,12 @@ fn started_over(work: &Rc<Notebook>, context: &Context) -> Html {
 }
 
 /// A notice that can be closed.
-pub fn closable(words: String, buttons: Html, lang: Lang, close: Callback<MouseEvent>) -> Html {
+pub(crate) fn closable(
+    words: String,
+    buttons: Html,
+    lang: Lang,
+    close: Callback<MouseEvent>,
+) -> Html {
     html! {
         <div class="about-work" role="status">
             <p>{ words }</p>
@@ -170,7 +175,7 @@ fn ReplayNotice(ReplayNoticeProps { lang, words, stop }: &ReplayNoticeProps) -> 
 }
 
 /// The button that saves the work as a notebook file.
-pub fn save_button(context: &Context) -> Html {
+pub(crate) fn save_button(context: &Context) -> Html {
     let save = on_save(context, Format::Notebook);
     html! { <button type="button" class="btn small" onclick={save}>{ context.lang().say("Save it as a file", "存成文件") }</button> }
 }

@@ -14,7 +14,7 @@ use crate::strings::{Lang, plural};
 
 /// Properties of a cell, also used to render its output.
 #[derive(Clone, PartialEq, Properties)]
-pub struct CellViewProps {
+pub(crate) struct CellViewProps {
     /// The cell's index.
     pub index: usize,
     pub cell: CellState,
@@ -32,7 +32,7 @@ pub struct CellViewProps {
 }
 
 /// The output of the commands.
-pub fn view(props: &CellViewProps) -> Html {
+pub(crate) fn view(props: &CellViewProps) -> Html {
     let CellViewProps {
         index,
         cell,
@@ -192,7 +192,7 @@ fn reason(refusal: &Refusal, lang: Lang) -> String {
 }
 
 /// Like [`line()`], but a drawn table scrolls even if other lines follow it.
-pub fn line_with_tables(printed: &CommandOutput, lang: Lang) -> Html {
+pub(crate) fn line_with_tables(printed: &CommandOutput, lang: Lang) -> Html {
     let CommandOutput::Events(text) = printed else {
         return line(printed, lang, None);
     };
@@ -203,7 +203,7 @@ pub fn line_with_tables(printed: &CommandOutput, lang: Lang) -> Html {
 }
 
 /// The output of one command.
-pub fn line(printed: &CommandOutput, lang: Lang, on_fix: Option<Callback<String>>) -> Html {
+pub(crate) fn line(printed: &CommandOutput, lang: Lang, on_fix: Option<Callback<String>>) -> Html {
     let message = |text: &Sentence| text.in_lang(lang).to_string();
     match printed {
         CommandOutput::Events(text) if text.is_empty() => html! {},
@@ -229,7 +229,7 @@ pub fn line(printed: &CommandOutput, lang: Lang, on_fix: Option<Callback<String>
 }
 
 /// A button that applies one or more suggested lines.
-pub fn fix_button(words: &str, lines: &str, on_take: Callback<String>) -> Html {
+pub(crate) fn fix_button(words: &str, lines: &str, on_take: Callback<String>) -> Html {
     let shown = lines.replace('\n', "; ");
     let lines = lines.to_string();
     let onclick = on_take.reform(move |_: MouseEvent| lines.clone());
@@ -238,7 +238,7 @@ pub fn fix_button(words: &str, lines: &str, on_take: Callback<String>) -> Html {
 
 /// A parse error: the line, a caret under the error, what was expected, and a suggested verb. `on_mend` receives the
 /// whole text with that verb substituted.
-pub fn parse_error(
+pub(crate) fn parse_error(
     text: &str,
     failure: &ParseFailure,
     verbs: &[Verb],

@@ -58,12 +58,12 @@ fn views() -> Views {
 }
 
 /// The guide's progress, for the page header.
-pub fn progress(context: &Context) -> Html {
+pub(crate) fn progress(context: &Context) -> Html {
     (views().progress)(context)
 }
 
 /// What a playground's stage shows, and says, instead of an empty world: its first example, with a button that runs it.
-pub fn example(context: &Context) -> Option<(Html, String)> {
+pub(crate) fn example(context: &Context) -> Option<(Html, String)> {
     let is_blank = context.notebook_state.lesson.is_blank();
     is_blank.then(|| (views().example)(context))?
 }
@@ -107,7 +107,7 @@ fn first_example(context: &Context) -> Option<(Html, String)> {
 }
 
 /// Everything between the page header and the player.
-pub fn view(
+pub(crate) fn view(
     context: &Context,
     terminal: &UseStateHandle<terminal::TerminalView>,
     onkeydown: Callback<KeyboardEvent>,

@@ -12,14 +12,14 @@ use super::context::Context;
 
 /// The items to mark.
 #[derive(Clone, PartialEq)]
-pub struct Marks {
+pub(crate) struct Marks {
     right: String,
     /// The learner's answer, unless it was right.
     wrong: Option<String>,
 }
 
 impl Marks {
-    pub fn of(context: &Context) -> Option<Marks> {
+    pub(crate) fn of(context: &Context) -> Option<Marks> {
         let state = context.notebook_state;
         let (id, position) = state.marked.as_ref()?;
         let prediction = state.predictions.get(id)?;
@@ -36,7 +36,7 @@ impl Marks {
     }
 
     /// The key to the marks, which also names both items.
-    pub fn banner(&self, context: &Context) -> Html {
+    pub(crate) fn banner(&self, context: &Context) -> Html {
         let lang = context.lang();
         let points = context.session.points(lang);
         let label = |id: &String| {

@@ -15,7 +15,7 @@ use stage_kit::Selectable;
 const MAX_EXPANDED: usize = 8;
 
 /// Renders a prediction.
-pub fn view(predict: &Predict, context: &Context) -> Html {
+pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
     let notebook_state = context.notebook_state;
     let points = match predict.answer {
         Answer::Point { .. } => context.session.points(context.lang()),

@@ -8,7 +8,7 @@ use crate::strings::Lang;
 
 /// Properties of [`Rename`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct RenameProps {
+pub(crate) struct RenameProps {
     /// The current name.
     pub name: String,
     /// The names of the other runs.
@@ -24,7 +24,7 @@ const MAX_NAME_LENGTH: &str = "24";
 
 /// Renames a run.
 #[component]
-pub fn Rename(
+pub(crate) fn Rename(
     RenameProps {
         name,
         taken,

@@ -44,7 +44,7 @@ async fn run(background: RunDriver, send: Callback<Message>) {
 
 /// Properties of [`RunningChip`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct RunningChipProps {
+pub(crate) struct RunningChipProps {
     /// Whether it is waiting for another run.
     pub queued: bool,
     /// The language.
@@ -57,7 +57,7 @@ pub struct RunningChipProps {
 /// 'queued', then 'running 1.2 s'. The timer runs only while this is mounted, and the seconds are hidden from screen
 /// readers.
 #[component]
-pub fn RunningChip(RunningChipProps { queued, lang, run }: &RunningChipProps) -> Html {
+pub(crate) fn RunningChip(RunningChipProps { queued, lang, run }: &RunningChipProps) -> Html {
     const STEP_MS: u32 = 200;
     let seconds = use_state(|| 0.0);
     use_effect_with(*queued, {

@@ -13,7 +13,7 @@ use crate::strings::Lang;
 
 /// Why some or all of the work is not saved.
 #[derive(Clone, Copy, PartialEq)]
-pub enum SaveFailure {
+pub(crate) enum SaveFailure {
     /// The storage is full or disabled.
     Storage,
     /// An imported file does not fit in the storage. The rest is saved.
@@ -23,7 +23,7 @@ pub enum SaveFailure {
 }
 
 impl SaveFailure {
-    pub fn words(self, lang: Lang) -> &'static str {
+    pub(crate) fn words(self, lang: Lang) -> &'static str {
         match self {
             SaveFailure::Storage => lang.say(
                 "This browser cannot save your work: its storage is full or disabled. The page still works, but save a file if you want to continue later.",
@@ -43,13 +43,13 @@ impl SaveFailure {
 
 /// What the last save lacked.
 #[derive(Clone, PartialEq)]
-pub struct Unsaved {
+pub(crate) struct Unsaved {
     failure: SaveFailure,
     is_open: bool,
 }
 
 impl Unsaved {
-    pub fn new(failure: SaveFailure) -> Unsaved {
+    pub(crate) fn new(failure: SaveFailure) -> Unsaved {
         Unsaved {
             failure,
             is_open: true,
@@ -58,7 +58,7 @@ impl Unsaved {
 }
 
 /// The alerts: a failed save, and the question about another tab, which stops saving and can come at any time.
-pub fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Html {
+pub(crate) fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Html {
     let question = context.notebook_state.question.as_ref();
     let question = question.filter(|it| matches!(it, Conflict::Elsewhere(_)));
     let failure = unsaved.as_ref().filter(|it| it.is_open);
@@ -86,7 +86,7 @@ pub fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Htm
 }
 
 /// The header's mark, if anything is not saved. It leads to the explanation.
-pub fn mark(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Option<Html> {
+pub(crate) fn mark(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Option<Html> {
     let lang = context.lang();
     let is_kept = context.notebook_state.is_kept();
     let words = match unsaved.as_ref().map(|it| it.failure) {

@@ -49,7 +49,7 @@ pub fn use_scroll_to_notice(kind: Option<std::mem::Discriminant<super::state::No
 }
 
 /// Scrolls the article's first notice into view.
-pub fn show_notices() {
+pub(crate) fn show_notices() {
     if let Ok(Some(element)) = gloo_utils::document().query_selector(".prose > .about-work") {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);

@@ -14,7 +14,7 @@ use crate::components::{Icon, button, icon};
 use crate::travel;
 
 /// The right side of the page.
-pub fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+pub(crate) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let (mut here, beside) = context
         .session

@@ -62,7 +62,7 @@ fn take_segments(parent: &web_sys::Node, segments: &mut Vec<AttrValue>) {
 
 /// A run of consecutive static blocks, or one interactive block.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Segment {
+pub(crate) enum Segment {
     /// A static segment: its index and its range of blocks.
     Static(usize, Range<usize>),
     /// An interactive block, by its index.
@@ -71,7 +71,7 @@ pub enum Segment {
 
 /// Splits a lesson into segments. A laboratory's guide renders its section headings and buttons itself.
 #[must_use]
-pub fn segments(lesson: &Lesson) -> Vec<Segment> {
+pub(crate) fn segments(lesson: &Lesson) -> Vec<Segment> {
     let mut parts = Vec::new();
     let mut count = 0;
     for (at, block) in lesson.blocks.iter().enumerate() {

@@ -43,7 +43,7 @@ enum Tab {
 
 /// The terminal's own state, which is no part of the saved work.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TerminalView {
+pub(crate) struct TerminalView {
     tab: Tab,
     /// The position of the last `clear`, and how many rejected lines there were then.
     cleared: Option<(usize, usize)>,
@@ -81,7 +81,7 @@ fn view_callback<E>(
 }
 
 /// The terminal.
-pub fn view(context: &Context, view: &UseStateHandle<TerminalView>) -> Html {
+pub(crate) fn view(context: &Context, view: &UseStateHandle<TerminalView>) -> Html {
     let lang = context.lang();
     let clients = context.session.clients();
     let logs = context.session.server_logs();

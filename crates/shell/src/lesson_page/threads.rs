@@ -18,7 +18,7 @@ const FLOOR: f64 = 92.0;
 
 /// Properties of [`Threads`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ThreadsProps {
+pub(crate) struct ThreadsProps {
     /// The run.
     pub timeline: Rc<Timeline>,
     /// The coordinates of the positions.
@@ -31,7 +31,7 @@ pub struct ThreadsProps {
 
 /// The timeline's static layer, rendered once per change of the log.
 #[component]
-pub fn Threads(
+pub(crate) fn Threads(
     ThreadsProps {
         timeline,
         axis,
@@ -89,7 +89,7 @@ fn draw_fold(clock: &Clock, after: usize, took: u64, scale: Scale, lang: Lang) -
 }
 
 /// Formats a duration: `12 ms`, `5.1 s`, `300 ticks`.
-pub fn duration(clock: &Clock, time: u64, lang: Lang) -> String {
+pub(crate) fn duration(clock: &Clock, time: u64, lang: Lang) -> String {
     match (clock.ms, time) {
         (true, 0..1000) => lang.say(format!("{time} ms"), format!("{time} 毫秒")),
         (true, _) => {

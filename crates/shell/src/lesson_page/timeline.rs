@@ -12,7 +12,7 @@ use stage_kit::Timeline;
 
 /// A branch that forks from the current one, drawn as a ribbon under the ruler.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ribbon {
+pub(crate) struct Ribbon {
     /// The position of the fork.
     pub from: usize,
     /// The position at which the branch ends.
@@ -21,7 +21,7 @@ pub struct Ribbon {
 
 /// Properties of [`TimelineBar`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct TimelineBarProps {
+pub(crate) struct TimelineBarProps {
     /// The run.
     pub timeline: Rc<Timeline>,
     /// The coordinates of the positions.
@@ -48,7 +48,7 @@ pub struct TimelineBarProps {
 
 /// The timeline of the run.
 #[component]
-pub fn TimelineBar(props: &TimelineBarProps) -> Html {
+pub(crate) fn TimelineBar(props: &TimelineBarProps) -> Html {
     let scale = Scale { axis: &props.axis };
     let node = use_node_ref();
     let dragging = use_mut_ref(|| false);

@@ -12,7 +12,7 @@ use stage_kit::Timeline;
 
 /// The control bar. `help` and `more` hold whether the panels above it are open: the shortcut list, and the controls
 /// that do not fit a narrow bar.
-pub fn view(
+pub(crate) fn view(
     context: &Context,
     timeline: &Timeline,
     help: &UseStateHandle<bool>,
@@ -85,7 +85,7 @@ fn axis_and_speed(context: &Context, timeline: &Timeline) -> Html {
 }
 
 /// The axis and speed selectors, in a panel above a narrow bar.
-pub fn more(context: &Context, timeline: &Timeline) -> Html {
+pub(crate) fn more(context: &Context, timeline: &Timeline) -> Html {
     let label = context.lang().say("Axis and speed", "横轴与速度");
     html! { <div class="keys more narrow-only" role="group" aria-label={label}>{ axis_and_speed(context, timeline) }</div> }
 }
@@ -113,7 +113,7 @@ fn position_label(context: &Context, timeline: &Timeline) -> Html {
 }
 
 /// The current position as text, for screen readers.
-pub fn value_text(context: &Context, timeline: &Timeline) -> String {
+pub(crate) fn value_text(context: &Context, timeline: &Timeline) -> String {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let (position, len) = (context.run.position, context.run.len);
     let (step, steps) = context.session.step();

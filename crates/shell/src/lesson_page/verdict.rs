@@ -9,7 +9,7 @@ use super::{output, prose};
 use crate::strings::{Lang, in_lines, plural};
 
 /// The outcome of an attempt at a challenge, or of a standalone program.
-pub fn view(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context) -> Html {
+pub(crate) fn view(challenge: Option<&Challenge>, outcome: &Outcome, context: &Context) -> Html {
     let lang = context.lang();
     let line = |printed| output::line(printed, lang, None);
     let is_refused = |printed: &&CommandOutput| matches!(printed, CommandOutput::Refused(_));
@@ -156,7 +156,7 @@ fn share(wanted: SeedQuota, passed: u64, seeds: u64, lang: Lang) -> String {
 }
 
 /// Which commands a challenge allows or forbids.
-pub fn rule(test: &Test, lang: Lang) -> Html {
+pub(crate) fn rule(test: &Test, lang: Lang) -> Html {
     let (words, verbs) = match test {
         Test::Allow(verbs) => (lang.say("Allowed: ", "只能用："), verbs),
         Test::Forbid(verbs) => (lang.say("Not allowed: ", "不能用："), verbs),
@@ -167,7 +167,7 @@ pub fn rule(test: &Test, lang: Lang) -> Html {
 }
 
 /// Pieces of code as a list that ends a sentence.
-pub fn code_list(items: &[&str], lang: Lang) -> Html {
+pub(crate) fn code_list(items: &[&str], lang: Lang) -> Html {
     let items = items.iter().enumerate().map(|(i, item)| {
         html! { <>{ (i > 0).then(|| lang.say(", ", "、")) }{ code(item) }</> }
     });

@@ -21,7 +21,7 @@ fn aside_key(lesson: &str) -> String {
 
 /// The lesson ID in a URL path: `shuffle` for `/zh/lessons/shuffle/`.
 #[must_use]
-pub fn lesson_of(path: &str) -> Option<&str> {
+pub(crate) fn lesson_of(path: &str) -> Option<&str> {
     path.split_once("lessons/")?
         .1
         .split('/')
@@ -31,12 +31,12 @@ pub fn lesson_of(path: &str) -> Option<&str> {
 
 /// Whether a lesson has saved work.
 #[must_use]
-pub fn has_work(lesson: &str) -> bool {
+pub(crate) fn has_work(lesson: &str) -> bool {
     storage::has(&work_key(lesson))
 }
 
 /// Sets a lesson's saved work aside, replacing any that was set aside before.
-pub fn set_aside(lesson: &str) {
+pub(crate) fn set_aside(lesson: &str) {
     storage::rename(&work_key(lesson), &aside_key(lesson));
 }
 

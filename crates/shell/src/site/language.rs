@@ -15,7 +15,7 @@ use crate::strings::Lang;
 const KEY: &str = "lockstep.lang";
 
 /// A link to this page in the other language.
-pub fn language_switch(page: &Page) -> Html {
+pub(crate) fn language_switch(page: &Page) -> Html {
     let lang = page.lang;
     let (href, onclick) = other_language_link(page);
     let (here, there) = (lang.say("EN", "中文"), lang.say("中文", "EN"));
@@ -55,14 +55,14 @@ fn choose(lang: Lang) {
 
 /// Properties of [`LanguageOffer`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct LanguageOfferProps {
+pub(crate) struct LanguageOfferProps {
     /// The page to show in the other language.
     pub page: Page,
 }
 
 /// A notice in the user's preferred language on a page in the other one. It never redirects.
 #[component]
-pub fn LanguageOffer(LanguageOfferProps { page }: &LanguageOfferProps) -> Html {
+pub(crate) fn LanguageOffer(LanguageOfferProps { page }: &LanguageOfferProps) -> Html {
     let offered = use_state(|| false);
     let lang = page.lang;
     use_effect_with((), {

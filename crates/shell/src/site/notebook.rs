@@ -230,6 +230,7 @@ pub use self::ImportError as Unreadable;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::strings::Lang;
 
     fn work(lesson: &str) -> SavedLesson {
         SavedLesson {

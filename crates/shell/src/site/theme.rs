@@ -12,7 +12,7 @@ use crate::strings::Lang;
 const KEY: &str = "lockstep.theme";
 
 /// Switches between light and dark.
-pub fn theme_switch(lang: Lang) -> Html {
+pub(crate) fn theme_switch(lang: Lang) -> Html {
     let label = lang.say("Switch between light and dark", "切换浅色与深色");
     html! {
         <button class="switch needs-script" type="button" aria-label={label} title={label} onclick={|_| switch()}>

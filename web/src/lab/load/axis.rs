@@ -4,7 +4,7 @@ use crate::strings::Lang;
 
 /// The positions of fewer than `most` grid lines below `highest`, in microseconds. The step is 1, 2 or 5 times a power
 /// of ten.
-pub fn grid_lines(highest: f64, most: u32) -> Vec<f64> {
+pub(crate) fn grid_lines(highest: f64, most: u32) -> Vec<f64> {
     let digits = [1.0, 2.0, 5.0].into_iter().cycle();
     let powers = (0..30).map(|at| 10_f64.powi(at / 3));
     let mut steps = digits
@@ -17,7 +17,7 @@ pub fn grid_lines(highest: f64, most: u32) -> Vec<f64> {
 }
 
 /// The label of a grid line: `500 ms`, `2 s`.
-pub fn time_label(us: u64, lang: Lang) -> String {
+pub(crate) fn time_label(us: u64, lang: Lang) -> String {
     match us {
         1_000_000.. => {
             let seconds = us as f64 / 1e6;

@@ -17,7 +17,7 @@ use crate::strings::Lang;
 
 /// Properties of [`Export`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ExportProps {
+pub(crate) struct ExportProps {
     /// The language.
     pub lang: Lang,
     pub settings: Settings,
@@ -70,7 +70,7 @@ const STORM_CHARTS: &[Chart] = &[
 
 /// The chart selector and the export buttons.
 #[component]
-pub fn Export(props: &ExportProps) -> Html {
+pub(crate) fn Export(props: &ExportProps) -> Html {
     let lang = props.lang;
     let charts = if props.settings.is_storm {
         STORM_CHARTS

@@ -19,7 +19,7 @@ use crate::strings::Lang;
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct PanelProps {
+pub(crate) struct PanelProps {
     pub page: Page,
     pub settings: Settings,
     /// Their results.
@@ -60,7 +60,7 @@ static DURATION_STOPS: [u64; 16] = [
 
 /// All settings.
 #[component]
-pub fn Panel(
+pub(crate) fn Panel(
     PanelProps {
         page,
         settings,
@@ -181,7 +181,7 @@ fn seed_slider(lang: Lang, id: &'static str, value: u64, change: Callback<u64>) 
 }
 
 /// The title and the introduction.
-pub fn title(settings: &Settings, lang: Lang) -> Html {
+pub(crate) fn title(settings: &Settings, lang: Lang) -> Html {
     let lead = match (settings.is_storm, settings.tail.ways) {
         (true, _) => lang.say(
             "Four of eight servers pause for ten seconds. The retry policy decides whether the service recovers.",

@@ -11,7 +11,7 @@ const WIDTH: f64 = 236.0;
 
 /// Properties of [`SeedStrip`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct SeedStripProps {
+pub(crate) struct SeedStripProps {
     /// The language.
     pub lang: Lang,
     /// The selected seed.
@@ -24,7 +24,7 @@ pub struct SeedStripProps {
 
 /// The results for each seed.
 #[derive(Clone, Debug, PartialEq)]
-pub enum SeedResults {
+pub(crate) enum SeedResults {
     /// The p99 latencies of A and B, the number of requests per seed, and A's theoretical p99 if there is a formula.
     Slowest(std::rc::Rc<Vec<[u64; 2]>>, u64, Option<u64>),
     /// The recovery times of A and B.
@@ -33,7 +33,7 @@ pub enum SeedResults {
 
 /// A strip chart with one column per seed.
 #[component]
-pub fn SeedStrip(
+pub(crate) fn SeedStrip(
     SeedStripProps {
         lang,
         seed,

@@ -17,7 +17,7 @@ const HEIGHT: f64 = 232.0;
 
 /// Properties of [`StormPane`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct StormPaneProps {
+pub(crate) struct StormPaneProps {
     /// The language.
     pub lang: Lang,
     /// 0 for A, 1 for B.
@@ -32,7 +32,7 @@ pub struct StormPaneProps {
 
 /// One side of the retry storm experiment.
 #[component]
-pub fn StormPane(props: &StormPaneProps) -> Html {
+pub(crate) fn StormPane(props: &StormPaneProps) -> Html {
     let StormPaneProps {
         lang,
         side,

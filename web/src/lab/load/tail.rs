@@ -21,7 +21,7 @@ const MAX_ROW_HEIGHT: f64 = 7.0;
 
 /// Properties of [`TailPane`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct TailPaneProps {
+pub(crate) struct TailPaneProps {
     /// The language.
     pub lang: Lang,
     /// 0 for A, 1 for B.
@@ -54,7 +54,7 @@ fn scale(services: &TailSettings, tails: &TailResults) -> f64 {
 
 /// One side of the tail latency experiment.
 #[component]
-pub fn TailPane(props: &TailPaneProps) -> Html {
+pub(crate) fn TailPane(props: &TailPaneProps) -> Html {
     let TailPaneProps {
         lang,
         side,

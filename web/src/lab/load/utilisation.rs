@@ -10,7 +10,7 @@ use crate::strings::Lang;
 
 /// Properties of [`UtilisationChart`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct UtilisationChartProps {
+pub(crate) struct UtilisationChartProps {
     /// The language.
     pub lang: Lang,
     /// The settings of the simulation.
@@ -31,7 +31,7 @@ const BASELINE: f64 = 186.0;
 
 /// The curves and the needle.
 #[component]
-pub fn UtilisationChart(props: &UtilisationChartProps) -> Html {
+pub(crate) fn UtilisationChart(props: &UtilisationChartProps) -> Html {
     let UtilisationChartProps {
         lang,
         percent,

@@ -42,7 +42,7 @@ pub(super) fn size() -> usize {
 }
 
 impl Pool {
-    pub fn new(lang: Lang, scope: Scope) -> Pool {
+    pub(crate) fn new(lang: Lang, scope: Scope) -> Pool {
         Pool {
             lang,
             scope,
@@ -52,7 +52,7 @@ impl Pool {
     }
 
     /// Gives a job to an idle worker, or else to a new one, which first compiles `files`.
-    pub fn assign(&mut self, files: &Files, job: Job, request: Option<Request>) {
+    pub(crate) fn assign(&mut self, files: &Files, job: Job, request: Option<Request>) {
         let idle = self.workers.iter().position(|it| it.job.is_none());
         let at = idle.unwrap_or_else(|| self.spawn(files));
         let worker = &mut self.workers[at];
@@ -78,26 +78,26 @@ impl Pool {
         self.workers.len() - 1
     }
 
-    pub fn busy(&self) -> usize {
+    pub(crate) fn busy(&self) -> usize {
         self.workers.iter().filter(|it| it.job.is_some()).count()
     }
 
     /// The worker with this ID, unless it has been terminated.
-    pub fn get(&mut self, id: u32) -> Option<&mut Worker> {
+    pub(crate) fn get(&mut self, id: u32) -> Option<&mut Worker> {
         self.workers.iter_mut().find(|it| it.id == id)
     }
 
-    pub fn terminate(&mut self, id: u32) {
+    pub(crate) fn terminate(&mut self, id: u32) {
         self.workers.retain(|it| it.id != id);
     }
 
     /// Terminates all workers but one that is idle, since a worker never gives memory back.
-    pub fn halt(&mut self) {
+    pub(crate) fn halt(&mut self) {
         self.workers.retain(|it| it.job.is_none());
         self.workers.truncate(1);
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.workers.clear();
     }
 }

@@ -78,7 +78,7 @@ pub(super) struct Explanation {
 }
 
 impl Session {
-    pub fn new(lang: Lang, scope: Scope) -> Session {
+    pub(crate) fn new(lang: Lang, scope: Scope) -> Session {
         Session {
             lang,
             pool: Pool::new(lang, scope),
@@ -95,7 +95,7 @@ impl Session {
     }
 
     /// Forgets the program and its results at once: beside a refusal, they would pass for those of the new files.
-    pub fn expect(&mut self, origin: Origin, then: Then) {
+    pub(crate) fn expect(&mut self, origin: Origin, then: Then) {
         self.pool.clear();
         (self.program, self.problem, self.searched, self.explanation) = (None, None, None, None);
         if matches!(origin, Origin::Example(_)) {
@@ -110,7 +110,7 @@ impl Session {
     }
 
     /// Compiles the files that were expected.
-    pub fn open(&mut self, files: Result<Files, Refusal>) {
+    pub(crate) fn open(&mut self, files: Result<Files, Refusal>) {
         let Activity::Reading(then) = &self.activity else {
             return;
         };
@@ -123,7 +123,7 @@ impl Session {
         }
     }
 
-    pub fn refuse(&mut self, why: Refusal) {
+    pub(crate) fn refuse(&mut self, why: Refusal) {
         self.fail(Problem::Refused(self.lang.of(&why).to_string()));
     }
 
@@ -133,7 +133,7 @@ impl Session {
     }
 
     /// Takes the case of a link that names no program.
-    pub fn remember(&mut self, case: Option<Case>) {
+    pub(crate) fn remember(&mut self, case: Option<Case>) {
         self.suspect.clone_from(&case);
         if let Some(case) = case.filter(|_| self.program.is_some() && self.is_own()) {
             self.explain(case, None);
@@ -145,7 +145,7 @@ impl Session {
     }
 
     /// Starts a search with the current settings.
-    pub fn search(&mut self) {
+    pub(crate) fn search(&mut self) {
         self.search_from(None);
     }
 
@@ -196,7 +196,7 @@ impl Session {
     }
 
     /// Ends whatever the workers do, and keeps what they have found.
-    pub fn stop(&mut self) {
+    pub(crate) fn stop(&mut self) {
         self.pool.halt();
         self.activity = Activity::Idle;
         self.explanation.take_if(|it| it.best.is_none());
@@ -205,7 +205,7 @@ impl Session {
         }
     }
 
-    pub fn explain(&mut self, case: Case, target: Option<Finding>) {
+    pub(crate) fn explain(&mut self, case: Case, target: Option<Finding>) {
         self.stop();
         let request = Request::Explain(case.clone(), target.clone());
         self.pool.assign(&self.files, Job::Explain, Some(request));
@@ -220,7 +220,7 @@ impl Session {
         });
     }
 
-    pub fn skip_shrinking(&mut self) {
+    pub(crate) fn skip_shrinking(&mut self) {
         self.stop();
         if let Some(Explanation {
             best: Some(best),
@@ -235,7 +235,7 @@ impl Session {
     }
 
     /// Takes a worker's response. Returns whether to redraw.
-    pub fn hear(&mut self, id: u32, response: Result<Box<Response>, String>) -> bool {
+    pub(crate) fn hear(&mut self, id: u32, response: Result<Box<Response>, String>) -> bool {
         let Some(worker) = self.pool.get(id) else {
             return false;
         };

@@ -14,7 +14,7 @@ use crate::strings::Lang;
 
 /// Properties of [`Board`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct BoardProps {
+pub(crate) struct BoardProps {
     /// The language.
     pub lang: Lang,
     pub settings: Settings,
@@ -34,7 +34,7 @@ pub struct BoardProps {
 
 /// Panes A and B, and the comparisons.
 #[component]
-pub fn Board(
+pub(crate) fn Board(
     BoardProps {
         lang,
         settings,

@@ -14,7 +14,7 @@ use crate::worker::ShuffleUnderTest;
 
 /// Properties of [`Editor`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct EditorProps {
+pub(crate) struct EditorProps {
     /// The language.
     pub lang: Lang,
     pub settings: Settings,
@@ -32,7 +32,7 @@ pub struct EditorProps {
 
 /// The shuffle selector, the selected shuffle's source and its verdict.
 #[component]
-pub fn Editor(props: &EditorProps) -> Html {
+pub(crate) fn Editor(props: &EditorProps) -> Html {
     let EditorProps {
         lang,
         settings,

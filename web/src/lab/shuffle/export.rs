@@ -12,7 +12,7 @@ use crate::strings::Lang;
 
 /// Properties of [`Export`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ExportProps {
+pub(crate) struct ExportProps {
     /// The language.
     pub lang: Lang,
     /// The results of both sides.
@@ -39,7 +39,7 @@ const WIDTH: u32 = 480;
 
 /// The chart selector and the export buttons.
 #[component]
-pub fn Export(ExportProps { lang, views, hash }: &ExportProps) -> Html {
+pub(crate) fn Export(ExportProps { lang, views, hash }: &ExportProps) -> Html {
     let lang = *lang;
     let choice = use_state_eq(|| 0_usize);
     let told = use_state_eq(String::new);
@@ -113,7 +113,7 @@ enum Format {
 
 /// A chart in its export formats.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChartFiles {
+pub(crate) struct ChartFiles {
     /// The chart as SVG.
     pub svg: String,
     /// Its table as CSV.
@@ -122,7 +122,7 @@ pub struct ChartFiles {
 
 /// Exports the named chart; `None` while it has no data.
 #[must_use]
-pub fn export_chart(views: &Views, name: &str, lang: Lang) -> Option<ChartFiles> {
+pub(crate) fn export_chart(views: &Views, name: &str, lang: Lang) -> Option<ChartFiles> {
     let side = &views.sides[usize::from(name.ends_with("-b"))];
     match name {
         "matrix-a" | "matrix-b" => Some(export_files(&side.matrix(), lang)),

@@ -10,7 +10,7 @@ use crate::worker::ShuffleUnderTest;
 
 /// The name of the chosen shuffle. A program that came with a link is `theirs`.
 #[must_use]
-pub fn name(what: &ShuffleUnderTest, theirs: bool, lang: Lang) -> &'static str {
+pub(crate) fn name(what: &ShuffleUnderTest, theirs: bool, lang: Lang) -> &'static str {
     match what {
         ShuffleUnderTest::Program(_) if theirs => lang.say("Program from the link", "链接里的程序"),
         ShuffleUnderTest::Program(_) => lang.say("Your own program", "你自己的程序"),
@@ -36,7 +36,7 @@ const DISPLAY_NAMES: [[&str; 2]; 7] = [
 
 /// A one-sentence description of the shuffle on `side`.
 #[must_use]
-pub fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lang) -> String {
+pub(crate) fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lang) -> String {
     let k = settings.k;
     let Some(shuffle) = settings.shuffle(side) else {
         return match theirs {
@@ -106,7 +106,7 @@ pub fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lang) -> S
 
 /// Why a shuffle is fair or unfair.
 #[must_use]
-pub fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> FairnessVerdict {
+pub(crate) fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> FairnessVerdict {
     let fair = shuffle.is_fair()
         || (n == 2 && !matches!(shuffle, Shuffle::Sattolo | Shuffle::TwoRandom { swaps: 0 }));
     let outcomes = |exponent: u32| format!("{n}{}", superscript(exponent));
@@ -150,7 +150,7 @@ pub fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> FairnessVerdict {
 
 /// A mathematical verdict on a shuffle.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FairnessVerdict {
+pub(crate) struct FairnessVerdict {
     /// Whether every permutation is equally likely.
     pub fair: bool,
     /// The explanation.
@@ -159,7 +159,7 @@ pub struct FairnessVerdict {
 
 /// A generator's display name.
 #[must_use]
-pub fn generator(kind: Kind, lang: Lang) -> &'static str {
+pub(crate) fn generator(kind: Kind, lang: Lang) -> &'static str {
     match kind {
         Kind::Pcg32 => "PCG32",
         Kind::Xoshiro128pp => "xoshiro128++",

@@ -12,7 +12,7 @@ use crate::strings::Lang;
 
 /// Properties of [`PaneView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct PaneViewProps {
+pub(crate) struct PaneViewProps {
     /// The language.
     pub lang: Lang,
     /// 0 for A, 1 for B.
@@ -32,7 +32,7 @@ pub struct PaneViewProps {
 
 /// One of the two panes.
 #[component]
-pub fn PaneView(props: &PaneViewProps) -> Html {
+pub(crate) fn PaneView(props: &PaneViewProps) -> Html {
     let PaneViewProps {
         lang,
         side,

@@ -19,7 +19,7 @@ use crate::worker::ShuffleUnderTest;
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct PanelProps {
+pub(crate) struct PanelProps {
     pub page: Page,
     pub settings: Settings,
     /// A and B.
@@ -71,7 +71,7 @@ static TRIALS: [u64; 19] = [
 
 /// All settings.
 #[component]
-pub fn Panel(props: &PanelProps) -> Html {
+pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps {
         page,
         settings,
@@ -138,7 +138,7 @@ pub fn Panel(props: &PanelProps) -> Html {
 }
 
 /// The laboratory's title and introduction.
-pub fn title(settings: &Settings, views: &Views, lang: Lang) -> Html {
+pub(crate) fn title(settings: &Settings, views: &Views, lang: Lang) -> Html {
     html! {
         <div class="lab-title">
             <h1>{ lang.say("Shuffle laboratory", "洗牌实验室") }</h1>

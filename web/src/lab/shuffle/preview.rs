@@ -12,7 +12,7 @@ use crate::strings::{Lang, times};
 
 /// Properties of [`PreviewView`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct PreviewViewProps {
+pub(crate) struct PreviewViewProps {
     /// The language.
     pub lang: Lang,
     /// The settings of the link.
@@ -31,7 +31,7 @@ pub struct PreviewViewProps {
 
 /// The first-position chart of each side, followed by the heading of the full run.
 #[component]
-pub fn PreviewView(
+pub(crate) fn PreviewView(
     PreviewViewProps {
         lang,
         settings,

@@ -10,7 +10,7 @@ use crate::strings::{Lang, times};
 
 /// Properties of [`ProgressBar`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ProgressBarProps {
+pub(crate) struct ProgressBarProps {
     /// The language.
     pub lang: Lang,
     /// The trials that both sides have completed, ignoring a failed side.
@@ -43,7 +43,7 @@ pub struct ProgressBarProps {
 
 /// The status of the laboratory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RunStatus {
+pub(crate) enum RunStatus {
     /// Nothing has run.
     Nothing,
     /// The workers are starting, or judging the programs.
@@ -63,7 +63,7 @@ pub enum RunStatus {
 impl RunStatus {
     /// The overall status, from those of the panes.
     #[must_use]
-    pub fn of(lab: &LabState) -> RunStatus {
+    pub(crate) fn of(lab: &LabState) -> RunStatus {
         let phases = lab.panes.each_ref().map(|pane| pane.phase);
         let any = |phase: Phase| phases.contains(&phase);
         if lab.is_counting() {
@@ -87,7 +87,7 @@ impl RunStatus {
 
 /// The progress bar.
 #[component]
-pub fn ProgressBar(props: &ProgressBarProps) -> Html {
+pub(crate) fn ProgressBar(props: &ProgressBarProps) -> Html {
     let ProgressBarProps {
         lang,
         done,
@@ -207,7 +207,7 @@ fn use_cooldown(stoppable: bool) -> bool {
 
 /// The whole percentage, rounded down so that 100 means complete.
 #[must_use]
-pub fn percent(done: u64, trials: u64) -> u64 {
+pub(crate) fn percent(done: u64, trials: u64) -> u64 {
     (u128::from(done) * 100 / u128::from(trials.max(1))) as u64
 }
 

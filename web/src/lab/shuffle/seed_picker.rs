@@ -10,19 +10,19 @@ use crate::lab::picture::RenderedChart;
 use crate::strings::{Lang, times};
 
 /// How many seeds there are in the strip.
-pub const SEEDS: u64 = 64;
+pub(crate) const SEEDS: u64 = 64;
 
 const WIDTH: u32 = 236;
 
 /// The first seed of the strip that contains `seed`.
 #[must_use]
-pub fn first_seed(seed: u64) -> u64 {
+pub(crate) fn first_seed(seed: u64) -> u64 {
     seed / SEEDS * SEEDS
 }
 
 /// Properties of [`SeedPicker`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct SeedPickerProps {
+pub(crate) struct SeedPickerProps {
     /// The language.
     pub lang: Lang,
     /// The current seed.
@@ -37,7 +37,7 @@ pub struct SeedPickerProps {
 
 /// The strip of seeds.
 #[component]
-pub fn SeedPicker(
+pub(crate) fn SeedPicker(
     SeedPickerProps {
         lang,
         seed,

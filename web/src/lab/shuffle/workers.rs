@@ -17,17 +17,17 @@ use crate::worker::{
 };
 
 /// For each side, whether its worker has the script engine, and the worker's handle.
-pub type Workers = Rc<RefCell<[Option<(bool, WorkerHandle)>; 2]>>;
+pub(crate) type Workers = Rc<RefCell<[Option<(bool, WorkerHandle)>; 2]>>;
 
 /// Worker responses buffered while the page was hidden.
-pub type BufferedActions = Rc<RefCell<Vec<LabAction>>>;
+pub(crate) type BufferedActions = Rc<RefCell<Vec<LabAction>>>;
 
 /// Whether a worker has responded since the watchdog's last check.
-pub type ActivityFlag = Rc<Cell<bool>>;
+pub(crate) type ActivityFlag = Rc<Cell<bool>>;
 
 /// How many trials a run does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RunLength {
+pub(crate) enum RunLength {
     /// The preview of a link: few trials, and no other seeds.
     Preview,
     /// All trials, but a custom program stops once its verdict is clear.

@@ -8,11 +8,11 @@ use std::collections::VecDeque;
 use raft::{Config, Message, MessageKind, Node, NodeId, Role, Storage};
 
 /// The number of nodes.
-pub const NODES: usize = 5;
+pub(crate) const NODES: usize = 5;
 /// The size of a majority.
-pub const MAJORITY: usize = NODES / 2 + 1;
+pub(crate) const MAJORITY: usize = NODES / 2 + 1;
 /// The ticks that a message takes from sender to receiver.
-pub const LATENCY: usize = 12;
+pub(crate) const LATENCY: usize = 12;
 /// The heartbeat interval, in ticks.
 const HEARTBEAT: u64 = 25;
 /// The minimum election timeout, and the range of its random extension, in ticks.
@@ -22,7 +22,7 @@ const ELECTION_SPREAD: u64 = 100;
 const SEED: u64 = 1;
 
 /// The nodes, their disks, and the messages in flight.
-pub struct Cluster {
+pub(crate) struct Cluster {
     computers: Vec<Machine>,
     /// In send order, which is also arrival order because latency is constant.
     under_way: VecDeque<Message>,
@@ -42,7 +42,7 @@ enum NodeState {
 
 /// A message that was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SentMessage {
+pub(crate) struct SentMessage {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -57,7 +57,7 @@ pub struct SentMessage {
 
 /// The type of a message, in as much detail as the picture needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageType {
+pub(crate) enum MessageType {
     /// A heartbeat or a log append.
     Append,
     /// The response to a heartbeat or append.
@@ -72,7 +72,7 @@ pub enum MessageType {
 
 /// A snapshot of a node, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NodeSnapshot {
+pub(crate) struct NodeSnapshot {
     /// Its role; none if it is down.
     pub role: Option<Role>,
     /// Its term, which is persisted and so survives a crash.
@@ -85,7 +85,7 @@ pub struct NodeSnapshot {
 
 impl Cluster {
     /// Five nodes that have just started, without a leader.
-    pub fn new() -> Cluster {
+    pub(crate) fn new() -> Cluster {
         let computer = |id: NodeId| {
             let config = Config {
                 election_timeout_ticks: ELECTION_TIMEOUT,
@@ -111,7 +111,7 @@ impl Cluster {
     }
 
     /// Advances by one tick.
-    pub fn step(&mut self) {
+    pub(crate) fn step(&mut self) {
         self.now += 1;
         for at in 0..NODES {
             if let NodeState::Up(node) = &mut self.computers[at].life {
@@ -136,7 +136,7 @@ impl Cluster {
     }
 
     /// Kills a node, or restarts it from its disk.
-    pub fn toggle(&mut self, id: NodeId) {
+    pub(crate) fn toggle(&mut self, id: NodeId) {
         let Machine { config, life } = &mut self.computers[node_index(id)];
         *life = match life {
             NodeState::Up(node) => NodeState::Down(Box::new(node.storage().clone())),
@@ -175,12 +175,12 @@ impl Cluster {
     }
 
     /// Every message ever sent, in send order.
-    pub fn flights(&self) -> &[SentMessage] {
+    pub(crate) fn flights(&self) -> &[SentMessage] {
         &self.flights
     }
 
     /// The current snapshots of the nodes.
-    pub fn snapshots(&self) -> [NodeSnapshot; NODES] {
+    pub(crate) fn snapshots(&self) -> [NodeSnapshot; NODES] {
         std::array::from_fn(|at| match &self.computers[at].life {
             NodeState::Up(node) => {
                 let (elapsed, timeout) = node.election_timer();
@@ -211,7 +211,7 @@ fn start(config: &Config, disk: Storage) -> NodeState {
 }
 
 /// A node's index in the list of nodes.
-pub fn node_index(id: NodeId) -> usize {
+pub(crate) fn node_index(id: NodeId) -> usize {
     id as usize - 1
 }
 

@@ -28,7 +28,7 @@ use ring::ring;
 use run::{ClusterStatus, Run};
 
 /// The lesson that explains the picture.
-pub const DEMO_LESSON: &str = "new-leader";
+pub(crate) const DEMO_LESSON: &str = "new-leader";
 
 /// The real duration of a tick during playback.
 const TICK_MS: u32 = 40;
@@ -41,7 +41,7 @@ const PAGE_TICKS: usize = 25;
 
 /// Properties of [`RaftDemo`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct RaftDemoProps {
+pub(crate) struct RaftDemoProps {
     /// The page that shows it.
     pub page: Page,
     /// The site's name and tagline, above the button.
@@ -51,7 +51,7 @@ pub struct RaftDemoProps {
 }
 
 /// The home page's Raft demo.
-pub struct RaftDemo {
+pub(crate) struct RaftDemo {
     run: Run,
     at: usize,
     /// The playback timer; `None` while paused.
@@ -63,7 +63,7 @@ pub struct RaftDemo {
     timeline: NodeRef,
 }
 
-pub enum DemoMessage {
+pub(crate) enum DemoMessage {
     Hydrated,
     /// Kills or restarts a node.
     Toggle(NodeId),

@@ -26,7 +26,7 @@ const LOST_MARK_TICKS: usize = 10;
 const OVERLAP_TICKS: usize = 4;
 
 /// Draws the ring at a tick. Once the page is hydrated, the nodes are buttons.
-pub fn ring(
+pub(crate) fn ring(
     lang: Lang,
     run: &Run,
     at: usize,

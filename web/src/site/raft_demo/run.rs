@@ -8,7 +8,7 @@ use raft::{NodeId, Role};
 use super::cluster::{Cluster, MAJORITY, NODES, NodeSnapshot, SentMessage, node_index};
 
 /// A run of the cluster, tick by tick.
-pub struct Run {
+pub(crate) struct Run {
     cluster: Cluster,
     moments: Vec<[NodeSnapshot; NODES]>,
     /// The tick and the node of each kill or restart.
@@ -17,7 +17,7 @@ pub struct Run {
 
 /// The cluster's status, for the sentence under the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClusterStatus {
+pub(crate) enum ClusterStatus {
     /// There is a leader, and a majority is up.
     HasLeader {
         /// The leader.
@@ -42,7 +42,7 @@ pub enum ClusterStatus {
 
 impl Run {
     /// The run that the page shows first: a leader, with its heartbeats halfway to the followers.
-    pub fn opening() -> Run {
+    pub(crate) fn opening() -> Run {
         let cluster = Cluster::new();
         let mut run = Run {
             moments: vec![cluster.snapshots()],
@@ -56,21 +56,21 @@ impl Run {
     }
 
     /// The tick that the page shows first.
-    pub const OPENING: usize = 166;
+    pub(crate) const OPENING: usize = 166;
 
     /// The last simulated tick.
-    pub fn last(&self) -> usize {
+    pub(crate) fn last(&self) -> usize {
         self.moments.len() - 1
     }
 
     /// Simulates one more tick.
-    pub fn step(&mut self) {
+    pub(crate) fn step(&mut self) {
         self.cluster.step();
         self.moments.push(self.cluster.snapshots());
     }
 
     /// Kills or restarts a node at tick `at`, discarding all later ticks.
-    pub fn toggle(&mut self, at: usize, id: NodeId) {
+    pub(crate) fn toggle(&mut self, at: usize, id: NodeId) {
         if at < self.last() {
             let acts = std::mem::take(&mut self.acts);
             self.cluster = Cluster::new();
@@ -91,22 +91,22 @@ impl Run {
     }
 
     /// The nodes at a tick.
-    pub fn nodes(&self, at: usize) -> &[NodeSnapshot; NODES] {
+    pub(crate) fn nodes(&self, at: usize) -> &[NodeSnapshot; NODES] {
         &self.moments[at]
     }
 
     /// Every message, in send order.
-    pub fn flights(&self) -> &[SentMessage] {
+    pub(crate) fn flights(&self) -> &[SentMessage] {
         self.cluster.flights()
     }
 
     /// The user's actions, with their ticks.
-    pub fn actions(&self) -> &[(usize, NodeId)] {
+    pub(crate) fn actions(&self) -> &[(usize, NodeId)] {
         &self.acts
     }
 
     /// The cluster's status at a tick.
-    pub fn status(&self, at: usize) -> ClusterStatus {
+    pub(crate) fn status(&self, at: usize) -> ClusterStatus {
         let nodes = self.nodes(at);
         let of = |role: Role| {
             let nodes = nodes.iter().zip(1..);
@@ -130,7 +130,7 @@ impl Run {
     }
 
     /// The tick since which the status has been unchanged.
-    pub fn since(&self, at: usize) -> usize {
+    pub(crate) fn since(&self, at: usize) -> usize {
         let story = self.status(at);
         let earlier = (0..at).rev().find(|&earlier| self.status(earlier) != story);
         earlier.map_or(0, |earlier| earlier + 1)
@@ -138,7 +138,7 @@ impl Run {
 
     /// Whether the last action has played out: the followers have heard from a leader, or there is no majority and the
     /// remaining nodes have tried to elect one.
-    pub fn has_settled(&self, at: usize) -> bool {
+    pub(crate) fn has_settled(&self, at: usize) -> bool {
         let long = match self.status(at) {
             ClusterStatus::HasLeader { .. } => 40,
             ClusterStatus::NoQuorum { .. } => 240,
@@ -149,7 +149,7 @@ impl Run {
     }
 
     /// The last leader that the user killed at or before this tick.
-    pub fn last_killed_leader(&self, at: usize) -> Option<NodeId> {
+    pub(crate) fn last_killed_leader(&self, at: usize) -> Option<NodeId> {
         let done = self.acts.iter().rev().filter(|(when, _)| *when <= at);
         let led = |when: usize, id: NodeId| {
             when > 0 && self.nodes(when - 1)[node_index(id)].role == Some(Role::Leader)

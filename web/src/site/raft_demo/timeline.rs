@@ -16,12 +16,12 @@ const LANE: f64 = 24.0;
 const MIN_TICKS: usize = 520;
 
 /// The number of ticks that the timeline spans.
-pub fn width(run: &Run) -> usize {
+pub(crate) fn width(run: &Run) -> usize {
     MIN_TICKS.max(run.last() + 40)
 }
 
 /// The timeline.
-pub fn draw(lang: Lang, run: &Run, at: usize) -> Html {
+pub(crate) fn draw(lang: Lang, run: &Run, at: usize) -> Html {
     let width = width(run);
     let percent = |moment: usize| format!("{:.3}%", 100.0 * moment as f64 / width as f64);
     let terms = spans(run, |run, moment| highest_term(run.nodes(moment)));

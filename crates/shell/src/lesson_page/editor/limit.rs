@@ -11,7 +11,7 @@ const TEXT_MAX: usize = 200_000;
 
 /// The limit of one field, and the length of the text that it last rejected.
 #[derive(Clone)]
-pub struct LengthLimit {
+pub(crate) struct LengthLimit {
     most: usize,
     refused: UseStateHandle<Option<usize>>,
 }
@@ -28,14 +28,14 @@ pub fn use_limit(held: usize) -> LengthLimit {
 
 impl LengthLimit {
     /// Whether text of this length is accepted. If not, the alert is shown.
-    pub fn admits(&self, bytes: usize) -> bool {
+    pub(crate) fn admits(&self, bytes: usize) -> bool {
         let fits = bytes <= self.most;
         self.refused.set((!fits).then_some(bytes));
         fits
     }
 
     /// A listener that cancels a paste or drop that would exceed the limit.
-    pub fn guard<E: AsRef<Event>>(&self) -> Callback<E> {
+    pub(crate) fn guard<E: AsRef<Event>>(&self) -> Callback<E> {
         let limit = self.clone();
         Callback::from(move |event: E| {
             let event = event.as_ref();
@@ -45,7 +45,7 @@ impl LengthLimit {
         })
     }
 
-    pub fn terminal_alert(&self, lang: Lang) -> Html {
+    pub(crate) fn terminal_alert(&self, lang: Lang) -> Html {
         let (bytes, most) = (self.refused.map(|it| it.div_ceil(1_000)), TEXT_MAX / 1_000);
         let words = bytes.map(|bytes| {
             lang.say(
@@ -56,7 +56,7 @@ impl LengthLimit {
         html! { if let Some(words) = words { <p class="too-long" role="alert">{ words }</p> } }
     }
 
-    pub fn alert(&self, lang: Lang) -> Html {
+    pub(crate) fn alert(&self, lang: Lang) -> Html {
         html! { if let Some(bytes) = *self.refused { <p class="too-long" role="alert">{ too_long_message(bytes, lang) }</p> } }
     }
 }

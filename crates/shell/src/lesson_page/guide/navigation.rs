@@ -127,7 +127,7 @@ fn move_among_tabs(event: KeyboardEvent) {
 }
 
 /// `Step 3 of 9`, or how many exercises are solved.
-pub fn progress(context: &Context) -> Html {
+pub(crate) fn progress(context: &Context) -> Html {
     let (lang, guide) = (context.lang(), &context.notebook_state.guide);
     if guide.sections.is_empty() {
         return html! {};

@@ -15,7 +15,7 @@ use crate::lesson_page::state::{Conflict, Message, Notice as About, Origin, Task
 use crate::strings::Lang;
 
 /// Lists the commands whose output has changed since the work was saved or shared, each with a button that seeks to it.
-pub fn changed_results(context: &Context) -> Html {
+pub(crate) fn changed_results(context: &Context) -> Html {
     /// The most that are listed; the rest are only counted.
     const LISTED: usize = 8;
     let (notebook_state, lang) = (context.notebook_state, context.lang());
@@ -52,7 +52,7 @@ pub fn changed_results(context: &Context) -> Html {
 }
 
 /// A question that only the learner can answer. It cannot be dismissed.
-pub fn question_notice(question: &Conflict, context: &Context) -> Html {
+pub(crate) fn question_notice(question: &Conflict, context: &Context) -> Html {
     let lang = context.lang();
     let button =
         |words: &'static str, message: Message| button("btn small", words, context.on(message));
@@ -100,7 +100,7 @@ pub fn question_notice(question: &Conflict, context: &Context) -> Html {
 }
 
 /// A notice that can be closed.
-pub fn info_notice(about: &About, context: &Context) -> Html {
+pub(crate) fn info_notice(about: &About, context: &Context) -> Html {
     let lang = context.lang();
     let button =
         |words: &'static str, message: Message| button("btn small", words, context.on(message));

@@ -54,7 +54,7 @@ pub(crate) struct Echo {
 
 impl Echo {
     /// The most that a terminal remembers.
-    pub const KEPT_MAX: usize = 500;
+    pub(crate) const KEPT_MAX: usize = 500;
     /// A longer command is shown in its canonical spelling.
     const BYTES_MAX: usize = 2_000;
 
