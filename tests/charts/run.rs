@@ -6,7 +6,7 @@ use charts::{BiasMatrix, FirstPosition, Permutations};
 type Shuffle = fn(&mut [usize], &mut SplitMix64);
 
 /// The counts of a run of a naive shuffle.
-pub struct Run {
+pub(crate) struct Run {
     pub n: usize,
     pub trials: u64,
     pub matrix: Vec<u64>,
@@ -17,7 +17,7 @@ pub struct Run {
 }
 
 impl Run {
-    pub fn new(n: usize, trials: u64, shuffle: Shuffle) -> Run {
+    pub(crate) fn new(n: usize, trials: u64, shuffle: Shuffle) -> Run {
         let orders = if n <= 7 { (1..=n).product() } else { 0 };
         let mut run = Run {
             n,
@@ -51,7 +51,7 @@ impl Run {
         }
     }
 
-    pub fn matrix(&self) -> BiasMatrix<'_> {
+    pub(crate) fn matrix(&self) -> BiasMatrix<'_> {
         BiasMatrix {
             n: self.n,
             counts: &self.matrix,
@@ -61,7 +61,7 @@ impl Run {
         }
     }
 
-    pub fn first(&self) -> FirstPosition<'_> {
+    pub(crate) fn first(&self) -> FirstPosition<'_> {
         FirstPosition {
             counts: &self.first,
             trials: self.trials,
@@ -71,7 +71,7 @@ impl Run {
         }
     }
 
-    pub fn permutations(&self) -> Permutations<'_> {
+    pub(crate) fn permutations(&self) -> Permutations<'_> {
         Permutations {
             n: self.n,
             counts: &self.permutations,
@@ -82,7 +82,7 @@ impl Run {
     }
 
     /// Chi-squared of the matrix, scaled so that a fair shuffle has (n - 1)^2 degrees of freedom.
-    pub fn chi_squared(&self) -> f64 {
+    pub(crate) fn chi_squared(&self) -> f64 {
         let expected = self.trials as f64 / self.n as f64;
         let sum: f64 = self
             .matrix
@@ -94,7 +94,7 @@ impl Run {
 }
 
 /// The chi-squared series of a run with 7 elements, from 10 to 100,000 trials.
-pub fn chi_squared_series(shuffle: Shuffle) -> Vec<(u64, f64)> {
+pub(crate) fn chi_squared_series(shuffle: Shuffle) -> Vec<(u64, f64)> {
     let steps = (0..=40).map(|step| 10f64.powf(1.0 + f64::from(step) / 10.0).round() as u64);
     let mut run = Run::new(7, 0, shuffle);
     let point = |trials| {
@@ -118,10 +118,10 @@ fn rank(order: &[usize]) -> usize {
 }
 
 /// splitmix64: small, and good enough for a picture.
-pub struct SplitMix64(pub u64);
+pub(crate) struct SplitMix64(pub u64);
 
 impl SplitMix64 {
-    pub fn below(&mut self, n: usize) -> usize {
+    pub(crate) fn below(&mut self, n: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -130,7 +130,7 @@ impl SplitMix64 {
     }
 }
 
-pub fn random_swaps(a: &mut [usize], rng: &mut SplitMix64) {
+pub(crate) fn random_swaps(a: &mut [usize], rng: &mut SplitMix64) {
     for _ in 0..a.len() {
         let (i, j) = (rng.below(a.len()), rng.below(a.len()));
         a.swap(i, j);
@@ -138,7 +138,7 @@ pub fn random_swaps(a: &mut [usize], rng: &mut SplitMix64) {
 }
 
 /// After k swaps an element is at its original position with probability 1/n + (1 - 1/n)(1 - 2/n)^k.
-pub fn random_swaps_exact(n: usize) -> Vec<f64> {
+pub(crate) fn random_swaps_exact(n: usize) -> Vec<f64> {
     let fair = 1.0 / n as f64;
     let rest = (1.0 - 2.0 * fair).powi(n as i32);
     let stay = fair + (1.0 - fair) * rest;
@@ -153,25 +153,25 @@ pub fn random_swaps_exact(n: usize) -> Vec<f64> {
         .collect()
 }
 
-pub fn fisher_yates(a: &mut [usize], rng: &mut SplitMix64) {
+pub(crate) fn fisher_yates(a: &mut [usize], rng: &mut SplitMix64) {
     for i in (1..a.len()).rev() {
         a.swap(i, rng.below(i + 1));
     }
 }
 
-pub fn sattolo(a: &mut [usize], rng: &mut SplitMix64) {
+pub(crate) fn sattolo(a: &mut [usize], rng: &mut SplitMix64) {
     for i in (1..a.len()).rev() {
         a.swap(i, rng.below(i));
     }
 }
 
-pub fn swap_with_any(a: &mut [usize], rng: &mut SplitMix64) {
+pub(crate) fn swap_with_any(a: &mut [usize], rng: &mut SplitMix64) {
     for i in 0..a.len() {
         a.swap(i, rng.below(a.len()));
     }
 }
 
-pub fn coin_sort(a: &mut [usize], rng: &mut SplitMix64) {
+pub(crate) fn coin_sort(a: &mut [usize], rng: &mut SplitMix64) {
     for end in 1..a.len() {
         let mut at = end;
         while at > 0 && rng.below(2) == 0 {

@@ -4,9 +4,9 @@
 //! The data's README defines the comparison: values that depend on the cluster or a clock are ignored, and watch
 //! responses are compared per watcher.
 
-pub mod live;
+pub(crate) mod live;
 mod random;
-pub mod real;
+pub(crate) mod real;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -19,7 +19,7 @@ use serde_json::{Map, Value, json};
 use tests::report::Report;
 
 /// Runs all files under `traces/`, or those of the directory itself if there is no such folder.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let traces = dir.join("traces");
     let dir = if traces.is_dir() {
@@ -44,7 +44,7 @@ pub fn run(dir: &Path) -> Report {
 
 /// The releases that a file was recorded from, read from its first line: `"etcd":"3.4.23"`, and `"also":["3.5.1"]` if
 /// another gave the same responses.
-pub fn recorded_releases(lines: &[(String, Value)]) -> Vec<(String, Switches)> {
+pub(crate) fn recorded_releases(lines: &[(String, Value)]) -> Vec<(String, Switches)> {
     let header = lines.first().map_or(&Value::Null, |(_, line)| line);
     let also = header["also"].as_array().into_iter().flatten();
     let releases = [&header["etcd"]].into_iter().chain(also);
@@ -272,7 +272,7 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 /// Normalises a step to its status, response and messages, without values that depend on the cluster or the clock.
-pub fn normalized(op: &str, step: &Value) -> Value {
+pub(crate) fn normalized(op: &str, step: &Value) -> Value {
     let mut out = Map::new();
     if let Some(status) = step.get("status") {
         out.insert("status".into(), status.clone());

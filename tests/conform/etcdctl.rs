@@ -4,7 +4,7 @@
 //! The data's README defines the comparison: placeholders match values that differ between runs, and numbers are
 //! ignored where only the shape is compared.
 
-pub mod live;
+pub(crate) mod live;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -44,7 +44,7 @@ struct Step {
 }
 
 /// Runs all sessions under `etcdctl/`, or those of the directory itself if there is no such folder.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let sessions = dir.join("etcdctl");
     let dir = if sessions.is_dir() {

@@ -32,7 +32,7 @@ struct RecordedOutcome {
 }
 
 /// Runs every program of the directory.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for (location, row) in report.json_lines::<Recorded>(dir, "programs.jsonl") {
         let location = format!("{location} {}", row.id);

@@ -36,7 +36,7 @@ struct Case {
     first_bad_event: Option<u64>,
 }
 
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for case in report
         .json::<Vec<Case>>(dir, "index.json")

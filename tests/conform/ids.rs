@@ -17,7 +17,7 @@ use std::path::Path;
 use tests::report::Report;
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let layouts = layout::layouts(dir, &mut report);
     layout::vectors(dir, &layouts, &mut report);

@@ -11,7 +11,7 @@ use tests::report::Report;
 /// Computes the fields of a row that hold results. `None` if the row is malformed.
 type Compute = fn(&Value) -> Option<Vec<(&'static str, Value)>>;
 
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let files: [(&str, Compute); 3] = [
         ("crashes.jsonl", crashes),

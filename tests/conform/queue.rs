@@ -6,7 +6,7 @@ mod stream;
 use std::path::Path;
 use tests::report::Report;
 
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     nsq::run(dir, &mut report);
     stream::run(dir, &mut report);

@@ -22,7 +22,7 @@ const FOLDERS: [(&str, Kind); 3] = [
 ];
 
 /// Runs all scripts of a directory.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for (folder, kind) in FOLDERS {
         match scripts(&dir.join(folder)) {

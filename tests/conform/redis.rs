@@ -1,7 +1,7 @@
 //! Checks Redis and redis-cli against recorded terminal sessions. The format is that of
 //! `tests/conformance/redis/README.md`; any session in it can be used. Each step with a reply is a case.
 
-pub mod live;
+pub(crate) mod live;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -50,7 +50,7 @@ struct Session {
 }
 
 /// Plays every session of the directory.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let names = report.files(dir, "jsonl");
     for name in &names {

@@ -13,7 +13,7 @@ use serde_json::Value;
 use tests::report::Report;
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for part in [
         clocks::run,

@@ -30,7 +30,7 @@ const FILES: [(&str, CaseRunner); 4] = [
 ];
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for (file, play) in FILES {
         for (location, row) in report.json_lines::<Value>(dir, file) {

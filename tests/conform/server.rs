@@ -16,7 +16,7 @@ use serde_json::Value;
 use session::Session;
 
 /// Runs all sessions of a directory.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for name in report.files(dir, "jsonl") {
         let rows: Vec<(String, Value)> = report.json_lines(dir, &name);

@@ -14,7 +14,7 @@ use std::path::Path;
 use tests::report::Report;
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     exact::position_matrices(dir, &mut report);
     exact::permutation_level(dir, &mut report);

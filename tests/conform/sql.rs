@@ -11,7 +11,7 @@ use std::path::Path;
 use tests::report::Report;
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     statements::run(dir, &mut report);
     plans::run(dir, &mut report);

@@ -21,7 +21,7 @@ const NO_CASES: &[&str] = &[
 ];
 
 /// Runs every file in the directory that the format defines.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     schedules(dir, &mut report);
     placements(dir, &mut report);

@@ -11,7 +11,7 @@ use tests::report::Report;
 use trace_formats::{File, Format};
 use traces::Trace;
 
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let nested = dir.join("traces-public");
     let dir = if nested.is_dir() { &nested } else { dir };
     let mut report = Report::default();

@@ -21,7 +21,7 @@ use tests::report::Report;
 use traces::traceparent::TraceParent;
 use traces::{Analysis, Trace, Warning};
 
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let nested = ["tracing", "resilience/tracing"].map(|below| dir.join(below));
     let dir = nested
         .iter()
@@ -59,7 +59,7 @@ pub fn run(dir: &Path) -> Report {
     report
 }
 
-pub fn read(path: &Path) -> Result<trace_formats::File, String> {
+pub(crate) fn read(path: &Path) -> Result<trace_formats::File, String> {
     let bytes = std::fs::read(path).map_err(|error| error.to_string())?;
     trace_formats::read(&bytes, &mut |_| {}).map_err(|error| format!("{error:?}"))
 }

@@ -58,7 +58,7 @@ struct Step {
 struct Mismatch(usize, String, String);
 
 /// Runs every `.jsonl` file in the directory.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     for name in report.files(dir, "jsonl") {
         for (location, case) in report.json_lines::<Case>(dir, &name) {

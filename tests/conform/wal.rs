@@ -7,7 +7,7 @@
 mod directory;
 mod records;
 
-pub use records::decoded;
+pub(crate) use records::decoded;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -50,7 +50,7 @@ struct Damage {
 }
 
 /// Runs `dirs/*.json` and `damage.jsonl`.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let folder = dir.join("dirs");
     let mut directories = BTreeMap::new();

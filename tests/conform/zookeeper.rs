@@ -42,7 +42,7 @@ struct Trace {
 }
 
 /// Plays every file of the directory and of `zkcli` and `recipe` in it.
-pub fn run(dir: &Path) -> Report {
+pub(crate) fn run(dir: &Path) -> Report {
     let mut report = Report::default();
     let folders = ["zkcli", "recipe"].map(|name| dir.join(name));
     let folders: Vec<_> = folders

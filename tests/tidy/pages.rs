@@ -12,7 +12,7 @@ use web::strings::Lang;
 use super::{read, root};
 
 /// Every page with its path. Cached, since rendering takes longer than all the checks.
-pub fn pages() -> &'static [(String, String)] {
+pub(crate) fn pages() -> &'static [(String, String)] {
     static PAGES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
         let [shell, lessons] = ["index.html", "lessons"].map(|name| root().join(name));
         let site = Site::read(&shell, &lessons, Manifest::default()).expect("the site can be read");
@@ -75,7 +75,7 @@ fn ids_are_unique_on_every_page_and_what_points_at_one_finds_it() {
 }
 
 /// The values of an attribute in one of our pages, which always uses double quotes.
-pub fn values<'a>(html: &'a str, attribute: &'a str) -> impl Iterator<Item = &'a str> {
+pub(crate) fn values<'a>(html: &'a str, attribute: &'a str) -> impl Iterator<Item = &'a str> {
     html.split(attribute)
         .skip(1)
         .filter_map(|rest| rest.split('"').next())

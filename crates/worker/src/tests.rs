@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use crate::{Experiment, SeedSweepSettings, ShuffleUnderTest, Update, Work};
 
-pub fn experiment(what: ShuffleUnderTest) -> Experiment {
+pub(crate) fn experiment(what: ShuffleUnderTest) -> Experiment {
     Experiment {
         what,
         n: 7,
@@ -22,7 +22,7 @@ pub fn experiment(what: ShuffleUnderTest) -> Experiment {
 }
 
 /// Collects all updates of a run, with a fake clock that advances `tick` milliseconds on each read.
-pub fn all_updates(mut work: Work, tick: f64) -> Vec<Update> {
+pub(crate) fn all_updates(mut work: Work, tick: f64) -> Vec<Update> {
     let clock = Cell::new(0.0);
     let now = || {
         clock.set(clock.get() + tick);

@@ -21,7 +21,7 @@ use super::real::{Etcd, Watch, pause};
 use super::{normalized, parsed, value};
 
 /// Runs with `--requests` and `--seed`.
-pub fn run(args: &[String]) -> Report {
+pub(crate) fn run(args: &[String]) -> Report {
     let mut report = Report::default();
     let (requests, seed) = match options(args, 2500) {
         Ok(options) => options,
@@ -47,7 +47,7 @@ pub fn run(args: &[String]) -> Report {
 ///
 /// # Errors
 /// If either is not followed by a number.
-pub fn options(args: &[String], requests: u64) -> Result<(u64, u64), String> {
+pub(crate) fn options(args: &[String], requests: u64) -> Result<(u64, u64), String> {
     let option = |name: &str, default: u64| match args.iter().position(|arg| arg == name) {
         None => Ok(default),
         Some(at) => {
@@ -280,7 +280,7 @@ fn compare_messages(request: String, real: Vec<Value>, ours: Vec<Value>) -> Resu
 }
 
 /// The behaviour switches of an etcd release.
-pub fn switches([major, minor, patch]: [u32; 3]) -> Switches {
+pub(crate) fn switches([major, minor, patch]: [u32; 3]) -> Switches {
     let from = |patch_34: u32, patch_35: u32| match (major, minor) {
         (3, 4) => patch >= patch_34,
         (3, 5) => patch >= patch_35,

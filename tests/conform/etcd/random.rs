@@ -34,7 +34,7 @@ const VALUES: [&[u8]; 7] = [
 const LEASES: [i64; 5] = [1000, 1001, 7_587_848_390_000_000_483, -7, 424_242];
 
 /// Generates random requests.
-pub struct RequestGenerator {
+pub(crate) struct RequestGenerator {
     pub rng: Rng,
     /// The store's revision, for choosing revisions near it.
     pub revision: i64,
@@ -42,7 +42,7 @@ pub struct RequestGenerator {
 }
 
 /// A random operation.
-pub enum Step {
+pub(crate) enum Step {
     /// A path of the gateway, its name in the traces, and the body.
     Post(&'static str, &'static str, Value),
     /// Opens a watch, reads until it is quiet, and closes it.
@@ -56,7 +56,7 @@ pub enum Step {
 }
 
 impl RequestGenerator {
-    pub fn step(&mut self) -> Step {
+    pub(crate) fn step(&mut self) -> Step {
         match self.rng.below(100) {
             0..=24 => Step::Post("/v3/kv/put", "put", self.put(true)),
             25..=44 => Step::Post("/v3/kv/range", "range", self.range()),

@@ -12,7 +12,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 /// A running server.
-pub struct Etcd {
+pub(crate) struct Etcd {
     process: Child,
     folder: PathBuf,
     port: u16,
@@ -23,7 +23,7 @@ pub struct Etcd {
 
 impl Etcd {
     /// Starts the `etcd` found on `PATH`, or returns why it cannot.
-    pub fn start() -> Result<Etcd, String> {
+    pub(crate) fn start() -> Result<Etcd, String> {
         let version = version()?;
         let (port, peer_port) = (free_port()?, free_port()?);
         let folder =
@@ -81,17 +81,17 @@ impl Etcd {
     }
 
     /// The path of a file in the server's directory, which is removed with it.
-    pub fn file(&self, name: &str) -> PathBuf {
+    pub(crate) fn file(&self, name: &str) -> PathBuf {
         self.folder.join(name)
     }
 
     /// The server's endpoint, for `etcdctl`.
-    pub fn endpoint(&self) -> String {
+    pub(crate) fn endpoint(&self) -> String {
         format!("127.0.0.1:{}", self.port)
     }
 
     /// Sends a POST request, and returns the status and body.
-    pub fn post(&mut self, path: &str, body: &str) -> Result<(u16, Value), String> {
+    pub(crate) fn post(&mut self, path: &str, body: &str) -> Result<(u16, Value), String> {
         let connection = match self.connection.take() {
             Some(connection) => connection,
             None => self.connect()?,
@@ -104,7 +104,7 @@ impl Etcd {
     }
 
     /// Opens a watch stream with these messages.
-    pub fn watch(&self, messages: &[Value]) -> Result<Watch, String> {
+    pub(crate) fn watch(&self, messages: &[Value]) -> Result<Watch, String> {
         let body: String = messages
             .iter()
             .map(|message| message.to_string() + "\n")
@@ -140,7 +140,7 @@ impl Drop for Etcd {
 }
 
 /// An open watch stream.
-pub struct Watch {
+pub(crate) struct Watch {
     connection: BufReader<TcpStream>,
     head_read: bool,
     /// The incomplete last line.
@@ -149,7 +149,7 @@ pub struct Watch {
 
 impl Watch {
     /// Reads until `expected` responses have arrived, and then for as long as more follow without a pause.
-    pub fn read(&mut self, expected: usize) -> Vec<Value> {
+    pub(crate) fn read(&mut self, expected: usize) -> Vec<Value> {
         let mut answers = Vec::new();
         loop {
             let patience = if answers.len() < expected { 2000 } else { 15 };
@@ -291,6 +291,6 @@ fn line(connection: &mut BufReader<TcpStream>) -> std::io::Result<String> {
 }
 
 #[expect(clippy::disallowed_methods, reason = "a real server takes real time")]
-pub fn pause(ms: u64) {
+pub(crate) fn pause(ms: u64) {
     std::thread::sleep(Duration::from_millis(ms));
 }

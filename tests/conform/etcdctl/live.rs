@@ -22,7 +22,7 @@ use crate::etcd::live::{options, switches};
 use crate::etcd::real::{Etcd, pause};
 
 /// Runs with `--requests` and `--seed`.
-pub fn run(args: &[String]) -> Report {
+pub(crate) fn run(args: &[String]) -> Report {
     let mut report = Report::default();
     let (requests, seed) = match options(args, 300) {
         Ok(options) => options,

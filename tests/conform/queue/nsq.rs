@@ -49,7 +49,7 @@ struct Session {
     ids: BTreeMap<String, String>,
 }
 
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     // Sessions are in `nsq/`, unless that directory itself was given.
     let sessions = match dir.ends_with("nsq") && !dir.join("nsq").is_dir() {
         true => dir.to_path_buf(),

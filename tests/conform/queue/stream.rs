@@ -11,7 +11,7 @@ use stream::{Config, Discard, Error, Publish, Purge, Retention, Stream};
 use tests::report::Report;
 
 /// Runs `jetstream/`, `cursor.jsonl` and `group-commit.jsonl`, whichever the directory has.
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     let sessions = dir.join("jetstream");
     if sessions.is_dir() {
         for name in report.files(&sessions, "jsonl") {

@@ -26,7 +26,7 @@ const ROUND: u64 = 300;
 const SHOWN: usize = 12;
 
 /// Runs with `--requests` and `--seed`.
-pub fn run(args: &[String]) -> Report {
+pub(crate) fn run(args: &[String]) -> Report {
     let mut report = Report::default();
     let started = options(args, 20_000).and_then(|options| Ok((options, RealServer::start()?)));
     let ((requests, seed), mut real) = match started {

@@ -34,7 +34,7 @@ enum Kind {
 }
 
 /// Runs the cases of the directory's `clocks.jsonl`.
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     for (location, case) in report.json_lines::<Case>(dir, "clocks.jsonl") {
         let name = format!("{location} {}", case.id);
         if let Err(error) = replay(&name, &case, report) {

@@ -8,7 +8,7 @@ use std::path::Path;
 use tests::report::Report;
 
 /// Runs `yjs-text.jsonl` and `yjs-map.jsonl`.
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     for (location, case) in report.json_lines::<Case>(dir, "yjs-text.jsonl") {
         let name = format!("{location} {}", case.id);
         let texts: Vec<Text> = replay(&name, &case, report);

@@ -9,13 +9,13 @@ use std::path::Path;
 use tests::report::Report;
 
 /// The kinds that this module takes from the mixed files.
-pub const KINDS: &[&str] = &["phi", "swim-suspicion", "swim-confirm", "swim-retransmit"];
+pub(crate) const KINDS: &[&str] = &["phi", "swim-suspicion", "swim-confirm", "swim-retransmit"];
 
 /// The nodes of a recording. The first receives the messages.
 const NODES: [&str; 5] = ["a", "b", "c", "d", "e"];
 
 /// Runs the cases of SWIM and phi in the directory.
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     for (at, case) in report.json_lines::<Recording>(dir, "swim-gossip.jsonl") {
         let mut member = Member::new(0);
         for (index, step) in case.steps.iter().enumerate() {

@@ -10,7 +10,7 @@ use serde_json::Value;
 use tests::report::Report;
 
 /// The kinds that this module takes from the files that it shares.
-pub const KINDS: &[&str] = &["level", "pbs-profile", "pbs-fresh", "pbs-tail"];
+pub(crate) const KINDS: &[&str] = &["level", "pbs-profile", "pbs-fresh", "pbs-tail"];
 
 /// The trials for each profile and N. The README's tolerances were set for this many.
 const TRIALS: usize = 1_000_000;
@@ -97,7 +97,7 @@ impl Simulations {
     }
 }
 
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     let profiles = Profile::PUBLISHED
         .iter()
         .map(|&(name, it)| (name.to_owned(), it));

@@ -8,10 +8,10 @@ use std::path::Path;
 use tests::report::Report;
 
 /// The kinds of rows that this module takes from `cassandra.jsonl` and `published.jsonl`.
-pub const KINDS: &[&str] = &["lww", "siblings"];
+pub(crate) const KINDS: &[&str] = &["lww", "siblings"];
 
 /// Runs every case about versions in the directory.
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     for (location, history) in report.json_lines(dir, "siblings.jsonl") {
         replay(&location, history, report);
     }

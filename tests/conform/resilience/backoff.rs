@@ -9,7 +9,7 @@ use load::budget::{ActiveBudget, RetryBudget};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-pub fn play(row: &Value) -> CaseResult {
+pub(crate) fn play(row: &Value) -> CaseResult {
     let results = match row["kind"].as_str().unwrap_or_default() {
         "exponential" => exponential(&read(row)?),
         "grpc" => grpc(&read(row)?),

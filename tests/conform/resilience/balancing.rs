@@ -63,7 +63,7 @@ struct Step {
     ms: u64,
 }
 
-pub fn play(row: &Value) -> CaseResult {
+pub(crate) fn play(row: &Value) -> CaseResult {
     let system = row["system"].as_str().unwrap_or_default();
     if system == "reference" {
         return choose::play(row);

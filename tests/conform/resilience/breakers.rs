@@ -19,7 +19,7 @@ struct Op {
     duration_ms: u64,
 }
 
-pub fn play(row: &Value) -> CaseResult {
+pub(crate) fn play(row: &Value) -> CaseResult {
     let library = row["library"].as_str().unwrap_or_default();
     let results = if library.starts_with("sony/gobreaker") {
         go(&read(row)?)

@@ -8,7 +8,7 @@ use load::choose::{
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-pub fn play(row: &Value) -> CaseResult {
+pub(crate) fn play(row: &Value) -> CaseResult {
     match row["kind"].as_str().unwrap_or_default() {
         "two_choices" => two(&read(row)?),
         "bounded_loads" => bounded(&read(row)?),
@@ -72,7 +72,7 @@ fn bounded(case: &Bounded) -> CaseResult {
 }
 
 /// Parses `5/4`, `2` or `1.25` as a fraction.
-pub fn fraction(text: &str) -> Option<(u64, u64)> {
+pub(crate) fn fraction(text: &str) -> Option<(u64, u64)> {
     if let Some((over, under)) = text.split_once('/') {
         return Some((over.trim().parse().ok()?, under.trim().parse().ok()?));
     }

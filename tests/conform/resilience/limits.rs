@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-pub fn play(row: &Value) -> CaseResult {
+pub(crate) fn play(row: &Value) -> CaseResult {
     let system = row["system"].as_str().unwrap_or_default();
     let results = if system.ends_with("limit_req") {
         requests(&read(row)?)

@@ -69,7 +69,7 @@ fn printed(argv: &[&str], text: &str) -> Value {
 }
 
 /// A step without the values that may differ.
-pub fn normalized(step: &Value) -> Value {
+pub(crate) fn normalized(step: &Value) -> Value {
     let text = |name: &str| step[name].as_str().unwrap_or_default();
     let is_run = step["do"] == "run";
     if step["compare"] == "shape" {
@@ -97,7 +97,7 @@ pub fn normalized(step: &Value) -> Value {
 }
 
 /// Whether two steps took about the same time. `seconds` is only recorded for a step that took more than 1.5 s.
-pub fn same_time(a: &Value, b: &Value) -> bool {
+pub(crate) fn same_time(a: &Value, b: &Value) -> bool {
     let (a, b) = (a["seconds"].as_f64(), b["seconds"].as_f64());
     let most = if a.is_some() && b.is_some() { 1.0 } else { 2.0 };
     (a.unwrap_or(0.0) - b.unwrap_or(0.0)).abs() <= most

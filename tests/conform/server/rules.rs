@@ -10,7 +10,7 @@ const LOST: [&str; 2] = [
 ];
 
 /// The invariants that a step violates.
-pub fn violations(step: &Value) -> Vec<String> {
+pub(crate) fn violations(step: &Value) -> Vec<String> {
     let mut rules = Rules::default();
     match step["do"].as_str().unwrap_or_default() {
         "burst" => rules.burst(step),

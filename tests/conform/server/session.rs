@@ -13,7 +13,7 @@ use super::super::wal::decoded;
 
 /// A cluster, and the state carried between steps.
 #[derive(Default)]
-pub struct Session {
+pub(crate) struct Session {
     cluster: Option<Cluster>,
     /// The id of the member that was added last.
     added: String,
@@ -86,7 +86,7 @@ impl Session {
     }
 
     /// Executes a step, and returns it with the simulation's results.
-    pub fn step(&mut self, step: &Value) -> StepResult {
+    pub(crate) fn step(&mut self, step: &Value) -> StepResult {
         let mut ours = step.clone();
         let on = step["on"].as_str().unwrap_or("m1").to_string();
         let member = step["member"].as_str().unwrap_or_default().to_string();
@@ -522,7 +522,7 @@ impl Session {
 
 /// Formats why a request got no response, in the data's wording.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Reason(pub CallError);
+pub(crate) struct Reason(pub CallError);
 
 impl std::fmt::Display for Reason {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {

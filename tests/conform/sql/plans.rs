@@ -43,7 +43,7 @@ impl Operator {
     }
 }
 
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     for (location, case) in report.json_lines::<Case>(dir, "plans.jsonl") {
         let name = format!("{location} {}: {}", case.id, case.sql);
         let setting = Setting::of(&case);

@@ -51,7 +51,7 @@ enum Order {
 /// The expected and the actual value.
 type Mismatch = (String, String);
 
-pub fn run(dir: &Path, report: &mut Report) {
+pub(crate) fn run(dir: &Path, report: &mut Report) {
     let statements = report.json_lines::<Statement>(dir, "statements.jsonl");
     if statements.is_empty() {
         return;

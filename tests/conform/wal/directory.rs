@@ -8,7 +8,7 @@ use wal::{Database, Disk, File};
 
 /// A file of `dirs/`.
 #[derive(Deserialize)]
-pub struct Directory {
+pub(crate) struct Directory {
     pub dir: String,
     pub member: Member,
     files: BTreeMap<String, Parts>,
@@ -19,7 +19,7 @@ pub struct Directory {
 
 /// The member that owns the directory.
 #[derive(Deserialize)]
-pub struct Member {
+pub(crate) struct Member {
     pub name: String,
     pub node_id: String,
     pub cluster_id: String,
@@ -34,13 +34,13 @@ struct Parts {
 /// Bytes in hex, or one byte with a repeat count.
 #[derive(Deserialize)]
 #[serde(untagged)]
-pub enum Part {
+pub(crate) enum Part {
     Bytes(String),
     Run(usize, String),
 }
 
 /// Parses a hexadecimal ID.
-pub fn id(text: &str) -> u64 {
+pub(crate) fn id(text: &str) -> u64 {
     u64::from_str_radix(text, 16).unwrap_or_default()
 }
 
@@ -59,7 +59,7 @@ fn bytes(value: &Value) -> Vec<u8> {
 }
 
 /// Assembles a file from its parts.
-pub fn file(parts: &[Part]) -> File {
+pub(crate) fn file(parts: &[Part]) -> File {
     File::from(joined(parts))
 }
 
@@ -79,7 +79,7 @@ fn joined(parts: &[Part]) -> Vec<u8> {
 
 impl Directory {
     /// The directory as a disk.
-    pub fn disk(&self) -> Result<Disk, String> {
+    pub(crate) fn disk(&self) -> Result<Disk, String> {
         let files = self.files.iter();
         let files = files.map(|(name, parts)| (name.clone(), file(&parts.parts)));
         let mut buckets = BTreeMap::new();

@@ -9,7 +9,7 @@ use wal::{
 
 use super::directory::{Directory, id};
 
-pub fn check(name: &str, directory: &Directory, disk: &Disk, report: &mut Report) {
+pub(crate) fn check(name: &str, directory: &Directory, disk: &Disk, report: &mut Report) {
     let is_segment = |name: &str| name.starts_with("wal/") && name.ends_with(".wal");
     let segments = disk.files.iter().filter(|(name, _)| is_segment(name));
     let segments: Vec<&File> = segments.map(|(_, file)| file).collect();
@@ -56,7 +56,7 @@ pub fn check(name: &str, directory: &Directory, disk: &Disk, report: &mut Report
 }
 
 /// Checks that a record matches its independently decoded form. The error describes the actual record.
-pub fn decoded(recorded: &Value, placed: &LocatedRecord) -> Result<(), String> {
+pub(crate) fn decoded(recorded: &Value, placed: &LocatedRecord) -> Result<(), String> {
     let record = &placed.record;
     let kind = record.kind().map_err(|error| error.to_string())?;
     let name = format!("{kind:?}").to_lowercase();

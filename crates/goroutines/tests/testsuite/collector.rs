@@ -15,7 +15,7 @@ fn finish(mut machine: Machine<'_>) -> Outcome {
 }
 
 /// Checks that collecting at every opportunity changes neither the schedule, nor the outcome, nor the races.
-pub fn check_eager_collection(program: &Program, steps: usize) {
+pub(crate) fn check_eager_collection(program: &Program, steps: usize) {
     let (mut plain, mut eager) = (Machine::new(program), Machine::new(program));
     eager.collect_eagerly();
     while let Some(choice) = plain.next_choice().filter(|_| plain.steps() < steps) {

@@ -7,13 +7,13 @@ use lesson::{Film, JudgedRun, Measurement, ParseError, Refusal, Value, Verb, Wor
 
 /// A number that can be added to, halved when even, and changed by a die roll.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Counter {
+pub(crate) struct Counter {
     pub value: i64,
     rng: u64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+pub(crate) enum Command {
     Add(i64),
     Halve,
     Roll(u64),
@@ -24,7 +24,7 @@ pub enum Command {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Event {
+pub(crate) enum Event {
     Became(i64),
     Rolled(u64),
     Is(i64),

@@ -5,7 +5,7 @@ use raft_worker::{Request, Response, Runner};
 
 use crate::{BUGGY, ask, open};
 
-pub fn run(runner: &mut Runner, case: raft_lab::Case) -> Report {
+pub(crate) fn run(runner: &mut Runner, case: raft_lab::Case) -> Report {
     match ask(runner, Request::Run(case)).pop() {
         Some(Response::Ran(report)) => report,
         other => panic!("{other:?}"),

@@ -7,7 +7,7 @@ use raft::{
 
 /// A node whose writes are persisted immediately.
 #[derive(Clone)]
-pub struct TestNode {
+pub(crate) struct TestNode {
     pub node: Node,
     /// The entries that its state machine applied.
     pub applied: Vec<Entry>,
@@ -16,21 +16,21 @@ pub struct TestNode {
 }
 
 /// The bootstrap snapshot takes index 1, so the first entry of a log is at 2.
-pub const FIRST: Index = 2;
+pub(crate) const FIRST: Index = 2;
 
 impl TestNode {
     /// Node 1 of `voters`, with an empty log.
-    pub fn new(voters: NodeId) -> TestNode {
+    pub(crate) fn new(voters: NodeId) -> TestNode {
         TestNode::with(voters, Config::new(1))
     }
 
     /// A node of `voters` with these settings and an empty log.
-    pub fn with(voters: NodeId, config: Config) -> TestNode {
+    pub(crate) fn with(voters: NodeId, config: Config) -> TestNode {
         TestNode::with_storage(config, Storage::founded_by(1..=voters))
     }
 
     /// Node 1 of `voters` in this term, with a log of entries of these terms from [`FIRST`] on.
-    pub fn with_log(voters: NodeId, term: Term, terms: &[Term]) -> TestNode {
+    pub(crate) fn with_log(voters: NodeId, term: Term, terms: &[Term]) -> TestNode {
         let mut storage = Storage::founded_by(1..=voters);
         storage.append(&entries(FIRST, terms));
         storage.set_hard_state(HardState {
@@ -41,7 +41,7 @@ impl TestNode {
         TestNode::with_storage(Config::new(1), storage)
     }
 
-    pub fn with_storage(config: Config, storage: Storage) -> TestNode {
+    pub(crate) fn with_storage(config: Config, storage: Storage) -> TestNode {
         let node = Node::new(config, storage).expect("these settings are fine");
         TestNode {
             node,
@@ -51,14 +51,14 @@ impl TestNode {
     }
 
     /// A leader of `voters` in term 1, its first entry on its disk and not acknowledged by others.
-    pub fn leader(voters: NodeId) -> TestNode {
+    pub(crate) fn leader(voters: NodeId) -> TestNode {
         let mut solo = TestNode::new(voters);
         solo.elect();
         solo
     }
 
     /// Makes the node leader with the other nodes' votes.
-    pub fn elect(&mut self) {
+    pub(crate) fn elect(&mut self) {
         self.node.campaign();
         self.work();
         let voters: Vec<NodeId> = self
@@ -81,12 +81,12 @@ impl TestNode {
         self.work();
     }
 
-    pub fn step(&mut self, message: Message) {
+    pub(crate) fn step(&mut self, message: Message) {
         self.node.step(message).expect("this message is taken");
     }
 
     /// Steps a message from `from` in the node's own term.
-    pub fn hear(&mut self, kind: MessageKind, from: NodeId) {
+    pub(crate) fn hear(&mut self, kind: MessageKind, from: NodeId) {
         let term = self.node.term();
         self.step(Message {
             from,
@@ -96,7 +96,7 @@ impl TestNode {
     }
 
     /// Processes all pending Readys, and returns the messages to other nodes.
-    pub fn work(&mut self) -> Vec<Message> {
+    pub(crate) fn work(&mut self) -> Vec<Message> {
         let mut sent = Vec::new();
         while self.node.has_ready() {
             let ready = self.node.ready();
@@ -125,18 +125,18 @@ impl TestNode {
         ready.messages
     }
 
-    pub fn tick(&mut self, ticks: u64) {
+    pub(crate) fn tick(&mut self, ticks: u64) {
         (0..ticks).for_each(|_| self.node.tick());
     }
 
-    pub fn propose(&mut self, data: &str) {
+    pub(crate) fn propose(&mut self, data: &str) {
         self.node
             .propose(data.as_bytes().into())
             .expect("a leader takes proposals");
     }
 
     /// Steps an acknowledgement from `from` of everything up to `index`.
-    pub fn acknowledge(&mut self, from: NodeId, index: Index) {
+    pub(crate) fn acknowledge(&mut self, from: NodeId, index: Index) {
         let term = self.node.term();
         self.step(Message {
             from,
@@ -146,16 +146,16 @@ impl TestNode {
         });
     }
 
-    pub fn commit(&self) -> Index {
+    pub(crate) fn commit(&self) -> Index {
         self.node.log().committed()
     }
 
-    pub fn last(&self) -> Index {
+    pub(crate) fn last(&self) -> Index {
         self.node.log().last_index()
     }
 
     /// The terms of the log, from [`FIRST`] on.
-    pub fn terms(&self) -> Vec<Term> {
+    pub(crate) fn terms(&self) -> Vec<Term> {
         let log = self.node.log();
         (FIRST..=log.last_index())
             .map(|index| log.term(index).expect("it is there"))
@@ -164,7 +164,7 @@ impl TestNode {
 }
 
 /// Entries of these terms, from `first` on, each with its index as payload.
-pub fn entries(first: Index, terms: &[Term]) -> Vec<Entry> {
+pub(crate) fn entries(first: Index, terms: &[Term]) -> Vec<Entry> {
     let entry = |(&term, index): (&Term, Index)| Entry {
         term,
         index,
@@ -174,7 +174,7 @@ pub fn entries(first: Index, terms: &[Term]) -> Vec<Entry> {
 }
 
 /// An append from `from` in `term`: entries of `terms` after the entry `log_term`/`index`.
-pub fn append(
+pub(crate) fn append(
     from: NodeId,
     term: Term,
     (log_term, index): (Term, Index),
@@ -194,7 +194,7 @@ pub fn append(
 }
 
 /// A request for a vote by a candidate whose last entry is `log_term`/`index`.
-pub fn vote(from: NodeId, term: Term, (log_term, index): (Term, Index)) -> Message {
+pub(crate) fn vote(from: NodeId, term: Term, (log_term, index): (Term, Index)) -> Message {
     Message {
         from,
         term,
@@ -205,7 +205,7 @@ pub fn vote(from: NodeId, term: Term, (log_term, index): (Term, Index)) -> Messa
 }
 
 /// The kind and recipient of each message.
-pub fn sent(messages: &[Message]) -> Vec<(MessageKind, NodeId)> {
+pub(crate) fn sent(messages: &[Message]) -> Vec<(MessageKind, NodeId)> {
     messages
         .iter()
         .map(|message| (message.kind, message.to))

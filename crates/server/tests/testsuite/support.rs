@@ -3,14 +3,14 @@
 use mvcc::Version;
 use server::{Cluster, Flags, Settings};
 
-pub const SECOND_US: u64 = 1_000_000;
+pub(crate) const SECOND_US: u64 = 1_000_000;
 
-pub fn words(line: &str) -> Vec<&str> {
+pub(crate) fn words(line: &str) -> Vec<&str> {
     line.split_whitespace().collect()
 }
 
 /// A settled cluster that m1 leads.
-pub fn cluster(members: usize, flags: &str) -> Cluster {
+pub(crate) fn cluster(members: usize, flags: &str) -> Cluster {
     let flags = Flags::of(Version::V3_5).and(&words(flags));
     let mut cluster = Cluster::new(&Settings {
         flags: flags.expect("valid flags"),
@@ -25,7 +25,7 @@ pub fn cluster(members: usize, flags: &str) -> Cluster {
 }
 
 /// Runs an etcdctl command at a member, and returns its stdout and stderr.
-pub fn etcdctl(cluster: &mut Cluster, at: &str, line: &str) -> String {
+pub(crate) fn etcdctl(cluster: &mut Cluster, at: &str, line: &str) -> String {
     let command = cluster.run(at, &words(line));
     let (output, _) = cluster.finish(command);
     let both = [output.stdout, output.stderr].concat();

@@ -4,7 +4,7 @@ use serde_json::{Value as Json, json};
 use transactions::{Database, ErrorKind, Flavor, Reply, Status};
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub headings: Vec<String>,
     pub rows: Vec<Vec<Option<String>>>,
     /// Matched and changed.
@@ -15,7 +15,7 @@ pub struct Outcome {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Failure {
+pub(crate) struct Failure {
     pub code: String,
     pub text: String,
     pub detail: Option<String>,
@@ -25,7 +25,7 @@ pub struct Failure {
 }
 
 impl Outcome {
-    pub fn of(database: &Database, reply: &Reply) -> Outcome {
+    pub(crate) fn of(database: &Database, reply: &Reply) -> Outcome {
         let mut outcome = Outcome::default();
         match &reply.result {
             Ok(answer) => {
@@ -69,7 +69,7 @@ impl Outcome {
     }
 
     /// The `result` of a recorded step.
-    pub fn json(&self, sql: &str) -> Json {
+    pub(crate) fn json(&self, sql: &str) -> Json {
         let (matched, changed) = self.counts;
         if let Some(error) = &self.error {
             let mut result = json!({"error": {"code": error.code, "text": error.text}, "transaction": error.transaction});
@@ -113,7 +113,7 @@ impl Outcome {
     }
 
     /// One line with headings, exact values and warnings.
-    pub fn line(&self, sql: &str) -> String {
+    pub(crate) fn line(&self, sql: &str) -> String {
         let cells = |row: &Vec<Option<String>>| {
             row.iter()
                 .map(|cell| cell.as_deref().unwrap_or("NULL"))

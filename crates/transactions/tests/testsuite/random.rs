@@ -29,7 +29,7 @@ struct Generator {
     key: &'static str,
 }
 
-pub fn script(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn script(flavor: Flavor, seed: u64) -> Script {
     let mut rng = Rng::with_seed(seed);
     let (columns, key, has_index) = TABLES[rng.usize(..TABLES.len())];
     let mut it = Generator {

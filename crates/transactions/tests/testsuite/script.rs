@@ -2,10 +2,10 @@
 
 use transactions::{Database, Flavor, Level};
 
-pub const SESSIONS: usize = 3;
+pub(crate) const SESSIONS: usize = 3;
 
 #[derive(Clone, Debug)]
-pub struct Script {
+pub(crate) struct Script {
     pub flavor: Flavor,
     pub level: Level,
     pub snapshot_isolation: bool,
@@ -15,7 +15,7 @@ pub struct Script {
 
 impl Script {
     /// The engine after the setup.
-    pub fn database(&self) -> Database {
+    pub(crate) fn database(&self) -> Database {
         let mut database = Database::new(self.flavor, self.level);
         database.set_snapshot_isolation(self.snapshot_isolation);
         for sql in &self.setup {
@@ -29,7 +29,7 @@ impl Script {
     }
 
     /// The steps, then what releases the locks that outlive a transaction, and a COMMIT for each session that does not end with one.
-    pub fn completed(&self) -> Vec<(usize, String)> {
+    pub(crate) fn completed(&self) -> Vec<(usize, String)> {
         let mut steps = self.steps.clone();
         for (lock, unlock) in [
             ("LOCK TABLES ", "UNLOCK TABLES"),
@@ -57,7 +57,7 @@ impl Script {
 }
 
 /// Takes the first step whose session does not wait.
-pub fn next(
+pub(crate) fn next(
     steps: &mut Vec<(usize, String)>,
     is_waiting: impl Fn(usize) -> bool,
 ) -> Option<(usize, String)> {
@@ -66,7 +66,7 @@ pub fn next(
 }
 
 /// The server's name in the recordings.
-pub fn name(flavor: Flavor) -> &'static str {
+pub(crate) fn name(flavor: Flavor) -> &'static str {
     if flavor == Flavor::Postgres {
         "postgres"
     } else {

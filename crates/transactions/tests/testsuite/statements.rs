@@ -19,7 +19,7 @@ const OTHER_TEXT: [&str; 6] = [
     "CREATE TABLE u (a)",
 ];
 
-pub const SETUP: [&str; 2] = [
+pub(crate) const SETUP: [&str; 2] = [
     "CREATE TABLE t (id INT PRIMARY KEY, v INT CHECK (v >= 0), s VARCHAR(5) UNIQUE)",
     "INSERT INTO t VALUES (1, 10, 'a'), (2, 20, 'b'), (3, NULL, NULL)",
 ];
@@ -81,7 +81,7 @@ fn check(flavor: Flavor) {
 }
 
 /// The statements of each case that is meant for a server.
-pub fn cases(flavor: Flavor) -> impl Iterator<Item = Vec<&'static str>> {
+pub(crate) fn cases(flavor: Flavor) -> impl Iterator<Item = Vec<&'static str>> {
     let lines = include_str!("statements/cases.txt")
         .lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -92,7 +92,7 @@ pub fn cases(flavor: Flavor) -> impl Iterator<Item = Vec<&'static str>> {
     own.map(|line| line.split("; ").collect())
 }
 
-pub fn path(flavor: Flavor) -> String {
+pub(crate) fn path(flavor: Flavor) -> String {
     format!(
         "{}/tests/testsuite/statements/{}.txt",
         env!("CARGO_MANIFEST_DIR"),

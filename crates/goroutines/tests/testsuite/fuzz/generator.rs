@@ -288,10 +288,10 @@ const NESTS: &[[&str; 4]] = &[
 ];
 
 /// A seeded source of programs.
-pub struct Generator(fastrand::Rng);
+pub(crate) struct Generator(fastrand::Rng);
 
 impl Generator {
-    pub fn new(seed: u64) -> Generator {
+    pub(crate) fn new(seed: u64) -> Generator {
         Generator(fastrand::Rng::with_seed(seed))
     }
 
@@ -317,7 +317,7 @@ impl Generator {
     }
 
     /// A program that is usually valid.
-    pub fn program(&mut self) -> String {
+    pub(crate) fn program(&mut self) -> String {
         let statements = "\t$S\n".repeat(1 + self.0.usize(..5));
         format!(
             "{PRELUDE}\nfunc main() {{\n{}}}\n",
@@ -326,7 +326,7 @@ impl Generator {
     }
 
     /// A program with a token or two dropped, repeated or replaced.
-    pub fn mutated(&mut self) -> String {
+    pub(crate) fn mutated(&mut self) -> String {
         let program = self.program();
         let mut tokens: Vec<&str> = program
             .split_inclusive(|c: char| !c.is_alphanumeric())
@@ -350,7 +350,7 @@ impl Generator {
     }
 
     /// One construct, nested from a few levels to thousands.
-    pub fn nested(&mut self) -> String {
+    pub(crate) fn nested(&mut self) -> String {
         let [frame, before, core, after] = NESTS[self.0.usize(..NESTS.len())];
         let levels = [3, 40, 64, 95, 190, 3_000][self.0.usize(..6)];
         let nest = [

@@ -39,7 +39,7 @@ fn lines(program: &Program, lines: &[u32]) -> Vec<u32> {
 }
 
 #[derive(Debug, Default, PartialEq)]
-pub struct Run {
+pub(crate) struct Run {
     pub printed: String,
     pub races: Vec<Race>,
     pub ending: Option<Ending>,
@@ -64,7 +64,7 @@ impl Run {
 }
 
 /// Runs for up to two virtual minutes.
-pub fn run(program: &Program, options: ProcessOptions) -> Run {
+pub(crate) fn run(program: &Program, options: ProcessOptions) -> Run {
     let mut run = Run::default();
     run.go_on(&mut Process::new(program, options), 120 * SECOND);
     run

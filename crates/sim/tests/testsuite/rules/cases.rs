@@ -10,7 +10,7 @@ use super::scene::Scene;
 
 /// The result of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// No invariant was violated.
     Fine,
     /// The observer found this invariant violated.
@@ -42,7 +42,7 @@ fn asynchronous(config: &mut Config) {
 }
 
 /// Section 5.2: two candidates of one term ask the same voter.
-pub fn two_candidates_one_voter(rules: Rules) -> Verdict {
+pub(crate) fn two_candidates_one_voter(rules: Rules) -> Verdict {
     let mut scene = Scene::new(3, 3, rules, plain);
     scene.act(&["campaign 1", "campaign 2", "work 1", "work 2"]);
     scene.act(&["deliver 1->3", "deliver 2->3", "work 3"]);
@@ -51,7 +51,7 @@ pub fn two_candidates_one_voter(rules: Rules) -> Verdict {
 }
 
 /// Section 5.4.1: a node that missed a commit asks for votes.
-pub fn a_stale_log_campaigns(rules: Rules) -> Verdict {
+pub(crate) fn a_stale_log_campaigns(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.isolate(&[3]);
     scene.act(&["propose 1 x"]);
@@ -64,7 +64,7 @@ pub fn a_stale_log_campaigns(rules: Rules) -> Verdict {
 }
 
 /// Section 5.4.2, figure 8: an old entry is replicated on a majority, is still not committed, and is overwritten.
-pub fn figure_8(rules: Rules) -> Verdict {
+pub(crate) fn figure_8(rules: Rules) -> Verdict {
     // One entry per append, so that the old entry can reach a majority without the leader's new one.
     let mut scene = Scene::led_by_1(5, 5, rules, |config| config.message_bytes_max = 0);
     let committed = scene.cluster.node(1).expect("it leads").log().committed();
@@ -93,7 +93,7 @@ pub fn figure_8(rules: Rules) -> Verdict {
 }
 
 /// Section 5.3: a leader's append follows an index at which the follower has a different entry.
-pub fn diverging_logs(rules: Rules) -> Verdict {
+pub(crate) fn diverging_logs(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     // 1 has unreplicated entries; 2 leads and commits others at their indexes, then 3 leads.
     scene.isolate(&[1]);
@@ -110,7 +110,7 @@ pub fn diverging_logs(rules: Rules) -> Verdict {
 }
 
 /// Section 5.3: a late append whose entries are all present must not truncate later entries.
-pub fn a_late_append(rules: Rules) -> Verdict {
+pub(crate) fn a_late_append(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.isolate(&[3]);
     scene.act(&[
@@ -139,7 +139,7 @@ pub fn a_late_append(rules: Rules) -> Verdict {
 
 /// A follower with a divergent tail receives a commit index beyond what an append checked. This engine's leaders never
 /// send such an append, as they start where the logs diverge; other implementations do.
-pub fn an_append_that_commits_more_than_it_holds(rules: Rules) -> Verdict {
+pub(crate) fn an_append_that_commits_more_than_it_holds(rules: Rules) -> Verdict {
     let entry = |index| Entry {
         term: 1,
         index,
@@ -177,7 +177,7 @@ pub fn an_append_that_commits_more_than_it_holds(rules: Rules) -> Verdict {
 }
 
 /// The same with a heartbeat, before the leader knows where the follower's log diverges.
-pub fn a_heartbeat_that_commits_what_it_did_not_compare(rules: Rules) -> Verdict {
+pub(crate) fn a_heartbeat_that_commits_what_it_did_not_compare(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.isolate(&[1]);
     scene.act(&["propose 1 a", "propose 1 b", "work 1"]);
@@ -189,7 +189,7 @@ pub fn a_heartbeat_that_commits_what_it_did_not_compare(rules: Rules) -> Verdict
 }
 
 /// Section 5.1: a vote of an earlier term arrives when the node campaigns again.
-pub fn a_vote_of_an_earlier_term(rules: Rules) -> Verdict {
+pub(crate) fn a_vote_of_an_earlier_term(rules: Rules) -> Verdict {
     let mut scene = Scene::new(3, 3, rules, plain);
     // 2 votes for 1 in term 1, and the response is delayed. 1 campaigns again, undelivered; 3 is elected in the same
     // term.
@@ -207,7 +207,7 @@ pub fn a_vote_of_an_earlier_term(rules: Rules) -> Verdict {
 }
 
 /// A node answers, crashes before the vote is durable, and votes again.
-pub fn a_vote_that_was_not_durable(rules: Rules) -> Verdict {
+pub(crate) fn a_vote_that_was_not_durable(rules: Rules) -> Verdict {
     let mut scene = Scene::new(3, 3, rules, asynchronous);
     scene.act(&[
         "campaign 1",
@@ -222,7 +222,7 @@ pub fn a_vote_that_was_not_durable(rules: Rules) -> Verdict {
 }
 
 /// An entry is overwritten while it is being written, and then that write is acknowledged.
-pub fn a_write_that_was_overtaken(rules: Rules) -> Verdict {
+pub(crate) fn a_write_that_was_overtaken(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(5, 5, rules, asynchronous);
     // 3 is writing an entry from 1 to its disk.
     scene.act(&["propose 1 a", "work 1", "deliver 1->3", "work 3"]);
@@ -247,7 +247,7 @@ pub fn a_write_that_was_overtaken(rules: Rules) -> Verdict {
 
 /// Two changes of one voter each, the second before the first is applied: 2 and 3 form a quorum of the initial
 /// configuration, and 1, 4 and 5 of the newest.
-pub fn two_changes_at_once(rules: Rules) -> Verdict {
+pub(crate) fn two_changes_at_once(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(5, 3, rules, plain);
     scene.isolate(&[2]);
     scene.act(&["change 1 auto v4", "change 1 auto v5", "work 1"]);
@@ -270,7 +270,7 @@ pub fn two_changes_at_once(rules: Rules) -> Verdict {
 }
 
 /// The same by one simple change of two voters.
-pub fn two_voters_in_a_simple_change(rules: Rules) -> Verdict {
+pub(crate) fn two_voters_in_a_simple_change(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(5, 3, rules, plain);
     scene.act(&["change 1 auto v4 v5"]);
     scene.among(&[1, 2, 3, 4, 5]);
@@ -278,7 +278,7 @@ pub fn two_voters_in_a_simple_change(rules: Rules) -> Verdict {
 }
 
 /// While joint, only members of the incoming half answer the leader.
-pub fn half_a_joint_quorum(rules: Rules) -> Verdict {
+pub(crate) fn half_a_joint_quorum(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(5, 3, rules, plain);
     scene.act(&["change 1 explicit v4 v5 r2 r3"]);
     scene.among(&[1, 2, 3, 4, 5]);
@@ -289,7 +289,7 @@ pub fn half_a_joint_quorum(rules: Rules) -> Verdict {
 }
 
 /// A node knows that a change is committed, has not applied it, and campaigns by the membership before it.
-pub fn a_campaign_before_applying(rules: Rules) -> Verdict {
+pub(crate) fn a_campaign_before_applying(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(5, 3, rules, asynchronous);
     // Add a voter; 3 learns that the change is committed but does not apply it.
     scene.act(&["change 1 auto v4"]);
@@ -340,7 +340,7 @@ pub fn a_campaign_before_applying(rules: Rules) -> Verdict {
 }
 
 /// A partitioned learner reconnects.
-pub fn a_learner_campaigns(rules: Rules) -> Verdict {
+pub(crate) fn a_learner_campaigns(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 2, rules, plain);
     scene.act(&["change 1 auto l3"]);
     scene.among(&[1, 2, 3]);
@@ -354,7 +354,7 @@ pub fn a_learner_campaigns(rules: Rules) -> Verdict {
 }
 
 /// A leader removes itself, steps down, and keeps ticking.
-pub fn a_removed_leader_campaigns(rules: Rules) -> Verdict {
+pub(crate) fn a_removed_leader_campaigns(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, |settings| settings.step_down_on_removal = true);
     scene.act(&["change 1 auto r1"]);
     scene.among(&[1, 2, 3]);
@@ -365,7 +365,7 @@ pub fn a_removed_leader_campaigns(rules: Rules) -> Verdict {
 }
 
 /// A read reaches a leader that does not know that it is partitioned.
-pub fn a_read_at_a_deposed_leader(rules: Rules) -> Verdict {
+pub(crate) fn a_read_at_a_deposed_leader(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.isolate(&[1]);
     scene.elect(2, &[3]);
@@ -376,7 +376,7 @@ pub fn a_read_at_a_deposed_leader(rules: Rules) -> Verdict {
 }
 
 /// A read reaches a new leader that has not yet learned what is committed.
-pub fn a_read_at_a_new_leader(rules: Rules) -> Verdict {
+pub(crate) fn a_read_at_a_new_leader(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     let committed = scene.cluster.observer().committed();
     scene.act(&["propose 1 x"]);
@@ -395,7 +395,7 @@ pub fn a_read_at_a_new_leader(rules: Rules) -> Verdict {
 }
 
 /// A client uses one context for two reads; a late response for the first confirms the second.
-pub fn a_read_with_a_name_used_before(rules: Rules) -> Verdict {
+pub(crate) fn a_read_with_a_name_used_before(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.act(&[
         "read 1 7",
@@ -417,7 +417,7 @@ pub fn a_read_with_a_name_used_before(rules: Rules) -> Verdict {
 }
 
 /// A follower that can send but receives nothing from the leader campaigns.
-pub fn a_one_way_partition(rules: Rules) -> Verdict {
+pub(crate) fn a_one_way_partition(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, |config| {
         config.check_quorum = true;
         config.pre_vote = true;
@@ -432,7 +432,7 @@ pub fn a_one_way_partition(rules: Rules) -> Verdict {
 }
 
 /// Clients keep writing during a leadership transfer to a lagging follower.
-pub fn a_transfer_under_load(rules: Rules) -> Verdict {
+pub(crate) fn a_transfer_under_load(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, plain);
     scene.isolate(&[3]);
     scene.act(&["propose 1 a"]);
@@ -455,7 +455,7 @@ pub fn a_transfer_under_load(rules: Rules) -> Verdict {
 }
 
 /// Two of three went through elections without the third; then it comes back, and the leader dies.
-pub fn a_pre_vote_from_a_lower_term(rules: Rules) -> Verdict {
+pub(crate) fn a_pre_vote_from_a_lower_term(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, |config| config.pre_vote = true);
     scene.isolate(&[3]);
     for (from, to) in [(1, 2), (2, 1)] {
@@ -470,7 +470,7 @@ pub fn a_pre_vote_from_a_lower_term(rules: Rules) -> Verdict {
 }
 
 /// A node comes back with a higher term than the leader's, whose leases keep it from being elected.
-pub fn a_node_ahead_in_term(rules: Rules) -> Verdict {
+pub(crate) fn a_node_ahead_in_term(rules: Rules) -> Verdict {
     let mut scene = Scene::led_by_1(3, 3, rules, |config| config.check_quorum = true);
     scene.isolate(&[3]);
     scene.tick(3, 30);

@@ -4,7 +4,7 @@ use raft::{Config, NodeId, Rules};
 use sim::{Action, Cluster, Link, Settings, SimEvent};
 
 /// A cluster in the middle of a scenario.
-pub struct Scene {
+pub(crate) struct Scene {
     pub cluster: Cluster,
     /// All events so far.
     pub seen: Vec<SimEvent>,
@@ -12,7 +12,7 @@ pub struct Scene {
 
 impl Scene {
     /// A cluster of `nodes`, of which the first `voters` vote, with these rules and the configuration changes of `set`.
-    pub fn new(
+    pub(crate) fn new(
         nodes: NodeId,
         voters: NodeId,
         rules: Rules,
@@ -37,7 +37,7 @@ impl Scene {
     }
 
     /// Applies each line. A rejected line is a bug in the scenario.
-    pub fn act(&mut self, lines: &[&str]) {
+    pub(crate) fn act(&mut self, lines: &[&str]) {
         for line in lines {
             if let Err(refused) = self.try_act(line) {
                 panic!("{line}: {refused}");
@@ -46,7 +46,7 @@ impl Scene {
     }
 
     /// Applies a line that may be rejected, depending on the rules.
-    pub fn try_act(&mut self, line: &str) -> Result<(), sim::ActionError> {
+    pub(crate) fn try_act(&mut self, line: &str) -> Result<(), sim::ActionError> {
         let action: Action = line
             .parse()
             .unwrap_or_else(|error| panic!("{line}: {error}"));
@@ -56,7 +56,7 @@ impl Scene {
     }
 
     /// Runs these nodes and delivers the messages between them, until `until` holds or they are idle.
-    pub fn among_until(&mut self, ids: &[NodeId], until: impl Fn(&Cluster) -> bool) {
+    pub(crate) fn among_until(&mut self, ids: &[NodeId], until: impl Fn(&Cluster) -> bool) {
         loop {
             let mut is_done = true;
             for line in self.possible(ids) {
@@ -72,7 +72,7 @@ impl Scene {
     }
 
     /// Like [`Scene::among_until`], until they are idle.
-    pub fn among(&mut self, ids: &[NodeId]) {
+    pub(crate) fn among(&mut self, ids: &[NodeId]) {
         self.among_until(ids, |_| false);
     }
 
@@ -91,7 +91,7 @@ impl Scene {
     }
 
     /// Makes the node campaign, for up to five terms, and stops as soon as these voters have elected it.
-    pub fn try_elect(&mut self, id: NodeId, by: &[NodeId]) -> bool {
+    pub(crate) fn try_elect(&mut self, id: NodeId, by: &[NodeId]) -> bool {
         let ids: Vec<NodeId> = [id].iter().chain(by).copied().collect();
         let is_leader = |cluster: &Cluster| cluster.node(id).is_some_and(raft::Node::is_leader);
         for _ in 0..5 {
@@ -105,12 +105,12 @@ impl Scene {
     }
 
     /// Like [`Scene::try_elect`], but asserts success.
-    pub fn elect(&mut self, id: NodeId, by: &[NodeId]) {
+    pub(crate) fn elect(&mut self, id: NodeId, by: &[NodeId]) {
         assert!(self.try_elect(id, by), "{id} is not elected by {by:?}");
     }
 
     /// Drops all messages in flight.
-    pub fn lose_all(&mut self) {
+    pub(crate) fn lose_all(&mut self) {
         let links: Vec<Link> = self
             .cluster
             .network()
@@ -124,7 +124,7 @@ impl Scene {
 
     /// Partitions these nodes from all others in both directions, and drops the messages in flight across the
     /// partition.
-    pub fn isolate(&mut self, ids: &[NodeId]) {
+    pub(crate) fn isolate(&mut self, ids: &[NodeId]) {
         let all: Vec<NodeId> = self.cluster.members().keys().copied().collect();
         for &from in ids {
             for &to in all.iter().filter(|to| !ids.contains(to)) {
@@ -137,19 +137,19 @@ impl Scene {
     }
 
     /// Heals all links.
-    pub fn heal(&mut self) {
+    pub(crate) fn heal(&mut self) {
         for link in self.cluster.network().cuts().collect::<Vec<Link>>() {
             self.act(&[&format!("heal {link}")]);
         }
     }
 
     /// Ticks a node `ticks` times, and does nothing else.
-    pub fn tick(&mut self, id: NodeId, ticks: u64) {
+    pub(crate) fn tick(&mut self, id: NodeId, ticks: u64) {
         (0..ticks).for_each(|_| self.act(&[&format!("tick {id}")]));
     }
 
     /// A cluster in which 1 leads and all have applied its first entry.
-    pub fn led_by_1(
+    pub(crate) fn led_by_1(
         nodes: NodeId,
         voters: NodeId,
         rules: Rules,

@@ -4,10 +4,10 @@ use std::fmt::{self, Display};
 use std::rc::Rc;
 
 /// Numbers of every type are held in millionths.
-pub const ONE: i128 = 1_000_000;
+pub(crate) const ONE: i128 = 1_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Value {
+pub(crate) enum Value {
     Null,
     Number(i128),
     /// Text, or a date as `YYYY-MM-DD`.
@@ -15,7 +15,7 @@ pub enum Value {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Type {
+pub(crate) enum Type {
     // The numeric types are in the order in which they absorb each other.
     Int,
     Decimal(u32),
@@ -25,11 +25,11 @@ pub enum Type {
 }
 
 impl Type {
-    pub fn is_number(self) -> bool {
+    pub(crate) fn is_number(self) -> bool {
         self <= Type::Double
     }
 
-    pub fn scale(self) -> u32 {
+    pub(crate) fn scale(self) -> u32 {
         if let Type::Decimal(scale) = self {
             scale
         } else {
@@ -38,18 +38,18 @@ impl Type {
     }
 
     /// Whether values of the two types can be compared without a conversion from text.
-    pub fn is_like(self, other: Type) -> bool {
+    pub(crate) fn is_like(self, other: Type) -> bool {
         self == other || self.is_number() && other.is_number()
     }
 }
 
 impl Value {
-    pub fn int(number: i64) -> Value {
+    pub(crate) fn int(number: i64) -> Value {
         Value::Number(i128::from(number) * ONE)
     }
 
     /// The text that a server sends.
-    pub fn show(&self, ty: Type) -> String {
+    pub(crate) fn show(&self, ty: Type) -> String {
         let units = match self {
             Value::Null => return "NULL".into(),
             Value::Text(text) => return text.to_string(),
@@ -68,7 +68,7 @@ impl Value {
         format!("{sign}{}{point}{fraction}", units.abs() / ONE)
     }
 
-    pub fn literal(&self, ty: Type) -> String {
+    pub(crate) fn literal(&self, ty: Type) -> String {
         match self {
             Value::Text(text) => format!("'{}'", text.replace('\\', "\\\\").replace('\'', "''")),
             Value::Number(_) if ty == Type::Double => format!("{}e0", self.show(ty)),
@@ -78,13 +78,13 @@ impl Value {
 }
 
 #[derive(Clone)]
-pub struct Expr {
+pub(crate) struct Expr {
     pub ty: Type,
     pub node: Node,
 }
 
 #[derive(Clone)]
-pub enum Node {
+pub(crate) enum Node {
     /// A value and its spelling.
     Literal(Value, String),
     /// A column's number, which is unique in the statement, and its qualified name.
@@ -100,7 +100,7 @@ pub enum Node {
 }
 
 #[derive(Clone)]
-pub struct Query {
+pub(crate) struct Query {
     /// The parts of a UNION, or a single SELECT.
     pub selects: Vec<Select>,
     pub is_union_all: bool,
@@ -111,14 +111,14 @@ pub struct Query {
 }
 
 #[derive(Clone)]
-pub enum SortKey {
+pub(crate) enum SortKey {
     Position(usize),
     Alias(usize),
     Expr(Expr),
 }
 
 #[derive(Clone)]
-pub struct Select {
+pub(crate) struct Select {
     pub hint: String,
     pub is_distinct: bool,
     pub items: Vec<Expr>,
@@ -130,7 +130,7 @@ pub struct Select {
 }
 
 #[derive(Clone)]
-pub enum Source {
+pub(crate) enum Source {
     /// A table's number, the text that names it, and the numbers of its columns.
     Table(usize, String, Vec<usize>),
     /// A subquery, its alias, and the numbers of its columns.
@@ -139,7 +139,7 @@ pub enum Source {
 }
 
 impl Query {
-    pub fn types(&self) -> Vec<Type> {
+    pub(crate) fn types(&self) -> Vec<Type> {
         let widest = |item: usize| {
             self.selects
                 .iter()
@@ -151,7 +151,7 @@ impl Query {
     }
 }
 
-pub fn list(items: impl IntoIterator<Item = impl Display>, separator: &str) -> String {
+pub(crate) fn list(items: impl IntoIterator<Item = impl Display>, separator: &str) -> String {
     items
         .into_iter()
         .map(|item| item.to_string())

@@ -34,7 +34,7 @@ fn updates_and_deletes_agree_with_the_naive_model() {
 }
 
 /// A statement, and the queries that check what it did.
-pub struct Step {
+pub(crate) struct Step {
     pub statement: String,
     /// Its counts, or the errors that its rows cause. Which a server meets first is its own affair.
     expected: Result<Counts, Vec<u16>>,
@@ -49,7 +49,7 @@ struct Counts {
 }
 
 /// The checks read the changed table through each of its keys. `with_queries` adds random queries.
-pub fn steps(case: &Case, with_queries: bool) -> Vec<Step> {
+pub(crate) fn steps(case: &Case, with_queries: bool) -> Vec<Step> {
     let (rng, mut schema) = (&mut Rng::with_seed(!case.seed), case.schema.clone());
     let mut steps = Vec::new();
     for _ in 0..CHANGES_PER_SEED {
@@ -75,7 +75,7 @@ pub fn steps(case: &Case, with_queries: bool) -> Vec<Step> {
 }
 
 /// For each step, the number of changed rows and then the replies to its checks.
-pub fn engine_replies(case: &Case, steps: &[Step]) -> Vec<Reply> {
+pub(crate) fn engine_replies(case: &Case, steps: &[Step]) -> Vec<Reply> {
     let (mut database, mut replies) = (case.database(), Vec::new());
     for step in steps {
         replies.push(change(&mut database, step));
@@ -109,7 +109,13 @@ fn change(database: &mut Database, step: &Step) -> Reply {
 }
 
 /// Judges a server's replies, as far as its tables can be expected to equal the model's.
-pub fn judge(tally: &mut Tally, case: &Case, who: &str, steps: &[Step], replies: Vec<Reply>) {
+pub(crate) fn judge(
+    tally: &mut Tally,
+    case: &Case,
+    who: &str,
+    steps: &[Step],
+    replies: Vec<Reply>,
+) {
     let (mut replies, mut script) = (replies.into_iter(), String::new());
     for step in steps {
         let failures = tally.failures.len();

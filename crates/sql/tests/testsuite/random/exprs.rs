@@ -18,7 +18,7 @@ const COMPARISONS: [&str; 9] = [
 
 /// What an expression may refer to.
 #[derive(Clone)]
-pub struct Scope {
+pub(crate) struct Scope {
     pub columns: Vec<Expr>,
     /// The scope of an aggregate function's arguments, if such functions are allowed.
     pub aggregated: Option<Box<Scope>>,
@@ -28,7 +28,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    pub fn new(columns: Vec<Expr>, is_exact: bool) -> Scope {
+    pub(crate) fn new(columns: Vec<Expr>, is_exact: bool) -> Scope {
         Scope {
             columns,
             aggregated: None,
@@ -37,14 +37,14 @@ impl Scope {
         }
     }
 
-    pub fn without_subqueries(&self) -> Scope {
+    pub(crate) fn without_subqueries(&self) -> Scope {
         Scope {
             allows_subqueries: false,
             ..self.clone()
         }
     }
 
-    pub fn grouped_by(&self, keys: &[Expr]) -> Scope {
+    pub(crate) fn grouped_by(&self, keys: &[Expr]) -> Scope {
         let columns = keys
             .iter()
             .filter(|key| matches!(key.node, Node::Column(..)))
@@ -57,7 +57,7 @@ impl Scope {
     }
 }
 
-pub fn call(template: &'static str, ty: Type, arguments: impl Into<Vec<Expr>>) -> Expr {
+pub(crate) fn call(template: &'static str, ty: Type, arguments: impl Into<Vec<Expr>>) -> Expr {
     Expr {
         ty,
         node: Node::Call(template, arguments.into()),
@@ -74,7 +74,7 @@ fn literal(value: Value, ty: Type) -> Expr {
 
 impl Generator<'_> {
     /// The type of some column.
-    pub fn ty(&mut self, scope: &Scope) -> Type {
+    pub(crate) fn ty(&mut self, scope: &Scope) -> Type {
         pick(
             self.rng,
             &scope.aggregated.as_deref().unwrap_or(scope).columns,
@@ -83,13 +83,13 @@ impl Generator<'_> {
     }
 
     /// Mostly a plain column.
-    pub fn shallow(&mut self, ty: Type, scope: &Scope) -> Expr {
+    pub(crate) fn shallow(&mut self, ty: Type, scope: &Scope) -> Expr {
         let depth = pick(self.rng, &[0, 0, 0, 1, 1, 2]);
         self.expr(ty, scope, depth)
     }
 
     /// A key to group or sort by. A constant would be taken for a position.
-    pub fn key(&mut self, scope: &Scope) -> Expr {
+    pub(crate) fn key(&mut self, scope: &Scope) -> Expr {
         let column = pick(self.rng, &scope.columns);
         if !self.one_in(5) {
             return column;
@@ -106,7 +106,7 @@ impl Generator<'_> {
     }
 
     /// A comparison between a column of each side, as in a join.
-    pub fn link(&mut self, left: &[Expr], right: &[Expr]) -> Expr {
+    pub(crate) fn link(&mut self, left: &[Expr], right: &[Expr]) -> Expr {
         let a = pick(self.rng, left);
         let b = self
             .column(a.ty, right)
@@ -124,7 +124,7 @@ impl Generator<'_> {
     }
 
     /// A condition of WHERE, ON or HAVING.
-    pub fn filter(&mut self, scope: &Scope) -> Expr {
+    pub(crate) fn filter(&mut self, scope: &Scope) -> Expr {
         let depth = pick(self.rng, &[0, 0, 0, 1, 1, 2]);
         self.condition(scope, depth)
     }
@@ -364,7 +364,7 @@ impl Generator<'_> {
         }
     }
 
-    pub fn aggregate(&mut self, ty: Type, scope: &Scope) -> Expr {
+    pub(crate) fn aggregate(&mut self, ty: Type, scope: &Scope) -> Expr {
         let rows = scope.aggregated.as_deref().unwrap();
         let argument = self.shallow(ty, rows);
         let (name, ty, arguments) = match self.rng.u32(..if ty.is_number() { 8 } else { 2 }) {
@@ -387,7 +387,7 @@ impl Generator<'_> {
     }
 
     /// A division or an average, which shows four more digits than its dividend.
-    pub fn quotient(&mut self, scope: &Scope) -> Expr {
+    pub(crate) fn quotient(&mut self, scope: &Scope) -> Expr {
         let rows = scope.aggregated.as_deref().unwrap_or(scope);
         let [a, b] = [(); 2].map(|()| self.shallow(Type::Int, rows));
         let ty = Type::Decimal(a.ty.scale() + 4);
@@ -414,7 +414,7 @@ impl Generator<'_> {
         (!candidates.is_empty()).then(|| pick(self.rng, &candidates).clone())
     }
 
-    pub fn constant(&mut self, ty: Type) -> Expr {
+    pub(crate) fn constant(&mut self, ty: Type) -> Expr {
         let ty = if ty == Type::Decimal(0) {
             Type::Int
         } else {

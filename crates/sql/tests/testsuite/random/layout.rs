@@ -18,7 +18,7 @@ const VARIABLES: [(&str, &[&str]); 10] = [
 ];
 
 /// Statements for the engine alone, to run once the tables are filled.
-pub fn statements(rng: &mut Rng, schema: &Schema) -> Vec<String> {
+pub(crate) fn statements(rng: &mut Rng, schema: &Schema) -> Vec<String> {
     let mut statements = Vec::new();
     for table in &schema.tables {
         let indexes = table

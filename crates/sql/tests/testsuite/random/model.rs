@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const FUEL: u32 = 50_000;
 
 /// Every answer that a statement may give.
-pub struct Answers {
+pub(crate) struct Answers {
     /// All rows before LIMIT, in order, each with the number of its run of ties.
     rows: Vec<(usize, String)>,
     limit: (usize, usize),
@@ -18,7 +18,7 @@ pub struct Answers {
 
 impl Answers {
     /// `None` if the statement overflows, where an error depends on the order of evaluation, or takes too long.
-    pub fn of(query: &Query, schema: &Schema) -> Option<Answers> {
+    pub(crate) fn of(query: &Query, schema: &Schema) -> Option<Answers> {
         let model = Model {
             schema,
             fuel: Cell::new(FUEL),
@@ -47,12 +47,12 @@ impl Answers {
     }
 
     /// One of the answers.
-    pub fn example(&self) -> Vec<&str> {
+    pub(crate) fn example(&self) -> Vec<&str> {
         self.window().map(|(_, row)| row.as_str()).collect()
     }
 
     /// Whether each row is a different one of those that tie for its position.
-    pub fn allow(&self, got: &[String]) -> bool {
+    pub(crate) fn allow(&self, got: &[String]) -> bool {
         let mut unused = BTreeMap::<(usize, &str), u32>::new();
         for (run, row) in &self.rows {
             *unused.entry((*run, row)).or_default() += 1;
@@ -68,13 +68,13 @@ impl Answers {
 }
 
 /// The rows of a query whose order leaves no choice. `None` as for [`Answers::of`].
-pub fn rows(query: &Query, schema: &Schema) -> Option<Vec<Vec<Value>>> {
+pub(crate) fn rows(query: &Query, schema: &Schema) -> Option<Vec<Vec<Value>>> {
     let fuel = Cell::new(FUEL);
     Model { schema, fuel }.query(query, &Row::new())
 }
 
 /// A row as it is compared. Which of `'a'` and `'a '` stands for their group is up to the server.
-pub fn line(cells: impl Iterator<Item = String>) -> String {
+pub(crate) fn line(cells: impl Iterator<Item = String>) -> String {
     super::ast::list(
         cells.map(|cell| cell.trim_end_matches(' ').to_string()),
         "|",
@@ -422,7 +422,7 @@ fn is_like(text: &str, pattern: &str) -> bool {
 }
 
 /// What a value is compared, grouped and sorted by: trailing spaces do not count.
-pub fn key(value: &Value) -> Value {
+pub(crate) fn key(value: &Value) -> Value {
     match value {
         Value::Text(text) if text.ends_with(' ') => Value::Text(text.trim_end_matches(' ').into()),
         _ => value.clone(),

@@ -5,7 +5,7 @@ use super::exprs::{Scope, call};
 use super::schema::{Schema, one_in, pick};
 use fastrand::Rng;
 
-pub struct Generator<'a> {
+pub(crate) struct Generator<'a> {
     pub rng: &'a mut Rng,
     pub schema: &'a Schema,
     /// How many columns and aliases have been numbered.
@@ -18,7 +18,7 @@ pub struct Generator<'a> {
 
 /// What a SELECT must return.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Shape<'a> {
+pub(crate) enum Shape<'a> {
     /// The statement's answer. Only here may a quotient appear, since it has hidden digits inside a statement.
     Answer,
     Any,
@@ -28,12 +28,12 @@ pub enum Shape<'a> {
     Scalar(Type),
 }
 
-pub fn random(rng: &mut Rng, schema: &Schema) -> Query {
+pub(crate) fn random(rng: &mut Rng, schema: &Schema) -> Query {
     Generator::new(rng, schema, false).query(Shape::Answer)
 }
 
 impl<'a> Generator<'a> {
-    pub fn new(rng: &'a mut Rng, schema: &'a Schema, is_strict: bool) -> Generator<'a> {
+    pub(crate) fn new(rng: &'a mut Rng, schema: &'a Schema, is_strict: bool) -> Generator<'a> {
         Generator {
             subqueries: pick(rng, &[0, 0, 1, 1, 2, 3]),
             rng,
@@ -43,7 +43,7 @@ impl<'a> Generator<'a> {
         }
     }
 
-    pub fn one_in(&mut self, n: u32) -> bool {
+    pub(crate) fn one_in(&mut self, n: u32) -> bool {
         one_in(self.rng, n)
     }
 
@@ -93,7 +93,7 @@ impl<'a> Generator<'a> {
     }
 
     /// A subquery in an expression, which may refer to the columns of `outer`.
-    pub fn subquery(&mut self, shape: Shape, outer: &Scope) -> Box<Query> {
+    pub(crate) fn subquery(&mut self, shape: Shape, outer: &Scope) -> Box<Query> {
         self.subqueries -= 1;
         let is_correlated =
             outer.aggregated.is_none() && !self.one_in(if shape == Shape::Any { 8 } else { 2 });
@@ -257,7 +257,7 @@ impl<'a> Generator<'a> {
     }
 
     /// A table under its own `name`, or else with a new alias and perhaps an index hint.
-    pub fn stored_table(&mut self, number: usize, name: Option<&str>) -> (Source, Scope) {
+    pub(crate) fn stored_table(&mut self, number: usize, name: Option<&str>) -> (Source, Scope) {
         let table = &self.schema.tables[number];
         let alias = name.map_or_else(|| format!("r{}", self.number()), str::to_string);
         let mut text = name.map_or_else(|| format!("{} {alias}", table.name), str::to_string);

@@ -6,7 +6,7 @@ use fastrand::Rng;
 use std::collections::BTreeSet;
 
 #[derive(Clone)]
-pub struct Schema {
+pub(crate) struct Schema {
     pub tables: Vec<Table>,
     /// Whether integers include the ends of BIGINT. Such a schema has no doubles, which could not hold them.
     pub has_extremes: bool,
@@ -15,7 +15,7 @@ pub struct Schema {
 }
 
 #[derive(Clone)]
-pub struct Table {
+pub(crate) struct Table {
     pub name: String,
     pub columns: Vec<Column>,
     pub primary_key: Vec<usize>,
@@ -24,29 +24,29 @@ pub struct Table {
 }
 
 #[derive(Clone)]
-pub struct Column {
+pub(crate) struct Column {
     pub name: char,
     pub ty: Type,
     pub is_nullable: bool,
 }
 
 #[derive(Clone)]
-pub struct Index {
+pub(crate) struct Index {
     pub name: String,
     pub columns: Vec<usize>,
     is_unique: bool,
 }
 
-pub fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
+pub(crate) fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
     items[rng.usize(..items.len())].clone()
 }
 
-pub fn one_in(rng: &mut Rng, n: u32) -> bool {
+pub(crate) fn one_in(rng: &mut Rng, n: u32) -> bool {
     rng.u32(..n) == 0
 }
 
 impl Schema {
-    pub fn random(rng: &mut Rng) -> Schema {
+    pub(crate) fn random(rng: &mut Rng) -> Schema {
         let mut schema = Schema {
             tables: Vec::new(),
             has_extremes: one_in(rng, 6),
@@ -162,7 +162,7 @@ impl Schema {
     }
 
     /// A value other than NULL. Fractions are quarters, which doubles hold exactly.
-    pub fn value(&self, rng: &mut Rng, ty: Type) -> Value {
+    pub(crate) fn value(&self, rng: &mut Rng, ty: Type) -> Value {
         const EXTREMES: [i64; 5] = [
             i64::MIN,
             i64::MIN + 1,
@@ -197,7 +197,7 @@ impl Schema {
     }
 
     /// The statements that create and fill the tables. Some indexes are created after some of the rows.
-    pub fn statements(&self, rng: &mut Rng) -> Vec<String> {
+    pub(crate) fn statements(&self, rng: &mut Rng) -> Vec<String> {
         let mut statements = Vec::new();
         for table in &self.tables {
             let name = &table.name;
@@ -238,7 +238,7 @@ impl Schema {
     }
 
     /// The statements for the same rows in plain tables.
-    pub fn statements_without_keys(&self) -> Vec<String> {
+    pub(crate) fn statements_without_keys(&self) -> Vec<String> {
         let mut statements = Vec::new();
         for table in &self.tables {
             let columns = list(table.columns.iter().map(Column::definition), ", ");
@@ -251,7 +251,7 @@ impl Schema {
 
 impl Table {
     /// The columns of each unique key.
-    pub fn keys(&self) -> impl Iterator<Item = &Vec<usize>> {
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &Vec<usize>> {
         let unique = self.indexes.iter().filter(|index| index.is_unique);
         let keys = unique
             .map(|index| &index.columns)

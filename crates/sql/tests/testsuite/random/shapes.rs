@@ -6,7 +6,7 @@ use super::queries::Generator;
 use super::schema::pick;
 
 impl Generator<'_> {
-    pub fn rewritable(&mut self) -> Query {
+    pub(crate) fn rewritable(&mut self) -> Query {
         let number = self.rng.usize(..self.schema.tables.len());
         let (mut from, scope) = self.stored_table(number, None);
         let indexes = &self.schema.tables[number].indexes;
@@ -41,7 +41,7 @@ impl Generator<'_> {
     }
 
     /// A condition on the table with this number, whose columns `scope` has.
-    pub fn rewritable_condition(&mut self, number: usize, scope: &Scope) -> Expr {
+    pub(crate) fn rewritable_condition(&mut self, number: usize, scope: &Scope) -> Expr {
         let key = self.stored_key(number, scope);
         let comparison = pick(
             self.rng,
@@ -183,7 +183,7 @@ fn aggregate(name: &'static str, ty: Type, argument: &Expr) -> Expr {
     Expr { ty, node }
 }
 
-pub fn plain(items: Vec<Expr>, from: Source, filter: Option<Expr>) -> Select {
+pub(crate) fn plain(items: Vec<Expr>, from: Source, filter: Option<Expr>) -> Select {
     Select {
         hint: String::new(),
         is_distinct: false,
@@ -195,7 +195,7 @@ pub fn plain(items: Vec<Expr>, from: Source, filter: Option<Expr>) -> Select {
     }
 }
 
-pub fn single(select: Select) -> Query {
+pub(crate) fn single(select: Select) -> Query {
     Query {
         selects: vec![select],
         is_union_all: false,

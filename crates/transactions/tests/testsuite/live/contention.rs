@@ -6,7 +6,7 @@ use transactions::{Flavor, Level};
 use crate::script::{SESSIONS, Script};
 
 /// Advisory locks at both levels, among row locks.
-pub fn advisory(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn advisory(flavor: Flavor, seed: u64) -> Script {
     script(flavor, seed, |rng| {
         transaction(
             rng,
@@ -27,7 +27,7 @@ pub fn advisory(flavor: Flavor, seed: u64) -> Script {
 }
 
 /// The four modes of row locks, and writes that keep or change a key.
-pub fn row_modes(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn row_modes(flavor: Flavor, seed: u64) -> Script {
     script(flavor, seed, |rng| {
         transaction(
             rng,
@@ -53,7 +53,7 @@ pub fn row_modes(flavor: Flavor, seed: u64) -> Script {
 
 /// A reader that waits for a safe snapshot, among serializable writers. It is its session's only transaction, because
 /// `pg_safe_snapshot_blocking_pids` can miss the wait of a later one.
-pub fn deferrable(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn deferrable(flavor: Flavor, seed: u64) -> Script {
     let mut script = script(flavor, seed, |rng| {
         transaction(
             rng,
@@ -72,7 +72,7 @@ pub fn deferrable(flavor: Flavor, seed: u64) -> Script {
 }
 
 /// LOCK TABLES among transactions. Each session has its own rows, since a cycle with a row lock only times out.
-pub fn lock_tables(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn lock_tables(flavor: Flavor, seed: u64) -> Script {
     let mut script = script(flavor, seed, |rng| {
         let mut all = transaction(
             rng,
@@ -119,7 +119,7 @@ pub fn lock_tables(flavor: Flavor, seed: u64) -> Script {
 }
 
 /// REPLACE of present and missing rows, by a clustered or a secondary key.
-pub fn replace(flavor: Flavor, seed: u64) -> Script {
+pub(crate) fn replace(flavor: Flavor, seed: u64) -> Script {
     let mut script = script(flavor, seed, |rng| {
         transaction(
             rng,

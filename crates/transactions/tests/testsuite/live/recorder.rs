@@ -12,7 +12,7 @@ use crate::script::{self, SESSIONS, Script};
 /// In place of a statement, this ends the session.
 const DISCONNECT: &str = "disconnect";
 
-pub struct Recorder {
+pub(crate) struct Recorder {
     sessions: Vec<Connection>,
     /// PostgreSQL's process for each session.
     processes: Vec<String>,
@@ -21,13 +21,13 @@ pub struct Recorder {
 }
 
 #[derive(Debug, PartialEq)]
-pub struct Recording {
+pub(crate) struct Recording {
     pub steps: Vec<Step>,
     pub tables: BTreeMap<String, Json>,
 }
 
 #[derive(Debug, PartialEq)]
-pub struct Step {
+pub(crate) struct Step {
     pub session: usize,
     pub sql: String,
     /// The results that arrived, by the step that they answer.
@@ -40,7 +40,7 @@ pub struct Step {
 }
 
 impl Recorder {
-    pub fn start(flavor: Flavor) -> Recorder {
+    pub(crate) fn start(flavor: Flavor) -> Recorder {
         let server = Server::start(flavor);
         let (mut sessions, monitor): (Vec<_>, _) = (
             (0..SESSIONS).map(|_| server.connect()).collect(),
@@ -62,7 +62,7 @@ impl Recorder {
         }
     }
 
-    pub fn record(&mut self, script: &Script, explains: bool) -> Recording {
+    pub(crate) fn record(&mut self, script: &Script, explains: bool) -> Recording {
         let tables: Vec<_> = script
             .database()
             .tables()
@@ -275,7 +275,7 @@ impl Recorder {
 
 impl Recording {
     /// A line of `tests/conformance/transactions`.
-    pub fn json(&self, script: &Script, name: &str, about: &str) -> Json {
+    pub(crate) fn json(&self, script: &Script, name: &str, about: &str) -> Json {
         let letter = |session: usize| char::from(b'A' + session as u8).to_string();
         let step = |(at, step): (usize, &Step)| {
             let until = self
@@ -326,7 +326,7 @@ impl Recording {
 }
 
 /// The script of a recorded case.
-pub fn script_of(flavor: Flavor, case: &Json) -> Script {
+pub(crate) fn script_of(flavor: Flavor, case: &Json) -> Script {
     let text = |json: &Json| json.as_str().expect("the field is a string").to_owned();
     let list = |field: &str| case[field].as_array().expect("the field is a list").iter();
     Script {

@@ -21,7 +21,7 @@ const MARIADB: &str = "--bind-address=127.0.0.1 --skip-grant-tables --skip-name-
     --innodb-file-per-table=0 --innodb-stats-persistent=0 --innodb-log-file-size=16M --debug-no-sync \
     --character-set-server=utf8mb4";
 
-pub struct Server {
+pub(crate) struct Server {
     pub flavor: Flavor,
     port: u16,
     folder: PathBuf,
@@ -29,7 +29,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn start(flavor: Flavor) -> Server {
+    pub(crate) fn start(flavor: Flavor) -> Server {
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
             .and_then(|it| it.local_addr())
             .unwrap()
@@ -102,7 +102,7 @@ impl Server {
         server
     }
 
-    pub fn connect(&self) -> Connection {
+    pub(crate) fn connect(&self) -> Connection {
         let mut connection = Connection::open(self.flavor, self.port).expect("the server runs");
         if self.flavor == Flavor::InnoDb {
             connection.run("CREATE DATABASE IF NOT EXISTS test");
@@ -130,6 +130,6 @@ impl Drop for Server {
 }
 
 #[expect(clippy::disallowed_methods, reason = "waits for a real server")]
-pub fn pause(microseconds: u64) {
+pub(crate) fn pause(microseconds: u64) {
     std::thread::sleep(Duration::from_micros(microseconds));
 }

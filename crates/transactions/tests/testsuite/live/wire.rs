@@ -10,13 +10,13 @@ use transactions::Flavor;
 
 use crate::outcome::{Failure, Outcome};
 
-pub struct Connection {
+pub(crate) struct Connection {
     flavor: Flavor,
     stream: TcpStream,
 }
 
 impl Connection {
-    pub fn open(flavor: Flavor, port: u16) -> io::Result<Connection> {
+    pub(crate) fn open(flavor: Flavor, port: u16) -> io::Result<Connection> {
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
         stream.set_nodelay(true)?;
         stream.set_read_timeout(Some(Duration::from_secs(60)))?;
@@ -40,14 +40,14 @@ impl Connection {
     }
 
     /// Runs a statement that must succeed.
-    pub fn run(&mut self, sql: &str) -> Outcome {
+    pub(crate) fn run(&mut self, sql: &str) -> Outcome {
         let outcome = self.ask(sql);
         assert_eq!(outcome.error, None, "{sql}");
         outcome
     }
 
     /// The last cell of a query's first row.
-    pub fn value(&mut self, sql: &str) -> String {
+    pub(crate) fn value(&mut self, sql: &str) -> String {
         self.run(sql)
             .rows
             .remove(0)
@@ -56,12 +56,12 @@ impl Connection {
             .unwrap_or_default()
     }
 
-    pub fn ask(&mut self, sql: &str) -> Outcome {
+    pub(crate) fn ask(&mut self, sql: &str) -> Outcome {
         self.send(sql);
         self.receive()
     }
 
-    pub fn send(&mut self, sql: &str) {
+    pub(crate) fn send(&mut self, sql: &str) {
         let sent = match self.flavor {
             Flavor::Postgres => self.stream.write_all(
                 &[
@@ -77,14 +77,14 @@ impl Connection {
         sent.expect("the server takes a statement");
     }
 
-    pub fn has_answer(&self) -> bool {
+    pub(crate) fn has_answer(&self) -> bool {
         self.stream.set_nonblocking(true).unwrap();
         let has_bytes = self.stream.peek(&mut [0]).is_ok();
         self.stream.set_nonblocking(false).unwrap();
         has_bytes
     }
 
-    pub fn receive(&mut self) -> Outcome {
+    pub(crate) fn receive(&mut self) -> Outcome {
         let mut outcome = self.read().expect("the server answers");
         if let Some(error) = outcome
             .error
