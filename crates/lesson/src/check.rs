@@ -151,6 +151,7 @@ fn check_any(
         judge,
         nearest_metrics: nearest,
         worlds: vec![world_type.new_world(lesson.seed)],
+        starts: Vec::new(),
         diagnostics,
         needs_recording: false,
     };
@@ -181,6 +182,8 @@ struct Checker<'a> {
     nearest_metrics: &'a dyn Fn(&str) -> Vec<String>,
     /// The world before the first cell, and after each.
     worlds: Vec<AnyWorld>,
+    /// The initial world of the current challenge on each seed, which all of its answers share.
+    starts: Vec<AnyWorld>,
     diagnostics: Diagnostics,
     needs_recording: bool,
 }

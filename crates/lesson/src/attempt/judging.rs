@@ -237,6 +237,31 @@ impl AnyJudging {
         }
     }
 
+    /// Like [`Self::finish`], for one of several answers to a challenge. `starts` remembers the challenge's initial world on
+    /// each seed, so that the lesson's cells are played only for the first answer.
+    pub(crate) fn finish_from(&mut self, starts: &mut Vec<AnyWorld>) -> Verdict {
+        let is_start = |item: &Item| matches!(item, Item::Start);
+        let start = self
+            .agenda
+            .iter()
+            .position(is_start)
+            .expect("an attempt has a start");
+        loop {
+            let seed = self.tried.len();
+            match starts.get(seed) {
+                Some(world) if self.trial.next < start => {
+                    self.trial.world = world.clone();
+                    self.trial.next = start;
+                }
+                None if self.trial.next == start => starts.push(self.trial.world.clone()),
+                _ => {}
+            }
+            if !self.advance() {
+                return self.finish().0;
+            }
+        }
+    }
+
     pub fn finish(&mut self) -> (Verdict, Evidence) {
         while self.advance() {}
         let challenge = &self.challenge;

@@ -7,6 +7,7 @@ use crate::{Block, Challenge, ChallengeKind, Expectation, Test, Value, Verbs};
 
 impl Checker<'_> {
     pub(super) fn challenge(&mut self, challenge: &Challenge) {
+        self.starts.clear();
         let mut is_measurable = true;
         for condition in &challenge.conditions {
             match &condition.test {
@@ -92,18 +93,12 @@ impl Checker<'_> {
 
     /// The world must have the metric, in the unit that the lesson names. Returns false if it reports an error.
     fn metric(&mut self, challenge: &Challenge, goal: &Expectation) -> bool {
-        let cells = challenge.cells_before(self.lesson);
-        let Ok(world) = self
-            .world_type
-            .world_after(self.lesson, self.lesson.seed, cells)
-        else {
-            return true;
-        };
+        let world = &*self.worlds[challenge.cells_before(self.lesson)];
         let metric = &goal.metric;
         let measured = self
             .world_type
             .empty_judged_log()
-            .measure(metric, &*world, &*world);
+            .measure(metric, world, world);
         let message = match (measured.map(|measured| measured.value), &goal.number) {
             (None, _) => self.unknown_metric(metric),
             (Some(Value::Number(_, unit)), Some((_, named)))
@@ -168,7 +163,7 @@ impl Checker<'_> {
 
     fn attempt(&mut self, challenge: &Challenge, commands: &[AnyCommand]) -> Option<Verdict> {
         match AnyJudging::new(self.world_type, challenge, self.lesson, commands) {
-            Ok(mut judging) => Some(judging.finish().0),
+            Ok(mut judging) => Some(judging.finish_from(&mut self.starts)),
             Err(error) => {
                 self.diagnostics.add(
                     challenge.line,
