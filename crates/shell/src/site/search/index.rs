@@ -171,6 +171,13 @@ fn rank(entry: &Entry, question: &str, words: &[QueryWord<'_>], lang: Lang) -> O
     );
     let is_lesson = entry.kind == EntryKind::Lesson;
     let names = [&name].into_iter().chain(&entry.also);
+    // Normalising is the slow part, and a name can equal or begin with the query only if it has the query's first letter.
+    let initial = question.chars().next()?;
+    let is_separator = |letter: char| letter.is_whitespace() || HYPHENS.contains(&letter);
+    let first_letter = |name: &str| name.chars().find(|&letter| !is_separator(letter));
+    let names = names.filter(|name| {
+        first_letter(name).is_some_and(|letter| letter.eq_ignore_ascii_case(&initial))
+    });
     let names: Vec<String> = names.map(|name| normalised(name)).collect();
     let singular = question.strip_suffix('s').filter(|it| it.len() > 2);
     if names
@@ -199,10 +206,12 @@ fn rank(entry: &Entry, question: &str, words: &[QueryWord<'_>], lang: Lang) -> O
     Some(NAME_RANKS + class * (MENTIONS_MAX + 1) + MENTIONS_MAX.saturating_sub(mentions + bonus))
 }
 
+const HYPHENS: [char; 2] = ['-', '–'];
+
 /// Normalises text: lower case, hyphens as spaces, and no spaces between Chinese and other characters.
 fn normalised(text: &str) -> String {
     let mut squeezed = String::new();
-    let words = text.split(|c: char| c.is_whitespace() || ['-', '–'].contains(&c));
+    let words = text.split(|c: char| c.is_whitespace() || HYPHENS.contains(&c));
     for word in words.filter(|word| !word.is_empty()) {
         let is_latin = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii());
         if is_latin(squeezed.chars().next_back()) && is_latin(word.chars().next()) {
