@@ -1,4 +1,4 @@
-//! Tests of the lessons' recorded output and prose. `cargo xtask lessons check` verifies their steps, predictions and
+//! Tests of the lessons' recorded output and prose. Each subject's tests verify their steps, predictions and
 //! challenges.
 
 use labs::worlds;

@@ -16,9 +16,10 @@ mod targets;
 mod worlds;
 
 use lesson::prose::plain_all;
-use lesson::{Book, LABORATORY_IDS, SummaryEntry};
+use lesson::{LABORATORY_IDS, SummaryEntry};
 use pages::pages;
-use web::prerender;
+
+use crate::book::BOOK;
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -359,18 +360,10 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
     }
 }
 
-fn book() -> Book {
-    let files = prerender::markdown(&root().join("lessons")).expect("the lessons can be read");
-    Book::read(&files).unwrap_or_else(|diagnostics| {
-        let lines: Vec<String> = diagnostics.iter().map(ToString::to_string).collect();
-        panic!("lessons/ has mistakes:\n{}", lines.join("\n"))
-    })
-}
-
 /// Loading the book reports unlisted lessons, missing files, mismatched ids and broken links.
 #[test]
 fn the_book_has_no_mistakes_and_all_its_lessons_are_listed() {
-    let book = book();
+    let book = &*BOOK;
     let listed = book.summary.lessons().count();
     assert!(listed >= 27, "the curriculum has only {listed} lessons");
     let written = book
@@ -387,7 +380,7 @@ fn names_in_the_curriculum_and_the_glossary_are_in_their_languages() {
         text.chars()
             .any(|letter| ('\u{4e00}'..='\u{9fff}').contains(&letter))
     };
-    let book = book();
+    let book = &*BOOK;
     for part in &book.summary.parts {
         for [en, zh] in [&part.title, &part.about] {
             assert!(!chinese(en) && chinese(zh), "{en} / {zh}");
@@ -522,9 +515,9 @@ fn no_picture_helper_or_golden_file_is_dead() {
     ));
     // A stage's golden folder must belong to a lesson, which may be a superseded one, or to a world's panels. The stage's
     // own test finds the stale files in these folders.
-    let book = book();
+    let book = &*BOOK;
     let current = book.lessons.len();
-    let lessons = [book.lessons, book.retired].concat();
+    let lessons = [&book.lessons[..], &book.retired].concat();
     let mut golden = files("subjects", "");
     golden.retain(|file| shown(file).replace('\\', "/").contains("/stage/golden/"));
     assert!(

@@ -3,7 +3,8 @@
 use lesson::{Lang, Staging};
 use web::stages::{Stage, Visitor, with_stage};
 
-use super::{book, read, root};
+use super::{read, root};
+use crate::book::BOOK;
 
 const HEAD: &str = "\
 # Panels
@@ -29,7 +30,7 @@ impl Visitor for Panels {
 
 #[test]
 fn the_manual_lists_every_panel_and_a_lesson_shows_each() {
-    let lessons = book().lessons.into_iter().map(|[lesson, _]| {
+    let lessons = BOOK.lessons.iter().map(|[lesson, _]| {
         let staging = Staging::parse(&read(format!("lessons/{}", lesson.file)));
         (lesson, staging)
     });

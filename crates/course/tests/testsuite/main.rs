@@ -1,4 +1,5 @@
 //! The integration tests of `course`, in one binary so that they are linked once.
 
 mod grade;
+mod lessons;
 mod site;

@@ -17,7 +17,7 @@ const LIBRARY_SEEDS: u64 = 50;
 /// this covers all lessons.
 const INTEGRATION_SEEDS: u64 = 1_000;
 
-/// The tests that are quick enough for more seeds: package, filter, seeds.
+/// The tests that are given their own number of seeds: package, filter, seeds.
 const LONGER: &[(&str, &str, u64)] = &[
     ("config", "client::", 2_000),
     ("etcd-world", "tests::guides::", 5_000),
@@ -26,6 +26,7 @@ const LONGER: &[(&str, &str, u64)] = &[
     ("nsq", "crashes::", 5_000),
     ("operations-world", "tests::operator::", 1_500),
     ("pipeline", "properties::", 5_000),
+    ("raft-lab", "runs::", 50),
     ("redis-world", "tests::fencing::", 5_000),
     ("redis-world", "tests::redis::", 400),
     ("server", "data_dirs::", 3_000),
@@ -71,16 +72,17 @@ fn runs() -> Result<Vec<(String, u64)>> {
         let name = &package.name;
         let mut targets = Vec::new();
         // The properties of worlds and stages take their seeds inside the test kit.
-        if package.folder.starts_with(root().join("subjects"))
-            || uses_seeds(&package.folder.join("src"))?
-        {
+        let is_subject = package.folder.starts_with(root().join("subjects"));
+        if is_subject {
+            targets.push(("--tests", LIBRARY_SEEDS));
+        } else if uses_seeds(&package.folder.join("src"))? {
             targets.push(("--lib", LIBRARY_SEEDS));
         }
         let tests = match name.as_str() {
             "tests" => package.folder.clone(),
             _ => package.folder.join("tests"),
         };
-        if uses_seeds(&tests)? {
+        if !is_subject && uses_seeds(&tests)? {
             targets.push(("--test *", INTEGRATION_SEEDS));
         }
         let longer = LONGER.iter().filter(|(package, ..)| package == name);
@@ -94,7 +96,11 @@ fn runs() -> Result<Vec<(String, u64)>> {
             skips += &format!(" --skip {filter}");
         }
         for (target, seeds) in targets {
-            let features = if name == "web" { "" } else { " --all-features" };
+            let features = if ["shell", "web"].contains(&name.as_str()) {
+                ""
+            } else {
+                " --all-features"
+            };
             runs.push((format!("-p {name}{features} {target} --{skips}"), seeds));
         }
     }
