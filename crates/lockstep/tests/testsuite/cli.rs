@@ -1,5 +1,6 @@
 //! The subcommands that need no assets, as a user runs them. tests/package has the others.
 
+mod compat;
 mod raft;
 
 use serde_json::json;
