@@ -8,6 +8,7 @@ import lighthouse from 'lighthouse';
 import { launch, SHORT_VISITS } from '../e2e/browser.mjs';
 import { host, serviceWorkerFor } from '../e2e/host.mjs';
 import { serve, useRealisticSettings } from '../e2e/site.mjs';
+import { WITHOUT_PERFORMANCE } from './gatherers.mjs';
 
 const PAGES = ['zh/', 'lab/shuffle/', 'glossary/', 'lessons/new-leader/'];
 // More pages of the same kinds, which differ in their weight.
@@ -49,7 +50,7 @@ function failed({ audits, categories }, category) {
 for (const path of [...PAGES, ...(TIMED ? TIMED_PAGES : [])]) {
   test(`${path || 'home'} scores 100`, { timeout: 180_000 }, async (t) => {
     const options = { port, logLevel: 'error', output: 'json', disableFullPageScreenshot: true, onlyCategories: TIMED ? ['performance', ...ASSERTED] : ASSERTED };
-    const { lhr } = await lighthouse(new URL(path, server.url).href, options);
+    const { lhr } = await lighthouse(new URL(path, server.url).href, options, TIMED ? undefined : WITHOUT_PERFORMANCE);
     assert.equal(lhr.runtimeError, undefined, lhr.runtimeError?.message);
     if (TIMED) {
       const times = TIMES.map((id) => `${lhr.audits[id].title.toLowerCase()} ${lhr.audits[id].displayValue}`);
