@@ -1,5 +1,5 @@
 // The checks that apply to every page: no console errors, axe, no horizontal scrolling, printing, and reading without JavaScript.
-// A lesson is also walked through, in the same visit.
+// A lesson is also walked through, and its panels are measured, in the same visit.
 //
 // By default a page is checked in one combination of language, theme and width. The first lesson of each sampled world, and the pages
 // that belong to no world, are checked in all of them. The suite `matrix` checks every page in all of them.
@@ -7,11 +7,12 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { COMBINATIONS, combinationOf, translated } from './combinations.mjs';
+import { assertPanelsFit, assertShowsPanel } from './panels.mjs';
 import {
-  assertAccessible, assertFits, COLOUR_RULES, current, drawn, LANGUAGES, LAYOUT_RULES, lessons, pages, visit,
+  assertAccessible, assertFits, COLOUR_RULES, current, drawn, LANGUAGES, LAYOUT_RULES, lessons, pages, resize, visit, WIDTHS,
 } from './site.mjs';
-import { walkThrough } from './walkthrough.mjs';
-import { isSampledLesson, isUnderTest, worldOf } from './worlds.mjs';
+import { solveChallenges, stepThrough } from './walkthrough.mjs';
+import { ALL_WORLDS, isSampledLesson, isUnderTest, worldOf } from './worlds.mjs';
 
 // A4 within a browser's default margins, in px.
 const PAPER = { width: 718, height: 1047 };
@@ -19,11 +20,14 @@ const DESKTOP = { width: 1280, height: 900 };
 
 const LESSONS = lessons();
 const CURRENT = current();
-const PAGES = pages().filter((path) => !path.startsWith('zh/') && isUnderTest(path));
+// The pages of a world are visited in a row, while the browser still has its compiled program.
+const PAGES = pages().filter((path) => !path.startsWith('zh/') && isUnderTest(path))
+  .map((path) => ({ path, world: ALL_WORLDS.indexOf(worldOf(path)) })).sort((a, b) => a.world - b.world);
 
-// Declares the default tests of every second page, starting at index `half`. Each half is a test file, so two cores share the work.
+// Declares the default tests of every second world, and of every second page without one, starting at index `half`. Each half is a
+// test file, so two cores share the work.
 export function testHalfOfPages(half) {
-  for (const path of PAGES.filter((_, index) => index % 2 === half)) {
+  for (const { path } of PAGES.filter(({ world }, index) => (world < 0 ? index : world) % 2 === half)) {
     const own = combinationOf(path);
     if (!CURRENT.includes(path)) {
       testRetiredLesson(path, own.language);
@@ -37,20 +41,23 @@ export function testHalfOfPages(half) {
 
 // Declares the tests of every current page of a language, in every theme and width.
 export function testMatrix(language) {
-  for (const path of PAGES.filter((path) => CURRENT.includes(path))) {
+  for (const { path } of PAGES.filter(({ path }) => CURRENT.includes(path))) {
     testPage(path, allIn(language, combinationOf(path)), { walk: true, exhaustive: true });
   }
 }
 
 // The combinations of a language, ordered by width, since resizing costs more than a change of theme. The page's own width comes
-// first, so its contrast is checked at that width.
+// first, and each of the others starts in the theme that the one before ended in.
 function allIn(language, own) {
-  const all = COMBINATIONS.filter((combination) => combination.language === language).sort((a, b) => a.width - b.width);
-  return [...all.filter(({ width }) => width === own.width), ...all.filter(({ width }) => width !== own.width)];
+  const widths = [own.width, ...WIDTHS.filter((width) => width !== own.width)];
+  return widths.flatMap((width, index) => {
+    const themes = COMBINATIONS.filter((combination) => combination.language === language && combination.width === width);
+    return index % 2 ? themes.reverse() : themes;
+  });
 }
 
-// `combinations` have the same language. All of axe's rules run in the first. In the others, the colour rules run once per theme
-// and the layout rules once per width, or both in every combination if `exhaustive` is set.
+// `combinations` have the same language. All of axe's rules run in the first. In the others, the layout rules run once per width and
+// the colour rules once per theme, or both in every combination if `exhaustive` is set.
 function testPage(englishPath, combinations, { walk, exhaustive = false }) {
   const [first, ...others] = combinations;
   const path = translated(englishPath, first.language);
@@ -58,7 +65,7 @@ function testPage(englishPath, combinations, { walk, exhaustive = false }) {
   const where = others.length > 0 ? 'every theme and width' : label(first);
   const walks = walk && LESSONS.includes(englishPath);
 
-  test(`${name} (${where}) is accessible, fits and prints${walks ? ', and can be completed' : ''}`, () =>
+  test(`${name} (${where}) is accessible, fits and prints${walks ? ', has panels that fit, and can be completed' : ''}`, () =>
     visit(path, { theme: first.theme, width: first.width, patience: 240_000 }, async (page) => {
       assert.equal(await page.evaluate(() => document.querySelectorAll('h1').length), 1, 'number of h1');
       await assertFits(page, label(first));
@@ -70,18 +77,23 @@ function testPage(englishPath, combinations, { walk, exhaustive = false }) {
         await assertFits(page, label(other));
         // The layout rules run again if the theme moves or resizes anything.
         const layout = await layoutOf(page);
-        const rules = [
-          ...(exhaustive || !themes.has(other.theme) ? COLOUR_RULES : []),
-          ...(exhaustive || layouts.get(other.width) !== layout ? LAYOUT_RULES : []),
-        ];
-        if (rules.length > 0) await assertAccessible(page, label(other), rules);
+        if (!exhaustive && layouts.get(other.width) === layout) continue;
+        // The colour rules join a run of the layout rules, since most of a run is spent on indexing the page.
+        const rules = [...LAYOUT_RULES, ...(exhaustive || !themes.has(other.theme) ? COLOUR_RULES : [])];
+        await assertAccessible(page, label(other), rules);
         themes.add(other.theme);
         layouts.set(other.width, layout);
       }
+      assert.deepEqual(themes, new Set(combinations.map(({ theme }) => theme)), 'themes whose colours were checked');
       await assertPrints(page);
       if (walks) {
         await show(page, { media: null, colorScheme: first.theme }, DESKTOP);
-        await walkThrough(page);
+        await assertShowsPanel(page);
+        await stepThrough(page);
+        await assertPanelsFit(page);
+        await resize(page, DESKTOP);
+        await drawn(page);
+        await solveChallenges(page);
       }
     }));
 
@@ -109,7 +121,7 @@ const label = ({ theme, width }) => `${theme}, ${width} px`;
 
 async function show(page, media, size) {
   await page.emulateMedia(media);
-  await page.setViewportSize(size);
+  await resize(page, size);
   await drawn(page);
 }
 

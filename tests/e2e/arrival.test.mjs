@@ -19,7 +19,7 @@ const SLOW = ['home', 'lesson', 'laboratory'];
 const arrivals = [...Object.keys(PAGES).map((name) => [name, false]), ...SLOW.map((name) => [name, true])];
 for (const [name, isSlow] of arrivals) {
   test(`${name}${isSlow ? ', on a slow phone' : ''}: the layout does not shift while it loads`, () =>
-    visit(PAGES[name], { ...(isSlow && PHONE), init: watch }, async (page) => {
+    visit(PAGES[name], { ...(isSlow && PHONE), init: watch, fresh: true, painted: true }, async (page) => {
       if (isSlow) await arrive(page, isSlow);
       const shift = await page.evaluate(() => window.shift);
       assert.ok(shift <= SHIFT_MAX, `the layout shifts by ${shift}`);

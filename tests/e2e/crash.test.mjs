@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { reloads, settled, visit } from './site.mjs';
 
-const OPTIONS = { fresh: true, expected: [/./] };
+const OPTIONS = { expected: [/./] };
 
 // Each makes the next render fail inside a call from the program to the browser.
 const CRASHES = {

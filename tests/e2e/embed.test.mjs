@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, drawn, visit } from './site.mjs';
+import { assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 async function embedCode(page, button = 'Embed', label = 'Embed code') {
   await page.getByRole('button', { name: button, exact: true }).click();
@@ -85,7 +85,7 @@ test('a playground run fits frames from a phone to a slide, and saved work stays
     assert.match(before, /put private 1/);
     assert.doesNotMatch(await page.locator('#app').textContent(), /private/);
     for (const [width, height] of [[320, 480], [700, 600], [1280, 720]]) {
-      await page.setViewportSize({ width, height });
+      await resize(page, { width, height });
       await drawn(page);
       await assertFits(page, `${width} px`);
       assert.ok(await page.evaluate(() => document.scrollingElement.scrollHeight <= innerHeight), `${height} px high`);

@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { assertPrints, assertReadable } from './all-pages.mjs';
-import { assertAccessible, assertAccessibleInBothThemes, assertFits, visit } from './site.mjs';
+import { assertAccessible, assertAccessibleInBothThemes, assertFits, COLOUR_RULES, visit } from './site.mjs';
 import { walkThrough } from './walkthrough.mjs';
 
 // A small page, since the checks are the same on all.
@@ -20,20 +20,20 @@ const misbehaviours = {
 
 for (const [what, [pattern, misbehave]] of Object.entries(misbehaviours)) {
   test(`a page that ${what} fails the visit`, () =>
-    assert.rejects(visit(PAGE, {}, async (page) => {
+    assert.rejects(visit(PAGE, { mustFail: true }, async (page) => {
       await page.evaluate(misbehave);
       await page.waitForTimeout(200);
     }), pattern));
 }
 
 test('axe detects an image without alternative text', () =>
-  assert.rejects(visit(PAGE, {}, async (page) => {
+  assert.rejects(visit(PAGE, { mustFail: true }, async (page) => {
     await page.evaluate(() => document.querySelector('main').append(document.createElement('img')));
     await assertAccessible(page, 'with the image');
   }), /image-alt/));
 
 test('content wider than the window is detected', () =>
-  assert.rejects(visit(PAGE, { width: 320 }, async (page) => {
+  assert.rejects(visit(PAGE, { width: 320, mustFail: true }, async (page) => {
     await page.evaluate(() => {
       const wide = document.createElement('pre');
       wide.textContent = 'wide '.repeat(100);
@@ -53,6 +53,15 @@ test('low contrast in the dark theme alone is detected', () =>
   visit(PAGE, {}, async (page) => {
     await addStyle(page, '@media (prefers-color-scheme: dark) { h1 { color: #333 !important; } }');
     await assert.rejects(assertAccessibleInBothThemes(page, 'with a dim heading'), /dark\ncolor-contrast/);
+  }));
+
+test('low contrast is detected in a text that has passed before, and again in the next run', () =>
+  visit(PAGE, {}, async (page) => {
+    await assertAccessible(page, 'as built', COLOUR_RULES);
+    for (const css of ['h1 { color: #ccc !important; }', 'main { background: #444 !important; }', 'main { opacity: 0.2; }']) {
+      await addStyle(page, css);
+      for (const run of ['first', 'second']) await assert.rejects(assertAccessible(page, run, COLOUR_RULES), /color-contrast: .*h1/, css);
+    }
   }));
 
 test('a button on a printed page is detected', () =>

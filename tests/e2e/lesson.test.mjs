@@ -5,7 +5,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { goOn, LANGUAGES, assertAccessible, assertFits, drawn, settled, visit } from './site.mjs';
+import { goOn, LANGUAGES, assertAccessible, assertFits, drawn, resize, settled, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
 const SAY = {
@@ -290,7 +290,7 @@ for (const lesson of ['lessons/chinese-tokenisation/', 'zh/lessons/chinese-token
   test(`the page fits at every width from phone to desktop: ${lesson}`, () =>
     visit(lesson, {}, async (page) => {
       for (let width = 320; width <= 1280; width += 16) {
-        await page.setViewportSize({ width, height: 800 });
+        await resize(page, { width, height: 800 });
         await assertFits(page, `${width} px`);
       }
     }));

@@ -4,7 +4,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { LANGUAGES, assertAccessibleInBothThemes, assertFits, visit } from './site.mjs';
+import { LANGUAGES, assertAccessibleInBothThemes, assertFits, resize, visit } from './site.mjs';
 
 const path = (lang, hash = '') => `${lang === 'zh' ? 'zh/' : ''}lab/load/${hash}`;
 const LONG = { patience: 60_000 };
@@ -85,7 +85,7 @@ test('at 99% there is one simulated p99, its gap to theory is explained, and das
 
 for (const [hash, charts] of [['#load=80', 3], ['#storm', 4]]) {
   test(`${hash}: every chart can be exported, and the link copied`, () =>
-    visit(path('en', hash), { ...LONG, fresh: true }, async (page) => {
+    visit(path('en', hash), LONG, async (page) => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await seeds(page, 1);
       const saved = async (name) => {
@@ -116,7 +116,7 @@ for (const lang of LANGUAGES) {
     visit(path(lang, '#storm'), LONG, async (page) => {
       await page.locator('.tries').first().waitFor();
       for (const width of [1280, 390]) {
-        await page.setViewportSize({ width, height: 900 });
+        await resize(page, { width, height: 900 });
         await assertFits(page, `${width} px`);
         await assertAccessibleInBothThemes(page, `${width} px`);
       }

@@ -26,7 +26,8 @@ for (const lang of LANGUAGES) {
 test('the theme follows the system', async () => {
   const backgrounds = [];
   for (const theme of THEMES) {
-    await visit('', { javascript: false, theme }, async (page) => {
+    // Not the home page, which loads all its thumbnails at once without JavaScript.
+    await visit('lab/', { javascript: false, theme }, async (page) => {
       backgrounds.push(await page.locator('body').evaluate((body) => getComputedStyle(body).backgroundColor));
     });
   }

@@ -113,7 +113,7 @@ test('a lesson downloads the readers of saved work only if it has some, and keep
   }));
 
 test('a tab that cannot read the work of another tab says so, and does not overwrite it', () =>
-  visit(LESSON, { expected: FAILED_REQUEST, fresh: true }, async (page) => {
+  visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
     await page.route(/assets\/saved_work-/, (route) => route.abort());
     const other = await page.context().newPage();
     await other.goto(page.url());

@@ -55,7 +55,7 @@ async function assertExportsLabels(page) {
 
 for (const world of SAMPLED_WORLDS) {
   test(`${world}: the exported picture has the labels of the stage, for a panel and for the complete drawing`, () =>
-    visit(lessonOf(world), { height: 4_000 }, async (page) => {
+    visit(lessonOf(world), { height: 4_000, painted: true }, async (page) => {
       const slider = page.locator('.timeline[role=slider]');
       await slider.focus();
       await page.keyboard.press('Home');

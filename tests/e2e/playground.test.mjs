@@ -135,7 +135,7 @@ test('the reference filters its commands, and an example opens in the playground
   }));
 
 test('the whole notebook includes the playgrounds', () =>
-  visit('play/redis/', { fresh: true }, async (page) => {
+  visit('play/redis/', {}, async (page) => {
     for (const [path, id, text] of [['play/redis/', 'play-redis', 'SET fruit pear'], ['lab/etcd/', 'etcd', 'put fruit plum']]) {
       await page.goto(await address(path));
       await settled(page);
@@ -154,7 +154,7 @@ test('the whole notebook includes the playgrounds', () =>
   }));
 
 test('a run whose last replay never finished is not replayed until you ask', () =>
-  visit('play/redis/', { fresh: true }, async (page) => {
+  visit('play/redis/', {}, async (page) => {
     await enter(page, 'SET fruit pear');
     await saved(page, 'play-redis');
     await page.evaluate(() => localStorage.setItem('lockstep.replaying.play-redis', 'true'));

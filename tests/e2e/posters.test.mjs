@@ -27,7 +27,7 @@ test('every lesson has a thumbnail, and every playground an example in both lang
   }));
 
 test('a thumbnail follows the theme switch, not the system', () =>
-  visit('', { theme: 'light' }, async (page) => {
+  visit('', { theme: 'light', painted: true }, async (page) => {
     const thumbnail = page.locator('.thumbnail').first();
     await thumbnail.scrollIntoViewIfNeeded();
     await thumbnail.evaluate((image) => image.decode());

@@ -132,7 +132,7 @@ test('the shortcut can be disabled, and stays disabled', () =>
   }));
 
 test('an index that fails to load is reported, and requested again', () =>
-  visit('lab/', { fresh: true, expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
+  visit('lab/', { expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
     await page.route(/search-.*json/, (route) => route.abort());
     // The first request of a page that is already open can slip past a new route.
     await page.reload();

@@ -11,12 +11,16 @@
 
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { after } from 'node:test';
 import assert from 'node:assert/strict';
+import { violationsOf } from './axe.mjs';
 import { launch, SHORT_VISITS } from './browser.mjs';
+import { endVisit, printTimes, startVisit, timed } from './times.mjs';
+import { openWindow, paint, pendingRequests, releaseWindow } from './windows.mjs';
+
+export { resize } from './windows.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -102,6 +106,7 @@ async function start() {
 
 // Runs even if one of the two failed to start, since the other would keep the process alive.
 after(async () => {
+  printTimes();
   await started?.browser.then((browser) => browser.close(), () => {});
   await started?.server.then((server) => server.stop(), () => {});
 });
@@ -118,107 +123,38 @@ export async function address(path = '') {
 // 'allow', only to test them, since each fetches the whole site; expected: patterns of errors that this test provokes;
 // url: the site's address on another server; patience: the timeout of `body`, in ms; fresh true: use a new browser
 // context, for a `body` that leaves state behind; withoutProgram true: see `settled`; details true: show the stage's complete
-// drawing instead of a panel.
+// drawing instead of a panel; painted true: for a `body` that takes screenshots; mustFail true: save no screenshot of the failure.
 export async function visit(path, options, body) {
-  const { server } = await start();
+  startVisit();
+  const { server, browser } = await start();
   const site = options.url ?? server.url;
-  const window = await openWindow(options, new URL(site).origin);
-  const { context, page } = window;
   const complaints = [];
   const expected = [/Service Worker registration blocked by Playwright/, ...(options.expected ?? [])];
-  window.complain = (text) => {
+  const complain = (text) => {
     if (!expected.some((pattern) => pattern.test(text))) complaints.push(text);
   };
+  const window = await openWindow(browser, new URL(site).origin, { painted: isTimed, ...options }, complain);
+  const { context, page } = window;
   try {
     await page.goto(new URL(path, site).href, { waitUntil: 'load' });
     if (options.javascript ?? true) await settled(page, options);
     if (options.details) await showView(page);
-    const result = await within(options.patience ?? 60_000, body(page));
+    const result = await timed('other', () => within(options.patience ?? 60_000, body(page)));
     // A round trip delivers the page's pending console messages.
     if (options.javascript ?? true) await page.evaluate(() => 0);
     assert.deepEqual(complaints, [], `complaints of ${path || 'the first page'}`);
     assert.deepEqual(await context.cookies(), [], 'cookies');
-    // A window that cannot be reset is closed.
-    await reset(window).catch(() => {});
+    await releaseWindow(window);
     return result;
   } catch (error) {
-    await saveScreenshot(page, path);
+    if (!options.mustFail) await saveScreenshot(page, path);
     if (complaints.length > 0) error.message += `\ncomplaints: ${complaints.join('\n  ')}`;
+    await context.close();
     throw error;
   } finally {
-    if (!free.has(window)) await context.close();
+    endVisit();
   }
 }
-
-// Idle windows, reset for the next visit with the same options. Their process has already compiled the program, so
-// a page loads in half the time.
-const free = new Set();
-const IDLE_WINDOWS_MAX = 5;
-
-async function openWindow(options, origin) {
-  const { browser } = await start();
-  const { theme = 'light', width = 1280, height = 900, javascript = true, language, touch = false, motion = false } = options;
-  const leavesState = options.stored || options.init || options.serviceWorkers || options.fresh;
-  const kind = leavesState ? null : JSON.stringify([origin, javascript, language, touch]);
-  const media = { colorScheme: theme, reducedMotion: motion ? 'no-preference' : 'reduce' };
-  const last = [...free].find((window) => window.kind === kind);
-  if (last) {
-    free.delete(last);
-    await last.page.emulateMedia({ media: null, ...media });
-    await last.page.setViewportSize({ width, height });
-    return last;
-  }
-  const context = await browser.newContext({
-    ...media,
-    viewport: { width, height },
-    javaScriptEnabled: javascript,
-    locale: language === 'zh' ? 'zh-CN' : 'en-GB',
-    hasTouch: touch,
-    serviceWorkers: options.serviceWorkers ?? 'block',
-    storageState: { cookies: [], origins: [{ origin, localStorage: entries(options.stored) }] },
-  });
-  const window = { kind, origin, context };
-  listen(context, origin, (text) => window.complain(text));
-  await context.addInitScript(() => {
-    globalThis.programSettled = new Promise((resolve) => {
-      for (const event of ['lockstep-answers', 'lockstep-failed']) addEventListener(event, () => resolve());
-    });
-  });
-  if (options.init) await context.addInitScript(options.init);
-  window.page = await context.newPage();
-  return window;
-}
-
-// Resets a window for reuse.
-async function reset(window) {
-  const { kind, origin, context, page } = window;
-  if (!kind || page.isClosed()) return;
-  await page.unrouteAll();
-  await page.evaluate(() => sessionStorage.clear());
-  // Leave the page first, since it saves work on unload.
-  await page.goto('about:blank');
-  await page.mouse.move(0, 0);
-  await (await devtools(page)).send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
-  await context.clearPermissions();
-  for (const other of context.pages()) if (other !== page) await other.close();
-  // Chromium reports no end for the requests of a web worker that was closed with its page, so the next visit would wait for them.
-  requests.get(context).clear();
-  free.add(window);
-  if (free.size > IDLE_WINDOWS_MAX) {
-    const [oldest] = free;
-    free.delete(oldest);
-    await oldest.context.close();
-  }
-}
-
-// A page's session of the Chrome DevTools Protocol.
-const sessions = new WeakMap();
-function devtools(page) {
-  if (!sessions.has(page)) sessions.set(page, page.context().newCDPSession(page));
-  return sessions.get(page);
-}
-
-const entries = (stored = {}) => Object.entries(stored).map(([name, value]) => ({ name, value }));
 
 // Playwright's timeouts do not cover a script that hangs in the page.
 async function within(ms, work) {
@@ -227,39 +163,6 @@ async function within(ms, work) {
     timer = setTimeout(() => failed(new Error(`not done within ${ms / 1000} s`)), ms);
   });
   return Promise.race([work, late]).finally(() => clearTimeout(timer));
-}
-
-// Chromium's message for a fetch that was in flight when the page unloaded.
-const LEFT = /^Fetch API cannot load \S+\.\s*$/;
-
-// Each context's pending requests, except those of service workers.
-const requests = new WeakMap();
-
-function listen(context, origin, complain) {
-  const underway = new Set();
-  requests.set(context, underway);
-  context.on('request', (request) => request.serviceWorker() || underway.add(request));
-  for (const end of ['requestfinished', 'requestfailed']) context.on(end, (request) => underway.delete(request));
-  context.on('console', (message) => {
-    if (LEFT.test(message.text())) return;
-    if (message.type() === 'error' || message.type() === 'warning') {
-      complain(`console ${message.type()}: ${message.text()} (${message.location().url})`);
-    }
-  });
-  context.on('weberror', (error) => complain(`exception: ${error.error().stack ?? error.error()}`));
-  context.on('request', (request) => {
-    const url = new URL(request.url());
-    const own = url.origin === origin || url.protocol === 'data:' || url.protocol === 'blob:';
-    if (!own) complain(`foreign request: ${request.url()}`);
-  });
-  context.on('requestfailed', (request) => {
-    const reason = request.failure()?.errorText;
-    // A request that navigation aborted is not an error.
-    if (reason !== 'net::ERR_ABORTED') complain(`failed request: ${request.url()} ${reason}`);
-  });
-  context.on('response', (response) => {
-    if (response.status() >= 400) complain(`status ${response.status()}: ${response.url()}`);
-  });
 }
 
 // Advances with a player key, past any questions, each of which stops the run once. Returns the number of stops.
@@ -290,7 +193,7 @@ export async function settled(page, { withoutProgram = false, patience = 30_000 
   // The program loads after the first paint, and is ready once it has hydrated. A test that blocks it passes `withoutProgram`.
   const started = within(withoutProgram ? 5_000 : Math.max(patience, 30_000), programSettled(page));
   await (withoutProgram ? started.catch(() => {}) : started);
-  const underway = requests.get(page.context());
+  const underway = pendingRequests(page);
   const deadline = Date.now() + 30_000;
   do {
     while (underway.size > 0) {
@@ -331,10 +234,9 @@ async function saveScreenshot(page, path) {
   const folder = join(ROOT, 'target/e2e');
   mkdirSync(folder, { recursive: true });
   const name = (path || 'first-page').replace(/[^a-z0-9]+/gi, '-');
-  await page.screenshot({ path: join(folder, `${name}.png`), fullPage: true }).catch(() => {});
+  // A page that hangs does not answer.
+  await within(30_000, paint(page).then(() => page.screenshot({ path: join(folder, `${name}.png`), fullPage: true }))).catch(() => {});
 }
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 // The rules of axe whose result depends on the theme, and on the width.
 export const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
@@ -343,14 +245,7 @@ export const LAYOUT_RULES = ['scrollable-region-focusable', 'target-size'];
 // Fails if axe-core finds a violation. `what` labels the failure.
 // `rules` limits the run to those rules.
 export async function assertAccessible(page, what, rules) {
-  // DevTools is exempt from the page's content security policy. Unlike `page.evaluate`, it lets V8 reuse the compiled script.
-  if (!(await page.evaluate(() => 'axe' in window))) await (await devtools(page)).send('Runtime.evaluate', { expression: `${AXE};0` });
-  const violations = await page.evaluate(async (rules) => {
-    const runOnly = rules && { type: 'rule', values: rules };
-    const { violations } = await window.axe.run(document, { resultTypes: ['violations'], ...(runOnly && { runOnly }) });
-    return violations.flatMap(({ id, help, nodes }) =>
-      nodes.map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.failureSummary}`));
-  }, rules);
+  const violations = await timed('axe', () => violationsOf(page, rules));
   assert.equal(violations.length, 0, `axe: ${what}\n${violations.join('\n')}`);
 }
 

@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { address, assertAccessible, assertFits, reloads, settled, visit } from './site.mjs';
+import { address, assertAccessible, assertFits, reloads, resize, settled, visit } from './site.mjs';
 
 const WORK = 'lockstep.work.play-sql';
 const COUNT = "SELECT COUNT(*) FROM t WHERE c2 = 'x';";
@@ -74,7 +74,7 @@ test('a selection is highlighted in all three views, and a pinned query is shown
     assert.deepEqual(await headlines.allInnerTexts(), ['6', '6,000']);
     const [left, right] = await Promise.all([0, 1].map((at) => page.locator('.sql-plan').nth(at).boundingBox()));
     assert.ok(left.y === right.y && left.x + left.width <= right.x);
-    await page.setViewportSize({ width: 320, height: 700 });
+    await resize(page, { width: 320, height: 700 });
     await assertFits(page, 'with two plans');
   }));
 

@@ -9,9 +9,18 @@ import assert from 'node:assert/strict';
 // The largest allowed ratio of the prose's height with all cells run to its height with none.
 const GROWTH_MAX = 1.5;
 
-// `timeout` limits each wait for the page, in ms.
-export async function walkThrough(page, timeout = 60_000) {
-  const { questions, stops, steps, descriptions, growth, failures, tasks, finish, challenges } = await page.evaluate(walk, timeout);
+// The default of `timeout`, which limits each wait for the page, in ms.
+const WAIT_MAX = 60_000;
+
+export async function walkThrough(page, timeout = WAIT_MAX) {
+  await stepThrough(page, timeout);
+  await solveChallenges(page, timeout);
+}
+
+// Goes from the first command to the last, and back by one.
+export async function stepThrough(page, timeout = WAIT_MAX) {
+  const learner = await page.evaluateHandle(controls, timeout);
+  const { questions, stops, steps, descriptions, growth, failures, tasks, finish, challenges } = await page.evaluate(walk, learner);
 
   // Next stops once at each question that precedes a cell, and nowhere else.
   assert.equal(stops, questions, 'stops at questions');
@@ -30,8 +39,13 @@ export async function walkThrough(page, timeout = 60_000) {
   assert.ok(challenges > 0, 'a lesson without a challenge');
 }
 
-// Runs in the page. Returns what it saw, or throws if a control is unusable or has no effect.
-async function walk(timeout) {
+// Every challenge is solved by its own solution, and an untouched one is not.
+export async function solveChallenges(page, timeout = WAIT_MAX) {
+  await page.evaluate(solve, await page.evaluateHandle(controls, timeout));
+}
+
+// Runs in the page: the learner's actions. They throw if a control is unusable or has no effect.
+function controls(timeout) {
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const one = (selector, root = document) => root.querySelector(selector);
 
@@ -60,11 +74,16 @@ async function walk(timeout) {
 
   const slider = () => one('.timeline[role=slider]');
   const position = () => Number(slider().ariaValueNow);
-  const asked = () => one('.predict.asked')?.id;
   const seek = (key, target) => {
     press(slider(), key);
     return until(`position ${target}`, () => position() === target);
   };
+  return { all, one, until, usable, press, slider, position, seek };
+}
+
+// Runs in the page. Returns what it saw.
+async function walk({ all, one, until, press, slider, position, seek }) {
+  const asked = () => one('.predict.asked')?.id;
   const proseHeight = async () => {
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
     return one('article.prose').scrollHeight;
@@ -107,9 +126,12 @@ async function walk(timeout) {
     challenges: all('.challenge').length,
   };
   await seek('ArrowLeft', end - 1);
-  await seek('Home', 0);
+  return seen;
+}
 
-  // Every challenge is solved by its own solution, and an untouched one is not.
+// Runs in the page.
+async function solve({ all, one, until, usable, press, seek }) {
+  await seek('Home', 0);
   for (const challenge of all('.challenge')) {
     const field = () => one('textarea', challenge);
     const submit = (verdict) => {
@@ -126,7 +148,6 @@ async function walk(timeout) {
     await scheduler.yield();
     await submit(/(?<!not )solved|已解决/);
   }
-  return seen;
 }
 
 // Submits any answer to a question of an English lesson.

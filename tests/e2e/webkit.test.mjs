@@ -5,14 +5,17 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
-import { host } from './host.mjs';
+import { host, serviceWorkerFor } from './host.mjs';
 import { objectOnItsWay } from './travel.mjs';
 import { launchWebkit } from './webkit.mjs';
+
+// The service worker would download the whole site.
+const smallWorker = (path) => path === 'sw.js' && { body: serviceWorkerFor(['lab/']) };
 
 let browser;
 let site;
 before(async () => {
-  [browser, site] = await Promise.all([launchWebkit(), host()]);
+  [browser, site] = await Promise.all([launchWebkit(), host(smallWorker)]);
   console.log(browser.version);
 });
 after(async () => {

@@ -53,10 +53,9 @@ const ON_SUBJECT: &str = "subject.test.mjs";
 const ON_PAGES_ONLY: &str = "reading.test.mjs";
 
 /// The files that test each page and each world.
-const PER_WORLD: [&str; 5] = [
+const PER_WORLD: [&str; 4] = [
     "pages-even.test.mjs",
     "pages-odd.test.mjs",
-    "panels.test.mjs",
     "worlds.test.mjs",
     "pictures.test.mjs",
 ];

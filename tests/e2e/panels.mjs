@@ -1,14 +1,29 @@
-// Every lesson opens with a panel, and every cell's panel fits the stage, on a desktop and on a phone.
+// The checks of a lesson's panels, which all-pages.mjs runs on every lesson.
 
-import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { combinationOf, translated } from './combinations.mjs';
 import { layoutFaults } from './fit.mjs';
-import { drawn, lessons, visit } from './site.mjs';
-import { isUnderTest } from './worlds.mjs';
+import { drawn, resize } from './site.mjs';
+
+// Fails unless the lesson opens with a panel.
+export async function assertShowsPanel(page) {
+  assert.ok(await page.evaluate(() => document.querySelector('.scene')?.checkVisibility({ visibilityProperty: true })), 'the lesson opens with a panel');
+}
+
+// Fails unless every cell's panel fits the stage, on a desktop and on a phone. Leaves the lesson at its start, on the phone.
+export async function assertPanelsFit(page) {
+  await page.evaluate(`globalThis.layoutFaults = ${layoutFaults}; 0`);
+  for (const [width, height, panel] of [[1280, 900, '.scene'], [390, 844, '.scene.compact-box']]) {
+    await resize(page, { width, height });
+    await drawn(page);
+    const { faults, scale } = await page.evaluate(inspect, panel);
+    assert.deepEqual(faults, [], `at ${width} px`);
+    assert.ok(scale > 0.9 && scale < 1.1, `at ${width} px a panel is scaled by ${scale}`);
+  }
+}
 
 // Runs in the page: goes from the last cell to the first, which no question can block. Returns the faults, and the least scale.
-async function inspect() {
+// `panel` selects a panel that is drawn for this width.
+async function inspect(panel) {
   const [slider, stage] = ['.timeline[role=slider]', '#stage-panel'].map((selector) => document.querySelector(selector));
   // A slow world replays in the background, so the position may change some tasks later.
   const press = async (key, shiftKey) => {
@@ -18,26 +33,13 @@ async function inspect() {
   };
   const [faults, scales] = [[], []];
   if (slider.ariaValueNow !== slider.ariaValueMax) await press('End');
+  let isDrawn = false;
   for (; slider.ariaValueNow !== '0'; await press('ArrowLeft', true)) {
+    isDrawn ||= stage.querySelector(panel) !== null;
     faults.push(...globalThis.layoutFaults(stage).map((fault) => `command ${slider.ariaValueNow}: ${fault}`));
     for (const scene of stage.querySelectorAll('.scene')) scales.push(scene.getScreenCTM().a);
     if (stage.matches('.fitted') && (stage.scrollHeight > stage.clientHeight || stage.scrollWidth > stage.clientWidth)) faults.push('the stage is cropped');
   }
+  if (!isDrawn) faults.push(`no cell shows ${panel}`);
   return { faults, scale: Math.min(...scales) };
-}
-
-for (const lesson of lessons().filter(isUnderTest)) {
-  const path = translated(lesson, combinationOf(lesson).language);
-  test(`${path}: every panel fits at 1280 and 390 px`, () =>
-    visit(path, {}, async (page) => {
-      await page.evaluate(`globalThis.layoutFaults = ${layoutFaults}; 0`);
-      for (const [width, height] of [[1280, 900], [390, 844]]) {
-        await page.setViewportSize({ width, height });
-        await page.locator(width === 390 ? '.scene.compact-box' : '.scene').first().waitFor();
-        await drawn(page);
-        const { faults, scale } = await page.evaluate(inspect);
-        assert.deepEqual(faults, [], `at ${width} px`);
-        assert.ok(scale > 0.9 && scale < 1.1, `at ${width} px a panel is scaled by ${scale}`);
-      }
-    }));
 }
