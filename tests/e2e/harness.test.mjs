@@ -86,8 +86,9 @@ const brokenLessons = {
     addEventListener('input', ({ target }) => { target.value = 'show'; }, true);
   }],
   'whose solution button is hidden': [/hidden or disabled/, () => {
-    document.querySelector('.challenge').style.visibility = 'hidden';
-    document.querySelector('.challenge textarea').style.visibility = 'visible';
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('.solution button { visibility: hidden; }');
+    document.adoptedStyleSheets = [sheet];
   }],
   'that does not stop at a question': [/stops at questions/, () => {
     document.querySelector('article > .cell').before(Object.assign(document.createElement('div'), { className: 'predict' }));
