@@ -43,7 +43,7 @@ mod parts {
 
     macro_rules! lessons {
         ($($world:ident => $stage:ident),+ $(,)?) => {
-            pub async fn start(props: AppProps) {
+            pub(super) async fn start(props: AppProps) {
                 #[cfg(feature = "parts")]
                 web::optional::set_loader(optional::load);
                 let props = Box::new(props);
@@ -106,7 +106,7 @@ mod parts {
 
         macro_rules! optional_parts {
             ($($part:ident => $link:path),+ $(,)?) => {
-                pub fn load(part: &str) -> Pin<Box<dyn Future<Output = bool>>> {
+                pub(super) fn load(part: &str) -> Pin<Box<dyn Future<Output = bool>>> {
                     match part {
                         $(stringify!($part) => Box::pin(async { $part().await.is_ok() }),)+
                         part => panic!("the program has no optional part `{part}`"),

@@ -43,7 +43,7 @@ pub(crate) fn link(context: &Context) -> Html {
 
 /// Whether a lesson may have left a run for this page.
 #[cfg(target_arch = "wasm32")]
-pub fn is_waiting(lesson: &Lesson) -> bool {
+pub(crate) fn is_waiting(lesson: &Lesson) -> bool {
     lesson.laboratory && storage::has(KEY)
 }
 

@@ -34,6 +34,8 @@ pub(crate) fn build_playable(subject: &str) -> Result<()> {
 
 fn build(subject: &str, add_program: impl FnOnce(&mut Assets) -> Result<()>) -> Result<()> {
     let render = |manifest: &Path, site: &Path| {
+        // The template is among the assets, and no home page replaces it here.
+        fs::remove_file(site.join("index.html"))?;
         let mut renderer = Command::new(native::program_with(BINARY, &cargo_args(subject))?);
         run(renderer.current_dir(root()).args([manifest, site]))
     };
