@@ -4,7 +4,6 @@
 use std::path::PathBuf;
 
 use labs::worlds::NAMES;
-use web::stages::{Stage, Visitor, with_stage};
 
 use super::{files, read, read_if_there, root, shown};
 
@@ -42,21 +41,19 @@ fn every_world_of_a_subject_is_listed_and_its_stage_is_tested() {
 
 #[test]
 fn a_subject_s_own_site_has_each_of_its_stages() {
-    struct TypeName;
-    impl Visitor for TypeName {
-        type Out = &'static str;
-        fn run<R: Stage>(self) -> &'static str {
-            std::any::type_name::<R>()
-        }
+    macro_rules! names {
+        ($($world:ident => $stage:ident),+ $(,)?) => {
+            [$((stringify!($world), stringify!($stage))),+]
+        };
     }
     let list = read("crates/subject-site/src/stages.rs");
     let manifest = read("crates/subject-site/Cargo.toml");
-    for world in NAMES {
-        let path = with_stage(world, TypeName).expect("every world has a stage");
-        let (library, _) = path.split_once("::").expect("a type is in a crate");
-        let (_, stage) = path.rsplit_once("::").expect("a type is in a crate");
-        let package = library.replace('_', "-");
-        let entry = format!("feature = \"{package}\")]\n    visitor.visit::<{library}::{stage}>");
+    for (world, stage) in web::for_stages!(names) {
+        let folder = subject_of(world);
+        let subject = folder.file_name().expect("it has a name").display();
+        let package = format!("{subject}-stage");
+        let entry =
+            format!("feature = \"{package}\")]\n    visitor.visit::<{subject}_stage::{stage}>");
         assert!(list.contains(&entry), "subject-site does not list {stage}");
         assert!(
             manifest.contains(&format!("\n{package} = ")),

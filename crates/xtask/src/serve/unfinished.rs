@@ -46,7 +46,7 @@ impl Unfinished {
         Ok(format!(
             include_str!("unfinished.html"),
             lang = say("en", "zh-Hans"),
-            title = say("This page is not built yet", "这个页面还没有构建好"),
+            title = say("This page is not built yet", "页面尚未构建"),
             text = say(
                 "Lockstep is compiling, and your terminal shows the progress. This page reloads when it is ready.",
                 "Lockstep 正在编译，终端里可以看到进度。构建完成后，页面会自动刷新。",

@@ -451,7 +451,8 @@ fn messages_in_any_order_never_lose_the_lessons_own_run() {
     ];
     for seed in 0..200_u64 {
         let mut random = seed;
-        let mut next = |below: usize| balance::generator::splitmix64(&mut random) as usize % below;
+        let mut next =
+            |below: usize| (balance::generator::splitmix64(&mut random) % below as u64) as usize;
         let mut state = page();
         for _ in 0..30 {
             let cell = next(state.sheet.cells.len());
