@@ -3,17 +3,33 @@
 //! Machines differ by a factor of two, so a budget scales with a fixed piece of work in the same run: compiling the
 //! WebAssembly tools, which are other people's code. Timings are noisy, so an overrun is only a warning.
 
+use super::binaries;
 use crate::tools;
 use std::time::Duration;
 
-/// The CPU seconds that the tools take on two 2 GHz Xeon cores.
-const TOOLS: f64 = 300.0;
+/// About how many CPU seconds the tools take on two 2 GHz Xeon cores.
+const TOOLS: f64 = 260.0;
 
 /// Below this part of [`TOOLS`], they were already compiled, so the run is not from scratch.
 const FROM_SCRATCH: f64 = 0.25;
 
-/// The CPU seconds that a row may take on that machine. With `cargo test`, they add up to the budget in CONTRIBUTING.md.
-const BUDGETS: &[(&str, f64)] = &[("site", 1500.0)];
+/// The CPU seconds that a row may take on that machine. With the tools and the short suites, they add up to the budget in
+/// CONTRIBUTING.md.
+const BUDGETS: &[(&str, f64)] = &[
+    ("site", 1_350.0),
+    (binaries::ACCOUNT, 1_750.0),
+    ("native", 750.0),
+    ("clippy", 300.0),
+    ("clippy-wasm", 280.0),
+    ("docs", 150.0),
+    ("wasm", 220.0),
+    ("conform", 80.0),
+    ("e2e", 1_400.0),
+    ("compat", 230.0),
+    ("lighthouse", 80.0),
+    ("package", 100.0),
+    ("firefox", 100.0),
+];
 
 /// A warning if the row is over its budget.
 pub(crate) fn overrun(row: &str, used_by: impl Fn(&str) -> Duration) -> Option<String> {
