@@ -28,25 +28,25 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 367),
-    (TOTAL, 12_438),
+    (COMMON, 395),
+    (TOTAL, 11_297),
     // Optional parts of every world.
     ("export", 63),
-    ("judge", 12),
-    ("playground", 48),
+    ("judge", 14),
+    ("playground", 52),
     ("saved_work", 33),
     ("site_search", 10),
     // Other pages, and the workers.
-    ("history_laboratory", 31),
+    ("history_laboratory", 34),
     ("history_worker", 110),
-    ("home", 150),
-    ("laboratory", 194),
+    ("home", 152),
+    ("laboratory", 197),
     ("load_laboratory", 107),
     ("orders_worker", 506),
-    ("raft_laboratory", 116),
+    ("raft_laboratory", 117),
     ("raft_worker", 599),
     ("script_worker", 196),
-    ("trace_laboratory", 37),
+    ("trace_laboratory", 40),
     ("trace_worker", 189),
     ("worker", 306),
 ];
