@@ -9,7 +9,7 @@
 //! ```
 //!
 //! Nothing here uses the browser's storage, clock or document. Code that needs them runs in the effects of
-//! [`super::lesson_page`], which send messages.
+//! the page's components, which send messages.
 //!
 //! [`State`] is generic over the world, so it only delegates. The logic is written for the views in `erased`.
 
