@@ -10,6 +10,7 @@ use std::rc::Rc;
 use crate::code::{Code, Native, Site};
 use crate::constant::Constant;
 use crate::error::CompileResult;
+use crate::internal::Dialect;
 use crate::library::Library;
 use crate::module::{Lines, Unit};
 use crate::syntax::Function;
@@ -40,6 +41,7 @@ mod method_set;
 mod offset;
 mod operator;
 mod package;
+mod partial;
 mod pattern;
 mod program;
 mod reflect;
@@ -137,7 +139,7 @@ fn compile(source: &str, is_cell: bool, offset: Option<(&str, i64)>) -> CompileR
         is_module: false,
         assumes_imports: is_cell && file.imports.is_empty(),
         offset,
-        size_of: None,
+        ..Options::default()
     };
     two_passes(&[Unit::single(file)], options)
 }
@@ -152,8 +154,21 @@ pub(crate) fn module(units: &[Unit]) -> CompileResult<Program> {
     two_passes(units, options)
 }
 
+/// Like `module`, in a dialect.
+pub(crate) fn dialect(units: &[Unit], dialect: Dialect) -> CompileResult<Program> {
+    let options = Options {
+        is_module: true,
+        size_of: Some(size::size_of),
+        dialect: Some(dialect),
+        lacking: Some(partial::lacking),
+        ..Options::default()
+    };
+    two_passes(units, options)
+}
+
 fn two_passes(units: &[Unit], options: Options) -> CompileResult<Program> {
-    let library = Library::new(options.is_module);
+    let mut library = Library::new(options.is_module);
+    library.amend = options.dialect.map(|it| it.amend);
     let walk = |facts| {
         let mut compiler = Compiler {
             library: &library,
@@ -191,6 +206,8 @@ struct Options<'a> {
     /// A variable name, and what to add to its initial value.
     offset: Option<(&'a str, i64)>,
     size_of: Option<size::SizeOf>,
+    dialect: Option<Dialect>,
+    lacking: Option<partial::Lacking>,
 }
 
 struct Compiler<'a> {
@@ -238,6 +255,8 @@ struct Output {
     /// The types that the user defines, and where.
     defined: Vec<(Type, Position)>,
     zeros: BTreeMap<Type, Value>,
+    /// The error for the last method that an interface needed, if Go's version of the type may have it.
+    lacked: Option<Box<CompileError>>,
     reads_clock: bool,
 }
 

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use crate::code::{Code, Instruction, Operator};
 use crate::error::CompileResult;
+use crate::internal::Amend;
 use crate::syntax::{Declaration, File, Name};
 use crate::types::is_exported;
 use crate::{CompileError, Position, parse};
@@ -74,6 +75,7 @@ pub(crate) struct Library {
     /// Whether every sort is stable and times are narrow, as in the first release. The number of instructions decides a process's
     /// schedule, so even a test of the length would change what a module's stored seeds mean.
     is_for_module: bool,
+    pub amend: Option<Amend>,
 }
 
 impl Library {
@@ -81,6 +83,7 @@ impl Library {
         Library {
             files: PACKAGES.iter().map(|_| OnceCell::new()).collect(),
             is_for_module,
+            amend: None,
         }
     }
 
@@ -97,6 +100,9 @@ impl Library {
                     true => include_str!("library/time_narrow.go"),
                     false => include_str!("library/time_wide.go"),
                 };
+            }
+            if let Some(amend) = self.amend {
+                source = amend(path, source);
             }
             parse::file(&source, false).unwrap_or_else(|error| panic!("{path}: {error}"))
         }))

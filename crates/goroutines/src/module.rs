@@ -10,10 +10,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
+use crate::error::CompileResult;
 use crate::syntax::File;
 use crate::{CompileError, Program, compile};
 
-mod constraint;
+pub(crate) mod constraint;
 mod load;
 mod manifest;
 mod resolve;
@@ -58,7 +59,7 @@ impl SourceFile {
 #[derive(Clone, Debug, Default)]
 pub struct Module {
     /// The user's files, by their directory and in the order of their names.
-    directories: BTreeMap<String, BTreeMap<String, SourceFile>>,
+    pub(crate) directories: BTreeMap<String, BTreeMap<String, SourceFile>>,
     /// The source of each provided package, by the last element of its import path.
     provided: BTreeMap<String, String>,
     /// The import path and the source of each package that stands in for a real one. It is parsed only if it is imported.
@@ -122,8 +123,16 @@ impl Program {
     /// # Errors
     /// The first compile error, and its file.
     pub fn read_module(module: &Module, main: &str) -> Result<Program, ModuleError> {
+        Program::read_units(module, main, &compile::module)
+    }
+
+    pub(crate) fn read_units(
+        module: &Module,
+        main: &str,
+        compile: &impl Fn(&[Unit]) -> CompileResult<Program>,
+    ) -> Result<Program, ModuleError> {
         let mut lines = Lines::default();
-        let program = load::units(module, main, &mut lines).and_then(|it| compile::module(&it));
+        let program = load::units(module, main, &mut lines).and_then(|it| compile(&it));
         match program {
             Ok(program) => Ok(Program { lines, ..program }),
             Err(mut error) => {

@@ -24,8 +24,9 @@ impl<'a> Compiler<'a> {
             Entity::Variable(variable) => Some(&self.variables[*variable]),
             _ => None,
         });
+        let allows_unused = self.options.dialect.is_some_and(|it| it.allows_unused);
         match variables
-            .filter(|it| !it.is_used)
+            .filter(|it| !it.is_used && !allows_unused)
             .min_by_key(|it| it.position)
         {
             Some(unused) => Err(unused

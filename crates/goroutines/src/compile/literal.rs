@@ -154,7 +154,7 @@ impl<'a> Compiler<'a> {
             && info.is_library
             && !info.name.starts_with("sync.")
             && is_exported(&name.text)
-            && fields.iter().any(is_visible)
+            && (fields.iter().any(is_visible) || self.options.dialect.is_some())
             && fields.iter().all(|it| it.name != name.text)
         {
             let full = format!("{}.{}", info.name, name.text);

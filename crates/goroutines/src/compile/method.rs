@@ -77,6 +77,9 @@ impl<'a> Compiler<'a> {
     }
 
     pub(super) fn no_member(&self, kind: Type, of: &Expression, name: &Name) -> Box<CompileError> {
+        if let Some(error) = self.lacking(kind, name) {
+            return error;
+        }
         let base = self.types.pointee(kind).unwrap_or(kind);
         let info = &self.types[base];
         if let Kind::Interface(methods) = &**self.types.kind(base)

@@ -127,6 +127,8 @@ impl Compiler<'_> {
                 Ok(_) => "wrong type for method {}",
                 Err(problem) => problem,
             };
+            let text = name.clone();
+            self.output.lacked = self.lacking(kind, &Name { text, position });
             return Ok(Some(problem.replace("{}", name)));
         }
         Ok(None)

@@ -34,7 +34,9 @@ impl<'a> Compiler<'a> {
         let crash = self.refer(crash);
         self.make_dynamic(runtime_error);
         self.drain()?;
-        self.check_imports_are_used()?;
+        if self.options.dialect.is_none() {
+            self.check_imports_are_used()?;
+        }
         self.start_function(inits, main)?;
         for (kind, position) in std::mem::take(&mut self.output.defined) {
             self.cells(kind, position)?;
@@ -71,6 +73,12 @@ impl<'a> Compiler<'a> {
     /// Moves an error in supplied code to where the user instantiated that code. In a module, any other error in the standard
     /// library gets a position that no file has.
     pub(super) fn attribute(&self, mut error: Box<CompileError>) -> Box<CompileError> {
+        if let Some(lacked) = &self.output.lacked
+            && lacked.place.line == error.place.line
+            && error.message.contains("missing method")
+        {
+            error.clone_from(lacked);
+        }
         match self.contexts[0].environment.requested_at {
             Some(position) if !self.is_user() => error.place = position,
             _ if self.options.is_module && self.package >= self.units.len() => {

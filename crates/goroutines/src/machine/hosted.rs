@@ -17,6 +17,7 @@ mod fast_path;
 mod inspect;
 mod locks;
 mod pace;
+mod spins;
 mod stamps;
 mod turns;
 mod writes;
@@ -56,6 +57,8 @@ pub(super) struct Host {
     pub lanes: Option<Lanes>,
     /// `None` unless the host has asked for them.
     pub writes: Option<writes::Writes>,
+    /// Whether requests have their callers, and goroutines are watched for spinning.
+    tracks_callers: bool,
     pub stamps: stamps::Stamps,
     pub outbox: VecDeque<Stop>,
     /// The name of every variable in the effects of steps, which nobody reads.
@@ -83,6 +86,7 @@ struct Task {
     lock: Option<usize>,
     held: usize,
     pace: pace::Pace,
+    stretch: spins::Stretch,
     /// All the instructions that it has executed.
     work: u64,
     /// Its call stack when it last panicked.
@@ -133,6 +137,7 @@ impl<'p> Machine<'p> {
 
     pub(crate) fn run_hosted(&mut self, now: i64) -> Stop {
         if now > self.now() && self.state.ended.is_none() {
+            self.skip_freeze(now.saturating_sub(self.now()));
             self.state.clock.now = now;
             let host = self.host();
             (host.spent, host.is_probing) = (0, false);
@@ -169,12 +174,14 @@ impl<'p> Machine<'p> {
 
     /// Gives a new goroutine its task.
     pub(super) fn open_task(&mut self, goroutine: usize) {
+        let now = self.now();
         let host = self.host();
         host.tasks
             .resize_with(host.tasks.len().max(goroutine + 1), Task::default);
         host.tasks[goroutine] = Task {
             id: host.next_task,
             is_probe: host.is_probing,
+            stretch: spins::Stretch::new(now, 0),
             ..Task::default()
         };
         host.next_task += 1;
@@ -256,6 +263,10 @@ impl<'p> Machine<'p> {
             texts: [4, 5].map(|at| arguments[at].shared_bytes()),
             line: self.user_line(me),
             blocks,
+            callers: match self.seen_host().tracks_callers {
+                true => self.user_lines(me, 1),
+                false => Vec::new(),
+            },
         };
         let stack = &mut self.state.goroutines[me].stack;
         stack.truncate(stack.len() - 6);

@@ -1,12 +1,73 @@
-//! What the Raft laboratory needs to open a lab and to explain a run. It is not part of the API, and may change in any release.
+//! What the laboratories need to open a program and to explain a run. It is not part of the API, and may change in any release.
 
-use super::Process;
-use crate::Module;
+use super::{Process, Request};
+use crate::module::constraint;
+use crate::{Module, ModuleError, Program, SourceFile, compile};
 
 /// Gives a module packages that stand in for real ones, each as its import path and its source. They are written like those of the
 /// library, and import each other by their paths.
 pub fn substitute(module: &mut Module, packages: &'static [(&'static str, &'static str)]) {
     module.substitutes = packages;
+}
+
+/// Adds a file of the user's to a directory under a name, whatever its own path is.
+pub fn place(module: &mut Module, directory: &str, name: &str, file: SourceFile) {
+    let files = module.directories.entry(directory.into()).or_default();
+    files.insert(name.into(), file);
+}
+
+/// Whether `go build` compiles a file with this name and this text.
+#[must_use]
+pub fn is_built(name: &str, text: &str) -> bool {
+    constraint::is_built(name, text)
+}
+
+/// Takes the import path and the source of a package of the library, and returns the source to use.
+pub type Amend = fn(&str, String) -> String;
+
+/// How [`read_dialect`] differs from [`Program::read_module`].
+#[derive(Clone, Copy, Debug)]
+pub struct Dialect {
+    /// Changes the library.
+    pub amend: Amend,
+    /// Whether a variable may be unused.
+    pub allows_unused: bool,
+}
+
+/// Compiles a module in which an import may be unused, and any supplied type may lack members that it has in Go.
+///
+/// # Errors
+/// The first compile error, and its file.
+pub fn read_dialect(module: &Module, main: &str, dialect: Dialect) -> Result<Program, ModuleError> {
+    Program::read_units(module, main, &|units| compile::dialect(units, dialect))
+}
+
+/// Makes a process record the [`callers`] of each request, and watch for a [`spinner`], which then takes longer naps.
+pub fn track_callers(process: &mut Process<'_>) {
+    process.machine.track_callers();
+}
+
+/// The user's lines in the call stack of a request, innermost first. At most four.
+#[must_use]
+pub fn callers(request: &Request) -> &[u32] {
+    &request.callers[..request.callers.len().min(4)]
+}
+
+/// A goroutine that is not blocked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Spin {
+    /// When it last blocked, plus the time for which the host has not run the process since then.
+    pub since: i64,
+    /// The user's lines in its call stack, innermost first.
+    pub lines: Vec<u32>,
+    /// Whether it repeats the same state, or keeps printing, or keeps polling channels, contexts or the clock.
+    pub is_polling: bool,
+}
+
+/// The goroutine that has gone longest without blocking. It needs [`track_callers`].
+#[must_use]
+pub fn spinner(process: &Process<'_>) -> Option<Spin> {
+    process.machine.spinner()
 }
 
 /// A goroutine that has not returned.

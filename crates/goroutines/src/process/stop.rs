@@ -43,6 +43,7 @@ pub struct Request {
     pub line: u32,
     /// Whether the goroutine waits for an answer.
     pub blocks: bool,
+    pub(crate) callers: Vec<u32>,
 }
 
 /// How a process ended.

@@ -84,6 +84,8 @@ impl Machine<'_> {
                 self.perform_instruction(me, next, case, line)?;
                 if self.state.run.has_progressed {
                     self.task(me).pace.cool();
+                } else {
+                    self.note_poll(me, case.is_some() || matches!(next, Instruction::Receive));
                 }
                 self.state.run.has_progressed |= had_progressed;
             }
@@ -110,6 +112,9 @@ impl Machine<'_> {
         count: usize,
         line: u32,
     ) -> ExecResult {
+        if let Native::Write | Native::Timing(Timing::Now | Timing::Reason) = native {
+            self.note_poll(me, false);
+        }
         match native {
             Native::Sync(operation) => self.synchronize(me, operation, count)?,
             Native::Atomic(operation, numeric) => {

@@ -66,6 +66,10 @@ impl Machine<'_> {
             && let Some(at) = lock.waiters.iter().position(|it| *it == me)
         {
             lock.waiters.remove(at);
+            if tasks[me].since < since {
+                tasks[me].stretch.block();
+                tasks[me].wake(since);
+            }
         }
         let writes = matches!(
             did,

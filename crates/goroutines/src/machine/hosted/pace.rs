@@ -7,7 +7,6 @@
 
 use std::hash::Hasher;
 
-use super::MILLISECOND;
 use crate::digest::Digest;
 use crate::machine::Machine;
 
@@ -33,7 +32,7 @@ pub(super) struct Pace {
     /// Whether it has changed anything since the mark was set. The machine holds this during its turn.
     pub has_progressed: bool,
     mark: Option<Mark>,
-    is_spinning: bool,
+    pub is_spinning: bool,
 }
 
 /// A place in a loop.
@@ -104,6 +103,11 @@ impl Machine<'_> {
     /// Puts a goroutine to sleep if it is spinning or has used up its allowance, and returns whether it did.
     pub(super) fn naps(&mut self, me: usize) -> bool {
         self.bill(me);
+        // A long loop that ends must not look endless just because it polls.
+        if self.seen_host().tracks_callers {
+            let pace = &mut self.task(me).pace;
+            pace.polls = pace.polls.min(1);
+        }
         let task = self.task(me);
         let (heat, allowance) = (task.pace.heat(), task.pace.allowance);
         // Napping with a lock would hold up the others.
@@ -125,7 +129,7 @@ impl Machine<'_> {
         }
         let pace = &mut self.task(me).pace;
         (pace.work, pace.polls) = (0, 0);
-        self.pause(me, MILLISECOND);
+        self.pause(me, self.nap_length(me));
         true
     }
 

@@ -75,10 +75,12 @@ impl Machine<'_> {
         let host = self.host();
         if wait.can_run() {
             host.make_ready(goroutine);
+            host.tasks[goroutine].wake(now);
         } else {
             host.suspend(goroutine);
             host.tasks[goroutine].since = now;
             host.tasks[goroutine].pace.cool();
+            host.tasks[goroutine].stretch.block();
         }
     }
 

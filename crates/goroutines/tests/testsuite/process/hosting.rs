@@ -1,6 +1,6 @@
 //! Requests, tasks, endings, and what the host can see.
 
-use goroutines::{Cause, Datum, Limit, Process, ProcessOptions, Stop, Value};
+use goroutines::{Cause, Datum, Limit, Process, ProcessOptions, Stop, Value, internal};
 
 use super::{MILLISECOND, Run, SECOND, lines, module, program, run};
 
@@ -147,4 +147,33 @@ fn a_stale_tick_survives_a_reset_only_before_go_1_23() {
         let program = module(version, source, "func main() { app.Run() }");
         assert_eq!(run(&program, ProcessOptions::new(1)).printed, printed);
     }
+}
+
+#[test]
+fn a_request_has_its_callers_if_they_are_tracked() {
+    let main = "func main() { app.Outer(func() { host.Notify(7, 0, 0, 0, \"\", \"\") }) }";
+    let source = "func Outer(f func()) { inner(f) }\nfunc inner(f func()) { f() }";
+    let program = module("1.23", source, main);
+    for (is_tracked, expected) in [(false, &[][..]), (true, &[2, 1])] {
+        let mut process = Process::new(&program, ProcessOptions::new(1));
+        if is_tracked {
+            internal::track_callers(&mut process);
+        }
+        let Stop::Request(request) = process.run(0) else {
+            panic!("no request");
+        };
+        assert_eq!(lines(&program, internal::callers(&request)), expected);
+    }
+}
+
+#[test]
+fn a_frozen_process_does_not_spin() {
+    let program = program("func Run() { time.Sleep(time.Second); for {} }");
+    let mut process = Process::new(&program, ProcessOptions::new(1));
+    internal::track_callers(&mut process);
+    let mut run = Run::default();
+    run.go_on(&mut process, 2 * SECOND);
+    assert_eq!(internal::spinner(&process).unwrap().since, SECOND);
+    process.run(run.now + 20 * SECOND);
+    assert_eq!(internal::spinner(&process).unwrap().since, 21 * SECOND);
 }
