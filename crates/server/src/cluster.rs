@@ -75,9 +75,9 @@ impl Settings {
 
 /// A task with the time at which it is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct ScheduledTask {
-    at_us: Micros,
-    what: Task,
+pub(crate) struct ScheduledTask {
+    pub(crate) at_us: Micros,
+    pub(crate) what: Task,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ pub struct Cluster {
     pub(crate) order: BTreeMap<(Link, Channel), Micros>,
     /// Sorted by time, and then in the order of scheduling. Under load thousands of timeouts wait here, and a flat queue
     /// is much faster to copy than a tree.
-    due: VecDeque<ScheduledTask>,
+    pub(crate) due: VecDeque<ScheduledTask>,
     pub(crate) sequence: u64,
     random: Rng,
     pub(crate) observer: Observer,

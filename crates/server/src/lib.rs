@@ -70,6 +70,8 @@ mod bootstrap;
 mod cluster;
 mod data_dirs;
 mod faults;
+#[doc(hidden)]
+pub mod internal;
 mod lifecycle;
 mod links;
 mod member;
