@@ -5,6 +5,13 @@ pub use crate::evidence::{Clue, explain};
 pub use crate::lab::hooks::{hot_spot, keep_vote_messages, survey_in_slices, vote_messages};
 use crate::{Event, Finding, Lab, MILLISECOND, OpenError, SECOND, SourceFile, SourceLine, Trace};
 
+/// What the laboratory for clients shares: reading and pruning Go files, and the substitutes for packages.
+pub mod source {
+    pub use crate::outline::{Outline, Token};
+    pub use crate::pruning::{STANDARD_METHODS, blanked, drop_reached, emptied};
+    pub use crate::substitutes::ALL as SUBSTITUTES;
+}
+
 /// Like [`Lab::open`], for a learner's own files. It has substitutes for more packages, it leaves out unreachable code that the
 /// simulator cannot compile, the lab runs any scenario that it is asked for, and a livelock ends a run.
 ///

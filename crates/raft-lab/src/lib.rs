@@ -49,6 +49,8 @@ mod outline;
 
 mod plan;
 
+mod pruning;
+
 mod scenario;
 pub use scenario::{Feature, Part, Scenario};
 

@@ -3,17 +3,15 @@
 //! Code is removed by overwriting it with spaces, so every line keeps its number. Reachability goes by name, and errs towards keeping a
 //! function. If one is removed that the program needs, the result does not compile, and the lab is refused as it was.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::outline::Outline;
+use crate::pruning::{STANDARD_METHODS, blanked, drop_reached, emptied};
 use crate::skeleton::{Package, split};
 use crate::{Lab, OpenError, SourceFile, SourceLine, substitutes};
 
-/// The functions that run without being named: those that the harness calls, and the methods of the standard library's interfaces.
-const ENTRY_POINTS: &str = "init Make Start GetState Snapshot CondInstallSnapshot PersistBytes Kill String GoString Error Unwrap Is As Format \
-    Fire Levels Read Write Close Len Less Swap Push Pop Lock Unlock GobEncode GobDecode MarshalBinary UnmarshalBinary MarshalJSON UnmarshalJSON \
-    MarshalText UnmarshalText Save SaveRaftState SaveStateAndSnapshot";
+/// The functions that run without being named, besides the standard methods.
+const ENTRY_POINTS: &str = "init Make Start GetState Snapshot CondInstallSnapshot PersistBytes Kill Save SaveRaftState SaveStateAndSnapshot";
 
 /// The most compilations that look for further obstacles.
 const ROUNDS_MAX: usize = 40;
@@ -83,7 +81,8 @@ fn spans<'a>(text: &str, outline: &Outline<'a>) -> Vec<Span<'a>> {
             .iter()
             .find(|token| token.depth == 0)?
             .offset;
-        let is_named = ENTRY_POINTS.split(' ').any(|name| name == function.name);
+        let mut names = ENTRY_POINTS.split(' ').chain(STANDARD_METHODS.split(' '));
+        let is_named = names.any(|name| name == function.name);
         Some(Span {
             name: function.name,
             is_entry_point: is_named || (function.receiver.is_some() && function.is_handler()),
@@ -137,17 +136,6 @@ fn imports<'a>(outline: &Outline<'a>) -> Vec<Import<'a>> {
     imports.collect()
 }
 
-fn blanked(text: &str, ranges: impl IntoIterator<Item = Range<usize>>) -> String {
-    let mut bytes = text.as_bytes().to_vec();
-    for range in ranges {
-        bytes[range]
-            .iter_mut()
-            .filter(|byte| **byte != b'\n')
-            .for_each(|byte| *byte = b' ');
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
 /// Whether a file is in the Raft package, or in one that this may import, directly or not.
 fn used_files(files: &[SourceFile]) -> Vec<bool> {
     let own = Package::take(&mut files.to_vec()).map_or(Vec::new(), |package| package.files);
@@ -189,30 +177,12 @@ fn prune(mut files: Vec<SourceFile>) -> Vec<SourceFile> {
                 .chain(type_spans(outline)),
         )
     }));
-    loop {
-        let mut mentioned = BTreeSet::new();
-        for (outline, spans) in outlines.iter().zip(&unreached) {
-            let live = outline
-                .tokens
-                .iter()
-                .filter(|token| spans.iter().all(|span| !span.whole.contains(&token.offset)));
-            mentioned.extend(live.map(|token| token.text));
-        }
-        let count = |all: &[Vec<Span>]| all.iter().map(Vec::len).sum::<usize>();
-        let before = count(&unreached);
-        for spans in &mut unreached {
-            spans.retain(|span| !span.is_entry_point && !mentioned.contains(span.name));
-        }
-        if count(&unreached) == before {
-            break;
-        }
-    }
-    let uses = |outline: &Outline, name: &str| {
-        outline
-            .tokens
-            .windows(2)
-            .any(|pair| pair[0].text == name && pair[1].text == ".")
-    };
+    drop_reached(
+        &outlines,
+        &mut unreached,
+        |span| &span.whole,
+        |span, mentioned| span.is_entry_point || mentioned.contains(span.name),
+    );
     let texts = Vec::from_iter(used.iter().zip(&outlines).zip(unreached).map(
         |((&at, outline), spans)| {
             let text = blanked(&files[at].text, spans.into_iter().map(|span| span.whole));
@@ -221,7 +191,10 @@ fn prune(mut files: Vec<SourceFile>) -> Vec<SourceFile> {
                 .into_iter()
                 .filter(|import| match import.name {
                     "_" => matches!(import.path, "net/http/pprof" | "expvar"),
-                    name => uses(outline, name) && !uses(&rest, name),
+                    name => {
+                        outline.members_of(name).next().is_some()
+                            && rest.members_of(name).next().is_none()
+                    }
                 });
             blanked(&text, needless.map(|import| import.whole))
         },
@@ -277,14 +250,8 @@ fn remove(files: &mut [SourceFile], line: &SourceLine) -> Option<()> {
             let span = spans(&file.text, &outline)
                 .into_iter()
                 .find(|span| span.whole.contains(&token.offset))?;
-            let start = span.body.start;
-            let mut text = blanked(&file.text, [span.body]);
-            text.insert_str(start, "for {}");
-            // With such a body already, the error is in the signature.
-            match text.split_whitespace().eq(file.text.split_whitespace()) {
-                true => blanked(&file.text, [span.whole]),
-                false => text,
-            }
+            // With an empty body already, the error is in the signature.
+            emptied(&file.text, span.body).unwrap_or_else(|| blanked(&file.text, [span.whole]))
         }
     };
     file.text = text;

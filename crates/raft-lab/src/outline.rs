@@ -34,20 +34,28 @@ impl Function<'_> {
     }
 }
 
-pub(crate) struct Token<'a> {
+/// A word, a literal or a single other character.
+pub struct Token<'a> {
+    /// Its source.
     pub text: &'a str,
+    /// Where it starts, in bytes.
     pub offset: usize,
+    /// The line that it starts in.
     pub line: u32,
     /// How many brackets are open around it.
     pub depth: u32,
 }
 
-pub(crate) struct Outline<'a> {
+/// A Go file as tokens.
+pub struct Outline<'a> {
+    /// All but the comments.
     pub tokens: Vec<Token<'a>>,
 }
 
 impl<'a> Outline<'a> {
-    pub(crate) fn new(source: &'a str) -> Outline<'a> {
+    /// Accepts any text.
+    #[must_use]
+    pub fn new(source: &'a str) -> Outline<'a> {
         let (mut tokens, mut offset, mut line, mut depth) = (Vec::new(), 0, 1, 0_u32);
         while let Some(first) = source[offset..].chars().next() {
             let text = &source[offset..offset + token_length(&source[offset..], first)];
@@ -67,7 +75,9 @@ impl<'a> Outline<'a> {
         Outline { tokens }
     }
 
-    fn text(&self, at: usize) -> &'a str {
+    /// The token at a position. It is empty beyond the end.
+    #[must_use]
+    pub fn text(&self, at: usize) -> &'a str {
         self.tokens.get(at).map_or("", |it| it.text)
     }
 
@@ -78,7 +88,8 @@ impl<'a> Outline<'a> {
     }
 
     /// The tokens between the bracket at this position and its partner.
-    fn inside(&self, open: usize) -> &[Token<'a>] {
+    #[must_use]
+    pub fn inside(&self, open: usize) -> &[Token<'a>] {
         let rest = &self.tokens[open + 1..];
         &rest[..rest
             .iter()
@@ -89,6 +100,14 @@ impl<'a> Outline<'a> {
     /// Whether the identifier occurs outside comments and strings.
     pub(crate) fn mentions(&self, name: &str) -> bool {
         self.tokens.iter().any(|it| it.text == name)
+    }
+
+    /// What follows each `name.`
+    pub fn members_of(&self, name: &str) -> impl Iterator<Item = &'a str> {
+        let pairs = (1..self.tokens.len()).filter(|&at| self.text(at) == ".");
+        pairs
+            .filter(move |&at| self.text(at - 1) == name)
+            .map(|at| self.text(at + 1))
     }
 
     /// The import paths, and whether each is a dot import.

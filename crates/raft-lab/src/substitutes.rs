@@ -9,7 +9,8 @@ pub(crate) const GZIP: &str = "compress/gzip";
 
 const LUMBERJACK: &str = include_str!("go/substitutes/lumberjack.go");
 
-pub(crate) static ALL: Substitutes = &[
+/// Every substitute.
+pub static ALL: Substitutes = &[
     (GZIP, include_str!("go/substitutes/gzip.go")),
     ("flag", include_str!("go/substitutes/flag.go")),
     ("unsafe", include_str!("go/substitutes/unsafe.go")),
