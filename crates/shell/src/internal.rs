@@ -36,6 +36,14 @@ pub use crate::prerender::{
     read_book, read_text, rendered, search_path, without_descriptions,
 };
 
+/// The player's controls and the frame of its menu, for pictures that are no world's.
+pub mod player {
+    pub use crate::lesson_page::player::controls::{
+        Playback, Row, Scrubber, icon_button, more_button,
+    };
+    pub use crate::lesson_page::popup::{Popup, PopupProps};
+}
+
 /// Moves the objects of a picture from one frame to the next.
 pub mod travel {
     pub use crate::travel::{allows_motion, animation_frame, overlay, pose};

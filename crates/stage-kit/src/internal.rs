@@ -3,6 +3,7 @@
 pub use crate::action::offered;
 pub use crate::buttons::{button_row, buttons};
 pub use crate::legend::{legend, legend_below};
+pub use crate::reel::reading::reading_ms;
 pub use crate::scale::Scale;
 pub use crate::selection::{TARGET_MIN, touchable};
 pub use crate::sketch::{Sketch, empty_picture, refusal_caption};

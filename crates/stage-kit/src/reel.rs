@@ -15,7 +15,7 @@ use yew::prelude::*;
 use crate::looks::describe;
 use crate::{Frame, Painter, Scene, Still, View};
 
-mod reading;
+pub(crate) mod reading;
 use reading::Shot;
 
 /// The most motion of a reel in milliseconds, and the most with `pace=slow`. The time to read its captions comes on top.

@@ -32,7 +32,7 @@ mod dimming;
 mod playback;
 use cue::Cue;
 use dimming::Baseline;
-pub(super) use playback::{Playback, percent};
+pub(super) use playback::percent;
 
 /// A film that starts by itself waits this long for its replay. It then goes straight from its first frame to its last.
 const PATIENCE_MS: f64 = 2_000.0;

@@ -13,18 +13,20 @@ extern "C" {
 
 /// Properties of [`Popup`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct PopupProps {
+pub struct PopupProps {
     /// Its name, for screen readers.
     pub label: AttrValue,
     /// The control that it belongs to.
     pub anchor: Option<Element>,
     /// Called on Escape, and when the learner turns to something else.
     pub close: Callback<()>,
+    /// Its controls.
     pub children: Html,
 }
 
+/// The dialog.
 #[component]
-pub(super) fn Popup(props: &PopupProps) -> Html {
+pub fn Popup(props: &PopupProps) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();

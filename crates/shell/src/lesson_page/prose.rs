@@ -120,7 +120,8 @@ fn inline_run(run: &Inline, page: &Page) -> Html {
                 }
                 Target::Lesson(id) => html! { <a href={page.link(&lesson_path(id))}>{ text }</a> },
                 Target::Laboratory(id) => {
-                    html! { <a href={page.link(&format!("lab/{id}/"))}>{ text }</a> }
+                    let (name, hash) = id.split_at(id.find('#').unwrap_or(id.len()));
+                    html! { <a href={page.link(&format!("lab/{name}/{hash}"))}>{ text }</a> }
                 }
                 Target::Here(id) => html! { <a href={format!("#{id}")}>{ text }</a> },
                 Target::Web(url) => html! { <a href={url.clone()} rel="noreferrer">{ text }</a> },

@@ -19,7 +19,8 @@ pub(super) struct Shot<'a> {
 }
 
 /// The time to read a caption, in milliseconds.
-pub(super) fn reading_ms(caption: &str) -> u32 {
+#[must_use]
+pub fn reading_ms(caption: &str) -> u32 {
     let is_wide = |letter: char| letter >= '\u{2e80}';
     let words = caption.split(|letter| letter == ' ' || is_wide(letter));
     let words = words.filter(|word| !word.is_empty()).count() as u32;

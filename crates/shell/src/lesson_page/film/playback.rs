@@ -7,17 +7,9 @@ use yew::prelude::*;
 
 use super::{Action, Film, Projector, cue};
 use crate::lesson_page::clock::now;
+use crate::lesson_page::player::controls::Playback;
 use crate::lesson_page::player::track::Track;
 use crate::lesson_page::state::{Clock, Message};
-
-/// What the player is doing, and so what its button does next.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lesson_page) enum Playback {
-    Playing,
-    /// Before the end of what has run.
-    Paused,
-    Ended,
-}
 
 /// A share from 0 to 1 as an SVG length. It is never 0, which would hide the element's content.
 pub(in crate::lesson_page) fn percent(share: f64) -> String {

@@ -3,7 +3,8 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::components::{Icon, icon};
+use super::controls::icon_button;
+use crate::components::Icon;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::export::{self, CopyLink};
 use crate::lesson_page::focus::Choice;
@@ -96,17 +97,6 @@ fn views(context: &Context) -> Html {
         }
     });
     html! { <label class="setting">{ lang.say("View", "视图") }<select {onchange}>{ options }</select></label> }
-}
-
-fn icon_button(
-    sign: Icon,
-    label: &'static str,
-    is_off: bool,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    html! {
-        <button type="button" class="btn icon small text" aria-label={label} title={label} aria-disabled={is_off.to_string()} {onclick}>{ icon(sign) }</button>
-    }
 }
 
 /// The position, with the buttons that move by a command or a step.
