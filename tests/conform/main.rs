@@ -16,6 +16,7 @@
 //!
 //! A new suite is a file, a `mod` line and an entry in [`SUITES`].
 
+mod clients;
 mod etcd;
 mod etcdctl;
 mod go;
@@ -57,6 +58,14 @@ struct Suite {
 
 /// All suites, in alphabetical order.
 const SUITES: &[Suite] = &[
+    Suite {
+        name: "clients",
+        about: "Go clients of etcd and Redis: recorded programs, planted bugs and their fixed twins",
+        cases: &["tests/conformance/clients"],
+        foreign: None,
+        run: clients::run,
+        live: None,
+    },
     Suite {
         name: "etcd",
         about: "the MVCC store behind its JSON gateway against traces of a real etcd",

@@ -97,7 +97,7 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 25] = [
+const NON_ENGINES: [&str; 26] = [
     "shell",
     "deadlock-report",
     "subject-site",
@@ -111,6 +111,7 @@ const NON_ENGINES: [&str; 25] = [
     "history-worker",
     "orders-worker",
     "raft-worker",
+    "client-worker",
     "lesson",
     "labs",
     "charts",
@@ -130,6 +131,16 @@ const UTILITIES: [&str; 4] = ["go-duration", "small-float", "small-sort", "utf16
 
 /// The allowed external dependencies of engines.
 const ENGINES_MAY_NEED: &[(&str, &str)] = &[
+    ("client-lab", "etcd"),
+    ("client-lab", "fastrand"),
+    ("client-lab", "goroutines"),
+    ("client-lab", "ids"),
+    ("client-lab", "mvcc"),
+    ("client-lab", "raft-lab"),
+    ("client-lab", "redis"),
+    ("client-lab", "serde"),
+    ("client-lab", "server"),
+    ("client-lab", "sha1_smol"),
     ("commit", "transactions"),
     ("config", "fastrand"),
     ("config", "mvcc"),
@@ -205,6 +216,7 @@ fn dependencies_point_one_way() {
             "xtask" => BTreeSet::from(["compression", "preview"]),
             "course" => BTreeSet::from(["charts", "labs", "lesson", "web"]),
             "lockstep" => BTreeSet::from([
+                "client-lab",
                 "course",
                 "history-worker",
                 "labs",
@@ -257,8 +269,19 @@ fn dependencies_point_one_way() {
             "history-worker" => BTreeSet::from(["history-formats", "lesson", "linearizability"]),
             "orders-worker" => BTreeSet::from(["lesson", "transactions", "transactions-world"]),
             "raft-worker" => BTreeSet::from(["raft-lab"]),
+            "client-worker" => BTreeSet::from(["client-lab"]),
             "transactions" => BTreeSet::from(["sql"]),
             "raft-lab" => BTreeSet::from(["goroutines"]),
+            // It runs Go against the servers, and shares the reading of Go files with the Raft laboratory.
+            "client-lab" => BTreeSet::from([
+                "etcd",
+                "goroutines",
+                "ids",
+                "mvcc",
+                "raft-lab",
+                "redis",
+                "server",
+            ]),
             "commit" => BTreeSet::from(["transactions"]),
             "history-formats" => BTreeSet::from(["linearizability"]),
             "trace-formats" => BTreeSet::from(["traces"]),
@@ -278,6 +301,7 @@ fn dependencies_point_one_way() {
                     "history-worker",
                     "orders-worker",
                     "raft-worker",
+                    "client-worker",
                     "worker",
                 ])
                 .collect(),
@@ -347,6 +371,7 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
                 "history-worker",
                 "orders-worker",
                 "raft-worker",
+                "client-worker",
                 "stage-kit",
                 "test-kit",
                 "bench",

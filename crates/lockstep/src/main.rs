@@ -5,6 +5,7 @@
 
 mod build;
 mod check;
+mod clients;
 mod grade;
 mod history;
 mod judge;
@@ -20,6 +21,7 @@ mod allocator;
 mod embedded;
 mod folder;
 mod listen;
+mod own_code;
 mod terminal;
 
 use clap::{Parser, Subcommand};
@@ -62,6 +64,8 @@ enum Command {
     History(history::Args),
     /// Run your Raft for MIT 6.5840 under seeded faults, and replay what fails
     Raft(raft::Args),
+    /// Run your Go code for etcd or Redis under faults, and replay what breaks it
+    Clients(clients::Args),
     #[command(hide = true)]
     Judge(judge::Args),
 }
@@ -83,6 +87,7 @@ fn main() -> ExitCode {
         Some(Command::Metrics(args)) => metrics::run(args),
         Some(Command::History(args)) => history::run(args),
         Some(Command::Raft(args)) => raft::run(args),
+        Some(Command::Clients(args)) => clients::run(args),
         Some(Command::Judge(args)) => judge::run(args),
     };
     result.unwrap_or_else(|error| {

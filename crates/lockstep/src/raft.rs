@@ -2,19 +2,17 @@
 
 mod files;
 mod open;
-mod output;
 mod search;
 mod summary;
 
+use crate::own_code::{Verdict, guarded, printable, say};
 use crate::terminal;
 use anyhow::Result;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use output::{printable, say};
 use raft_lab::{Case, OpenError, Scenario, internal};
 use raft_worker::Search;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::thread;
 use std::time::Instant;
 
 #[derive(clap::Args)]
@@ -55,30 +53,8 @@ fn scenario_parser() -> impl TypedValueParser<Value = Scenario> {
         .map(|name| Scenario::from_name(&name).expect("clap has checked the name"))
 }
 
-/// How the command ends. Its number is the exit code.
-#[derive(Clone, Copy, PartialEq)]
-enum Verdict {
-    Passed = 0,
-    Violation = 1,
-    Refused = 2,
-    Missed = 3,
-    Limit = 4,
-}
-
-/// The Go compiler and the interpreter's formatting recurse, and a main thread may have only 1 MiB.
-const STACK_SIZE: usize = 64 << 20;
-
 pub(crate) fn run(args: Args) -> Result<ExitCode> {
-    let thread = thread::Builder::new().stack_size(STACK_SIZE);
-    let checked = thread::scope(|scope| {
-        thread
-            .spawn_scoped(scope, || check(&args))
-            .map(|it| it.join())
-    })?;
-    let Ok((verdict, shown)) = checked else {
-        terminal::error(
-            "the simulator has failed. This is a bug in Lockstep, and says nothing about your Raft",
-        );
+    let Some((verdict, shown)) = guarded("your Raft", || check(&args))? else {
         return Ok(ExitCode::from(Verdict::Limit as u8));
     };
     if args.open && verdict != Verdict::Refused {

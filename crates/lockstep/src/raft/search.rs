@@ -1,9 +1,8 @@
 //! Runs the cases of a search on all cores.
 
-use super::STACK_SIZE;
+use crate::own_code::{STACK_SIZE, show_progress};
 use raft_lab::{Case, Lab, Report, SourceFile, internal};
 use raft_worker::Search;
-use std::io::{self, IsTerminal};
 use std::num::NonZero;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread;
@@ -67,12 +66,5 @@ impl Drop for Worker<'_> {
         if thread::panicking() {
             self.search().stop();
         }
-    }
-}
-
-/// Replaces the line of progress, if somebody is watching.
-pub(crate) fn show_progress(text: &str) {
-    if io::stderr().is_terminal() {
-        eprint!("\r{text:40}\r");
     }
 }

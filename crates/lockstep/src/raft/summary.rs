@@ -1,8 +1,6 @@
 //! Prints the result of a search.
 
-use super::Verdict;
-use super::output::say;
-use super::search::show_progress;
+use crate::own_code::{Verdict, quoted, say, show_progress};
 use lesson::plural;
 use raft_lab::internal::{caller, clues, explain, is_livelock, written_at};
 use raft_lab::{
@@ -89,7 +87,7 @@ pub(crate) fn findings(
         for Sighting { case, finding, .. } in &alike[..shown] {
             let command = format!(
                 "lockstep raft {} --scenario {} --seed {}",
-                quoted(folder),
+                quoted(&folder.display().to_string()),
                 case.scenario.name(),
                 case.seed
             );
@@ -291,16 +289,4 @@ pub(crate) fn conclude(search: &Search, skeleton: Skeleton, elapsed: Duration) -
 /// A time in a column.
 fn seconds(time: i64) -> String {
     format!("{:>10}", raft_lab::internal::seconds(time))
-}
-
-/// The path as one word for a shell.
-fn quoted(path: &Path) -> String {
-    let text = path.display().to_string();
-    let is_plain =
-        |it: char| it.is_alphanumeric() || "/._-:+".contains(it) || cfg!(windows) && it == '\\';
-    match text.chars().all(is_plain) {
-        true => text,
-        false if cfg!(windows) => format!("\"{text}\""),
-        false => format!("'{}'", text.replace('\'', r"'\''")),
-    }
 }

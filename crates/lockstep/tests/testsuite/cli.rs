@@ -1,5 +1,6 @@
 //! The subcommands that need no assets, as a user runs them. tests/package has the others.
 
+mod clients;
 mod compat;
 mod raft;
 

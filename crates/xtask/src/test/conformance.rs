@@ -13,9 +13,13 @@ pub(crate) fn lessons(options: Options) -> Result<Outcome> {
     Ok(Outcome::counted(outcome::of_summary_line(&text), success))
 }
 
-/// Runs every conformance suite whose cases are in the repository.
+/// Runs every conformance suite whose cases are in the repository. One that searches, as `clients` does, tries only a sample.
 pub(crate) fn conform(options: Options) -> Result<Outcome> {
-    run_suites(options, |traits| !traits.contains(&"foreign"), |_| {})
+    run_suites(
+        options,
+        |traits| !traits.contains(&"foreign"),
+        |command| _ = command.env("CONFORM_SAMPLE", "1"),
+    )
 }
 
 /// Runs the conformance suites whose cases belong to another project, if those are present.

@@ -1,0 +1,58 @@
+//! The faults, and where they strike.
+
+use crate::Time;
+use crate::history::CallId;
+
+/// A run, as the plan describes it.
+#[derive(Clone, Debug)]
+pub(crate) struct Case {
+    /// The baseline run that it repeats until its fault strikes.
+    pub baseline: usize,
+    /// The delay between the starts of two processes.
+    pub stagger: Time,
+    pub fault: Option<Fault>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Fault {
+    pub kind: Kind,
+    /// For a pause that waits for something: at most.
+    pub duration: Time,
+    /// The call of the baseline run that it strikes, and when.
+    pub call: CallId,
+    pub phase: Phase,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Phase {
+    BeforeRequest,
+    AfterReply,
+    /// The request has taken effect.
+    BeforeReply,
+}
+
+/// The plan tries them in this order, so that a finding is told with the plainest fault that causes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    /// A pause that ends when another process has written under a lock, or has acquired one. One of a fixed length would often miss that.
+    PauseUntilOverwrite,
+    PauseUntilTakeover,
+    /// A watched key is written again.
+    Write,
+    /// The process's connections close once.
+    LostReply,
+    /// Its connections close, and new ones are refused.
+    Cut,
+    Crash,
+    /// The whole process stops, with its timers.
+    Pause,
+    /// Its connections go silent, and deliver everything later.
+    Stall,
+    /// A cut, during which a watched key is written twice and the history is compacted.
+    Compaction,
+    KillLeader,
+    /// The member that answered is cut off from the other two. A watched key is written meanwhile.
+    Isolate,
+    /// Every process is cut off.
+    Outage,
+}

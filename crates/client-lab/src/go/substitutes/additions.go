@@ -1,0 +1,287 @@
+// Additions to the interpreter's library and to Raft's substitutes. A declaration replaces one with the same names.
+
+//// os
+
+var pid, hostname = host.Call(1, 0, 0, 0, "", "")
+var Args = ask(1)
+var environment = variables()
+
+func ask(what int) []string {
+	count, text := host.Call(1, what, 0, 0, "", "")
+	return strings.Split(text, "\x00")[:count]
+}
+
+func variables() map[string]string {
+	all := map[string]string{}
+	for _, pair := range ask(2) {
+		key, value, _ := strings.Cut(pair, "=")
+		all[key] = value
+	}
+	return all
+}
+
+func Hostname() (string, error) { return hostname, nil }
+func Getpid() int               { return pid }
+func Unsetenv(key string) error { delete(environment, key); return nil }
+
+func Environ() (pairs []string) {
+	for key, value := range environment {
+		pairs = append(pairs, key+"="+value)
+	}
+	sort.Strings(pairs)
+	return pairs
+}
+
+// Open finds no file, as ReadFile does.
+func Open(name string) (*File, error)      { return OpenFile(name, O_RDONLY, 0) }
+func (f *File) Read(p []byte) (int, error) { return 0, io.EOF }
+
+//// bytes
+
+func TrimPrefix(s, prefix []byte) []byte {
+	return s[len(s)-len(strings.TrimPrefix(string(s), string(prefix))):]
+}
+func TrimSuffix(s, suffix []byte) []byte {
+	return s[:len(strings.TrimSuffix(string(s), string(suffix)))]
+}
+func LastIndex(s, separator []byte) int { return strings.LastIndex(string(s), string(separator)) }
+
+//// crypto/rand
+
+func Text() string {
+	text := make([]byte, 26)
+	for i := range text {
+		text[i] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"[rand.Intn(32)]
+	}
+	return string(text)
+}
+
+//// encoding/base64
+
+func (e *Encoding) EncodedLen(n int) int   { return len(e.EncodeToString(make([]byte, n))) }
+func (e *Encoding) Encode(dst, src []byte) { copy(dst[:e.EncodedLen(len(src))], e.EncodeToString(src)) }
+
+//// log/slog
+
+func Float64(key string, v float64) Attr { return Any(key, v) }
+func Time(key string, v time.Time) Attr  { return Any(key, v) }
+
+//// time
+
+func (t Time) Location() *Location { return UTC }
+
+// String counts the monotonic reading from the start of the process.
+func (t Time) String() string {
+	text := t.Format("2006-01-02 15:04:05.999999999 -0700 MST")
+	if t.kind != monotonic {
+		return text
+	}
+	m, sign := t.unix-origin+1, "+"
+	if m < 0 {
+		m, sign = -m, "-"
+	}
+	return text + fmt.Sprintf(" m=%s%d.%09d", sign, m/Second, m%Second)
+}
+
+var origin = now()
+
+func ParseInLocation(layout, value string, _ *Location) (Time, error) { return Parse(layout, value) }
+
+// Parse returns the instant in UTC, like every Time here.
+func Parse(layout, value string) (Time, error) {
+	p := parser{rest: value, fields: map[string]int{"month": 1, "day": 1}}
+	for form := layout; form != ""; {
+		size, _ := Time{}.fraction(form)
+		for try := min(len(form), 7); size == 0; try-- {
+			if try == 1 || (Time{}).element(form[:try]) != "" {
+				size = try
+			}
+		}
+		name, before := form[:size], p.rest
+		if form = form[size:]; !p.read(name, form) {
+			return Time{}, fmt.Errorf("parsing time %q as %q: cannot parse %q as %q", value, layout, before, name)
+		} else if p.excess != "" {
+			return Time{}, fmt.Errorf("parsing time %q: %s out of range", value, p.excess)
+		}
+	}
+	if p.rest != "" {
+		return Time{}, fmt.Errorf("parsing time %q: extra text: %q", value, p.rest)
+	}
+	f := p.fields
+	if half, ok := f["half"]; ok {
+		f["hour"] = f["hour"]%12 + 12*half
+	}
+	if strings.HasPrefix(value, "0001-01-01T00:00:00Z") {
+		return Time{}, nil
+	} else if f["year"] < 1700 || f["year"] > 2200 {
+		const refuse = 18 // as in wire.go
+		host.Call(refuse, 0, 0, 0, "time.Parse without a year from 1700 to 2200", "")
+	}
+	t := Date(f["year"], Month(f["month"]), f["day"], f["hour"], f["minute"], f["second"], f["fraction"], UTC)
+	if t.Day() != f["day"] {
+		return Time{}, fmt.Errorf("parsing time %q: day out of range", value)
+	}
+	return t.Add(Duration(f["offset"]) * -Minute), nil
+}
+
+type parser struct {
+	rest, excess string
+	fields       map[string]int
+}
+
+// read takes one element or one literal character of a layout, which goes on with next.
+func (p *parser) read(name, next string) bool {
+	switch name {
+	case " ":
+		ok := p.rest == "" || p.rest[0] == ' '
+		p.rest = strings.TrimLeft(p.rest, " ")
+		return ok
+	case "2006":
+		return p.number("year", 4, 4, 0, 9999)
+	case "06":
+		ok := p.number("year", 2, 2, 0, 99)
+		p.fields["year"] = 1969 + (p.fields["year"]+31)%100
+		return ok
+	case "01", "1":
+		return p.number("month", len(name), 2, 1, 12)
+	case "_2":
+		p.take(" ")
+		return p.number("day", 1, 2, 0, 99)
+	case "02", "2":
+		return p.number("day", len(name), 2, 0, 99)
+	case "15":
+		return p.number("hour", 1, 2, 0, 23)
+	case "03", "3":
+		return p.number("hour", len(name), 2, 0, 12)
+	case "04", "4":
+		return p.number("minute", len(name), 2, 0, 59)
+	case "05", "5":
+		ok := p.number("second", len(name), 2, 0, 59)
+		if size, _ := (Time{}).fraction(next); size == 0 {
+			p.fraction()
+		}
+		return ok
+	case "January", "Jan":
+		return p.word("month", name, 1, 12, func(n int) Time { return Date(2000, Month(n), 1, 0, 0, 0, 0, UTC) })
+	case "Monday", "Mon":
+		return p.word("weekday", name, 0, 6, func(n int) Time { return Unix(int64(n)*86400, 0) })
+	case "PM", "pm":
+		return p.word("half", name, 0, 1, func(n int) Time { return Unix(int64(n)*43200, 0) })
+	case "MST":
+		before := len(p.rest)
+		p.rest = strings.TrimLeft(p.rest, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
+		return before-len(p.rest) >= 3
+	case "Z07:00", "Z0700", "Z07", "-07:00", "-0700", "-07":
+		return name[0] == 'Z' && p.take("Z") || p.offset(name[3:])
+	}
+	if len(name) > 1 {
+		return p.fraction() == len(name) || name[1] == '9'
+	}
+	return p.take(name)
+}
+
+func (p *parser) take(prefix string) (ok bool) {
+	p.rest, ok = strings.CutPrefix(p.rest, prefix)
+	return ok
+}
+
+func (p *parser) number(field string, fewest, most, low, high int) bool {
+	n, size := 0, 0
+	for ; size < min(most, len(p.rest)) && p.rest[size]-'0' < 10; size++ {
+		n = 10*n + int(p.rest[size]-'0')
+	}
+	if n < low || n > high {
+		p.excess = field
+	}
+	p.fields[field], p.rest = n, p.rest[size:]
+	return size >= fewest
+}
+
+func (p *parser) word(field, name string, first, last int, sample func(int) Time) bool {
+	for n := first; n <= last; n++ {
+		if word := sample(n).element(name); strings.EqualFold(word, p.rest[:min(len(word), len(p.rest))]) {
+			p.fields[field], p.rest = n, p.rest[len(word):]
+			return true
+		}
+	}
+	return false
+}
+
+// fraction returns how many characters it has taken.
+func (p *parser) fraction() int {
+	if len(p.rest) < 2 || p.rest[0] != '.' && p.rest[0] != ',' || p.rest[1]-'0' > 9 {
+		return 0
+	}
+	rest := strings.TrimLeft(p.rest[1:], "0123456789")
+	size := len(p.rest) - len(rest)
+	p.rest = p.rest[1:size] + "00000000"
+	p.number("fraction", 9, 9, 0, 1e9)
+	p.rest = rest
+	return size
+}
+
+func (p *parser) offset(minutes string) bool {
+	isWest := p.take("-")
+	ok := (isWest || p.take("+")) && p.number("time zone offset hour", 2, 2, 0, 24)
+	if minutes != "" {
+		ok = ok && p.take(minutes[:len(minutes)-2]) && p.number("time zone offset minute", 2, 2, 0, 60)
+	}
+	if p.fields["offset"] = 60*p.fields["time zone offset hour"] + p.fields["time zone offset minute"]; isWest {
+		p.fields["offset"] *= -1
+	}
+	return ok
+}
+
+//// os/signal
+
+func Ignore(signals ...os.Signal) {}
+func Reset(signals ...os.Signal)  {}
+
+//// syscall
+
+const SIGABRT, SIGUSR1, SIGUSR2, SIGPIPE, SIGSTOP, SIGTSTP Signal = 6, 10, 12, 13, 19, 20
+
+func Getpid() int { return os.Getpid() }
+
+//// github.com/sirupsen/logrus
+
+type FieldLogger interface {
+	WithField(key string, value any) *Entry
+	WithFields(fields Fields) *Entry
+	WithError(err error) *Entry
+	Debug(a ...any)
+	Debugln(a ...any)
+	Debugf(format string, a ...any)
+	Info(a ...any)
+	Infoln(a ...any)
+	Infof(format string, a ...any)
+	Print(a ...any)
+	Println(a ...any)
+	Printf(format string, a ...any)
+	Warn(a ...any)
+	Warnln(a ...any)
+	Warnf(format string, a ...any)
+	Warning(a ...any)
+	Warningln(a ...any)
+	Warningf(format string, a ...any)
+	Error(a ...any)
+	Errorln(a ...any)
+	Errorf(format string, a ...any)
+	Fatal(a ...any)
+	Fatalln(a ...any)
+	Fatalf(format string, a ...any)
+	Panic(a ...any)
+	Panicln(a ...any)
+	Panicf(format string, a ...any)
+}
+
+func WithContext(context.Context) *Entry             { return NewEntry(std) }
+func (l *Logger) WithContext(context.Context) *Entry { return NewEntry(l) }
+func (e *Entry) WithContext(context.Context) *Entry  { return e }
+
+//// go.uber.org/zap
+
+func Int16(key string, v int16) Field     { return Any(key, v) }
+func Uint16(key string, v uint16) Field   { return Any(key, v) }
+func Float32(key string, v float32) Field { return Any(key, v) }
+func Stack(key string) Field              { return Skip() }

@@ -1,0 +1,502 @@
+//! Reads a history as the lives of keys and locks: who holds a lock, and who believes that it does.
+//!
+//! ```text
+//!  p1  section  ╞═══════════════════════════╡     from acquiring until releasing, trying again or exiting
+//!      tenure  ├──────────┤ expires
+//!  p2  section              ╞══════╡
+//!      tenure              ├────────┤              what the store says
+//! ```
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use crate::Time;
+use crate::history::{
+    ActorId, Bytes, Call, CallId, Change, ETCD, EventId, History, Key, LockKind, LockStep, Role,
+    Stack, What, shown,
+};
+use crate::options::PROCESSES_MAX;
+
+/// A goroutine that never releases what it acquires is setting markers. Only its latest count as sections.
+const OPEN_MAX: usize = 8;
+
+pub(crate) struct Ledger<'h> {
+    pub history: &'h History,
+    pub lives: Vec<Life>,
+    /// The life of each key that exists.
+    pub live: BTreeMap<Key, usize>,
+    pub tenures: Vec<Tenure>,
+    pub sections: Vec<Section>,
+    /// What is known about each of the history's calls.
+    pub calls: Vec<Facts>,
+    pub prints: Vec<Print>,
+    /// The tenures of each lock, in order.
+    by_lock: BTreeMap<Lock, Vec<usize>>,
+    open: Vec<usize>,
+    /// How many locks each process holds.
+    held: [u32; PROCESSES_MAX as usize + 1],
+    /// The locks of `concurrency` and redsync.
+    reported: BTreeMap<Key, LockKind>,
+    stores: BTreeSet<Rc<str>>,
+}
+
+/// How to tell a lock that the user has written by hand.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Handwritten {
+    /// The lines that create its key, and the keys that they have created.
+    pub lines: BTreeSet<u32>,
+    pub keys: BTreeSet<Key>,
+    /// The calls that delete it.
+    pub releases: BTreeSet<Stack>,
+}
+
+/// A key, from its creation to its deletion.
+pub(crate) struct Life {
+    pub key: Key,
+    /// Its creation first, and without its deletion.
+    pub writes: Vec<EventId>,
+    pub died: Option<EventId>,
+    /// The longest TTL that it has had.
+    pub ttl: Option<Time>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Lock {
+    pub kind: LockKind,
+    /// A lock on several servers has no store.
+    pub key: Key,
+}
+
+pub(crate) struct Tenure {
+    pub lock: Lock,
+    token: Bytes,
+    pub life: usize,
+    /// The call that created its key.
+    pub call: Option<CallId>,
+    pub from: EventId,
+    pub to: Option<EventId>,
+}
+
+pub(crate) struct Section {
+    pub lock: Lock,
+    token: Bytes,
+    pub call: CallId,
+    pub actor: ActorId,
+    pub from: EventId,
+    pub to: Option<EventId>,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Facts {
+    /// The sections in which it began: those of its goroutine, or else those of its process.
+    pub sections: Vec<usize>,
+    /// Whether its process held any lock then.
+    pub holds: bool,
+    /// Its first answer.
+    pub answered: Option<EventId>,
+    pub wrote: bool,
+    /// The lock that it tries to acquire.
+    pub attempt: Option<Lock>,
+}
+
+pub(crate) struct Print {
+    pub event: EventId,
+    pub actor: ActorId,
+    pub line: u32,
+    pub holds: bool,
+}
+
+impl Lock {
+    /// Its name as the user wrote it. `concurrency` appends a slash.
+    pub(crate) fn name(&self) -> String {
+        shown(&self.key.name[..self.key.name.len() - usize::from(self.kind == LockKind::Queue)])
+    }
+}
+
+impl Handwritten {
+    /// The lock that a call tries to create, which is its first key.
+    pub(crate) fn attempt(&self, call: &Call) -> Option<Lock> {
+        let name = call
+            .intent
+            .keys
+            .first()
+            .filter(|_| call.intent.is_conditional && call.parent.is_none())?;
+        let key = Key {
+            store: call.store.clone(),
+            name: name.clone(),
+        };
+        (self.lines.contains(&call.stack[0]) || self.keys.contains(&key)).then_some(Lock {
+            kind: LockKind::Key,
+            key,
+        })
+    }
+}
+
+fn token_of(call: CallId) -> Bytes {
+    call.to_string().as_bytes().into()
+}
+
+impl<'h> Ledger<'h> {
+    pub(crate) fn new(history: &'h History, handwritten: &Handwritten) -> Ledger<'h> {
+        let mut ledger = Ledger {
+            history,
+            lives: Vec::new(),
+            live: BTreeMap::new(),
+            tenures: Vec::new(),
+            sections: Vec::new(),
+            calls: vec![Facts::default(); history.calls.len()],
+            prints: Vec::new(),
+            by_lock: BTreeMap::new(),
+            open: Vec::new(),
+            held: Default::default(),
+            reported: BTreeMap::new(),
+            stores: BTreeSet::new(),
+        };
+        for (event, what) in history.numbered() {
+            match what {
+                What::Began(call) => ledger.begin(*call, handwritten),
+                What::Changed(change) => ledger.change(event, change),
+                What::Answered(call, answer) => {
+                    let facts = &mut ledger.calls[*call];
+                    facts.answered.get_or_insert(event);
+                    facts.wrote |= answer.wrote;
+                }
+                What::Received(call, answered) if history.answer(*answered).wrote => {
+                    ledger.enter_handwritten(event, *call)
+                }
+                What::Returned(call, None) => ledger.enter_reported(event, *call),
+                What::Ended(actor, _) => ledger.leave(event, |_, section| section.actor == *actor),
+                &What::Printed { actor, line, .. } => ledger.prints.push(Print {
+                    event,
+                    actor,
+                    line,
+                    holds: ledger.holds(actor),
+                }),
+                _ => {}
+            }
+        }
+        ledger
+    }
+
+    /// The tenure of a lock at an event.
+    pub(crate) fn holder(&self, lock: &Lock, event: EventId) -> Option<&Tenure> {
+        let all = self.by_lock.get(lock)?;
+        let begun = &all[..all.partition_point(|tenure| self.tenures[*tenure].from <= event)];
+        Some(&self.tenures[*begun.last()?]).filter(|tenure| tenure.to.is_none_or(|to| event < to))
+    }
+
+    /// Whether the store agrees with a section at an event.
+    pub(crate) fn is_held(&self, section: &Section, event: EventId) -> bool {
+        self.holder(&section.lock, event)
+            .is_some_and(|tenure| tenure.token == section.token)
+    }
+
+    /// The tenure that a section has had, if any. `Campaign` can return without one.
+    pub(crate) fn tenure_of(&self, section: &Section) -> Option<&Tenure> {
+        let all = self.by_lock.get(&section.lock)?.iter().rev();
+        all.map(|tenure| &self.tenures[*tenure])
+            .find(|tenure| tenure.token == section.token && tenure.from <= section.from)
+    }
+
+    /// The event at which a section's key was lost, which for `Campaign` may be before the section.
+    pub(crate) fn loss(&self, section: &Section) -> Option<EventId> {
+        let own_key = || {
+            self.lives
+                .iter()
+                .rfind(|life| life.key.name == section.token)?
+                .died
+        };
+        self.tenure_of(section)
+            .map_or_else(own_key, |tenure| tenure.to)
+    }
+
+    pub(crate) fn owner(&self, tenure: &Tenure) -> Option<u8> {
+        tenure.call.map(|call| self.history.process_of(call))
+    }
+
+    /// The call that made a change.
+    pub(crate) fn author(&self, event: EventId) -> Option<CallId> {
+        self.history.change(event).cause.call()
+    }
+
+    /// The calls of the user's own that have written a key.
+    pub(crate) fn writers<'a>(&'a self, life: &'a Life) -> impl Iterator<Item = CallId> + 'a {
+        life.writes
+            .iter()
+            .filter_map(|event| self.author(*event))
+            .filter(|call| !self.history.is_of_library(*call))
+    }
+
+    /// Whether a process holds any lock, as far as the ledger has read.
+    pub(crate) fn holds(&self, actor: ActorId) -> bool {
+        self.held[usize::from(self.history.actors[actor].process)] > 0
+    }
+
+    fn begin(&mut self, id: CallId, handwritten: &Handwritten) {
+        let history = self.history;
+        let call = &history.calls[id];
+        let is_own = |section: &Section| section.actor == call.actor;
+        let mut attempt = handwritten.attempt(call);
+        match &call.intent.role {
+            Role::Lock {
+                step: LockStep::Acquire(kind),
+                name,
+                ..
+            } => {
+                let lock = Lock {
+                    kind: *kind,
+                    key: Key {
+                        store: call.store.clone(),
+                        name: name.clone(),
+                    },
+                };
+                self.reported.insert(lock.key.clone(), *kind);
+                attempt = Some(lock);
+            }
+            Role::Lock {
+                step: LockStep::Release,
+                token,
+                ..
+            } if !token.is_empty() => {
+                self.leave(call.began, |_, section| {
+                    is_own(section)
+                        && section.lock.kind != LockKind::Key
+                        && section.token.ends_with(token)
+                });
+            }
+            _ if call.intent.deletes || handwritten.releases.contains(&call.stack) => {
+                self.leave(call.began, |ledger, section| {
+                    let lease = || {
+                        ledger
+                            .tenure_of(section)
+                            .map(|tenure| history.change(ledger.lives[tenure.life].writes[0]).lease)
+                    };
+                    let is_named = call.intent.keys.contains(&section.lock.key.name)
+                        || (call.intent.lease != 0 && lease() == Some(call.intent.lease));
+                    is_own(section) && is_named
+                })
+            }
+            _ => {}
+        }
+        // A fenced write names the lock's key too, so only a line that is known to acquire it ends a section.
+        if attempt.as_ref().is_some_and(|lock| {
+            lock.kind != LockKind::Key || handwritten.lines.contains(&call.stack[0])
+        }) {
+            self.leave(call.began, |ledger, section| {
+                is_own(section)
+                    && attempt.as_ref() == Some(&section.lock)
+                    && !ledger.is_held(section, call.began)
+            });
+        }
+        let mut sections = Vec::from_iter(
+            self.open
+                .iter()
+                .copied()
+                .filter(|section| is_own(&self.sections[*section])),
+        );
+        let is_of_goroutine = |section: &usize| {
+            history.calls[self.sections[*section].call].goroutine == call.goroutine
+        };
+        if sections.iter().any(is_of_goroutine) {
+            sections.retain(is_of_goroutine);
+        }
+        self.calls[id] = Facts {
+            sections,
+            holds: self.holds(call.actor),
+            attempt,
+            ..Facts::default()
+        };
+    }
+
+    fn enter_reported(&mut self, event: EventId, id: CallId) {
+        let call = &self.history.calls[id];
+        let Role::Lock { step, token, .. } = &call.intent.role else {
+            return;
+        };
+        let lock = match step {
+            LockStep::Resume => {
+                let mut current = self
+                    .tenures
+                    .iter()
+                    .rev()
+                    .filter(|tenure| tenure.to.is_none());
+                current
+                    .find(|tenure| tenure.token == *token)
+                    .map(|tenure| tenure.lock.clone())
+            }
+            _ => self.calls[id].attempt.clone(),
+        };
+        if let Some(lock) = lock {
+            self.leave(event, |_, section| {
+                section.actor == call.actor && section.token == *token
+            });
+            self.enter(event, id, lock, token.clone());
+        }
+    }
+
+    fn enter_handwritten(&mut self, event: EventId, id: CallId) {
+        let Some(lock) = self.calls[id].attempt.clone() else {
+            return;
+        };
+        let tenures = self.by_lock.get(&lock).into_iter().flatten();
+        if tenures
+            .rev()
+            .take(OPEN_MAX)
+            .any(|tenure| self.tenures[*tenure].call == Some(id))
+        {
+            let actor = self.history.calls[id].actor;
+            self.leave(event, |_, section| {
+                section.actor == actor && section.lock == lock
+            });
+            self.enter(event, id, lock, token_of(id));
+        }
+    }
+
+    fn enter(&mut self, from: EventId, call: CallId, lock: Lock, token: Bytes) {
+        let actor = self.history.calls[call].actor;
+        let own = Vec::from_iter(
+            self.open
+                .iter()
+                .map(|section| &self.sections[*section])
+                .filter(|section| section.actor == actor)
+                .map(|section| section.from),
+        );
+        if own.len() >= OPEN_MAX {
+            self.leave(from, |_, section| section.from == own[0]);
+        }
+        self.open.push(self.sections.len());
+        self.sections.push(Section {
+            lock,
+            token,
+            call,
+            actor,
+            from,
+            to: None,
+        });
+    }
+
+    fn leave(&mut self, event: EventId, is_chosen: impl Fn(&Ledger, &Section) -> bool) {
+        let (left, open) = self
+            .open
+            .iter()
+            .partition::<Vec<usize>, _>(|section| is_chosen(self, &self.sections[**section]));
+        self.open = open;
+        left.into_iter()
+            .for_each(|section| self.sections[section].to = Some(event));
+    }
+
+    fn change(&mut self, event: EventId, change: &Change) {
+        let key = &change.key;
+        self.stores.insert(key.store.clone());
+        let handwritten = Lock {
+            kind: LockKind::Key,
+            key: key.clone(),
+        };
+        if change.value.is_none() {
+            if let Some(life) = self.live.remove(key) {
+                self.lives[life].died = Some(event);
+            }
+            self.pass(event, &handwritten, None);
+        } else {
+            let life = *self.live.entry(key.clone()).or_insert(self.lives.len());
+            if life == self.lives.len() {
+                self.lives.push(Life {
+                    key: key.clone(),
+                    writes: Vec::new(),
+                    died: None,
+                    ttl: None,
+                });
+            }
+            self.lives[life].writes.push(event);
+            self.lives[life].ttl = self.lives[life].ttl.max(change.ttl);
+            let creator = change
+                .cause
+                .call()
+                .filter(|_| self.lives[life].writes.len() == 1);
+            if let Some(call) =
+                creator.filter(|call| self.calls[*call].attempt.as_ref() == Some(&handwritten))
+            {
+                self.pass(event, &handwritten, Some((life, token_of(call))));
+            }
+        }
+        // A queue's name ends in a slash.
+        let prefixes =
+            (1..=key.name.len()).filter(|end| key.name[end - 1] == b'/' && *key.store == *ETCD);
+        let queues = prefixes.map(|end| Key {
+            store: key.store.clone(),
+            name: key.name[..end].into(),
+        });
+        for key in queues.chain([Key {
+            store: "".into(),
+            name: key.name.clone(),
+        }]) {
+            if let Some(&kind) = self.reported.get(&key) {
+                let lock = Lock { kind, key };
+                self.pass(event, &lock, self.winner(&lock));
+            }
+        }
+    }
+
+    /// The key that holds a lock of `concurrency` or redsync now, and its token.
+    fn winner(&self, lock: &Lock) -> Option<(usize, Bytes)> {
+        let LockKind::Quorum(quorum) = lock.kind else {
+            let queue = self.live.range(&lock.key..).take_while(|(key, _)| {
+                key.store == lock.key.store && key.name.starts_with(&lock.key.name)
+            });
+            return queue.map(|(key, life)| (*life, key.name.clone())).min();
+        };
+        let copies = self.stores.iter().filter_map(|store| {
+            self.live.get(&Key {
+                store: store.clone(),
+                name: lock.key.name.clone(),
+            })
+        });
+        let value = |life: usize| {
+            self.history
+                .change(*self.lives[life].writes.last()?)
+                .value
+                .clone()
+        };
+        let copies = Vec::from_iter(copies.filter_map(|life| Some((*life, value(*life)?))));
+        copies
+            .iter()
+            .find(|copy| copies.iter().filter(|other| other.1 == copy.1).count() >= quorum)
+            .cloned()
+    }
+
+    /// Gives a lock to a key with a token, or to nobody.
+    fn pass(&mut self, event: EventId, lock: &Lock, next: Option<(usize, Bytes)>) {
+        let last = self.by_lock.get(lock).and_then(|all| all.last().copied());
+        if let Some(current) = last.filter(|tenure| self.tenures[*tenure].to.is_none()) {
+            if next
+                .as_ref()
+                .is_some_and(|(_, token)| *token == self.tenures[current].token)
+            {
+                return;
+            }
+            self.tenures[current].to = Some(event);
+            self.owner(&self.tenures[current])
+                .into_iter()
+                .for_each(|process| self.held[usize::from(process)] -= 1);
+        }
+        if let Some((life, token)) = next {
+            let call = self.author(self.lives[life].writes[0]);
+            let tenure = Tenure {
+                lock: lock.clone(),
+                token,
+                life,
+                call,
+                from: event,
+                to: None,
+            };
+            self.owner(&tenure)
+                .into_iter()
+                .for_each(|process| self.held[usize::from(process)] += 1);
+            self.by_lock
+                .entry(lock.clone())
+                .or_default()
+                .push(self.tenures.len());
+            self.tenures.push(tenure);
+        }
+    }
+}

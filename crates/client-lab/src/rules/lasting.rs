@@ -1,0 +1,489 @@
+//! What stays broken after the faults are over. Each suspicion holds only if it is still there ten minutes later.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Suspicion;
+use super::runtime::last_error;
+use crate::finding::{Rule, Severity};
+use crate::history::{ActorId, Call, CallId, ETCD, EventId, LockKind, Range, Role, What, shown};
+use crate::ledger::{Facts, Ledger, Life, Lock};
+use crate::profile::Profile;
+use crate::{SECOND, Time, process_name};
+
+/// A rule about what a process does or never does looks at the time from `since`.
+pub(crate) fn lasting(ledger: &Ledger, profile: &Profile, since: Time) -> Vec<Suspicion> {
+    let history = ledger.history;
+    let since = history.events.partition_point(|event| event.at < since);
+    let mut found = Vec::new();
+    for (actor, process) in history.alive() {
+        found.extend(stale_holder(ledger, profile, actor, since));
+        found.extend(lost_registration(ledger, profile, actor));
+        let watched = profile
+            .watched
+            .iter()
+            .filter(|((watcher, _), _)| *watcher == process);
+        found.extend(
+            watched.filter_map(|((_, range), line)| stale_view(ledger, actor, range, *line)),
+        );
+    }
+    // If several processes write one key, the one whose lease expired tells the story best.
+    found.sort_by_key(|suspicion| usize::MAX - suspicion.clues.len());
+    for suspicion in &mut found {
+        let is_stuck = |(_, what): &(EventId, &What)| matches!(what, What::Stuck(actor, _) if *actor == suspicion.identity[0]);
+        suspicion.clues.extend(
+            history
+                .numbered()
+                .filter(is_stuck)
+                .take(2)
+                .map(|(event, _)| event),
+        );
+    }
+    found.extend(immortal_keys(ledger, profile));
+    found.extend(
+        profile
+            .locks
+            .keys()
+            .filter_map(|line| no_progress(ledger, profile, *line, since)),
+    );
+    found
+}
+
+/// The writes of the user's own from lines that need a lock, and the prints, each with its event, its process and its line.
+fn guarded<'l>(ledger: &'l Ledger, profile: &'l Profile) -> impl Iterator<Item = Work> + 'l {
+    let calls = ledger.history.calls.iter().zip(&ledger.calls).enumerate();
+    let writes = calls.filter(|(_, (call, facts))| {
+        facts.wrote && call.parent.is_none() && profile.while_held.has(call.stack)
+    });
+    let writes = writes.map(|(id, (call, facts))| Work {
+        event: facts.answered.unwrap_or(call.began),
+        actor: call.actor,
+        line: call.stack[0],
+        holds: facts.holds,
+        call: Some(id),
+    });
+    let prints = ledger
+        .prints
+        .iter()
+        .filter(|print| profile.prints_while_held.has([print.line, 0, 0]));
+    writes.chain(prints.map(|print| Work {
+        event: print.event,
+        actor: print.actor,
+        line: print.line,
+        holds: print.holds,
+        call: None,
+    }))
+}
+
+/// Something that the baseline did only with a lock.
+struct Work {
+    event: EventId,
+    actor: ActorId,
+    line: u32,
+    holds: bool,
+    /// `None` for a print.
+    call: Option<CallId>,
+}
+
+/// A process keeps doing a holder's work while another one holds the lock.
+fn stale_holder(
+    ledger: &Ledger,
+    profile: &Profile,
+    actor: ActorId,
+    since: EventId,
+) -> Option<Suspicion> {
+    let history = ledger.history;
+    let process = history.actors[actor].process;
+    let own = history
+        .calls
+        .iter()
+        .zip(&ledger.calls)
+        .filter(|(call, _)| call.actor == actor);
+    let wanted: BTreeSet<&Lock> = own
+        .filter_map(|(_, facts)| facts.attempt.as_ref())
+        .collect();
+    let rival = |event| {
+        wanted.iter().take(100).find_map(|lock| {
+            ledger
+                .holder(lock, event)
+                .filter(|tenure| ledger.owner(tenure).is_some_and(|owner| owner != process))
+        })
+    };
+    let others = history
+        .calls
+        .iter()
+        .zip(&ledger.calls)
+        .filter(|(call, facts)| call.actor != actor && call.began >= since && facts.wrote);
+    let contested = BTreeSet::from_iter(others.flat_map(|(call, _)| &call.intent.keys));
+    // A write may be one that needs no lock, such as a heartbeat. Two signs speak against that: it is in a section, and others write its key.
+    let signs = |work: &Work| {
+        work.call.map_or(0, |call| {
+            let is_contested = history.calls[call]
+                .intent
+                .keys
+                .iter()
+                .any(|key| contested.contains(key));
+            u8::from(!ledger.calls[call].sections.is_empty()) + u8::from(is_contested)
+        })
+    };
+    let stale = Vec::from_iter(guarded(ledger, profile).filter(|work| {
+        work.actor == actor
+            && !work.holds
+            && (!profile.lacks_standby || signs(work) == 2)
+            && rival(work.event).is_some()
+    }));
+    let late = stale
+        .iter()
+        .filter(|work| work.event >= since)
+        .min_by_key(|work| signs(work) == 0)?;
+    let first = stale.iter().find(|work| work.line == late.line)?;
+    let tenure = rival(first.event)?;
+    let section = ledger.sections.iter().rfind(|section| {
+        section.actor == actor && section.lock == tenure.lock && section.from < first.event
+    });
+    let successor = ledger.sections.iter().rfind(|section| {
+        section.actor != actor && section.lock == tenure.lock && section.from < first.event
+    });
+    let loss = section
+        .and_then(|section| ledger.loss(section))
+        .or_else(|| last_error(history, actor, first.event));
+    let clues = [
+        section.map(|section| section.from),
+        loss,
+        successor.map(|section| section.from),
+        Some(first.event),
+    ];
+    let (name, lock) = (process_name(process), tenure.lock.name());
+    let (severity, summary) = match late.call {
+        Some(_) if signs(late) == 0 => (
+            Severity::Warning,
+            say!(
+                "{name} does not hold the lock {lock}, but 10 minutes later it still writes from a line that only a holder ran without faults. No other process writes those keys.",
+                "{name} 并不持有锁 {lock}，10 分钟后却仍在执行无故障时只有持有者才执行的写入。没有其他进程写这些键。"
+            ),
+        ),
+        Some(_) => (
+            Severity::Violation,
+            say!(
+                "{name} does not hold the lock {lock}, but 10 minutes later it still writes as if it did, beside the real holder.",
+                "{name} 并不持有锁 {lock}，10 分钟后却仍像持有者一样写入，与真正的持有者同时工作。"
+            ),
+        ),
+        None => (
+            Severity::Warning,
+            say!(
+                "{name} does not hold the lock {lock}, but 10 minutes later it still prints what only a holder printed without faults.",
+                "{name} 并不持有锁 {lock}，10 分钟后却仍在打印无故障时只有持有者才打印的内容。"
+            ),
+        ),
+    };
+    Some(Suspicion {
+        severity,
+        identity: [actor, 0],
+        ..Suspicion::new(Rule::StaleHolder, late.line, clues, summary).about(&tenure.lock.key.name)
+    })
+}
+
+/// A running process has fewer keys with a TTL than in the baseline, and nobody else has taken over their names.
+fn lost_registration(ledger: &Ledger, profile: &Profile, actor: ActorId) -> Option<Suspicion> {
+    let history = ledger.history;
+    let process = history.actors[actor].process;
+    let registration = profile.registered.get(&process)?;
+    let missing = registration
+        .keys
+        .iter()
+        .find(|key| !ledger.live.contains_key(*key))?;
+    let is_own = |life: &&Life| {
+        life.ttl.is_some()
+            && ledger
+                .writers(life)
+                .any(|call| history.calls[call].actor == actor)
+    };
+    if ledger
+        .live
+        .values()
+        .map(|life| &ledger.lives[*life])
+        .filter(is_own)
+        .count()
+        >= registration.keys.len()
+    {
+        return None;
+    }
+    let is_from_line = |call: CallId| {
+        history.process_of(call) == process && history.calls[call].stack[0] == registration.line
+    };
+    let lost = ledger
+        .lives
+        .iter()
+        .filter(|life| {
+            life.died.is_some() && (life.key == *missing || ledger.writers(life).any(is_from_line))
+        })
+        .max_by_key(|life| life.died);
+    let written = lost.and_then(|life| {
+        life.writes
+            .iter()
+            .copied()
+            .find(|event| ledger.author(*event).is_some_and(is_from_line))
+    });
+    let lease = lost
+        .and_then(|life| life.died)
+        .map(|event| history.change(event).lease);
+    let renewals = history.calls.iter().rfind(|call| {
+        call.actor == actor
+            && call.intent.role == Role::KeepAlive
+            && Some(call.intent.lease) == lease
+    });
+    let closed = renewals.and_then(|call| call.ended);
+    let error = last_error(
+        history,
+        actor,
+        history.events.partition_point(|event| {
+            event.at < history.time(lost.and_then(|life| life.died)) + 30 * SECOND
+        }),
+    );
+    let key = lost.map_or(missing, |life| &life.key);
+    let (name, key_name) = (process_name(process), shown(&key.name));
+    let summary = say!(
+        "{name} is running, but {key_name} has been missing for 10 minutes.",
+        "{name} 仍在运行，但 {key_name} 已经消失了 10 分钟。"
+    );
+    let died = lost.and_then(|life| life.died);
+    let suspicion = Suspicion::new(
+        Rule::LostRegistration,
+        registration.line,
+        [
+            written,
+            died,
+            closed,
+            error.filter(|error| Some(*error) != closed),
+        ],
+        summary,
+    );
+    Some(Suspicion {
+        identity: [actor, died.unwrap_or(0)],
+        ..suspicion.about(&key.name)
+    })
+}
+
+/// A process has learnt of a key's latest change from no watch and no read.
+fn stale_view(ledger: &Ledger, actor: ActorId, range: &Range, line: u32) -> Option<Suspicion> {
+    let history = ledger.history;
+    let is_this_watch = |call: CallId| matches!(&history.calls[call].intent.role, Role::Watch { range: watched, .. } if watched == range);
+    let (mut known, mut first_watch, mut last_event) =
+        (BTreeMap::<&Range, (i64, EventId)>::new(), None, None);
+    for (event, what) in history.numbered() {
+        let &What::Received(call, answered) = what else {
+            continue;
+        };
+        if history.calls[call].actor == actor && *history.calls[call].store == *ETCD {
+            let answer = history.answer(answered);
+            for (range, revision) in &answer.reveals {
+                let newest = known.entry(range).or_default();
+                *newest = (*newest).max((*revision, event));
+            }
+            if is_this_watch(call) {
+                first_watch = first_watch.or(answer.watching_from);
+                last_event = last_event
+                    .filter(|_| answer.reveals.is_empty())
+                    .or((!answer.reveals.is_empty()).then_some(event));
+            }
+        }
+    }
+    let last_watch = (0..history.calls.len()).rfind(|call| {
+        history.calls[*call].actor == actor
+            && history.calls[*call].parent.is_none()
+            && is_this_watch(*call)
+    });
+    let watch = last_watch.map(|call| &history.calls[call]);
+    // A process that has cancelled its watch after an event may have got what it waited for.
+    if watch.is_some_and(|watch| watch.ended.is_some() && last_event > Some(watch.began))
+        && last_watch.is_some_and(|call| history.error(call).is_none())
+    {
+        return None;
+    }
+    let sees = |is_put: bool| !matches!(watch.map(|watch| &watch.intent.role), Some(Role::Watch { sees_puts, sees_deletes, .. }) if !if is_put { *sees_puts } else { *sees_deletes });
+    let started = history
+        .numbered()
+        .find(|(_, what)| matches!(what, What::Started(started) if *started == actor))?
+        .0;
+    let mut changes = BTreeMap::<_, Vec<EventId>>::new();
+    for life in ledger
+        .lives
+        .iter()
+        .filter(|life| *life.key.store == *ETCD && range.contains(&life.key.name))
+    {
+        changes
+            .entry(&life.key.name)
+            .or_default()
+            .extend(life.writes.iter().chain(&life.died));
+    }
+    // A cache that loads single keys on demand, and is watching, has no copy of one that it has never seen.
+    let is_lookup = |(call, facts): (&Call, &Facts)| {
+        let mut read = facts
+            .answered
+            .iter()
+            .flat_map(|event| &history.answer(*event).reveals);
+        call.actor == actor
+            && call.parent.is_none()
+            && &*call.intent.verb == "Get"
+            && read.any(|(read, _)| read.end.is_empty() && range.contains(&read.start))
+    };
+    let is_lazy = watch.is_some_and(|watch| watch.ended.is_none())
+        && history.calls.iter().zip(&ledger.calls).any(is_lookup);
+    let spans = Vec::from_iter(known.iter().filter(|(range, _)| !range.end.is_empty()));
+    changes.into_iter().find_map(|(key, changes)| {
+        let covering = spans.iter().filter(|(range, _)| range.contains(key)).map(|(_, newest)| *newest);
+        let newest = covering.chain(known.get(&Range::of(key, &[]))).max();
+        let is_missed = |event: &&EventId| match newest.map(|newest| newest.0).or(first_watch) {
+            Some(revision) => history.change(**event).revision > revision,
+            None => **event > started,
+        };
+        let first = *changes.iter().find(is_missed)?;
+        let (last, is_put) = (*changes.last()?, history.change(*changes.last()?).value.is_some());
+        // A key that came and went unseen has left nothing to know.
+        let existed = changes.iter().rfind(|event| **event < first).is_some_and(|event| history.change(*event).value.is_some());
+        let is_own = ledger.author(last).is_some_and(|call| history.calls[call].actor == actor);
+        if is_own || (is_lazy && newest.is_none()) || !sees(is_put) || !(is_put || existed) || history.now - history.time(Some(first)) < 10 * SECOND {
+            return None;
+        }
+        let (name, key_name) = (process_name(history.actors[actor].process), shown(key));
+        let summary = say!(
+            "{name} follows {range}, but 10 minutes after a change of {key_name}, no watch and no read has told it.",
+            "{name} 在跟踪 {range}，但 {key_name} 变更 10 分钟后，它仍未通过任何 watch 或读取得知。"
+        );
+        let is_next = |(event, what): &(EventId, &What)| *event > first && matches!(what, What::Received(call, _) if history.calls[*call].actor == actor && is_this_watch(*call));
+        let replies = history.numbered().filter(is_next).take(2).map(|(event, _)| Some(event));
+        let ended = watch.and_then(|watch| watch.ended).or_else(|| last_error(history, actor, history.events.len()).filter(|_| watch.is_none()));
+        let suspicion = Suspicion::new(Rule::StaleView, line, [newest.map(|newest| newest.1), Some(first), ended].into_iter().chain(replies), summary);
+        Some(Suspicion { identity: [actor, first], ..suspicion.about(key) })
+    })
+}
+
+/// A key has never had a TTL, although every key from its line got one in the baseline.
+fn immortal_keys(ledger: &Ledger, profile: &Profile) -> Vec<Suspicion> {
+    let history = ledger.history;
+    let found = ledger
+        .live
+        .values()
+        .map(|life| &ledger.lives[*life])
+        .filter(|life| life.ttl.is_none())
+        .filter_map(|life| {
+            let born = life.writes[0];
+            let call = &history.calls[ledger.author(born)?];
+            if !profile.expiring.has_exactly(call.stack)
+                || (history.actors[call.actor].is_alive
+                    && history.now - history.time(Some(born)) < 5 * SECOND)
+            {
+                return None;
+            }
+            let key = shown(&life.key.name);
+            let summary = say!(
+                "{key} never gets a TTL, although every key from this line does without faults.",
+                "{key} 始终没有得到 TTL，而无故障时这一行写入的每个键都有 TTL。"
+            );
+            let predecessor = ledger
+                .lives
+                .iter()
+                .rfind(|other| other.key == life.key && other.died.is_some())
+                .and_then(|other| other.died);
+            let expiry = predecessor.filter(|died| *died > call.began);
+            let answers = history.numbered().filter(|(_, what)| matches!(what, What::Answered(id, _) if history.calls[*id].began == call.began));
+        let retries = answers.skip(1).map(|(event, _)| Some(event));
+        let is_about_key = |other: &&Call| other.actor == call.actor && other.began > call.began && other.intent.keys.contains(&life.key.name);
+        let next = history.calls.iter().find(is_about_key).and_then(|other| other.ended);
+        let error = next.filter(|end| last_error(history, call.actor, end + 1) == Some(*end));
+            let suspicion = Suspicion::new(
+                Rule::ImmortalKey,
+                call.stack[0],
+                [expiry, Some(born), error].into_iter().chain(retries),
+                summary,
+            );
+            // A plain SET that gives its own TTL has no second step to miss, so the program has chosen to give none.
+ let is_chosen = *call.store != *ETCD && !call.intent.overwrites.is_empty() && !call.intent.arguments.contains("keepttl") && profile.expiring_at_once.has_exactly(call.stack);
+ Some(Suspicion { severity: if is_chosen { Severity::Warning } else { Severity::Violation }, identity: [born, 0],
+                ..suspicion.about(&life.key.name)
+            })
+        });
+    found.take(20).collect()
+}
+
+/// Running processes want a lock, and none has it.
+fn no_progress(ledger: &Ledger, profile: &Profile, line: u32, since: EventId) -> Option<Suspicion> {
+    let history = ledger.history;
+    let lock = &profile.locks[&line];
+    let is_from_line = |call: CallId| history.calls[call].stack[0] == line;
+    let attempts = Vec::from_iter(
+        (0..history.calls.len())
+            .filter(|call| is_from_line(*call) && ledger.calls[*call].attempt.is_some()),
+    );
+    let attempt = *attempts
+        .iter()
+        .rfind(|call| history.actors[history.calls[**call].actor].is_alive)?;
+    let wanted = ledger.calls[attempt].attempt.as_ref()?;
+    let current = ledger.holder(wanted, history.events.len());
+    let is_running = |call: Option<CallId>| {
+        call.is_some_and(|call| history.actors[history.calls[call].actor].is_alive)
+    };
+    // A lock without an expiry is stuck once its holder is gone, even if the baseline ends with the work done.
+    let is_stuck = lock.ttl.is_none()
+        && history.calls[attempt].began >= since
+        && current.is_some_and(|tenure| tenure.from < since && !is_running(tenure.call));
+    let has_led = ledger
+        .sections
+        .iter()
+        .filter(|section| is_from_line(section.call) || section.lock == *wanted)
+        .any(|section| {
+            section.to.is_none_or(|to| to > since)
+                && ledger.is_held(section, section.from.max(since))
+        });
+    // A program may adopt a key that it finds to be its own, and so lead without a section.
+    let has_no_sign = !profile.while_held.any() && !profile.prints_while_held.any();
+    let may_lead =
+        lock.example.kind == LockKind::Key && has_no_sign && current.is_some() && !is_stuck;
+    if !(lock.always_led || is_stuck)
+        || has_led
+        || may_lead
+        || guarded(ledger, profile).any(|work| work.event >= since)
+    {
+        return None;
+    }
+    let last = ledger
+        .sections
+        .iter()
+        .rfind(|section| section.lock == *wanted);
+    // If the last holder has let go, and every process has had its turn, the work is simply done.
+    let latest = BTreeMap::from_iter(
+        attempts
+            .iter()
+            .map(|call| (history.calls[*call].actor, *call)),
+    );
+    let is_unmet = |(actor, call): (&ActorId, &CallId)| {
+        history.actors[*actor].is_alive
+            && ledger.sections.iter().all(|section| section.call != *call)
+    };
+    let was_released = last
+        .and_then(|section| ledger.loss(section))
+        .is_some_and(|end| ledger.author(end).is_some());
+    if was_released && !latest.iter().any(is_unmet) {
+        return None;
+    }
+    let end = last.and_then(|section| ledger.loss(section));
+    let blocker = current.map(|tenure| ledger.lives[tenure.life].writes[0]);
+    let after = end.or(blocker).unwrap_or(0);
+    let failures = attempts
+        .iter()
+        .filter(|call| history.error(**call).is_some())
+        .filter_map(|call| history.calls[*call].ended);
+    let key = wanted.name();
+    let summary = say!(
+        "Processes are running, but none has had the lock {key} for 10 minutes.",
+        "进程仍在运行，但已经 10 分钟没有进程拿到锁 {key}。"
+    );
+    let clues = [last.map(|section| section.from), end, blocker]
+        .into_iter()
+        .chain(failures.filter(|event| *event > after).take(3).map(Some));
+    let suspicion = Suspicion::new(Rule::NoProgress, line, clues, summary);
+    Some(Suspicion {
+        identity: [last.map_or(0, |section| section.from), 0],
+        ..suspicion.about(&wanted.key.name)
+    })
+}

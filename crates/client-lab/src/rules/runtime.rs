@@ -1,0 +1,207 @@
+//! What goes wrong inside one process, whatever it uses the servers for.
+
+use std::collections::BTreeMap;
+
+use goroutines::{Cause, Ending};
+
+use super::Suspicion;
+use crate::finding::Rule;
+use crate::history::{ActorId, CallId, EventId, History, VERIFIER, What};
+use crate::ledger::Ledger;
+use crate::{SECOND, Time, process_name};
+
+/// How the panics of Go's runtime and of its packages begin. Any other is the program's own way to exit.
+const RUNTIME_PANICS: [&str; 9] = [
+    "runtime error",
+    "interface conversion",
+    "assignment to entry in nil map",
+    "close of closed channel",
+    "close of nil channel",
+    "send on closed channel",
+    "sync: ",
+    "non-positive interval",
+    "invalid argument to ",
+];
+
+fn panic_text(ending: &Ending) -> Option<&str> {
+    ending
+        .message
+        .strip_prefix("panic: ")
+        .filter(|_| ending.cause == Cause::Panic)
+}
+
+pub(crate) fn is_assertion(ending: &Ending) -> bool {
+    panic_text(ending)
+        .is_some_and(|text| text.trim_start_matches('"').starts_with("assertion failed"))
+}
+
+fn is_crash(ending: &Ending) -> bool {
+    ending.cause == Cause::Fatal
+        || panic_text(ending)
+            .is_some_and(|text| RUNTIME_PANICS.iter().any(|start| text.starts_with(start)))
+}
+
+/// The last call of a process, before an event, that failed or whose channel closed.
+pub(super) fn last_error(history: &History, actor: ActorId, before: EventId) -> Option<EventId> {
+    (0..before)
+        .rev()
+        .find(|event| match &history.events[*event].what {
+            What::Returned(call, _) => {
+                history.calls[*call].actor == actor
+                    && history.calls[*call].parent.is_none()
+                    && history.failure(*call).is_some()
+            }
+            _ => false,
+        })
+}
+
+pub(super) fn failures(history: &History) -> Vec<Suspicion> {
+    let name = |actor: ActorId| process_name(history.actors[actor].process);
+    let found = history.numbered().filter_map(|(event, what)| {
+        let (rule, actor, line, summary) = match what {
+            What::Ended(actor, Some(ending)) if history.actors[*actor].process != VERIFIER => {
+                let rule = is_assertion(ending).then_some(Rule::Assertion).or(is_crash(ending).then_some(Rule::Crash))?;
+                let (name, message) = (name(*actor), ending.message.lines().next().unwrap_or_default());
+                (rule, actor, ending.lines.first().copied().unwrap_or(0), say!("{name} ends with “{message}”.", "{name} 以“{message}”结束。"))
+            }
+            What::Spun(actor, line) => {
+                let name = name(*actor);
+                (Rule::Spin, actor, *line, say!("A goroutine of {name} has looped for 10 s without blocking.", "{name} 的一个 goroutine 已经连续空转 10 秒，从未阻塞。"))
+            }
+            What::Raced(actor, race) => {
+                let name = name(*actor);
+                let summary = say!(
+                    "Two goroutines of {name} use the same memory without synchronisation, and at least one writes it.",
+                    "{name} 的两个 goroutine 未经同步就访问同一块内存，其中至少一个是写入。"
+                );
+                return Some(Suspicion::new(Rule::Race, race.lines[usize::from(race.writes[1])], [Some(event)], summary));
+            }
+            _ => return None,
+        };
+        Some(Suspicion::new(rule, line, [last_error(history, *actor, event), Some(event)], summary))
+    });
+    found.take(20).collect()
+}
+
+/// The failed assertion, if `Verify` ended with one at this event.
+pub(crate) fn verdict(ledger: &Ledger, event: EventId) -> Option<Suspicion> {
+    let message = match &ledger.history.events[event].what {
+        What::Verified(error) => error.clone()?,
+        What::Ended(_, Some(ending)) if is_assertion(ending) => ending.message.clone(),
+        _ => return None,
+    };
+    let message: String = message.chars().take(300).collect();
+    let mut clues = repetitions(ledger)
+        .first()
+        .map_or(Vec::new(), |first| first.clues.clone());
+    // Without a better lead, the last writes before the check show how the state came about.
+    let writes =
+        ledger.history.numbered().rev().filter(
+            |(_, what)| matches!(what, What::Changed(change) if change.cause.call().is_some()),
+        );
+    clues.extend(
+        writes
+            .map(|(event, _)| event)
+            .take(if clues.is_empty() { 4 } else { 0 }),
+    );
+    let summary = say!(
+        "Verify says “{message}”, and still fails 10 minutes later.",
+        "Verify 报告“{message}”，10 分钟后仍然失败。"
+    );
+    Some(Suspicion::new(
+        Rule::Assertion,
+        0,
+        clues.into_iter().chain([event]).map(Some),
+        summary,
+    ))
+}
+
+/// A client repeats a command that has taken effect, and the second time has another result.
+pub(super) fn repetitions(ledger: &Ledger) -> Vec<Suspicion> {
+    let history = ledger.history;
+    let mut values = BTreeMap::<CallId, Vec<EventId>>::new();
+    for life in &ledger.lives {
+        life.writes
+            .iter()
+            .filter(|event| history.change(**event).is_of_value)
+            .for_each(|event| {
+                ledger
+                    .author(*event)
+                    .into_iter()
+                    .for_each(|call| values.entry(call).or_default().push(*event))
+            });
+    }
+    let found = history.numbered().filter_map(|(event, what)| {
+        let What::Answered(id, second) = what else {
+            return None;
+        };
+        let call = &history.calls[*id];
+        let answered = ledger.calls[*id]
+            .answered
+            .filter(|first| *first != event && call.parent.is_none())?;
+        let first = history.answer(answered);
+        let (before, after) = values
+            .get(id)?
+            .iter()
+            .partition::<Vec<EventId>, _>(|write| **write < answered);
+        let value = |write: &EventId| (&history.change(*write).key, &history.change(*write).value);
+        let has_changed = after
+            .iter()
+            .any(|write| before.iter().all(|earlier| value(earlier) != value(write)));
+        // Repeating a plain SET or SADD is harmless, even if the reply differs.
+        let differs = has_changed
+            || (first.text != second.text && (second.wrote || call.intent.is_conditional));
+        if !first.wrote || !differs || !call.intent.overwrites.is_empty() {
+            return None;
+        }
+        let (name, verb) = (process_name(history.process_of(*id)), &call.intent.verb);
+        let summary = say!(
+            "{name}’s {verb} takes effect but gets no reply, so go-redis sends it again, with another result.",
+            "{name} 的 {verb} 已经生效但没有收到响应，于是 go-redis 重发了它，得到的结果与第一次不同。"
+        );
+        let suspicion = Suspicion::new(
+            Rule::AppliedTwice,
+            call.stack[0],
+            [Some(answered), Some(event)],
+            summary,
+        );
+        Some(Suspicion {
+            key: call.intent.keys.first().cloned(),
+            ..suspicion
+        })
+    });
+    found.take(20).collect()
+}
+
+/// A process has more goroutines at each count since the faults ended.
+pub(super) fn growth(history: &History, recovery: Time) -> Option<Suspicion> {
+    history.alive().find_map(|(id, process)| {
+        let counts = Vec::from_iter(history.numbered().filter_map(|(event, what)| match *what {
+            What::Counted {
+                actor,
+                goroutines,
+                line,
+            } if actor == id && history.time(Some(event)) > recovery + 5 * SECOND => {
+                Some((event, goroutines, line))
+            }
+            _ => None,
+        }));
+        let (&(first, from, _), &(last, to, line)) = (counts.first()?, counts.last()?);
+        let is_growing = counts.len() >= 3
+            && to >= from + 20
+            && counts.windows(2).all(|pair| pair[0].1 < pair[1].1);
+        let name = process_name(process);
+        let summary = say!(
+            "{name} goes from {from} to {to} goroutines, with more at every count.",
+            "{name} 的 goroutine 从 {from} 个增加到 {to} 个，每次统计都在增加。"
+        );
+        is_growing.then(|| {
+            Suspicion::new(
+                Rule::GoroutineGrowth,
+                line,
+                [Some(first), Some(last)],
+                summary,
+            )
+        })
+    })
+}

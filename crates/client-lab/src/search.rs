@@ -1,0 +1,109 @@
+//! Hands out the cases of a search, and collects their reports. The result does not depend on how many run at once.
+
+use crate::finding::{Finding, Report, Rule, Severity, Signature, Step};
+
+/// The progress and the findings of a search.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Search {
+    planned: u32,
+    taken: u32,
+    finished: u32,
+    findings: Vec<Finding>,
+    limited: u32,
+    first_limit: Option<(u32, Step)>,
+}
+
+impl Search {
+    /// A search of the cases from 1 to `runs`.
+    #[must_use]
+    pub fn new(runs: u32) -> Search {
+        Search {
+            planned: runs,
+            ..Search::default()
+        }
+    }
+
+    /// The next case, and what earlier ones have found. Confirming that again would only take time.
+    pub fn take(&mut self) -> Option<(u32, Vec<Signature>)> {
+        self.taken = Some(self.taken + 1).filter(|next| *next <= self.planned)?;
+        Some((
+            self.taken,
+            self.findings
+                .iter()
+                .map(|finding| finding.signature.clone())
+                .collect(),
+        ))
+    }
+
+    /// Counts a run. Of the findings with one signature, that of the earliest case stays.
+    pub fn record(&mut self, report: Report) {
+        self.finished += 1;
+        if let Some(limit) = report.limit {
+            self.limited += 1;
+            if self
+                .first_limit
+                .as_ref()
+                .is_none_or(|(case, _)| report.case < *case)
+            {
+                self.first_limit = Some((report.case, limit));
+            }
+        }
+        for finding in report.findings {
+            match self
+                .findings
+                .binary_search_by(|known| known.signature.cmp(&finding.signature))
+            {
+                Ok(at) if finding.case < self.findings[at].case => self.findings[at] = finding,
+                Ok(_) => {}
+                Err(at) => self.findings.insert(at, finding),
+            }
+        }
+    }
+
+    /// The violations, and then the warnings that do not repeat one. Every lock can overlap, so that is said once.
+    pub fn findings(&self) -> impl Iterator<Item = &Finding> {
+        let overlap = self
+            .findings
+            .iter()
+            .position(|finding| finding.signature.rule == Rule::Overlap);
+        let is_new = move |(at, finding): &(usize, &Finding)| {
+            let violation = Signature {
+                severity: Severity::Violation,
+                ..finding.signature.clone()
+            };
+            let is_repeated = finding.signature != violation
+                && self
+                    .findings
+                    .iter()
+                    .any(|other| other.signature == violation);
+            !is_repeated && (finding.signature.rule != Rule::Overlap || overlap == Some(*at))
+        };
+        self.findings
+            .iter()
+            .enumerate()
+            .filter(is_new)
+            .map(|(_, finding)| finding)
+    }
+
+    /// How many of the findings have a severity.
+    #[must_use]
+    pub fn count(&self, severity: Severity) -> usize {
+        self.findings()
+            .filter(|finding| finding.signature.severity == severity)
+            .count()
+    }
+
+    /// How many runs have finished, and how many there are.
+    #[must_use]
+    pub fn progress(&self) -> (u32, u32) {
+        (self.finished, self.planned)
+    }
+
+    /// How many runs have reached a limit of the simulator, the first such case, and its limit.
+    #[must_use]
+    pub fn limits(&self) -> Option<(u32, u32, &Step)> {
+        self.first_limit
+            .as_ref()
+            .map(|(case, step)| (self.limited, *case, step))
+    }
+}
