@@ -29,7 +29,7 @@ const TOTAL: &str = "total";
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 408),
-    (TOTAL, 12_350),
+    (TOTAL, 13_600),
     // Optional parts of every world.
     ("export", 63),
     ("judge", 14),
@@ -37,6 +37,8 @@ const LIMITS: &[(&str, u64)] = &[
     ("saved_work", 33),
     ("site_search", 12),
     // Other pages, and the workers.
+    ("client_laboratory", 100),
+    ("client_worker", 1_170),
     ("history_laboratory", 34),
     ("history_worker", 146),
     ("home", 152),
