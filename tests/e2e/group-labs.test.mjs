@@ -1,5 +1,6 @@
 // Runs the tests of the laboratories and playgrounds in one process, with one browser and one server.
 
+import './client-lab.test.mjs';
 import './crdt.test.mjs';
 import './etcd.test.mjs';
 import './history.test.mjs';

@@ -108,6 +108,14 @@ pub fn RaftLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
     with_layout(page, assets, main)
 }
 
+/// The client laboratory.
+#[component]
+pub fn ClientLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
+    let main =
+        html! { <crate::lab::clients::ClientPage page={page.clone()} assets={assets.clone()} /> };
+    with_layout(page, assets, main)
+}
+
 fn with_layout(page: &Page, assets: &Assets, main: Html) -> Html {
     let page = page.for_shell();
     html! {

@@ -99,13 +99,19 @@ impl PartialEq for Page {
 }
 
 impl Route {
-    /// The history or the Raft laboratory. A new variant would break other crates' matches, so these are the `Lesson`
-    /// routes whose lesson is blank, with the laboratory's path as its ID.
+    /// The history, the Raft or the client laboratory. A new variant would break other crates' matches, so these are the `Lesson`
+    /// routes whose lesson has the laboratory's path as its ID. Its `blocks` hold whatever else the page needs.
     #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-    pub(crate) fn file_laboratory(path: &str, texts: [[&str; 2]; 2], lang: Lang) -> Route {
+    pub(crate) fn file_laboratory(
+        path: &str,
+        texts: [[&str; 2]; 2],
+        blocks: Vec<lesson::Block>,
+        lang: Lang,
+    ) -> Route {
         let [title, summary] = texts.map(|both| lang.of(&both).to_string());
         let mut lesson = Lesson::blank("", title, summary);
         lesson.id = path.to_owned();
+        lesson.blocks = blocks;
         Route::Lesson {
             lesson: Rc::new(lesson),
         }
@@ -119,6 +125,15 @@ impl Route {
         matches!(self, Route::Lesson { lesson } if lesson.id == RAFT_PATH)
     }
 
+    pub(crate) fn is_client_laboratory(&self) -> bool {
+        matches!(self, Route::Lesson { lesson } if lesson.id == CLIENTS_PATH)
+    }
+
+    /// Whether it is one of those three.
+    pub(crate) fn is_file_laboratory(&self) -> bool {
+        self.is_history_laboratory() || self.is_raft_laboratory() || self.is_client_laboratory()
+    }
+
     /// Whether this is the transactions playground, whose workshop has a worker.
     pub(crate) fn tries_every_order(&self) -> bool {
         matches!(self, Route::Playground { lesson, .. } if lesson.world == "transactions")
@@ -130,6 +145,7 @@ impl Route {
         match self {
             _ if self.is_history_laboratory() => HISTORY_PATH.to_string(),
             _ if self.is_raft_laboratory() => RAFT_PATH.to_string(),
+            _ if self.is_client_laboratory() => CLIENTS_PATH.to_string(),
             Route::Home { .. } => String::new(),
             Route::Lesson { lesson } | Route::Playground { lesson, .. } => path_of(lesson),
             Route::Reference { manual } => reference_path(&manual.world),
@@ -149,6 +165,7 @@ impl Route {
         match self {
             _ if self.is_history_laboratory() => "history_laboratory",
             _ if self.is_raft_laboratory() => "raft_laboratory",
+            _ if self.is_client_laboratory() => "client_laboratory",
             Route::Home { .. }
             | Route::Glossary { .. }
             | Route::Reference { .. }
@@ -174,6 +191,9 @@ pub(crate) const HISTORY_PATH: &str = "lab/history/";
 
 /// The path of the Raft laboratory.
 pub(crate) const RAFT_PATH: &str = "lab/raft/";
+
+/// The path of the client laboratory.
+pub(crate) const CLIENTS_PATH: &str = "lab/clients/";
 
 /// The path of a lesson's thumbnail, relative to the site's root: it has no text, so the languages share it.
 pub(crate) fn thumbnail_path(id: &str) -> String {

@@ -19,7 +19,7 @@ use crate::lab::load::state::Results;
 use crate::lesson_page::is_program;
 use crate::page::{self, Assets, Page, Route};
 use crate::page_data;
-use crate::site::laboratories::{HISTORY, HISTORY_ABOUT, RAFT, RAFT_ABOUT};
+use crate::site::laboratories::{CLIENTS, CLIENTS_ABOUT, HISTORY, HISTORY_ABOUT, RAFT, RAFT_ABOUT};
 use crate::site::reference::gather as reference;
 use crate::site::search::gather::gather;
 use crate::site::swatch::Swatch;
@@ -54,6 +54,7 @@ enum PlannedPage {
     TraceLaboratory,
     HistoryLaboratory,
     RaftLaboratory,
+    ClientLaboratory,
     Laboratories,
     Glossary,
     NotFound,
@@ -166,6 +167,7 @@ impl Site {
             ("trace_worker", false),
             ("history_worker", false),
             ("raft_worker", false),
+            ("client_worker", false),
             (
                 "orders_worker",
                 lessons().any(|it| it.world == "transactions"),
@@ -223,6 +225,7 @@ impl Site {
                 TraceLaboratory,
                 HistoryLaboratory,
                 RaftLaboratory,
+                ClientLaboratory,
             ]);
         }
         planned.push(Laboratories);
@@ -247,6 +250,7 @@ impl Site {
             PlannedPage::TraceLaboratory => Route::TraceLaboratory.path(),
             PlannedPage::HistoryLaboratory => page::HISTORY_PATH.to_owned(),
             PlannedPage::RaftLaboratory => page::RAFT_PATH.to_owned(),
+            PlannedPage::ClientLaboratory => page::CLIENTS_PATH.to_owned(),
             PlannedPage::Laboratories => Route::Laboratories.path(),
             PlannedPage::Glossary => "glossary/".to_owned(),
             PlannedPage::Lesson(position) => {
@@ -300,11 +304,21 @@ impl Site {
                 known: DEFAULT_LOAD_RESULTS.with(Rc::clone),
             },
             PlannedPage::TraceLaboratory => Route::TraceLaboratory,
-            PlannedPage::HistoryLaboratory => {
-                Route::file_laboratory(page::HISTORY_PATH, [HISTORY, HISTORY_ABOUT], lang)
-            }
+            PlannedPage::HistoryLaboratory => Route::file_laboratory(
+                page::HISTORY_PATH,
+                [HISTORY, HISTORY_ABOUT],
+                Vec::new(),
+                lang,
+            ),
             PlannedPage::RaftLaboratory => {
-                Route::file_laboratory(page::RAFT_PATH, [RAFT, RAFT_ABOUT], lang)
+                Route::file_laboratory(page::RAFT_PATH, [RAFT, RAFT_ABOUT], Vec::new(), lang)
+            }
+            PlannedPage::ClientLaboratory => {
+                let snippets = crate::lab::clients::snippets(|id| {
+                    let file = format!("{id}/{}", lang.say("en.md", "zh.md"));
+                    self.sources.get(&file).map(String::as_str)
+                });
+                Route::file_laboratory(page::CLIENTS_PATH, [CLIENTS, CLIENTS_ABOUT], snippets, lang)
             }
             PlannedPage::Laboratories => Route::Laboratories,
             PlannedPage::Glossary => Route::Glossary {
@@ -417,6 +431,7 @@ fn document(page: &Page, assets: &Assets, staging: Staging) -> Document {
             rendered::<crate::app::HistoryLaboratoryApp>(props)
         }
         route if route.is_raft_laboratory() => rendered::<crate::app::RaftLaboratoryApp>(props),
+        route if route.is_client_laboratory() => rendered::<crate::app::ClientLaboratoryApp>(props),
         Route::Home { .. }
         | Route::Glossary { .. }
         | Route::Reference { .. }

@@ -24,7 +24,9 @@ mod tracks;
 pub use tracks::Track;
 
 /// The laboratories that a lesson can link to. `tests/tidy/` checks that the site has exactly these pages.
-pub const LABORATORY_IDS: &[&str] = &["shuffle", "load", "trace", "history", "raft", "etcd"];
+pub const LABORATORY_IDS: &[&str] = &[
+    "shuffle", "load", "trace", "history", "raft", "clients", "etcd",
+];
 
 /// Four of [`LABORATORY_IDS`], kept because their number is part of this type.
 #[doc(hidden)]
@@ -199,7 +201,10 @@ impl Book {
                 Target::Laboratory(_) if self.summary.course.is_some() => {
                     "a course has no laboratories"
                 }
-                Target::Laboratory(id) if !LABORATORY_IDS.contains(&id.as_str()) => {
+                Target::Laboratory(id)
+                    if !LABORATORY_IDS
+                        .contains(&id.split_once('#').map_or(id, |(name, _)| name)) =>
+                {
                     "there is no such laboratory"
                 }
                 _ => continue,

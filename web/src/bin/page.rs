@@ -54,6 +54,7 @@ mod parts {
                     "trace_laboratory" => begin!(trace_laboratory(props)),
                     "history_laboratory" => begin!(history_laboratory(props)),
                     "raft_laboratory" => begin!(raft_laboratory(props)),
+                    "client_laboratory" => begin!(client_laboratory(props)),
                     $(stringify!($world) => begin!($world(props)),)+
                     part => panic!("the program has no part `{part}`"),
                 }
@@ -95,6 +96,11 @@ mod parts {
     #[cfg_attr(feature = "parts", wasm_split(raft_laboratory))]
     fn raft_laboratory(props: Box<AppProps>) {
         hydrate::<web::app::RaftLaboratoryApp>(*props);
+    }
+
+    #[cfg_attr(feature = "parts", wasm_split(client_laboratory))]
+    fn client_laboratory(props: Box<AppProps>) {
+        hydrate::<web::app::ClientLaboratoryApp>(*props);
     }
 
     /// The entry points of the optional parts. The splitter lists the pages that can load each.

@@ -10,13 +10,13 @@ use crate::site::laboratories;
 impl Page {
     /// The page as the header and the lesson page take it.
     pub(crate) fn for_shell(&self) -> shell_page::Page {
-        let is_file_laboratory =
-            self.place.is_history_laboratory() || self.place.is_raft_laboratory();
         let place = match &self.place {
             Route::Home { .. } => shell_page::Route::Home,
-            Route::Lesson { lesson } if !is_file_laboratory => shell_page::Route::Lesson {
-                lesson: lesson.clone(),
-            },
+            Route::Lesson { lesson } if !self.place.is_file_laboratory() => {
+                shell_page::Route::Lesson {
+                    lesson: lesson.clone(),
+                }
+            }
             Route::Playground { lesson, starters } => shell_page::Route::Playground {
                 lesson: lesson.clone(),
                 starters: starters.clone(),
@@ -72,6 +72,9 @@ impl Page {
             }
             route if route.is_raft_laboratory() => {
                 laboratory(lang.say("Raft laboratory", "Raft 实验室"))
+            }
+            route if route.is_client_laboratory() => {
+                laboratory(lang.say("Client laboratory", "客户端实验室"))
             }
             Route::Playground { lesson, .. } if lesson.is_blank() => laboratory(&lesson.title),
             Route::Playground { lesson, .. } => {

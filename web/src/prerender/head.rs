@@ -6,7 +6,7 @@ use crate::site::laboratories;
 /// The style sheets of a page that shows no stage.
 pub(super) fn styles(page: &Page) -> &'static [&'static str] {
     match &page.place {
-        route if route.is_history_laboratory() || route.is_raft_laboratory() => &["lab_style"],
+        route if route.is_file_laboratory() => &["lab_style"],
         Route::Laboratory | Route::TraceLaboratory => &["lab_style"],
         // The retry storm's chart uses the overload stage's styles.
         Route::LoadLaboratory { .. } => &["lab_style", "overload_style"],
@@ -23,6 +23,7 @@ pub(super) fn worker(route: &Route) -> Option<&'static str> {
     match route {
         _ if route.is_history_laboratory() => Some("history_worker"),
         _ if route.is_raft_laboratory() => Some("raft_worker"),
+        _ if route.is_client_laboratory() => Some("client_worker"),
         _ if route.tries_every_order() => Some("orders_worker"),
         _ => None,
     }

@@ -40,6 +40,10 @@ pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
                 *lang.of(&super::laboratories::HISTORY),
             ),
             (crate::page::RAFT_PATH, *lang.of(&super::laboratories::RAFT)),
+            (
+                crate::page::CLIENTS_PATH,
+                *lang.of(&super::laboratories::CLIENTS),
+            ),
         ],
     }
 }

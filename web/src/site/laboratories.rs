@@ -70,6 +70,16 @@ pub(crate) const RAFT_ABOUT: [&str; 2] = [
     "在由种子决定的故障下，运行你为 MIT 6.5840（6.824）Raft 实验写的 Go 代码：找出第一个被违反的性质，给出能复现它的种子，再逐步回放。代码不会离开你的浏览器。",
 ];
 
+/// The title of the client laboratory, in English and in Chinese.
+pub(crate) const CLIENTS: [&str; 2] = ["The client laboratory", "客户端实验室"];
+
+/// Its summary.
+pub(crate) const CLIENTS_ABOUT: [&str; 2] = [
+    "Test your own Go code for etcd or Redis under pauses, partitions and crashes, and watch the run that breaks it. \
+     Your code never leaves your browser.",
+    "在停顿、网络分区和崩溃下，测试你自己的 etcd 或 Redis Go 代码，并观看让它出错的那次运行。代码不会离开你的浏览器。",
+];
+
 /// The name of a laboratory that has a guide.
 #[must_use]
 pub fn named(id: &str) -> [&'static str; 2] {

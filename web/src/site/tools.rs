@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::laboratories::{HISTORY_ABOUT, RAFT_ABOUT, TRACE_ABOUT};
-use crate::page::{HISTORY_PATH, Page, RAFT_PATH};
+use super::laboratories::{CLIENTS_ABOUT, HISTORY_ABOUT, RAFT_ABOUT, TRACE_ABOUT};
+use crate::page::{CLIENTS_PATH, HISTORY_PATH, Page, RAFT_PATH};
 
 /// A tool. Each text is in English and in Chinese.
 pub(super) struct Tool {
@@ -32,7 +32,19 @@ pub(super) const TRANSACTIONS: Tool = Tool {
     ],
 };
 
-pub(super) const ALL: [Tool; 4] = [
+pub(super) const ALL: [Tool; 5] = [
+    Tool {
+        path: CLIENTS_PATH,
+        task: [
+            "Test your etcd or Redis code",
+            "测试你的 etcd 或 Redis 代码",
+        ],
+        offer: [
+            "Paste your Go lock, election, registration or watch. See the fault that breaks it.",
+            "粘贴你用 Go 写的锁、选举、服务注册或 watch：看看哪个故障会让它出错。",
+        ],
+        about: CLIENTS_ABOUT,
+    },
     Tool {
         path: RAFT_PATH,
         task: ["Test your Raft", "测试你的 Raft"],

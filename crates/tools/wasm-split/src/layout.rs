@@ -123,6 +123,7 @@ fn is_lesson(part: &str) -> bool {
         "trace_laboratory",
         "history_laboratory",
         "raft_laboratory",
+        "client_laboratory",
     ]
     .contains(&part)
 }

@@ -45,6 +45,11 @@ pub(crate) const PROGRAMS: &[Program] = &[
         package: "raft-worker",
         feature: "runner",
     },
+    Program {
+        name: "client_worker",
+        package: "client-worker",
+        feature: "runner",
+    },
 ];
 
 const fn worker(name: &'static str) -> Program {
@@ -294,7 +299,7 @@ pub(crate) fn build_stage(world: &str) -> Result<BoundProgram> {
     command.args(["--target", WASM, "--no-default-features"]);
     command.args([
         "--features",
-        "csr,worker/script,trace-worker/viewer,history-worker/inspector,orders-worker/search,raft-worker/runner",
+        "csr,worker/script,trace-worker/viewer,history-worker/inspector,orders-worker/search,raft-worker/runner,client-worker/runner",
     ]);
     command.args(["--message-format", "json-render-diagnostics"]);
     command

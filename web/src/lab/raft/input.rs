@@ -9,13 +9,13 @@ use yew::prelude::*;
 use super::session::{Problem, Session};
 use super::{Message, Scope, case_name, clipped, quoted, reading, said};
 use crate::components::{button, download, with_code};
+use crate::lab::reading::choosers;
 use crate::strings::Lang;
 
 /// The most files that are named.
 const PATHS_MAX: usize = 20;
 
 pub(super) fn section(session: &Session, lang: Lang, link: &Scope) -> Html {
-    let onchange = link.batch_callback(|event: Event| reading::chosen(&event).map(Message::Read));
     let example = |&variant: &Variant| {
         let origin = Origin::Example(variant);
         html! {
@@ -35,8 +35,7 @@ pub(super) fn section(session: &Session, lang: Lang, link: &Scope) -> Html {
     html! {
         <div class="tv-input needs-script">
             <div class="tv-buttons no-print">
-                <label class="btn file solid">{ lang.say("Choose a folder", "选择文件夹") }<input type="file" webkitdirectory=true onchange={onchange.clone()} /></label>
-                <label class="btn file">{ lang.say("Choose files", "选择文件") }<input type="file" multiple=true {onchange} /></label>
+                { choosers(reading::WANTED, true, lang, link.callback(Message::Read)) }
                 if session.origin == Origin::Local {
                     { button("btn", lang.say("Read the folder again", "重新读取文件夹"), link.callback(|_| Message::Open(Origin::Local))) }
                 }

@@ -10,7 +10,6 @@
 mod finding;
 mod guide;
 mod input;
-mod pool;
 mod reading;
 mod session;
 mod settings;
@@ -25,19 +24,14 @@ use raft_worker::{Link, Origin, Response};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use self::reading::Reading;
 use self::session::{Session, Then};
 use self::settings::Settings;
 use super::browser::listen;
+use super::reading::{Reading, Refusal, dropped};
+use super::source::{self, Files, clipped};
 use crate::app::AppProps;
 use crate::site::{footer, laboratories};
 use crate::strings::Lang;
-
-/// Each file's path and text.
-type Files = Rc<Vec<(String, String)>>;
-
-/// A sentence in English and in Chinese.
-type Refusal = [&'static str; 2];
 
 type Scope = html::Scope<RaftPage>;
 
@@ -150,7 +144,7 @@ impl Component for RaftPage {
                     class={classes!("tv", "rl", self.is_file_over.then_some("tv-dragging"))}
                     ondragover={link.callback(|event: DragEvent| { event.prevent_default(); Message::FileOver(true) })}
                     ondragleave={link.callback(|_| Message::FileOver(false))}
-                    ondrop={link.callback(|event| reading::dropped(&event).map_or(Message::FileOver(false), Message::Read))}
+                    ondrop={link.callback(|event| dropped(&event, reading::WANTED).map_or(Message::FileOver(false), Message::Read))}
                 >
                     <h1>{ lang.of(&laboratories::RAFT) }</h1>
                     <p class="tv-lead">{ lang.of(&laboratories::RAFT_ABOUT) }</p>
@@ -214,23 +208,7 @@ fn case_name(case: &Case, lang: Lang) -> String {
     lesson::say!(lang, "{scenario}, seed {seed}", "{scenario}（种子 {seed}）")
 }
 
-/// The start of a text that may be long.
-fn clipped(text: &str, characters: usize) -> String {
-    match text.char_indices().nth(characters) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
-}
-
-/// The text of the file with this path; empty if there is none.
-fn text_of<'f>(files: &'f Files, path: &str) -> &'f str {
-    let file = files.iter().find(|it| it.0 == path);
-    file.map_or("", |it| &it.1)
-}
-
 /// A line's place and its source.
 fn quoted(files: &Files, line: &SourceLine) -> Html {
-    let mut lines = (1..).zip(text_of(files, &line.file).lines());
-    let text = lines.find(|it| it.0 == line.line).map_or("", |it| it.1);
-    html! { <p class="rl-quote" translate="no"><b>{ line.to_string() }</b>{ " " }<code>{ clipped(text.trim(), 300) }</code></p> }
+    source::quoted(files, &line.file, line.line)
 }

@@ -7,9 +7,9 @@ use raft_lab::{Case, Finding, OpenError, Report, Trace};
 use raft_worker::{Link, Origin, Program, Request, Response, Search};
 use wasm_bindgen::JsValue;
 
-use super::pool::{self, Job, Pool};
 use super::settings::Settings;
-use super::{Files, Refusal, Scope};
+use super::{Files, Message, Refusal, Scope};
+use crate::lab::pool::{self, Pool};
 use crate::strings::Lang;
 
 /// A search redraws the page at most this often.
@@ -17,7 +17,7 @@ const REDRAW_MS: f64 = 200.0;
 
 pub(super) struct Session {
     lang: Lang,
-    pool: Pool,
+    pool: Pool<Job, Box<Response>>,
     pub origin: Origin,
     pub files: Files,
     pub program: Option<Program>,
@@ -28,6 +28,17 @@ pub(super) struct Session {
     pub explanation: Option<Explanation>,
     /// The case of the user's own code that last failed, or that a link named. It runs first when files are chosen.
     pub suspect: Option<Case>,
+}
+
+/// What a worker is busy with.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Job {
+    /// Finding out whether the program compiles.
+    Open,
+    /// The search's case with this number.
+    Run(u32),
+    /// Shrinking or recording a run.
+    Explain,
 }
 
 #[derive(PartialEq)]
@@ -81,7 +92,10 @@ impl Session {
     pub(crate) fn new(lang: Lang, scope: Scope) -> Session {
         Session {
             lang,
-            pool: Pool::new(lang, scope),
+            pool: Pool::new(
+                lang,
+                scope.callback(|(id, response)| Message::Heard(id, response)),
+            ),
             origin: Origin::Chosen,
             files: Files::default(),
             program: None,
@@ -117,7 +131,8 @@ impl Session {
         match files {
             Ok(files) => {
                 (self.activity, self.files) = (Activity::Compiling(then.clone()), files);
-                self.pool.assign(&self.files, Job::Open, None);
+                self.pool
+                    .assign(&Request::Open(self.files.clone()), Job::Open, None);
             }
             Err(why) => self.refuse(why),
         }
@@ -175,11 +190,15 @@ impl Session {
         let Some(searched) = &mut self.searched else {
             return false;
         };
-        while self.pool.busy() < searched.workers
+        while self.pool.jobs().count() < searched.workers
             && let Some((number, case)) = searched.search.take()
         {
-            let request = Some(Request::Run(case));
-            self.pool.assign(&self.files, Job::Run(number), request);
+            let request = Request::Run(case);
+            self.pool.assign(
+                &Request::Open(self.files.clone()),
+                Job::Run(number),
+                Some(&request),
+            );
         }
         let is_due = searched.search.is_finished() || Date::now() - searched.drawn >= REDRAW_MS;
         if is_due {
@@ -208,7 +227,11 @@ impl Session {
     pub(crate) fn explain(&mut self, case: Case, target: Option<Finding>) {
         self.stop();
         let request = Request::Explain(case.clone(), target.clone());
-        self.pool.assign(&self.files, Job::Explain, Some(request));
+        self.pool.assign(
+            &Request::Open(self.files.clone()),
+            Job::Explain,
+            Some(&request),
+        );
         (self.activity, self.problem) = (Activity::Shrinking, None);
         self.write_link(Some(&case));
         self.explanation = Some(Explanation {
@@ -229,7 +252,11 @@ impl Session {
         }) = &self.explanation
         {
             let request = Request::Record(best.clone(), target.clone());
-            self.pool.assign(&self.files, Job::Explain, Some(request));
+            self.pool.assign(
+                &Request::Open(self.files.clone()),
+                Job::Explain,
+                Some(&request),
+            );
             (self.activity, self.problem) = (Activity::Recording, None);
         }
     }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use raft_lab::{EventKind, Finding, Trace};
 use raft_stage::replay::Replay;
 use stage_kit::WIDE;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use self::filter::Filter;
@@ -154,12 +154,7 @@ impl Component for Timeline {
             let window = gloo_utils::window().into();
             self.stop_listening = Some(Box::new(listen(window, "resize", measure)));
         }
-        if let Some(source) = self.source.cast::<Element>()
-            && let Ok(Some(line)) = source.query_selector("[aria-current]")
-        {
-            let line: HtmlElement = wasm_bindgen::JsCast::unchecked_into(line);
-            source.set_scroll_top(line.offset_top() - source.client_height() / 2);
-        }
+        crate::lab::source::centre(&self.source);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {

@@ -26,6 +26,7 @@ pub fn gather(book: &Book) -> Index {
             trace_laboratory(),
             history_laboratory(),
             raft_laboratory(),
+            client_laboratory(),
             transaction_tools(),
             laboratories(),
         ]);
@@ -102,6 +103,23 @@ fn raft_laboratory() -> Entry {
         path: crate::page::RAFT_PATH.to_string(),
         name: laboratories::RAFT.map(str::to_string),
         text: laboratories::RAFT_ABOUT.map(str::to_string),
+        also: also.map(str::to_string).to_vec(),
+    }
+}
+
+fn client_laboratory() -> Entry {
+    let also = [
+        "clientv3",
+        "go-redis",
+        "redsync",
+        "fault injection",
+        "故障注入",
+    ];
+    Entry {
+        kind: EntryKind::Laboratory,
+        path: crate::page::CLIENTS_PATH.to_string(),
+        name: laboratories::CLIENTS.map(str::to_string),
+        text: laboratories::CLIENTS_ABOUT.map(str::to_string),
         also: also.map(str::to_string).to_vec(),
     }
 }
@@ -223,6 +241,7 @@ mod tests {
             paths.sort_unstable();
             let expected = [
                 "lab/",
+                "lab/clients/",
                 "lab/history/",
                 "lab/load/",
                 "lab/raft/",
@@ -333,6 +352,7 @@ mod tests {
         for (question, wanted) in [
             ("test my raft", "lab/raft/"),
             ("测试我的raft", "lab/raft/"),
+            ("test my redis code", "lab/clients/"),
             ("is my history linearizable?", "lab/history/"),
             ("why is my trace slow", "lab/trace/"),
             ("check my transactions", "play/transactions/"),

@@ -106,6 +106,7 @@ fn assets() -> Assets {
         "trace_worker",
         "history_worker",
         "raft_worker",
+        "client_worker",
         "orders_worker",
     ] {
         add(program, &format!("{program}.js"));

@@ -94,6 +94,7 @@ fn our_own_notebook_keeps_its_pages_and_its_storage_keys() {
         "assets/trace_worker.js",
         "assets/history_worker.js",
         "assets/raft_worker.js",
+        "assets/client_worker.js",
     ] {
         assert!(site.has(path), "{path}");
     }

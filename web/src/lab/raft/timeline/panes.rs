@@ -10,11 +10,9 @@ use raft_lab::{Cluster, Datum, Event, EventKind, Server, Trace};
 use yew::prelude::*;
 
 use super::Recording;
-use crate::lab::raft::{clipped, said, seconds, text_of};
+use crate::lab::raft::{clipped, said, seconds};
+use crate::lab::source::{listing, pane};
 use crate::strings::Lang;
-
-/// The lines of source on each side of the current one.
-const CONTEXT_LINES: u32 = 40;
 
 /// The number of printed lines that are shown.
 const PRINTED_LINES: usize = 30;
@@ -22,16 +20,6 @@ const PRINTED_LINES: usize = 30;
 /// The characters of a value among those of all servers, and on its own.
 const BRIEF: usize = 80;
 const FULL: usize = 1_500;
-
-/// A scrolling box, which the keyboard can reach.
-fn pane(title: String, class: &'static str, node: &NodeRef, body: Html) -> Html {
-    html! {
-        <>
-            <h3>{ &title }</h3>
-            <div class={classes!("rl-pane", class)} ref={node} tabindex="0" role="group" aria-label={title}>{ body }</div>
-        </>
-    }
-}
 
 fn note(words: &'static str) -> Html {
     html! { <p class="tv-note">{ words }</p> }
@@ -142,17 +130,8 @@ pub(super) fn source(recording: &Recording, position: usize, node: &NodeRef, lan
         ));
         return pane(lang.say("Source", "源代码").into(), "rl-source", node, body);
     };
-    let lines = (1u32..).zip(text_of(&recording.files, &current.file).lines());
-    let lines = lines.skip(current.line.saturating_sub(CONTEXT_LINES + 1) as usize);
-    let lines = lines.take_while(|it| it.0 <= current.line + CONTEXT_LINES).map(|(number, text)| {
-        html! { <p aria-current={(number == current.line).then_some("location")}><span>{ number }</span>{ " " }<code>{ clipped(text, 300) }</code></p> }
-    });
-    pane(
-        title,
-        "rl-source",
-        node,
-        html! { <div translate="no">{ for lines }</div> },
-    )
+    let lines = listing(&recording.files, &current.file, current.line, true);
+    pane(title, "rl-source", node, lines)
 }
 
 /// The latest lines that the program printed. Those of this step are marked.

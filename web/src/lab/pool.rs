@@ -1,38 +1,32 @@
-//! The workers that hold the compiled program.
+//! The workers that each hold a copy of the user's compiled program.
 
-use raft_worker::{Request, Response};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use yew::Callback;
 
-use super::{Files, Message, Scope};
-use crate::lab::file_worker::Client;
+use super::file_worker::Client;
 use crate::strings::Lang;
 
-/// Each worker has its own copy of the program and of a cluster's memory.
+/// Each worker has its own copy of the program and of a run's memory.
 const WORKERS_MAX: usize = 8;
 
-pub(super) struct Pool {
+/// A worker's ID with its response, or with the reason why it failed to load or died.
+pub(super) type Heard<Response> = (u32, Result<Response, String>);
+
+/// A `Job` says what a worker is busy with.
+pub(super) struct Pool<Job, Response> {
     lang: Lang,
-    scope: Scope,
-    workers: Vec<Worker>,
+    tell: Callback<Heard<Response>>,
+    workers: Vec<Worker<Job>>,
     next_id: u32,
 }
 
-pub(super) struct Worker {
+pub(super) struct Worker<Job> {
     id: u32,
     client: Client,
     /// Whether its program has loaded. A failure after that is one of our limits.
     pub has_loaded: bool,
     pub job: Option<Job>,
-}
-
-/// What a worker is busy with.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Job {
-    /// Finding out whether the program compiles.
-    Open,
-    /// The search's case with this number.
-    Run(u32),
-    /// Shrinking or recording a run.
-    Explain,
 }
 
 /// How many workers a search uses.
@@ -41,20 +35,25 @@ pub(super) fn size() -> usize {
     (cores as usize).clamp(1, WORKERS_MAX)
 }
 
-impl Pool {
-    pub(crate) fn new(lang: Lang, scope: Scope) -> Pool {
+impl<Job, Response: DeserializeOwned + 'static> Pool<Job, Response> {
+    pub(crate) fn new(lang: Lang, tell: Callback<Heard<Response>>) -> Self {
         Pool {
             lang,
-            scope,
+            tell,
             workers: Vec::new(),
             next_id: 0,
         }
     }
 
-    /// Gives a job to an idle worker, or else to a new one, which first compiles `files`.
-    pub(crate) fn assign(&mut self, files: &Files, job: Job, request: Option<Request>) {
+    /// Gives a job to an idle worker, or else to a new one, which first gets the request `open`.
+    pub(crate) fn assign<Request: Serialize>(
+        &mut self,
+        open: &Request,
+        job: Job,
+        request: Option<&Request>,
+    ) {
         let idle = self.workers.iter().position(|it| it.job.is_none());
-        let at = idle.unwrap_or_else(|| self.spawn(files));
+        let at = idle.unwrap_or_else(|| self.spawn(open));
         let worker = &mut self.workers[at];
         worker.job = Some(job);
         if let Some(request) = request {
@@ -62,13 +61,11 @@ impl Pool {
         }
     }
 
-    fn spawn(&mut self, files: &Files) -> usize {
+    fn spawn(&mut self, open: &impl Serialize) -> usize {
         let id = self.next_id;
         self.next_id += 1;
-        let heard =
-            move |response: Result<Response, String>| Message::Heard(id, response.map(Box::new));
-        let client = Client::of_page(self.lang, self.scope.callback(heard));
-        client.send(Request::Open(files.clone()), None);
+        let client = Client::of_page(self.lang, self.tell.reform(move |response| (id, response)));
+        client.send(open, None);
         self.workers.push(Worker {
             id,
             client,
@@ -78,12 +75,13 @@ impl Pool {
         self.workers.len() - 1
     }
 
-    pub(crate) fn busy(&self) -> usize {
-        self.workers.iter().filter(|it| it.job.is_some()).count()
+    /// What the busy workers do.
+    pub(crate) fn jobs(&self) -> impl Iterator<Item = &Job> {
+        self.workers.iter().filter_map(|worker| worker.job.as_ref())
     }
 
     /// The worker with this ID, unless it has been terminated.
-    pub(crate) fn get(&mut self, id: u32) -> Option<&mut Worker> {
+    pub(crate) fn get(&mut self, id: u32) -> Option<&mut Worker<Job>> {
         self.workers.iter_mut().find(|it| it.id == id)
     }
 

@@ -1,0 +1,70 @@
+//! What there is to try without code of your own: classic mistakes, and the lessons' snippets.
+//!
+//! The snippets come with the page's data, as blocks of code whose "language" is their lesson's ID.
+
+use client_lab::internal::{BUGS, Bug, EXAMPLES, Example};
+use client_worker::internal::Draft;
+use lesson::{Block, Prose};
+use yew::prelude::*;
+
+use super::{Message, Scope};
+use crate::page::Page;
+
+/// The blocks for the page's data, from the Markdown of each lesson in the page's language.
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) fn snippets<'m>(markdown: impl Fn(&str) -> Option<&'m str>) -> Vec<Block> {
+    let block = |example: &Example| {
+        Some(Block::Prose(Prose::Code {
+            language: example.lesson.to_owned(),
+            text: client_lab::internal::snippet(markdown(example.lesson)?)?.to_owned(),
+        }))
+    };
+    EXAMPLES.iter().filter_map(block).collect()
+}
+
+/// The fields of the mistake or the lesson with this name.
+pub(super) fn draft(page: &Page, name: &str) -> Option<Draft> {
+    let draft = |code: &str, main: &str, setup: &[&str]| Draft {
+        code: code.to_owned(),
+        main: main.to_owned(),
+        setup: setup.join("\n"),
+        ..Draft::default()
+    };
+    if let Some(bug) = BUGS.iter().find(|bug| bug.name == name) {
+        return Some(draft(bug.source, "", bug.setup));
+    }
+    let example = EXAMPLES.iter().find(|example| example.lesson == name)?;
+    page.lesson().blocks.iter().find_map(|block| match block {
+        Block::Prose(Prose::Code { language, text }) if language == name => {
+            Some(draft(text, example.main, example.setup))
+        }
+        _ => None,
+    })
+}
+
+pub(super) fn choices(page: &Page, current: Option<&str>, link: &Scope) -> Html {
+    let lang = page.lang;
+    let choice = |name: &'static str, title: &str| {
+        html! {
+            <button type="button" class="btn small" data-example={name} aria-current={(current == Some(name)).then_some("true")}
+                onclick={link.callback(move |_| Message::Example(name))}>{ title }</button>
+        }
+    };
+    let bug = |bug: &Bug| choice(bug.name, lang.of::<&str>(&bug.title));
+    let lesson = |example: &Example| {
+        let listed = page.summary.listed(example.lesson)?;
+        Some(choice(example.lesson, lang.of::<String>(&listed.title)))
+    };
+    html! {
+        <div class="rl-examples needs-script no-print">
+            <div class="tv-buttons" role="group" aria-labelledby="cl-bugs">
+                <span id="cl-bugs">{ lang.say("See a classic mistake fail:", "看看经典错误如何出错：") }</span>
+                { for BUGS.iter().map(bug) }
+            </div>
+            <details class="rl-more">
+                <summary>{ lang.say("Or run the code of a lesson", "或者运行课程里的代码") }</summary>
+                <div class="tv-buttons">{ for EXAMPLES.iter().filter_map(lesson) }</div>
+            </details>
+        </div>
+    }
+}
