@@ -23,6 +23,9 @@ export function isBroken(link, root) {
   if (!link.pathname.startsWith(root.pathname)) return true;
   const path = decodeURIComponent(link.pathname.slice(root.pathname.length));
   if (!isFile(path.replace(/(^|\/)$/, '$1index.html'))) return true;
+  // The client laboratory has a button for each example that a link can name.
+  const example = link.hash.match(/^#example=([\w-]+)$/)?.[1];
+  if (example) return !source(path).includes(`data-example="${example}"`);
   // A fragment with a dot holds a run (`#v1.shuffle..`), not the ID of an element.
   const id = link.hash.slice(1);
   return id !== '' && !id.includes('.') && !ids(path).has(decodeURIComponent(id));

@@ -39,8 +39,8 @@ test('every internal link leads to a file without a redirect, and every #id to a
 });
 
 test('the link check finds a missing page, a missing element, a redirect and an absolute path', () => {
-  const links = ['glossary/', 'glossary/#main', '#main', 'no-such-page/', 'glossary/#no-such-id', '#no-such-id', 'glossary', '/glossary/'];
-  assert.deepEqual(links.filter((href) => !isBroken(new URL(href, ROOT), ROOT)), links.slice(0, 3));
+  const links = ['glossary/', 'glossary/#main', '#main', 'lab/clients/#example=etcd-lock', 'lab/clients/#example=timeouts', 'no-such-page/', 'glossary/#no-such-id', '#no-such-id', 'glossary', '/glossary/'];
+  assert.deepEqual(links.filter((href) => !isBroken(new URL(href, ROOT), ROOT)), links.slice(0, 4));
 });
 
 test('every world has a lesson, and every lesson has a world with a playground', () => {

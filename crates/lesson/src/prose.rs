@@ -93,7 +93,7 @@ pub enum Target {
     Term(String),
     /// Another lesson: `lesson/mvcc`.
     Lesson(String),
-    /// A laboratory: `lab/shuffle`.
+    /// A laboratory: `lab/shuffle`, or with a hash for its page, `lab/clients#example=etcd-lock`.
     Laboratory(String),
     /// A block or section of this lesson: `#first`.
     Here(String),

@@ -427,7 +427,10 @@ fn target(url: &str) -> Option<Target> {
     } else if let Some(lesson) = url.strip_prefix("lesson/") {
         id(lesson).map(Target::Lesson)
     } else if let Some(experiment) = url.strip_prefix("lab/") {
-        id(experiment).map(Target::Laboratory)
+        let mut parts = experiment.splitn(2, '#');
+        parts
+            .all(|part| id(part).is_some())
+            .then(|| Target::Laboratory(experiment.to_owned()))
     } else if let Some(here) = url.strip_prefix('#') {
         id(here).map(Target::Here)
     } else {
