@@ -3,6 +3,7 @@
 mod lasting;
 mod locks;
 mod runtime;
+mod watches;
 
 pub(crate) use lasting::lasting;
 pub(crate) use runtime::{is_assertion, verdict};

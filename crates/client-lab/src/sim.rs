@@ -156,10 +156,11 @@ impl<'p> Sim<'p> {
         }
         if self.kept + self.history.values > KEPT_MAX {
             let line = self.history.calls.last().map_or(0, |call| call.stack[0]);
-            self.halt.get_or_insert_with(|| Halt::Limit(line, say!(
-                    "The program writes too much: a run keeps all of it, and has room for about 7 MB in etcd or 24 MB in Redis. Use smaller values.",
-                    "程序写入的数据太多：一次运行会保留全部写入，最多容纳约 7 MB（etcd）或 24 MB（Redis）。请改用较小的值。"
- )));
+            let why = say!(
+                "The program writes too much: a run keeps all of it, and has room for about 7 MB in etcd or 24 MB in Redis. Use smaller values.",
+                "程序写入的数据太多：一次运行会保留全部写入，最多容纳约 7 MB（etcd）或 24 MB（Redis）。请改用较小的值。"
+            );
+            self.halt.get_or_insert(Halt::Limit(line, why));
         }
         if self.halt.is_some() {
             return false;

@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Suspicion;
 use super::runtime::last_error;
+use super::watches::stale_view;
 use crate::finding::{Rule, Severity};
-use crate::history::{ActorId, Call, CallId, ETCD, EventId, LockKind, Range, Role, What, shown};
-use crate::ledger::{Facts, Ledger, Life, Lock};
+use crate::history::{ActorId, Call, CallId, ETCD, EventId, LockKind, Role, What, shown};
+use crate::ledger::{Ledger, Life, Lock};
 use crate::profile::Profile;
 use crate::{SECOND, Time, process_name};
 
@@ -38,7 +39,9 @@ pub(crate) fn lasting(ledger: &Ledger, profile: &Profile, since: Time) -> Vec<Su
                 .map(|(event, _)| event),
         );
     }
-    found.extend(immortal_keys(ledger, profile));
+    let live = ledger.live.values().map(|life| &ledger.lives[*life]);
+    let immortal = live.filter_map(|life| immortal_key(ledger, profile, life));
+    found.extend(immortal.take(20));
     found.extend(
         profile
             .locks
@@ -264,146 +267,62 @@ fn lost_registration(ledger: &Ledger, profile: &Profile, actor: ActorId) -> Opti
     })
 }
 
-/// A process has learnt of a key's latest change from no watch and no read.
-fn stale_view(ledger: &Ledger, actor: ActorId, range: &Range, line: u32) -> Option<Suspicion> {
-    let history = ledger.history;
-    let is_this_watch = |call: CallId| matches!(&history.calls[call].intent.role, Role::Watch { range: watched, .. } if watched == range);
-    let (mut known, mut first_watch, mut last_event) =
-        (BTreeMap::<&Range, (i64, EventId)>::new(), None, None);
-    for (event, what) in history.numbered() {
-        let &What::Received(call, answered) = what else {
-            continue;
-        };
-        if history.calls[call].actor == actor && *history.calls[call].store == *ETCD {
-            let answer = history.answer(answered);
-            for (range, revision) in &answer.reveals {
-                let newest = known.entry(range).or_default();
-                *newest = (*newest).max((*revision, event));
-            }
-            if is_this_watch(call) {
-                first_watch = first_watch.or(answer.watching_from);
-                last_event = last_event
-                    .filter(|_| answer.reveals.is_empty())
-                    .or((!answer.reveals.is_empty()).then_some(event));
-            }
-        }
+/// A key has never had a TTL, although every key from its line got one in the baseline.
+fn immortal_key(ledger: &Ledger, profile: &Profile, life: &Life) -> Option<Suspicion> {
+    if life.ttl.is_some() {
+        return None;
     }
-    let last_watch = (0..history.calls.len()).rfind(|call| {
-        history.calls[*call].actor == actor
-            && history.calls[*call].parent.is_none()
-            && is_this_watch(*call)
-    });
-    let watch = last_watch.map(|call| &history.calls[call]);
-    // A process that has cancelled its watch after an event may have got what it waited for.
-    if watch.is_some_and(|watch| watch.ended.is_some() && last_event > Some(watch.began))
-        && last_watch.is_some_and(|call| history.error(call).is_none())
+    let history = ledger.history;
+    let born = life.writes[0];
+    let call = &history.calls[ledger.author(born)?];
+    if !profile.expiring.has_exactly(call.stack)
+        || (history.actors[call.actor].is_alive
+            && history.now - history.time(Some(born)) < 5 * SECOND)
     {
         return None;
     }
-    let sees = |is_put: bool| !matches!(watch.map(|watch| &watch.intent.role), Some(Role::Watch { sees_puts, sees_deletes, .. }) if !if is_put { *sees_puts } else { *sees_deletes });
-    let started = history
-        .numbered()
-        .find(|(_, what)| matches!(what, What::Started(started) if *started == actor))?
-        .0;
-    let mut changes = BTreeMap::<_, Vec<EventId>>::new();
-    for life in ledger
+    let key = shown(&life.key.name);
+    let summary = say!(
+        "{key} never gets a TTL, although every key from this line does without faults.",
+        "{key} 始终没有得到 TTL，而无故障时这一行写入的每个键都有 TTL。"
+    );
+    let predecessor = ledger
         .lives
         .iter()
-        .filter(|life| *life.key.store == *ETCD && range.contains(&life.key.name))
-    {
-        changes
-            .entry(&life.key.name)
-            .or_default()
-            .extend(life.writes.iter().chain(&life.died));
-    }
-    // A cache that loads single keys on demand, and is watching, has no copy of one that it has never seen.
-    let is_lookup = |(call, facts): (&Call, &Facts)| {
-        let mut read = facts
-            .answered
-            .iter()
-            .flat_map(|event| &history.answer(*event).reveals);
-        call.actor == actor
-            && call.parent.is_none()
-            && &*call.intent.verb == "Get"
-            && read.any(|(read, _)| read.end.is_empty() && range.contains(&read.start))
+        .rfind(|other| other.key == life.key && other.died.is_some())
+        .and_then(|other| other.died);
+    let expiry = predecessor.filter(|died| *died > call.began);
+    let answers = history.numbered().filter(|(_, what)| match what {
+        What::Answered(id, _) => history.calls[*id].began == call.began,
+        _ => false,
+    });
+    let retries = answers.skip(1).map(|(event, _)| Some(event));
+    let is_about_key = |other: &&Call| {
+        other.actor == call.actor
+            && other.began > call.began
+            && other.intent.keys.contains(&life.key.name)
     };
-    let is_lazy = watch.is_some_and(|watch| watch.ended.is_none())
-        && history.calls.iter().zip(&ledger.calls).any(is_lookup);
-    let spans = Vec::from_iter(known.iter().filter(|(range, _)| !range.end.is_empty()));
-    changes.into_iter().find_map(|(key, changes)| {
-        let covering = spans.iter().filter(|(range, _)| range.contains(key)).map(|(_, newest)| *newest);
-        let newest = covering.chain(known.get(&Range::of(key, &[]))).max();
-        let is_missed = |event: &&EventId| match newest.map(|newest| newest.0).or(first_watch) {
-            Some(revision) => history.change(**event).revision > revision,
-            None => **event > started,
-        };
-        let first = *changes.iter().find(is_missed)?;
-        let (last, is_put) = (*changes.last()?, history.change(*changes.last()?).value.is_some());
-        // A key that came and went unseen has left nothing to know.
-        let existed = changes.iter().rfind(|event| **event < first).is_some_and(|event| history.change(*event).value.is_some());
-        let is_own = ledger.author(last).is_some_and(|call| history.calls[call].actor == actor);
-        if is_own || (is_lazy && newest.is_none()) || !sees(is_put) || !(is_put || existed) || history.now - history.time(Some(first)) < 10 * SECOND {
-            return None;
-        }
-        let (name, key_name) = (process_name(history.actors[actor].process), shown(key));
-        let summary = say!(
-            "{name} follows {range}, but 10 minutes after a change of {key_name}, no watch and no read has told it.",
-            "{name} 在跟踪 {range}，但 {key_name} 变更 10 分钟后，它仍未通过任何 watch 或读取得知。"
-        );
-        let is_next = |(event, what): &(EventId, &What)| *event > first && matches!(what, What::Received(call, _) if history.calls[*call].actor == actor && is_this_watch(*call));
-        let replies = history.numbered().filter(is_next).take(2).map(|(event, _)| Some(event));
-        let ended = watch.and_then(|watch| watch.ended).or_else(|| last_error(history, actor, history.events.len()).filter(|_| watch.is_none()));
-        let suspicion = Suspicion::new(Rule::StaleView, line, [newest.map(|newest| newest.1), Some(first), ended].into_iter().chain(replies), summary);
-        Some(Suspicion { identity: [actor, first], ..suspicion.about(key) })
+    let next = history
+        .calls
+        .iter()
+        .find(is_about_key)
+        .and_then(|other| other.ended);
+    let error = next.filter(|end| last_error(history, call.actor, end + 1) == Some(*end));
+    let clues = [expiry, Some(born), error].into_iter().chain(retries);
+    // A plain SET that gives its own TTL has no second step to miss, so the program has chosen to give none.
+    let is_chosen = *call.store != *ETCD
+        && !call.intent.overwrites.is_empty()
+        && !call.intent.arguments.contains("keepttl")
+        && profile.expiring_at_once.has_exactly(call.stack);
+    Some(Suspicion {
+        severity: if is_chosen {
+            Severity::Warning
+        } else {
+            Severity::Violation
+        },
+        identity: [born, 0],
+        ..Suspicion::new(Rule::ImmortalKey, call.stack[0], clues, summary).about(&life.key.name)
     })
-}
-
-/// A key has never had a TTL, although every key from its line got one in the baseline.
-fn immortal_keys(ledger: &Ledger, profile: &Profile) -> Vec<Suspicion> {
-    let history = ledger.history;
-    let found = ledger
-        .live
-        .values()
-        .map(|life| &ledger.lives[*life])
-        .filter(|life| life.ttl.is_none())
-        .filter_map(|life| {
-            let born = life.writes[0];
-            let call = &history.calls[ledger.author(born)?];
-            if !profile.expiring.has_exactly(call.stack)
-                || (history.actors[call.actor].is_alive
-                    && history.now - history.time(Some(born)) < 5 * SECOND)
-            {
-                return None;
-            }
-            let key = shown(&life.key.name);
-            let summary = say!(
-                "{key} never gets a TTL, although every key from this line does without faults.",
-                "{key} 始终没有得到 TTL，而无故障时这一行写入的每个键都有 TTL。"
-            );
-            let predecessor = ledger
-                .lives
-                .iter()
-                .rfind(|other| other.key == life.key && other.died.is_some())
-                .and_then(|other| other.died);
-            let expiry = predecessor.filter(|died| *died > call.began);
-            let answers = history.numbered().filter(|(_, what)| matches!(what, What::Answered(id, _) if history.calls[*id].began == call.began));
-        let retries = answers.skip(1).map(|(event, _)| Some(event));
-        let is_about_key = |other: &&Call| other.actor == call.actor && other.began > call.began && other.intent.keys.contains(&life.key.name);
-        let next = history.calls.iter().find(is_about_key).and_then(|other| other.ended);
-        let error = next.filter(|end| last_error(history, call.actor, end + 1) == Some(*end));
-            let suspicion = Suspicion::new(
-                Rule::ImmortalKey,
-                call.stack[0],
-                [expiry, Some(born), error].into_iter().chain(retries),
-                summary,
-            );
-            // A plain SET that gives its own TTL has no second step to miss, so the program has chosen to give none.
- let is_chosen = *call.store != *ETCD && !call.intent.overwrites.is_empty() && !call.intent.arguments.contains("keepttl") && profile.expiring_at_once.has_exactly(call.stack);
- Some(Suspicion { severity: if is_chosen { Severity::Warning } else { Severity::Violation }, identity: [born, 0],
-                ..suspicion.about(&life.key.name)
-            })
-        });
-    found.take(20).collect()
 }
 
 /// Running processes want a lock, and none has it.

@@ -56,31 +56,66 @@ pub(super) fn last_error(history: &History, actor: ActorId, before: EventId) -> 
 }
 
 pub(super) fn failures(history: &History) -> Vec<Suspicion> {
-    let name = |actor: ActorId| process_name(history.actors[actor].process);
-    let found = history.numbered().filter_map(|(event, what)| {
-        let (rule, actor, line, summary) = match what {
-            What::Ended(actor, Some(ending)) if history.actors[*actor].process != VERIFIER => {
-                let rule = is_assertion(ending).then_some(Rule::Assertion).or(is_crash(ending).then_some(Rule::Crash))?;
-                let (name, message) = (name(*actor), ending.message.lines().next().unwrap_or_default());
-                (rule, actor, ending.lines.first().copied().unwrap_or(0), say!("{name} ends with “{message}”.", "{name} 以“{message}”结束。"))
-            }
-            What::Spun(actor, line) => {
-                let name = name(*actor);
-                (Rule::Spin, actor, *line, say!("A goroutine of {name} has looped for 10 s without blocking.", "{name} 的一个 goroutine 已经连续空转 10 秒，从未阻塞。"))
-            }
-            What::Raced(actor, race) => {
-                let name = name(*actor);
-                let summary = say!(
-                    "Two goroutines of {name} use the same memory without synchronisation, and at least one writes it.",
-                    "{name} 的两个 goroutine 未经同步就访问同一块内存，其中至少一个是写入。"
-                );
-                return Some(Suspicion::new(Rule::Race, race.lines[usize::from(race.writes[1])], [Some(event)], summary));
-            }
-            _ => return None,
-        };
-        Some(Suspicion::new(rule, line, [last_error(history, *actor, event), Some(event)], summary))
-    });
+    let found = history
+        .numbered()
+        .filter_map(|(event, what)| failure(history, event, what));
     found.take(20).collect()
+}
+
+fn failure(history: &History, event: EventId, what: &What) -> Option<Suspicion> {
+    let name = |actor: ActorId| process_name(history.actors[actor].process);
+    let (rule, actor, line, summary) = match what {
+        What::Ended(actor, Some(ending)) if history.actors[*actor].process != VERIFIER => {
+            let rule = is_assertion(ending)
+                .then_some(Rule::Assertion)
+                .or(is_crash(ending).then_some(Rule::Crash))?;
+            let (name, message) = (
+                name(*actor),
+                ending.message.lines().next().unwrap_or_default(),
+            );
+            (
+                rule,
+                actor,
+                ending.lines.first().copied().unwrap_or(0),
+                say!(
+                    "{name} ends with “{message}”.",
+                    "{name} 以“{message}”结束。"
+                ),
+            )
+        }
+        What::Spun(actor, line) => {
+            let name = name(*actor);
+            (
+                Rule::Spin,
+                actor,
+                *line,
+                say!(
+                    "A goroutine of {name} has looped for 10 s without blocking.",
+                    "{name} 的一个 goroutine 已经连续空转 10 秒，从未阻塞。"
+                ),
+            )
+        }
+        What::Raced(actor, race) => {
+            let name = name(*actor);
+            let summary = say!(
+                "Two goroutines of {name} use the same memory without synchronisation, and at least one writes it.",
+                "{name} 的两个 goroutine 未经同步就访问同一块内存，其中至少一个是写入。"
+            );
+            return Some(Suspicion::new(
+                Rule::Race,
+                race.lines[usize::from(race.writes[1])],
+                [Some(event)],
+                summary,
+            ));
+        }
+        _ => return None,
+    };
+    Some(Suspicion::new(
+        rule,
+        line,
+        [last_error(history, *actor, event), Some(event)],
+        summary,
+    ))
 }
 
 /// The failed assertion, if `Verify` ended with one at this event.
