@@ -67,6 +67,10 @@ mod outputs;
 
 mod listing;
 
+mod slider;
+
+mod journal;
+
 /// Exercises, and the reports of their judge. It is not part of the API, and may change in any release.
 #[doc(hidden)]
 pub mod exercise;
@@ -105,10 +109,12 @@ pub mod internal {
         AnyCommand, AnyEntry, AnyWorld, DynCommand, DynEntry, DynJudgedLog, DynLog, DynWorld,
         WorldType, erase_world, world_type,
     };
+    pub use crate::journal::{Journal, Note, Place, Record, RecordKind};
     pub use crate::listing::{Listing, split_comment};
     pub use crate::player::{
         AnyBranch, AnyPartialRestore, AnyPlayer, AnyReplay, AnyStepInProgress, DynBranches,
     };
+    pub use crate::slider::Slider;
 
     /// An error's text without a last line that repeats an earlier one. etcdctl prints a usage error again as it exits.
     #[must_use]

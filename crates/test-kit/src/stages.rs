@@ -28,6 +28,7 @@ use run::{StageUnderTest, sampled};
 pub use films::save_diagrams;
 
 mod single_checks;
+mod sliders;
 pub use single_checks::*;
 
 /// Defines the tests of a stage, in `tests/testsuite/<world>.rs`.

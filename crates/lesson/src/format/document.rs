@@ -188,7 +188,7 @@ impl Document {
 
     fn fence(&mut self, line: usize, info: &str, body: String, diagnostics: &mut Diagnostics) {
         let typed = normalize_spaces(info);
-        let mut words = typed.as_deref().unwrap_or(info).split_whitespace();
+        let mut words = words_of(typed.as_deref().unwrap_or(info));
         let kind = words.next().unwrap_or_default();
         let marked = words.next();
         match marked.and_then(|word| word.strip_prefix('#')) {
@@ -335,6 +335,16 @@ impl Document {
             );
         }
     }
+}
+
+/// The words of a fence's info string. Whitespace between double quotes does not end one.
+fn words_of(info: &str) -> impl Iterator<Item = &str> {
+    let mut is_quoted = false;
+    let words = info.split(move |c: char| {
+        is_quoted ^= c == '"';
+        c.is_whitespace() && !is_quoted
+    });
+    words.filter(|word| !word.is_empty())
 }
 
 /// Strips the quotes that other programs put around a value.

@@ -20,6 +20,7 @@
 //! for human readers. The last line is an end marker, so that a truncated file does not silently lose work. The front
 //! matter holds the lesson's version, so the page can detect that the lesson has changed.
 
+mod journal;
 mod parse;
 mod render;
 

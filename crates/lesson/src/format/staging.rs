@@ -1,4 +1,4 @@
-//! What the page shows for each block: the attributes `show=`, `mark=`, `pace=` and `expect-error` of a fence.
+//! What the page shows for each block: the attributes `show=`, `mark=`, `pace=`, `drag=`, `label=` and `expect-error` of a fence.
 //!
 //! They affect no result. They are therefore kept apart from the [`Lesson`](crate::Lesson), and changing them
 //! never invalidates a learner's work.
@@ -6,8 +6,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::EXPECT_ERROR;
-use super::document::{Document, Fence, KINDS};
+use super::document::{Document, Fence, KINDS, unquoted};
 use crate::diagnostic::Diagnostics;
+use crate::slider::Slider;
 
 /// The value of `show=` that selects the stage's complete drawing.
 const ALL: &str = "all";
@@ -38,6 +39,10 @@ pub struct Focus {
     /// Whether a command of the block is meant to fail, so that an error is no reason to withhold a challenge's verdict.
     #[serde(default)]
     pub expects_error: bool,
+    /// The number in a cell that the learner can drag. Its type may change in any release.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub slider: Option<Slider>,
 }
 
 impl Staging {
@@ -78,7 +83,7 @@ fn has_focus(fence: &Fence) -> bool {
 /// The key and value of an attribute that belongs to this module.
 fn attribute(word: &str) -> Option<(&str, &str)> {
     let pair = word.split_once('=');
-    pair.filter(|(key, _)| ["show", "mark", "pace"].contains(key))
+    pair.filter(|(key, _)| ["show", "mark", "pace", "drag", "label"].contains(key))
 }
 
 /// Checks a fence's staging attributes, and returns the fence without them.
@@ -106,9 +111,10 @@ fn focus(fence: &Fence, inherited: Vec<String>, diagnostics: &mut Diagnostics) -
         seen.push(key);
         let problem = match (key, value) {
             _ if is_repeated => format!("`{key}=` appears twice"),
-            ("mark" | "pace", _) if !is_cell(fence) => {
+            ("mark" | "pace" | "drag" | "label", _) if !is_cell(fence) => {
                 format!("`{key}=` belongs to a cell, and this is a {}", fence.kind)
             }
+            ("drag" | "label", _) => continue,
             ("pace", "slow") => {
                 focus.is_slow = true;
                 continue;
@@ -137,5 +143,29 @@ fn focus(fence: &Fence, inherited: Vec<String>, diagnostics: &mut Diagnostics) -
         };
         diagnostics.add(fence.line, problem);
     }
+    match slider(fence).filter(|_| is_cell(fence)) {
+        Some(Ok(slider)) => focus.slider = Some(slider),
+        Some(Err(problem)) => diagnostics.add(fence.line, problem),
+        None => {}
+    }
     focus
+}
+
+/// The slider of a cell that asks for one.
+fn slider(fence: &Fence) -> Option<Result<Slider, String>> {
+    let value = |wanted: &str| {
+        let mut pairs = fence.attributes.iter().filter_map(|word| attribute(word));
+        let (_, value) = pairs.find(|(key, _)| *key == wanted)?;
+        Some(unquoted(value))
+    };
+    let commands = fence.body.lines().take_while(|line| line.trim() != "---");
+    let commands = commands.collect::<Vec<_>>().join("\n");
+    Some(match (value("drag"), value("label")) {
+        (None, None) => return None,
+        (Some(pattern), Some(label)) if !label.is_empty() => {
+            Slider::parse(pattern, label, &commands)
+        }
+        (Some(_), _) => Err("`drag=` needs a `label=` that says what the number means".to_owned()),
+        (None, Some(_)) => Err("`label=` names a slider, so it needs `drag=`".to_owned()),
+    })
 }

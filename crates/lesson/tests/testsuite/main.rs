@@ -5,6 +5,7 @@ mod check;
 mod counter;
 mod film;
 mod format;
+mod journal;
 mod link;
 mod metrics;
 mod notebook;

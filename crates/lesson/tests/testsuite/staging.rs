@@ -1,4 +1,4 @@
-//! The attributes `show=`, `mark=` and `pace=`.
+//! The attributes `show=`, `mark=`, `pace=` and `drag=`.
 
 use lesson::{Lesson, Staging};
 
@@ -27,7 +27,11 @@ fn panels_hold_until_the_next_show_but_marks_and_pace_do_not() {
 
 #[test]
 fn staging_changes_neither_the_lesson_nor_its_version() {
-    let staged = parsed(&source("show=x mark=k pace=slow", "show=y", ""));
+    let staged = parsed(&source(
+        r#"show=x mark=k pace=slow drag="add {1..3}" label=A"#,
+        "show=y",
+        "",
+    ));
     assert_eq!(staged.unwrap(), parsed(&source("", "", "")).unwrap());
 }
 
@@ -42,9 +46,62 @@ fn a_wrong_attribute_is_reported_at_its_fence() {
         ("show=x show=y", "", "6: `show=` appears twice"),
         ("pace=fast", "", "6: expected `pace=slow`"),
         ("shows=x", "", "got `shows=x`"),
+        ("drag=add label=A", "", "6: expected the values in braces"),
+        (
+            r#"drag="add {3..1}" label=A"#,
+            "",
+            "6: expected 2 to 101 ascending",
+        ),
+        (
+            r#"drag="add {1..900}" label=A"#,
+            "",
+            "6: expected 2 to 101 ascending",
+        ),
+        (
+            r#"drag="add {1..9..0}" label=A"#,
+            "",
+            "6: expected 2 to 101 ascending",
+        ),
+        (
+            r#"drag="add {1,x}" label=A"#,
+            "",
+            "6: expected 2 to 101 ascending",
+        ),
+        (
+            r#"drag="dd {1..3}" label=A"#,
+            "",
+            "6: the cell has no `dd <number>`",
+        ),
+        (
+            r#"drag="add {2..3}" label=A"#,
+            "",
+            "6: the cell's own value, 1,",
+        ),
+        (r#"drag="add {1..3}""#, "", "6: `drag=` needs a `label=`"),
+        ("label=A", "", "6: `label=` names a slider"),
+        ("", "drag={1..3}", "10: `drag=` belongs to a cell"),
         ("", "mark=k", "10: `mark=` belongs to a cell"),
     ] {
         let error = parsed(&source(cell, predict, "")).unwrap_err();
         assert!(error.contains(wanted), "{error}");
     }
+}
+
+#[test]
+fn a_slider_changes_only_its_number_whatever_else_was_edited() {
+    let attributes = r#"drag="add {0.5,1,20}" label="Step size / 步长""#;
+    let staging = Staging::parse(&source(attributes, "", ""));
+    let slider = staging.blocks()[0].slider.as_ref().unwrap();
+    assert_eq!(slider.label, ["Step size", "步长"]);
+    let edited = "# 加 3\nreadd 4\nadd 0.5..9\nadd 0.5";
+    assert_eq!(slider.value_in(edited), Some("0.5"));
+    assert_eq!(
+        slider.with_value(edited, "20"),
+        "# 加 3\nreadd 4\nadd 20..9\nadd 20"
+    );
+    assert_eq!(slider.value_in("halve"), None);
+    assert_eq!(
+        ["0", "1", "7", "99"].map(|typed| slider.index_of(typed)),
+        [0, 1, 2, 2]
+    );
 }

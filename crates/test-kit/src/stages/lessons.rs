@@ -13,7 +13,7 @@ use super::golden_files::{self, STAGE_DIFF};
 use super::panels::LastFrames;
 use super::pictures::{self, Picture};
 use super::run::{Run, StageUnderTest};
-use super::{descriptions, markup, predictions};
+use super::{descriptions, markup, predictions, sliders};
 use crate::golden::{mismatch, updating};
 use crate::lessons::{lessons, source};
 use crate::report::{Check, Report};
@@ -26,6 +26,7 @@ pub(super) const PREDICTIONS: Check = Check("what a prediction points at is on t
 pub(super) const STAGING: Check = Check("what a block shows and marks is on the stage");
 pub(super) const TRANSLATION: Check = Check("what a lesson prints is translated");
 const LISTINGS: Check = Check("a film highlights a line of every listing");
+const SLIDERS: Check = Check("both ends of a slider run, and show different pictures");
 const LAST_FRAMES: Check = Check("every panel is drawn as recorded");
 const STALE_FILES: Check = Check("every golden file is in use");
 
@@ -215,6 +216,11 @@ impl<'a> Plan<'a> {
                         .add(run, self.lesson, focus, range.clone(), variant, problems);
                 });
             }
+        }
+        if let Some(slider) = &focus.slider {
+            report.check(SLIDERS, &at, &mut |problems| {
+                sliders::check(run, range.start, cell, focus, slider, problems);
+            });
         }
         recording.films.previous.clone_from(&focus.panels);
         for panel in &self.stage.panels {

@@ -44,6 +44,8 @@ pub(super) trait Run {
     fn play(&mut self, script: &str, visit: &mut dyn FnMut(&dyn Run));
     /// An empty run that starts with the world at a position of this one.
     fn starting_at(&self, position: usize) -> Box<dyn Run>;
+    /// A copy of this run at an earlier position, from which it can go another way.
+    fn cut_at(&self, position: usize) -> Box<dyn Run>;
     fn position(&self) -> usize;
     fn seek(&mut self, position: usize);
     /// The entry that led to a position; `None` for position 0.
@@ -107,6 +109,12 @@ impl<R: Stage> Run for Staged<R> {
     fn starting_at(&self, position: usize) -> Box<dyn Run> {
         let world = self.0.world_at(0, position);
         Box::new(Self(Player::starting_at(world)))
+    }
+
+    fn cut_at(&self, position: usize) -> Box<dyn Run> {
+        let mut player = self.0.clone();
+        player.seek(position);
+        Box::new(Self(player))
     }
 
     fn position(&self) -> usize {

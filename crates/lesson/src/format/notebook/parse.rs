@@ -1,5 +1,6 @@
 //! Parses a notebook file: its front matter, marked blocks and branches.
 
+use super::journal::is_journal;
 use super::{END, Notebook, SavedAnswer, SavedAttempt, SavedCell};
 use crate::Sentence;
 use crate::diagnostic::{Diagnostic, Diagnostics};
@@ -55,7 +56,7 @@ impl Notebook {
             ..Self::default()
         };
         let mut before = String::new();
-        for fence in document.fences() {
+        for fence in document.fences().filter(|fence| !is_journal(fence)) {
             notebook.read_fence(fence, &before, &mut diagnostics);
             if fence.attributes.first().is_none_or(|mark| mark != "added") {
                 before.clone_from(&fence.id);

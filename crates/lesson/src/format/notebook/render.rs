@@ -11,16 +11,30 @@ impl Notebook {
     /// Work on blocks that the lesson no longer has goes at the end, so nothing is lost.
     #[must_use]
     pub fn to_markdown(&self, lesson: &Lesson) -> String {
-        self.render(lesson, "")
+        self.render(lesson, None, &[])
     }
 
     /// Like [`Self::to_markdown`], and names the course. The id of Lockstep's own site is empty.
     #[must_use]
     pub fn to_markdown_in_course(&self, lesson: &Lesson, course: &str) -> String {
-        self.render(lesson, if course.is_empty() { "\"\"" } else { course })
+        self.render(lesson, Some(course), &[])
     }
 
-    fn render(&self, lesson: &Lesson, course: &str) -> String {
+    /// Each of the `extras` follows the block with its index, or else the whole lesson.
+    pub(super) fn render(
+        &self,
+        lesson: &Lesson,
+        course: Option<&str>,
+        extras: &[(Option<usize>, String)],
+    ) -> String {
+        let after = |block: Option<usize>| {
+            let extras = extras.iter().filter(move |(place, _)| *place == block);
+            extras.map(|(_, text)| text.clone())
+        };
+        let course = match course {
+            Some("") => "\"\"",
+            course => course.unwrap_or_default(),
+        };
         let front = [
             ("course", course.to_owned()),
             ("lesson", self.lesson.clone()),
@@ -40,13 +54,15 @@ impl Notebook {
             .next()
             .map_or(lesson.world.as_str(), |cell| &cell.language);
         parts.extend(self.added("", language));
-        for block in &lesson.blocks {
+        for (index, block) in lesson.blocks.iter().enumerate() {
             parts.push(self.block(block));
             if let Some(id) = block.id() {
                 parts.extend(self.added(id, language));
             }
+            parts.extend(after(Some(index)));
         }
         parts.extend(self.orphaned(lesson, language));
+        parts.extend(after(None));
         for (i, branch) in self.branches.iter().enumerate() {
             parts.push(fence(&format!("branch #branch-{i}"), &branch_body(branch)));
         }
@@ -242,7 +258,7 @@ fn branch_body(branch: &SavedBranch) -> String {
 
 /// Renders a field. Multi-line text is indented, so that no line can end the field. It round-trips, except for leading
 /// blank lines and trailing whitespace.
-fn field(key: &str, text: &str) -> String {
+pub(super) fn field(key: &str, text: &str) -> String {
     let text = text.trim_end();
     if text.is_empty() {
         return format!("{key}:\n");

@@ -1,0 +1,87 @@
+//! Notes find their block in a changed lesson, and survive a notebook file with the log of answers.
+
+use lesson::internal::{Journal, Note, Place, Record, RecordKind};
+use lesson::{Lesson, Notebook, SavedCell};
+
+/// A lesson of these blocks, in which `#a` stands for a cell.
+fn lesson(blocks: &[&str]) -> Lesson {
+    let block = |text: &&str| match text.strip_prefix('#') {
+        Some(id) => format!("```counter #{id}\nadd 1\n```\n\n"),
+        None => format!("{text}\n\n"),
+    };
+    let body: String = blocks.iter().map(block).collect();
+    let source = format!("---\nworld: counter\n---\n# Title\n\n{body}");
+    Lesson::parse_in_course(&source, "first/en.md").unwrap()
+}
+
+const BLOCKS: [&str; 6] = ["Lead.", "#a", "Same.", "Two.", "#b", "Same."];
+
+#[test]
+fn every_place_is_found_in_its_own_lesson() {
+    let lesson = lesson(&BLOCKS);
+    for index in 0..BLOCKS.len() {
+        assert_eq!(Place::of(&lesson, index).find(&lesson), Some(index));
+    }
+}
+
+#[test]
+fn a_note_follows_its_paragraph_then_its_position_and_is_otherwise_homeless() {
+    let place = Place::of(&lesson(&BLOCKS), 3);
+    for (changed, found) in [
+        (&["#a", "New.", "Same.", "Two.", "#b"][..], Some(3)),
+        (&["Two.", "#b"], Some(0)),
+        (&["导语。", "#a", "一。", "二。", "#b"], Some(3)),
+        (&["#a", "Merged.", "#b", "Other."], Some(1)),
+        (&["Lead.", "#b"], None),
+    ] {
+        assert_eq!(place.find(&lesson(changed)), found, "{changed:?}");
+    }
+}
+
+#[test]
+fn a_journal_survives_a_notebook_file_and_leaves_the_work_alone() {
+    let lesson = lesson(&BLOCKS);
+    let work = Notebook {
+        lesson: lesson.id.clone(),
+        version: lesson.version.clone(),
+        cells: vec![SavedCell {
+            id: "mine-1".to_owned(),
+            text: "add 2\n".to_owned(),
+            added_after: Some("a".to_owned()),
+            ..SavedCell::default()
+        }],
+        ..Notebook::default()
+    };
+    let texts = [
+        "<img src=x> **为什么**",
+        "```\n```counter #a edited\nmine: add 9\n````",
+        "anchor: b\n\n  <!-- end of the notebook -->\n---",
+    ];
+    let note = |(index, text): (usize, &str)| Note {
+        id: format!("n{index}"),
+        place: Place::of(&lesson, index),
+        text: text.to_owned(),
+    };
+    let mut notes: Vec<Note> = texts.into_iter().enumerate().map(note).collect();
+    notes.push(Note {
+        id: "homeless".to_owned(),
+        place: Place {
+            anchor: "gone".to_owned(),
+            ..Place::default()
+        },
+        text: "Kept.".to_owned(),
+    });
+    let record = Record {
+        time: 7,
+        kind: RecordKind::FirstWrong,
+        question: "p",
+        answer: "slot 3",
+    };
+    let answers = vec![record.to_string(), "8 of-a-later-release".to_owned()];
+    let journal = Journal { answers, notes };
+    assert_eq!(journal.first_answer("p"), Some(record));
+
+    let file = journal.to_markdown(&work, &lesson, "");
+    assert_eq!(Journal::from_markdown(&file.replace('\n', "\r\n")), journal);
+    assert_eq!(Notebook::parse(&file, "file"), Ok(work));
+}
