@@ -1,9 +1,9 @@
 //! The standards that our own lessons meet beyond the lesson format.
 
-use lesson::prose::plain;
-use lesson::{Answer, Block, Challenge, ChallengeKind, Lesson, Prose, Test};
+use lesson::prose::{plain, plain_all};
+use lesson::{Answer, Block, Challenge, ChallengeKind, Lesson, Predict, Prose, Staging, Test};
 
-use crate::book::BOOK;
+use crate::book::{BOOK, FILES};
 
 /// Fails with everything that `problems` finds in the curriculum's lessons and the laboratories' guides.
 fn assert_for_all(problems: impl Fn(&[Lesson; 2]) -> Vec<String>) {
@@ -51,7 +51,7 @@ fn every_verdict_starts_with_what_went_wrong() {
                     Test::Allow(_) | Test::Forbid(_) => false,
                     Test::Expect(_) | Test::Trace(_) | Test::Never(_) => true,
                 };
-                let miss = lesson::prose::plain_all(&condition.miss);
+                let miss = plain_all(&condition.miss);
                 let lead = miss.split(". ").next().unwrap_or_default();
                 let lead = lead.split('。').next().unwrap_or_default();
                 if can_miss
@@ -178,17 +178,54 @@ fn a_lesson_s_heading_is_its_title_in_the_curriculum() {
 }
 
 #[test]
-fn a_track_leads_into_every_chapter() {
-    let summary = &BOOK.summary;
-    let is_on_track = |id: &String| summary.tracks.iter().any(|it| it.lessons.contains(id));
-    for part in &summary.parts {
-        let mut ids = part.lessons.iter().filter_map(|it| it.id.as_ref());
+fn every_lesson_is_on_a_track_and_has_a_question_for_its_review() {
+    for [lesson, _] in &BOOK.lessons {
+        let id = &lesson.id;
         assert!(
-            ids.any(is_on_track),
-            "no track has a lesson of {:?}",
-            part.title
+            BOOK.summary.tracks.iter().any(|track| track.has(id)),
+            "`{id}` is on no track"
+        );
+        assert!(
+            predictions(lesson).next().is_some(),
+            "`{id}` has no prediction"
         );
     }
+}
+
+fn predictions(lesson: &Lesson) -> impl Iterator<Item = &Predict> {
+    lesson.blocks.iter().filter_map(|block| match block {
+        Block::Predict(predict) => Some(predict),
+        _ => None,
+    })
+}
+
+#[test]
+fn every_lesson_of_the_six_core_algorithms_asks_why() {
+    let track = BOOK.summary.track(Some("six-core-algorithms"));
+    let track = track.expect("there is such a track");
+    for both in BOOK
+        .lessons
+        .iter()
+        .filter(|[lesson, _]| track.has(&lesson.id))
+    {
+        for (lesson, why) in both.iter().zip(["Why ", "为什么"]) {
+            let asks = |predict: &Predict| plain_all(&predict.question).contains(why);
+            assert!(
+                predictions(lesson).any(asks),
+                "`{}` has no question with `{why}`",
+                lesson.id
+            );
+        }
+    }
+}
+
+#[test]
+fn at_least_25_lessons_have_a_number_to_drag() {
+    let has_slider = |[lesson, _]: &&[Lesson; 2]| {
+        let staging = Staging::parse(&FILES[&lesson.file]);
+        staging.blocks().iter().any(|focus| focus.slider.is_some())
+    };
+    assert!(BOOK.lessons.iter().filter(has_slider).count() >= 25);
 }
 
 #[test]
@@ -239,4 +276,41 @@ fn the_position_of_a_choice_does_not_give_the_answer_away() {
             .all(|count| count * 5 >= total && count * 20 <= total * 9),
         "{counts:?}"
     );
+}
+
+/// How often a learner is right who always picks the shortest choice, the longest, or one at random. Ties are broken at random.
+fn success_rates(lessons: impl Iterator<Item = &'static Lesson>) -> [f64; 3] {
+    let mut sums = [0.0; 3];
+    let mut count = 0.0;
+    for predict in lessons.flat_map(predictions) {
+        let Answer::Choice { choices, right } = &predict.answer else {
+            continue;
+        };
+        let length = |choice: &lesson::Choice| plain_all(&choice.text).chars().count();
+        let lengths = || choices.iter().map(length);
+        let right = choices
+            .iter()
+            .find(|choice| choice.id == *right)
+            .map(length);
+        for (sum, picked) in sums.iter_mut().zip([lengths().min(), lengths().max()]) {
+            if picked == right {
+                *sum += 1.0 / lengths().filter(|length| Some(*length) == picked).count() as f64;
+            }
+        }
+        sums[2] += 1.0 / choices.len() as f64;
+        count += 1.0;
+    }
+    sums.map(|sum| sum / count)
+}
+
+#[test]
+fn the_length_of_a_choice_does_not_give_the_answer_away() {
+    for (index, language) in ["English", "Chinese"].into_iter().enumerate() {
+        let [shortest, longest, chance] =
+            success_rates(BOOK.lessons.iter().map(|both| &both[index]));
+        assert!(
+            (shortest - chance).abs() <= 0.08 && (longest - chance).abs() <= 0.08,
+            "in {language} the shortest choice is right in {shortest:.2} of the questions and the longest in {longest:.2}; chance is {chance:.2}"
+        );
+    }
 }

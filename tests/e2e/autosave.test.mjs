@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { exportItem } from './menu.mjs';
 import { goOn, settled, visit } from './site.mjs';
 
 const slider = (page) => page.locator('.scrubber');
@@ -99,7 +100,7 @@ test('opening a notebook keeps the previous work restorable, and a truncated one
   visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).fill('put a 1');
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Notebook (Markdown)' }).click();
+    await (await exportItem(page, 'Notebook (Markdown)')).click();
     const file = readFileSync(await (await download).path());
     const open = (buffer) => page.locator('.take input[type=file]').setInputFiles({ name: 'mine.md', mimeType: 'text/markdown', buffer });
     const notice = page.locator('.about-work');

@@ -3,10 +3,11 @@
 import { createServer } from 'node:http';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { exportItem } from './menu.mjs';
 import { assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 async function embedCode(page, button = 'Embed', label = 'Embed code') {
-  await page.getByRole('button', { name: button, exact: true }).click();
+  await (await exportItem(page, button)).click();
   return page.getByLabel(label).inputValue();
 }
 

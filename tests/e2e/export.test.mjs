@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { fromMenu } from './menu.mjs';
+import { exportItem, fromMenu } from './menu.mjs';
 import { assertAccessible, visit } from './site.mjs';
 
 const cell = (page, at) => page.locator('.prose > .cell textarea').nth(at);
@@ -16,7 +16,7 @@ async function run(page, text) {
 }
 
 async function download(page, name) {
-  const button = page.locator('.take').getByRole('button', { name, exact: true });
+  const button = await exportItem(page, name);
   const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   return readFile(await file.path());
 }
@@ -88,6 +88,6 @@ test('a long link warns of truncation, and offers the notebook', () =>
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(page, Array.from({ length: 150 }, (_, i) => `put key${i} ${i}`).join('\n'));
     await page.locator('.stage [role=tab]').nth(1).waitFor();
-    await page.locator('.take').getByRole('button', { name: 'Copy link' }).click();
+    await (await exportItem(page, 'Copy link')).click();
     await page.locator('.about-work', { hasText: 'some chat apps truncate long links' }).getByRole('button', { name: 'Save it as a file' }).waitFor();
   }));

@@ -11,6 +11,7 @@ import './lesson.test.mjs';
 import './paste.test.mjs';
 import './player.test.mjs';
 import './raft.test.mjs';
+import './study.test.mjs';
 import './targets.test.mjs';
 import './tracks.test.mjs';
 import './unsaved.test.mjs';

@@ -35,7 +35,7 @@ for (const lang of LANGUAGES) {
 
   test(`${lang}: killing the leader elects another, until the quorum is lost`, () =>
     visit(root(lang), {}, async (page) => {
-      const [said, button] = [page.locator('.sheet .description-line'), page.locator('.hero button.solid')];
+      const [said, button] = [page.locator('.sheet .description-line'), page.locator('.hero button.kill')];
       const leader = async () => (await said.innerText()).match(/n\d/)[0];
       const seen = [await leader()];
       for (let time = 0; time < 2; time++) {
@@ -87,8 +87,10 @@ test('the pointer moves the playhead', () =>
     assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0', 'hovering does not move the playhead');
   }));
 
-test('the curriculum shows the progress that lessons have saved', () =>
-  visit('', {}, async (page) => {
+test('the curriculum has its old address too, and shows the progress that lessons have saved', () =>
+  visit('#curriculum', {}, async (page) => {
+    await page.waitForURL(/lessons\/$/);
+    await settled(page);
     const row = page.locator('.part a.row').first();
     assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started');
     const id = (await row.getAttribute('href')).match(/lessons\/([^/]+)\//)[1];
@@ -107,12 +109,14 @@ test('the curriculum shows the progress that lessons have saved', () =>
     assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started', 'unreadable progress counts as not started');
   }));
 
-test('the entry links lead to the cluster lesson and to the biased shuffle', () =>
-  visit('', {}, async (page) => {
+test('the page has at most six screens and one place to start, and its links lead to the lessons', () =>
+  visit('', { width: 1366, height: 657 }, async (page) => {
+    assert.ok(await page.evaluate(() => document.scrollingElement.scrollHeight <= 6 * innerHeight));
+    assert.equal(await page.locator('.btn.solid').count(), 1);
     for (const [way, leads] of [
       [page.locator('.hero a.btn'), /\/lessons\/new-leader\/$/],
       [page.locator('.act').getByRole('link'), /\/lessons\/new-leader\/$/],
-      [page.locator('.hero').getByRole('link', { name: '22%' }), /\/lessons\/fair-shuffle\/#million$/],
+      [page.locator('.algorithm > a').last(), /\/lessons\/fair-shuffle\/$/],
     ]) {
       await way.click();
       await page.waitForURL(leads);
@@ -131,10 +135,17 @@ test('the skip link skips the header', () =>
     assert.ok(await page.evaluate(() => document.activeElement.closest('#main') !== null));
   }));
 
+// A lesson's answers and notes, as this release stores them.
+const JOURNAL = {
+  'lockstep.answers.heap': '"1767139200 first-wrong gone x\\n1767139260 finished"',
+  'lockstep.notes.heap': '[{"id":"n1","place":{"anchor":"gone","offset":1,"quote":"Once"},"text":"Mine"}]',
+};
+
 test('all work exports as one file, which opens in another browser', async () => {
   const file = await visit('lessons/fair-shuffle/', {}, async (page) => {
     await page.locator('.scrubber').press('ArrowRight');
     await page.waitForFunction(() => /"position":[1-9]/.test(localStorage['lockstep.work.fair-shuffle'] ?? ''));
+    await page.evaluate((entries) => Object.assign(localStorage, entries), JOURNAL);
     await page.goto(await address());
     await settled(page);
     await page.getByLabel('Your name').fill('Ada L.');
@@ -157,6 +168,7 @@ test('all work exports as one file, which opens in another browser', async () =>
     await page.getByText('Nothing was opened: this file comes from another course, “caching”').waitFor();
     await open(file);
     await page.getByText('Opened: Shuffle bias and Fisher–Yates').waitFor();
+    assert.deepEqual(await page.evaluate((keys) => keys.map((key) => localStorage[key]), Object.keys(JOURNAL)), Object.values(JOURNAL));
     assert.equal(await page.getByText('set aside').count(), 0, 'the new browser had no work');
     assert.deepEqual(await page.evaluate(() => JSON.parse(localStorage['lockstep.work.fair-shuffle'])), work);
     await assertAccessible(page, 'an opened notebook');

@@ -1,4 +1,4 @@
-// The player's menu. These use no locator by role, because such a search visits every element of the page.
+// The player's menu and the export menu. These use no locator by role on the page, because such a search visits all its elements.
 
 import { drawn } from './site.mjs';
 
@@ -21,4 +21,11 @@ export async function askWhy(page, element) {
   await drawn(page);
   if (await page.locator('.popup').count() > 0) await page.locator('.popup hr + .item').press('Enter');
   await page.locator('.drawer').waitFor();
+}
+
+// Opens the export menu at the end of the page unless it is open, and returns one of its items.
+export async function exportItem(page, name) {
+  const menu = page.locator('.exports');
+  if (await menu.count() === 0) await page.locator('.export-button').click();
+  return menu.getByRole('button', { name, exact: true });
 }

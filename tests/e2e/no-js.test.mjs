@@ -16,23 +16,26 @@ for (const lang of LANGUAGES) {
 }
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: the home page shows its cluster and the description, and lists the lessons`, () =>
+  test(`${lang}: the home page shows its cluster and the description, and leads to the lessons`, () =>
     visit(lang === 'zh' ? 'zh/' : '', { javascript: false }, async (page) => {
       assert.ok(await page.locator('.sheet svg').isVisible());
       assert.ok(await page.locator('.home-timeline .th').count() >= 5, 'a thread for each node');
       assert.match(await page.locator('.description-line').innerText(), /n\d (is the leader|是领导者)/);
-      assert.match(await page.locator('.cur').innerText(), /\d+ (lessons|课)/);
       await assertReadable(page);
+      // Without JavaScript the list would load all its thumbnails at once, so one language will do.
+      if (lang !== 'en') return;
+      await page.locator('.all-lessons a').click();
+      assert.match(await page.locator('h1').innerText(), /\d+ lessons/);
       const row = page.locator('.part li', { has: page.locator('a.row[href$="/wheel/"]') });
       assert.ok((await row.locator('.row-summary').innerText()).length > 20);
-      if (lang === 'en') assert.match(await row.locator('.row-facts').innerText(), /^\d+ min · Prerequisite: Timer heaps$/);
+      assert.match(await row.locator('.row-facts').innerText(), /^\d+ min · Prerequisite: Timer heaps$/);
     }));
 }
 
 test('the theme follows the system', async () => {
   const backgrounds = [];
   for (const theme of THEMES) {
-    // Not the home page, which loads all its thumbnails at once without JavaScript.
+    // A page without images.
     await visit('lab/', { javascript: false, theme }, async (page) => {
       backgrounds.push(await page.locator('body').evaluate((body) => getComputedStyle(body).backgroundColor));
     });

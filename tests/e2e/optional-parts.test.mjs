@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { exportItem } from './menu.mjs';
 import { reloads, settled, source, visit } from './site.mjs';
 import { ALL_WORLDS } from './worlds.mjs';
 
@@ -33,8 +34,8 @@ const CASES = [
 
 test('every optional part of every world has a case', () => {
   const partsOf = (world) => [...source(`play/${world}/`).matchAll(/<link rel="optional-part" data-part="(\w+)"/g)].map(([, part]) => part);
-  // All worlds have these, and the tests below cover each once.
-  const isOwn = (part) => !['export', 'saved_work', 'site_search'].includes(part);
+  // All worlds have these, and one test each covers them, below or in study.test.mjs.
+  const isOwn = (part) => !['export', 'notes', 'review', 'saved_work', 'site_search'].includes(part);
   const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter(isOwn).map((part) => `${world} ${part}`));
   assert.deepEqual(CASES.map(([world, part]) => `${world} ${part}`).sort(), declared.sort());
 });
@@ -65,7 +66,7 @@ test('a lesson starts without optional parts, and downloads SQL when a cell need
     await cell.getByText('must(name: Paris)').first().waitFor();
 
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Notebook (Markdown)' }).click();
+    await (await exportItem(page, 'Notebook (Markdown)')).click();
     assert.ok(readFileSync(await (await download).path(), 'utf8').includes(SQL));
     assert.deepEqual(await downloaded(page), ['export', 'lesson', 'page', 'search', 'shared', 'sql_to_dsl']);
   }));

@@ -3,12 +3,13 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { exportItem } from './menu.mjs';
 import { settled, showView, visit } from './site.mjs';
 import { lessonOf, SAMPLED_WORLDS } from './worlds.mjs';
 
 // Exports the current picture.
 async function saved(page, kind) {
-  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('.take').getByRole('button', { name: kind }).click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, kind)).click()]);
   return readFile(await download.path());
 }
 
@@ -79,7 +80,7 @@ test('a value with `]]>` or a control character leaves the picture well-formed',
 
 test('a picture that is too large for a PNG says so', () =>
   visit('lessons/fair-shuffle/', { init: () => { HTMLCanvasElement.prototype.toBlob = (take) => setTimeout(() => take(null)); }, expected: [/the canvas gives no picture/] }, async (page) => {
-    await page.locator('.take').getByRole('button', { name: 'PNG' }).click();
+    await (await exportItem(page, 'PNG')).click();
     const said = page.locator('.notice', { hasText: 'the picture is too large. Use the SVG' });
     await said.getByRole('button', { name: 'Close' }).click();
     assert.equal(await said.count(), 0);

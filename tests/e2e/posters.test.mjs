@@ -1,8 +1,8 @@
-// The pictures that are images: the home page's thumbnails, and the example that a playground opens with.
+// The pictures that are images: the lessons' thumbnails, the home page's six algorithms, and the example that a playground opens with.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, lessons, reloads, showView, visit } from './site.mjs';
+import { assertAccessible, assertFits, lessons, reloads, showView, source, visit } from './site.mjs';
 import { commands } from './terminal.mjs';
 import { ALL_WORLDS } from './worlds.mjs';
 
@@ -17,18 +17,21 @@ function colourCounts(urls) {
   }));
 }
 
-test('every lesson has a thumbnail, and every playground an example in both languages', () =>
-  visit('zh/', {}, async (page) => {
+test('every lesson has a thumbnail, and every core algorithm and playground a picture in both languages', () =>
+  visit('zh/lessons/', {}, async (page) => {
     const thumbnails = await page.locator('.row .thumbnail').evaluateAll((images) => images.map((image) => image.src));
     assert.equal(thumbnails.length, lessons().length);
-    const urls = [...thumbnails, ...ALL_WORLDS.flatMap((world) => [`play/${world}/example.svg`, `../play/${world}/example.svg`])];
+    const cards = [...source('').matchAll(/src="\.\/(lessons\/[\w-]+\/picture\.svg)"/g)].map(([, path]) => path);
+    assert.equal(cards.length, 6);
+    const translated = [...cards, ...ALL_WORLDS.map((world) => `play/${world}/example.svg`)];
+    const urls = [...thumbnails, ...translated.flatMap((path) => [`../${path}`, `../../${path}`])];
     const counts = await page.evaluate(colourCounts, urls);
     assert.deepEqual(urls.filter((_, index) => counts[index] < 20), [], 'these are almost blank');
   }));
 
-test('a thumbnail follows the theme switch, not the system', () =>
+test('a picture follows the theme switch, not the system', () =>
   visit('', { theme: 'light', painted: true }, async (page) => {
-    const thumbnail = page.locator('.thumbnail').first();
+    const thumbnail = page.locator('.algorithm img').first();
     await thumbnail.scrollIntoViewIfNeeded();
     await thumbnail.evaluate((image) => image.decode());
     const corner = async () => {

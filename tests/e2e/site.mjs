@@ -52,9 +52,9 @@ export function source(path) {
   return readFileSync(join(DIST, path.replace(/(^|\/)$/, '$1index.html')), 'utf8');
 }
 
-// The current lessons, in the home page's order: `lessons/fair-shuffle/`. Retired lessons keep their pages, but are not listed.
+// The current lessons, in the curriculum's order: `lessons/fair-shuffle/`. Retired lessons keep their pages, but are not listed.
 export function lessons() {
-  const listed = [...source('').matchAll(/href="(?:\.\/)?(lessons\/[a-z0-9-]+\/)"/g)].map(([, path]) => path);
+  const listed = [...source('lessons/').matchAll(/href="\.\.\/(lessons\/[a-z0-9-]+\/)"/g)].map(([, path]) => path);
   return [...new Set(listed)];
 }
 

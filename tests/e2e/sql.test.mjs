@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { askWhy, fromMenu } from './menu.mjs';
+import { askWhy, exportItem, fromMenu } from './menu.mjs';
 import { address, assertAccessible, assertFits, reloads, resize, settled, visit } from './site.mjs';
 
 const WORK = 'lockstep.work.play-sql';
@@ -135,7 +135,7 @@ test('the CSV of a result has all its rows, and distinguishes text and NULL', ()
     await enter(page, "sample t\nSELECT id, '007' AS code, NULL AS nothing, 'NULL' AS word FROM t ORDER BY id;");
     await page.getByText('Share, export or start over').click();
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Query result (CSV)' }).click();
+    await (await exportItem(page, 'Query result (CSV)')).click();
     const lines = readFileSync(await (await download).path(), 'utf8').trim().split('\r\n');
     assert.deepEqual([lines.length, lines[0], lines[1]], [6_001, 'id,code,nothing,word', "1,'007,NULL,'NULL"]);
     await page.getByText('Exported the whole result, 6,000 rows').waitFor();

@@ -18,15 +18,16 @@ test('"Next" follows the chosen track, and the curriculum again after you leave 
     assert.match(await card.locator('.track-size').innerText(), /^\d+ lessons, (\d+ h ?)?(\d+ min)?$/);
     const second = await card.locator('.track-lesson').nth(1).textContent();
     await follow(page, card.locator('a.btn'), /lessons\/new-leader\/$/);
-    await page.locator('.on-track', { hasText: 'Lesson 1 of' }).waitFor();
+    await page.locator('.prose > .no', { hasText: '1 of 5 on your track, First hour' }).waitFor();
     assert.equal(await next(page).innerText(), `Next: ${second}`);
 
-    await page.goto(await address());
+    await page.goto(await address('#track-first-hour'));
     await settled(page);
     await card.getByText('Your track').waitFor();
     await assertAccessible(page, 'a chosen track');
     await card.getByRole('button', { name: 'Leave this track' }).click();
-    await follow(page, page.locator('.hero a.btn'), /lessons\/new-leader\/$/);
+    await follow(page, page.locator('.act a'), /lessons\/new-leader\/$/);
+    assert.match(await page.locator('.prose > .no').innerText(), /^1 of \d+ in Raft consensus/);
     assert.equal(await next(page).innerText(), 'Next: Split votes');
   }));
 
@@ -37,5 +38,5 @@ test('home continues after the lesson that you finished last', () => {
 });
 
 test('the track for a course lab links to the Raft laboratory', () =>
-  visit('zh/', {}, (page) =>
+  visit('zh/#track-raft-for-a-course-lab', {}, (page) =>
     follow(page, page.locator('#track-raft-for-a-course-lab').getByRole('link', { name: 'Raft 实验室' }), /zh\/lab\/raft\/$/)));

@@ -8,6 +8,7 @@ import { join, relative } from 'node:path';
 import { test } from 'node:test';
 import { launch } from '../e2e/browser.mjs';
 import { host } from '../e2e/host.mjs';
+import { exportItem } from '../e2e/menu.mjs';
 import { DIST, assertAccessible, settled, visit } from '../e2e/site.mjs';
 import { UNPACKED, WORK, lockstep, read, start, unpack, until, write } from './program.mjs';
 
@@ -37,6 +38,11 @@ async function answer(page, commands, verdict) {
 async function download(page, name) {
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name, exact: true }).click()]);
   return readFileSync(await file.path(), 'utf8');
+}
+
+async function exportedNotebook(page) {
+  await exportItem(page, 'Notebook (Markdown)');
+  return download(page, 'Notebook (Markdown)');
 }
 
 /**
@@ -174,11 +180,11 @@ test('two courses on one origin keep their work apart, and a class is graded by 
   const url = await publish(t, 'host');
   await visit('one/lessons/first/', { url }, async (page) => {
     await answer(page, 'put color green', /not yet/);
-    write('class/wrong.md', await download(page, 'Notebook (Markdown)'));
+    write('class/wrong.md', await exportedNotebook(page));
     await answer(page, 'put color red', /solved/);
     // A later draft does not undo the solution.
     await page.locator('.challenge textarea').fill('get color');
-    write('class/=right.md', await download(page, 'Notebook (Markdown)'));
+    write('class/=right.md', await exportedNotebook(page));
     await assertAccessible(page, 'a lesson of a course');
 
     await open(page, `${url}two/lessons/first/`);
@@ -204,7 +210,7 @@ test('a run of a built course plays in a frame on another site', async (t) => {
   lockstep('build embedded');
   const url = await publish(t, 'embedded/dist');
   await visit('lessons/first/', { url, expected: [/^foreign request: http:\/\/127\.0\.0\.1:\d+\/$/] }, async (page) => {
-    await page.getByRole('button', { name: 'Embed', exact: true }).click();
+    await (await exportItem(page, 'Embed')).click();
     const html = `<!doctype html><link rel="icon" href="data:,">${await page.getByLabel('Embed code').inputValue()}`;
     const blog = createServer((_, response) => response.setHeader('content-type', 'text/html').end(html));
     await once(blog.listen(0, '127.0.0.1'), 'listening');

@@ -8,7 +8,9 @@ use crate::lab::load::LoadPage;
 use crate::lab::shuffle::ShufflePage;
 use crate::lesson_page::{SharedSession, StaticHtml};
 use crate::page::{Assets, Page, Route};
+use crate::site::curriculum::CurriculumPage;
 use crate::site::reference::ReferencePage;
+use crate::site::review::ReviewPage;
 use crate::site::{HomePage, glossary_page, laboratories_page, not_found_page};
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 use crate::stages::{ForShell, Stage, workshop};
@@ -25,13 +27,15 @@ pub struct AppProps {
     pub assets: Assets,
 }
 
-/// The home page, the glossary, command references, the list of laboratories, and the page for unknown addresses.
+/// The home page, the curriculum, the review, the glossary, command references, the list of laboratories, and the page for unknown addresses.
 #[component]
 pub fn SiteApp(AppProps { page, assets }: &AppProps) -> Html {
     let main = match &page.place {
         Route::Home { swatches } => {
             html! { <HomePage page={page.clone()} swatches={swatches.clone()} /> }
         }
+        route if route.is_curriculum() => html! { <CurriculumPage page={page.clone()} /> },
+        route if route.is_review() => html! { <ReviewPage page={page.clone()} /> },
         Route::Glossary { glossary } => glossary_page(page, glossary),
         Route::Reference { manual } => {
             html! { <ReferencePage page={page.clone()} manual={manual.clone()} /> }

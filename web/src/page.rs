@@ -16,6 +16,9 @@ pub use shell::internal::{
     Assets, Starter, language_folder, lesson_path, playground_path, reference_path,
 };
 
+pub(crate) use shell::internal::CURRICULUM_PATH;
+pub(crate) use shell::internal::review::REVIEW_PATH;
+
 mod for_shell;
 
 /// A page of the site: everything its first frame depends on.
@@ -39,7 +42,7 @@ pub struct Page {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Route {
-    /// The introduction, the Raft demo and the curriculum.
+    /// The home page. A course's has its curriculum too.
     Home {
         /// The swatches of the lessons that show no panel, by lesson ID. The others have a thumbnail.
         swatches: Rc<ById<Swatch>>,
@@ -99,10 +102,10 @@ impl PartialEq for Page {
 }
 
 impl Route {
-    /// The history, the Raft or the client laboratory. A new variant would break other crates' matches, so these are the `Lesson`
-    /// routes whose lesson has the laboratory's path as its ID. Its `blocks` hold whatever else the page needs.
+    /// The history, the Raft or the client laboratory, the curriculum or the review. A new variant would break other crates'
+    /// matches, so these are the `Lesson` routes whose lesson has the page's path as its ID. Its `blocks` hold whatever else the page needs.
     #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-    pub(crate) fn file_laboratory(
+    pub(crate) fn at_path(
         path: &str,
         texts: [[&str; 2]; 2],
         blocks: Vec<lesson::Block>,
@@ -130,8 +133,17 @@ impl Route {
     }
 
     /// Whether it is one of those three.
+    #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
     pub(crate) fn is_file_laboratory(&self) -> bool {
         self.is_history_laboratory() || self.is_raft_laboratory() || self.is_client_laboratory()
+    }
+
+    pub(crate) fn is_curriculum(&self) -> bool {
+        matches!(self, Route::Lesson { lesson } if lesson.id == CURRICULUM_PATH)
+    }
+
+    pub(crate) fn is_review(&self) -> bool {
+        matches!(self, Route::Lesson { lesson } if lesson.id == REVIEW_PATH)
     }
 
     /// Whether this is the transactions playground, whose workshop has a worker.
@@ -146,6 +158,8 @@ impl Route {
             _ if self.is_history_laboratory() => HISTORY_PATH.to_string(),
             _ if self.is_raft_laboratory() => RAFT_PATH.to_string(),
             _ if self.is_client_laboratory() => CLIENTS_PATH.to_string(),
+            _ if self.is_curriculum() => CURRICULUM_PATH.to_string(),
+            _ if self.is_review() => REVIEW_PATH.to_string(),
             Route::Home { .. } => String::new(),
             Route::Lesson { lesson } | Route::Playground { lesson, .. } => path_of(lesson),
             Route::Reference { manual } => reference_path(&manual.world),
@@ -166,6 +180,7 @@ impl Route {
             _ if self.is_history_laboratory() => "history_laboratory",
             _ if self.is_raft_laboratory() => "raft_laboratory",
             _ if self.is_client_laboratory() => "client_laboratory",
+            _ if self.is_curriculum() || self.is_review() => "home",
             Route::Home { .. }
             | Route::Glossary { .. }
             | Route::Reference { .. }
@@ -198,6 +213,11 @@ pub(crate) const CLIENTS_PATH: &str = "lab/clients/";
 /// The path of a lesson's thumbnail, relative to the site's root: it has no text, so the languages share it.
 pub(crate) fn thumbnail_path(id: &str) -> String {
     format!("lessons/{id}/thumbnail.svg")
+}
+
+/// The path of the picture on a core algorithm's card, relative to the language's root.
+pub(crate) fn card_picture_path(lesson: &str) -> String {
+    format!("lessons/{lesson}/picture.svg")
 }
 
 impl Page {

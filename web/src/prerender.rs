@@ -23,6 +23,7 @@ use crate::site::laboratories::{CLIENTS, CLIENTS_ABOUT, HISTORY, HISTORY_ABOUT, 
 use crate::site::reference::gather as reference;
 use crate::site::search::gather::gather;
 use crate::site::swatch::Swatch;
+use crate::site::{curriculum, review, six};
 use crate::stages::{ForShell, ShuffleStage, Stage, Visitor, with_stage, workshop};
 use crate::strings::Lang;
 
@@ -49,6 +50,8 @@ pub struct Site {
 #[derive(Clone, Copy, PartialEq)]
 enum PlannedPage {
     Home,
+    Curriculum,
+    Review,
     Laboratory,
     LoadLaboratory,
     TraceLaboratory,
@@ -70,6 +73,8 @@ enum PlannedPage {
 enum PlannedPoster<'a> {
     Thumbnail(&'a Lesson),
     Example(&'static str, Lang),
+    /// A lesson, and the cell whose picture stands for a core algorithm.
+    Card(&'a Lesson, &'static str, Lang),
 }
 
 /// What the home page does about swatches that have not been computed yet.
@@ -217,9 +222,10 @@ impl Site {
     fn plan(&self) -> impl Iterator<Item = (Lang, PlannedPage)> + use<> {
         use PlannedPage::*;
         let course = self.summary.course.as_ref();
-        let mut planned = vec![Home];
+        let mut planned = vec![Home, Review];
         if course.is_none() {
             planned.extend([
+                Curriculum,
                 Laboratory,
                 LoadLaboratory,
                 TraceLaboratory,
@@ -245,6 +251,8 @@ impl Site {
         let folder = match planned {
             PlannedPage::NotFound => return format!("{language}404.html"),
             PlannedPage::Home => String::new(),
+            PlannedPage::Curriculum => page::CURRICULUM_PATH.to_owned(),
+            PlannedPage::Review => page::REVIEW_PATH.to_owned(),
             PlannedPage::Laboratory => Route::Laboratory.path(),
             PlannedPage::LoadLaboratory => page::LOAD_PATH.to_owned(),
             PlannedPage::TraceLaboratory => Route::TraceLaboratory.path(),
@@ -286,7 +294,12 @@ impl Site {
             lang,
             place: self.route(lang, planned),
             summary: Rc::new(match planned {
-                PlannedPage::Home => with_playgrounds(&self.book.summary),
+                // Only a course's home page lists the lessons.
+                PlannedPage::Home if self.summary.course.is_none() => Summary {
+                    tracks: self.book.summary.tracks.clone(),
+                    ..with_playgrounds(&self.summary)
+                },
+                PlannedPage::Home | PlannedPage::Curriculum => with_playgrounds(&self.book.summary),
                 PlannedPage::Laboratories => with_playgrounds(&self.summary),
                 _ => self.summary.clone(),
             }),
@@ -299,26 +312,35 @@ impl Site {
             PlannedPage::Home => Route::Home {
                 swatches: Rc::new(self.ready_swatches()),
             },
+            PlannedPage::Curriculum => {
+                Route::at_path(page::CURRICULUM_PATH, curriculum::TEXTS, Vec::new(), lang)
+            }
+            PlannedPage::Review => Route::at_path(
+                page::REVIEW_PATH,
+                review::TEXTS,
+                review::catalogue(&self.book),
+                lang,
+            ),
             PlannedPage::Laboratory => Route::Laboratory,
             PlannedPage::LoadLaboratory => Route::LoadLaboratory {
                 known: DEFAULT_LOAD_RESULTS.with(Rc::clone),
             },
             PlannedPage::TraceLaboratory => Route::TraceLaboratory,
-            PlannedPage::HistoryLaboratory => Route::file_laboratory(
+            PlannedPage::HistoryLaboratory => Route::at_path(
                 page::HISTORY_PATH,
                 [HISTORY, HISTORY_ABOUT],
                 Vec::new(),
                 lang,
             ),
             PlannedPage::RaftLaboratory => {
-                Route::file_laboratory(page::RAFT_PATH, [RAFT, RAFT_ABOUT], Vec::new(), lang)
+                Route::at_path(page::RAFT_PATH, [RAFT, RAFT_ABOUT], Vec::new(), lang)
             }
             PlannedPage::ClientLaboratory => {
                 let snippets = crate::lab::clients::snippets(|id| {
                     let file = format!("{id}/{}", lang.say("en.md", "zh.md"));
                     self.sources.get(&file).map(String::as_str)
                 });
-                Route::file_laboratory(page::CLIENTS_PATH, [CLIENTS, CLIENTS_ABOUT], snippets, lang)
+                Route::at_path(page::CLIENTS_PATH, [CLIENTS, CLIENTS_ABOUT], snippets, lang)
             }
             PlannedPage::Laboratories => Route::Laboratories,
             PlannedPage::Glossary => Route::Glossary {
@@ -385,13 +407,26 @@ impl Site {
             let path = format!("{language}{}", example_path(world));
             Some((path, PlannedPoster::Example(world, lang)))
         });
-        thumbnails.chain(examples)
+        let homes = self.plan().filter(|(_, page)| *page == PlannedPage::Home);
+        let cards = homes.flat_map(move |(lang, _)| {
+            six::pictures(&self.summary).filter_map(move |(id, cell)| {
+                let [lesson, _] = self.lessons().find(|[lesson, _]| lesson.id == id)?;
+                let language = page::language_folder(&self.summary, lang);
+                let path = format!("{language}{}", page::card_picture_path(id));
+                self.has_thumbnail(lesson)
+                    .then_some((path, PlannedPoster::Card(lesson, cell, lang)))
+            })
+        });
+        thumbnails.chain(examples).chain(cards)
     }
 
     fn draw_poster(&self, planned: PlannedPoster) -> Option<String> {
         Some(match planned {
             PlannedPoster::Thumbnail(lesson) => {
                 (renderer(&lesson.world)?.thumbnail)(lesson, &self.staging(lesson))
+            }
+            PlannedPoster::Card(lesson, cell, lang) => {
+                (renderer(&lesson.world)?.after_cell)(lesson, &self.staging(lesson), cell, lang)?
             }
             PlannedPoster::Example(world, lang) => {
                 (renderer(world)?.example)(&reference::blank(world, lang), lang)
@@ -432,6 +467,7 @@ fn document(page: &Page, assets: &Assets, staging: Staging) -> Document {
         }
         route if route.is_raft_laboratory() => rendered::<crate::app::RaftLaboratoryApp>(props),
         route if route.is_client_laboratory() => rendered::<crate::app::ClientLaboratoryApp>(props),
+        route if route.is_curriculum() || route.is_review() => rendered::<SiteApp>(props),
         Route::Home { .. }
         | Route::Glossary { .. }
         | Route::Reference { .. }

@@ -17,7 +17,10 @@ if (/[?&]embed(&|=|$)/.test(location.search) && /\/(lessons\/[^/]+|play\/[^/]+|l
     document.body.prepend(note);
   });
 } else {
+  // `?review=` shows one question of a lesson: see crates/shell/src/site/review.rs.
+  if (/^\?review=/.test(location.search) && /\/lessons\/[^/]+\/(index\.html)?$/.test(location.pathname)) document.documentElement.dataset.review = '';
   try {
+    if (localStorage.getItem('lockstep.reading') === 'true') document.documentElement.dataset.reading = '';
     const theme = JSON.parse(localStorage.getItem('lockstep.theme'));
     if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
   } catch {

@@ -15,3 +15,8 @@ pub const QUERY: &str = "?embed";
 pub fn is_embedded() -> bool {
     gloo_utils::document_element().has_attribute("data-embed")
 }
+
+/// Whether this page asks one question of a review. `theme.js` marks that too, so that the lesson's text is never shown.
+pub(crate) fn is_review() -> bool {
+    gloo_utils::document_element().has_attribute("data-review")
+}

@@ -8,15 +8,18 @@ pub use crate::lesson_page::exercise::{
     StartJudge, is_exercise, link_exercise, set_exercise_judge,
 };
 pub use crate::lesson_page::judges::{JudgeReport, RunningJudge, set_judge};
+pub use crate::lesson_page::notes::link_notes;
 pub use crate::lesson_page::prose::{
     blocks as prose_blocks, inline as prose_inline, view as prose_view,
 };
+pub use crate::lesson_page::review::link_review;
 pub use crate::lesson_page::root::lesson_page;
 pub use crate::lesson_page::session::SharedSession;
 pub use crate::lesson_page::static_html::StaticHtml;
 pub use crate::page::{
-    Assets, Crumb, Page, Route, Starter, example_path, laboratories_title, language_folder,
-    lesson_path, path_of, playground_path, reference_path, site_name, to_root,
+    Assets, CURRICULUM_PATH, Crumb, Page, Route, Starter, chapter_anchor, example_path,
+    laboratories_title, language_folder, lesson_path, path_of, playground_path, reference_path,
+    site_name, to_root,
 };
 pub use crate::site::header::page_header;
 pub use crate::site::notebook::section::NotebookSection;
@@ -44,6 +47,14 @@ pub use crate::prerender::{
 #[must_use]
 pub fn without_direction_controls(text: &str) -> String {
     crate::strings::without_direction_controls(text)
+}
+
+/// The schedule of reviews, and the log of answers that it is derived from.
+pub mod review {
+    pub use crate::site::journal::{answers, now, record};
+    pub use crate::site::review::{
+        Due, Item, Outcome, REVIEW_PATH, SITTING_LENGTH, Schedule, Sitting,
+    };
 }
 
 /// The player's controls and the frame of its menu, for pictures that are no world's.

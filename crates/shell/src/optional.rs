@@ -5,11 +5,13 @@
 //!
 //! | Part | Contents | Pages that can load it |
 //! | --- | --- | --- |
-//! | `export` | export and import of notebooks, pictures, tables and query results; embedding | all worlds |
+//! | `export` | the export menu; export and import of notebooks, pictures, tables and query results; embedding | all worlds |
 //! | `playground` | the terminal and the guide | all worlds |
 //! | `judge` | the page's side of the worker that judges a learner's program | all worlds |
 //! | `exercise` | the editor for Go, the verdict and its picture | all worlds |
 //! | `saved_work` | the readers of stored work; notices about opened work and links | all worlds |
+//! | `notes` | the learner's notes | all worlds |
+//! | `review` | a question of a review | all worlds |
 //! | `site_search` | matching and results of the header's search | all pages |
 //! | `more_sql` | joins, functions and types in a query to a node | `commit`, `saga` |
 //! | `nginx` | nginx configuration | `load`, `overload` |
@@ -53,6 +55,11 @@ pub(crate) const JUDGE: &str = "judge";
 pub(crate) const EXERCISE: &str = "exercise";
 /// The readers of stored work, and the notices about it.
 pub(crate) const SAVED_WORK: &str = "saved_work";
+/// The learner's notes.
+pub(crate) const NOTES: &str = "notes";
+/// A question of a review.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const REVIEW: &str = "review";
 /// Matching and results of the search dialog.
 pub(crate) const SITE_SEARCH: &str = "site_search";
 

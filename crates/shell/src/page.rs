@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Lang, Lesson, Summary};
+use lesson::{Lang, Lesson, Part, Summary};
 use serde::{Deserialize, Serialize};
 
 /// What the header and the lesson page are rendered from.
@@ -61,11 +61,12 @@ impl Crumb {
     /// The breadcrumb of a lesson, if the curriculum lists it.
     #[must_use]
     pub fn of_lesson(id: &str, summary: &Summary, lang: Lang) -> Option<Crumb> {
-        let listed = summary.listed(id)?;
+        let part = summary.part_of(id)?;
+        let chapter = format!("{CURRICULUM_PATH}#{}", chapter_anchor(part));
         Some(Crumb {
-            section: lang.of(&summary.part_of(id)?.title).clone(),
-            section_path: None,
-            name: format!("{} {}", listed.number, lang.of(&listed.title)),
+            section: lang.of(&part.title).clone(),
+            section_path: summary.course.is_none().then_some(chapter),
+            name: lang.of(&summary.listed(id)?.title).clone(),
         })
     }
 
@@ -154,6 +155,13 @@ impl Page {
         self.to_root() + language_folder(&self.summary, lang) + path
     }
 
+    /// A relative link to the list of all lessons.
+    #[must_use]
+    pub fn curriculum_link(&self) -> String {
+        let is_course = self.summary.course.is_some();
+        self.link(if is_course { "" } else { CURRICULUM_PATH })
+    }
+
     /// The name of the site: a course's title, or Lockstep.
     #[must_use]
     pub fn site_name(&self) -> &str {
@@ -203,6 +211,21 @@ pub fn language_folder(summary: &Summary, lang: Lang) -> &'static str {
         Some(_) => "",
         None => lang.say("", "zh/"),
     }
+}
+
+/// The path of the list of all lessons. A course lists them on its home page instead.
+pub const CURRICULUM_PATH: &str = "lessons/";
+
+/// The id of a chapter in that list.
+#[must_use]
+pub fn chapter_anchor(part: &Part) -> String {
+    let title = part.title[0].to_ascii_lowercase();
+    let mut anchor = "chapter".to_owned();
+    for word in title.split(' ') {
+        anchor.push('-');
+        anchor.push_str(word);
+    }
+    anchor
 }
 
 /// A lesson's path, relative to the language's root.

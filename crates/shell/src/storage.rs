@@ -15,9 +15,13 @@
 //! | `theme` | `"light"` or `"dark"`; absent to follow the system | `site::theme` |
 //! | `lang` | `"en"` or `"zh"`, once chosen | `site::language` |
 //! | `slash` | `"off"` if the `/` key should not open the search | `site::search` |
+//! | `reading` | `true` after "Just let me read": no text is veiled | lesson page |
 //! | `track` | the track that "Next" follows; absent for the whole curriculum | home, through `site::track` |
 //! | `last` | the lesson that you last worked on, for the home page | lesson page |
 //! | `work.<lesson>` | cells, answers and position | lesson page; home, on importing a whole notebook |
+//! | `answers.<lesson>` | the log of first answers and reviews, as one string of lines | `site::journal` |
+//! | `notes.<lesson>` | the learner's notes | `site::journal` |
+//! | `unread-notes.<lesson>` | an entry of notes that could not be read when a note was saved | `site::journal` |
 //! | `before.<lesson>` | work replaced by starting over or opening other work, until you restore it | lesson page |
 //! | `replaying.<lesson>` | set while the saved run is replayed | lesson page |
 //! | `handoff` | a lesson's run, passed to the playground | "Continue in the playground" |
@@ -28,8 +32,8 @@
 //! | `failed.<path>` | how often a page has failed in this tab (session storage) | `web/start.js` |
 //!
 //! A course's namespace is `lockstep.course.<id>.`; this module and `web/start.js` take the id from `<html data-course>`.
-//! The preferences `theme`, `lang` and `slash` hold for the whole origin, and `failed.<path>` needs no namespace.
-//! `web/static/theme.js` reads the theme before the first paint, and `language.js` does so for the language on `/`.
+//! The preferences `theme`, `lang`, `slash` and `reading` hold for the whole origin, and `failed.<path>` needs no namespace.
+//! `web/static/theme.js` reads `theme` and `reading` before the first paint, and `language.js` does so for the language on `/`.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -44,7 +48,7 @@ fn storage() -> Option<Storage> {
 }
 
 /// The reader's preferences, which hold for every course on the origin.
-const SHARED: [&str; 3] = ["theme", "lang", "slash"];
+const SHARED: [&str; 4] = ["theme", "lang", "slash", "reading"];
 
 /// The key in the browser's storage: in a course, `lockstep.work.x` is stored as `lockstep.course.<id>.work.x`.
 /// `web/start.js` does the same.

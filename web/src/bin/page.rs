@@ -132,6 +132,8 @@ mod parts {
             judge => web::lesson_page::link_judge,
             exercise => web::lesson_page::link_exercise,
             saved_work => web::lesson_page::link_saved_work,
+            notes => shell::internal::link_notes,
+            review => shell::internal::link_review,
             site_search => web::site::search::link_site_search,
             more_sql => transactions::internal::link,
             nginx => labs::simulation::nginx::link,

@@ -12,7 +12,7 @@ impl Page {
     pub(crate) fn for_shell(&self) -> shell_page::Page {
         let place = match &self.place {
             Route::Home { .. } => shell_page::Route::Home,
-            Route::Lesson { lesson } if !self.place.is_file_laboratory() => {
+            Route::Lesson { lesson } if self.place.path() != lesson.id => {
                 shell_page::Route::Lesson {
                     lesson: lesson.clone(),
                 }
@@ -75,6 +75,9 @@ impl Page {
             }
             route if route.is_client_laboratory() => {
                 laboratory(lang.say("Client laboratory", "客户端实验室"))
+            }
+            route @ Route::Lesson { lesson } if route.is_curriculum() || route.is_review() => {
+                top_level(&lesson.title)
             }
             Route::Playground { lesson, .. } if lesson.is_blank() => laboratory(&lesson.title),
             Route::Playground { lesson, .. } => {

@@ -13,6 +13,7 @@ pub(super) fn styles(page: &Page) -> &'static [&'static str] {
         Route::Home { .. } if page.summary.course.is_some() => &["style", "home_style"],
         // The home page's demo uses the Raft stage's styles.
         Route::Home { .. } => &["style", "home_style", "raft_style"],
+        route if route.is_curriculum() || route.is_review() => &["style", "home_style"],
         Route::Reference { .. } => &["style", "playground_style"],
         _ => &["style"],
     }

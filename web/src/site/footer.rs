@@ -24,12 +24,14 @@ pub fn footer(page: &Page) -> Html {
 /// The path and title of the site's main pages, besides home and the lessons.
 pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
     let lang = page.lang;
+    let review = (crate::page::REVIEW_PATH, lang.say("Review", "复习"));
     let glossary = ("glossary/", lang.say("Glossary", "术语表"));
     let playgrounds = ("lab/", page.laboratories_title());
     match &page.summary.course {
-        Some(course) if course.has_glossary => vec![glossary, playgrounds],
-        Some(_) => vec![playgrounds],
+        Some(course) if course.has_glossary => vec![review, glossary, playgrounds],
+        Some(_) => vec![review, playgrounds],
         None => vec![
+            review,
             glossary,
             ("lab/etcd/", *lang.of(&ETCD)),
             (LOAD_PATH, *lang.of(&LOAD)),

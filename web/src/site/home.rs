@@ -1,20 +1,25 @@
-//! The home page: the introduction, the Raft demo, the tools, the tracks, and the curriculum with progress.
+//! The home page: the Raft demo with one place to start, the six core algorithms, the tracks and the tools. A course's has its
+//! title, its tracks and its curriculum.
 
 use std::rc::Rc;
 
-use lesson::{CourseInfo, Part, Summary, SummaryEntry};
+use lesson::{CourseInfo, Summary, SummaryEntry};
+use stage_kit::Listener;
 use yew::prelude::*;
 
 use super::footer::footer;
+use super::learner::{Learner, use_learner};
 use super::notebook::MyNotebook;
-use super::progress::{self, Progress};
 use super::raft_demo::{DEMO_LESSON, RaftDemo};
-use super::swatch::{self, Swatch};
-use super::{tools, track, tracks};
+use super::swatch::Swatch;
+use super::{curriculum, six, tools, track, tracks};
 use crate::by_id::ById;
-use crate::components::{ProgressState, prerequisites, progress_mark};
-use crate::page::{Page, lesson_path, thumbnail_path};
-use crate::strings::{Lang, plural};
+use crate::components::ProgressState;
+use crate::page::{CURRICULUM_PATH, Page, REVIEW_PATH, lesson_path};
+use crate::strings::plural;
+
+/// The track that a newcomer starts on. Its first lesson explains the demo.
+const FIRST_TRACK: &str = "first-hour";
 
 /// Properties of [`HomePage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -25,79 +30,57 @@ pub struct HomePageProps {
     pub swatches: Rc<ById<Swatch>>,
 }
 
-/// What this browser knows about the learner.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Learner {
-    pub progress: ById<Progress>,
-    /// The id of the track that they follow.
-    pub track: Option<String>,
-    /// The lesson that they last worked on.
-    pub last: Option<String>,
-}
-
-impl Learner {
-    fn read(curriculum: &Summary) -> Self {
-        Self {
-            progress: progress::read(curriculum),
-            track: track::chosen(),
-            last: track::last_lesson(),
-        }
-    }
-}
-
 /// The home page.
 #[component]
 pub fn HomePage(HomePageProps { page, swatches }: &HomePageProps) -> Html {
-    let lang = page.lang;
-    let curriculum = page.summary.clone();
-    let learner = use_state(Learner::default);
-    let changed = {
-        let (curriculum, learner) = (curriculum.clone(), learner.setter());
-        Callback::from(move |()| learner.set(Learner::read(&curriculum)))
-    };
-    use_effect_with((), {
-        let changed = changed.clone();
-        move |()| changed.emit(())
+    let (learner, changed) = use_learner(page);
+    use_effect_with(page.clone(), |page| {
+        follow_hash(page);
+        let page = page.clone();
+        let listener = Listener::new(gloo_utils::window().into(), "hashchange", move |_| {
+            follow_hash(&page)
+        });
+        move || drop(listener)
     });
     let choose = changed.reform(|id: Option<String>| track::choose(id.as_deref()));
-    let next = next_lesson(&curriculum, &learner);
     html! {
         <>
             <main>
-                { match &curriculum.course {
-                    Some(course) => course_introduction(page, course, next),
-                    None => introduction(page, next),
-                } }
-                if curriculum.course.is_none() { { tools::row(page) } }
-                { tracks::view(page, &learner, &choose) }
-                <section class="cur" aria-labelledby="curriculum">
-                    <header>
-                        <h2 id="curriculum">{ count(lang, &curriculum) }</h2>
-                        <p class="key">
-                            { for [ProgressState::Done, ProgressState::UnderWay, ProgressState::NotBegun].map(|state| html! {
-                                <span>{ progress_mark(state, None) }{ state.words(lang) }</span>
-                            }) }
-                        </p>
-                    </header>
-                    if curriculum.course.is_none() { <p class="in-a-lesson">{ lang.say(
-                        "Each lesson runs a working model in your browser. Our engines re-implement etcd, Redis, ZooKeeper, nginx and others, and are tested against recordings of the originals. Step through a run, and click a node in the picture to break it or to ask how it got there.",
-                        "每一课都在你的浏览器里运行一个可以操作的模型。这些引擎是对 etcd、Redis、ZooKeeper、nginx 等系统的重新实现，并用原系统的运行记录做过对照测试。你可以单步执行，也可以点击图中的节点来制造故障，或查看它为什么处于当前状态。",
-                    ) }</p> }
-                    { for curriculum.parts.iter().map(|part| html! {
-                        { curriculum_part(page, part, swatches, &learner.progress) }
-                    }) }
-                </section>
-                <MyNotebook page={page.clone()} curriculum={(*curriculum).clone()} {changed} />
+                if let Some(course) = &page.summary.course {
+                    { course_introduction(page, course, &learner) }
+                    { tracks::view(page, &learner, &choose) }
+                    { curriculum::section(page, swatches, &learner.progress) }
+                } else {
+                    { introduction(page, &learner, &choose) }
+                    { six::view(page, &choose) }
+                    { tracks::view(page, &learner, &choose) }
+                    { tools::row(page) }
+                    { all_lessons(page) }
+                }
+                <MyNotebook page={page.clone()} curriculum={(*page.summary).clone()} {changed} />
             </main>
             { footer(page) }
         </>
     }
 }
 
+/// Unfolds the track that the address names. An address of the curriculum from when it was on this page leads on to it.
+fn follow_hash(page: &Page) {
+    let location = gloo_utils::window().location();
+    if page.summary.course.is_none() && location.hash().is_ok_and(|hash| hash == "#curriculum") {
+        // If the browser refuses, the section with that id has the link.
+        let _ = location.replace(&page.link(CURRICULUM_PATH));
+    }
+    if let Ok(Some(track)) = gloo_utils::document().query_selector(".track-line:target details") {
+        // Setting an attribute fails only for an invalid name.
+        let _ = track.set_attribute("open", "");
+    }
+}
+
 /// The top of Lockstep's own home page: the Raft demo.
-fn introduction(page: &Page, next: Option<(SummaryEntry, ProgressState)>) -> Html {
+fn introduction(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     html! {
-        <RaftDemo page={page.clone()} ways={calls_to_action(page, next)}>
+        <RaftDemo page={page.clone()} ways={calls_to_action(page, learner, choose)}>
             <h1>{ "Lockstep" }</h1>
             <p class="promise">{ page.lang.say(
                 html! { { "Learn distributed systems by breaking them. These five Raft nodes have elected a leader. Kill it." } },
@@ -109,14 +92,10 @@ fn introduction(page: &Page, next: Option<(SummaryEntry, ProgressState)>) -> Htm
 }
 
 /// The top of a course's home page: its title, its description and the next lesson.
-fn course_introduction(
-    page: &Page,
-    course: &CourseInfo,
-    next: Option<(SummaryEntry, ProgressState)>,
-) -> Html {
+fn course_introduction(page: &Page, course: &CourseInfo, learner: &Learner) -> Html {
     let lang = page.lang;
     let description = lang.of(&course.description);
-    let go_on = next.and_then(|(listed, state)| {
+    let go_on = next_lesson(&page.summary, learner).and_then(|(listed, state)| {
         let verb = match state {
             ProgressState::UnderWay => lang.say("Continue: ", "继续："),
             _ => lang.say("Start: ", "开始："),
@@ -129,26 +108,9 @@ fn course_introduction(
             <h1>{ lang.of(&course.title) }</h1>
             if !description.is_empty() { <p>{ description }</p> }
             { go_on.unwrap_or_default() }
+            { review_link(page, learner) }
         </section>
     }
-}
-
-/// The lessons that have been written, each with its ID.
-fn written(curriculum: &Summary) -> impl Iterator<Item = (&str, &SummaryEntry)> {
-    curriculum
-        .lessons()
-        .filter_map(|listed| Some((listed.id.as_deref()?, listed)))
-}
-
-fn count(lang: Lang, curriculum: &Summary) -> String {
-    let (all, written) = (curriculum.lessons().count(), written(curriculum).count());
-    if all == written {
-        return lang.say(plural(all, "lesson"), format!("{all} 课"));
-    }
-    lang.say(
-        format!("{all} lessons, {written} written so far"),
-        format!("共 {all} 课，已写成 {written} 课"),
-    )
 }
 
 /// The lesson to continue with: on the learner's track while that has any left, or else in the curriculum. A newcomer
@@ -176,128 +138,57 @@ fn next_lesson(curriculum: &Summary, learner: &Learner) -> Option<(SummaryEntry,
     Some((listed.clone(), track::state(listed, progress)))
 }
 
-/// The calls to action beside the demo's button: the next lesson, the tracks and two highlights.
-fn calls_to_action(page: &Page, next: Option<(SummaryEntry, ProgressState)>) -> Html {
+/// The place to start or to continue, and what is due for review.
+fn calls_to_action(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     let lang = page.lang;
-    let go_on = next.and_then(|(listed, state)| {
-        let title = lang.of(&listed.title);
-        let words = match state {
-            ProgressState::UnderWay => {
-                lang.say(format!("Continue: {title}"), format!("继续：{title}"))
-            }
-            _ if listed.id.as_deref() == Some(DEMO_LESSON) => lang
-                .say("Learn leader election", "学习领导者选举")
-                .to_string(),
-            _ => lang.say(format!("Next: {title}"), format!("下一课：{title}")),
+    let is_new = learner.progress.is_empty() && learner.track.is_none();
+    let first_track = page.summary.track(Some(FIRST_TRACK)).filter(|_| is_new);
+    let go_on = next_lesson(&page.summary, learner).and_then(|(listed, state)| {
+        let verb = match state {
+            _ if learner.progress.is_empty() => lang.say("Start here: ", "从这里开始："),
+            ProgressState::UnderWay => lang.say("Continue: ", "继续："),
+            _ => lang.say("Next: ", "下一课："),
         };
-        Some(html! { <a class="btn" href={page.link(&lesson_path(&listed.id?))}>{ words }</a> })
+        let href = page.link(&lesson_path(listed.id.as_deref()?));
+        let follow = first_track.map(|track| tracks::follow(track, choose));
+        Some(html! { <a class="btn solid" {href} onclick={follow.clone()} onauxclick={follow}>{ verb }{ lang.of(&listed.title) }</a> })
     });
-    let shuffled = format!("{}#million", lesson_path("fair-shuffle"));
     html! {
         <>
             { go_on.unwrap_or_default() }
-            <p class="also">
-                if !page.summary.tracks.is_empty() {
-                    <a href="#tracks">{ lang.say("Pick a track", "选择一条学习路线") }</a>{ lang.say(" for your goal. ", "。") }
-                }
-                { lang.say("Or see how ", "或者看看：") }
-                <a href={page.link(&shuffled)}>{ lang.say(
-                    "a biased shuffle sends 22% of requests to one of seven servers",
-                    "随机打乱七台服务器，为什么其中一台会分到 22% 的请求",
-                ) }</a>
-                { lang.say(", or run ", "；也可以") }
-                <a href={page.link("lab/etcd/")}>{ lang.say(
-                    "etcdctl against a simulated cluster",
-                    "在模拟集群上运行 etcdctl",
-                ) }</a>
-                { lang.say(".", "。") }
-            </p>
+            { review_link(page, learner) }
         </>
     }
 }
 
-/// A part of the curriculum with its lessons.
-fn curriculum_part(
-    page: &Page,
-    part: &Part,
-    swatches: &ById<Swatch>,
-    progress: &ById<Progress>,
-) -> Html {
-    let lang = page.lang;
-    let written: Vec<&str> = part
-        .lessons
-        .iter()
-        .filter_map(|listed| listed.id.as_deref())
-        .collect();
-    let done = written
-        .iter()
-        .filter(|&&id| progress.get(id).is_some_and(|progress| progress.done))
-        .count();
-    let counted = match written.len() {
-        0 => lang.say("not written yet", "尚未写成").to_string(),
-        all => lang.say(
-            format!("{done} of {all} done"),
-            format!("已完成 {done} / {all}"),
-        ),
-    };
-    html! {
-        <section class="part">
-            <div class="pt">
-                if !lang.of(&part.title).is_empty() { <h3>{ lang.of(&part.title) }</h3> }
-                <p>{ lang.of(&part.about) }</p>
-                <p class="cnt">{ counted }</p>
-            </div>
-            <ol>
-                { for part.lessons.iter().map(|listed| html! {
-                    <li>{ lesson(page, listed, swatches, progress) }</li>
-                }) }
-            </ol>
-        </section>
-    }
+fn review_link(page: &Page, learner: &Learner) -> Html {
+    let due = learner.due_count();
+    let words = page.lang.say(
+        format!("Review: {} due", plural(due, "question")),
+        format!("复习：{due} 道题已到期"),
+    );
+    html! { if due > 0 { <a class="btn due" href={page.link(REVIEW_PATH)}>{ words }</a> } }
 }
 
-fn lesson(
-    page: &Page,
-    listed: &SummaryEntry,
-    swatches: &ById<Swatch>,
-    progress: &ById<Progress>,
-) -> Html {
+/// Why the engines can be trusted, and the link to the curriculum.
+fn all_lessons(page: &Page) -> Html {
     let lang = page.lang;
-    let name = html! {
-        <><span class="no">{ listed.number }</span><span class="nm">{ lang.of(&listed.title) }</span></>
-    };
-    match &listed.id {
-        Some(id) => {
-            let progress = progress.get(id).copied().unwrap_or_default();
-            let minutes = listed.minutes;
-            let picture = match swatches.get(id) {
-                Some(swatch) => swatch::view(swatch),
-                None => html! {
-                    <img class="thumbnail" loading="lazy" src={format!("{}{}", page.to_root(), thumbnail_path(id))} alt="" />
-                },
-            };
-            html! {
-                <>
-                    <a class="row" href={page.link(&lesson_path(id))}>
-                        { name }
-                        { picture }
-                        { progress_mark(progress.state(), Some(lang)) }
-                    </a>
-                    <p class="row-summary">{ lang.of(&listed.summary) }</p>
-                    <p class="row-facts">
-                        { lang.say(format!("{minutes} min"), format!("{minutes} 分钟")) }
-                        { prerequisites(page, &listed.needs) }
-                    </p>
-                </>
-            }
-        }
-        None => html! { <span class="row unwritten">{ name }</span> },
+    let count = page.summary.lessons().count();
+    html! {
+        <section class="all-lessons" id="curriculum">
+            <p>{ lang.say(
+                "Every picture and number is computed in your browser, by engines that re-implement etcd, Redis, ZooKeeper, nginx and others, and are tested against recordings of the originals.",
+                "每一幅图、每一个数字都是在你的浏览器里算出来的。这些引擎重新实现了 etcd、Redis、ZooKeeper、nginx 等系统，并用原系统的运行记录做过对照测试。",
+            ) }</p>
+            <a class="btn" href={page.link(CURRICULUM_PATH)}>{ lang.say(format!("All {count} lessons"), format!("全部 {count} 课")) }</a>
+        </section>
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::site::progress::Progress;
 
     #[test]
     fn home_continues_after_the_last_lesson_or_on_the_track() {

@@ -28,6 +28,10 @@ pub use not_found::not_found_page;
 pub mod footer;
 pub use footer::footer;
 
+pub(crate) mod curriculum;
+mod learner;
+pub(crate) mod review;
+pub(crate) mod six;
 mod tools;
 mod tracks;
 

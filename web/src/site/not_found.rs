@@ -18,7 +18,7 @@ pub fn not_found_page(page: &Page) -> Html {
                     "地址可能写错了，也可能页面搬走了。你的进度都还在。",
                 ) }</p>
                 <ul>
-                    <li><a href={page.link("")}>{ lang.say("All lessons", "全部课程") }</a></li>
+                    <li><a href={page.for_shell().curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a></li>
                     { for page.summary.lessons().filter_map(|listed| Some((listed.id.as_ref()?, listed))).map(|(id, listed)| html! {
                         <li><a href={page.link(&lesson_path(id))}>{ lang.of(&listed.title) }</a></li>
                     }) }

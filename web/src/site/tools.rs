@@ -80,7 +80,7 @@ pub(super) fn row(page: &Page) -> Html {
     let lang = page.lang;
     let card = |tool: &Tool| {
         html! {
-            <div class="track-card">
+            <div class="tool-card">
                 <h3><a href={page.link(tool.path)}>{ lang.of(&tool.task) }</a></h3>
                 <p>{ lang.of(&tool.offer) }</p>
             </div>

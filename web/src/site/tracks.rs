@@ -1,9 +1,9 @@
-//! The tracks on the home page: a card for each, with its duration, its lessons and a link to start.
+//! The tracks on the home page: a line for each, with its duration and a link to start, which unfolds to its lessons.
 
 use lesson::{SummaryEntry, Track};
 use yew::prelude::*;
 
-use super::home::Learner;
+use super::learner::Learner;
 use super::track;
 use crate::components::{ProgressState, button};
 use crate::page::{Page, RAFT_PATH, lesson_path};
@@ -18,18 +18,24 @@ pub(crate) fn view(page: &Page, learner: &Learner, choose: &Callback<Option<Stri
     html! {
         <section class="tracks" aria-labelledby="tracks">
             <h2 id="tracks">{ lang.say("Pick a track", "选择一条学习路线") }</h2>
-            <div class="track-cards">{ for tracks.iter().map(|it| card(page, it, learner, choose)) }</div>
+            { for tracks.iter().map(|track| line(page, track, learner, choose)) }
         </section>
     }
 }
 
-/// The path of a track's card, relative to the language's root.
+/// The path of a track's line, relative to the language's root.
 #[must_use]
 pub(crate) fn path(track: &Track) -> String {
     format!("#track-{}", track.id)
 }
 
-fn card(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
+/// The handler of a link that chooses a track. A middle click opens the lesson in another tab, and needs it too.
+pub(super) fn follow(track: &Track, choose: &Callback<Option<String>>) -> Callback<MouseEvent> {
+    let id = track.id.clone();
+    choose.reform(move |_| Some(id.clone()))
+}
+
+fn line(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     let lang = page.lang;
     let lessons = track::route(&page.summary, Some(track));
     let state = |listed: &SummaryEntry| track::state(listed, &learner.progress);
@@ -40,17 +46,13 @@ fn card(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
     let is_followed = learner.track.as_ref() == Some(&track.id);
     let last = learner.last.as_deref().filter(|_| is_followed);
     let (target, words) = match track::resume(&lessons, &learner.progress, last) {
-        None => (lessons[0], lang.say("Review", "复习")),
+        None => (lessons[0], lang.say("Start again", "从头再学")),
         Some(next) if done > 0 || state(next) != ProgressState::NotBegun => {
             (next, lang.say("Continue", "继续"))
         }
         Some(next) => (next, lang.say("Start", "开始")),
     };
-    let follow = {
-        let id = track.id.clone();
-        choose.reform(move |_: MouseEvent| Some(id.clone()))
-    };
-    // A middle click opens the lesson in another tab, and chooses the track too.
+    let follow = follow(track, choose);
     let link = |class: &'static str, listed: &SummaryEntry, text: Html| {
         let href = page.link(&lesson_path(listed.id.as_deref().unwrap_or_default()));
         html! { <a {class} {href} onclick={follow.clone()} onauxclick={follow.clone()}>{ text }</a> }
@@ -59,29 +61,28 @@ fn card(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
     let time = duration(lessons.iter().map(|it| it.minutes).sum(), lang);
     let count = lessons.len();
     html! {
-        <section class={classes!("track-card", is_followed.then_some("followed"))} id={path(track)[1..].to_owned()}>
-            <h3>{ title }</h3>
-            <p class="track-size">
-                { lang.say(format!("{}, {time}", plural(count, "lesson")), format!("{count} 课，{time}")) }
-                if done > 0 { { lang.say(format!(", {done} done"), format!("，已完成 {done} 课")) } }
-                if is_followed { <b>{ lang.say(" · Your track", " · 当前路线") }</b> }
-            </p>
-            <p>{ about(page, track) }</p>
-            <p class="track-omits">{ lang.of(&track.omits) }</p>
+        <div class={classes!("track-line", is_followed.then_some("followed"))} id={path(track)[1..].to_owned()}>
             <details>
-                <summary>{ lang.say("Lessons", "课程列表") }</summary>
+                <summary>
+                    <b>{ title }</b>{ " " }
+                    <span class="track-size">
+                        { lang.say(format!("{}, {time}", plural(count, "lesson")), format!("{count} 课，{time}")) }
+                        if done > 0 { { lang.say(format!(", {done} done"), format!("，已完成 {done} 课")) } }
+                        if is_followed { <b>{ lang.say(" · Your track", " · 当前路线") }</b> }
+                    </span>
+                </summary>
+                <p>{ about(page, track) }</p>
+                <p class="track-omits">{ lang.of(&track.omits) }</p>
                 <ol>{ for lessons.iter().map(|listed| html! {
                     <li>
                         { link("track-lesson", listed, html! { lang.of(&listed.title).clone() }) }
                         if state(listed) == ProgressState::Done { { lang.say(" (done)", "（已完成）") } }
                     </li>
                 }) }</ol>
-            </details>
-            <p class="track-go">
-                { link("btn", target, html! { <>{ words }{ lang.say(": ", "：") }{ lang.of(&target.title) }</> }) }
                 if is_followed { { button("btn text", lang.say("Leave this track", "退出这条路线"), choose.reform(|_| None)) } }
-            </p>
-        </section>
+            </details>
+            { link("btn text track-go", target, html! { <>{ words }<span>{ lang.say(": ", "：") }{ lang.of(&target.title) }</span></> }) }
+        </div>
     }
 }
 

@@ -10,7 +10,7 @@ use super::interface::Fold;
 use super::session::Session;
 use super::state::{Origin, RunOrigin, Status};
 use super::static_html::{Segment, segments};
-use super::{attempt, exercise, export, finish, handoff, listing, notice, predict};
+use super::{attempt, exercise, export, finish, handoff, listing, next, notes, notice, predict};
 use crate::components::prerequisites::prerequisites;
 use crate::components::with_code;
 use crate::page::lesson_path;
@@ -30,6 +30,7 @@ pub(crate) fn view(context: &Context) -> Html {
         <article class="prose" {onfocusin}>
             { notice::view(context) }
             { content(context) }
+            if let Some(notes) = notes::view(context) { { notes } }
             { handoff::link(context) }
             { context.session.workshop(context, None) }
             { export::view(context) }
@@ -154,19 +155,13 @@ fn edits_note(context: &Context) -> Html {
 /// The lesson's place in the curriculum, its duration and its prerequisites.
 fn curriculum_line(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
-    let curriculum = &page.summary;
-    let id = &context.notebook_state.lesson.id;
-    let (Some(part), Some(listed)) = (curriculum.part_of(id), curriculum.listed(id)) else {
+    let Some(position) = next::position(context) else {
         return html! {};
     };
-    let (number, part) = (listed.number, lang.of(&part.title));
-    let minutes = listed.minutes;
+    let minutes = context.notebook_state.lesson.minutes;
     html! {
-        <p class="no">{ match (lang, part.is_empty()) {
-            (_, true) => html! { { lang.say(format!("Lesson {number}"), format!("第 {number} 课")) } },
-            (crate::strings::Lang::En, _) => html! { <>{ format!("Lesson {number} ") }<span class="quiet">{ "in" }</span>{ format!(" {part}") }</> },
-            _ => html! { { format!("第 {number} 课，{part}") } },
-        } }
+        <p class="no">
+            { position }
             { lang.say(format!(" · {minutes} min"), format!(" · {minutes} 分钟")) }
             { prerequisites(page, &context.notebook_state.lesson.needs) }
         </p>

@@ -28,7 +28,7 @@ use super::session::{Session, SharedSession};
 use super::state::{Conflict, Message, NotebookState, Notice};
 use super::{handoff, saved_work};
 use crate::site::progress::{self, Progress};
-use crate::site::track;
+use crate::site::{journal, track};
 use crate::{optional, storage};
 
 /// The key of a lesson's work.
@@ -250,6 +250,9 @@ pub fn use_autosave(
 
 /// Tells the state of the work that another tab has saved under `key`. If the reader must be downloaded first, saving waits.
 fn read_other_tab(key: String, autosaver: &Rc<RefCell<Autosaver>>, send: &Callback<Message>) {
+    if crate::frame::is_review() {
+        return;
+    }
     let send = send.clone();
     let read = move || {
         if let Some(notebook) = saved_work::notebook(&key) {
@@ -280,9 +283,12 @@ fn read_other_tab(key: String, autosaver: &Rc<RefCell<Autosaver>>, send: &Callba
     });
 }
 
-/// Whether saving would overwrite work that must stay: it awaits the learner's decision, or this page only shows a link's run.
+/// Whether saving would overwrite work that must stay: it awaits the learner's decision, or this page only shows a link's run or a review's question.
 fn is_held(notebook_state: &NotebookState) -> bool {
-    !notebook_state.is_kept() || notebook_state.is_visiting() || crate::frame::is_embedded()
+    !notebook_state.is_kept()
+        || notebook_state.is_visiting()
+        || notebook_state.reviewing.is_some()
+        || crate::frame::is_embedded()
 }
 
 /// Whether leaving the page now would lose text that the learner has typed.
@@ -290,6 +296,7 @@ fn has_unsaved_text(saver: &Autosaver, session: &dyn Session) -> bool {
     let state = session.notebook_state();
     let is_behind = saver.saved.is_some_and(|saved| saved.work != state.work)
         && !state.is_visiting()
+        && state.reviewing.is_none()
         && !crate::frame::is_embedded();
     saver.failure == Some(SaveFailure::File)
         || state.has_replaced_text()
@@ -306,13 +313,16 @@ fn is_replaying(session: &dyn Session) -> bool {
 }
 
 fn clear_replay_marker(session: &dyn Session) {
-    if !is_replaying(session) {
+    if !is_replaying(session) && !crate::frame::is_review() {
         storage::remove(&replaying_key(&session.notebook_state().lesson.id));
     }
 }
 
 /// Loads a lesson's saved work and the run in the URL. Returns whether the page then matches what is saved.
 fn load_saved(lesson: &Lesson, world: &str, send: &Callback<Message>) -> bool {
+    if crate::frame::is_review() {
+        return true;
+    }
     let saved = saved_work::notebook(&key(&lesson.id));
     let fits = saved
         .as_ref()
@@ -401,6 +411,7 @@ fn save_work(session: &dyn Session, [files, files_before]: &mut [FileBudget; 2])
     let id = &notebook_state.lesson.id;
     let language = session.language();
     let unsaved = |line: &str| session.with_unsaved_file(line);
+    let has_answers = journal::save_answers(id);
     let saved = files.store(&key(id), session.notebook(), language, &unsaved);
     match &notebook_state.before {
         // If this cannot be stored, it can still be restored until the page is left.
@@ -424,7 +435,7 @@ fn save_work(session: &dyn Session, [files, files_before]: &mut [FileBudget; 2])
             },
         );
     }
-    saved
+    saved && has_answers
 }
 
 /// Removes a share link from the URL once its run is saved as the learner's own, so that a reload does not rewind to
@@ -440,14 +451,15 @@ fn forget_link() {
     }
 }
 
-/// The message for the URL's hash, if that is a share link and not an in-page anchor.
+/// The message for the URL's hash, if that is a share link and not an in-page anchor. Notes may follow the run.
 fn message_from_url(world: &str) -> Option<Message> {
     let hash = gloo_utils::window().location().hash().ok()?;
+    let hash = hash.split('&').next().unwrap_or_default();
     let name = hash.strip_prefix('#').filter(|name| !name.is_empty())?;
     if gloo_utils::document().get_element_by_id(name).is_some() {
         return None;
     }
-    Some(match Link::decode(&hash, &[world]) {
+    Some(match Link::decode(hash, &[world]) {
         Ok(link) => Message::OpenLink(Rc::new(link)),
         Err(error) => Message::Notice(Some(Notice::BadLink(error))),
     })

@@ -21,8 +21,8 @@ use super::session::SharedSession;
 use super::state::{Message, Notice};
 use super::static_html::StaticHtml;
 use super::{
-    article, embed, exercise, export, keys, panes, player, playground, point_marks, pointing,
-    save_alert, stage, terminal, timeline_bar, touch,
+    answers, article, embed, exercise, export, keys, notes, panes, player, playground, point_marks,
+    pointing, review, save_alert, stage, terminal, timeline_bar, touch,
 };
 use crate::components::{confirm, notice};
 use crate::page::{Assets, Page};
@@ -68,6 +68,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         run,
         projection,
         next_cell: article::next_cell(&*session),
+        awaited: session.state().awaited_questions(),
         layout: interface.layout(),
         interface: &interface,
         shared,
@@ -86,6 +87,9 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let unsaved = use_autosave(shared, send.clone());
     use_saved_view(notebook_state, send.clone());
     embed::use_embedding(notebook_state.is_embedded, send.clone());
+    review::use_review(shared, send.clone());
+    answers::use_answer_log(&context);
+    notes::use_notes(&context);
     use_scroll_to_cell(notebook_state.moves, run.step.map(str::to_string));
     use_scroll_to_subject((run.current, run.position, frame));
     use_projection(&projector, send.clone(), notebook_state.is_embedded);
@@ -121,11 +125,13 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
             if !notebook_state.is_embedded {
                 // The style sheet hides this, so it shows only where styles are blocked, as in a sandboxed frame.
                 <p id="unstyled"><a href="./" target="_blank">{ lang.say("Open this page in a new tab", "在新标签页中打开此页") }</a></p>
-                { page_header(page, assets, mark.unwrap_or_else(|| steps_in_head(&context))) }
+                { page_header(page, assets, mark.unwrap_or_else(|| in_head(&context))) }
                 { alerts.clone().unwrap_or_default() }
             }
             if notebook_state.is_embedded {
                 { export::embedded_view(&context, onkeydown.clone()) }
+            } else if let Some((id, _)) = &notebook_state.reviewing {
+                { review::view(&context, id, onkeydown.clone()) }
             } else if notebook_state.lesson.laboratory {
                 { playground::view(&context, &terminal, alerts, onkeydown.clone()) }
             } else {
@@ -232,11 +238,19 @@ fn use_playback(playing: bool, speed: u32, send: Callback<Message>) {
     });
 }
 
-/// 'Step 5 of 9, about 6 min', with a pip per step. It counts the steps ever completed, whatever the current position.
-fn steps_in_head(context: &Context) -> Html {
+/// The page's own part of the header.
+fn in_head(context: &Context) -> Html {
     if context.notebook_state.lesson.laboratory {
         return playground::progress(context);
     }
+    if context.notebook_state.reviewing.is_some() {
+        return html! {};
+    }
+    html! { <>{ steps_in_head(context) }{ notes::add_button(context, "switch add-note") }</> }
+}
+
+/// 'Step 5 of 9, about 6 min', with a pip per step. It counts the steps ever completed, whatever the current position.
+fn steps_in_head(context: &Context) -> Html {
     let (here, _) = context.session.step();
     let steps = context
         .notebook_state

@@ -33,6 +33,8 @@ pub(super) struct Context<'a> {
     pub shown: usize,
     /// The cell to run next.
     pub next_cell: Option<usize>,
+    /// The predictions that wait for the learner, and veil what follows them.
+    pub awaited: Vec<&'a str>,
     /// What is open or folded around the picture.
     pub layout: Layout,
     /// Changes that.

@@ -1,6 +1,6 @@
 //! A run in a blog post or on a slide: the "Embed" button, and what its `iframe` shows. See also [`crate::frame`].
 //!
-//! [`view`] and [`offer_snippet`] belong to the optional part `export`, so call them only through [`super::export`].
+//! [`view`] and [`EmbedButton`] belong to the optional part `export`, so use them only through [`super::export`].
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::context::Context;
 use super::session::SharedSession;
 use super::state::{Message, Notice};
-use super::{export, notice, stage};
+use super::{notice, stage};
 use crate::components::{button, download};
 use crate::frame;
 use crate::strings::Lang;
@@ -67,21 +67,18 @@ pub(crate) fn EmbedButton(props: &EmbedButtonProps) -> Html {
     let offer = use_state(Html::default);
     let onclick = {
         let (props, offer) = (props.clone(), offer.clone());
-        Callback::from(move |_: MouseEvent| {
-            let (props, offer) = (props.clone(), offer.clone());
-            export::with_files(move |files| (files.offer_snippet)(&props, offer));
-        })
+        Callback::from(move |_: MouseEvent| offer_snippet(&props, offer.clone()))
     };
     html! {
         <>
-            { button("btn", props.lang.say("Embed", "嵌入"), onclick) }
+            { button("item", props.lang.say("Embed", "嵌入"), onclick) }
             <div class="embed-code" role="status">{ (*offer).clone() }</div>
         </>
     }
 }
 
 /// Copies the snippet, and puts it into `offer` with a sentence on what to do with it.
-pub(super) fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
+fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
     let (lang, link) = (props.lang, props.shared.borrow().link());
     let may_fit = !super::files::overflows_link(&link, props.shared.borrow().language());
     // Encoding fails only on a link's limits.

@@ -2,20 +2,24 @@
 
 use std::rc::Rc;
 
-use lesson::{Deferred, Diagnostic, LinkError, Notebook, Sentence};
+use lesson::internal::Journal;
+use lesson::{Deferred, Diagnostic, LINK_MAX, LinkError, Notebook, Sentence};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::context::Context;
-use super::embed::{self, EmbedButton};
+use super::embed;
 use super::session::SharedSession;
 use super::state::{Message, Notice};
-use crate::components::{button, download, picture, show_notice};
+use crate::components::{Icon, button, download, icon, picture, show_notice};
+use crate::site::journal;
 use crate::site::notebook::{ImportError, WholeNotebook, other_course, text_of};
 use crate::site::retention::ExpiryWarning;
 use crate::strings::Lang;
 use crate::{optional, storage};
+
+mod menu;
 
 /// What the learner can save as a file.
 #[derive(Clone, Copy)]
@@ -28,19 +32,19 @@ pub(crate) enum Format {
     Png,
 }
 
-/// Writing and reading files, and embedding: the optional part `export`.
+/// The export menu, writing and reading files, and embedding: the optional part `export`.
 #[derive(Clone, Copy)]
-pub(super) struct Files {
+struct Files {
     save: fn(Format, &SharedSession, Lang) -> Result<(), JsValue>,
     open: fn(web_sys::File, String, Callback<Message>),
-    pub offer_snippet: fn(&embed::EmbedButtonProps, UseStateHandle<Html>),
+    menu: fn(&Context) -> Html,
     embedded_view: fn(&Context, Callback<KeyboardEvent>) -> Html,
 }
 
 const FUNCTIONS: Files = Files {
     save,
     open,
-    offer_snippet: embed::offer_snippet,
+    menu: menu::view,
     embedded_view: embed::view,
 };
 
@@ -52,7 +56,7 @@ pub fn link_export() {
 }
 
 /// Runs `action` at once if the part is loaded, and otherwise after its download.
-pub(super) fn with_files(action: impl FnOnce(Files) + 'static) {
+fn with_files(action: impl FnOnce(Files) + 'static) {
     if let Ok(files) = FILES.get() {
         return action(files);
     }
@@ -88,7 +92,7 @@ fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValu
         Format::Notebook => {
             let notebook = session.notebook();
             let course = storage::course_id().unwrap_or_default();
-            let markdown = notebook.to_markdown_in_course(lesson, &course);
+            let markdown = journal::read(id).to_markdown(&notebook, lesson, &course);
             let tables = notebook.unsaved_files().join(lang.say(", ", "、"));
             if !tables.is_empty() {
                 show_notice(|lang| {
@@ -123,7 +127,7 @@ fn open(file: web_sys::File, lesson: String, send: Callback<Message>) {
         match text_of(&file).await {
             Ok(text) => match other_course(&text) {
                 Some(why) => show_notice(|lang| why.in_lang(lang).to_owned()),
-                None => send.emit(import_message(&text, &name, &lesson)),
+                None => send.emit(import(&text, &name, &lesson)),
             },
             Err(why) => send.emit(bad_file(&name, why)),
         }
@@ -132,9 +136,13 @@ fn open(file: web_sys::File, lesson: String, send: Callback<Message>) {
 
 /// The "Save and export" section at the end of the article.
 pub(crate) fn view(context: &Context) -> Html {
-    let (lang, shared, send) = (context.lang(), context.shared.clone(), context.send.clone());
-    let [notebook, csv, svg, png] =
-        [Format::Notebook, Format::Csv, Format::Svg, Format::Png].map(|it| on_save(context, it));
+    let (lang, send) = (context.lang(), context.send.clone());
+    let menu = FILES.get().ok().filter(|_| context.layout.has_exports);
+    let interface = context.interface.clone();
+    let toggle = Callback::from(move |_: MouseEvent| {
+        let interface = interface.clone();
+        with_files(move |_| interface.change(|layout| layout.has_exports = !layout.has_exports));
+    });
     let onchange = {
         let (send, id) = (send.clone(), context.notebook_state.lesson.id.clone());
         Callback::from(move |event: Event| {
@@ -148,30 +156,18 @@ pub(crate) fn view(context: &Context) -> Html {
             with_files(move |files| (files.open)(file, id, send));
         })
     };
-    let has_results = context.session.has_results();
     let attempts = &context.notebook_state.attempts;
     let has_accepted = attempts.iter().any(|(_, it)| !it.accepted.is_empty());
     html! {
         <section class="take no-print" aria-labelledby="take-name">
             <h2 id="take-name" tabindex="-1">{ lang.say("Save and export", "保存与导出") }</h2>
-            <p>{ lang.say("Your work is saved automatically in this browser. Export a notebook to open it elsewhere.", "你的进度自动存在这个浏览器里。存成文件后，在这里或别处都能再打开。") }</p>
+            <p>{ lang.say("Your work is saved automatically in this browser. Export a notebook to open it elsewhere. Starting over keeps your notes and your review schedule.", "你的进度自动存在这个浏览器里。存成文件后，在这里或别处都能再打开。从头开始会保留笔记和复习计划。") }</p>
             <ExpiryWarning {lang} />
             <div class="do">
-                <CopyLink shared={shared.clone()} {lang} send={send.clone()} small={false} />
-                <EmbedButton shared={shared.clone()} {lang} />
-                { button("btn", lang.say("Notebook (Markdown)", "笔记本（Markdown）"), notebook) }
-                { button("btn", "SVG", svg) }
-                { button("btn", "PNG", png) }
-                if has_results {
-                    { button("btn", lang.say("Query result (CSV)", "查询结果（CSV）"), on_save(context, Format::Result)) }
-                    { button("btn", lang.say("Stage data (CSV)", "舞台数据（CSV）"), csv) }
-                } else {
-                    { button("btn", "CSV", csv) }
-                }
-                <CopyTable shared={shared.clone()} {lang} />
-            </div>
-            <p class="small quiet">{ lang.say("In the table, a leading ' stops spreadsheets from converting IDs, formulas and dates.", "表格里，电子表格会改动的内容（长编号、公式、日期）前面加了 '。") }</p>
-            <div class="do">
+                <button type="button" class="btn export-button" aria-expanded={menu.is_some().to_string()} onclick={toggle}>
+                    { lang.say("Share or export", "分享或导出") }{ icon(Icon::Next) }
+                </button>
+                if let Some(files) = menu { { (files.menu)(context) } }
                 <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
                 { button("btn text", lang.say("Start over", "从头开始"), context.on(Message::StartOver)) }
             </div>
@@ -188,8 +184,18 @@ pub(crate) fn view(context: &Context) -> Html {
     }
 }
 
+/// The click handler of a control that leads to that section, and opens its menu.
+pub(super) fn on_reveal(context: &Context) -> Callback<MouseEvent> {
+    let interface = context.interface.clone();
+    Callback::from(move |_| {
+        let interface = interface.clone();
+        with_files(move |_| interface.change(|layout| layout.has_exports = true));
+        reveal();
+    })
+}
+
 /// Scrolls to that section, which a playground keeps collapsed, and gives it the focus.
-pub(super) fn reveal() {
+fn reveal() {
     let Some(heading) = gloo_utils::document().get_element_by_id("take-name") else {
         return;
     };
@@ -210,14 +216,34 @@ fn bad_file(name: &str, why: Sentence) -> Message {
     Message::Notice(Some(Notice::BadFile(vec![error])))
 }
 
-/// The message for an imported file: one lesson's Markdown, or this lesson's part of a whole notebook.
-fn import_message(text: &str, name: &str, lesson: &str) -> Message {
+/// Merges an imported journal into the lesson's own, and says if the storage refuses it.
+fn import_journal(lesson: &str, imported: &Journal) {
+    if !journal::import(lesson, imported) {
+        show_notice(|lang| {
+            lang.say(
+                "This browser cannot save the file’s notes and answers: its storage is full or disabled. Keep the file.",
+                "浏览器无法保存文件里的笔记和答题记录：存储已满或被关闭。请保留这个文件。",
+            )
+        });
+    }
+}
+
+/// Imports the journal in a file, and returns the message that opens its work. The file is one lesson's Markdown, or a whole
+/// notebook.
+fn import(text: &str, name: &str, lesson: &str) -> Message {
     let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
     if text.trim_start().starts_with('{') {
         return match WholeNotebook::parse(text) {
-            Ok(whole) => match whole.of_lesson(lesson) {
-                Some(notebook) => Message::Open(Rc::new(notebook.clone())),
-                None => bad(
+            Ok(whole) => match (whole.of_lesson(lesson), whole.journal(lesson)) {
+                (Some(notebook), journal) => {
+                    journal.inspect(|journal| import_journal(lesson, journal));
+                    Message::Open(Rc::new(notebook.clone()))
+                }
+                (None, Some(journal)) => {
+                    import_journal(lesson, journal);
+                    Message::Notice(None)
+                }
+                (None, None) => bad(
                     format!("it contains no work for this page, `{lesson}`"),
                     format!("里面没有本页（`{lesson}`）的进度"),
                 ),
@@ -235,7 +261,12 @@ fn import_message(text: &str, name: &str, lesson: &str) -> Message {
         };
     }
     match Notebook::parse(text, name) {
-        Ok(notebook) => Message::Open(Rc::new(notebook)),
+        Ok(notebook) => {
+            if notebook.lesson == lesson {
+                import_journal(lesson, &Journal::from_markdown(text));
+            }
+            Message::Open(Rc::new(notebook))
+        }
         Err(errors) => Message::Notice(Some(Notice::BadFile(errors))),
     }
 }
@@ -261,42 +292,6 @@ fn report_failure(result: Result<(), JsValue>) {
     }
 }
 
-/// Properties of [`CopyTable`].
-#[derive(Clone, PartialEq, Properties)]
-struct CopyTableProps {
-    shared: SharedSession,
-    lang: Lang,
-}
-
-/// Copies the picture's data table, for pasting into a spreadsheet.
-#[component]
-fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
-    let lang = *lang;
-    let copied = use_state(|| None::<bool>);
-    let onclick = {
-        let (shared, copied) = (shared.clone(), copied.clone());
-        Callback::from(move |_: MouseEvent| {
-            let description = shared.borrow().description(lang);
-            let (text, copied) = (description.table.tabbed(), copied.clone());
-            spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
-        })
-    };
-    let status = match *copied {
-        None => "",
-        Some(true) => lang.say("copied", "已复制"),
-        Some(false) => lang.say(
-            "the browser blocked the clipboard; use the CSV",
-            "浏览器不允许，请用 CSV",
-        ),
-    };
-    html! {
-        <span class="copy-link">
-            { button("btn", lang.say("Copy table", "复制表格"), onclick) }
-            <span role="status">{ status }</span>
-        </span>
-    }
-}
-
 /// The longest URL, in bytes, that no chat app truncates: Discord allows 2,000 characters, Telegram 4,096.
 const MAX_SAFE_LINK: usize = 2_000;
 
@@ -309,8 +304,9 @@ pub(crate) struct CopyLinkProps {
     pub lang: Lang,
     /// Sends a message to the state.
     pub send: Callback<Message>,
-    /// Whether it is an item of the player's menu.
-    pub small: bool,
+    /// Gives the end of a link that carries the notes of a lesson. Without it, the link has only the run.
+    #[prop_or_default]
+    pub notes: Option<Callback<String, String>>,
 }
 
 /// Copies a link to the current run.
@@ -321,12 +317,21 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
     let status = use_state(|| None::<Result<(), String>>);
     let onclick = {
         let (shared, send, status) = (props.shared.clone(), props.send.clone(), status.clone());
+        let notes = props.notes.clone();
         Callback::from(move |_: MouseEvent| {
             let link = shared.borrow().link();
+            let lesson = shared.borrow().notebook_state().lesson.id.clone();
+            let notes = notes.as_ref().map(|notes| notes.emit(lesson));
             if super::files::overflows_link(&link, shared.borrow().language()) {
                 return send.emit(Message::Notice(Some(Notice::FileInLink)));
             }
-            match link.encode() {
+            match link.encode().map(|hash| hash + &notes.unwrap_or_default()) {
+                Ok(hash) if hash.len() > LINK_MAX => show_notice(|lang| {
+                    lang.say(
+                        "Your notes do not fit in a link. Share the notebook instead, which has them all.",
+                        "笔记太长，链接里放不下。请改为分享笔记本文件，里面有全部笔记。",
+                    )
+                }),
                 Err(LinkError::TooLong(bytes)) => {
                     send.emit(Message::Notice(Some(Notice::TooLong(bytes))))
                 }
@@ -347,9 +352,13 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
             }
         })
     };
+    let label = match props.notes {
+        Some(_) => lang.say("Copy link with my notes", "复制链接，附上我的笔记"),
+        None => lang.say("Copy link", "复制链接"),
+    };
     html! {
         <span class="copy-link">
-            <button type="button" class={if props.small { "item" } else { "btn" }} {onclick}>{ lang.say("Copy link", "复制链接") }</button>
+            <button type="button" class="item" {onclick}>{ label }</button>
             <span role="status">
                 { match &*status {
                     None => html! {},

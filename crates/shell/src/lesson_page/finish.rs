@@ -1,11 +1,12 @@
-//! The end of a lesson: what was learned, what is left to do, and the next lesson.
+//! The end of a lesson: what was learned, what was missed, what is left to do, and the next lesson.
 
 use lesson::{Block, prose::plain_all};
 use yew::prelude::*;
 
 use super::context::Context;
-use super::next::NextLesson;
+use super::next;
 use crate::components::{Icon, Tone, chip};
+use crate::site::review::REVIEW_PATH;
 use crate::strings::{Lang, plural};
 
 /// The list of unfinished items is collapsed if it has more than this many.
@@ -38,7 +39,8 @@ pub(crate) fn view(context: &Context) -> Html {
                 if open.is_empty() { { chip(Tone::Ok, Some(Icon::Check), lang.say("all complete", "全部完成")) } }
             </h2>
             if !notebook_state.lesson.learned.is_empty() { <p class="learned">{ &notebook_state.lesson.learned }</p> }
-            <NextLesson page={context.page.clone()} is_due={context.next_cell.is_none()} />
+            { missed(context) }
+            { next::view(context) }
             if !open.is_empty() {
                 <details class="needs-script" open={open.len() <= MAX_EXPANDED}>
                     <summary>{ remaining_text(open.len(), lang) }</summary>
@@ -51,6 +53,29 @@ pub(crate) fn view(context: &Context) -> Html {
                 </details>
             }
         </section>
+    }
+}
+
+/// The questions whose first answer was wrong, also if a later one was right.
+fn missed(context: &Context) -> Html {
+    let (lesson, lang) = (&context.notebook_state.lesson, context.lang());
+    if context.layout.missed.is_empty() {
+        return html! {};
+    }
+    let questions = context
+        .layout
+        .missed
+        .iter()
+        .filter_map(|id| lesson.block(id));
+    html! {
+        <div class="missed">
+            <p>
+                { lang.say("Missed at the first try, and back in your ", "这些问题第一次没有答对，一天之后会出现在") }
+                <a href={context.page.link(REVIEW_PATH)}>{ lang.say("review", "复习") }</a>
+                { lang.say(" after a day:", "里：") }
+            </p>
+            <ul>{ for questions.map(|block| item_link(block, lang)) }</ul>
+        </div>
     }
 }
 

@@ -60,7 +60,10 @@ fn focus(session: &dyn Session) -> Option<&Focus> {
     let first = staging.blocks().first()?;
     let answered = state.marked.as_ref();
     let answered = answered.filter(|(_, place)| *place == (run.current, run.position));
+    let reviewed = state.reviewing.as_ref();
+    let reviewed = reviewed.filter(|(_, position)| (0, *position) == (run.current, run.position));
     let asked = state.pointing.as_ref().or(state.asking.as_ref());
+    let asked = asked.or(reviewed.map(|(id, _)| id));
     let challenge = match session.whose() {
         RunOrigin::Start(id) | RunOrigin::Try(id) => Some(id),
         _ => None,

@@ -127,6 +127,18 @@ fn in_notebook(work: &Notebook) -> Vec<&str> {
 #[cfg(target_arch = "wasm32")]
 pub async fn load_initial_parts<W: lesson::World>(lesson: &lesson::Lesson) -> bool {
     let language = super::language::CommandLanguage::of::<W>();
+    if crate::frame::is_review() {
+        for part in optional::listed_in_page()
+            .iter()
+            .map(String::as_str)
+            .chain([optional::REVIEW])
+        {
+            if !optional::load(part).await {
+                return false;
+            }
+        }
+        return true;
+    }
     // First, because the saved work says which other parts are needed.
     if super::autosave::opens_anything(lesson, language.world)
         && !optional::load(optional::SAVED_WORK).await

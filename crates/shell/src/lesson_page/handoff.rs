@@ -38,7 +38,7 @@ pub(crate) fn link(context: &Context) -> Html {
     let words = context
         .lang()
         .say("Continue in the playground", "到演练场里继续");
-    html! { <p class="do no-print"><a class="btn" {href} {onclick}>{ words }</a></p> }
+    html! { <p class="do no-print"><a class="btn" {href} {onclick}>{ words }</a>{ super::notes::add_button(context, "btn text") }</p> }
 }
 
 /// Whether a lesson may have left a run for this page.

@@ -9,9 +9,10 @@ use super::film::Projector;
 use super::session::SharedSession;
 use super::state::Message;
 use super::touch::{self, Offer};
+use crate::site::track;
 use crate::strings::Lang;
 
-/// The state of the controls.
+/// The state of the controls, and what effects have read from the storage.
 #[derive(Clone, Default)]
 pub(super) struct Layout {
     pub popup: Option<PopupKind>,
@@ -19,6 +20,18 @@ pub(super) struct Layout {
     /// Whether the drawer shows the numbers.
     pub has_numbers: bool,
     pub fold: Option<Fold>,
+    /// Whether the export menu is open.
+    pub has_exports: bool,
+    /// Whether the learner's notes are loaded and shown.
+    pub has_notes: bool,
+    /// Whether the learner has asked for a new note, and has yet to say where.
+    pub is_adding_note: bool,
+    /// The id of the track that the learner follows.
+    pub track: Option<String>,
+    /// The predictions whose first answer was wrong.
+    pub missed: Vec<String>,
+    /// Whether the storage refused the answer of a review.
+    pub is_answer_unsaved: bool,
 }
 
 /// The popups, of which one is open at a time.
@@ -100,6 +113,14 @@ pub(super) fn use_interface(
     });
     let redraw = use_force_update();
     let interface = Interface { layout, redraw };
+    use_effect_with((), {
+        let interface = interface.clone();
+        move |()| {
+            if let Some(track) = track::chosen() {
+                interface.change(|layout| layout.track = Some(track));
+            }
+        }
+    });
     let this = interface.clone();
     let session = session.clone();
     let projector = projector.clone();

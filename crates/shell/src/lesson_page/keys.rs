@@ -25,13 +25,15 @@ pub(crate) enum Shortcut {
 #[must_use]
 pub(crate) fn message(event: &KeyboardEvent) -> Option<Shortcut> {
     let target = event.target_dyn_into::<web_sys::Element>();
+    let command = event.ctrl_key() || event.meta_key();
+    // A slider has no use for undo and redo.
+    let target = target.filter(|element| !command || element.id() != super::slider::ID);
     let tag = target
         .map(|element| element.tag_name().to_ascii_lowercase())
         .unwrap_or_default();
     if matches!(tag.as_str(), "input" | "textarea" | "select") {
         return None;
     }
-    let command = event.ctrl_key() || event.meta_key();
     shortcut_for(
         &event.key(),
         event.shift_key(),

@@ -60,6 +60,12 @@ mod predict;
 pub(crate) mod prose;
 mod running;
 mod scroll;
+mod slider;
+mod veil;
+
+mod answers;
+pub(crate) mod notes;
+pub(crate) mod review;
 
 mod guide;
 mod handoff;

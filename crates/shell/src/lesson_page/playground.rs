@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::state::{Input, Message};
-use super::{export, guide, notice, stage, terminal};
+use super::{export, guide, notes, notice, stage, terminal};
 use crate::components::{Icon, icon, with_code};
 use crate::page::{Route, example_path, playground_path, reference_path};
 
@@ -142,7 +142,9 @@ fn main(
                     if matches!(context.page.place, Route::Playground { has_workshop: true, .. }) {
                         { context.session.workshop(context, unsaved) }
                     }
+                    if let Some(notes) = notes::view(context) { { notes } }
                     <div class="aside no-print">
+                        { notes::add_button(context, "btn text small") }
                         <a href={link(reference_path(&lesson.world))}>{ lang.say("Command reference", "命令参考") }</a>
                         if is_guided {
                             <a href={link(playground_path(&lesson.world))}>{ lang.say("Playground without the guide", "不带导览的演练场") }</a>

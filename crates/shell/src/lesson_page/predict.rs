@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::state::{Message, Prediction};
-use super::{popup, prose};
+use super::{popup, prose, veil};
 use crate::components::{Icon, Tone, button, chip};
 use crate::page::Page;
 use crate::strings::Lang;
@@ -24,6 +24,7 @@ pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
     let waiting = notebook_state.pointing.as_deref() == Some(&predict.id);
     html! {
         <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={notebook_state.predictions.get(&predict.id).cloned()}
+            is_open={context.awaited.contains(&predict.id.as_str())} is_review={notebook_state.reviewing.is_some()}
             {points} {waiting} asked={notebook_state.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
     }
 }
@@ -35,6 +36,9 @@ struct PredictViewProps {
     points: Vec<Selectable>,
     waiting: bool,
     asked: bool,
+    /// Whether it veils what follows it.
+    is_open: bool,
+    is_review: bool,
     page: Page,
     send: Callback<Message>,
 }
@@ -80,9 +84,28 @@ fn PredictView(props: &PredictViewProps) -> Html {
         })
     };
     let heading = format!("{}-question", predict.id);
+    let veil_controls = || {
+        let (keep_focus, skipped) = (keep_focus.clone(), id.clone());
+        let skip = send.reform(move |()| Message::Hint(skipped.clone()));
+        veil::controls(
+            page.lesson(),
+            id,
+            lang,
+            &skip,
+            &Callback::from(move |()| keep_focus()),
+        )
+    };
+    let has_veil = prediction.is_none() && !props.is_review && !page.lesson().laboratory;
+    let veil_controls = has_veil.then(veil_controls);
+    let name = if props.is_review {
+        lang.say("Question", "问题")
+    } else {
+        lang.say("Predict", "先猜一猜")
+    };
     html! {
-        <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={lang.say("Predict", "先猜一猜")}>
-            <div class="tag"><span>{ lang.say("Predict", "先猜一猜") }</span>{ status_chip(prediction.as_ref(), lang) }</div>
+        <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={name}
+            data-open={props.is_open.then_some("")}>
+            <div class="tag"><span>{ name }</span>{ status_chip(prediction.as_ref(), lang) }</div>
             <form {onsubmit}>
                 <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
                 { answer_input(predict, props, &draft, &heading) }
@@ -97,12 +120,13 @@ fn PredictView(props: &PredictViewProps) -> Html {
                     </p>
                 }
             </form>
+            if let Some(controls) = veil_controls { { controls } }
             if let Some(prediction) = prediction {
                 <div class="why" role="status">{ feedback(predict, prediction, page) }{ prose::blocks(&predict.why, page) }</div>
-                <p class="do"><button type="button" class="btn text small" onclick={{
+                if !props.is_review { <p class="do"><button type="button" class="btn text small" onclick={{
                     let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
                     Callback::from(move |_: MouseEvent| { keep_focus(); draft.set(String::new()); send.emit(Message::Forget(id.clone())) })
-                }}>{ lang.say("Answer again", "重新作答") }</button></p>
+                }}>{ lang.say("Answer again", "重新作答") }</button></p> }
             } else {
                 <div class="why scriptless">{ prose::blocks(&predict.why, page) }</div>
             }

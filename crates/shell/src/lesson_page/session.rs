@@ -21,7 +21,9 @@ use super::context::Context;
 use super::language::CommandLanguage;
 use super::log_entry::{ExecutedCommands, LogEntry};
 use super::script::Script;
-use super::state::{Message, NotebookState, RunDriver, RunOrigin, State, StateRef, Status};
+use super::state::{
+    Message, NotebookState, PrivateMessage, RunDriver, RunOrigin, State, StateRef, Status,
+};
 use crate::strings::Lang;
 use crate::workshop::{Draft, RunScript, Workshop, WorkshopInput};
 use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
@@ -31,6 +33,7 @@ use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
 pub(super) trait Session {
     /// Applies a message. A long attempt is left to run in the background.
     fn update(&mut self, message: Message);
+    fn update_private(&mut self, message: PrivateMessage);
     /// The state without its world's type, which the methods of `dyn Session` read.
     fn state(&self) -> StateRef<'_>;
 
@@ -267,6 +270,11 @@ impl SharedSession {
     pub(super) fn update(&self, message: Message) {
         self.0.borrow_mut().update(message);
     }
+
+    /// The caller must then send a [`Message`], so that the film and the page follow.
+    pub(super) fn update_private(&self, message: PrivateMessage) {
+        self.0.borrow_mut().update_private(message);
+    }
 }
 
 /// Compares by identity.
@@ -304,6 +312,10 @@ impl<R: Stage> InStage<R> {
 impl<R: Stage> Session for InStage<R> {
     fn update(&mut self, message: Message) {
         self.0.dispatch(message);
+    }
+
+    fn update_private(&mut self, message: PrivateMessage) {
+        self.0.dispatch_private(message);
     }
 
     fn state(&self) -> StateRef<'_> {

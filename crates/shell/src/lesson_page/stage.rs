@@ -6,7 +6,7 @@ use super::context::Context;
 use super::interface::Fold;
 use super::point_marks::Marks;
 use super::state::Message;
-use super::{comparison, description, drawer, exercise, player, playground, runs_bar};
+use super::{comparison, description, drawer, exercise, player, playground, runs_bar, slider};
 use crate::components::{Icon, icon};
 use crate::travel;
 
@@ -64,6 +64,7 @@ pub(crate) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Htm
                 { drawer::view(context) }
             </div>
             { description::caption(context, &here.caption) }
+            if let Some(slider) = slider::view(context) { { slider } }
             { player::view(context, has_runs_bar) }
             if let Some(case) = exercise::case(context) { { case } }
         </aside>

@@ -75,6 +75,9 @@ pub use input::{Input, RejectedLine};
 mod deferred;
 pub(super) use deferred::link_playground_handlers;
 
+mod drag;
+use drag::Drag;
+
 mod losses;
 
 mod questions;
@@ -86,6 +89,7 @@ pub use run_origin::RunOrigin;
 
 mod message;
 pub use message::Message;
+pub(super) use message::PrivateMessage;
 
 /// The state of a lesson page.
 #[derive(Clone, Debug)]
@@ -101,6 +105,8 @@ pub struct State<W: World> {
     /// The actions queued behind it, in order.
     queue: Vec<QueuedAction>,
     agreed: PrefixCache,
+    /// The latest drag of a cell's slider.
+    drag: Option<Drag>,
 }
 
 impl<W: World> State<W> {
@@ -114,6 +120,7 @@ impl<W: World> State<W> {
             errand: None,
             queue: Vec::new(),
             agreed: PrefixCache::default(),
+            drag: None,
         };
         fresh.change(|state| state.begin());
         fresh
@@ -128,6 +135,10 @@ impl<W: World> State<W> {
     /// Like [`State::update`], but a long attempt is left to run in the background.
     pub(super) fn dispatch(&mut self, message: Message) {
         self.change(|state| state.dispatch(message));
+    }
+
+    pub(super) fn dispatch_private(&mut self, message: PrivateMessage) {
+        self.change(|state| state.dispatch_private(message));
     }
 
     /// The number of the lesson's cell that the run has reached, and the total: 'step 5 of 9'. On a fork, only the
@@ -244,6 +255,7 @@ impl<W: World> State<W> {
             task: self.errand.as_ref().map(|background| &background.task),
             queue: &self.queue,
             agreed: &self.agreed,
+            drag: self.drag.as_ref(),
         }
     }
 
@@ -257,6 +269,7 @@ impl<W: World> State<W> {
             errand: &mut errand,
             queue: &mut self.queue,
             agreed: &mut self.agreed,
+            drag: &mut self.drag,
         });
         self.errand = errand.map(BackgroundRun::from_driver);
     }

@@ -1,4 +1,4 @@
-//! Posters: panels as SVG files, for the home page's thumbnails and for the example that a playground opens with.
+//! Posters: panels as SVG files, for the home page, the lessons' thumbnails, and for the example that a playground opens with.
 //!
 //! A page shows them as images, which cost it no DOM nodes and no commands. An image cannot use the page's style sheet, so each
 //! file carries `scene.css` and the colours of both themes.
@@ -54,6 +54,24 @@ pub(super) fn thumbnail<R: Stage>(lesson: &Lesson, staging: &Staging) -> String 
         Some(shapes::<R>(&player, panel, None))
     });
     file(&pictures.max_by_key(|it| richness(it)).unwrap_or_default())
+}
+
+/// Draws the picture that a cell of a lesson ends with, with its text.
+pub(super) fn after_cell<R: Stage>(
+    lesson: &Lesson,
+    staging: &Staging,
+    cell: &str,
+    lang: Lang,
+) -> Option<String> {
+    let mut player = Player::<R::World>::new(lesson.seed);
+    for played in lesson.cells() {
+        player.run(&played.id, parse_script::<R::World>(&played.input).ok()?);
+        if played.id == cell {
+            let panel = staging.of(cell)?.panels.first()?;
+            return Some(file(&shapes::<R>(&player, panel, Some(lang))));
+        }
+    }
+    None
 }
 
 /// The number of colours in a picture, and then of its shapes.

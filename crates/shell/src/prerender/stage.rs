@@ -22,6 +22,8 @@ pub struct StageRenderer {
     pub with_chinese_output: fn(&Lesson) -> Lesson,
     /// A lesson's thumbnail, as an SVG file.
     pub thumbnail: fn(&Lesson, &Staging) -> String,
+    /// The picture that a cell of a lesson ends with, as an SVG file.
+    pub after_cell: fn(&Lesson, &Staging, &str, Lang) -> Option<String>,
     /// The result of the first example of a playground, given as its blank lesson, as an SVG file.
     pub example: fn(&Lesson, Lang) -> String,
     needed_part: fn(&Lesson) -> Option<&'static str>,
@@ -38,6 +40,7 @@ impl StageRenderer {
             reference: R::World::reference,
             with_chinese_output: |lesson| lesson.clone().printing::<R::World>(Lang::Zh),
             thumbnail: poster::thumbnail::<R>,
+            after_cell: poster::after_cell::<R>,
             example: poster::example::<R>,
             needed_part: needed_part::<R::World>,
             optional_part: R::World::OPTIONAL_PART.map(|part| part.name),

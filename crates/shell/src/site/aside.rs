@@ -55,7 +55,7 @@ pub fn RestoreOffer(RestoreOfferProps { lang, lesson }: &RestoreOfferProps) -> H
     let there = use_state_eq(|| false);
     use_effect_with(lesson.clone(), {
         let there = there.clone();
-        move |lesson| there.set(storage::has(&aside_key(lesson)))
+        move |lesson| there.set(storage::has(&aside_key(lesson)) && !crate::frame::is_review())
     });
     if !*there {
         return html! {};

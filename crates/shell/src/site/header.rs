@@ -1,4 +1,4 @@
-//! The header of every page: the logo, breadcrumb, the link to the tools, search, and the language and theme switches.
+//! The header of every page: the logo, breadcrumb, the links to the lessons and the tools, search, and the language and theme switches.
 
 use yew::prelude::*;
 
@@ -24,7 +24,10 @@ pub fn page_header(page: &Page, assets: &Assets, own: Html) -> Html {
                 { breadcrumb(page) }
                 <span class="grow"></span>
                 { own }
-                if page.summary.course.is_none() { <a class="switch" href={page.link("lab/")}>{ lang.say("Tools", "工具") }</a> }
+                if page.summary.course.is_none() {
+                    <a class="switch" href={page.curriculum_link()}>{ lang.say("Lessons", "课程") }</a>
+                    <a class="switch tools" href={page.link("lab/")}>{ lang.say("Tools", "工具") }</a>
+                }
                 <Search page={page.clone()} assets={assets.clone()} />
                 if is_bilingual { { language_switch(page) } }
                 { theme_switch(lang) }

@@ -29,7 +29,7 @@ pub(crate) fn language_switch(page: &Page) -> Html {
 }
 
 /// This page's URL in the other language, and its click handler, which stores the choice and carries over the URL's
-/// hash, since that may hold a shared run.
+/// query and hash, since they may hold a review or a shared run.
 fn other_language_link(page: &Page) -> (String, Callback<MouseEvent>) {
     let other = page.lang.other();
     let href = page.link_in(other, &page.place.path());
@@ -39,8 +39,10 @@ fn other_language_link(page: &Page) -> (String, Callback<MouseEvent>) {
             choose(other);
             let plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
             let location = gloo_utils::window().location();
-            let hash = location.hash().unwrap_or_default();
-            if plain && !hash.is_empty() && location.assign(&format!("{href}{hash}")).is_ok() {
+            let rest = [location.search(), location.hash()]
+                .map(Result::unwrap_or_default)
+                .concat();
+            if plain && !rest.is_empty() && location.assign(&format!("{href}{rest}")).is_ok() {
                 event.prevent_default();
             }
         })

@@ -14,7 +14,9 @@ pub use aside::RestoreOffer;
 pub(crate) mod header;
 pub(crate) use header::page_header;
 
+pub(crate) mod journal;
 mod language;
 pub(crate) mod offline;
 pub(crate) mod retention;
+pub(crate) mod review;
 mod theme;

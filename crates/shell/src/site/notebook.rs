@@ -2,24 +2,26 @@
 //!
 //! ```json
 //! { "lockstep": 1, "course": "", "name": "Ada",
-//!   "lessons": { "shuffle": { "work": { "lesson": "shuffle", .. }, "progress": { "done": false, .. } } } }
+//!   "lessons": { "shuffle": { "work": { "lesson": "shuffle", .. }, "progress": { "done": false, .. } } },
+//!   "journals": { "shuffle": { "answers": ["1767139200 first-wrong share even"], "notes": [ .. ] } } }
 //! ```
 //!
 //! A single lesson is exported as readable Markdown (`lesson_page::export`). This file is for moving to another browser
 //! or machine, or for a backup. It holds the browser's stored work, and importing it restores that. Existing work is
-//! set aside, not overwritten, and its lesson offers to restore it (see `site::aside`).
+//! set aside, not overwritten, and its lesson offers to restore it (see `site::aside`). Journals are merged.
 
 use std::collections::BTreeMap;
 
 use js_sys::Uint8Array;
+use lesson::internal::Journal;
 use lesson::{Notebook, Sentence};
 use serde::{Deserialize, Serialize};
 use small_sort::SmallCollect;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-use super::aside;
 use super::progress::{self, Progress};
+use super::{aside, journal};
 use crate::storage;
 
 mod identity;
@@ -44,6 +46,9 @@ pub struct WholeNotebook {
     name: String,
     /// By the lesson's id.
     lessons: BTreeMap<String, SavedLesson>,
+    /// The answers and notes, by the lesson's id. A lesson can have them without any work.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    journals: BTreeMap<String, Journal>,
 }
 
 /// The saved work of a lesson.
@@ -97,7 +102,10 @@ pub enum ImportError {
 impl WholeNotebook {
     /// The saved work of these lessons. Call it only in response to a click: the pre-renderer has no storage.
     fn from_storage<'a>(lessons: impl Iterator<Item = &'a str>, name: &str) -> WholeNotebook {
-        let lessons = lessons.filter_map(|id| {
+        let ids: Vec<&str> = lessons.collect();
+        let journals = ids.iter().map(|id| ((*id).to_owned(), journal::read(id)));
+        let journals = journals.filter(|(_, journal)| !journal.is_empty());
+        let lessons = ids.iter().copied().filter_map(|id| {
             let work = storage::get(&aside::work_key(id))?;
             let progress = storage::get(&progress::key(id)).unwrap_or_default();
             let extra = |name: &str| Some((name.to_owned(), storage::text(&extra_key(name, id))?));
@@ -116,6 +124,7 @@ impl WholeNotebook {
             course: Some(storage::course_id().unwrap_or_default()),
             name: name.trim().to_owned(),
             lessons: lessons.small_collect(),
+            journals: journals.small_collect(),
         }
     }
 
@@ -166,6 +175,21 @@ impl WholeNotebook {
         Some(&self.lessons.get(id)?.work)
     }
 
+    /// The answers and notes of one lesson. Their type may change in any release.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn journal(&self, id: &str) -> Option<&Journal> {
+        self.journals.get(id)
+    }
+
+    /// The ids of the lessons with work or a journal.
+    fn ids(&self) -> impl Iterator<Item = &String> {
+        let without_work = |id: &&String| !self.lessons.contains_key(*id);
+        self.lessons
+            .keys()
+            .chain(self.journals.keys().filter(without_work))
+    }
+
     /// The work on every lesson, ordered by the lesson's id.
     pub fn into_notebooks(self) -> impl Iterator<Item = Notebook> {
         self.lessons.into_values().map(|saved| saved.work)
@@ -188,12 +212,23 @@ impl WholeNotebook {
     fn open<'a>(&self, known: impl Iterator<Item = &'a str>) -> ImportReport {
         let known: Vec<&str> = known.collect();
         let mut opened = ImportReport::default();
-        for (id, kept) in &self.lessons {
+        for id in self.ids() {
             let name = id.clone();
             if !known.contains(&id.as_str()) {
                 opened.unknown.push(name);
                 continue;
             }
+            if self
+                .journal(id)
+                .is_some_and(|imported| !journal::import(id, imported))
+            {
+                opened.refused.push(name);
+                continue;
+            }
+            let Some(kept) = self.lessons.get(id) else {
+                opened.opened.push(name);
+                continue;
+            };
             let here = storage::get::<Notebook>(&aside::work_key(id));
             if here.as_ref() != Some(&kept.work) {
                 if here.is_some() {
@@ -258,11 +293,16 @@ mod tests {
     }
 
     fn filed_under(id: &str) -> WholeNotebook {
+        let journal = Journal {
+            answers: vec!["7 first-wrong p x".to_owned()],
+            notes: vec![lesson::internal::Note::default()],
+        };
         WholeNotebook {
             lockstep: VERSION,
             course: Some("caching".to_owned()),
             name: "Ada".to_owned(),
             lessons: [(id.to_owned(), work("shuffle"))].into(),
+            journals: [(id.to_owned(), journal)].into(),
         }
     }
 

@@ -23,6 +23,8 @@ const OPTIONAL: &[(&str, Hosts)] = &[
     ("exercise", Hosts::Lessons),
     ("playground", Hosts::Lessons),
     ("saved_work", Hosts::Lessons),
+    ("notes", Hosts::Lessons),
+    ("review", Hosts::Lessons),
     ("more_sql", Hosts::Worlds(&["commit", "saga"])),
     ("nginx", Hosts::Worlds(&["load", "overload"])),
     ("pasted_sql", Hosts::Worlds(&["transactions"])),

@@ -376,6 +376,7 @@ impl BoundProgram {
                 "web/paste-limit.js",
                 "web/unsaved.js",
                 "web/focus.js",
+                "web/veil.js",
             ] {
                 self.js += &std::fs::read_to_string(process::root().join(script))?;
             }

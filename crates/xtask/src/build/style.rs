@@ -34,7 +34,7 @@ pub(crate) fn all() -> Result<Vec<(String, String)>> {
     Ok(all)
 }
 
-/// Every rule in these sheets uses a class that only the home page has.
+/// Every rule in these sheets uses a class that only the home page, the curriculum or the review has.
 fn is_of_home(name: &str) -> bool {
     ["home.css", "first-picture.css"].contains(&name)
 }

@@ -46,7 +46,7 @@ pub(crate) struct RaftDemoProps {
     pub page: Page,
     /// The site's name and tagline, above the button.
     pub children: Html,
-    /// The other calls to action, beside the button.
+    /// The place to start, beside the button.
     pub ways: Html,
 }
 
@@ -228,7 +228,7 @@ impl RaftDemo {
             }
         };
         html! {
-            <button class="btn solid needs-script" type="button" aria-disabled={id.is_none().then_some("true")} {onclick}>{ words }</button>
+            <button class="btn kill needs-script" type="button" aria-disabled={id.is_none().then_some("true")} {onclick}>{ words }</button>
         }
     }
 

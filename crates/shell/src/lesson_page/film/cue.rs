@@ -43,6 +43,7 @@ impl Cue {
                 Cue::Step(session.notebook_state().cells[*cell].id.clone())
             }
             Message::Try(id) => Cue::Step(id.clone()),
+            Message::Ran(_) if session.state().is_dragging() => Cue::Cut,
             Message::Ran(_) => match session.background_run().map(|run| run.task) {
                 Some(Task::Cell(id, _)) => Cue::Step(id),
                 Some(Task::Input) => Cue::Since(position),

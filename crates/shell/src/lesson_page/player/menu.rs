@@ -11,7 +11,7 @@ use crate::lesson_page::focus::Choice;
 use crate::lesson_page::interface::{Layout, PopupKind};
 use crate::lesson_page::popup::Popup;
 use crate::lesson_page::state::{Drawer, Message, SPEEDS};
-use crate::lesson_page::{position_text, runs_bar};
+use crate::lesson_page::{notes, position_text, runs_bar};
 
 pub(in crate::lesson_page) fn view(context: &Context) -> Html {
     let lang = context.lang();
@@ -46,7 +46,7 @@ pub(in crate::lesson_page) fn view(context: &Context) -> Html {
     };
     let beside = runs_bar::beside(context).filter(|_| !state.is_embedded);
     // The focus leaves the menu, which closes it.
-    let reveal_export = Callback::from(|_: MouseEvent| export::reveal());
+    let reveal_export = export::on_reveal(context);
     html! {
         <Popup key="menu" label={lang.say("More", "更多")} anchor={super::more_button()} close={context.interface.on(|layout| layout.popup = None)}>
             { item(lang.say("Timeline", "时间线"), Some(context.layout.has_timeline), None, |layout| layout.has_timeline = !layout.has_timeline) }
@@ -61,8 +61,9 @@ pub(in crate::lesson_page) fn view(context: &Context) -> Html {
             if context.run.len > 0 && !state.playing { { item(play, None, Some(Message::PlayOrPause), |_| ()) } }
             if context.run.can_undo { { item(lang.say("Undo", "撤销"), None, Some(Message::Undo), |_| ()) } }
             <hr />
-            if !state.is_embedded {
-                <CopyLink shared={context.shared.clone()} {lang} send={context.send.clone()} small={true} />
+            if !state.is_embedded && state.reviewing.is_none() {
+                { notes::add_button(context, "item") }
+                <CopyLink shared={context.shared.clone()} {lang} send={context.send.clone()} />
                 <button type="button" class="item" onclick={reveal_export}>{ lang.say("Save and export", "保存与导出") }</button>
             }
             { item(lang.say("Keyboard shortcuts", "播放器快捷键"), None, None, |layout| layout.popup = Some(PopupKind::Shortcuts)) }

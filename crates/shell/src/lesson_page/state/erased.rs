@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lesson::Lesson;
 use lesson::internal::{AnyPlayer, AnyWorld, WorldType};
 
-use super::{Clock, NotebookState, PrefixCache, QueuedAction, RunDriver, Task};
+use super::{Clock, Drag, NotebookState, PrefixCache, QueuedAction, RunDriver, Task};
 use crate::lesson_page::script::AnyScript;
 
 /// The fields of a state, for reading.
@@ -19,6 +19,7 @@ pub(crate) struct StateRef<'a> {
     pub(super) task: Option<&'a Task>,
     pub(super) queue: &'a [QueuedAction],
     pub(super) agreed: &'a PrefixCache,
+    pub(super) drag: Option<&'a Drag>,
 }
 
 /// The fields of a state, for changing.
@@ -29,6 +30,7 @@ pub(super) struct StateMut<'a> {
     pub errand: &'a mut Option<RunDriver>,
     pub queue: &'a mut Vec<QueuedAction>,
     pub agreed: &'a mut PrefixCache,
+    pub drag: &'a mut Option<Drag>,
 }
 
 impl StateMut<'_> {
@@ -40,6 +42,7 @@ impl StateMut<'_> {
             task: self.errand.as_ref().map(|background| &background.task),
             queue: self.queue,
             agreed: self.agreed,
+            drag: self.drag.as_ref(),
         }
     }
 
@@ -62,6 +65,7 @@ impl StateMut<'_> {
         let old = std::mem::replace(self.sheet, NotebookState::new(lesson));
         *self.player = self.script.run().clone();
         *self.errand = None;
+        *self.drag = None;
         self.queue.clear();
         *self.agreed = PrefixCache::default();
         self.begin();

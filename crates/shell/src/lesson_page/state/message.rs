@@ -81,7 +81,7 @@ pub enum Message {
     Forget(String),
     /// Start picking a prediction's answer on the stage, or cancel with `None`.
     Pointing(Option<String>),
-    /// Reveal a challenge's next hint.
+    /// Reveal a challenge's next hint, or skip a prediction, which reveals the text after it.
     Hint(String),
     /// Set the text of an attempt.
     EditAttempt(String, String),
@@ -159,6 +159,14 @@ pub enum Message {
     Close,
     /// The page is embedded in another site.
     Embed,
+}
+
+/// The messages that [`Message`] cannot have, because a new variant would break other crates' matches.
+pub(in crate::lesson_page) enum PrivateMessage {
+    /// Set the text of a cell whose number is being dragged, and run it.
+    Drag(usize, String),
+    /// Show only this prediction, at its moment of the run.
+    Review(String),
 }
 
 impl Message {
@@ -249,6 +257,7 @@ impl NotebookState {
                 self.predictions.remove(&id);
             }
             Message::Pointing(id) => (self.pointing, self.picked) = (id, None),
+            Message::Hint(id) if self.challenge(&id).is_none() => self.skipped.push(id),
             Message::Hint(id) => self.hint(&id),
             Message::WasDone => self.was_done(),
             Message::Before(notebook) => self.before = Some(notebook),
@@ -299,7 +308,7 @@ impl NotebookState {
         }
     }
 
-    fn edit(&mut self, cell: usize, text: String) {
+    pub(super) fn edit(&mut self, cell: usize, text: String) {
         self.work += 1;
         let state = &mut self.cells[cell];
         state.failure = None;
@@ -483,6 +492,18 @@ impl StateMut<'_> {
         if !is_move {
             self.refresh_prefix();
         }
+    }
+
+    pub(super) fn dispatch_private(&mut self, message: PrivateMessage) {
+        match message {
+            PrivateMessage::Drag(cell, text) => self.drag(cell, text),
+            PrivateMessage::Review(id) => {
+                self.show_question(&id);
+                self.sheet.reviewing = Some((id, self.player.position()));
+            }
+        }
+        self.note_reached();
+        self.refresh_prefix();
     }
 
     fn play_or_pause(&mut self) {

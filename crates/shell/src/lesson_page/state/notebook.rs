@@ -37,6 +37,10 @@ pub struct NotebookState {
     pub asking: Option<String>,
     /// The predictions at which playback has already paused. It pauses only once at each.
     pub(super) asked: Vec<String>,
+    /// The predictions that the learner has skipped since the page was opened.
+    pub(super) skipped: Vec<String>,
+    /// The prediction that a review asks, and its position in the lesson's run. The page then shows nothing else, and saves no work.
+    pub(crate) reviewing: Option<(String, usize)>,
     /// The challenge that the learner is working on. The stage shows its starting state.
     pub working: Option<String>,
     /// The blocks that were ever completed, whatever the current position, so that progress never decreases.
@@ -123,6 +127,8 @@ impl NotebookState {
             marked: None,
             asking: None,
             asked: Vec::new(),
+            skipped: Vec::new(),
+            reviewing: None,
             working: None,
             ever: Vec::new(),
             before: None,

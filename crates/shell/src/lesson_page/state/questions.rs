@@ -1,11 +1,11 @@
-//! Pauses playback once at each unanswered prediction, so that the question comes before its result. An embedded page
-//! shows no questions, so it neither pauses nor hides anything.
+//! Makes a question come before its result: playback pauses once at each unanswered prediction, and the text after an open one
+//! is veiled. An embedded page shows no questions, so it neither pauses nor hides anything.
 
 use lesson::{Answer, Block, Predict};
 
 use super::{StateMut, StateRef};
 
-impl StateRef<'_> {
+impl<'a> StateRef<'a> {
     pub(crate) fn unseen(&self) -> Option<usize> {
         let branch = self.player.branch();
         if self.player.current() != 0 || self.sheet.is_embedded {
@@ -44,6 +44,33 @@ impl StateRef<'_> {
         Some((predict.id.clone(), thing.clone()))
     }
 
+    /// The predictions that the learner has never answered, has not skipped, and has not run past.
+    pub(crate) fn awaited_questions(&self) -> Vec<&'a str> {
+        let sheet = self.sheet;
+        let mut awaited = Vec::new();
+        if sheet.lesson.laboratory || sheet.is_embedded || sheet.reviewing.is_some() {
+            return awaited;
+        }
+        for block in &sheet.lesson.blocks {
+            match block {
+                Block::Predict(Predict { id, .. })
+                    if !sheet.ever.contains(id) && !sheet.skipped.contains(id) =>
+                {
+                    awaited.push(id.as_str());
+                }
+                Block::Cell(cell) => {
+                    let range = self.range_of(&cell.id);
+                    let is_begun = range.is_some_and(|range| range.start < self.player.position());
+                    if is_begun || sheet.ever.contains(&cell.id) {
+                        awaited.clear();
+                    }
+                }
+                _ => {}
+            }
+        }
+        awaited
+    }
+
     /// The IDs of the predictions that the learner can answer at this position.
     pub(crate) fn open_questions(&self) -> Vec<String> {
         let is_lesson = self.whose() == super::RunOrigin::Lesson;
@@ -65,12 +92,18 @@ impl StateRef<'_> {
         };
         let end = end.filter(|_| !self.sheet.is_embedded).unwrap_or(0);
         let start = blocks[..end].iter().rposition(cell).map_or(0, |at| at + 1);
-        blocks[start..end].iter().filter_map(|block| match block {
-            Block::Predict(predict) if self.sheet.predictions.get(&predict.id).is_none() => {
-                Some(predict)
-            }
-            _ => None,
-        })
+        let reviewing = self.sheet.reviewing.as_ref();
+        blocks[start..end]
+            .iter()
+            .filter_map(move |block| match block {
+                Block::Predict(predict) if reviewing.is_some_and(|(id, _)| *id != predict.id) => {
+                    None
+                }
+                Block::Predict(predict) if self.sheet.predictions.get(&predict.id).is_none() => {
+                    Some(predict)
+                }
+                _ => None,
+            })
     }
 }
 
@@ -80,6 +113,8 @@ impl StateMut<'_> {
         let Some(id) = self.question_ahead() else {
             return false;
         };
+        // The learner has gone on from the earlier ones, whose veil would cover this one.
+        self.sheet.skipped.extend(self.sheet.asked.last().cloned());
         self.sheet.asked.push(id.clone());
         self.sheet.asking = Some(id);
         self.sheet.playing = false;

@@ -9,6 +9,7 @@ use super::*;
 use crate::workshop::{RunScript, Variation};
 
 mod background_runs;
+mod drag;
 mod earlier_release;
 mod guidance;
 mod guide;

@@ -5,6 +5,9 @@ use super::{StateMut, common_prefix};
 
 impl StateMut<'_> {
     pub(super) fn undo(&mut self) {
+        if self.undo_drag() {
+            return;
+        }
         // Undoing a command also removes the idle time after it.
         while self.read().is_idle(self.player.position()) && self.player.retract() {}
         if !self.undo_attempt() {
@@ -23,7 +26,7 @@ impl StateMut<'_> {
     }
 
     /// Gives each cell that matched the run until now the text that the run has for it. An edit that was never run stays.
-    fn follow_run(&mut self) {
+    pub(super) fn follow_run(&mut self) {
         self.sheet.work += 1;
         for cell in 0..self.sheet.cells.len() {
             if self.agreed.as_played(cell)

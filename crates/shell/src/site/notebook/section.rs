@@ -69,7 +69,7 @@ pub fn NotebookSection(
             let has_entry = |id: &str| {
                 storage::has(&aside::work_key(id)) || storage::has(&extra_key("aside", id))
             };
-            status.set(match whole.lessons.is_empty() || save().is_ok() {
+            status.set(match whole.ids().next().is_none() || save().is_ok() {
                 true => StatusMessage::Said(summary::of_export(&whole, &pages, has_entry, lang)),
                 false => StatusMessage::NotSaved,
             });
@@ -113,8 +113,8 @@ pub fn NotebookSection(
             <h2 id="mine">{ lang.say("Your notebook", "你的笔记本") }</h2>
             <div>
                 <p>{ lang.say(
-                    "Your work is saved in this browser and nowhere else. Export it as one file, and open that here in any browser.",
-                    "你在课程里做的一切都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
+                    "Your work, notes and review schedule are saved in this browser and nowhere else. Export them as one file, and open that here in any browser.",
+                    "你的进度、笔记和复习计划都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
                 ) }</p>
                 <label class="owner">
                     { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }

@@ -45,12 +45,12 @@ pub(super) fn of_export(
 
 fn contents(whole: &WholeNotebook, lang: Lang) -> String {
     let prefix = playground_id("");
-    let ids = whole.lessons.keys();
+    let ids = whole.ids();
     let playgrounds = ids
         .filter(|id| *id == "etcd" || id.starts_with(&prefix))
         .count();
     let counts = [
-        (whole.lessons.len() - playgrounds, "lesson", "课"),
+        (whole.ids().count() - playgrounds, "lesson", "课"),
         (playgrounds, "playground", "个演练场"),
     ];
     let counts = counts

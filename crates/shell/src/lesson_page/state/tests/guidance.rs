@@ -198,3 +198,27 @@ fn a_try_at_the_end_of_the_lesson_does_not_make_its_run_longer() {
     assert_eq!(state.player.branches()[0].len(), length);
     assert_eq!(state.whose(), RunOrigin::Try("g".into()));
 }
+
+#[test]
+fn a_question_is_awaited_until_it_is_answered_skipped_or_passed() {
+    let awaited = |messages: &[Message]| {
+        let mut state = read(ASKS);
+        messages
+            .iter()
+            .for_each(|message| state.update(message.clone()));
+        state.read().awaited_questions().join(" ")
+    };
+    let first = || "first".to_owned();
+    assert_eq!(awaited(&[]), "first second");
+    assert_eq!(awaited(&[Message::Hint(first())]), "second");
+    assert_eq!(
+        awaited(&[
+            Message::Answer(first(), "1".to_owned()),
+            Message::Forget(first())
+        ]),
+        "second"
+    );
+    assert_eq!(awaited(&[Message::Next]), "first second");
+    assert_eq!(awaited(&[Message::Next, Message::Next]), "second");
+    assert_eq!(awaited(&[Message::Run(1), Message::First]), "");
+}

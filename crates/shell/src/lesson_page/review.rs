@@ -1,0 +1,165 @@
+//! One question of a review, on its lesson's page: the optional part `review`. See [`crate::site::review`].
+//!
+//! The page opens none of the learner's saved work and saves none, so the question gets the lesson's own run, at the moment that
+//! it is about.
+
+use lesson::{Block, Deferred, Lesson, Prose};
+use yew::prelude::*;
+
+use super::context::Context;
+use super::session::SharedSession;
+use super::state::{Message, PrivateMessage};
+use super::{predict, prose, stage};
+use crate::components::button;
+use crate::frame;
+use crate::site::review::{Outcome, Sitting};
+
+#[derive(Clone, Copy)]
+struct Code {
+    question: fn(&str) -> String,
+    view: fn(&Context, &str, Callback<KeyboardEvent>) -> Html,
+}
+
+const FUNCTIONS: Code = Code {
+    question,
+    view: layout,
+};
+
+static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `review`.
+pub fn link_review() {
+    CODE.link(FUNCTIONS);
+}
+
+fn code() -> Code {
+    CODE.get()
+        .expect("a review loads its part before it starts")
+}
+
+/// Switches a review's page to its question after hydration.
+#[hook]
+pub(super) fn use_review(shared: &SharedSession, send: Callback<Message>) {
+    let shared = shared.clone();
+    use_effect_with((), move |()| {
+        if frame::is_review() {
+            let id = (code().question)(&shared.borrow().notebook_state().lesson.id);
+            shared.update_private(PrivateMessage::Review(id));
+            send.emit(Message::Pause);
+        }
+    });
+}
+
+/// Everything below the page header.
+pub(super) fn view(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Html {
+    (code().view)(context, id, onkeydown)
+}
+
+/// The id of the question that the address asks for; empty if that is not one of this lesson's.
+fn question(lesson: &str) -> String {
+    let sitting = Sitting::of_this_page();
+    let item = sitting.current().map(|current| &sitting.0[current]);
+    let item = item.filter(|item| item.lesson == lesson);
+    item.map(|item| item.question.clone()).unwrap_or_default()
+}
+
+fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Html {
+    let (lesson, lang) = (&context.notebook_state.lesson, context.lang());
+    let sitting = Sitting::of_this_page();
+    let count = sitting.0.len();
+    let number = sitting.current().map_or(count, |current| current + 1);
+    let question = match lesson.block(id) {
+        Some(Block::Predict(question)) => predict::view(question, context),
+        _ => {
+            html! { <p>{ lang.say("This lesson no longer has that question.", "这一课已经没有这个问题了。") }</p> }
+        }
+    };
+    html! {
+        <main id="main" class="lesson review" tabindex="-1">
+            <article class="prose">
+                <p class="no">{ lang.say(format!("Review · question {number} of {count}"), format!("复习 · 第 {number} 题，共 {count} 题")) }</p>
+                <h1>{ &lesson.title }</h1>
+                { question }
+                if context.layout.is_answer_unsaved {
+                    <p class="about-work" role="alert">{ lang.say(
+                        "This browser cannot save your answer: its storage is full or disabled. You can go on, but your schedule will not change.",
+                        "浏览器无法保存你的回答：存储已满或被关闭。你可以继续复习，但复习计划不会更新。",
+                    ) }</p>
+                }
+                { ways_on(context, id, &sitting) }
+                { lead_up(context, id) }
+            </article>
+            { stage::view(context, onkeydown) }
+        </main>
+    }
+}
+
+/// The links to the next question, to the lesson and to the results.
+fn ways_on(context: &Context, id: &str, sitting: &Sitting) -> Html {
+    let (page, lang, state) = (context.page, context.lang(), context.notebook_state);
+    let outcome = match state.predictions.get(id) {
+        Some(prediction) if prediction.right => Outcome::Right,
+        Some(_) => Outcome::Wrong,
+        None => Outcome::Skipped,
+    };
+    let next = sitting.after(outcome);
+    let is_answered = outcome != Outcome::Skipped;
+    let (class, label) = match next.current() {
+        _ if !is_answered => ("btn text", lang.say("Skip this question", "跳过这一题")),
+        Some(_) => ("btn solid", lang.say("Next question", "下一题")),
+        None => ("btn solid", lang.say("See the results", "查看结果")),
+    };
+    let ended = if is_answered { &next } else { sitting }.clone().ended();
+    let cell = next_cell(&state.lesson, id).filter(|_| is_answered);
+    html! {
+        <p class="do review-next">
+            <a {class} href={page.link(&next.path())}>{ label }</a>
+            if let Some(cell) = cell { { button("btn", lang.say("Run the next step", "运行下一步"), context.on(Message::Run(cell))) } }
+            if is_answered {
+                <a class="btn text" href={format!("./#{id}")} target="_blank">
+                    { lang.say("Reread it in the lesson", "回到课文重读") }
+                    <span class="vh">{ lang.say(" (new tab)", "（新标签页）") }</span>
+                </a>
+            }
+            if next.current().is_some() { <a class="btn text quiet" href={page.link(&ended.path())}>{ lang.say("Stop here", "到此为止") }</a> }
+        </p>
+    }
+}
+
+/// The index of the cell that follows a question in its section.
+fn next_cell(lesson: &Lesson, id: &str) -> Option<usize> {
+    let below = lesson
+        .blocks
+        .iter()
+        .skip_while(|block| block.id() != Some(id));
+    let mut section =
+        below.take_while(|block| !matches!(block, Block::Prose(Prose::Heading { .. })));
+    let cell = section.find(|block| matches!(block, Block::Cell(_)))?;
+    lesson
+        .cells()
+        .position(|other| Some(other.id.as_str()) == cell.id())
+}
+
+/// What the lesson shows just before the question: the commands of the latest cell, and the paragraphs around them.
+fn lead_up(context: &Context, id: &str) -> Html {
+    let blocks = &context.notebook_state.lesson.blocks;
+    let Some(end) = blocks.iter().position(|block| block.id() == Some(id)) else {
+        return html! {};
+    };
+    let is_cell = |block: &Block| matches!(block, Block::Cell(_));
+    let cell = blocks[..end].iter().rposition(is_cell).unwrap_or(0);
+    let block = |block: &Block| match block {
+        Block::Cell(cell) => Some(
+            html! { <pre class="code" tabindex="0"><code>{ cell.input.trim_end() }</code></pre> },
+        ),
+        Block::Prose(Prose::Heading { .. }) => None,
+        Block::Prose(text) => Some(prose::view(text, context.page)),
+        _ => None,
+    };
+    html! {
+        <details class="lead-up">
+            <summary>{ context.lang().say("What led here", "前面发生了什么") }</summary>
+            { for blocks[cell.saturating_sub(1)..end].iter().filter_map(block) }
+        </details>
+    }
+}

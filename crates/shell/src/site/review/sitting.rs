@@ -1,0 +1,149 @@
+//! The questions of one review, with the results so far. They travel in the address, so a review needs no storage, and
+//! survives a reload and the Back button:
+//!
+//! ```text
+//!   lessons/log/?review=wheel.slot.right,log.commit,heap.cost
+//! ```
+
+use lesson::format::is_id;
+
+use crate::page::lesson_path;
+
+/// The path of the review page.
+pub const REVIEW_PATH: &str = "review/";
+
+/// The number of questions in a sitting.
+pub const SITTING_LENGTH: usize = 10;
+
+/// `web/static/theme.js` looks for it too.
+const QUERY: &str = "?review=";
+
+/// The questions of a review.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sitting(pub Vec<Item>);
+
+/// A question of a [`Sitting`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Item {
+    /// The id of its lesson.
+    pub lesson: String,
+    /// Its id in that lesson.
+    pub question: String,
+    /// `None` until it has been asked.
+    pub outcome: Option<Outcome>,
+}
+
+/// How a question of a review ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The answer was right.
+    Right,
+    /// It was wrong.
+    Wrong,
+    /// There was none.
+    Skipped,
+}
+
+impl Outcome {
+    const ALL: [Outcome; 3] = [Outcome::Right, Outcome::Wrong, Outcome::Skipped];
+
+    fn name(self) -> &'static str {
+        match self {
+            Outcome::Right => "right",
+            Outcome::Wrong => "wrong",
+            Outcome::Skipped => "skipped",
+        }
+    }
+}
+
+impl Sitting {
+    /// The sitting in this page's address; empty if there is none. Call it only in the browser.
+    #[must_use]
+    pub fn of_this_page() -> Sitting {
+        Sitting::parse(&gloo_utils::window().location().search().unwrap_or_default())
+    }
+
+    /// Leaves out what is no item, so that an edited address cannot lead away from the lessons.
+    fn parse(query: &str) -> Sitting {
+        let item = |text: &str| {
+            let mut ids = text.split('.').map(|id| Some(id).filter(|id| is_id(id)));
+            let lesson = ids.next()??.to_owned();
+            let question = ids.next()??.to_owned();
+            let name = ids.next().flatten();
+            let outcome = Outcome::ALL
+                .into_iter()
+                .find(|known| Some(known.name()) == name);
+            Some(Item {
+                lesson,
+                question,
+                outcome,
+            })
+        };
+        let items = query.strip_prefix(QUERY).unwrap_or_default();
+        let items = items.split('&').next().unwrap_or_default().split(',');
+        Sitting(items.filter_map(item).take(SITTING_LENGTH).collect())
+    }
+
+    /// The index of the question to ask now.
+    #[must_use]
+    pub fn current(&self) -> Option<usize> {
+        self.0.iter().position(|item| item.outcome.is_none())
+    }
+
+    /// The sitting after the current question.
+    #[must_use]
+    pub fn after(&self, outcome: Outcome) -> Sitting {
+        let mut next = self.clone();
+        if let Some(current) = self.current() {
+            next.0[current].outcome = Some(outcome);
+        }
+        next
+    }
+
+    /// The sitting without the questions that are still to come.
+    #[must_use]
+    pub fn ended(mut self) -> Sitting {
+        self.0.retain(|item| item.outcome.is_some());
+        self
+    }
+
+    /// The path of the current question, or else of the results.
+    #[must_use]
+    pub fn path(&self) -> String {
+        let page = match self.current() {
+            Some(current) => lesson_path(&self.0[current].lesson),
+            None => REVIEW_PATH.to_owned(),
+        };
+        let item = |item: &Item| {
+            let outcome = item.outcome.map(|outcome| format!(".{}", outcome.name()));
+            format!(
+                "{}.{}{}",
+                item.lesson,
+                item.question,
+                outcome.unwrap_or_default()
+            )
+        };
+        let items: Vec<String> = self.0.iter().map(item).collect();
+        format!("{page}{QUERY}{}", items.join(","))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sitting_leads_through_its_lessons_to_the_results() {
+        let sitting = Sitting::parse("?review=wheel.slot,../../x.y,//evil,log.p-2&utm=1");
+        assert_eq!(sitting.path(), "lessons/wheel/?review=wheel.slot,log.p-2");
+        let second = sitting.after(Outcome::Wrong);
+        assert_eq!(
+            second.path(),
+            "lessons/log/?review=wheel.slot.wrong,log.p-2"
+        );
+        assert_eq!(Sitting::parse("?review=wheel.slot.wrong,log.p-2"), second);
+        let results = "review/?review=wheel.slot.wrong,log.p-2.right";
+        assert_eq!(second.after(Outcome::Right).path(), results);
+        assert_eq!(second.ended().path(), "review/?review=wheel.slot.wrong");
+    }
+}

@@ -1,0 +1,178 @@
+// What helps a learner to remember: the veil after a prediction, a dragged number, reviews and notes. The schedule, the merging of
+// journals and the state of a drag have native tests.
+
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import assert from 'node:assert/strict';
+import { exportItem, fromMenu } from './menu.mjs';
+import { address, assertAccessible, assertFits, drawn, reloads, settled, visit } from './site.mjs';
+import { answer } from './walkthrough.mjs';
+
+const LESSON = 'lessons/fair-shuffle/';
+
+const stored = (page, name) => page.evaluate((key) => JSON.parse(localStorage.getItem(key)), `lockstep.${name}`);
+const isBlurred = (block) => block.evaluate((element) => getComputedStyle(element).filter !== 'none');
+const reload = (page) => reloads(page, () => page.evaluate(() => location.reload()));
+
+async function follow(page, link) {
+  await reloads(page, () => link.click());
+}
+
+test('the text after a question is veiled in place, until you answer, skip, follow a link into it or choose to read', () =>
+  visit(LESSON, {}, async (page) => {
+    const questions = page.locator('.predict:has(+ :not(h2))');
+    const after = (index) => questions.nth(index).locator('+ *');
+    const height = () => page.evaluate(() => document.scrollingElement.scrollHeight);
+    const before = await height();
+    assert.ok(await isBlurred(after(0)));
+    assert.equal(await page.locator('h2[data-veiled]').count(), 0);
+    await page.emulateMedia({ media: 'print' });
+    assert.ok(!await isBlurred(after(0)));
+    await page.emulateMedia({ media: null });
+
+    await questions.first().getByRole('button', { name: 'Skip' }).press('Enter');
+    await drawn(page);
+    assert.deepEqual([await isBlurred(after(0)), await height()], [false, before]);
+
+    const target = await page.locator('[data-veiled][id]').last().getAttribute('id');
+    await page.evaluate((id) => { location.hash = id; }, target);
+    await page.locator(`#${target}:not([data-veiled])`).waitFor();
+
+    await page.evaluate(() => history.replaceState(null, '', location.pathname));
+    await reload(page);
+    await answer(questions.first());
+    assert.ok(!await isBlurred(after(0)));
+    await page.locator('.predict[data-open]:not([data-veiled])').first().getByRole('button', { name: 'Just let me read' }).click();
+    await reload(page);
+    assert.ok(!await isBlurred(page.locator('[data-veiled]').first()));
+  }));
+
+test('the keyboard drags a number: the cell and the picture follow, and one undo returns', () =>
+  visit('lessons/revisions/', { width: 390, height: 844, motion: true }, async (page) => {
+    const [cell, slider, caption] = [page.locator('#past textarea'), page.locator('.drag input'), page.locator('.description [role=status]')];
+    await page.locator('#past header button').click();
+    await page.evaluate(() => { document.documentElement.dataset.reading = ''; });
+    await slider.waitFor();
+    const original = await cell.inputValue();
+    await slider.press('End');
+    const last = await caption.innerText();
+    await slider.press('Home');
+    await drawn(page);
+    assert.notEqual(await caption.innerText(), last);
+    assert.notEqual(await cell.inputValue(), original);
+    assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'one fork');
+    await assertFits(page, 'with the slider');
+    await assertAccessible(page, 'with the slider');
+    await slider.press('Control+z');
+    await page.locator('.stage-head').waitFor({ state: 'detached' });
+    assert.equal(await cell.inputValue(), original);
+    assert.ok(await slider.isVisible());
+  }));
+
+test('a miss outlives "Answer again", and comes back a day later with its picture', () =>
+  visit(LESSON, { fresh: true }, async (page) => {
+    const question = page.locator('.predict').first();
+    const id = await question.getAttribute('id');
+    const { right, wrong } = await choicesOf(page, id);
+    await choose(question, wrong);
+    await question.getByRole('button', { name: 'Answer again' }).click();
+    await choose(question, right);
+    await page.locator(`.missed a[href="#${id}"]`).waitFor();
+    await follow(page, page.locator('.missed p a'));
+    await page.getByText('The next question is due in 24 hours').waitFor();
+    const work = await stored(page, 'work.fair-shuffle');
+
+    await page.context().addInitScript(() => {
+      const now = Date.now;
+      Date.now = () => now() + 25 * 3600_000;
+    });
+    await page.goto(await address());
+    await settled(page);
+    await follow(page, page.getByRole('link', { name: 'Review: 1 question due' }));
+    await follow(page, page.getByRole('link', { name: 'Start the review' }));
+    await page.locator('.review .stage .scene').waitFor();
+    assert.equal(await page.locator('.predict').count(), 1);
+    await choose(question, right);
+    await assertAccessible(page, 'a question of a review');
+    await follow(page, page.getByRole('link', { name: 'See the results' }));
+    await page.getByText('1 of 1 correct').waitFor();
+    await page.getByText('Nothing is due').waitFor();
+    assert.deepEqual(await stored(page, 'work.fair-shuffle'), work, 'the review saved no work');
+  }));
+
+// The right choice of a question and a wrong one, from the lesson's source.
+async function choicesOf(page, id) {
+  const source = await readFile(new URL(`../../${LESSON}en.md`, import.meta.url), 'utf8');
+  const right = source.slice(source.indexOf(`predict #${id} choice`)).match(/^answer: (\S+)/m)[1];
+  return { right, wrong: await page.locator(`#${id} input:not([value="${right}"])`).first().getAttribute('value') };
+}
+
+async function choose(question, choice) {
+  await question.locator(`input[value="${choice}"]`).check();
+  await question.locator('button[type=submit]').click();
+  await question.locator('.why[role=status]').waitFor();
+}
+
+const WORDS = '<img src=x> **mine**\n```\n=1+1';
+
+async function addNote(page, after, text) {
+  await fromMenu(page, 'Add a note');
+  await page.locator(`${after} + .my-notes .note-here`).click();
+  await page.locator('.my-note textarea:focus').fill(text);
+  await page.keyboard.press('Escape');
+}
+
+test('notes stay text after their blocks, in two tabs, in a file, and in a link only on request', () =>
+  visit(LESSON, { fresh: true }, async (page) => {
+    const notes = (tab) => tab.locator('.my-note .words').allTextContents();
+    await addNote(page, '.lead', WORDS);
+    const other = await page.context().newPage();
+    await other.goto(await address(`zh/${LESSON}`));
+    await settled(other);
+    await other.locator('.lead + .my-notes .my-note').waitFor();
+    await other.locator('.add-note').click();
+    await other.locator('#million + .my-notes .note-here').click();
+    await other.locator('.my-note textarea:focus').fill('第二条');
+    await page.locator('#million + .my-notes .my-note').waitFor();
+    await other.close();
+    assert.deepEqual(await notes(page), [WORDS, '第二条']);
+    await assertAccessible(page, 'notes');
+
+    const copied = async (name) => {
+      const item = await exportItem(page, name);
+      await item.waitFor();
+      const link = page.evaluate(() => new Promise((resolve) => { navigator.clipboard.writeText = async (text) => resolve(text); }));
+      await item.click();
+      return link;
+    };
+    assert.doesNotMatch(await copied('Copy link'), /mine/);
+    const link = await copied('Copy link with my notes');
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
+
+    await page.evaluate(() => localStorage.clear());
+    await page.goto('about:blank');
+    await page.goto(`${link}.`);
+    await page.getByText('Note shared with you').nth(1).waitFor();
+    assert.deepEqual([await notes(page), await stored(page, 'notes.fair-shuffle')], [[WORDS, '第二条'], null]);
+    await page.locator('.take input[type=file]').setInputFiles(await download.path());
+    await page.locator('.my-note', { hasText: 'Your note' }).nth(1).waitFor();
+    assert.deepEqual(await notes(page), [WORDS, '第二条']);
+  }));
+
+test('a note that the storage refuses says so, is exported, and is saved once there is room', () =>
+  visit('play/timers/', {}, async (page) => {
+    await page.evaluate(() => {
+      globalThis.setItem = Storage.prototype.setItem;
+      Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
+    });
+    await fromMenu(page, 'Add a note');
+    await page.locator('.my-note textarea:focus').fill('Keep me');
+    await page.locator('.my-note [data-unsaved]').waitFor();
+    await page.getByText('Share, export or start over').click();
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
+    assert.match(await readFile(await download.path(), 'utf8'), /mine: Keep me/);
+    await page.evaluate(() => { Storage.prototype.setItem = globalThis.setItem; });
+    await page.locator('.my-note').getByRole('button', { name: 'Done' }).click();
+    await page.locator('.my-note [data-unsaved]').waitFor({ state: 'detached' });
+    assert.equal((await stored(page, 'notes.play-timers'))[0].text, 'Keep me');
+  }));

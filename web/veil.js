@@ -1,0 +1,80 @@
+// Veils what follows an open prediction, up to the next heading. The build appends this file to the page's program.
+//
+// The page marks an open question with `data-open`, and callout.css blurs the blocks that get `data-veiled` here. They keep their
+// space, stay in the accessibility tree, and can be found. Whatever leads into one skips the questions above it.
+
+/**
+ * The questions that were skipped before the program could be told; `null` once it can.
+ * @type {Set<Element> | null}
+ */
+let earlySkips = new Set();
+
+const VEIL_ENDS = 'h2, h3, .finish';
+
+const blockWatcher = new MutationObserver(drawVeils);
+const questionWatcher = new MutationObserver(drawVeils);
+
+const lessonArticle = () => document.querySelector('.lesson:not(.playground) > article.prose');
+
+function drawVeils() {
+  let isVeiled = false;
+  for (const block of lessonArticle()?.children ?? []) {
+    if (block.matches(VEIL_ENDS)) isVeiled = false;
+    const wasVeiled = block.hasAttribute('data-veiled');
+    if (block.toggleAttribute('data-veiled', isVeiled && !block.matches('.my-notes')) !== wasVeiled && 'onbeforematch' in block) {
+      // The style sheet still shows the block. The attribute only makes find-in-page fire `beforematch`.
+      if (wasVeiled) block.removeAttribute('hidden');
+      else block.setAttribute('hidden', 'until-found');
+    }
+    if (block.matches('.predict[data-open]')) isVeiled = true;
+  }
+}
+
+/** @param {Element} question */
+function skipQuestion(question) {
+  question.removeAttribute('data-open');
+  const button = question.querySelector('.skip-question');
+  if (earlySkips) earlySkips.add(question);
+  else if (button instanceof HTMLElement) button.click();
+}
+
+/** @param {EventTarget | null | undefined} target */
+function liftVeilOver(target) {
+  const element = target instanceof Text ? target.parentElement : target;
+  if (!(element instanceof Element) || 'reading' in document.documentElement.dataset) return;
+  let above = element.closest('[data-veiled]')?.previousElementSibling;
+  for (; above && !above.matches(VEIL_ENDS); above = above.previousElementSibling) {
+    if (above.matches('.predict[data-open]')) skipQuestion(above);
+  }
+}
+
+function liftVeilOverLinkTarget() {
+  liftVeilOver(document.querySelector(':target'));
+}
+
+function watchArticle() {
+  const article = lessonArticle();
+  if (!article) return;
+  blockWatcher.observe(article, { childList: true });
+  questionWatcher.observe(article, { subtree: true, attributeFilter: ['data-open'] });
+  drawVeils();
+  liftVeilOverLinkTarget();
+}
+
+watchArticle();
+addEventListener('lockstep-answers', () => {
+  const skipped = earlySkips ?? [];
+  earlySkips = null;
+  for (const question of skipped) skipQuestion(question);
+  // A development build replaces the article.
+  watchArticle();
+});
+addEventListener('hashchange', liftVeilOverLinkTarget);
+for (const name of ['click', 'focusin', 'beforematch']) addEventListener(name, (event) => liftVeilOver(event.target));
+// A browser without `beforematch` selects what it has found.
+document.addEventListener('selectionchange', () => liftVeilOver(getSelection()?.focusNode));
+addEventListener('keydown', (event) => {
+  const opensFind = event.key === 'F3' || ((event.ctrlKey || event.metaKey) && event.key === 'f');
+  // For this visit only, so that every match can be read.
+  if (opensFind) document.documentElement.dataset.reading = '';
+});
