@@ -39,6 +39,9 @@ mod pool;
 use pool::Pool;
 pub use pool::serve_judge;
 
+mod questions;
+use questions::FirstAnswer;
+
 mod report;
 pub use report::{Column, Gradebook, Mark, Report, Row, is_report, printable};
 
@@ -79,6 +82,14 @@ pub fn grade_isolated(
     Grader::new(book, time_limit, Some(Pool::new(judge))).grade(folder, skip)
 }
 
+/// What a file says beyond its marks.
+#[derive(Default)]
+struct Student {
+    /// The name that they gave; empty if none.
+    name: String,
+    first_answers: Vec<FirstAnswer>,
+}
+
 struct Grader<'a> {
     /// The course's id; empty for Lockstep's own lessons.
     course: &'a str,
@@ -102,7 +113,7 @@ impl<'a> Grader<'a> {
     fn grade(&self, folder: &Path, skip: Option<&Path>) -> io::Result<Gradebook> {
         let submissions = files::find(folder, skip)?;
         let rows = map_in_parallel(&submissions, |submission| self.row(submission));
-        let (rows, students) = rows.into_iter().unzip();
+        let (rows, students): (Vec<Row>, Vec<Student>) = rows.into_iter().unzip();
         let mut report = Report {
             columns: self.columns(),
             rows,
@@ -110,7 +121,17 @@ impl<'a> Grader<'a> {
         // A superseded lesson is no longer part of the course, unless a student has handed in work on it.
         let superseded = self.lessons.iter().filter(|it| !it.became.is_empty());
         superseded.for_each(|lesson| report.drop_if_unanswered(&lesson.id));
-        Ok(Gradebook { report, students })
+        Ok(Gradebook {
+            report,
+            students: students
+                .iter()
+                .map(|student| student.name.clone())
+                .collect(),
+            first_answers: students
+                .into_iter()
+                .flat_map(|student| student.first_answers)
+                .collect(),
+        })
     }
 
     fn challenges(&self) -> impl Iterator<Item = (&Arc<Lesson>, &Challenge)> {
@@ -130,8 +151,7 @@ impl<'a> Grader<'a> {
         self.challenges().map(column).collect()
     }
 
-    /// The file's row, and the name that its student gave.
-    fn row(&self, submission: &Submission) -> (Row, String) {
+    fn row(&self, submission: &Submission) -> (Row, Student) {
         let mut row = Row {
             file: submission.name.clone(),
             marks: vec![Mark::Unanswered; self.challenges().count()],
@@ -139,14 +159,21 @@ impl<'a> Grader<'a> {
             notes: Vec::new(),
         };
         let submission = submission.clone();
-        let mut student = String::new();
+        let mut student = Student::default();
         match guarded(self.time_limit, move || submission.read()) {
             Ok(Ok(export)) => {
-                student = report::shortened(export.student.trim());
+                student.name = report::shortened(export.student.trim());
                 // A file from an earlier release names no course.
-                match export.course.filter(|course| course != self.course) {
-                    Some(other) => row.notes.push(other_course_note(&other, self.course)),
-                    None => self.mark(export.notebooks, &mut row),
+                match export
+                    .course
+                    .as_ref()
+                    .filter(|course| *course != self.course)
+                {
+                    Some(other) => row.notes.push(other_course_note(other, self.course)),
+                    None => {
+                        student.first_answers = questions::first_answers(&self.lessons, &export);
+                        self.mark(export.notebooks, &mut row);
+                    }
                 }
             }
             Ok(Err(why)) => row.notes.push(why),

@@ -30,6 +30,9 @@ pub(crate) struct Args {
     /// The most memory that judging one answer may take
     #[arg(long, value_name = "MB", default_value_t = 2000, value_parser = clap::value_parser!(u32).range(1..))]
     memory_limit: u32,
+    /// Also print how many students missed each prediction at their first try
+    #[arg(long)]
+    questions: bool,
 }
 
 pub(crate) fn run(args: Args) -> Result<ExitCode> {
@@ -52,6 +55,9 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
         dir.display()
     );
     say(gradebook.table());
+    if args.questions {
+        say(format_args!("\n{}", gradebook.questions()));
+    }
     fs::write(csv, gradebook.csv())
         .with_context(|| format!("could not write `{}`", csv.display()))?;
     let graded = report.rows.iter().filter(|row| row.is_graded).count();

@@ -5,6 +5,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use lesson::Notebook;
+use lesson::internal::Journal;
 use walkdir::{DirEntry, WalkDir};
 use web::site::notebook::{ImportError, WholeNotebook};
 
@@ -25,6 +26,8 @@ pub(super) struct Submission {
 /// What a file holds.
 pub(super) struct Export {
     pub notebooks: Vec<Notebook>,
+    /// The journal of each notebook, in the same order.
+    pub journals: Vec<Journal>,
     /// The id of the course that it was exported from, which is empty for Lockstep's own site.
     pub course: Option<String>,
     /// The name that the student gave; empty if none.
@@ -110,6 +113,7 @@ fn one_notebook(text: &str) -> Result<Export, String> {
     Notebook::parse(text, "")
         .map(|it| Export {
             notebooks: vec![it],
+            journals: vec![Journal::from_markdown(text)],
             course: Notebook::course_of(text),
             student: String::new(),
         })
@@ -132,10 +136,14 @@ fn one_notebook(text: &str) -> Result<Export, String> {
 fn whole_notebook(text: &str) -> Result<Export, String> {
     let why = match WholeNotebook::parse(text) {
         Ok(whole) => {
+            let notebooks: Vec<Notebook> = whole.clone().into_notebooks().collect();
+            let journal =
+                |work: &Notebook| whole.journal(&work.lesson).cloned().unwrap_or_default();
             return Ok(Export {
+                journals: notebooks.iter().map(journal).collect(),
                 course: whole.course().map(str::to_owned),
                 student: whole.name().to_owned(),
-                notebooks: whole.into_notebooks().collect(),
+                notebooks,
             });
         }
         Err(ImportError::TooNew(version)) => {

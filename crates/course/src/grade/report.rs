@@ -6,6 +6,8 @@ use charts::Table;
 use labs::columns;
 use serde::{Deserialize, Serialize};
 
+use super::questions::{self, FirstAnswer};
+
 /// The most challenges that the terminal's table has a column for.
 const MAX_SHOWN: usize = 20;
 
@@ -26,9 +28,16 @@ pub struct Gradebook {
     pub report: Report,
     /// A name per row, which is empty if the file has none.
     pub students: Vec<String>,
+    pub(super) first_answers: Vec<FirstAnswer>,
 }
 
 impl Gradebook {
+    /// A table of how many students missed each prediction at their first try, and how many answered it.
+    #[must_use]
+    pub fn questions(&self) -> String {
+        questions::table(&self.first_answers)
+    }
+
     /// [`Report::csv`], with the column `name` after `file` if any file has a name.
     #[must_use]
     pub fn csv(&self) -> String {

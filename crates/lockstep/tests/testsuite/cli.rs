@@ -239,6 +239,28 @@ fn export(answer: &str, mut keys: serde_json::Value) -> String {
 }
 
 #[test]
+fn grade_counts_each_students_first_answer_to_a_question() {
+    let shell = Shell::new();
+    shell.expect(0, "new course");
+    let log = |lines: &[&str]| json!({ "journals": { "first": { "answers": lines } } });
+    for (file, keys) in [
+        (
+            "a",
+            log(&["1 first-wrong old blue", "2 review-right old red"]),
+        ),
+        ("b", log(&["1 first-right old red"])),
+        ("forged", log(&["1 first-right old error"])),
+        ("silent", json!({})),
+    ] {
+        shell.write(&format!("class/{file}.json"), &export(RIGHT, keys));
+    }
+    let output = shell.expect(0, "grade class course --questions");
+    let row = output.lines().find(|line| line.starts_with("first/old"));
+    let row: Vec<&str> = row.expect(&output).split_whitespace().collect();
+    assert_eq!(row, ["first/old", "2", "3"]);
+}
+
+#[test]
 fn grade_names_students_and_gives_no_mark_to_another_courses_file() {
     let shell = Shell::new();
     shell.write("course/lockstep.toml", "id = 'mine'");
