@@ -67,7 +67,10 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
             ids, overtaking, ..
         }) => {
             let words = lang.say(
-                format!("Of {ids} IDs, {overtaking} sort before one that was generated earlier"),
+                format!(
+                    "Of {ids} IDs, {overtaking} {} before one that was generated earlier",
+                    if *overtaking == 1 { "sorts" } else { "sort" }
+                ),
                 format!("{ids} 个 ID 中，有 {overtaking} 个排在更早生成的 ID 之前"),
             );
             pieces::sentence(lang, &words)

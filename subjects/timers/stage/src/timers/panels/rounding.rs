@@ -58,7 +58,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     let ruler = Ruler::of(frame, errors);
     let title = match offset {
         Some(offset) => lang.say(
-            format!("A {delay} ms timer, started {offset} ms after a tick"),
+            format!("A timer of {delay} ms, started {offset} ms after a tick"),
             format!("{delay} 毫秒的定时器，在刻度之后 {offset} 毫秒启动"),
         ),
         None if errors.off.iter().any(|it| it.range[0] < 0) => lang.say(
@@ -84,7 +84,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         }
         None => {
             let [down, cut, up] = errors.off.map(|it| delay as i64 + it.range[0]);
-            lang.say(format!("A {delay} ms timer can fire after {down} ms when rounding down, {cut} when truncating, {up} when rounding up."), format!("延时 {delay} 毫秒时的最短等待：向下取整 {down} 毫秒，截断 {cut} 毫秒，向上取整 {up} 毫秒。"))
+            lang.say(format!("A timer of {delay} ms can fire after {down} ms when rounding down, {cut} when truncating, {up} when rounding up."), format!("延时 {delay} 毫秒时的最短等待：向下取整 {down} 毫秒，截断 {cut} 毫秒，向上取整 {up} 毫秒。"))
         }
     };
     // All ticks look alike, whether or not they have moved.
