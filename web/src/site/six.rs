@@ -4,7 +4,7 @@ use lesson::{Summary, Track};
 use yew::prelude::*;
 
 use super::tracks;
-use crate::page::{Page, card_picture_path, lesson_path};
+use crate::page::{Page, RAFT_PATH, card_picture_path, lesson_path};
 
 /// The id of their track.
 const TRACK: &str = "six-core-algorithms";
@@ -17,6 +17,8 @@ struct Algorithm {
     lessons: [&'static str; 2],
     /// The lesson and the cell that draw its picture.
     picture: (&'static str, &'static str),
+    /// The path of the laboratory that tests your own version, if there is one.
+    laboratory: Option<&'static str>,
 }
 
 const ALL: [Algorithm; 6] = [
@@ -28,6 +30,7 @@ const ALL: [Algorithm; 6] = [
         ],
         lessons: ["revisions", "build-mvcc"],
         picture: ("revisions", "past"),
+        laboratory: None,
     },
     Algorithm {
         name: ["Raft elections", "Raft 选举"],
@@ -37,6 +40,7 @@ const ALL: [Algorithm; 6] = [
         ],
         lessons: ["new-leader", "build-raft"],
         picture: ("new-leader", "killed"),
+        laboratory: Some(RAFT_PATH),
     },
     Algorithm {
         name: ["Snowflake IDs", "Snowflake ID"],
@@ -46,6 +50,7 @@ const ALL: [Algorithm; 6] = [
         ],
         lessons: ["snowflake-layout", "build-snowflake"],
         picture: ("snowflake-layout", "first"),
+        laboratory: None,
     },
     Algorithm {
         name: ["Timing wheels", "时间轮"],
@@ -55,6 +60,7 @@ const ALL: [Algorithm; 6] = [
         ],
         lessons: ["heap", "build-timers"],
         picture: ("wheel", "wheel"),
+        laboratory: None,
     },
     Algorithm {
         name: ["Posting lists", "倒排列表"],
@@ -64,15 +70,17 @@ const ALL: [Algorithm; 6] = [
         ],
         lessons: ["inverted-index", "build-search"],
         picture: ("intersections", "zipped"),
+        laboratory: None,
     },
     Algorithm {
         name: ["Shuffles", "洗牌"],
         idea: [
-            "Swapping at random is not enough: one server gets more than its share, until Fisher–Yates.",
-            "随机交换还不够：总有一台服务器分得偏多，换成 Fisher–Yates 才公平。",
+            "Random swaps favour one server. Fisher–Yates makes every order equally likely.",
+            "随意交换会偏向某台服务器；Fisher–Yates 让每种顺序的概率都相等。",
         ],
         lessons: ["fair-shuffle", "build-balancer"],
         picture: ("fair-shuffle", "million"),
+        laboratory: Some("lab/shuffle/"),
     },
 ];
 
@@ -100,15 +108,19 @@ pub(super) fn view(page: &Page, choose: &Callback<Option<String>>) -> Html {
     let card = |algorithm: &Algorithm| {
         let [first, build] = algorithm.lessons.map(|id| page.link(&lesson_path(id)));
         let name = lang.of(&algorithm.name);
+        let link = |href: String, label: &str| {
+            html! { <a {href}>{ label }<span class="vh">{ lang.say(": ", "：") }{ name }</span></a> }
+        };
         html! {
             <div class="algorithm">
                 <a href={first} onclick={follow.clone()} onauxclick={follow.clone()}>
                     <img loading="lazy" src={page.link(&card_picture_path(algorithm.picture.0))} alt="" />
                     <h3>{ name }</h3>
                 </a>
-                <p>
-                    { lang.of(&algorithm.idea) }{ lang.say(" ", "") }
-                    <a href={build}>{ lang.say("Build it", "动手实现") }<span class="vh">{ lang.say(": ", "：") }{ name }</span></a>
+                <p>{ lang.of(&algorithm.idea) }</p>
+                <p class="algorithm-links">
+                    { link(build, lang.say("Build it", "动手实现")) }
+                    if let Some(path) = algorithm.laboratory { { link(page.link(path), lang.say("Test your own", "测试你的实现")) } }
                 </p>
             </div>
         }

@@ -1,6 +1,6 @@
 //! The ring: five nodes, their election timers, and the messages in flight at one tick.
 //!
-//! Drawn as on the Raft stage: a leader has a second ring, a candidate a dashed one, and a node that is down is
+//! Drawn as on the Raft stage: a leader is solid and has a second ring, a candidate a dashed one, and a node that is down is
 //! hatched. The arc around a node is the rest of its election timeout. Here all arcs share one scale, so the shortest
 //! expires first.
 
@@ -104,7 +104,7 @@ fn node(lang: Lang, seen: &NodeSnapshot, id: NodeId, press: Option<&Callback<Nod
     let class = classes!(
         "node",
         "peer",
-        format!("t{}", (seen.term.max(1) - 1) % 6 + 1),
+        term_class(seen),
         match seen.role {
             None => "down",
             Some(Role::Leader) => "leader",
@@ -143,17 +143,22 @@ fn node(lang: Lang, seen: &NodeSnapshot, id: NodeId, press: Option<&Callback<Nod
     }
 }
 
+fn term_class(seen: &NodeSnapshot) -> String {
+    format!("t{}", (seen.term.max(1) - 1) % 6 + 1)
+}
+
 /// The labels inside and beside a node. They are outside its button, which has a fuller accessible name.
 fn node_labels(lang: Lang, seen: &NodeSnapshot, id: NodeId) -> Html {
     let (x, y) = centre(id);
     // Keep labels off the links: above the upper three nodes, below the lower two.
     let beside = if y < 200.0 { "-42" } else { "53" };
     let is_up = seen.role.is_some();
+    let ink = (seen.role == Some(Role::Leader)).then_some("on-leader");
     html! {
-        <g transform={format!("translate({x:.1} {y:.1})")}>
-            <text class="mid t14" y={if is_up { "-2" } else { "5" }}>{ format!("n{id}") }</text>
+        <g class={term_class(seen)} transform={format!("translate({x:.1} {y:.1})")}>
+            <text class={classes!("mid", "t14", ink)} y={if is_up { "-2" } else { "5" }}>{ format!("n{id}") }</text>
             if is_up {
-                <text class="mid" y="14">{ lang.say(format!("term {}", seen.term), format!("任期 {}", seen.term)) }</text>
+                <text class={classes!("mid", ink)} y="14">{ lang.say(format!("term {}", seen.term), format!("任期 {}", seen.term)) }</text>
             }
             <text class="mid halo t13" y={beside}>{ role(lang, seen) }</text>
         </g>
