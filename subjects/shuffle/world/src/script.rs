@@ -11,6 +11,9 @@
 //! integers. Loops (`for i in 0..n`, `for i in range(n - 1, 0, -1)`, `while`, `loop`), `if`, `let`, `fn` and
 //! `|x, y| ..` are Rhai's.
 //!
+//! A text that is not valid Rhai but looks like Go is run as Go, with the same draws and limits. The subject's README
+//! lists what is supported.
+//!
 //! A program has no clock, files or other generators, so its result depends only on its draws. It is stopped after
 //! [`OPERATIONS`] operations or [`DRAWS`] draws, and lists are bounded, so an infinite loop or unbounded growth gives
 //! an error instead of hanging the page. A program that loses or duplicates an element is rejected with an error that
@@ -37,6 +40,8 @@ mod judge;
 #[cfg(feature = "script")]
 pub use judge::{Judging, Ruling, judge};
 
+#[cfg(feature = "script")]
+mod go;
 #[cfg(feature = "script")]
 mod language;
 #[cfg(feature = "script")]

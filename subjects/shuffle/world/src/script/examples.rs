@@ -57,7 +57,8 @@ for pivot in run..n {
     let high = pivot;
     while low < high {
         let middle = low + (high - low) / 2;
-        if rand(2) == 0 { high = middle; } else { low = middle + 1; }
+        if rand(2) == 0 { high = middle; }
+        else { low = middle + 1; }
     }
     for i in range(pivot, low, -1) {
         swap(a, i, i - 1);

@@ -14,7 +14,8 @@
 //! verdict: unfair
 //! ```
 //!
-//! The last line is one of `verdict: fair`, `verdict: unfair`, `verdict: no bias found`.
+//! The last line is one of `verdict: fair`, `verdict: unfair`, `verdict: no bias found`. A Go program that has a list's
+//! length written into it is judged for that length alone, and gets `verdict: unfair` or `verdict: not proved`.
 
 use balance::enumerate::{Enumeration, Limits, StopReason, Verdict};
 use balance::generator::{Generator, Kind};
@@ -29,6 +30,8 @@ pub struct Judging {
     program: Program,
     /// The list length being judged: 3, then 4, then perhaps [`LONG`].
     n: usize,
+    /// Whether the program works only from this length on.
+    is_fixed: bool,
     has_verdict: bool,
     stage: Phase,
     lines: Vec<Sentence>,
@@ -79,17 +82,31 @@ impl Judging {
     /// # Errors
     /// If the program does not compile.
     pub fn new(text: &str) -> Result<Judging, ScriptError> {
-        Ok(Judging {
-            program: Program::parse(text)?,
-            n: 3,
+        let program = Program::parse(text)?;
+        let fixed = program.fixed_length(3);
+        let n = fixed.unwrap_or(3).min(LONG);
+        let mut judging = Judging {
+            program,
+            n,
+            is_fixed: fixed.is_some(),
             has_verdict: false,
-            stage: search(3),
+            stage: search(n),
             lines: Vec::new(),
             findings: Vec::new(),
             mistake: None,
             done: 0,
             steps: 0,
-        })
+        };
+        if let Some(length) = fixed {
+            judging.lines.push(Sentence::new(
+                format!("n = 3: not checked, the program is written for {length} elements; use the list's length to make it general"),
+                format!("n = 3：未检查，程序是按 {length} 个元素写的；改用列表的长度才能通用"),
+            ));
+            if length > LONG {
+                judging.conclude();
+            }
+        }
+        Ok(judging)
     }
 
     /// The number of runs so far.
@@ -113,10 +130,11 @@ impl Judging {
         };
         self.steps += self.program.steps();
         let is_spent = self.steps > JUDGED_OPERATIONS;
+        let confirms = self.n == LONG && !self.is_fixed;
         match result {
-            RunResult::Continue if is_spent && self.n == LONG => self.skip_long(),
-            RunResult::TooMany if self.n == LONG => self.skip_long(),
-            RunResult::Found(_, Finding::Fair) if self.n == LONG => self.conclude(),
+            RunResult::Continue if is_spent && confirms => self.skip_long(),
+            RunResult::TooMany if confirms => self.skip_long(),
+            RunResult::Found(_, Finding::Fair) if confirms => self.conclude(),
             RunResult::Continue if is_spent => {
                 self.mistake = Some(self.program.too_slow(self.done + 1));
             }
@@ -151,7 +169,7 @@ impl Judging {
     }
 
     fn conclude(&mut self) {
-        self.lines.push(verdict(&self.findings));
+        self.lines.push(verdict(&self.findings, self.is_fixed));
         self.has_verdict = true;
     }
 }
@@ -327,9 +345,11 @@ fn draw_next(
     )
 }
 
-fn verdict(findings: &[Finding]) -> Sentence {
+fn verdict(findings: &[Finding], is_fixed: bool) -> Sentence {
     let both = if findings.contains(&Finding::Unfair) {
         ["verdict: unfair", "结论：不公平"]
+    } else if is_fixed {
+        ["verdict: not proved", "结论：未证明"]
     } else if findings.contains(&Finding::NoBias) {
         ["verdict: no bias found", "结论：未发现偏差"]
     } else {

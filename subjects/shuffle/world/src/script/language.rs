@@ -48,9 +48,9 @@ impl DrawSource {
         self.count = 0;
     }
 
-    fn below(&mut self, bound: u32) -> Result<u32, RhaiError> {
+    pub(super) fn draw(&mut self, bound: u32) -> Result<u32, BuiltinError> {
         if self.count == DRAWS {
-            return fail(BuiltinError::Draws);
+            return Err(BuiltinError::Draws);
         }
         let value = match &mut self.generator {
             Some(generator) => generator.below(bound),
@@ -140,7 +140,11 @@ fn register_draws(engine: &mut Engine, supply: &Rc<RefCell<DrawSource>>) {
 fn below(supply: &RefCell<DrawSource>, bound: i64, none: BuiltinError) -> Result<i64, RhaiError> {
     match bound {
         ..=0 => fail(none),
-        1..=0x7fff_ffff => supply.borrow_mut().below(bound as u32).map(i64::from),
+        1..=0x7fff_ffff => supply
+            .borrow_mut()
+            .draw(bound as u32)
+            .map(i64::from)
+            .or_else(fail),
         _ => fail(BuiltinError::Wide(bound)),
     }
 }

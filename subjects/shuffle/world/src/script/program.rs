@@ -5,20 +5,29 @@ use std::rc::Rc;
 
 use rhai::{AST, Array, Dynamic, Engine, ParseErrorType, Scope};
 
+use super::go::GoProgram;
 use super::language::{self, DrawSource};
 use super::{LENGTH, ScriptError};
-use balance::generator::Generator;
+use balance::generator::{Generator, Kind};
 
 /// A compiled program.
 pub struct Program {
     engine: Engine,
-    ast: AST,
+    code: Code,
     supply: Rc<RefCell<DrawSource>>,
     /// The operations of the last run.
     steps: Rc<Cell<u64>>,
     /// The last line and column, where errors about the whole program are reported.
     end: (usize, usize),
 }
+
+enum Code {
+    Script(AST),
+    Go(GoProgram),
+}
+
+/// The runs that must all succeed for a program to count as working on a list of some length.
+const PROBES: usize = 64;
 
 /// The outcome of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,17 +60,22 @@ impl Program {
             counted.set(steps);
             None
         });
-        let ast = engine
-            .compile_with_scope(&language::initial_scope(), text)
-            .map_err(|error| ScriptError::of_parser(&error, end))?;
+        let code = match engine.compile_with_scope(&language::initial_scope(), text) {
+            Ok(ast) => Code::Script(ast),
+            Err(error) => match GoProgram::parse(text) {
+                Some(program) => Code::Go(program?),
+                None => return Err(ScriptError::of_parser(&error, end)),
+            },
+        };
         // If parsing it as an expression hits the end of input, it has only comments and white space.
         let value = engine.compile_expression(text);
-        if value.is_err_and(|error| *error.0 == ParseErrorType::UnexpectedEOF) {
+        let is_empty = value.is_err_and(|error| *error.0 == ParseErrorType::UnexpectedEOF);
+        if is_empty && matches!(code, Code::Script(_)) {
             return Err(ScriptError::nothing_to_run(end));
         }
         Ok(Program {
             engine,
-            ast,
+            code,
             supply,
             steps,
             end,
@@ -71,6 +85,32 @@ impl Program {
     /// The operations of the last run.
     pub(super) fn steps(&self) -> u64 {
         self.steps.get()
+    }
+
+    /// The length that a Go program needs, if it fails on a list of `short` elements only because a longer one is
+    /// written into it, as in `rand.Intn(7)`.
+    pub(super) fn fixed_length(&self, short: usize) -> Option<usize> {
+        let Code::Go(program) = &self.code else {
+            return None;
+        };
+        let works = |&n: &usize| {
+            let mut generator = Kind::Pcg32.seeded(1);
+            (0..PROBES).all(|_| self.run(n, n as u32, &mut generator).is_ok())
+        };
+        // A number may be the length or the last index.
+        let lengths = program
+            .numbers
+            .iter()
+            .flat_map(|&number| [number, number + 1]);
+        let mut longer = lengths
+            .filter(|&n| n > short && n <= balance::MAX_N)
+            .peekable();
+        longer.peek()?;
+        if works(&short) {
+            None
+        } else {
+            longer.find(works)
+        }
     }
 
     /// The error for a program that takes too long to judge.
@@ -84,7 +124,7 @@ impl Program {
     /// If the run fails, or its result is not a permutation.
     pub fn run(&self, n: usize, k: u32, generator: &mut Generator) -> Result<Vec<u8>, ScriptError> {
         // Move the generator in and back out, because the engine cannot hold a borrow.
-        let lent = std::mem::replace(generator, balance::generator::Kind::Pcg32.seeded(0));
+        let lent = std::mem::replace(generator, Kind::Pcg32.seeded(0));
         self.supply.borrow_mut().draw_from(lent);
         let result = self.execute(n, k);
         *generator = self
@@ -138,6 +178,21 @@ impl Program {
     }
 
     fn execute(&self, n: usize, k: u32) -> Result<Vec<u8>, ScriptError> {
+        let list = match &self.code {
+            Code::Script(ast) => self.execute_script(ast, n, k)?,
+            Code::Go(program) => {
+                let (list, steps) = program.run(n, k, &mut self.supply.borrow_mut());
+                self.steps.set(steps);
+                list?
+            }
+        };
+        order(&list, n).ok_or_else(|| {
+            let drawn = self.supply.borrow().drawn();
+            ScriptError::not_a_permutation(self.end, &list, n, &drawn)
+        })
+    }
+
+    fn execute_script(&self, ast: &AST, n: usize, k: u32) -> Result<Dynamic, ScriptError> {
         let list: Array = (0..n as i64).map(Dynamic::from).collect();
         let mut scope = Scope::new();
         scope
@@ -145,13 +200,9 @@ impl Program {
             .push_constant("n", n as i64)
             .push_constant("k", i64::from(k));
         self.engine
-            .run_ast_with_scope(&mut scope, &self.ast)
+            .run_ast_with_scope(&mut scope, ast)
             .map_err(|error| ScriptError::of_run(&error, self.end))?;
-        let list = scope.get("a").expect("it was pushed above");
-        order(list, n).ok_or_else(|| {
-            let drawn = self.supply.borrow().drawn();
-            ScriptError::not_a_permutation(self.end, list, n, &drawn)
-        })
+        Ok(scope.get("a").expect("it was pushed above").clone())
     }
 }
 
@@ -173,7 +224,6 @@ fn order(list: &Dynamic, n: usize) -> Option<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use balance::generator::Kind;
 
     fn run(text: &str) -> Result<Vec<u8>, ScriptError> {
         Program::parse(text)?.run(4, 3, &mut Kind::Pcg32.seeded(1))

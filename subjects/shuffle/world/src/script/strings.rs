@@ -5,10 +5,10 @@ use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Positio
 use super::language::BuiltinError;
 use super::{DRAWS, JUDGED_OPERATIONS, LENGTH, OPERATIONS, ScriptError};
 
-type Message = (String, String);
+pub(super) type Message = (String, String);
 
 impl ScriptError {
-    fn at((line, column): (usize, usize), (en, zh): Message) -> ScriptError {
+    pub(super) fn at((line, column): (usize, usize), (en, zh): Message) -> ScriptError {
         ScriptError {
             line,
             column,
@@ -148,7 +148,7 @@ fn line_and_column(position: Position, end: (usize, usize)) -> (usize, usize) {
     }
 }
 
-fn both(en: impl Into<String>, zh: impl Into<String>) -> Message {
+pub(super) fn both(en: impl Into<String>, zh: impl Into<String>) -> Message {
     (en.into(), zh.into())
 }
 
@@ -231,10 +231,7 @@ fn runtime_message(error: &EvalAltResult) -> Message {
         E::ErrorVariableNotFound(name, _) => no_variable(name),
         E::ErrorFunctionNotFound(signature, _) => no_function(signature),
         E::ErrorArrayBounds(length, index, _) => out_of_bounds(*index, *length),
-        E::ErrorTooManyOperations(_) => both(
-            format!("the program did not terminate: it was stopped after {OPERATIONS} operations"),
-            format!("程序停不下来：运行 {OPERATIONS} 步后被停止"),
-        ),
+        E::ErrorTooManyOperations(_) => endless(),
         E::ErrorStackOverflow(_) => both(
             "stack overflow: calls are nested too deeply",
             "函数调用嵌套太深",
@@ -261,7 +258,7 @@ fn runtime_message(error: &EvalAltResult) -> Message {
     }
 }
 
-fn builtin_message(fault: BuiltinError) -> Message {
+pub(super) fn builtin_message(fault: BuiltinError) -> Message {
     match fault {
         BuiltinError::Bound(bound) => both(
             format!("rand({bound}) has an empty range; the argument must be at least 1"),
@@ -339,7 +336,14 @@ fn constant(name: &str) -> Message {
     )
 }
 
-fn too_large() -> Message {
+pub(super) fn endless() -> Message {
+    both(
+        format!("the program did not terminate: it was stopped after {OPERATIONS} operations"),
+        format!("程序停不下来：运行 {OPERATIONS} 步后被停止"),
+    )
+}
+
+pub(super) fn too_large() -> Message {
     both("a list or string is too large", "列表或文本太大")
 }
 
