@@ -14,11 +14,11 @@ function stopClock() {
   globalThis.requestAnimationFrame = (callback) => request(() => callback(globalThis.clock));
 }
 
-test('Run plays the first requests, whose swaps travel, and Skip shows the bias', () =>
-  visit('lab/shuffle/#trials=10000', { motion: true, init: stopClock }, async (page) => {
+test('the film plays the first requests, whose swaps travel, and Skip shows the bias', () =>
+  visit('lab/shuffle/', { motion: true, init: stopClock }, async (page) => {
     const result = await caption(page).innerText();
     assert.match(result, /gets 2\d\.\d% of A’s first 1,000 requests/);
-    await page.locator('.act-run').click();
+    await page.getByRole('button', { name: 'Watch the requests' }).click();
     await page.waitForFunction(() => {
       globalThis.clock += 20;
       const entries = [...document.querySelectorAll('.previous-frame [data-key^=entry]')];
@@ -47,11 +47,3 @@ for (const path of ['lab/shuffle/#n=12', 'zh/lab/shuffle/#n=3&a=sattolo']) {
       assert.equal(captions.size, 6);
     }));
 }
-
-test('with reduced motion, Run leaves the last frame in place', () =>
-  visit('lab/shuffle/#trials=10000', {}, async (page) => {
-    const result = await caption(page).innerText();
-    await page.locator('.act-run').click();
-    await page.locator('.prog .state').filter({ hasText: 'done' }).waitFor();
-    assert.equal(await caption(page).innerText(), result);
-  }));

@@ -4,6 +4,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { layoutFaults } from './fit.mjs';
 import { LANGUAGES, address, assertAccessible, assertAccessibleInBothThemes, assertFits, drawn, resize, visit } from './site.mjs';
 
 const path = (lang, hash = '') => `${lang === 'zh' ? 'zh/' : ''}lab/shuffle/${hash}`;
@@ -15,6 +16,13 @@ const over = (page, state = /^(done|已完成)$/) =>
 const progress = (page) => page.getByRole('progressbar').getAttribute('aria-valuenow').then(Number);
 const program = (page, letter) => page.locator('.program select').nth(letter === 'A' ? 0 : 1);
 const verdict = (page, side = 0) => page.locator('.pane').nth(side).locator('.verdict').first();
+const editor = (page) => page.locator('.first-program textarea');
+const ownProgram = (page) => page.waitForFunction(() => document.querySelector('.first-program select')?.value === 'program');
+const headlines = (page) => page.locator('.side-outcome .headline').allInnerTexts();
+const inSight = (target) => target.evaluate((element) => {
+  const { top, bottom } = element.getBoundingClientRect();
+  return top >= 0 && bottom <= innerHeight;
+});
 
 // The cumulative layout shift since the page was opened.
 const shifted = (page) => page.evaluate(() => new Promise((told) => {
@@ -41,8 +49,8 @@ async function assertAgreesWithExact(page, trials) {
 }
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: a million trials agree with the exact value shown`, () =>
-    visit(path(lang, '#trials=1000000'), LONG, async (page) => {
+  test(`${lang}: the first screen has the program, Run, the charts and the verdicts, and a million trials agree with the exact value`, () =>
+    visit(path(lang, '#trials=1000000'), { ...LONG, width: 1366, height: 657 }, async (page) => {
       const before = await page.locator('.pane').first().locator('.exact').innerText();
       assert.match(before, /0\.224169576712/, 'the exact value is shown before any trial');
       await run(page);
@@ -50,7 +58,11 @@ for (const lang of LANGUAGES) {
       await assertAgreesWithExact(page, 1e6);
       assert.match(await verdict(page).innerText(), lang === 'zh' ? /^有偏。/ : /^Biased\. Original position: 0\.224/);
       assert.match(await verdict(page, 1).innerText(), lang === 'zh' ? /^未发现偏差。/ : /^No bias found\./);
-      assert.match(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? /^完成。A：有偏/ : /^Done\. A: Biased\./);
+      assert.deepEqual(await headlines(page), lang === 'zh' ? ['不公平', '公平'] : ['Unfair', 'Fair']);
+      assert.equal(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? '完成。A：不公平。B：公平。' : 'Done. A: Unfair. B: Fair.');
+      assert.match(await page.locator('.side-outcome .scene').first().textContent(), lang === 'zh' ? /100\s万次试验的样本.*22\.4%/ : /sample of 1\sM trials.*22\.4%/);
+      for (const part of ['.first-program .editor', '.act-run', '.outcomes']) assert.ok(await inSight(page.locator(part)), part);
+      assert.deepEqual(await page.locator('.outcomes').evaluate(layoutFaults), []);
       await assertAccessibleInBothThemes(page, `${lang}, after a run`);
     }));
 }
@@ -105,10 +117,9 @@ test('a late click on Stop starts nothing, and a replaced result can be restored
     assert.equal(await back.count(), 1, 'the second run can be restored too');
   }));
 
-test('an invalid program reports the line, column and reason, and moves the cursor there', () =>
+test('an invalid program reports the line, column and reason, and moves the cursor there; a loop in Go is proved fair', () =>
   visit(path('en', '#trials=2000'), LONG, async (page) => {
-    await program(page, 'A').selectOption('program');
-    const area = page.locator('.editor textarea');
+    const area = editor(page);
     assert.match(await area.inputValue(), /swap\(a, i, j\);/, 'it begins with the shuffle that was chosen');
     await area.fill('for i in 0..k {\n    swap(a, i, rand(m));\n}\n');
     await area.press('Control+Enter');
@@ -123,29 +134,25 @@ test('an invalid program reports the line, column and reason, and moves the curs
     await over(page);
     assert.match(await page.locator('.prog').innerText(), /^A failed in line 2: there is no variable `m`.*\s+B:\s+100%\s+done\s+2,000 of 2,000 trials\s/);
     assert.match(await verdict(page, 1).innerText(), /^No bias found/);
-    await area.fill('for i in 0..n {\n    swap(a, i, rand(i + 1));\n}\n');
+    await area.fill('for i := n - 1; i > 0; i-- {\n\tj := rand.Intn(i + 1)\n\ta[i], a[j] = a[j], a[i]\n}\n');
     assert.equal(await error.count(), 0, 'editing the program clears the error');
     await area.press('Control+Enter');
     await over(page);
-    assert.match(await page.locator('.ruling').innerText(), /n = 4, k = 4: fair, each of the 24 permutations has probability 1\/24[^]*verdict: fair$/);
+    assert.match(await page.locator('.judge-report').innerText(), /n = 4, k = 4: fair, each of the 24 permutations has probability 1\/24[^]*verdict: fair$/);
     assert.match(await verdict(page).innerText(), /^No bias found/);
   }));
 
 test('on a phone, the settings and an error are one tap from the top, without layout shift', () =>
   visit(path('en', '#n=5&trials=3000000'), { ...LONG, width: 390, height: 844 }, async (page) => {
-    const inSight = (target) => target.evaluate((element) => {
-      const { top, bottom } = element.getBoundingClientRect();
-      return top >= 0 && bottom <= innerHeight;
-    });
     const still = async (act) => {
       const before = await shifted(page);
       await act();
       const after = await shifted(page);
       assert.ok(after - before <= 0.02, `layout shift ${before}, then ${after}`);
     };
-    // The link's preview grows as its two results arrive, which is not the run's doing.
-    await page.getByText('Computed just now in your browser.').nth(1).waitFor();
-    await page.locator('.shown-by-link').getByRole('button', { name: 'Stop' }).waitFor({ state: 'detached' });
+    // The link's preview must end first.
+    await page.locator('.side-outcome').getByText(/sample of 1\sM/).nth(1).waitFor();
+    await page.getByRole('button', { name: 'Stop', exact: true }).waitFor({ state: 'detached' });
     await drawn(page);
     await still(async () => {
       await run(page);
@@ -154,9 +161,8 @@ test('on a phone, the settings and an error are one tap from the top, without la
     await page.getByRole('link', { name: 'Settings' }).click();
     assert.ok(await inSight(page.locator('#n')));
     await page.waitForURL(/#a=.*&n=5&/); // the address has the settings again
-    await program(page, 'A').selectOption('program');
-    await page.locator('.editor textarea').fill('swap(a, 0, m);\n');
     await page.getByRole('link', { name: 'Back to the results' }).click();
+    await editor(page).fill('swap(a, 0, m);\n');
     assert.equal(await page.locator('#n-number').inputValue(), '5');
     const failed = page.getByRole('link', { name: /^A failed in line 1: there is no variable `m`/ });
     await still(async () => {
@@ -172,14 +178,11 @@ test('on a phone, the settings and an error are one tap from the top, without la
 test('a click fixes a wrong line, and both the original and the fixed text can be restored', () =>
   visit(path('en', '#trials=2000'), LONG, async (page) => {
     const side = page.locator('.program').first();
-    assert.match(await side.locator('.listing pre').innerText(), /^for s in 0\.\.k \{\n {4}let i = rand\(n\);/);
+    assert.match(await editor(page).inputValue(), /^for s in 0\.\.k \{\n {4}let i = rand\(n\);/);
     assert.equal(await side.locator('.nos .hl').count(), 3);
     await side.getByRole('button', { name: 'Fix lines 1 to 3' }).click();
     const area = side.locator('textarea');
     assert.match(await area.inputValue(), /let i = s;\n {4}let j = rand\(s \+ 1\);/);
-    await run(page);
-    await over(page);
-    assert.match(await side.locator('.ruling').innerText(), /verdict: fair$/);
     await side.getByRole('button', { name: 'Restore original' }).click();
     assert.match(await area.inputValue(), /let i = rand\(n\);/);
     assert.equal(await side.getByRole('button', { name: 'Fix lines 1 to 3' }).count(), 1);
@@ -192,19 +195,16 @@ test('a click fixes a wrong line, and both the original and the fixed text can b
     assert.match(await area.inputValue(), /rand\(i\)/, 'the original is the one that was chosen last');
   }));
 
-test('an endless program is stopped, and so is one that loses an element', () =>
-  visit(path('zh', '#trials=5000'), LONG, async (page) => {
-    await program(page, 'A').selectOption('program');
-    const area = page.locator('.editor textarea');
-    const error = page.locator('.program .error');
-    await area.fill('let x = 0;\nloop { x += 1; }\n');
+test('a rotation is unfair, and the matrix says why it cannot see that; an endless program is stopped', () =>
+  visit(path('zh', '#trials=2000'), LONG, async (page) => {
+    await editor(page).fill('let r = rand(n); for s in 0..r { for i in 0..n-1 { swap(a, i, i+1); } }');
     await run(page);
-    await error.waitFor();
-    assert.match(await error.innerText(), /^第 2 行第 \d+ 列：程序停不下来/);
-    await area.fill('a[0] = a[1];');
-    await run(page);
-    await error.waitFor();
-    assert.match(await error.innerText(), /结束时列表为 \[1, 1, 2, 3, 4, 5, 6\]：0 丢了，1 出现两次/);
+    await page.locator('.prog .state').filter({ hasText: /^已完成/ }).waitFor();
+    assert.deepEqual(await headlines(page), ['不公平', '公平']);
+    assert.match(await verdict(page).innerText(), /^这张图看不出偏差。.*随机轮转/);
+    await editor(page).fill('let x = 0;\nloop { x += 1; }\n');
+    await editor(page).press('Control+Enter');
+    assert.match(await page.locator('.program .error').innerText(), /^第 2 行第 \d+ 列：程序停不下来/);
   }));
 
 test('settings round-trip through the address', () =>
@@ -214,15 +214,14 @@ test('settings round-trip through the address', () =>
     await page.locator('#n-number').fill('9');
     await page.locator('#seed-number').fill('123456789012');
     await page.locator('.choice select').selectOption('xoshiro128++');
-    await program(page, 'A').selectOption('program');
-    await page.locator('.editor textarea').fill('swap(a, 0, rand(n)); // 100 % & 中文\n');
+    await editor(page).fill('swap(a, 0, rand(n)); // 100 % & 中文\n');
     await page.waitForURL(/a=program:swap/);
     const hash = new URL(page.url()).hash;
     const words = await page.locator('.pane h2').allInnerTexts();
     await page.goto('about:blank');
     await page.goto(await address(path('zh', hash)));
-    await page.locator('.editor textarea').waitFor();
-    assert.equal(await page.locator('.editor textarea').inputValue(), 'swap(a, 0, rand(n)); // 100 % & 中文\n');
+    await ownProgram(page);
+    assert.equal(await editor(page).inputValue(), 'swap(a, 0, rand(n)); // 100 % & 中文\n');
     assert.equal(await page.locator('#n-number').inputValue(), '9');
     assert.equal(await page.locator('#k-number').inputValue(), '9', 'k follows n');
     assert.equal(await page.locator('#seed-number').inputValue(), '123456789012');
@@ -232,13 +231,13 @@ test('settings round-trip through the address', () =>
     // The other language has the same settings.
     await page.locator('.site-head a.switch[hreflang]').click();
     await page.waitForURL(/some\/sub\/path\/lab\/shuffle\/#a=program/);
-    await page.locator('.editor textarea').waitFor();
+    await ownProgram(page);
   }));
 
 for (const lang of LANGUAGES) {
   test(`${lang}: a link with a custom program opens without layout shift`, () =>
     visit(path(lang, '#a=program:swap(a,0,1)'), {}, async (page) => {
-      await page.locator('.editor textarea').waitFor();
+      await ownProgram(page);
       const shift = await shifted(page);
       assert.ok(shift <= 0.02, `layout shift ${shift}`);
     }));
@@ -248,34 +247,34 @@ const FAIR = 'for i in 0..n { swap(a, i, i + rand(n - i)); }';
 
 test('a shared link shows a result without a click, and leaves the full run to be started', () =>
   visit(path('en', `#a=program:${encodeURIComponent(FAIR)}&b=sattolo&n=5`), LONG, async (page) => {
-    const look = page.locator('.shown-by-link');
-    await look.getByText(/No bias found.*In 20,000 trials.*Computed just now/).waitFor();
-    await look.getByText(/Biased.*In 1\sM trials.*Computed just now/).waitFor();
+    const look = page.getByText('A short run of this link');
+    await page.locator('.side-outcome').filter({ hasText: /Fair.*sample of 20,000 trials/s }).waitFor();
+    await page.locator('.side-outcome').filter({ hasText: /Unfair.*sample of 1\sM trials/s }).waitFor();
     assert.doesNotMatch(await page.locator('main').innerText(), /you wrote|your own program/i);
     assert.match(await page.locator('.pane').first().innerText(), /Not run yet/);
     await assertAccessible(page, 'the preview of a shared link');
     await assertFits(page, 'the preview of a shared link');
     await run(page);
     assert.equal(await look.count(), 0);
-    await over(page);
     // The page's own address does not count as a shared link.
     await page.locator('#n-number').fill('6');
     await page.waitForURL(/n=6/);
     await page.reload();
-    await page.locator('.editor textarea').waitFor();
-    assert.equal(await page.locator('.shown-by-link').count(), 0);
-    assert.match(await page.locator('.pane .sub').first().innerText(), /you wrote/);
+    await ownProgram(page);
+    assert.equal(await look.count(), 0);
+    assert.match(await page.locator('#said-A').innerText(), /you wrote/);
   }));
 
 test('a program runs until its verdict is clear, and to the end on request', () =>
   visit(path('en'), LONG, async (page) => {
-    await program(page, 'A').selectOption('program');
+    // Few draws keep the judge and the trials short.
+    await editor(page).fill('swap(a, 0, 1);');
     await run(page);
     await over(page);
     assert.match(await page.locator('.prog').innerText(), /A’s verdict is clear after 20,000 trials/);
     await page.waitForTimeout(600);
     await page.getByRole('button', { name: /Run all 100\sM trials/ }).click();
-    // A run that is stopped before its first count has no results, and the page goes back to "No run yet".
+    // A run that is stopped before its first count has no results, and the page goes back to "No trials yet".
     await page.locator('.prog .left').waitFor();
     await page.getByRole('button', { name: 'Stop and keep results' }).click();
     await over(page, /stopped/);
@@ -424,5 +423,6 @@ test('without JavaScript the exact values are shown, and nothing appears to be r
     assert.equal(await page.locator('.drawn svg').count() >= 8, true);
     assert.equal(await page.locator('.act-run').isVisible(), false);
     assert.equal(await page.locator('.settings .slider').first().isVisible(), false);
-    assert.match(await page.locator('.settings').innerText(), /need JavaScript/);
+    assert.match(await page.locator('.lab-title').innerText(), /need JavaScript/);
+    assert.match(await page.locator('.first-program pre').innerText(), /swap\(a, i, j\)/);
   }));

@@ -41,8 +41,10 @@ fn the_index_lists_every_style_sheet() {
 /// another.
 #[test]
 fn a_class_of_one_page_is_named_in_no_other_style_sheet() {
-    // This laboratory extends the shared laboratory styles, and scopes all its rules under `.load`.
-    let builds_on = |file: &str, page: &str| page == "lab" && file.ends_with("/lab-load.css");
+    // These laboratories extend the shared laboratory styles, and scope their rules under `.load` and `.shuffle-lab`.
+    let builds_on = |file: &str, page: &str| {
+        page == "lab" && (file.ends_with("/lab-load.css") || file.ends_with("/lab-shuffle.css"))
+    };
     let sheets: Vec<(String, String)> = all_sheets()
         .iter()
         .map(|file| (shown(file), without_comments(&read_if_there(file))))

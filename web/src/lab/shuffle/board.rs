@@ -1,10 +1,11 @@
-//! The results board: A and B side by side, with the comparisons below.
+//! The details below the first screen: A and B side by side, the comparisons, and the film.
 
 use gloo_timers::callback::Timeout;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::pane::PaneView;
+use super::names;
+use super::pane::{PaneView, heading};
 use super::requests::Requests;
 use super::settings::Settings;
 use super::state::Phase;
@@ -28,7 +29,7 @@ pub(crate) struct BoardProps {
     pub width: u32,
     /// The width of the board.
     pub board_width: u32,
-    /// Called with new settings.
+    /// Called with new settings for the servers.
     pub change: Callback<Settings>,
 }
 
@@ -51,15 +52,15 @@ pub(crate) fn Board(
     let live = phases.contains(&Phase::Counting);
     let pane = |side: usize| {
         html! {
-            <PaneView {lang} {side} settings={settings.clone()} theirs={theirs[side]} view={views.sides[side].clone()} {top} phase={phases[side]} {width} />
+            <PaneView {lang} {side} name={names::name(&settings.programs[side], theirs[side], lang)} n={settings.n} view={views.sides[side].clone()} {top} phase={phases[side]} {width} />
         }
     };
     html! {
         <>
-            <Requests {lang} settings={settings.clone()} theirs={*theirs} views={views.clone()} is_running={phases.iter().any(|it| it.is_busy())} />
-            <div class="ab">{ pane(0) }<div class="tie-bar" aria-hidden="true"></div>{ pane(1) }</div>
+            <div class="ab">{ pane(0) }{ pane(1) }</div>
             <div class="scale">{ Html::from_html_unchecked(RenderedChart::new(&charts::BiasKey, (*board_width).clamp(280, 580), lang).svg) }</div>
             <Comparisons {lang} {live} {width} settings={settings.clone()} views={views.clone()} change={change.clone()} />
+            <Requests {lang} settings={settings.clone()} theirs={*theirs} views={views.clone()} />
         </>
     }
 }
@@ -109,11 +110,13 @@ fn ComparisonCharts(
     html! {
             <div class="further">
             <section>
-                <h3>{ lang.say(
-                    format!("Chi-squared by number of trials, {} degrees of freedom", degrees(settings.n)),
-                    format!("卡方随试验次数的变化，自由度 {}", degrees(settings.n)),
-                ) }</h3>
-                <Picture {lang} live={*live} drawn={RenderedChart::new(&views.course(), *width, lang)} />
+                { heading(&lang.say(
+                    format!("Chi-squared of the matrix by number of trials, {} degrees of freedom", degrees(settings.n)),
+                    format!("矩阵的卡方随试验次数的变化，自由度 {}", degrees(settings.n)),
+                ), both_bases(views, true, lang)) }
+                <Picture {lang} live={*live} drawn={RenderedChart::new(&views.course(), *width, lang)}>
+                    if let Some(note) = missed_bias(views, lang) { <p class="verdict">{ note }</p> }
+                </Picture>
             </section>
             <ServersView {lang} live={*live} width={*width} settings={settings.clone()} views={views.clone()} change={change.clone()} />
             <PermutationsView {lang} live={*live} width={*width} side={0} n={settings.n} view={views.sides[0].clone()} />
@@ -169,10 +172,12 @@ fn ServersView(
             });
         })
     };
+    let has_fair_sample =
+        (views.sides.iter()).any(|view| view.trials() > 0 && !view.verdict().is_bad());
     let lost = settings.dead.filter(|_| !settings.retries);
     html! {
         <section>
-            <h3>{ title(settings, lang) }</h3>
+            { heading(&title(settings, lang), both_bases(views, false, lang)) }
             <p class="asks">
                 <label>{ lang.say("Down ", "宕机 ") }
                     <select onchange={choose}>
@@ -186,12 +191,42 @@ fn ServersView(
                 Some(servers) => html! {
                     <Picture {lang} live={*live} drawn={RenderedChart::new(&servers, *width, lang)}>
                         if let Some(dead) = lost { <p class="exact">{ failed_requests_text(&servers, dead, lang) }</p> }
+                        if has_fair_sample { <p class="verdict">{ lang.say(
+                            "In a sample, even a fair shuffle’s shares differ a little by chance.",
+                            "在样本中，公平洗牌的各个份额也会因随机波动而略有不同。",
+                        ) }</p> }
                     </Picture>
                 },
                 None => html! { <p class="verdict">{ lang.say("Run program A to see this.", "程序 A 运行后才知道。") }</p> },
             } }
         </section>
     }
+}
+
+/// The basis of a chart that shows both sides. One that `needs_trials` has no exact form.
+fn both_bases(views: &Views, needs_trials: bool, lang: Lang) -> String {
+    let [a, b] = views.sides.each_ref().map(|view| match view.trials() {
+        0 if needs_trials => lang.say("no trials yet", "还没有试验").to_owned(),
+        _ => view.basis(lang),
+    });
+    match a == b {
+        true => a,
+        false => lang.say(format!("A: {a}; B: {b}"), format!("A：{a}；B：{b}")),
+    }
+}
+
+/// The warning for a chart that is based on the test of the matrix, if that test misses a known bias.
+pub(super) fn missed_bias(views: &Views, lang: Lang) -> Option<String> {
+    let sides = match views.sides.each_ref().map(View::matrix_misses_bias) {
+        [false, false] => return None,
+        [true, false] => "A",
+        [false, true] => "B",
+        [true, true] => lang.say("A and B", "A 和 B"),
+    };
+    Some(lang.say(
+        format!("This tests only the matrix, which misses the bias of {sides}."),
+        format!("这里只检验矩阵，而矩阵看不出 {sides} 的偏差。"),
+    ))
 }
 
 fn title(settings: &Settings, lang: Lang) -> String {
@@ -253,8 +288,8 @@ fn PermutationsView(
     let note = |words: String| html! { <p class="verdict">{ words }</p> };
     html! {
         <section>
-            <h3>{ lang.say(format!("{letter}: is every permutation equally likely?"), format!("{letter}：每种排列的概率相同吗？")) }</h3>
-            { match view.orders() {
+            { heading(&lang.say(format!("{letter}: is every permutation equally likely?"), format!("{letter}：每种排列的概率相同吗？")), view.basis(lang)) }
+            { match view.qualified_orders() {
                 Some(orders) => html! { <Picture {lang} live={*live} drawn={RenderedChart::new(&orders, *width, lang)} /> },
                 None if *n > balance::MAX_N_ORDERS => note(lang.say(
                     format!("Permutations are counted for up to 7 elements; {n} elements have too many."),

@@ -1,18 +1,15 @@
-//! A side's shuffle program: a built-in one, or the learner's own in an editor.
+//! A side's shuffle program: a built-in one, which becomes the learner's own at the first keystroke.
 
 use std::cell::RefCell;
 
 use labs::script::{Fix, ScriptError};
-use lesson::Sentence;
 use shell::internal::confirm;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::names;
 use super::settings::{Settings, built_in};
-use super::state::{Pane, Phase};
-use crate::components::{Icon, Tone, chip};
-use crate::strings::{Lang, in_lines};
+use crate::strings::Lang;
 use crate::worker::ShuffleUnderTest;
 
 const REPLACES: [&str; 2] = [
@@ -30,15 +27,15 @@ pub(crate) struct EditorProps {
     pub side: usize,
     /// Whether the program came with a link.
     pub theirs: bool,
-    /// The state of its run.
-    pub pane: Pane,
-    /// Called with a new program.
-    pub change: Callback<ShuffleUnderTest>,
+    /// The error that its last run found.
+    pub mistake: Option<ScriptError>,
+    /// Called with new settings.
+    pub change: Callback<Settings>,
     /// Starts a run.
     pub start: Callback<()>,
 }
 
-/// The shuffle selector, the selected shuffle's source and its verdict.
+/// The shuffle selector, and the selected shuffle's source.
 #[component]
 pub(crate) fn Editor(props: &EditorProps) -> Html {
     let EditorProps {
@@ -46,13 +43,22 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         settings,
         side,
         theirs,
-        pane,
+        mistake,
         change,
         start,
     } = props;
     let (lang, side) = (*lang, *side);
     let what = &settings.programs[side];
-    let letter = ["A", "B"][side];
+    let name = lang.say(["Program A", "Program B"], ["程序 A", "程序 B"])[side];
+    let area = use_node_ref();
+    let change = {
+        let settings = settings.clone();
+        change.reform(move |what: ShuffleUnderTest| {
+            let mut settings = settings.clone();
+            settings.programs[side] = what;
+            settings
+        })
+    };
     // The learner's text, kept while a built-in shuffle is selected, and the built-in source that it started from.
     let written = use_mut_ref(|| None::<String>);
     let original = use_mut_ref(|| None::<String>);
@@ -87,37 +93,86 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             change.emit(ShuffleUnderTest::Program(text));
         })
     };
-    // Turns the selected program into an editable copy, unchanged or fixed.
-    let take = {
-        let (edit, settings, original) = (edit.clone(), settings.clone(), original.clone());
-        let written = written.clone();
+    let (text, is_built_in) = match what {
+        ShuffleUnderTest::Shuffle(_) => (as_program(settings, side), true),
+        ShuffleUnderTest::Program(text) => (text.clone(), false),
+    };
+    // The address holds only the selected program.
+    let is_hidden = is_built_in && is_own(&written, &original);
+    // Changes the text. A built-in shuffle becomes the learner's own program, in place of any earlier one.
+    let write = {
+        let (edit, original, area, before) =
+            (edit.clone(), original.clone(), area.clone(), text.clone());
         Callback::from(move |text: String| {
-            if is_own(&written, &original) && !confirm(lang.of::<&str>(&REPLACES)) {
+            if is_hidden && !confirm(lang.of::<&str>(&REPLACES)) {
+                if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+                    area.set_value(&before);
+                }
                 return;
             }
-            *original.borrow_mut() = Some(as_program(&settings, side));
+            if is_built_in {
+                *original.borrow_mut() = Some(before.clone());
+            }
             edit.emit(text);
         })
     };
-    // The address holds only the selected program.
-    let is_hidden = matches!(what, ShuffleUnderTest::Shuffle(_)) && is_own(&written, &original);
+    let oninput = write
+        .reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let onkeydown = {
+        let start = start.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+                event.prevent_default();
+                start.emit(());
+            }
+        })
+    };
+    let is_fair =
+        (settings.shuffle(side)).is_some_and(|shuffle| names::is_fair(shuffle, settings.n));
+    let mend = Fix::of(&text).filter(|_| !is_fair);
+    let lines = text.split('\n').count();
+    let wrong = (mistake.as_ref().map(|error| (error.line, error.line)))
+        .or(mend.map(|mend| (mend.first, mend.last)));
+    let said = ["said-A", "said-B"][side];
+    let original = original
+        .borrow()
+        .clone()
+        .unwrap_or_else(|| as_program(settings, side));
     html! {
         <section class="program" data-unsaved={is_hidden.then_some("")}>
-            <h2>{ lang.say(format!("Program {letter}"), format!("程序 {letter}")) }</h2>
-            <select onchange={choose} aria-label={lang.say(format!("Program {letter}"), format!("程序 {letter}"))}>
-                { for (0..balance::shuffle::NAMES.len()).map(|index| {
-                    let choice = built_in(index);
-                    html! { <option selected={choice == *what} value={balance::shuffle::NAMES[index]}>{ names::name(&choice, false, lang) }</option> }
-                }) }
-                <option selected={matches!(what, ShuffleUnderTest::Program(_))} value="program">{ names::name(&ShuffleUnderTest::Program(String::new()), *theirs, lang) }</option>
-            </select>
-            { match what {
-                ShuffleUnderTest::Shuffle(_) => html! { <BuiltInProgram {lang} settings={settings.clone()} {side} {take} /> },
-                ShuffleUnderTest::Program(text) => {
-                    let original = original.borrow().clone().unwrap_or_else(|| as_program(settings, side));
-                    html! { <CustomProgram {lang} {side} text={text.clone()} {original} pane={pane.clone()} {edit} start={start.clone()} /> }
-                },
-            } }
+            <header>
+                <h2>{ name }</h2>
+                <select onchange={choose} aria-label={name}>
+                    { for (0..balance::shuffle::NAMES.len()).map(|index| {
+                        let choice = built_in(index);
+                        html! { <option selected={choice == *what} value={balance::shuffle::NAMES[index]}>{ names::name(&choice, false, lang) }</option> }
+                    }) }
+                    <option selected={!is_built_in} value="program">{ names::name(&ShuffleUnderTest::Program(String::new()), *theirs, lang) }</option>
+                </select>
+            </header>
+            <div class={classes!("editor", mistake.is_some().then_some("bad"))}>
+                <LineNumbers {lines} {wrong} />
+                <pre class="script-less"><code>{ &text }</code></pre>
+                <textarea ref={area.clone()} rows={lines.to_string()} data-saved="" value={text.clone()} {oninput} {onkeydown} spellcheck="false" autocapitalize="off" autocomplete="off"
+                    wrap="off" maxlength={labs::script::LENGTH.to_string()} aria-label={name}
+                    aria-invalid={mistake.is_some().then_some("true")} aria-describedby={said} />
+            </div>
+            <p class="exports">
+                <button class="btn small" type="button" onclick={start.reform(|_: MouseEvent| ())}>{ lang.say("Run", "运行") }</button>
+                if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={write} /> }
+                if !is_built_in { <RestoreButton {lang} text={text.clone()} {original} {edit} /> }
+            </p>
+            <div class="why" id={said}>
+                if text.encode_utf16().count() >= labs::script::LENGTH {
+                    <p class="refusal">{ lang.say("Programs are limited to 4,000 characters. The rest was cut off.", "程序最多 4,000 个字符，超出的部分已被截断。") }</p>
+                }
+                if let Some(error) = mistake {
+                    <ErrorMessage {lang} mistake={error.clone()} text={text.clone()} {area} />
+                } else {
+                    <p>{ names::sentence(settings, side, *theirs, lang) }</p>
+                }
+            </div>
+            <LanguageReference {lang} />
         </section>
     }
 }
@@ -137,47 +192,6 @@ fn as_program(settings: &Settings, side: usize) -> String {
         .shuffle(side)
         .unwrap_or(balance::Shuffle::TwoRandom { swaps: settings.k });
     labs::script::of_shuffle(shuffle).to_owned()
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct BuiltInProgramProps {
-    lang: Lang,
-    settings: Settings,
-    side: usize,
-    take: Callback<String>,
-}
-
-/// A built-in shuffle's read-only source and its mathematical verdict.
-#[component]
-fn BuiltInProgram(
-    BuiltInProgramProps {
-        lang,
-        settings,
-        side,
-        take,
-    }: &BuiltInProgramProps,
-) -> Html {
-    let (lang, side) = (*lang, *side);
-    let Some(shuffle) = settings.shuffle(side) else {
-        return html! {};
-    };
-    let names::FairnessVerdict { fair, words } = names::reason(shuffle, settings.n, lang);
-    let text = as_program(settings, side);
-    let mend = Fix::of(&text).filter(|_| !fair);
-    let letter = ["A", "B"][side];
-    html! {
-        <>
-            <div class={classes!("editor", "listing", (!fair).then_some("bad"))}>
-                <LineNumbers lines={text.lines().count()} wrong={mend.map(|mend| (mend.first, mend.last))} />
-                <pre tabindex="0" role="group" aria-label={lang.say(format!("Program {letter}"), format!("程序 {letter}"))}><code>{ &text }</code></pre>
-            </div>
-            <p class="why">{ verdict_chip(lang, fair) }{ " " }{ words }</p>
-            <p class="doing needs-script">
-                if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={take.clone()} /> }
-                <button class="btn text small" type="button" onclick={let take = take.clone(); move |_| take.emit(text.clone())}>{ lang.say("Edit", "编辑") }</button>
-            </p>
-        </>
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -229,97 +243,31 @@ fn FixButton(
     html! { <button class="btn text small" type="button" onclick={move |_| take.emit(mended.clone())}>{ words }</button> }
 }
 
-fn verdict_chip(lang: Lang, fair: bool) -> Html {
-    match fair {
-        true => chip(Tone::Ok, Some(Icon::Check), lang.say("fair", "公平")),
-        false => chip(Tone::Fail, Some(Icon::Cross), lang.say("unfair", "不公平")),
-    }
-}
-
 #[derive(Clone, Debug, PartialEq, Properties)]
-struct CustomProgramProps {
+struct LanguageReferenceProps {
     lang: Lang,
-    side: usize,
-    text: String,
-    original: String,
-    pane: Pane,
-    edit: Callback<String>,
-    start: Callback<()>,
 }
 
-/// The learner's program and the judge's verdict.
 #[component]
-fn CustomProgram(
-    CustomProgramProps {
-        lang,
-        side,
-        text,
-        original,
-        pane,
-        edit,
-        start,
-    }: &CustomProgramProps,
-) -> Html {
-    let (lang, side) = (*lang, *side);
-    let area = use_node_ref();
-    let letter = ["A", "B"][side];
-    let oninput = {
-        let edit = edit.clone();
-        Callback::from(move |event: InputEvent| {
-            let area: HtmlTextAreaElement = event.target_unchecked_into();
-            edit.emit(area.value());
-        })
-    };
-    let onkeydown = {
-        let start = start.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
-                event.prevent_default();
-                start.emit(());
-            }
-        })
-    };
-    let lines = text.lines().count().max(1) + usize::from(text.ends_with('\n'));
-    let bad = pane.mistake.as_ref().map(|error| error.line);
-    let mend = Fix::of(text);
-    let wrong = bad
-        .map(|line| (line, line))
-        .or(mend.map(|mend| (mend.first, mend.last)));
-    let value_text = format!("said-{letter}");
+fn LanguageReference(&LanguageReferenceProps { lang }: &LanguageReferenceProps) -> Html {
     html! {
-        <>
-            <div class={classes!("editor", bad.map(|_| "bad"))}>
-                <LineNumbers {lines} {wrong} />
-                <textarea ref={area.clone()} rows={lines.to_string()} data-saved="" value={text.clone()} {oninput} {onkeydown} spellcheck="false" autocapitalize="off" autocomplete="off"
-                    wrap="off" maxlength={labs::script::LENGTH.to_string()} aria-label={lang.say(format!("Program {letter}"), format!("程序 {letter}"))}
-                    aria-invalid={bad.map(|_| "true")} aria-describedby={value_text.clone()} />
-            </div>
-            <p class="exports">
-                <button class="btn small" type="button" onclick={start.reform(|_: MouseEvent| ())}>{ lang.say("Run", "运行") }</button>
-                if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={edit.clone()} /> }
-                <RestoreButton {lang} text={text.clone()} original={original.clone()} {edit} />
-            </p>
-            <div class="why" id={value_text}>
-                if text.encode_utf16().count() >= labs::script::LENGTH {
-                    <p class="refusal">{ lang.say("Programs are limited to 4,000 characters. The rest was cut off.", "程序最多 4,000 个字符，超出的部分已被截断。") }</p>
-                }
-                { custom_verdict(lang, pane) }
-                if let Some(error) = &pane.mistake { <ErrorMessage {lang} mistake={error.clone()} text={text.clone()} area={area.clone()} /> }
-                if !pane.ruling.is_empty() { <pre class="ruling">{ in_lines(&pane.ruling, lang) }</pre> }
-            </div>
-            <details class="language">
-                <summary>{ lang.say("Language reference", "语言参考") }</summary>
-                <dl>
-                    <dt><code>{ "a" }</code></dt><dd>{ lang.say("the list: 0, 1, .., n−1 at first; what it holds at the end is the result", "列表：开始时是 0, 1, .., n−1，结束时的内容就是结果") }</dd>
-                    <dt><code>{ "n" }</code>{ ", " }<code>{ "k" }</code></dt><dd>{ lang.say("its length, and the number of swaps above", "列表长度，和上面设置的交换次数") }</dd>
-                    <dt><code>{ "rand(m)" }</code></dt><dd>{ lang.say("a number from 0 to m−1; rand(lo, hi) is from lo to hi−1", "0 到 m−1 的随机数；rand(lo, hi) 是 lo 到 hi−1") }</dd>
-                    <dt><code>{ "swap(a, i, j)" }</code></dt><dd>{ lang.say("swaps two positions", "交换两个位置") }</dd>
-                    <dt><code>{ "a[i]" }</code></dt><dd>{ lang.say("also insert, remove, push, pop, reverse, len, sort(a, comparator)", "还有 insert、remove、push、pop、reverse、len、sort(a, 比较函数)") }</dd>
-                    <dt><code>{ "for i in 0..n { }" }</code></dt><dd>{ lang.say("backwards: for i in range(n - 1, 0, -1); also while, loop, if, let, fn", "倒着数：for i in range(n - 1, 0, -1)；还有 while、loop、if、let、fn") }</dd>
-                </dl>
-                <p>{ lang.say("Ctrl+Enter runs the program. The language is Rhai; infinite loops are stopped.", "Ctrl+Enter 运行。语言是 Rhai；停不下来的程序会被停止。") }</p>
-            </details>
-        </>
+        <details class="language">
+            <summary>{ lang.say("Language reference", "语言参考") }</summary>
+            <p>{ lang.say(
+                "In Go, paste a bare loop over a list of any name, or a function that shuffles or returns a slice. You can use int and bool, slices, maps, closures, if, for, rand.Intn, rand.Shuffle and rand.Perm. Anything else is refused by name.",
+                "用 Go 时，可以粘贴一个单独的循环（列表的名字不限），或一个打乱或返回切片的函数。支持 int、bool、切片、map、闭包、if、for、rand.Intn、rand.Shuffle 和 rand.Perm；遇到不支持的写法会明确指出。",
+            ) }</p>
+            <p>{ lang.say("The built-in shuffles are written in the script language Rhai:", "内置的洗牌算法用脚本语言 Rhai 写成：") }</p>
+            <dl>
+                <dt><code>{ "a" }</code></dt><dd>{ lang.say("the list: 0, 1, .., n−1 at first; what it holds at the end is the result", "列表：开始时是 0, 1, .., n−1，结束时的内容就是结果") }</dd>
+                <dt><code>{ "n" }</code>{ ", " }<code>{ "k" }</code></dt><dd>{ lang.say("its length, and the number of swaps in the settings", "列表长度，和设置中的交换次数") }</dd>
+                <dt><code>{ "rand(m)" }</code></dt><dd>{ lang.say("a number from 0 to m−1; rand(lo, hi) is from lo to hi−1", "0 到 m−1 的随机数；rand(lo, hi) 是 lo 到 hi−1") }</dd>
+                <dt><code>{ "swap(a, i, j)" }</code></dt><dd>{ lang.say("swaps two positions", "交换两个位置") }</dd>
+                <dt><code>{ "a[i]" }</code></dt><dd>{ lang.say("also insert, remove, push, pop, reverse, len, sort(a, comparator)", "还有 insert、remove、push、pop、reverse、len、sort(a, 比较函数)") }</dd>
+                <dt><code>{ "for i in 0..n { }" }</code></dt><dd>{ lang.say("backwards: for i in range(n - 1, 0, -1); also while, loop, if, let, fn", "倒着数：for i in range(n - 1, 0, -1)；还有 while、loop、if、let、fn") }</dd>
+            </dl>
+            <p>{ lang.say("Ctrl+Enter runs the program. Infinite loops are stopped.", "Ctrl+Enter 运行。停不下来的程序会被停止。") }</p>
+        </details>
     }
 }
 
@@ -355,25 +303,6 @@ fn RestoreButton(
         })
     };
     html! { <button class="btn text small" type="button" data-unsaved={(text == original).then_some("")} {onclick}>{ words }</button> }
-}
-
-fn custom_verdict(lang: Lang, pane: &Pane) -> Html {
-    match (pane.phase, pane.ruling.last().map(Sentence::en)) {
-        (Phase::Failed, _) => chip(Tone::Fail, Some(Icon::Cross), lang.say("failed", "出错")),
-        (_, Some("verdict: fair")) => verdict_chip(lang, true),
-        (_, Some("verdict: unfair")) => verdict_chip(lang, false),
-        (_, Some("verdict: no bias found")) => chip(
-            Tone::Unknown,
-            None,
-            lang.say("no bias found, not proved", "未发现偏差，未证明"),
-        ),
-        (Phase::Begun, _) => chip(
-            Tone::Run,
-            None,
-            lang.say("trying every outcome", "逐一尝试所有结果"),
-        ),
-        _ => chip(Tone::Unknown, None, lang.say("not run", "未运行")),
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -125,12 +125,14 @@ pub(crate) struct ChartFiles {
 pub(crate) fn export_chart(views: &Views, name: &str, lang: Lang) -> Option<ChartFiles> {
     let side = &views.sides[usize::from(name.ends_with("-b"))];
     match name {
-        "matrix-a" | "matrix-b" => Some(export_files(&side.matrix(), lang)),
+        "matrix-a" | "matrix-b" => Some(export_files(&side.qualified_matrix(), lang)),
         "first-a" | "first-b" => Some(export_files(&side.first(Some(views.top())), lang)),
         "threads-a" | "threads-b" => side.threads().map(|chart| export_files(&chart, lang)),
         "chi-squared" => Some(export_files(&views.course(), lang)),
         "servers" => views.servers().map(|chart| export_files(&chart, lang)),
-        _ => side.orders().map(|chart| export_files(&chart, lang)),
+        _ => side
+            .qualified_orders()
+            .map(|chart| export_files(&chart, lang)),
     }
 }
 

@@ -4,12 +4,14 @@
 //!   settings   the experiment, and its form in the URL hash
 //!   state      the settings, two panes and the results of their runs; no browser access
 //!   exact      a shuffle's exact probabilities, which need no trials
-//!   view       builds charts from state and exact
+//!   verdict    one verdict per side, from its proof and its trials
+//!   view       builds charts from state, exact and verdict
 //!   here       owns the state: exchanges messages with two workers and updates the URL
-//!   panel, board, progress ..   functions of their properties
+//!   editor, progress, summary   the first screen
+//!   board, panel ..             the details and the settings below it
 //! ```
 //!
-//! Before the first run the board shows exact probabilities, so the pre-rendered page is correct. A run's counts then
+//! Before the first run the charts show exact probabilities, so the pre-rendered page is correct. A run's counts then
 //! converge to them.
 
 pub mod settings;
@@ -24,15 +26,15 @@ mod export;
 mod names;
 mod pane;
 mod panel;
-mod preview;
 mod progress;
 mod requests;
 mod seed_picker;
+mod summary;
+mod verdict;
 mod workers;
 
 use std::rc::Rc;
 
-use charts::Chart;
 use yew::prelude::*;
 
 use crate::lab::browser::use_widths;
@@ -41,12 +43,13 @@ use crate::page::{Assets, Page};
 use crate::strings::Lang;
 use crate::worker::{Request, WorkerHandle};
 use board::Board;
+use editor::Editor;
 use exact::{Exact, first_trial};
 use panel::Panel;
-use preview::PreviewView;
 use progress::{ProgressBar, RunStatus};
 use settings::Settings;
 use state::{LabAction, LabState};
+use summary::Summary;
 use view::{View, Views, degrees};
 use workers::{
     ActivityFlag, BufferedActions, RunLength, Workers, use_run, use_visibility, use_watchdog,
@@ -147,17 +150,23 @@ pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html
         })
     };
 
-    // The exact probabilities depend on neither the seed nor the server settings.
-    let known = Settings {
-        seed: 0,
-        trials: 0,
-        dead: None,
-        ..lab.settings.clone()
-    };
-    let exact = use_memo(known, |settings| {
-        [0, 1].map(|side| Exact::of(settings, side).map(Rc::new))
-    });
-    let first_trials = use_memo(lab.settings.clone(), |settings| {
+    // The board redraws only if its properties change, so they hold neither a program's text nor a new callback.
+    let shown = lab.settings.without_texts();
+    let latest = use_mut_ref(Settings::default);
+    latest.replace(lab.settings.clone());
+    let change_servers = use_callback(
+        lab.dispatcher(),
+        move |Settings { dead, retries, .. }, dispatch| {
+            let settings = latest.borrow().clone();
+            dispatch.dispatch(LabAction::Set(Settings {
+                dead,
+                retries,
+                ..settings
+            }));
+        },
+    );
+    let exact = [use_exact(&shown, 0), use_exact(&shown, 1)];
+    let first_trials = use_memo(shown.clone(), |settings| {
         [0, 1].map(|side| first_trial(settings, side).map(Rc::new))
     });
     let limit = use_memo(lab.settings.n, |&n| {
@@ -167,27 +176,25 @@ pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html
     let phases = lab.panes.each_ref().map(|pane| pane.phase);
     let doing = RunStatus::of(&lab);
     let theirs = [0, 1].map(|side| lab.is_theirs(side));
-    let look = lab.look.as_ref().map(|look| {
-        let view = |side: usize| {
-            View::new(
-                lab.settings.n,
-                &look.panes[side],
-                exact[side].clone(),
-                None,
-            )
-        };
-        html! {
-            <PreviewView {lang} settings={lab.settings.clone()} {theirs} look={look.clone()} views={[view(0), view(1)]} {width} stop={stop.clone()} />
-        }
-    });
+    // The first screen shows a link's preview until the full run starts.
+    let foremost = match &lab.look {
+        Some(look) => [0, 1].map(|side| {
+            let pane = &look.panes[side];
+            View::new(shown.n, pane, exact[side].clone(), None).judged(&shown, side, pane)
+        }),
+        None => views.sides.clone(),
+    };
+    let panes = lab.judged();
+    let announcement = announcement(&lab, doing, &foremost, lang);
     html! {
-        <main class="lab-grid">
-            { panel::title(&lab.settings, &views, lang) }
-            <Panel page={page.clone()} settings={lab.settings.clone()} panes={lab.judged()} {theirs} views={views.clone()} change={change.clone()}
-                start={start.clone()} {start_seed} />
+        <main class="lab-grid shuffle-lab">
+            { panel::title(lang) }
+            <div class="settings first-program">
+                <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} change={change.clone()} start={start.clone()} />
+            </div>
             <section class="board" id="results" aria-label={lang.say("Results", "结果")}>
-                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} pace={lab.pace()} {doing} earlier={!lab.earlier.is_empty()}
-                    {start} {stop} {back} />
+                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} is_looking={lab.look.as_ref().is_some_and(|look| look.is_busy())} pace={lab.pace()} {doing} earlier={!lab.earlier.is_empty()}
+                    start={start.clone()} {stop} {back} />
                 if lab.panes.iter().any(|pane| pane.lost) {
                     <div class="misread" role="alert">
                         <p>{ lang.say(
@@ -206,25 +213,35 @@ pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html
                         <button class="btn small" type="button" onclick={act(|| LabAction::Dismiss).reform(|_: MouseEvent| ())}>{ lang.say("Dismiss", "知道了") }</button>
                     </div>
                 }
-                // The key recreates the board when the preview appears or disappears, so that no existing element
-                // shifts.
-                <div ref={board}>
-                    <div key={if look.is_some() { "below" } else { "alone" }}>
-                        { look.unwrap_or_default() }
-                        <Board {lang} settings={lab.settings.clone()} {theirs} views={views.clone()} {phases} {width} {board_width} {change} />
-                    </div>
+                <Summary {lang} settings={shown.clone()} {theirs} views={foremost} panes={panes.clone()} />
+                <div class="in-detail" ref={board}>
+                    if lab.look.is_some() {
+                        <p class="verdict">{ lang.say(
+                            "The charts below belong to the full run, which has not started.",
+                            "下面的图表属于完整运行，它还没有开始。",
+                        ) }</p>
+                    }
+                    <Board {lang} settings={shown} {theirs} views={views.clone()} {phases} {width} {board_width} change={change_servers} />
                 </div>
-                <p class="vh" role="status">{ announcement(&lab, doing, &views, lang) }</p>
+                <p class="vh" role="status">{ announcement }</p>
             </section>
+            <Panel page={page.clone()} settings={lab.settings.clone()} {panes} {theirs} {views} {change} {start} {start_seed} />
         </main>
     }
 }
 
+/// The exact probabilities of one side, which depend only on its shuffle and the length of the list.
+#[hook]
+fn use_exact(settings: &Settings, side: usize) -> Option<Rc<Exact>> {
+    let key = (settings.shuffle(side), settings.n);
+    (*use_memo(key, |_| Exact::of(settings, side).map(Rc::new))).clone()
+}
+
 /// The announcement for screen readers: beginnings and ends, and every quarter of a run that takes long.
-fn announcement(lab: &LabState, doing: RunStatus, views: &Views, lang: Lang) -> String {
+fn announcement(lab: &LabState, doing: RunStatus, views: &[View; 2], lang: Lang) -> String {
     let results = || {
-        let [a, b] = [0, 1].map(|side| views.sides[side].matrix().description(lang).sentence());
-        lang.say(format!("A: {a} B: {b}"), format!("A：{a}B：{b}"))
+        let [a, b] = views.each_ref().map(|view| view.verdict().headline(lang));
+        lang.say(format!("A: {a}. B: {b}."), format!("A：{a}。B：{b}。"))
     };
     match doing {
         RunStatus::Nothing | RunStatus::Failed => String::new(),

@@ -41,12 +41,12 @@ pub(crate) fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lan
     let Some(shuffle) = settings.shuffle(side) else {
         return match theirs {
             true => lang.say(
-                "It came with the link, and is run by the script engine in your browser.",
-                "随链接一起来的程序，由你浏览器里的脚本引擎运行。",
+                "This program came with the link. It runs in your browser.",
+                "链接里带的程序，在你的浏览器里运行。",
             ),
             false => lang.say(
-                "A program that you wrote, run by the script engine in your browser.",
-                "你写的程序，由浏览器里的脚本引擎运行。",
+                "A program that you wrote. It runs in your browser.",
+                "你写的程序，在你的浏览器里运行。",
             ),
         }
         .to_owned();
@@ -104,13 +104,18 @@ pub(crate) fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lan
     }
 }
 
+/// Whether every permutation of `n` elements is equally likely.
+pub(super) fn is_fair(shuffle: Shuffle, n: usize) -> bool {
+    shuffle.is_fair()
+        || (n == 2 && !matches!(shuffle, Shuffle::Sattolo | Shuffle::TwoRandom { swaps: 0 }))
+}
+
 /// Why a shuffle is fair or unfair.
 #[must_use]
-pub(crate) fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> FairnessVerdict {
-    let fair = shuffle.is_fair()
-        || (n == 2 && !matches!(shuffle, Shuffle::Sattolo | Shuffle::TwoRandom { swaps: 0 }));
+pub(crate) fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> String {
+    let fair = is_fair(shuffle, n);
     let outcomes = |exponent: u32| format!("{n}{}", superscript(exponent));
-    let words = match shuffle {
+    match shuffle {
         _ if n == 2 && fair => lang.say(
             "With two elements, swapping and not swapping are equally likely.".to_owned(),
             "只有两个元素时，换与不换机会均等。".to_owned(),
@@ -144,17 +149,7 @@ pub(crate) fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> FairnessVerdict 
             format!("Every probability is a multiple of a power of 1/2, and 1/{n}! is not."),
             format!("每种排列的概率都是 1/2 的幂的整数倍，而 1/{n}! 不是。"),
         ),
-    };
-    FairnessVerdict { fair, words }
-}
-
-/// A mathematical verdict on a shuffle.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FairnessVerdict {
-    /// Whether every permutation is equally likely.
-    pub fair: bool,
-    /// The explanation.
-    pub words: String,
+    }
 }
 
 /// A generator's display name.
@@ -193,11 +188,7 @@ mod tests {
             for shuffle in shuffles {
                 let orders = PermutationCounts::of(shuffle, n).unwrap();
                 let fair = orders.counts.iter().all(|&count| count == orders.counts[0]);
-                assert_eq!(
-                    reason(shuffle, n, Lang::En).fair,
-                    fair,
-                    "{shuffle:?} of {n}"
-                );
+                assert_eq!(is_fair(shuffle, n), fair, "{shuffle:?} of {n}");
             }
         }
     }
@@ -205,6 +196,6 @@ mod tests {
     #[test]
     fn the_notes_shuffle_has_7_to_the_14th_outcomes() {
         let reason = reason(Shuffle::TwoRandom { swaps: 7 }, 7, Lang::En);
-        assert!(reason.words.contains("7¹⁴"), "{}", reason.words);
+        assert!(reason.contains("7¹⁴"), "{reason}");
     }
 }

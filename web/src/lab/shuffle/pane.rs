@@ -3,8 +3,6 @@
 use charts::Chart;
 use yew::prelude::*;
 
-use super::names;
-use super::settings::Settings;
 use super::state::Phase;
 use super::view::{ExactComparison, Swaps, View, threads};
 use crate::lab::picture::{Picture, RenderedChart};
@@ -17,9 +15,10 @@ pub(crate) struct PaneViewProps {
     pub lang: Lang,
     /// 0 for A, 1 for B.
     pub side: usize,
-    pub settings: Settings,
-    /// Whether its program came with a link.
-    pub theirs: bool,
+    /// The name of its shuffle.
+    pub name: &'static str,
+    /// The length of the list.
+    pub n: usize,
     /// The data to show.
     pub view: View,
     /// The upper limit of the first-position chart's axis.
@@ -36,8 +35,8 @@ pub(crate) fn PaneView(props: &PaneViewProps) -> Html {
     let PaneViewProps {
         lang,
         side,
-        settings,
-        theirs,
+        name,
+        n,
         view,
         top,
         phase,
@@ -48,17 +47,22 @@ pub(crate) fn PaneView(props: &PaneViewProps) -> Html {
     let live = *phase == Phase::Counting;
     html! {
         <section class="pane" aria-labelledby={format!("pane-{letter}")}>
-            <h2 id={format!("pane-{letter}")}><span class="l">{ letter }</span>{ " " }{ names::name(&settings.programs[side], *theirs, lang) }</h2>
-            <p class="sub">{ names::sentence(settings, side, *theirs, lang) }</p>
-            <Picture {lang} {live} drawn={RenderedChart::new(&view.matrix(), width, lang)} />
-            <h3>{ lang.say("Which element comes first?", "哪个元素排第一？") }</h3>
+            <h2 id={format!("pane-{letter}")}>{ letter }{ " " }{ *name }</h2>
+            { heading(lang.say("Where does each element end up?", "每个元素最终在哪个位置？"), view.basis(lang)) }
+            <Picture {lang} {live} drawn={RenderedChart::new(&view.qualified_matrix(), width, lang)} />
+            { heading(lang.say("Which element comes first?", "哪个元素排第一？"), view.basis(lang)) }
             <Picture {lang} {live} drawn={RenderedChart::new(&view.first(Some(*top)), width, lang)}>
                 if let Some(against) = view.against_exact() { <p class="exact">{ comparison_text(against, lang) }</p> }
             </Picture>
-            <h3>{ lang.say("One trial with this seed, one line per element", "这个种子的一次试验（线图）") }</h3>
-            <ThreadsView {lang} {width} n={settings.n} swaps={view.swaps()} known={view.is_known()} />
+            { heading(lang.say("The swaps, one line per element", "交换过程，每个元素一条线"), lang.say("the first trial with this seed", "这个种子的第一次试验").to_owned()) }
+            <ThreadsView {lang} {width} n={*n} swaps={view.swaps()} known={view.is_known()} />
         </section>
     }
+}
+
+/// A chart's title, and whether the chart is exact or a sample.
+pub(super) fn heading(title: &str, basis: String) -> Html {
+    html! { <h3>{ title }{ " " }<span class="chart-basis">{ basis }</span></h3> }
 }
 
 /// The most swaps that a chart can show legibly.

@@ -1,10 +1,11 @@
-//! The settings panel: the programs, list length, number of trials, seed and generator.
+//! The settings panel: program B, the list length, number of trials, seed and generator.
 
 use balance::generator::Kind;
 use balance::{MAX_N, MIN_N};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use super::board::missed_bias;
 use super::editor::Editor;
 use super::export::Export;
 use super::names;
@@ -15,7 +16,6 @@ use super::view::Views;
 use crate::lab::slider::Slider;
 use crate::page::{Page, lesson_path};
 use crate::strings::Lang;
-use crate::worker::ShuffleUnderTest;
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -69,7 +69,7 @@ static TRIALS: [u64; 19] = [
     1_000_000_000,
 ];
 
-/// All settings.
+/// All settings but program A.
 #[component]
 pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps {
@@ -87,14 +87,6 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
         let (change, settings) = (change.clone(), settings.clone());
         Callback::from(move |value: u64| change.emit(make(&settings, value)))
     };
-    let program = |side: usize| {
-        let (change, settings) = (change.clone(), settings.clone());
-        Callback::from(move |what: ShuffleUnderTest| {
-            let mut settings = settings.clone();
-            settings.programs[side] = what;
-            change.emit(settings);
-        })
-    };
     let generator = {
         let (change, settings) = (change.clone(), settings.clone());
         Callback::from(move |event: Event| {
@@ -111,10 +103,7 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
     html! {
         <section class="settings" id="settings" aria-label={lang.say("Settings", "设置")}>
             <p class="to-results narrow-only no-print"><a class="btn text small" href="#results">{ lang.say("Back to the results", "回到结果") }</a></p>
-            <p class="why script-less">{ lang.say(
-                "Experiments need JavaScript. The charts show exact probabilities.",
-                "做实验需要 JavaScript。现在看到的是精确的数学结果。",
-            ) }</p>
+            <h2>{ lang.say("Settings", "设置") }</h2>
             <Slider {lang} id="n" label={lang.say("Elements, n", "元素个数 n")} value={settings.n as u64} min={MIN_N as u64} max={MAX_N as u64} stops={&LENGTHS[..]}
                 change={with(|settings, n| settings.with_n(n as usize))} />
             <Slider {lang} id="k" label={lang.say("Swaps, k", "交换次数 k")} value={u64::from(settings.k)} min={0} max={u64::from(MAX_K)} stops={&SWAPS[..]}
@@ -128,9 +117,8 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
                     { for Kind::ALL.into_iter().map(|kind| html! { <option value={kind.name()} selected={kind == settings.generator}>{ names::generator(kind, lang) }</option> }) }
                 </select>
             </label>
-            <Editor {lang} settings={settings.clone()} side={0} theirs={theirs[0]} pane={panes[0].clone()} change={program(0)} start={start.clone()} />
-            <Editor {lang} settings={settings.clone()} side={1} theirs={theirs[1]} pane={panes[1].clone()} change={program(1)} start={start.clone()} />
-            <SeedPicker {lang} seed={settings.seed} {verdicts} change={with(|settings, seed| Settings { seed, ..settings.clone() })} start={start_seed.clone()} />
+            <Editor {lang} settings={settings.clone()} side={1} theirs={theirs[1]} mistake={panes[1].mistake.clone()} change={change.clone()} start={start.clone()} />
+            <SeedPicker {lang} seed={settings.seed} {verdicts} warning={missed_bias(views, lang)} change={with(|settings, seed| Settings { seed, ..settings.clone() })} start={start_seed.clone()} />
             <Export {lang} views={views.clone()} hash={settings.to_hash()} />
             <p class="why"><a href={page.link(&lesson_path("fair-shuffle"))}>{ lang.say("Related lesson", "相关课程") }</a></p>
         </section>
@@ -138,35 +126,18 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
 }
 
 /// The laboratory's title and introduction.
-pub(crate) fn title(settings: &Settings, views: &Views, lang: Lang) -> Html {
+pub(crate) fn title(lang: Lang) -> Html {
     html! {
         <div class="lab-title">
             <h1>{ lang.say("Shuffle laboratory", "洗牌实验室") }</h1>
-            <p class="lead">{ lead(settings, views, lang) }</p>
+            <p class="lead">{ lang.say(
+                "Is your shuffle fair? Edit this one, or paste your own in Go.",
+                "你的洗牌算法公平吗？修改下面的程序，或粘贴你自己的 Go 代码。",
+            ) }</p>
+            <p class="lead script-less">{ lang.say(
+                "Experiments need JavaScript. The charts show exact probabilities.",
+                "做实验需要 JavaScript。现在看到的是精确的数学结果。",
+            ) }</p>
         </div>
-    }
-}
-
-/// The lead paragraph, with the figures for these settings.
-fn lead(settings: &Settings, views: &Views, lang: Lang) -> String {
-    let first = |side: usize| views.sides[side].against_exact();
-    let fair = 1.0 / settings.n as f64;
-    let worst = (0..2)
-        .filter_map(|side| first(side).map(|against| (side, against)))
-        .filter(|(_, against)| against.exact > fair * 1.01)
-        .max_by(|(_, a), (_, b)| a.exact.total_cmp(&b.exact));
-    match worst {
-        Some((side, against)) => {
-            let (letter, element) = (["A", "B"][side], against.element);
-            let percent = format!("{:.0}", against.exact * 100.0);
-            lang.say(
-                format!("Two programs, the same seed. {letter} sends {percent}% of all requests to server {element}."),
-                format!("两个程序，同一个种子。{letter} 把 {percent}% 的请求都发给了服务器 {element}。"),
-            )
-        }
-        None => lang.say(
-            "Two programs, the same seed. Which of them is fair?".to_owned(),
-            "两个程序，同一个种子。哪个是公平的？".to_owned(),
-        ),
     }
 }

@@ -27,6 +27,8 @@ pub(crate) struct ProgressBarProps {
     pub open: Option<Inconclusive>,
     /// Whether the page shows the preview of a link.
     pub look: bool,
+    /// Whether that preview is still running.
+    pub is_looking: bool,
     /// Trials per second, and the remaining milliseconds.
     pub pace: Option<(f64, f64)>,
     /// The status of the run.
@@ -97,6 +99,7 @@ pub(crate) fn ProgressBar(props: &ProgressBarProps) -> Html {
         enough,
         open,
         look,
+        is_looking,
         pace,
         doing,
         earlier,
@@ -123,9 +126,9 @@ pub(crate) fn ProgressBar(props: &ProgressBarProps) -> Html {
             <div class="row">
                 <div class="told">
                     if doing == RunStatus::Nothing && *look {
-                        <span>{ lang.say("Below: what this link shows. Press Run for the full experiment.", "下面是这个链接的结果；完整运行由你来开始。") }</span>
+                        <span>{ lang.say("A short run of this link, in your browser.", "在你的浏览器里简短地运行了这个链接。") }</span>
                     } else if doing == RunStatus::Nothing {
-                        <span>{ lang.say("No run yet: the charts are exact.", "尚未运行：图表中是精确值。") }</span>
+                        <span>{ lang.say("No trials yet.", "还没有运行试验。") }</span>
                     } else {
                         { for (0..2).filter(|&side| counted[side].is_none()).map(|side| failure(side, errors[side].as_ref(), lang)) }
                         if let Some(alone) = remaining_side(*counted) { <b>{ lang.say(format!("{alone}:"), format!("{alone}：")) }</b> }
@@ -153,7 +156,9 @@ pub(crate) fn ProgressBar(props: &ProgressBarProps) -> Html {
                     }
                 </div>
                 <a class="btn text small narrow-only" href="#settings">{ lang.say("Settings", "设置") }</a>
-                if *earlier && !stoppable {
+                if *is_looking {
+                    <button class="btn text small back" type="button" onclick={press(stop)}>{ lang.say("Stop", "停止") }</button>
+                } else if *earlier && !stoppable {
                     <button class="btn text small back" type="button" onclick={press(back)}>{ lang.say("Back to the last run", "回到上一次运行") }</button>
                 }
                 if stoppable {
@@ -284,10 +289,9 @@ fn undecided_text(open: Inconclusive, lang: Lang) -> &'static str {
             "biased or bad luck? More trials will tell",
             "有偏，还是运气差？多试才知道",
         ),
-        Inconclusive::Hidden => lang.say(
-            "unfair with 3 or 4 elements; not yet detected at this size",
-            "3、4 个元素时不公平，当前规模下尚未检出",
-        ),
+        Inconclusive::Hidden => {
+            lang.say("the trials do not show the bias yet", "试验尚未显示出偏差")
+        }
         Inconclusive::Unproved => lang.say(
             "continuing: no proof, and no bias found yet",
             "继续：无法证明，也还未发现偏差",

@@ -1,4 +1,4 @@
-//! The film above the results: each request shuffles the list of servers and goes to the first, so a biased shuffle overloads one.
+//! The film below the results: each request shuffles the list of servers and goes to the first, so a biased shuffle overloads one.
 //!
 //! It follows the first request swap by swap, then two more, and then counts a thousand. All are trials of the run itself.
 
@@ -10,6 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::names;
+use super::pane::heading;
 use super::settings::Settings;
 use super::view::Views;
 use crate::components::{Icon, icon};
@@ -32,8 +33,6 @@ pub(super) struct RequestsProps {
     /// Which of the programs came with a link.
     pub theirs: [bool; 2],
     pub views: Views,
-    /// Whether trials are running. The film plays when they start.
-    pub is_running: bool,
 }
 
 /// The frame that is shown, and whether the film goes on from there.
@@ -65,14 +64,6 @@ pub(super) fn Requests(props: &RequestsProps) -> Html {
         [0, 1].map(|side| Side::of_built_in(settings, side))
     });
     let is_drawn = settings.n <= SERVERS_MAX;
-    use_effect_with(props.is_running, {
-        let shown = shown.setter();
-        move |&is_running| {
-            if is_running && is_drawn && travel::allows_motion() {
-                shown.set(Shown::playing(0));
-            }
-        }
-    });
     use_effect_with(*shown, {
         let setter = shown.setter();
         move |&shown| {
@@ -110,6 +101,10 @@ pub(super) fn Requests(props: &RequestsProps) -> Html {
     };
     html! {
         <section class="first-requests" aria-label={lang.say("The first requests", "最初的请求")} {onkeydown}>
+            { heading(
+                lang.say("The first requests, one by one", "逐个看最初的请求"),
+                lang.say("a sample; with few requests, even a fair shuffle looks uneven", "样本；请求较少时，公平的洗牌也显得不均匀").to_owned(),
+            ) }
             <div class="pic">
                 { pictures(frame) }
                 if travels { { travel::overlay(&key(frame), pictures(frame - 1)) } }

@@ -29,6 +29,8 @@ pub(crate) struct SeedPickerProps {
     pub seed: u64,
     /// The verdicts on A and B.
     pub verdicts: [Option<std::rc::Rc<Verdicts>>; 2],
+    /// A warning that the seeds' test misses a known bias.
+    pub warning: Option<String>,
     /// Called with a new seed.
     pub change: Callback<u64>,
     /// Starts a run with the given seed.
@@ -42,6 +44,7 @@ pub(crate) fn SeedPicker(
         lang,
         seed,
         verdicts,
+        warning,
         change,
         start,
     }: &SeedPickerProps,
@@ -138,6 +141,7 @@ pub(crate) fn SeedPicker(
                     ),
                 } }
             </p>
+            if let Some(warning) = warning { <p class="quiet">{ warning }</p> }
             <details class="numbers">
                 <summary>{ lang.say("Data table", "数据表") }</summary>
                 <ul class="cols">

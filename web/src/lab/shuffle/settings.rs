@@ -114,6 +114,17 @@ impl Settings {
         }
     }
 
+    /// These settings without the text of their programs. Charts need none, so typing does not redraw them.
+    pub(super) fn without_texts(&self) -> Settings {
+        let mut settings = self.clone();
+        for program in &mut settings.programs {
+            if let ShuffleUnderTest::Program(text) = program {
+                text.clear();
+            }
+        }
+        settings
+    }
+
     /// Whether both settings describe the same run: they may differ only in the server settings.
     #[must_use]
     pub fn same_run(&self, other: &Settings) -> bool {

@@ -4,10 +4,16 @@ use std::rc::Rc;
 
 use balance::exact::load_after_retry;
 use balance::{Square, order, stats};
-use charts::{BiasMatrix, ChiSquared, FirstPosition, Permutations, Servers, Threads};
+use charts::{BiasMatrix, Chart, ChiSquared, FirstPosition, Permutations, Servers, Threads};
 
 use super::exact::Exact;
+use super::settings::Settings;
 use super::state::{LabState, Pane};
+use super::verdict::{Qualified, Shows, Verdict};
+use crate::strings::{Lang, times};
+
+/// Exact probabilities that differ by less than this are drawn as equal.
+const ROUNDING: f64 = 1e-9;
 
 /// The swaps of a trial.
 pub type Swaps = Rc<Vec<(usize, usize)>>;
@@ -28,6 +34,7 @@ pub struct View {
     orders_p: Option<f64>,
     course: Vec<(u64, f64)>,
     swaps: Option<Swaps>,
+    verdict: Verdict,
 }
 
 impl View {
@@ -60,6 +67,7 @@ impl View {
             orders_p: None,
             course: Vec::new(),
             swaps,
+            verdict: Verdict::default(),
         };
         match pane.partial.as_ref().filter(|partial| partial.trials > 0) {
             None => empty,
@@ -75,6 +83,61 @@ impl View {
                 ..empty
             },
         }
+    }
+
+    /// The view with the verdict on the shuffle of `side`, whose results are in `pane`.
+    pub(super) fn judged(self, settings: &Settings, side: usize, pane: &Pane) -> View {
+        let verdict = Verdict::of(settings, side, pane);
+        View { verdict, ..self }
+    }
+
+    pub(super) fn verdict(&self) -> Verdict {
+        self.verdict
+    }
+
+    /// Whether the charts are exact or a sample, and of what size.
+    pub(super) fn basis(&self, lang: Lang) -> String {
+        let trials = charts::count(self.trials, lang);
+        match self.trials {
+            0 if self.exact.is_some() => lang.say("exact probabilities", "精确概率").to_owned(),
+            0 => lang.say("no trials yet", "还没有试验").to_owned(),
+            count => lang.say(
+                format!("sample of {trials} {}", lesson::noun(count, "trial")),
+                format!("{}试验的样本", times(&trials)),
+            ),
+        }
+    }
+
+    /// The finding about the first position.
+    pub(super) fn first_sentence(&self, lang: Lang) -> String {
+        self.first(None).description(lang).finding
+    }
+
+    /// The matrix, with a description that agrees with the verdict.
+    pub(super) fn qualified_matrix(&self) -> Qualified<BiasMatrix<'_>> {
+        let matrix = self.matrix();
+        let shows = shows(matrix.p_value, matrix.exact, self.n);
+        let blind_spot = [
+            " The matrix counts each element’s position separately. So it misses a bias in whole orders, such as a rotation’s, and one that is very small.",
+            "矩阵分别统计每个元素的位置，因此看不出整体顺序上的偏差（例如随机轮转），也看不出极小的偏差。",
+        ];
+        self.verdict.qualify(matrix, shows, blind_spot)
+    }
+
+    /// The chart of permutations, with a description that agrees with the verdict.
+    pub(super) fn qualified_orders(&self) -> Option<Qualified<Permutations<'_>>> {
+        let orders = self.orders()?;
+        let shows = shows(orders.p_value, orders.exact, orders.counts.len());
+        let blind_spot = [
+            " At this length and precision, the bias is too small to see.",
+            "在当前的长度和精度下，偏差小得看不出来。",
+        ];
+        Some(self.verdict.qualify(orders, shows, blind_spot))
+    }
+
+    /// Whether the shuffle has a bias that the test of its matrix misses.
+    pub(super) fn matrix_misses_bias(&self) -> bool {
+        self.verdict.is_bad() && shows(self.matrix_p, None, self.n) == Shows::NoBias
     }
 
     /// Whether there is anything to show. A custom program has no data until it has run.
@@ -189,6 +252,21 @@ impl View {
     }
 }
 
+/// What a chart shows by its test, or else by its exact probabilities, which are fair at one in `outcomes`.
+fn shows(p_value: Option<f64>, exact: Option<&[f64]>, outcomes: usize) -> Shows {
+    let distance = |exact: &[f64]| {
+        let gaps = exact
+            .iter()
+            .map(|share| (share - 1.0 / outcomes as f64).abs());
+        gaps.sum::<f64>() / 2.0
+    };
+    match (p_value, exact.map(distance)) {
+        (Some(..stats::BIASED_BELOW), _) | (None, Some(ROUNDING..)) => Shows::Bias,
+        (None, None) => Shows::Nothing,
+        _ => Shows::NoBias,
+    }
+}
+
 /// The probability of each permutation, if there are few enough.
 fn exact_orders(exact: &Option<Rc<Exact>>) -> Option<&[f64]> {
     exact.as_ref()?.orders.as_deref()
@@ -246,6 +324,7 @@ impl Views {
                 exact[side].clone(),
                 first_trials[side].clone(),
             )
+            .judged(settings, side, &lab.panes[side])
         });
         let dead = settings.dead.filter(|_| settings.retries);
         let loads = [sides[0].load(dead), sides[1].load(dead)];
@@ -303,7 +382,6 @@ pub use self::ExactComparison as Against;
 mod tests {
     use super::*;
     use crate::lab::shuffle::settings::built_in;
-    use charts::{Chart, Lang};
     use labs::trials::ShuffleJob;
     use lesson::Job;
 
@@ -355,6 +433,55 @@ mod tests {
         let identity = orders[0].exact.unwrap()[0] * 5040.0;
         assert!((identity - 6.955).abs() < 1e-3, "{identity}");
         assert!(views.top() > 0.22);
+    }
+
+    /// The view of side A after 30,000 trials of a built-in shuffle.
+    fn counted(hash: &str) -> View {
+        let (settings, _) = Settings::of_hash(hash);
+        let run = balance::run::Settings {
+            shuffle: settings.shuffle(0).unwrap(),
+            n: settings.n,
+            generator: settings.generator,
+            seed: settings.seed,
+        };
+        let mut job = ShuffleJob::new(run, 30_000).unwrap();
+        job.advance(30_000);
+        let pane = Pane {
+            partial: Some(Rc::new(job.partial())),
+            ..Pane::default()
+        };
+        View::new(settings.n, &pane, None, None).judged(&settings, 0, &pane)
+    }
+
+    #[test]
+    fn no_chart_contradicts_the_verdict() {
+        for (hash, verdict, of_charts) in [
+            ("k=7", Verdict::Unfair, "Biased."),
+            ("k=60", Verdict::Unfair, "The bias does not show here."),
+            ("a=fisher_yates", Verdict::Fair, "No bias found."),
+            (
+                "a=fisher_yates&n=4&generator=lcg",
+                Verdict::BiasedDespiteProof,
+                "Biased.",
+            ),
+        ] {
+            let view = counted(hash);
+            assert_eq!(view.verdict(), verdict, "{hash}");
+            assert_eq!(
+                view.qualified_matrix().description(Lang::En).verdict,
+                of_charts,
+                "{hash}"
+            );
+            assert_eq!(
+                view.qualified_orders()
+                    .unwrap()
+                    .description(Lang::En)
+                    .verdict,
+                of_charts,
+                "{hash}"
+            );
+            assert_eq!(view.basis(Lang::En), "sample of 30,000 trials");
+        }
     }
 
     #[test]

@@ -1,0 +1,215 @@
+//! One verdict for a shuffle, from its proof and its trials, and the wording that keeps every chart in line with it.
+
+use balance::stats::BIASED_BELOW;
+use charts::{Chart, Description, Pen, Table};
+use labs::trials::{PartialResult, Proof};
+use plotters_backend::DrawingBackend;
+
+use super::names;
+use super::settings::Settings;
+use super::state::{Pane, Phase};
+use crate::strings::Lang;
+
+/// A p-value below this is no coincidence. The stopping rule of a run uses the same.
+const CONCLUSIVE_BELOW: f64 = 1e-9;
+
+/// The test of whole permutations needs this expected count for each.
+const MIN_EXPECTED: u64 = 5;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Verdict {
+    #[default]
+    NotRun,
+    Judging,
+    Failed,
+    /// By mathematics, or by the judge.
+    Fair,
+    /// Proved fair, with a sample as uneven as one fair run in a thousand.
+    FairButUneven,
+    /// By mathematics, or by the judge.
+    Unfair,
+    /// The trials leave no doubt, and there is no proof.
+    Biased,
+    /// The trials leave no doubt, although the algorithm is fair as far as it was proved.
+    BiasedDespiteProof,
+    /// No proof, and a sample as uneven as one fair run in a thousand.
+    Undecided,
+    NoBiasFound,
+}
+
+impl Verdict {
+    pub(super) fn of(settings: &Settings, side: usize, pane: &Pane) -> Verdict {
+        let proof = match settings.shuffle(side) {
+            Some(shuffle) if names::is_fair(shuffle, settings.n) => Proof::Fair,
+            Some(_) => Proof::Unfair,
+            None if pane.phase == Phase::Failed => return Verdict::Failed,
+            None => pane.proof(),
+        };
+        let counted = pane.partial.as_deref().filter(|partial| partial.trials > 0);
+        match (proof, counted.map(p_value)) {
+            (Proof::Unfair, _) => Verdict::Unfair,
+            (Proof::Fair, Some(..CONCLUSIVE_BELOW)) => Verdict::BiasedDespiteProof,
+            (Proof::Fair, Some(..BIASED_BELOW)) => Verdict::FairButUneven,
+            (Proof::Fair, _) => Verdict::Fair,
+            (Proof::None, Some(..CONCLUSIVE_BELOW)) => Verdict::Biased,
+            (Proof::None, Some(..BIASED_BELOW)) => Verdict::Undecided,
+            (Proof::None, Some(_)) => Verdict::NoBiasFound,
+            (Proof::None, None) if pane.phase.is_busy() => Verdict::Judging,
+            (Proof::None, None) => Verdict::NotRun,
+        }
+    }
+
+    pub(super) fn is_bad(self) -> bool {
+        matches!(
+            self,
+            Verdict::Unfair | Verdict::Biased | Verdict::BiasedDespiteProof
+        )
+    }
+
+    pub(super) fn is_good(self) -> bool {
+        matches!(self, Verdict::Fair | Verdict::FairButUneven)
+    }
+
+    pub(super) fn headline(self, lang: Lang) -> &'static str {
+        match self {
+            Verdict::NotRun => lang.say("Not run yet", "尚未运行"),
+            Verdict::Judging => lang.say("Judging", "正在评判"),
+            Verdict::Failed => lang.say("No verdict", "没有结论"),
+            Verdict::Fair | Verdict::FairButUneven => lang.say("Fair", "公平"),
+            Verdict::Unfair => lang.say("Unfair", "不公平"),
+            Verdict::Biased | Verdict::BiasedDespiteProof => {
+                lang.say("Biased in this run", "本次运行有偏")
+            }
+            Verdict::Undecided => lang.say("Undecided", "尚无定论"),
+            Verdict::NoBiasFound => lang.say("No bias found", "未发现偏差"),
+        }
+    }
+
+    /// Why the shuffle on `side` has this verdict.
+    pub(super) fn reason(self, settings: &Settings, side: usize, lang: Lang) -> String {
+        let shuffle = settings.shuffle(side);
+        let words = match (self, shuffle) {
+            (Verdict::Fair | Verdict::Unfair, Some(shuffle)) => {
+                return names::reason(shuffle, settings.n, lang);
+            }
+            (Verdict::NotRun, _) => lang.say(
+                "Run the program to judge it and count its trials.",
+                "运行程序，即可评判它并统计试验结果。",
+            ),
+            (Verdict::Judging, _) => lang.say(
+                "The judge is trying every sequence of draws on short lists.",
+                "正在短列表上枚举所有抽取序列。",
+            ),
+            (Verdict::Failed, _) => lang.say(
+                "The program could not finish. The reason is under its editor.",
+                "程序未能运行完，原因见编辑框下方。",
+            ),
+            (Verdict::Fair, None) => lang.say(
+                "Proved for lists of 3 and 4 elements: every permutation is equally likely.",
+                "已对 3 个和 4 个元素的列表证明：每种排列的概率都相同。",
+            ),
+            (Verdict::Unfair, None) => lang.say(
+                "The judge found some permutations likelier than others; see its report below.",
+                "评判发现有些排列的概率高于其他排列，见下方的报告。",
+            ),
+            (Verdict::FairButUneven, _) => lang.say(
+                "But this sample is as uneven as one fair run in a thousand. Try more trials or another seed.",
+                "但这个样本很不均匀，公平的洗牌约一千次运行才有一次如此。请增加试验次数或换个种子。",
+            ),
+            (Verdict::Biased, _) => lang.say(
+                "The counts are far more uneven than chance explains.",
+                "计数的不均匀程度远超随机波动。",
+            ),
+            (Verdict::BiasedDespiteProof, Some(_)) => lang.say(
+                "The algorithm is fair, so the bias comes from the random number generator.",
+                "算法本身是公平的，偏差来自随机数生成器。",
+            ),
+            (Verdict::BiasedDespiteProof, None) => lang.say(
+                "The program is fair for 3 and 4 elements with k = n, so the bias comes from this n or k, or from the generator.",
+                "程序在 3 个和 4 个元素、k = n 时是公平的，所以偏差来自当前的 n、k 或随机数生成器。",
+            ),
+            (Verdict::Undecided, _) => lang.say(
+                "This sample is as uneven as one fair run in a thousand. More trials will tell.",
+                "这个样本很不均匀，公平的洗牌约一千次运行才有一次如此。需要更多试验。",
+            ),
+            (Verdict::NoBiasFound, _) => lang.say(
+                "That is no proof: the judge could not decide, and trials can miss a bias.",
+                "这不是证明：评判未能得出结论，而试验可能漏掉偏差。",
+            ),
+        };
+        words.to_owned()
+    }
+
+    /// A chart whose own test is put in the context of this verdict. `blind_spot` says what that test can miss.
+    pub(super) fn qualify<C: Chart>(
+        self,
+        chart: C,
+        shows: Shows,
+        blind_spot: [&'static str; 2],
+    ) -> Qualified<C> {
+        let (verdict, note) = match (self, shows) {
+            (_, Shows::NoBias) if self.is_bad() => (
+                Some(["The bias does not show here.", "这张图看不出偏差。"]),
+                blind_spot,
+            ),
+            (Verdict::FairButUneven | Verdict::Undecided, Shows::Bias) => (
+                Some(["Uneven, perhaps by chance.", "不均匀，可能只是偶然。"]),
+                ["", ""],
+            ),
+            (Verdict::Undecided, Shows::NoBias) => {
+                (Some(["Even in this chart.", "这张图是均匀的。"]), ["", ""])
+            }
+            _ => (None, ["", ""]),
+        };
+        Qualified {
+            chart,
+            verdict,
+            note,
+        }
+    }
+}
+
+/// The lower p-value of the position matrix and of whole permutations.
+fn p_value(partial: &PartialResult) -> f64 {
+    let has_enough = partial.trials >= MIN_EXPECTED * partial.orders.len() as u64;
+    let whole = partial.whole.filter(|_| has_enough);
+    (whole.map_or(1.0, |test| test.p_value)).min(partial.matrix.p_value)
+}
+
+/// What a chart shows, taken alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Shows {
+    Nothing,
+    Bias,
+    NoBias,
+}
+
+/// A chart with another verdict in its description, in English and Chinese.
+pub(super) struct Qualified<C> {
+    chart: C,
+    verdict: Option<[&'static str; 2]>,
+    note: [&'static str; 2],
+}
+
+impl<C: Chart> Chart for Qualified<C> {
+    fn height(&self, width: u32) -> u32 {
+        self.chart.height(width)
+    }
+
+    fn draw<B: DrawingBackend>(&self, pen: &mut Pen<B>, lang: Lang) {
+        self.chart.draw(pen, lang);
+    }
+
+    fn description(&self, lang: Lang) -> Description {
+        let mut description = self.chart.description(lang);
+        if let Some(verdict) = self.verdict {
+            description.verdict = verdict[lang as usize].to_owned();
+        }
+        description.finding += self.note[lang as usize];
+        description
+    }
+
+    fn sheet(&self, lang: Lang) -> Table {
+        self.chart.sheet(lang)
+    }
+}
