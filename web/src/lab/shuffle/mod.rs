@@ -215,12 +215,10 @@ pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html
                 }
                 <Summary {lang} settings={shown.clone()} {theirs} views={foremost} panes={panes.clone()} />
                 <div class="in-detail" ref={board}>
-                    if lab.look.is_some() {
-                        <p class="verdict">{ lang.say(
-                            "The charts below belong to the full run, which has not started.",
-                            "下面的图表属于完整运行，它还没有开始。",
-                        ) }</p>
-                    }
+                    <p class="verdict">{ match lab.look {
+                        Some(_) => lang.say("The details are of the full run, which has not started.", "以下详情属于完整运行，它还没有开始。"),
+                        None => lang.say("Both programs in detail.", "两个程序的详情。"),
+                    } }</p>
                     <Board {lang} settings={shown} {theirs} views={views.clone()} {phases} {width} {board_width} change={change_servers} />
                 </div>
                 <p class="vh" role="status">{ announcement }</p>
