@@ -325,7 +325,10 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
             if super::files::overflows_link(&link, shared.borrow().language()) {
                 return send.emit(Message::Notice(Some(Notice::FileInLink)));
             }
-            match link.encode().map(|hash| hash + &notes.unwrap_or_default()) {
+            match link
+                .encode()
+                .map(|hash| hash + notes.as_deref().unwrap_or_default())
+            {
                 Ok(hash) if hash.len() > LINK_MAX => show_notice(|lang| {
                     lang.say(
                         "Your notes do not fit in a link. Share the notebook instead, which has them all.",
