@@ -128,11 +128,15 @@ fn year_x(frame: &Frame<IdWorld>, year: f64) -> f64 {
 fn lifespans(frame: &Frame<IdWorld>, layouts: [Layout; 2]) -> Vec<Html> {
     let (top, pitch, height) = frame.pick((428.0, 78.0, 30.0), (248.0, 52.0, 20.0));
     let ends = [FIRST_YEAR, FIRST_YEAR + YEARS].map(|year| year_x(frame, year));
+    // A long lifespan stretches the calendar: cut off at its end, two equal bars would differ in length.
+    let [end, other_end] = layouts.map(|layout| lifespan(layout).1);
+    let scale = (YEARS / (end.max(other_end) - FIRST_YEAR)).min(1.0);
+    let x = |year: f64| year_x(frame, FIRST_YEAR + (year - FIRST_YEAR) * scale);
     let mut shapes = Vec::new();
     for (row, layout) in layouts.into_iter().enumerate() {
         let y = top + pitch * row as f64;
         let (first, last) = lifespan(layout);
-        let (left, right) = (year_x(frame, first), year_x(frame, last));
+        let (left, right) = (x(first), x(last));
         let (first, last) = whole_years(layout);
         let words = say!(
             frame.lang,
