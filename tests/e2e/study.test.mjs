@@ -47,26 +47,24 @@ test('the text after a question is veiled in place, until you answer, skip, foll
     assert.ok(!await isBlurred(page.locator('[data-veiled]').first()));
   }));
 
-test('the keyboard drags a number: the cell and the picture follow, and one undo returns', () =>
+test('a link brings up a slider, and the keyboard drags it: the cell and the picture follow, and one undo returns', () =>
   visit('lessons/revisions/', { width: 390, height: 844, motion: true }, async (page) => {
-    const [cell, slider, caption] = [page.locator('#past textarea'), page.locator('.drag input'), page.locator('.description [role=status]')];
-    await page.locator('#past header button').click();
-    await page.evaluate(() => { document.documentElement.dataset.reading = ''; });
-    await slider.waitFor();
+    const [cell, slider, caption] = [page.locator('#deleted textarea'), page.locator('.drag input'), page.locator('.description [role=status]')];
+    await page.locator('a[href="#deleted"]').press('Enter');
+    await page.locator('.drag input:focus').waitFor();
     const original = await cell.inputValue();
     await slider.press('End');
+    await drawn(page);
     const last = await caption.innerText();
     await slider.press('Home');
     await drawn(page);
     assert.notEqual(await caption.innerText(), last);
     assert.notEqual(await cell.inputValue(), original);
-    assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'one fork');
     await assertFits(page, 'with the slider');
     await assertAccessible(page, 'with the slider');
     await slider.press('Control+z');
-    await page.locator('.stage-head').waitFor({ state: 'detached' });
+    await page.locator('.drag .spent').waitFor({ state: 'attached' });
     assert.equal(await cell.inputValue(), original);
-    assert.ok(await slider.isVisible());
   }));
 
 test('a miss outlives "Answer again", and comes back a day later with its picture', () =>
@@ -93,7 +91,9 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await page.locator('.review .stage .scene').waitFor();
     assert.equal(await page.locator('.predict').count(), 1);
     await choose(question, right);
-    await assertAccessible(page, 'a question of a review');
+    await reload(page);
+    await question.locator('.why[role=status]').waitFor();
+    await assertAccessible(page, 'a question of a review, answered before a reload');
     await follow(page, page.getByRole('link', { name: 'See the results' }));
     await page.getByText('1 of 1 correct').waitFor();
     await page.getByText('Nothing is due').waitFor();

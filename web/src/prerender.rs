@@ -318,7 +318,7 @@ impl Site {
             PlannedPage::Review => Route::at_path(
                 page::REVIEW_PATH,
                 review::TEXTS,
-                review::catalogue(&self.book),
+                review::catalogue(&self.book, lang),
                 lang,
             ),
             PlannedPage::Laboratory => Route::Laboratory,

@@ -53,7 +53,7 @@ pub fn without_direction_controls(text: &str) -> String {
 pub mod review {
     pub use crate::site::journal::{answers, now, record};
     pub use crate::site::review::{
-        Due, Item, Outcome, REVIEW_PATH, SITTING_LENGTH, Schedule, Sitting,
+        Due, Item, Outcome, REVIEW_PATH, SITTING_LENGTH, Schedule, Sitting, is_about_its_picture,
     };
 }
 

@@ -122,7 +122,11 @@ fn curriculum_part(
     html! {
         <section class="part" id={is_own_page.then(|| chapter_anchor(part))}>
             <div class="pt">
-                if !lang.of(&part.title).is_empty() { <@{if is_own_page { "h2" } else { "h3" }}>{ lang.of(&part.title) }</@> }
+                if is_own_page {
+                    <h2>{ lang.of(&part.title) }</h2>
+                } else if !lang.of(&part.title).is_empty() {
+                    <h3>{ lang.of(&part.title) }</h3>
+                }
                 <p>{ lang.of(&part.about) }</p>
                 <p class="cnt">{ counted }</p>
             </div>

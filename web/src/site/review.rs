@@ -1,7 +1,7 @@
 //! The page `/review/`: what is due, the results of a sitting, and practice by chapter. [`shell::internal::review`] has the schedule.
 
+use lesson::Part;
 use lesson::internal::RecordKind;
-use lesson::{Block, Part, Prose};
 use shell::internal::review::{self, Item, Outcome, SITTING_LENGTH, Schedule, Sitting};
 use shell::internal::{Retention, use_retention};
 use small_sort::SmallSort;
@@ -13,6 +13,11 @@ use crate::components::{Icon, Tone, chip};
 use crate::page::{Page, lesson_path};
 use crate::strings::{Lang, plural};
 
+mod catalogue;
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) use catalogue::blocks as catalogue;
+use catalogue::{asking_order, questions};
+
 /// The page's title and its description.
 pub(crate) const TEXTS: [[&str; 2]; 2] = [
     ["Review", "复习"],
@@ -21,36 +26,6 @@ pub(crate) const TEXTS: [[&str; 2]; 2] = [
         "隔一段时间再回忆，才记得牢。答错的题一天后会再出现；学完的课，一周后和一个月后各抽一题。",
     ],
 ];
-
-/// The ids of each lesson's questions, as the blocks of the page's route: the language of a block names the lesson.
-#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(crate) fn catalogue(book: &lesson::Book) -> Vec<Block> {
-    let block = |[lesson, _]: &[lesson::Lesson; 2]| {
-        let questions = lesson
-            .blocks
-            .iter()
-            .filter(|block| matches!(block, Block::Predict(_)));
-        Block::Prose(Prose::Code {
-            language: lesson.id.clone(),
-            text: questions
-                .filter_map(Block::id)
-                .collect::<Vec<_>>()
-                .join(" "),
-        })
-    };
-    book.lessons.iter().map(block).collect()
-}
-
-/// The ids of a lesson's questions, from the [`catalogue`].
-fn questions<'a>(page: &'a Page, lesson: &str) -> Vec<&'a str> {
-    let ids = page.lesson().blocks.iter().find_map(|block| match block {
-        Block::Prose(Prose::Code { language, text }) if language == lesson => Some(text),
-        _ => None,
-    });
-    ids.into_iter()
-        .flat_map(|ids| ids.split_whitespace())
-        .collect()
-}
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ReviewPageProps {
@@ -84,7 +59,7 @@ pub(crate) fn ReviewPage(ReviewPageProps { page }: &ReviewPageProps) -> Html {
                             "This browser stores nothing for this site, so no question can become due. You can still practise.",
                             "这个浏览器不为本站保存任何内容，所以不会有到期的题目。你仍然可以按章练习。",
                         ) }</p>
-                    } else {
+                    } else if !learner.schedules.is_empty() {
                         { due_section(page, &learner) }
                     }
                     <h2>{ lang.say("Practise a chapter", "按章练习") }</h2>
@@ -104,7 +79,7 @@ pub(crate) fn ReviewPage(ReviewPageProps { page }: &ReviewPageProps) -> Html {
 fn drop_removed_questions(page: &Page, learner: &Learner) {
     for (lesson, schedule) in &learner.schedules {
         for (id, _) in &schedule.missed {
-            if !questions(page, lesson).contains(&id.as_str()) {
+            if catalogue::find(page, lesson, id).is_none() {
                 review::record(lesson, RecordKind::Dropped, id, "");
             }
         }
@@ -156,6 +131,7 @@ fn due_section(page: &Page, learner: &Learner) -> Html {
         return html! { <><h2>{ lang.say("Nothing is due", "没有到期的题目") }</h2><p>{ next_due(learner, lang) }</p></> };
     }
     due.truncate(SITTING_LENGTH);
+    due.small_sort_by_cached_key(|question| asking_order(page, &question.item));
     let sitting = Sitting(due.iter().map(|question| question.item.clone()).collect());
     let start = if count > SITTING_LENGTH {
         lang.say("Review the ten oldest", "先复习最早的十道")
@@ -241,8 +217,10 @@ fn results(page: &Page, sitting: &Sitting) -> Html {
             ),
             _ => chip(Tone::Plain, None, lang.say("skipped", "已跳过")),
         };
+        let words =
+            catalogue::find(page, &item.lesson, &item.question).map(|question| question.words);
         let href = page.link(&format!("{}#{}", lesson_path(&item.lesson), item.question));
-        html! { <li><a {href}>{ title(page, item) }</a>{ mark }</li> }
+        html! { <li><span><a {href}>{ title(page, item) }</a><span class="asked-about">{ words }</span></span>{ mark }</li> }
     };
     html! {
         <>
@@ -287,10 +265,10 @@ fn practice(page: &Page, part: &Part, learner: &Learner) -> Sitting {
         let turns = lessons.iter().zip(&queues);
         turns.filter_map(move |(lesson, queue)| Some(item(lesson, queue.get(round)?)))
     };
-    Sitting(
-        (0..SITTING_LENGTH)
-            .flat_map(round)
-            .take(SITTING_LENGTH)
-            .collect(),
-    )
+    let mut items: Vec<Item> = (0..SITTING_LENGTH)
+        .flat_map(round)
+        .take(SITTING_LENGTH)
+        .collect();
+    items.small_sort_by_cached_key(|item| asking_order(page, item));
+    Sitting(items)
 }

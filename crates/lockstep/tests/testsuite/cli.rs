@@ -241,7 +241,6 @@ fn export(answer: &str, mut keys: serde_json::Value) -> String {
 #[test]
 fn grade_counts_each_students_first_answer_to_a_question() {
     let shell = Shell::new();
-    shell.expect(0, "new course");
     let log = |lines: &[&str]| json!({ "journals": { "first": { "answers": lines } } });
     for (file, keys) in [
         (

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::interface::Interface;
-use super::state::{NotebookState, Prediction};
+use super::review;
+use super::state::NotebookState;
 use crate::site::journal;
 
 /// Keeps the log up to date, and tells the page which questions were missed.
@@ -30,10 +31,9 @@ pub(super) fn use_answer_log(context: &Context<'_>) {
             return;
         }
         if let Some((id, _)) = &state.reviewing {
-            let is_stored = state.predictions.get(id).is_none_or(|prediction| {
-                let kinds = [RecordKind::ReviewWrong, RecordKind::ReviewRight];
-                record(state, id, prediction, kinds)
-            });
+            let prediction = state.predictions.get(id);
+            let is_stored = prediction
+                .is_none_or(|prediction| review::record(&state.lesson.id, id, prediction));
             drop(session);
             if !is_stored {
                 interface.change(|layout| layout.is_answer_unsaved = true);
@@ -44,17 +44,6 @@ pub(super) fn use_answer_log(context: &Context<'_>) {
             show_missed(&interface, missed);
         }
     });
-}
-
-/// `kinds` are those of a wrong and of a right answer.
-fn record(
-    state: &NotebookState,
-    id: &str,
-    prediction: &Prediction,
-    kinds: [RecordKind; 2],
-) -> bool {
-    let kind = kinds[usize::from(prediction.right)];
-    journal::record(&state.lesson.id, kind, id, &prediction.answer)
 }
 
 /// Returns the questions whose first answer was wrong.
@@ -73,13 +62,13 @@ fn record_first_answers(state: &NotebookState, is_finished: bool) -> Vec<String>
         let is_missed = match (log.first_answer(id), state.predictions.get(id)) {
             (Some(first), _) => first.kind == RecordKind::FirstWrong,
             (None, Some(prediction)) => {
+                let kind = if prediction.right {
+                    RecordKind::FirstRight
+                } else {
+                    RecordKind::FirstWrong
+                };
                 // A failure also stops the autosave, which says so and tries again.
-                record(
-                    state,
-                    id,
-                    prediction,
-                    [RecordKind::FirstWrong, RecordKind::FirstRight],
-                );
+                journal::record(&lesson.id, kind, id, &prediction.answer);
                 !prediction.right
             }
             (None, None) => false,

@@ -27,7 +27,7 @@ pub(crate) fn view(context: &Context) -> Html {
         }
     });
     html! {
-        <article class="prose" {onfocusin}>
+        <article class="prose" {onfocusin} onclick={super::slider::on_link(context)}>
             { notice::view(context) }
             { content(context) }
             if let Some(notes) = notes::view(context) { { notes } }
@@ -164,6 +164,7 @@ fn curriculum_line(context: &Context) -> Html {
             { position }
             { lang.say(format!(" · {minutes} min"), format!(" · {minutes} 分钟")) }
             { prerequisites(page, &context.notebook_state.lesson.needs) }
+            { notes::add_button(context, "btn text small phone-note") }
         </p>
     }
 }

@@ -87,7 +87,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let unsaved = use_autosave(shared, send.clone());
     use_saved_view(notebook_state, send.clone());
     embed::use_embedding(notebook_state.is_embedded, send.clone());
-    review::use_review(shared, send.clone());
+    review::use_review(&context);
     answers::use_answer_log(&context);
     notes::use_notes(&context);
     use_scroll_to_cell(notebook_state.moves, run.step.map(str::to_string));

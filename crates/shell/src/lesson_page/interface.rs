@@ -20,6 +20,8 @@ pub(super) struct Layout {
     /// Whether the drawer shows the numbers.
     pub has_numbers: bool,
     pub fold: Option<Fold>,
+    /// Whether a link has asked for a cell's slider, which then takes the focus.
+    pub wants_slider: bool,
     /// Whether the export menu is open.
     pub has_exports: bool,
     /// Whether the learner's notes are loaded and shown.

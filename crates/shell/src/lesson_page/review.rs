@@ -3,25 +3,34 @@
 //! The page opens none of the learner's saved work and saves none, so the question gets the lesson's own run, at the moment that
 //! it is about.
 
+use lesson::internal::RecordKind;
 use lesson::{Block, Deferred, Lesson, Prose};
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use super::context::Context;
+use super::interface::{Fold, Interface};
 use super::session::SharedSession;
-use super::state::{Message, PrivateMessage};
+use super::state::{Message, Prediction, PrivateMessage};
 use super::{predict, prose, stage};
 use crate::components::button;
 use crate::frame;
-use crate::site::review::{Outcome, Sitting};
+use crate::site::journal;
+use crate::site::review::{Outcome, Sitting, is_about_its_picture};
+
+/// Follows the sitting in the address, once its current question is answered.
+const ANSWER: &str = "&answer=";
 
 #[derive(Clone, Copy)]
 struct Code {
-    question: fn(&str) -> String,
+    start: fn(&SharedSession, &Callback<Message>, &Interface),
+    record: fn(&str, &str, &Prediction) -> bool,
     view: fn(&Context, &str, Callback<KeyboardEvent>) -> Html,
 }
 
 const FUNCTIONS: Code = Code {
-    question,
+    start,
+    record: record_once,
     view: layout,
 };
 
@@ -39,20 +48,68 @@ fn code() -> Code {
 
 /// Switches a review's page to its question after hydration.
 #[hook]
-pub(super) fn use_review(shared: &SharedSession, send: Callback<Message>) {
-    let shared = shared.clone();
+pub(super) fn use_review(context: &Context<'_>) {
+    let (shared, send, interface) = (
+        context.shared.clone(),
+        context.send.clone(),
+        context.interface.clone(),
+    );
     use_effect_with((), move |()| {
         if frame::is_review() {
-            let id = (code().question)(&shared.borrow().notebook_state().lesson.id);
-            shared.update_private(PrivateMessage::Review(id));
-            send.emit(Message::Pause);
+            (code().start)(&shared, &send, &interface);
         }
     });
+}
+
+/// Adds an answer to its lesson's log. Returns false if the storage refuses it.
+pub(super) fn record(lesson: &str, id: &str, prediction: &Prediction) -> bool {
+    (code().record)(lesson, id, prediction)
 }
 
 /// Everything below the page header.
 pub(super) fn view(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Html {
     (code().view)(context, id, onkeydown)
+}
+
+fn start(shared: &SharedSession, send: &Callback<Message>, interface: &Interface) {
+    let lesson = shared.borrow().notebook_state().lesson.clone();
+    let id = question(&lesson.id);
+    shared.update_private(PrivateMessage::Review(id.clone()));
+    if !is_about_its_picture(&lesson, &id) {
+        // On a phone it would push the choices out of sight.
+        interface.change(|layout| layout.fold = Some(Fold::Chosen));
+    }
+    send.emit(given_answer().map_or(Message::Pause, |answer| Message::Answer(id, answer)));
+}
+
+/// The answer that this page's address holds, after a reload or the Back button.
+fn given_answer() -> Option<String> {
+    let query = gloo_utils::window().location().search().ok()?;
+    let (_, encoded) = query.split_once(ANSWER)?;
+    Some(js_sys::decode_uri_component(encoded).ok()?.into())
+}
+
+/// Puts the answer into the address too, so that it stays the only one.
+fn record_once(lesson: &str, id: &str, prediction: &Prediction) -> bool {
+    if given_answer().is_some() {
+        return true;
+    }
+    let window = gloo_utils::window();
+    if let (Ok(history), Ok(query)) = (window.history(), window.location().search()) {
+        let answer = String::from(js_sys::encode_uri_component(&prediction.answer));
+        // If the browser refuses, a reload asks again.
+        let _ = history.replace_state_with_url(
+            &JsValue::NULL,
+            "",
+            Some(&format!("{query}{ANSWER}{answer}")),
+        );
+    }
+    let kind = if prediction.right {
+        RecordKind::ReviewRight
+    } else {
+        RecordKind::ReviewWrong
+    };
+    journal::record(lesson, kind, id, &prediction.answer)
 }
 
 /// The id of the question that the address asks for; empty if that is not one of this lesson's.
@@ -79,6 +136,12 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
             <article class="prose">
                 <p class="no">{ lang.say(format!("Review · question {number} of {count}"), format!("复习 · 第 {number} 题，共 {count} 题")) }</p>
                 <h1>{ &lesson.title }</h1>
+                if !is_about_its_picture(lesson, id) {
+                    <p class="small quiet other-case">{ lang.say(
+                        "The picture shows the lesson’s previous step. This question goes on to a new case, so rely on its words.",
+                        "图里是课程的上一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
+                    ) }</p>
+                }
                 { question }
                 if context.layout.is_answer_unsaved {
                     <p class="about-work" role="alert">{ lang.say(

@@ -13,7 +13,10 @@ use crate::components::button;
 pub(super) fn view(context: &Context) -> Option<Html> {
     let lang = context.lang();
     let origin = origin(context);
-    if context.notebook_state.is_embedded || origin.is_none() && !has_tabs(context) {
+    if context.notebook_state.is_embedded
+        || shows_only_drag(context)
+        || origin.is_none() && !has_tabs(context)
+    {
         return None;
     }
     // Both buttons may remove the row, and the focus with it.
@@ -38,11 +41,19 @@ pub(super) fn view(context: &Context) -> Option<Html> {
     })
 }
 
+/// Whether the only fork is that of a slider. It has its own Undo, and a new row would move the picture under the learner's hand.
+fn shows_only_drag(context: &Context) -> bool {
+    (context.run.current, context.run.branches.len()) == (1, 2)
+        && context.notebook_state.beside.is_none()
+        && context.session.state().has_drag()
+        && super::slider::is_shown(context)
+}
+
 /// Whether there are runs to choose from. A guide's script is the first branch and your own run the second, so it takes a third.
 pub(super) fn has_tabs(context: &Context) -> bool {
     let count = context.run.branches.len();
     let is_on_own_run = is_guided(context) && count == 2 && context.run.current == 1;
-    count > 1 && !is_on_own_run && !context.notebook_state.is_embedded
+    count > 1 && !is_on_own_run && !shows_only_drag(context) && !context.notebook_state.is_embedded
 }
 
 fn is_guided(context: &Context) -> bool {

@@ -14,25 +14,74 @@ use crate::strings::Lang;
 /// The id of the input.
 pub(super) const ID: &str = "dragged-number";
 
-/// The slider of the cell whose end the stage shows, if it has one.
-pub(super) fn view(context: &Context) -> Option<Html> {
+/// The index and the slider of the cell whose end the stage shows, if it has one.
+fn current<'a>(context: &'a Context) -> Option<(usize, &'a Slider)> {
     let state = context.notebook_state;
-    if state.is_embedded || state.reviewing.is_some() {
-        return None;
-    }
-    let id = context.run.step?;
+    let id = context
+        .run
+        .step
+        .filter(|_| !state.is_embedded && state.reviewing.is_none())?;
     let slider = context.session.staging().of(id)?.slider.as_ref()?;
     let index = state.cells.iter().position(|cell| cell.id == id)?;
-    let cell = &state.cells[index];
-    let status = context.session.status(index);
+    let has_run = matches!(
+        context.session.status(index),
+        Status::Done | Status::Failed | Status::Running
+    );
+    has_run.then_some((index, slider))
+}
+
+pub(super) fn is_shown(context: &Context) -> bool {
+    current(context).is_some()
+}
+
+/// The article's click handler. A bold link to a cell with a slider brings up that slider, so the text can invite a drag wherever
+/// the picture is.
+pub(super) fn on_link(context: &Context) -> Callback<MouseEvent> {
+    let (shared, send, interface) = (
+        context.shared.clone(),
+        context.send.clone(),
+        context.interface.clone(),
+    );
+    Callback::from(move |event: MouseEvent| {
+        let cell = || {
+            let target = event.target_dyn_into::<web_sys::Element>()?;
+            let link = target.closest("a").ok()??;
+            link.query_selector("strong").ok()??;
+            let href = link.get_attribute("href")?;
+            let (session, id) = (shared.borrow(), href.strip_prefix('#')?);
+            session.staging().of(id)?.slider.as_ref()?;
+            session
+                .notebook_state()
+                .cells
+                .iter()
+                .position(|cell| cell.id == id)
+        };
+        if let Some(cell) = cell() {
+            event.prevent_default();
+            send.emit(Message::Run(cell));
+            interface.change(|layout| (layout.wants_slider, layout.fold) = (true, None));
+        }
+    })
+}
+
+/// The row under the picture.
+pub(super) fn view(context: &Context) -> Option<Html> {
+    let (index, slider) = current(context)?;
+    let cell = &context.notebook_state.cells[index];
     let Origin::Lesson { input, .. } = &cell.origin else {
         return None;
     };
-    if !matches!(status, Status::Done | Status::Failed | Status::Running) {
-        return None;
-    }
     let value = slider.value_in(&cell.text)?;
     let original = slider.index_of(slider.value_in(input)?);
+    let undo = context
+        .session
+        .state()
+        .has_drag()
+        .then(|| context.on(Message::Undo));
+    let focused = context
+        .layout
+        .wants_slider
+        .then(|| context.interface.on(|layout| layout.wants_slider = false));
     let set = {
         let (shared, slider, text) = (context.shared.clone(), slider.clone(), cell.text.clone());
         context.send.reform(move |chosen: usize| {
@@ -42,8 +91,8 @@ pub(super) fn view(context: &Context) -> Option<Html> {
         })
     };
     Some(html! {
-        <NumberSlider slider={slider.clone()} value={value.to_owned()} {original} {set} lang={context.lang()}
-            is_busy={context.session.background_run().is_some()} is_held_back={would_answer(context, id)} />
+        <NumberSlider slider={slider.clone()} value={value.to_owned()} {original} {set} {undo} {focused} lang={context.lang()}
+            is_busy={context.session.background_run().is_some()} is_held_back={would_answer(context, &cell.id)} />
     })
 }
 
@@ -66,6 +115,10 @@ struct NumberSliderProps {
     original: usize,
     /// Runs the cell with the value of an index.
     set: Callback<usize>,
+    /// Undoes the drag, while that is the latest edit. Afterwards the button only drags back.
+    undo: Option<Callback<()>>,
+    /// Asks for the focus, and is called once the slider has it.
+    focused: Option<Callback<()>>,
     is_busy: bool,
     is_held_back: bool,
     lang: Lang,
@@ -85,6 +138,15 @@ fn NumberSlider(props: &NumberSliderProps) -> Html {
             }
         }
     });
+    use_effect_with(props.focused.is_some(), {
+        let focused = props.focused.clone();
+        move |_| {
+            if let Some(focused) = focused {
+                focus();
+                focused.emit(());
+            }
+        }
+    });
     let shown = wanted.map_or(&props.value, |index| &slider.values[index]);
     let text = format!("{shown}{}", slider.unit());
     let oninput = {
@@ -94,13 +156,19 @@ fn NumberSlider(props: &NumberSliderProps) -> Html {
             wanted.set(input.value().parse().ok());
         })
     };
-    let original = props.original;
+    let (original, undo) = (props.original, props.undo.clone());
+    let label = if undo.is_some() {
+        lang.say("Undo", "撤销")
+    } else {
+        lang.say("Reset", "复原")
+    };
     let reset = Callback::from(move |_: MouseEvent| {
-        wanted.set(Some(original));
-        // The button goes.
-        if let Some(input) = gloo_utils::document().get_element_by_id(ID) {
-            popup::focus(&input);
+        match &undo {
+            Some(undo) => undo.emit(()),
+            None => wanted.set(Some(original)),
         }
+        // The button goes.
+        focus();
     });
     // A hidden button keeps its space, so the track never moves under the hand.
     let class = if *shown == slider.values[original] {
@@ -114,7 +182,13 @@ fn NumberSlider(props: &NumberSliderProps) -> Html {
             <b aria-hidden="true">{ &text }</b>
             <input id={ID} type="range" min="0" max={(slider.values.len() - 1).to_string()}
                 value={slider.index_of(shown).to_string()} aria-valuetext={text.clone()} {oninput} />
-            { button(class, lang.say("Reset", "复原"), reset) }
+            { button(class, label, reset) }
         </div>
+    }
+}
+
+fn focus() {
+    if let Some(input) = gloo_utils::document().get_element_by_id(ID) {
+        popup::focus(&input);
     }
 }

@@ -44,6 +44,8 @@ fn assert_no_dead_link(site: &Site) {
     assert_eq!(built.files, files.len() - 1, "all but the build's own list");
     let assert_leads_somewhere = |page: &str, url: &str| {
         let (path, fragment) = url.split_once('#').unwrap_or((url, ""));
+        // A query holds the questions of a review.
+        let (path, _) = path.split_once('?').unwrap_or((path, ""));
         let target = resolve(page, path).and_then(|path| Some((files.get(&path)?, path)));
         let (html, path) = target.unwrap_or_else(|| panic!("{page}: {url} is dead"));
         // A playground's fragment is a run.

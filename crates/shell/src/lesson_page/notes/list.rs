@@ -268,6 +268,12 @@ impl Notes {
 
     fn act(&mut self, page: &Page, note: Note, action: Action) {
         let lesson = &page.lesson().id;
+        // Two keys can be typed between renders, and the second still comes with the text from before the first.
+        let latest = self.own.iter().find(|own| own.id == note.id);
+        let note = latest
+            .filter(|_| !matches!(action, Action::Keep))
+            .cloned()
+            .unwrap_or(note);
         let host = self
             .block_of(page, &note)
             .map(|block| self.hosts[block].clone());

@@ -1,20 +1,24 @@
-//! Dragging a cell's number. Each value replaces the one before, so a drag leaves one fork and is undone as one edit.
+//! Dragging a cell's number. Each value replaces the one before, so a drag is one edit, on one fork.
+//!
+//! It is an experiment on that cell. When the learner moves on it is undone, because the rest of the lesson describes the lesson's
+//! own value. Other work on the run, such as an action on the picture, builds on the dragged value and so keeps it.
 
 use lesson::internal::AnyPlayer;
 
 use super::background_run::{PendingWork, Task};
 use super::cells::RunPlan;
-use super::{StateMut, StateRef};
+use super::{Message, StateMut, StateRef};
 
-/// A drag. It lasts, over any number of gestures and key presses, until the learner does other work.
+/// A drag. It lasts over any number of gestures and key presses.
 #[derive(Clone, Debug)]
 pub(super) struct Drag {
     cell: usize,
     /// The run before the first value.
     base: AnyPlayer,
-    /// The length of the cell's history then.
+    /// The cell's text then, and the length of its history.
+    text: String,
     history: usize,
-    /// The revision of the work once the latest value has run.
+    /// The revision of the work once the latest value has run. The drag is over when the work has gone beyond it.
     work: u64,
 }
 
@@ -22,6 +26,14 @@ impl StateRef<'_> {
     /// Whether the background run is that of a dragged value, which gets no film.
     pub(crate) fn is_dragging(&self) -> bool {
         self.drag.is_some_and(|drag| drag.work > self.sheet.work)
+    }
+
+    /// Whether the latest edit is a drag, whose fork is the last branch.
+    pub(crate) fn has_drag(&self) -> bool {
+        self.drag.is_some_and(|drag| {
+            drag.work >= self.sheet.work
+                && self.player.branches().count() > drag.base.branches().count()
+        })
     }
 }
 
@@ -36,6 +48,7 @@ impl StateMut<'_> {
         let mut drag = earlier.unwrap_or_else(|| Drag {
             cell,
             base: self.player.clone(),
+            text: self.sheet.cells[cell].text.clone(),
             history: self.sheet.cells[cell].history.len(),
             work: 0,
         });
@@ -50,26 +63,69 @@ impl StateMut<'_> {
             let task = Task::Cell(self.sheet.cells[cell].id.clone(), text);
             self.start_run(task, PendingWork::steps(base, start, steps));
         }
-        // The end of a background run is one more revision.
-        drag.work = self.sheet.work + u64::from(self.errand.is_some());
+        drag.work = self.work_when_done();
         *self.drag = Some(drag);
+    }
+
+    /// The end of a background run is one more revision.
+    fn work_when_done(&self) -> u64 {
+        self.sheet.work + u64::from(self.errand.is_some())
+    }
+
+    /// Undoes the drag before a message that moves on from it. Returns whether the drag is to outlast the message, although that
+    /// counts as work.
+    pub(super) fn prepare_drag_for(&mut self, message: &Message) -> bool {
+        let drag = self
+            .drag
+            .as_ref()
+            .filter(|drag| drag.work >= self.sheet.work);
+        let Some(dragged) = drag.map(|drag| drag.cell) else {
+            return false;
+        };
+        match message {
+            Message::Answer(..) | Message::Forget(_) | Message::Hint(_) => return true,
+            Message::Run(cell) if *cell == dragged => return true,
+            Message::Edit(cell, _) if *cell == dragged => return false,
+            Message::Next | Message::NextStep if self.player.position() < self.player.len() => {
+                return false;
+            }
+            Message::Run(_)
+            | Message::Edit(..)
+            | Message::Next
+            | Message::NextStep
+            | Message::WorkOn(_)
+            | Message::EditAttempt(..)
+            | Message::Try(_) => {}
+            _ => return false,
+        }
+        if self.read().is_dragging() {
+            self.stop();
+        }
+        self.undo_drag();
+        false
+    }
+
+    /// Makes the drag outlast the work that has just been done.
+    pub(super) fn extend_drag(&mut self) {
+        let work = self.work_when_done();
+        if let Some(drag) = self.drag {
+            drag.work = work;
+        }
     }
 
     /// Undoes the drag if it is the latest edit, and returns whether it was. The stage stays at the end of the cell, where its
     /// slider is.
     pub(super) fn undo_drag(&mut self) -> bool {
-        let (work, current) = (self.sheet.work, self.player.current());
-        let is_shown =
-            |drag: &mut Drag| drag.work == work && current >= drag.base.branches().count();
-        let Some(Drag { cell, base, .. }) = self.drag.take_if(is_shown) else {
+        let has_drag = self.read().has_drag();
+        let Some(drag) = self.drag.take_if(|_| has_drag) else {
             return false;
         };
         self.player.undo();
-        self.player.seek(base.position().min(self.player.len()));
+        self.player
+            .seek(drag.base.position().min(self.player.len()));
         self.sheet.beside = None;
-        self.follow_run();
-        // The value is one drag away, so there is no text to offer back.
-        self.sheet.cells[cell].replaced = None;
+        self.sheet.edit(drag.cell, drag.text);
+        self.refresh_prefix();
         true
     }
 }

@@ -357,6 +357,7 @@ impl StateMut<'_> {
         if matches!(message, Message::Tick) && !self.sheet.playing {
             return;
         }
+        let keeps_drag = self.prepare_drag_for(&message);
         self.sheet.playing &= !message.stops_playing();
         let is_move = message.is_move();
         // A cell runs from the current position, so seeking stops it. Seeking is allowed while another run is loading.
@@ -487,6 +488,9 @@ impl StateMut<'_> {
             | Message::Trace
             | Message::Close
             | Message::Embed => self.sheet.update(message),
+        }
+        if keeps_drag {
+            self.extend_drag();
         }
         self.note_reached();
         if !is_move {

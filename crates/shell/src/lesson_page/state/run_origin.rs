@@ -104,7 +104,6 @@ impl StateRef<'_> {
 impl StateMut<'_> {
     /// Returns to the lesson's run, at the position where it was left.
     pub(super) fn back_to_lesson(&mut self) {
-        // Otherwise the next cell would run after the dragged value again.
         if self.undo_drag() && self.player.current() == 0 {
             return;
         }

@@ -26,7 +26,7 @@ impl StateMut<'_> {
     }
 
     /// Gives each cell that matched the run until now the text that the run has for it. An edit that was never run stays.
-    pub(super) fn follow_run(&mut self) {
+    fn follow_run(&mut self) {
         self.sheet.work += 1;
         for cell in 0..self.sheet.cells.len() {
             if self.agreed.as_played(cell)

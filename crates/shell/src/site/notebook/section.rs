@@ -11,6 +11,7 @@ use super::{
 };
 use crate::components::{button, confirm, download};
 use crate::site::aside;
+use crate::site::retention::{Retention, use_retention};
 use crate::storage;
 use crate::strings::Lang;
 
@@ -53,6 +54,7 @@ pub fn NotebookSection(
     let lang = *lang;
     let status = use_state_eq(|| StatusMessage::Nothing);
     let name = use_node_ref();
+    let keeps_nothing = use_retention() == Retention::Never;
     let export = {
         let (status, pages, name) = (status.clone(), pages.clone(), name.clone());
         Callback::from(move |()| {
@@ -112,10 +114,17 @@ pub fn NotebookSection(
         <section class="notebook needs-script no-print" aria-labelledby="mine">
             <h2 id="mine">{ lang.say("Your notebook", "你的笔记本") }</h2>
             <div>
-                <p>{ lang.say(
-                    "Your work, notes and review schedule are saved in this browser and nowhere else. Export them as one file, and open that here in any browser.",
-                    "你的进度、笔记和复习计划都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
-                ) }</p>
+                if keeps_nothing {
+                    <p>{ lang.say(
+                        "This browser stores nothing for this site. To keep your work, export its notebook at the end of each lesson.",
+                        "这个浏览器不为本站保存任何内容。要保留进度，请在每课末尾导出那一课的笔记本。",
+                    ) }</p>
+                } else {
+                    <p>{ lang.say(
+                        "Your work, notes and review schedule are saved in this browser and nowhere else. Export them as one file, and open that here in any browser.",
+                        "你的进度、笔记和复习计划都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
+                    ) }</p>
+                }
                 <label class="owner">
                     { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }
                     <input ref={name} type="text" autocomplete="name" maxlength="80" {onkeydown} />

@@ -10,9 +10,10 @@ test_kit::stage_tests!(SearchStage, WORDS, is_real);
 
 /// The names of algorithms, lists, terms and indexes.
 const WORDS: &[&str] = &[
-    "linear", "binary", "gallop", "skip", "short", "long", "rare", "twos", "threes", "even",
-    "fives", "docs", "rows", "reviews", "mine", "find", "walk", "step", "idf", "bool", "must",
-    "should", "merge", "binlog", "cafes", "strong", "free", "coffee", "cake", "news", "notes",
+    "linear", "binary", "gallop", "skip", "short", "long", "spaced", "rare", "twos", "threes",
+    "even", "fives", "docs", "rows", "reviews", "mine", "find", "walk", "step", "idf", "bool",
+    "must", "should", "merge", "binlog", "cafes", "strong", "free", "coffee", "cake", "news",
+    "notes",
 ];
 
 /// Documents, and queries in JSON.

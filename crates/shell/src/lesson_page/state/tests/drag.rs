@@ -56,3 +56,23 @@ fn work_after_a_drag_survives_the_next_one() {
     assert_eq!(state.player.branches().len(), 3);
     assert_eq!(state.player.branches()[1].len(), length);
 }
+
+#[test]
+fn moving_on_returns_to_the_lessons_value_also_after_an_answer_and_a_replay() {
+    let answer = || Message::Answer("p".to_owned(), "1".to_owned());
+    for goes_on in [
+        Message::Run(2),
+        Message::NextStep,
+        Message::WorkOn("g".to_owned()),
+    ] {
+        let mut state = after([Message::Run(1)]);
+        drag_second_cell(&mut state, 3);
+        for message in [answer(), Message::Run(1), goes_on.clone()] {
+            state.update(message);
+        }
+        assert_eq!(
+            state.notebook(),
+            after([Message::Run(1), answer(), goes_on]).notebook()
+        );
+    }
+}
