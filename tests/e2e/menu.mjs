@@ -25,7 +25,7 @@ export async function askWhy(page, element) {
 
 // Opens the export menu at the end of the page unless it is open, and returns one of its items.
 export async function exportItem(page, name) {
-  const menu = page.locator('.exports');
+  const menu = page.locator('.export-menu');
   if (await menu.count() === 0) await page.locator('.export-button').click();
   return menu.getByRole('button', { name, exact: true });
 }

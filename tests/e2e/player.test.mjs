@@ -63,7 +63,7 @@ test('the menu leads to the export section', () =>
   visit(LESSON, LAPTOP, async (page) => {
     await fromMenu(page, 'Save and export');
     await page.locator('#take-name:focus').waitFor();
-    await page.locator('.exports').waitFor();
+    await page.locator('.export-menu').waitFor();
     await page.locator('.popup').waitFor({ state: 'detached' });
   }));
 

@@ -56,7 +56,7 @@ test('a table is downloaded completely', async () => {
   await browser.open(`${site.url}lessons/snowflake-layout/`);
   await stepBack();
   await browser.run(() => document.querySelector('.export-button').click());
-  await browser.until(() => document.querySelector('.exports'));
+  await browser.until(() => document.querySelector('.export-menu'));
   await browser.run(() => [...document.querySelectorAll('.take button')].find((button) => button.textContent.trim() === 'CSV').click());
   const found = () => readdirSync(browser.home, { recursive: true }).find((file) => file.endsWith('snowflake-layout.csv'));
   for (let tries = 0; !found() && tries < 100; tries++) await new Promise((over) => setTimeout(over, 100));

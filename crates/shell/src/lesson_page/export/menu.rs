@@ -16,7 +16,7 @@ pub(super) fn view(context: &Context) -> Html {
     let item = |label: &'static str, format| button("item", label, on_save(context, format));
     let notes = Callback::from(|lesson: String| link_suffix(&lesson));
     html! {
-        <div class="exports" role="group" aria-label={lang.say("Share or export", "分享或导出")}>
+        <div class="export-menu" role="group" aria-label={lang.say("Share or export", "分享或导出")}>
             <p>{ lang.say("This run", "这次运行") }</p>
             <CopyLink shared={shared.clone()} {lang} send={send.clone()} />
             if context.layout.has_notes { <CopyLink shared={shared.clone()} {lang} send={send.clone()} {notes} /> }
