@@ -529,7 +529,7 @@ test('the timeline of a world with a clock switches between events and time, and
     await assertAccessible(page, 'the timeline by time');
     await page.reload();
     await fromMenu(page, 'Timeline');
-    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
+    await page.waitForFunction(() => /\d ticks?/.test(document.querySelector('.timeline')?.getAttribute('aria-valuetext')));
     await page.getByRole('radio', { name: 'Events' }).click();
     await page.waitForFunction(() => !/tick/.test(document.querySelector('.timeline').getAttribute('aria-valuetext')));
   }));

@@ -32,6 +32,7 @@ test('the scrubber, the caption, the numbers, the trace and the timeline show on
     const track = await box(page, '.scrubber');
     const cell = track.width / await page.locator('.prose > .cell').count();
     await fromMenu(page, 'Timeline');
+    await page.locator('.timeline').waitFor();
     await fromMenu(page, 'The numbers');
     const numbers = await page.locator('.drawer .numbers').innerText();
     // Inside the first cell's last command, the old leader is gone and there is no new one yet.

@@ -16,6 +16,7 @@ pub use crate::lesson_page::review::link_review;
 pub use crate::lesson_page::root::lesson_page;
 pub use crate::lesson_page::session::SharedSession;
 pub use crate::lesson_page::static_html::StaticHtml;
+pub use crate::lesson_page::timeline_bar::link_timeline;
 pub use crate::page::{
     Assets, CURRICULUM_PATH, Crumb, Page, Route, Starter, chapter_anchor, example_path,
     laboratories_title, language_folder, lesson_path, path_of, playground_path, reference_path,

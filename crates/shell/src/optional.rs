@@ -12,6 +12,7 @@
 //! | `saved_work` | the readers of stored work; notices about opened work and links | all worlds |
 //! | `notes` | the learner's notes | all worlds |
 //! | `review` | a question of a review | all worlds |
+//! | `timeline` | the timeline at the bottom of the window | all worlds |
 //! | `site_search` | matching and results of the header's search | all pages |
 //! | `more_sql` | joins, functions and types in a query to a node | `commit`, `saga` |
 //! | `nginx` | nginx configuration | `load`, `overload` |
@@ -29,6 +30,7 @@
 //!
 //! 1. Wrap the function, or a struct of functions, in a `static` `Deferred`. Call it only through `Deferred::get`: a direct
 //!    call pulls the code back into the world's part.
+//!    If two parts use one mutable static, the page's own code must use it too; the build says so otherwise.
 //! 2. Write a public entry point that calls `Deferred::link`, and add it to `optional_parts!` in `web/src/bin/page.rs`.
 //!    For a world's part, also call it in `crates/labs/tests/testsuite/browser.rs`.
 //! 3. Add the part, and the worlds that can load it, to `OPTIONAL` in `crates/tools/wasm-split/src/layout.rs`.
@@ -60,6 +62,8 @@ pub(crate) const NOTES: &str = "notes";
 /// A question of a review.
 #[cfg(target_arch = "wasm32")]
 pub(crate) const REVIEW: &str = "review";
+/// The timeline under a lesson.
+pub(crate) const TIMELINE: &str = "timeline";
 /// Matching and results of the search dialog.
 pub(crate) const SITE_SEARCH: &str = "site_search";
 

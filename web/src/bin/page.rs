@@ -134,6 +134,7 @@ mod parts {
             saved_work => web::lesson_page::link_saved_work,
             notes => shell::internal::link_notes,
             review => shell::internal::link_review,
+            timeline => shell::internal::link_timeline,
             site_search => web::site::search::link_site_search,
             more_sql => transactions::internal::link,
             nginx => labs::simulation::nginx::link,

@@ -140,7 +140,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
                     { stage::view(&context, onkeydown.clone()) }
                 </main>
             }
-            if context.layout.has_timeline { { timeline_bar::view(&context, timeline, axis, onkeydown) } }
+            if let Some(bar) = timeline_bar::view(&context, timeline, axis, onkeydown) { { bar } }
             // A bare `Option` would change the number of siblings, and Yew would rebuild the article without its static text.
             if let Some(popup) = popup { { popup } }
             if is_loading { { notice(None, html! { lang.say("Loading the code for this command…", "正在载入这条命令所需的代码……") }) } }

@@ -111,7 +111,7 @@ pub use saved_work::link_saved_work;
 mod scale;
 mod threads;
 mod timeline;
-mod timeline_bar;
+pub(crate) mod timeline_bar;
 
 // Former names, kept for compatibility.
 #[cfg(target_arch = "wasm32")]

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::context::Context;
 use super::interface::Interface;
 use crate::site::journal::notes::{self, IMPORTED, IN_LINK};
-use crate::{frame, optional, storage};
+use crate::{frame, optional};
 
 mod card;
 mod hosts;
@@ -26,12 +26,12 @@ pub fn link_notes() {
 /// Shows the notes as soon as the storage, the address or an import has any.
 #[hook]
 pub(super) fn use_notes(context: &Context<'_>) {
-    let key = notes::key(&context.notebook_state.lesson.id);
+    let lesson = context.notebook_state.lesson.id.clone();
     let interface = context.interface.clone();
     use_effect_with((), move |()| {
-        let look = move |is_imported: bool| {
+        let look = move || {
             let hash = gloo_utils::window().location().hash().unwrap_or_default();
-            let has_any = is_imported || storage::has(&key) || hash.contains(IN_LINK);
+            let has_any = notes::exist(&lesson) || hash.contains(IN_LINK);
             if has_any
                 && !interface.layout().has_notes
                 && !frame::is_embedded()
@@ -40,12 +40,10 @@ pub(super) fn use_notes(context: &Context<'_>) {
                 show(&interface, false);
             }
         };
-        look(false);
+        look();
         let listeners = ["storage", "hashchange", IMPORTED].map(|name| {
             let look = look.clone();
-            Listener::new(gloo_utils::window().into(), name, move |_| {
-                look(name == IMPORTED)
-            })
+            Listener::new(gloo_utils::window().into(), name, move |_| look())
         });
         move || drop(listeners)
     });

@@ -1,8 +1,11 @@
-//! The bar at the bottom of the window that shows the run as a timeline, once the learner has opened it.
+//! The bar at the bottom of the window that shows the run as a timeline, once the learner has opened it: the optional
+//! part `timeline`.
 
 use std::rc::Rc;
 
+use lesson::Deferred;
 use stage_kit::Timeline;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::axis::{Axis, AxisMode};
@@ -11,11 +14,46 @@ use super::position_text;
 use super::state::Message;
 use super::timeline::{Ribbon, TimelineBar};
 use crate::components::{Icon, icon};
+use crate::optional;
+
+#[derive(Clone, Copy)]
+struct Code {
+    axis: fn(AxisMode, usize, &Timeline) -> Axis,
+    view: fn(&Context, Rc<Timeline>, Rc<Axis>, Callback<KeyboardEvent>) -> Html,
+}
+
+const FUNCTIONS: Code = Code {
+    axis: |mode, len, timeline| Axis::of(mode, len, timeline.clock.as_ref()),
+    view: bar,
+};
+
+static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `timeline`.
+pub fn link_timeline() {
+    CODE.link(FUNCTIONS);
+}
 
 /// The run's timeline and its axis. Building them takes a pass over the whole log, so they are empty until `is_wanted`.
 #[hook]
-pub(super) fn use_timeline(context: &Context<'_>, is_wanted: bool) -> (Rc<Timeline>, Rc<Axis>) {
+pub(super) fn use_timeline(
+    context: &Context<'_>,
+    is_wanted: bool,
+) -> (Rc<Timeline>, Option<Rc<Axis>>) {
     let run = &context.run;
+    let code = CODE.get().ok();
+    let interface = context.interface.clone();
+    use_effect_with(
+        context.layout.has_timeline && code.is_none(),
+        move |&is_missing| {
+            if is_missing {
+                spawn_local(async move {
+                    let is_loaded = optional::load_or_report(optional::TIMELINE).await;
+                    interface.change(|layout| layout.has_timeline &= is_loaded);
+                });
+            }
+        },
+    );
     // Use the last entry as the cache key of the whole log, so that typing or seeking does not rebuild the timeline.
     let log = is_wanted.then(|| {
         (
@@ -30,13 +68,29 @@ pub(super) fn use_timeline(context: &Context<'_>, is_wanted: bool) -> (Rc<Timeli
     });
     let len = if is_wanted { run.len } else { 0 };
     let axis = use_memo(
-        (context.notebook_state.axis, len, timeline.clone()),
-        |(by, len, timeline)| Axis::of(*by, *len, timeline.clock.as_ref()),
+        (
+            context.notebook_state.axis,
+            len,
+            timeline.clone(),
+            code.is_some(),
+        ),
+        |(by, len, timeline, _)| code.map(|code| Rc::new((code.axis)(*by, *len, timeline))),
     );
-    (timeline, axis)
+    (timeline, Option::clone(&axis))
 }
 
+/// The bar, if it is open and its part is loaded.
 pub(super) fn view(
+    context: &Context,
+    timeline: Rc<Timeline>,
+    axis: Option<Rc<Axis>>,
+    onkeydown: Callback<KeyboardEvent>,
+) -> Option<Html> {
+    let code = CODE.get().ok().filter(|_| context.layout.has_timeline)?;
+    Some((code.view)(context, timeline, axis?, onkeydown))
+}
+
+fn bar(
     context: &Context,
     timeline: Rc<Timeline>,
     axis: Rc<Axis>,

@@ -63,6 +63,8 @@ impl StageRenderer {
         let initial_parts = [
             (self.needed_part)(lesson).or(self.optional_part.filter(|_| has_workshop)),
             lesson.laboratory.then_some(optional::PLAYGROUND),
+            // A guided tour opens with its timeline.
+            (lesson.laboratory && !lesson.is_blank()).then_some(optional::TIMELINE),
             has_program(lesson).then_some(optional::JUDGE),
             lesson::exercise::all(lesson)
                 .next()

@@ -25,6 +25,7 @@ const OPTIONAL: &[(&str, Hosts)] = &[
     ("saved_work", Hosts::Lessons),
     ("notes", Hosts::Lessons),
     ("review", Hosts::Lessons),
+    ("timeline", Hosts::Lessons),
     ("more_sql", Hosts::Worlds(&["commit", "saga"])),
     ("nginx", Hosts::Worlds(&["load", "overload"])),
     ("pasted_sql", Hosts::Worlds(&["transactions"])),
@@ -32,6 +33,13 @@ const OPTIONAL: &[(&str, Hosts)] = &[
     ("shell", Hosts::Worlds(&["cluster"])),
     ("sql_to_dsl", Hosts::Worlds(&["search"])),
 ];
+
+/// The functions that a module defines, and those of other modules that it calls, by their slots in the program's table.
+#[derive(Default)]
+pub(crate) struct Slots {
+    pub filled: Vec<u32>,
+    pub called: Vec<u32>,
+}
 
 /// The files of the program.
 pub(crate) struct Layout<'a> {
@@ -114,6 +122,38 @@ impl<'a> Layout<'a> {
             needs.extend(hosts.into_iter().map(key));
         }
         Layout { files, needs }
+    }
+
+    /// A part, one of its files, and a function that the file calls although the part has not loaded it. A page would fail to
+    /// start. It happens when a module with a mutable static has moved to the hosts, and what it calls has not.
+    pub(crate) fn missing_call(
+        &self,
+        modules: &BTreeMap<&str, Slots>,
+    ) -> Option<(&str, &str, u32)> {
+        let of_file = |file: &String| {
+            self.files
+                .get(file)
+                .into_iter()
+                .flatten()
+                .map(|name| &modules[name])
+        };
+        let in_parts: BTreeSet<u32> = modules
+            .values()
+            .flat_map(|slots| slots.filled.clone())
+            .collect();
+        self.needs.iter().find_map(|(part, files)| {
+            let host = part.split_once('+').map(|(host, _)| &self.needs[host]);
+            let loaded = files
+                .iter()
+                .chain(host.into_iter().flatten())
+                .flat_map(of_file);
+            let filled: BTreeSet<u32> = loaded.flat_map(|slots| slots.filled.clone()).collect();
+            files.iter().find_map(|file| {
+                let mut called = of_file(file).flat_map(|slots| &slots.called);
+                let slot = called.find(|slot| in_parts.contains(slot) && !filled.contains(slot))?;
+                Some((part.as_str(), file.as_str(), *slot))
+            })
+        })
     }
 }
 
@@ -204,5 +244,43 @@ mod tests {
             let all: Vec<&str> = page.flat_map(|(_, files)| of(files)).collect();
             assert_eq!(BTreeSet::from_iter(&all).len(), all.len(), "{host}");
         }
+    }
+
+    #[test]
+    fn a_static_that_moves_to_the_hosts_without_what_it_calls_is_found() {
+        let part = |(name, modules): (&str, &[&str])| {
+            (
+                name.to_owned(),
+                modules.iter().map(|module| (*module).to_owned()).collect(),
+            )
+        };
+        let parts: [(&str, &[&str]); 4] = [
+            ("raft", &["raft"]),
+            ("export", &["held", "reader"]),
+            ("notes", &["held", "reader"]),
+            ("saved_work", &["reader"]),
+        ];
+        let parts = parts.into_iter().map(part).collect();
+        let slots = |filled, called: &[u32]| Slots {
+            filled: vec![filled],
+            called: called.to_vec(),
+        };
+        let modules = [
+            ("raft", slots(1, &[0])),
+            ("held", slots(2, &[3])),
+            ("reader", slots(3, &[])),
+        ]
+        .into();
+        assert_eq!(
+            Layout::of(&parts, &BTreeSet::new()).missing_call(&modules),
+            None
+        );
+        let layout = Layout::of(&parts, &["held"].into());
+        assert_eq!(
+            layout
+                .missing_call(&modules)
+                .map(|(part, _, slot)| (part, slot)),
+            Some(("raft", 3))
+        );
     }
 }

@@ -63,16 +63,23 @@ fn split_program(
     fs::write(&main, entry::without_placeholders(&fs::read(&main)?)?)?;
     let constants = data::read_only_addresses(&input)?;
     let mut modules = BTreeMap::new();
+    let mut functions = BTreeMap::new();
     let mut stateful = BTreeSet::new();
     for name in BTreeSet::from_iter(needs.values().flatten().map(String::as_str)) {
         let module = fs::read(folder.join(name).with_extension("wasm"))?;
-        let data = InputModule::read(&module)?.data;
-        if !data.iter().all(|it| it.is_within(&constants)) {
+        let input = InputModule::read(&module)?;
+        functions.insert(name, input.slots());
+        if !input.data.iter().all(|it| it.is_within(&constants)) {
             stateful.insert(name);
         }
         modules.insert(name, module);
     }
     let layout = Layout::of(&needs, &stateful);
+    if let Some((part, file, slot)) = layout.missing_call(&functions) {
+        bail!(
+            "the file `{file}` calls function {slot}, which the part `{part}` does not load; if two optional parts share a mutable static, use it in their hosts too"
+        );
+    }
     let files = folder.join("files");
     fs::create_dir_all(&files)?;
     for (name, contents) in &layout.files {

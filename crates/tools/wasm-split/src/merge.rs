@@ -11,6 +11,7 @@ use wasmparser::{Element, ElementItems, ElementKind, ElementSectionReader};
 use wasmparser::{FunctionBody, ImportSectionReader, Operator, Parser, Payload, TypeRef};
 
 use crate::data::{self, Segment};
+use crate::layout::Slots;
 use crate::locals::Locals;
 use crate::types::{self, UsedTypes};
 
@@ -104,6 +105,17 @@ struct Function<'a> {
 }
 
 impl<'a> InputModule<'a> {
+    pub(crate) fn slots(&self) -> Slots {
+        Slots {
+            filled: self.fills.iter().map(|(slot, _)| *slot).collect(),
+            called: self
+                .functions
+                .iter()
+                .filter_map(|function| function.slot)
+                .collect(),
+        }
+    }
+
     pub(crate) fn read(module: &'a [u8]) -> Result<InputModule<'a>> {
         let mut piece = InputModule::default();
         let mut types = Vec::new();

@@ -34,9 +34,12 @@ const LIMITS: &[(&str, u64)] = &[
     ("exercise", 42),
     ("export", 63),
     ("judge", 14),
+    ("notes", 22),
     ("playground", 54),
+    ("review", 8),
     ("saved_work", 33),
     ("site_search", 12),
+    ("timeline", 20),
     // Other pages, and the workers.
     ("client_laboratory", 100),
     ("client_worker", 1_220),

@@ -116,11 +116,18 @@ impl StateMut<'_> {
     /// Undoes the drag if it is the latest edit, and returns whether it was. The stage stays at the end of the cell, where its
     /// slider is.
     pub(super) fn undo_drag(&mut self) -> bool {
-        let has_drag = self.read().has_drag();
-        let Some(drag) = self.drag.take_if(|_| has_drag) else {
+        let has_fork = self.read().has_drag();
+        // A value that was stopped early has changed the text, but has not forked yet.
+        let is_latest = |drag: &mut Drag| {
+            drag.work >= self.sheet.work
+                && (has_fork || drag.text != self.sheet.cells[drag.cell].text)
+        };
+        let Some(drag) = self.drag.take_if(is_latest) else {
             return false;
         };
-        self.player.undo();
+        if has_fork {
+            self.player.undo();
+        }
         self.player
             .seek(drag.base.position().min(self.player.len()));
         self.sheet.beside = None;

@@ -26,8 +26,14 @@ thread_local! {
     static UNSAVED: RefCell<Vec<(String, Change)>> = const { RefCell::new(Vec::new()) };
 }
 
-pub(crate) fn key(lesson: &str) -> String {
+fn key(lesson: &str) -> String {
     format!("lockstep.notes.{lesson}")
+}
+
+/// Whether a page may have notes. A lesson calls this before it loads the part `notes`, which also keeps [`UNSAVED`] in the page's
+/// own program, where that part and `export` both find it.
+pub(crate) fn exist(lesson: &str) -> bool {
+    storage::has(&key(lesson)) || !UNSAVED.with_borrow(Vec::is_empty)
 }
 
 /// A page's notes.

@@ -1,4 +1,4 @@
-//! What a learner can do to the buffer, a segment or a row of the table.
+//! What a learner can do to a term, the buffer, a segment or a row of the table.
 
 use lesson::{Lang, say};
 use postings::feed::RowSelector;
@@ -9,6 +9,11 @@ use stage_kit::Action;
 pub(super) fn of(world: &SearchWorld, point: &str, lang: Lang) -> Option<Vec<Action>> {
     match point.split_once(' ') {
         None if point == "buffer" => Some(of_buffer(world, lang)),
+        // Any other term would need escaping in a command.
+        Some(("term", term)) if term.chars().all(char::is_alphanumeric) => {
+            let label = lang.say("Show its documents", "显示含有它的文档");
+            Some(vec![Action::new(label, format!("postings {term}"))])
+        }
         Some(("segment", number)) => {
             let number: u64 = number.parse().ok()?;
             let part = world

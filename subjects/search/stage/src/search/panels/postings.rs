@@ -3,13 +3,14 @@
 use lesson::plural;
 use search_world::search::Event;
 use stage_kit::Picture;
+use stage_kit::internal::touchable;
 use stage_kit::shapes::{
     Point, fitted, group, keyed, path, pill, place, rect, stagger, text, text_width, through, token,
 };
 use yew::Html;
 
 use super::{Frame, empty, news, short, text_of};
-use crate::search::view;
+use crate::search::{strings, view};
 
 mod indexing;
 
@@ -126,6 +127,16 @@ fn list(frame: &Frame, row: usize, term: &str, from: Option<Point>) -> Vec<Html>
             .span((start, end - 0.1))
             .draw(term_chip(frame, term)),
     );
+    if !docs.is_empty() {
+        let label = strings::list("term", term, docs.len(), frame.lang);
+        shapes.push(touchable(
+            frame,
+            format!("term {term}"),
+            label,
+            at,
+            chip_size(frame),
+        ));
+    }
     shapes
 }
 
@@ -243,8 +254,12 @@ fn shown(length: usize) -> usize {
     }
 }
 
+fn chip_size(frame: &Frame) -> Point {
+    frame.pick((104.0, 44.0), (64.0, 28.0))
+}
+
 fn term_chip(frame: &Frame, term: &str) -> Vec<Html> {
-    let size = frame.pick((104.0, 44.0), (64.0, 28.0));
+    let size = chip_size(frame);
     let word = fitted(term, frame.pick(16.0, 13.0), size.0);
     vec![group(
         "c1",
