@@ -135,16 +135,22 @@ impl<'a> Parser<'a> {
 
     /// Skips a token, or a pair of brackets with all that is between them.
     pub(super) fn skip(&mut self) -> Fallible<()> {
-        let mut open = 0;
+        let mut open: Vec<Token> = Vec::new();
         loop {
-            match self.peek().text {
-                "" => return self.refuse(),
-                "(" | "[" | "{" => open += 1,
-                ")" | "]" | "}" => open -= 1,
+            let token = self.peek();
+            let opener = open.last().copied();
+            match (opener.map(|opener| opener.text), token.text) {
+                (_, "(" | "[" | "{") => open.push(token),
+                (Some("("), ")") | (Some("["), "]") | (Some("{"), "}") => drop(open.pop()),
+                (None | Some("{"), "") => return self.refuse(),
+                (Some("{"), ")" | "]") => return Problem::Unopened(token.text).at(token.at),
+                (Some(text), "" | ")" | "]" | "}") => {
+                    return Problem::Unclosed(text).at(opener.unwrap_or(token).at);
+                }
                 _ => {}
             }
             self.next += 1;
-            if open <= 0 {
+            if open.is_empty() {
                 return Ok(());
             }
         }

@@ -13,6 +13,9 @@ pub(super) enum Problem<'a> {
     Unsupported(&'a str),
     /// A feature that no single token names, in English and Chinese.
     Feature(&'a str, &'a str),
+    /// An opening bracket without its closing one.
+    Unclosed(&'a str),
+    Unopened(&'a str),
     Undeclared(&'a str),
     /// A random function whose outcomes are too many to enumerate.
     WideDraw(&'a str),
@@ -66,6 +69,12 @@ impl Problem<'_> {
                     ["这里不支持", zh].concat(),
                 );
             }
+            Problem::Unclosed(bracket) => (bracket, "this `…` is not closed", "这个 `…` 没有闭合"),
+            Problem::Unopened(bracket) => (
+                bracket,
+                "this `…` has no opening bracket",
+                "这个 `…` 没有对应的左括号",
+            ),
             Problem::Undeclared(name) => (
                 name,
                 "`…` is not declared here; a bare loop gets one list, `n` and `k`, and a function only its parameters",
