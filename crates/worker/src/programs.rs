@@ -41,7 +41,7 @@ fn judge_work(text: &str) -> Result<Work, Update> {
     let judging = Judging::new(text).map_err(Update::Wrong)?;
     let judged = JudgeTask {
         judging,
-        proof: Rc::default(),
+        counted: None,
     };
     Ok(Work::new(vec![Box::new(judged)], Vec::new(), FIRST_RUNS))
 }
@@ -64,7 +64,10 @@ fn program_work(experiment: &Experiment, kind: Kind, text: &str) -> Result<Work,
     if experiment.until_clear {
         counted = counted.until_clear(proof.clone());
     }
-    let judged = JudgeTask { judging, proof };
+    let judged = JudgeTask {
+        judging,
+        counted: Some((n, k, proof)),
+    };
     let mut tasks: Vec<Box<dyn Task>> = vec![Box::new(judged), Box::new(counted)];
     if let Some(strip) = strip {
         tasks.push(Box::new(SeedSweep::new(
@@ -87,19 +90,18 @@ fn program_work(experiment: &Experiment, kind: Kind, text: &str) -> Result<Work,
     Ok(Work::new(tasks, opening, FIRST_RUNS))
 }
 
-/// The judging job, and the cell through which the counting task that follows reads its proof.
+/// The judging job.
 struct JudgeTask {
     judging: Judging,
-    proof: Rc<Cell<Proof>>,
+    /// The n and k of the counting task that follows, and the cell through which it reads its proof.
+    counted: Option<(usize, u32, Rc<Cell<Proof>>)>,
 }
 
 impl Task for JudgeTask {
     fn advance(&mut self, budget: u64) -> Progress {
         let progress = self.judging.advance(budget);
-        if progress.is_complete() {
-            let verdict = self.judging.partial().lines.pop();
-            self.proof
-                .set(Proof::of(verdict.as_ref().map(Sentence::en)));
+        if let Some((n, k, proof)) = self.counted.as_ref().filter(|_| progress.is_complete()) {
+            proof.set(Proof::for_run(&self.judging.partial().lines, *n, *k));
         }
         progress
     }

@@ -112,7 +112,8 @@ impl LabState {
             .filter(|&side| matches!(self.settings.programs[side], ShuffleUnderTest::Program(_)));
         let counting = programs.map(|side| &self.panes[side]);
         let mut counting = counting.filter(|pane| pane.phase == Phase::Counting);
-        let open = counting.find_map(|pane| pane.partial.as_ref()?.open(pane.proof()));
+        let open =
+            counting.find_map(|pane| pane.partial.as_ref()?.open(pane.proof_for(&self.settings)));
         // Having too few trials so far needs no explanation.
         open.filter(|open| *open != Inconclusive::Few)
     }

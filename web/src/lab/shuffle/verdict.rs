@@ -24,6 +24,8 @@ pub(super) enum Verdict {
     Failed,
     /// By mathematics, or by the judge.
     Fair,
+    /// By the judge, about a program that is written for the current length only.
+    FairForLength,
     /// Proved fair, with a sample as uneven as one fair run in a thousand.
     FairButUneven,
     /// By mathematics, or by the judge.
@@ -43,13 +45,15 @@ impl Verdict {
             Some(shuffle) if names::is_fair(shuffle, settings.n) => Proof::Fair,
             Some(_) => Proof::Unfair,
             None if pane.phase == Phase::Failed => return Verdict::Failed,
-            None => pane.proof(),
+            None => pane.proof_for(settings),
         };
+        let is_fixed = settings.shuffle(side).is_none() && pane.proof() == Proof::None;
         let counted = pane.partial.as_deref().filter(|partial| partial.trials > 0);
         match (proof, counted.map(p_value)) {
             (Proof::Unfair, _) => Verdict::Unfair,
             (Proof::Fair, Some(..CONCLUSIVE_BELOW)) => Verdict::BiasedDespiteProof,
             (Proof::Fair, Some(..BIASED_BELOW)) => Verdict::FairButUneven,
+            (Proof::Fair, _) if is_fixed => Verdict::FairForLength,
             (Proof::Fair, _) => Verdict::Fair,
             (Proof::None, Some(..CONCLUSIVE_BELOW)) => Verdict::Biased,
             (Proof::None, Some(..BIASED_BELOW)) => Verdict::Undecided,
@@ -67,7 +71,10 @@ impl Verdict {
     }
 
     pub(super) fn is_good(self) -> bool {
-        matches!(self, Verdict::Fair | Verdict::FairButUneven)
+        matches!(
+            self,
+            Verdict::Fair | Verdict::FairForLength | Verdict::FairButUneven
+        )
     }
 
     pub(super) fn headline(self, lang: Lang) -> &'static str {
@@ -76,6 +83,7 @@ impl Verdict {
             Verdict::Judging => lang.say("Judging", "正在评判"),
             Verdict::Failed => lang.say("No verdict", "没有结论"),
             Verdict::Fair | Verdict::FairButUneven => lang.say("Fair", "公平"),
+            Verdict::FairForLength => lang.say("Fair for this length", "在此长度下公平"),
             Verdict::Unfair => lang.say("Unfair", "不公平"),
             Verdict::Biased | Verdict::BiasedDespiteProof => {
                 lang.say("Biased in this run", "本次运行有偏")
@@ -108,6 +116,10 @@ impl Verdict {
                 "Proved for lists of 3 and 4 elements: every permutation is equally likely.",
                 "已对 3 个和 4 个元素的列表证明：每种排列的概率都相同。",
             ),
+            (Verdict::FairForLength, _) => lang.say(
+                "Proved for this length, which is written into the program. Use the list’s length to make it general.",
+                "已对当前长度证明，但这个长度写死在程序里。改用列表的长度才能通用。",
+            ),
             (Verdict::Unfair, None) => lang.say(
                 "The judge found some permutations likelier than others; see its report below.",
                 "评判发现有些排列的概率高于其他排列，见下方的报告。",
@@ -125,8 +137,8 @@ impl Verdict {
                 "算法本身是公平的，偏差来自随机数生成器。",
             ),
             (Verdict::BiasedDespiteProof, None) => lang.say(
-                "The program is fair for 3 and 4 elements with k = n, so the bias comes from this n or k, or from the generator.",
-                "程序在 3 个和 4 个元素、k = n 时是公平的，所以偏差来自当前的 n、k 或随机数生成器。",
+                "The judge’s “fair” covers only the cases in its report. Here the program is biased for this n and k, or the generator is.",
+                "评判的“公平”只针对报告里列出的情形。在当前的 n 和 k 下，要么程序有偏，要么随机数生成器有偏。",
             ),
             (Verdict::Undecided, _) => lang.say(
                 "This sample is as uneven as one fair run in a thousand. More trials will tell.",
@@ -148,6 +160,8 @@ impl Verdict {
         blind_spot: [&'static str; 2],
     ) -> Qualified<C> {
         let (verdict, note) = match (self, shows) {
+            // The chart's finding says so itself.
+            (_, Shows::TooFewTrials) => (Some(["", ""]), ["", ""]),
             (_, Shows::NoBias) if self.is_bad() => (
                 Some(["The bias does not show here.", "这张图看不出偏差。"]),
                 blind_spot,
@@ -180,6 +194,7 @@ fn p_value(partial: &PartialResult) -> f64 {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shows {
     Nothing,
+    TooFewTrials,
     Bias,
     NoBias,
 }

@@ -127,7 +127,10 @@ impl View {
     /// The chart of permutations, with a description that agrees with the verdict.
     pub(super) fn qualified_orders(&self) -> Option<Qualified<Permutations<'_>>> {
         let orders = self.orders()?;
-        let shows = shows(orders.p_value, orders.exact, orders.counts.len());
+        let shows = match self.trials > 0 && !self.can_test_orders() {
+            true => Shows::TooFewTrials,
+            false => shows(orders.p_value, orders.exact, orders.counts.len()),
+        };
         let blind_spot = [
             " At this length and precision, the bias is too small to see.",
             "在当前的长度和精度下，偏差小得看不出来。",
@@ -196,15 +199,15 @@ impl View {
             counts: &self.orders,
             trials: self.trials,
             exact: exact_orders(&self.exact),
-            // Chi-squared is meaningless until each permutation's expected count is at least 5.
-            p_value: self.orders_p.map(|p| {
-                if self.trials >= 5 * self.orders.len() as u64 {
-                    p
-                } else {
-                    1.0
-                }
-            }),
+            p_value: self
+                .orders_p
+                .map(|p| if self.can_test_orders() { p } else { 1.0 }),
         })
+    }
+
+    /// Chi-squared is meaningless until each permutation's expected count is at least 5.
+    fn can_test_orders(&self) -> bool {
+        self.trials >= 5 * self.orders.len() as u64
     }
 
     /// The element most likely to come first: its exact probability and, once there are trials, its observed share and
@@ -482,6 +485,17 @@ mod tests {
             );
             assert_eq!(view.basis(Lang::En), "sample of 30,000 trials");
         }
+    }
+
+    #[test]
+    fn a_small_sample_says_nothing_about_whole_permutations() {
+        let view = View {
+            trials: 20_000,
+            ..counted("k=7")
+        };
+        let description = view.qualified_orders().unwrap().description(Lang::En);
+        assert_eq!(description.verdict, "");
+        assert!(description.finding.starts_with("Too few trials"));
     }
 
     #[test]

@@ -119,6 +119,16 @@ const STOPPED: &[(&str, usize, &str)] = &[
         "`b` is not declared",
     ),
     ("for i := n - 1; i > 0; i-- {\n", 1, "a `}` may be missing"),
+    (
+        "for i := range a {\n j := rand.Intn(i + 1\n a[i] = a[j]\n}",
+        2,
+        "this `(` is not closed",
+    ),
+    (
+        "for i := range a {\n j := rand.Intn(i))\n}",
+        2,
+        "this `)` has no opening bracket",
+    ),
 ];
 
 fn verdict(text: &str) -> String {
@@ -184,6 +194,13 @@ fn a_loop_for_one_length_is_never_called_fair() {
     assert!(report[0].contains("written for 4 elements"), "{report:?}");
     assert_eq!(report[2..], ["verdict: not proved"]);
     assert_eq!(verdict(&text.replace('3', "9")), "verdict: not proved");
+    let report: Vec<_> = report
+        .iter()
+        .map(|line| lesson::Sentence::new(line.as_str(), ""))
+        .collect();
+    let proof = |n, k| crate::trials::Proof::for_run(&report, n, k);
+    assert_eq!(proof(4, 4), crate::trials::Proof::Fair);
+    assert_eq!([proof(5, 5), proof(4, 2)], [crate::trials::Proof::None; 2]);
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //! the seed, never on the machine's speed.
 
 use balance::stats::BIASED_BELOW;
+use lesson::Sentence;
 use serde::{Deserialize, Serialize};
 
 use super::PartialResult;
@@ -28,6 +29,22 @@ impl Proof {
             Some("verdict: fair") => Proof::Fair,
             Some("verdict: unfair") => Proof::Unfair,
             _ => Proof::None,
+        }
+    }
+
+    /// What the judge's report proves about a run with `n` and `k`. A program that is written for one length has no
+    /// general proof, but may have one for that length.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_run(report: &[Sentence], n: usize, k: u32) -> Proof {
+        let fair = format!("n = {n}, k = {k}: fair");
+        match report.last().map(Sentence::en) {
+            Some("verdict: not proved")
+                if report.iter().any(|line| line.en().starts_with(&fair)) =>
+            {
+                Proof::Fair
+            }
+            verdict => Proof::of(verdict),
         }
     }
 }

@@ -76,6 +76,11 @@ impl Pane {
         Proof::of(self.ruling.last().map(Sentence::en))
     }
 
+    /// The judge's proof about its program with these settings.
+    pub(in crate::lab::shuffle) fn proof_for(&self, settings: &Settings) -> Proof {
+        Proof::for_run(&self.ruling, settings.n, settings.k)
+    }
+
     /// The number of trials run, if the run ended early with a clear verdict.
     pub(super) fn enough(&self, settings: &Settings) -> Option<u64> {
         let trials = self.partial.as_ref()?.trials;
