@@ -89,6 +89,7 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await follow(page, page.getByRole('link', { name: 'Review: 1 question due' }));
     await follow(page, page.getByRole('link', { name: 'Start the review' }));
     await page.locator('.review .stage .scene').waitFor();
+    await page.locator('main.review:focus').waitFor();
     assert.equal(await page.locator('.predict').count(), 1);
     await choose(question, right);
     await reload(page);

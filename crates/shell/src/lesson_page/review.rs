@@ -5,7 +5,8 @@
 
 use lesson::internal::RecordKind;
 use lesson::{Block, Deferred, Lesson, Prose};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::context::Context;
@@ -153,8 +154,21 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
                 { lead_up(context, id) }
             </article>
             { stage::view(context, onkeydown) }
+            <FocusMain />
         </main>
     }
+}
+
+/// Moves the focus past the header. Each question is a new page, so you would otherwise tab through it every time.
+#[component]
+fn FocusMain() -> Html {
+    use_effect_with((), |()| {
+        if let Some(main) = gloo_utils::document().get_element_by_id("main") {
+            // Only an element that cannot take the focus fails.
+            let _ = main.unchecked_into::<HtmlElement>().focus();
+        }
+    });
+    html! {}
 }
 
 /// The links to the next question, to the lesson and to the results.
