@@ -121,7 +121,7 @@ for (const lang of LANGUAGES) {
         });
         await page.goto(site.url + LESSON[lang], { waitUntil: 'load' });
         const from = await at(page);
-        const theme = page.locator('.site-head button.switch');
+        const theme = page.locator('.site-head button.switch:not(.add-note)');
         await next(page).click();
         await next(page).click();
         await theme.click();

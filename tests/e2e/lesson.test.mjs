@@ -331,7 +331,7 @@ test('work survives a reload, and round-trips through a file', () =>
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nswap 0 4');
     const position = await now(page);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /Notebook \(/ }).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
     const file = await readFile(await download.path(), 'utf8');
     assert.match(file, /swap 0 4/);
 
