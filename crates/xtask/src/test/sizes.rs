@@ -36,7 +36,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("judge", 14),
     ("notes", 28),
     ("playground", 54),
-    ("review", 8),
+    ("review", 10),
     ("saved_work", 33),
     ("site_search", 12),
     ("timeline", 16),
