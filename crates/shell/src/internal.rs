@@ -3,20 +3,20 @@
 pub use crate::app::{LessonApp, LessonProps, lesson_app};
 pub use crate::components::notice::confirm;
 pub use crate::components::prerequisites::prerequisites;
-pub use crate::lesson_page::description::table;
-pub use crate::lesson_page::exercise::{
+pub use crate::lesson_page::article::exercise::{
     StartJudge, is_exercise, link_exercise, set_exercise_judge,
 };
-pub use crate::lesson_page::judges::{JudgeReport, RunningJudge, set_judge};
-pub use crate::lesson_page::notes::link_notes;
-pub use crate::lesson_page::prose::{
+pub use crate::lesson_page::article::judges::{JudgeReport, RunningJudge, set_judge};
+pub use crate::lesson_page::article::notes::link_notes;
+pub use crate::lesson_page::article::prose::{
     blocks as prose_blocks, inline as prose_inline, view as prose_view,
 };
+pub use crate::lesson_page::article::static_html::StaticHtml;
 pub use crate::lesson_page::review::link_review;
 pub use crate::lesson_page::root::lesson_page;
 pub use crate::lesson_page::session::SharedSession;
-pub use crate::lesson_page::static_html::StaticHtml;
-pub use crate::lesson_page::timeline_bar::link_timeline;
+pub use crate::lesson_page::stage::description::table;
+pub use crate::lesson_page::timeline::link_timeline;
 pub use crate::page::{
     Assets, CURRICULUM_PATH, Crumb, Page, Route, Starter, chapter_anchor, example_path,
     laboratories_title, language_folder, lesson_path, path_of, playground_path, reference_path,
@@ -36,7 +36,7 @@ pub use crate::app::browser::{Start, data_block, hydrate, report_panics, start_l
 pub use crate::site::search::lessons::{lesson_entries, term_names};
 
 #[cfg(feature = "ssr")]
-pub use crate::lesson_page::playground_data::{blank_lesson, playground_title, starters, titled};
+pub use crate::lesson_page::playground::data::{blank_lesson, playground_title, starters, titled};
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub use crate::prerender::{
@@ -63,7 +63,7 @@ pub mod player {
     pub use crate::lesson_page::player::controls::{
         Playback, Row, Scrubber, icon_button, more_button,
     };
-    pub use crate::lesson_page::popup::{Popup, PopupProps};
+    pub use crate::lesson_page::player::popup::{Popup, PopupProps};
 }
 
 /// Moves the objects of a picture from one frame to the next.

@@ -1,22 +1,49 @@
 //! The left side of the page: the prose and its interactive blocks.
+//!
+//! | Modules | Job |
+//! | --- | --- |
+//! | `prose`, `static_html`, `listing` | text, and code whose running line follows the film |
+//! | `cell`, `output` | a cell, and what its commands printed |
+//! | `predict`, `veil` | a prediction, and the veil over what follows it |
+//! | `attempt`, `verdict` | a challenge that is answered with commands |
+//! | `judges`, `exercise` | a challenge that is answered with a program |
+//! | `notes` | the learner's notes |
+//! | `finish`, `next` | the end of the lesson, and the link to the next |
+//! | `scroll` | keeps the current block in view |
 
 use lesson::Block;
 use lesson::internal::Listing;
 use yew::prelude::*;
 
-use super::cell::CellView;
 use super::context::Context;
 use super::interface::Fold;
+use super::saving::{export, handoff, notice};
 use super::session::Session;
 use super::state::{Origin, RunOrigin, Status};
-use super::static_html::{Segment, segments};
-use super::{attempt, exercise, export, finish, handoff, listing, next, notes, notice, predict};
 use crate::components::prerequisites::prerequisites;
 use crate::components::with_code;
 use crate::page::lesson_path;
+use cell::CellView;
+use static_html::{Segment, segments};
+
+pub(super) mod attempt;
+pub(super) mod cell;
+pub(crate) mod exercise;
+pub(super) mod finish;
+pub(crate) mod judges;
+pub(super) mod listing;
+pub(super) mod next;
+pub(crate) mod notes;
+pub(super) mod output;
+pub(super) mod predict;
+pub(crate) mod prose;
+pub(super) mod scroll;
+pub(crate) mod static_html;
+pub(super) mod veil;
+pub(super) mod verdict;
 
 /// The article.
-pub(crate) fn view(context: &Context) -> Html {
+pub(super) fn view(context: &Context) -> Html {
     let interface = context.interface.clone();
     let onfocusin = Callback::from(move |event: FocusEvent| {
         let is_editor = event
@@ -27,7 +54,7 @@ pub(crate) fn view(context: &Context) -> Html {
         }
     });
     html! {
-        <article class="prose" {onfocusin} onclick={super::slider::on_link(context)}>
+        <article class="prose" {onfocusin} onclick={super::stage::slider::on_link(context)}>
             { notice::view(context) }
             { content(context) }
             if let Some(notes) = notes::view(context) { { notes } }

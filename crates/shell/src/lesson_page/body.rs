@@ -4,26 +4,27 @@ use gloo_timers::callback::Interval;
 use lesson::Block;
 use yew::prelude::*;
 
-use super::autosave::{use_autosave, use_saved_view};
-use super::clock::now;
-use super::context::Context;
-use super::exercise::Checks;
-use super::film::{use_projection, use_projector};
-use super::gate::use_gate;
-use super::interface::{PopupKind, use_interface};
-use super::judges::{self, Judges};
-use super::running::use_background_run;
-use super::scroll::{
+use super::article::exercise::Checks;
+use super::article::judges::{self, Judges};
+use super::article::scroll::{
     use_scroll_to_cell, use_scroll_to_feedback, use_scroll_to_focus, use_scroll_to_item,
     use_scroll_to_notice, use_scroll_to_question, use_scroll_to_subject,
 };
+use super::article::static_html::StaticHtml;
+use super::article::{exercise, notes};
+use super::clock::now;
+use super::context::Context;
+use super::gate::use_gate;
+use super::interface::{PopupKind, use_interface};
+use super::player::keys;
+use super::running::use_background_run;
+use super::saving::autosave::{use_autosave, use_saved_view};
+use super::saving::{answers, embed, export, save_alert};
 use super::session::SharedSession;
+use super::stage::film::{use_projection, use_projector};
+use super::stage::{point_marks, pointing, touch};
 use super::state::{Message, Notice};
-use super::static_html::StaticHtml;
-use super::{
-    answers, article, embed, exercise, export, keys, notes, panes, player, playground, point_marks,
-    pointing, review, save_alert, stage, terminal, timeline_bar, touch,
-};
+use super::{article, panes, player, playground, review, stage, terminal, timeline};
 use crate::components::{confirm, notice};
 use crate::page::{Assets, Page};
 use crate::site::page_header;
@@ -101,7 +102,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let announcement = notebook_state
         .notice
         .as_ref()
-        .filter(|it| **it != Notice::Opened && !super::notice::is_waiting(notebook_state));
+        .filter(|it| **it != Notice::Opened && !super::saving::notice::is_waiting(notebook_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
     let drawing = (notebook_state.beside, projector.view(), frame);
     point_marks::use_marks(point_marks::Marks::of(&context), drawing);
@@ -109,7 +110,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let lang = page.lang;
     let popup = context.layout.popup.as_ref();
     let is_wanted = context.layout.has_timeline || popup == Some(&PopupKind::Shortcuts);
-    let (timeline, axis) = timeline_bar::use_timeline(&context, is_wanted);
+    let (timeline, axis) = timeline::use_timeline(&context, is_wanted);
     let terminal = use_state(terminal::TerminalView::default);
     let onkeydown = shortcuts(&context);
     let switch_pane = panes::use_switch();
@@ -140,7 +141,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
                     { stage::view(&context, onkeydown.clone()) }
                 </main>
             }
-            if let Some(bar) = timeline_bar::view(&context, timeline, axis, onkeydown) { { bar } }
+            if let Some(bar) = timeline::view(&context, timeline, axis, onkeydown) { { bar } }
             // A bare `Option` would change the number of siblings, and Yew would rebuild the article without its static text.
             if let Some(popup) = popup { { popup } }
             if is_loading { { notice(None, html! { lang.say("Loading the code for this command…", "正在载入这条命令所需的代码……") }) } }

@@ -5,13 +5,13 @@ use std::cell::OnceCell;
 use stage_kit::Still;
 use yew::prelude::*;
 
-use super::exercise::Checks;
-use super::film::{Projection, Projector};
+use super::article::exercise::Checks;
+use super::article::static_html::StaticHtml;
 use super::interface::{Interface, Layout};
 use super::log_entry::LogEntry;
 use super::session::{RunOutline, Session, SharedSession};
+use super::stage::film::{Projection, Projector};
 use super::state::{Message, NotebookState};
-use super::static_html::StaticHtml;
 use crate::page::{Assets, Page};
 use crate::strings::Lang;
 

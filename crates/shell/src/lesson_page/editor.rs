@@ -6,9 +6,12 @@ use std::rc::Rc;
 use lesson::{Offer, Verb};
 use yew::prelude::*;
 
-use super::completion::{Completion, current_line, last_word, offers, verb_at};
 use super::state::{Message, ParseFailure};
 use crate::strings::Lang;
+use completion::{Completion, current_line, last_word, offers, verb_at};
+
+pub(super) mod caret;
+pub(super) mod completion;
 
 mod highlight;
 use highlight::{MAX_HIGHLIGHTED, highlight};

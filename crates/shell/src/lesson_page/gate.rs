@@ -140,7 +140,7 @@ pub async fn load_initial_parts<W: lesson::World>(lesson: &lesson::Lesson) -> bo
         return true;
     }
     // First, because the saved work says which other parts are needed.
-    if super::autosave::opens_anything(lesson, language.world)
+    if super::saving::autosave::opens_anything(lesson, language.world)
         && !optional::load(optional::SAVED_WORK).await
     {
         return false;
@@ -163,7 +163,7 @@ fn initial_parts(
         parts.push(optional::EXPORT.to_owned());
     }
     let is_needed = |_: &&str| {
-        let opened = super::autosave::opened_at_start(lesson, language.world);
+        let opened = super::saving::autosave::opened_at_start(lesson, language.world);
         let mut scripts = opened.iter().flat_map(|message| scripts(message, None));
         scripts.any(language.needs_optional_part)
     };

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::film::Projector;
 use super::session::SharedSession;
+use super::stage::film::Projector;
+use super::stage::touch::{self, Offer};
 use super::state::Message;
-use super::touch::{self, Offer};
 use crate::site::track;
 use crate::strings::Lang;
 

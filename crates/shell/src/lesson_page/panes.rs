@@ -3,7 +3,9 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::{player, pointing, popup};
+use super::player;
+use super::player::popup;
+use super::stage::pointing;
 
 /// The handler of the lesson's keys. It remembers where the focus was in the article.
 #[hook]

@@ -4,9 +4,12 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::interface::PopupKind;
-use super::popup;
 use super::state::Message;
 use crate::components::button;
+
+pub(super) mod keys;
+pub(crate) mod popup;
+pub(super) mod position_text;
 
 pub(crate) mod controls;
 pub(super) mod menu;

@@ -6,11 +6,17 @@ use gloo_timers::callback::Interval;
 use lesson::Deferred;
 use yew::prelude::*;
 
+use super::article::notes;
 use super::context::Context;
+use super::saving::{export, notice};
 use super::state::{Input, Message};
-use super::{export, guide, notes, notice, stage, terminal};
+use super::{stage, terminal};
 use crate::components::{Icon, icon, with_code};
 use crate::page::{Route, example_path, playground_path, reference_path};
+
+#[cfg(feature = "ssr")]
+pub(crate) mod data;
+pub(super) mod guide;
 
 /// Real and simulated milliseconds between two ticks of the clock.
 const TICK_MS: u32 = 200;
@@ -60,12 +66,12 @@ fn views() -> Views {
 }
 
 /// The guide's progress, for the page header.
-pub(crate) fn progress(context: &Context) -> Html {
+pub(super) fn progress(context: &Context) -> Html {
     (views().progress)(context)
 }
 
 /// What a playground's stage shows, and says, instead of an empty world: its first example, with a button that runs it.
-pub(crate) fn example(context: &Context) -> Option<(Html, String)> {
+pub(super) fn example(context: &Context) -> Option<(Html, String)> {
     let is_blank = context.notebook_state.lesson.is_blank();
     is_blank.then(|| (views().example)(context))?
 }
@@ -109,7 +115,7 @@ fn first_example(context: &Context) -> Option<(Html, String)> {
 }
 
 /// Everything below the page header. `unsaved` has the alerts, while the work is not saved.
-pub(crate) fn view(
+pub(super) fn view(
     context: &Context,
     terminal: &TerminalState,
     unsaved: Option<Html>,
@@ -138,7 +144,7 @@ fn main(
                         <h1>{ &lesson.title }</h1>
                         <p class="intro">{ with_code(&lesson.summary) }</p>
                     }
-                    { context.session.playground_tools(lang, &context.send.reform(super::scroll::showing_stage)) }
+                    { context.session.playground_tools(lang, &context.send.reform(super::article::scroll::showing_stage)) }
                     if matches!(context.page.place, Route::Playground { has_workshop: true, .. }) {
                         { context.session.workshop(context, unsaved) }
                     }

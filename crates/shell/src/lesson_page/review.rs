@@ -9,11 +9,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::article::{predict, prose};
 use super::context::Context;
 use super::interface::{Fold, Interface};
 use super::session::SharedSession;
+use super::stage;
 use super::state::{Message, Prediction, PrivateMessage};
-use super::{predict, prose, stage};
 use crate::components::button;
 use crate::frame;
 use crate::site::journal;

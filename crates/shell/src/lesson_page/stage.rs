@@ -1,17 +1,38 @@
 //! The stage: the picture of the world, the drawer beside it, and its caption and the player under it.
+//!
+//! | Modules | Job |
+//! | --- | --- |
+//! | `focus`, `film` | which panels are shown, and how the run got to its position |
+//! | `description`, `drawer` | the picture in words and numbers; causes, and the trace |
+//! | `touch`, `slider` | the actions of an object, and a number to drag |
+//! | `pointing`, `point_marks` | a prediction that is answered in the picture |
+//! | `runs_bar`, `rename`, `comparison` | a tab per run, and two runs side by side |
 
 use yew::prelude::*;
 
+use super::article::exercise;
 use super::context::Context;
 use super::interface::Fold;
-use super::point_marks::Marks;
 use super::state::Message;
-use super::{comparison, description, drawer, exercise, player, playground, runs_bar, slider};
+use super::{player, playground};
 use crate::components::{Icon, icon};
 use crate::travel;
+use point_marks::Marks;
+
+pub(super) mod comparison;
+pub(crate) mod description;
+pub(super) mod drawer;
+pub(super) mod film;
+pub(super) mod focus;
+pub(super) mod point_marks;
+pub(super) mod pointing;
+pub(super) mod rename;
+pub(super) mod runs_bar;
+pub(super) mod slider;
+pub(super) mod touch;
 
 /// The right side of the page.
-pub(crate) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+pub(super) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let view = context.projector.view();
     let (mut here, beside) = context.stills().clone();

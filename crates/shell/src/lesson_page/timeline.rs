@@ -1,140 +1,158 @@
-//! The timeline as a slider, with a needle at the current position.
+//! The bar at the bottom of the window that shows the run as a timeline, once the learner has opened it: the optional
+//! part `timeline`.
 
 use std::rc::Rc;
 
+use lesson::Deferred;
+use stage_kit::Timeline;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::axis::Axis;
-use super::scale::{HEIGHT, RULER, Scale, WIDTH, units};
-use super::threads::{Threads, min_width_class};
-use crate::strings::Lang;
-use stage_kit::Timeline;
+use super::context::Context;
+use super::player::position_text;
+use super::state::Message;
+use crate::components::{Icon, icon};
+use crate::optional;
+use axis::{Axis, AxisMode};
+use needle::{Ribbon, TimelineBar};
 
-/// A branch that forks from the current one, drawn as a ribbon under the ruler.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Ribbon {
-    /// The position of the fork.
-    pub from: usize,
-    /// The position at which the branch ends.
-    pub to: usize,
+pub mod axis;
+pub(super) mod needle;
+pub(super) mod scale;
+pub(super) mod threads;
+
+#[derive(Clone, Copy)]
+struct Code {
+    axis: fn(AxisMode, usize, &Timeline) -> Axis,
+    view: fn(&Context, Rc<Timeline>, Rc<Axis>, Callback<KeyboardEvent>) -> Html,
 }
 
-/// Properties of [`TimelineBar`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct TimelineBarProps {
-    /// The run.
-    pub timeline: Rc<Timeline>,
-    /// The coordinates of the positions.
-    pub axis: Rc<Axis>,
-    /// The current position.
-    pub position: usize,
-    /// The position from which the timeline is hidden, because it would reveal a prediction's answer.
-    pub unseen: Option<usize>,
-    /// The position in words: `event 42 of 310: n3 sends entry 7`.
-    pub value_text: String,
-    /// The positions at which steps end.
-    pub steps: Rc<Vec<usize>>,
-    /// The branches that fork from this one.
-    pub ribbons: Vec<Ribbon>,
-    /// The position at which two side-by-side branches first differ.
-    pub difference: Option<usize>,
-    /// The positions of the commands whose results have changed.
-    pub changed: Vec<usize>,
-    /// Called with the position to seek to.
-    pub on_seek: Callback<usize>,
-    /// The language.
-    pub lang: Lang,
+const FUNCTIONS: Code = Code {
+    axis: |mode, len, timeline| Axis::of(mode, len, timeline.clock.as_ref()),
+    view: bar,
+};
+
+static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `timeline`.
+pub fn link_timeline() {
+    CODE.link(FUNCTIONS);
 }
 
-/// The timeline of the run.
-#[component]
-pub(crate) fn TimelineBar(props: &TimelineBarProps) -> Html {
-    let scale = Scale { axis: &props.axis };
-    let node = use_node_ref();
-    let dragging = use_mut_ref(|| false);
-    let seek_to_pointer = {
-        let (node, on_seek, axis) = (node.clone(), props.on_seek.clone(), props.axis.clone());
-        move |event: &PointerEvent| {
-            if let Some(element) = node.cast::<web_sys::Element>() {
-                let bounds = element.get_bounding_client_rect();
-                let share = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
-                on_seek.emit(Scale { axis: &axis }.position_at(share));
+/// The run's timeline and its axis. Building them takes a pass over the whole log, so they are empty until `is_wanted`.
+#[hook]
+pub(super) fn use_timeline(
+    context: &Context<'_>,
+    is_wanted: bool,
+) -> (Rc<Timeline>, Option<Rc<Axis>>) {
+    let run = &context.run;
+    let code = CODE.get().ok();
+    let interface = context.interface.clone();
+    use_effect_with(
+        context.layout.has_timeline && code.is_none(),
+        move |&is_missing| {
+            if is_missing {
+                spawn_local(async move {
+                    let is_loaded = optional::load_or_report(optional::TIMELINE).await;
+                    interface.change(|layout| layout.has_timeline &= is_loaded);
+                });
             }
-        }
-    };
-    let onpointerdown = {
-        let (dragging, seek) = (dragging.clone(), seek_to_pointer.clone());
-        Callback::from(move |event: PointerEvent| {
-            *dragging.borrow_mut() = true;
-            if let Some(element) = event.target_dyn_into::<web_sys::Element>() {
-                // Capture lets a drag end outside the timeline. A failure costs only that convenience.
-                let _ = element.set_pointer_capture(event.pointer_id());
-            }
-            seek(&event);
-        })
-    };
-    let onpointermove = {
-        let (dragging, seek) = (dragging.clone(), seek_to_pointer);
-        Callback::from(move |event: PointerEvent| {
-            if *dragging.borrow() {
-                seek(&event);
-            }
-        })
-    };
-    let stop = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+        },
+    );
+    // Use the last entry as the cache key of the whole log, so that typing or seeking does not rebuild the timeline.
+    let log = is_wanted.then(|| {
+        (
+            run.branches[run.current].name.to_string(),
+            run.len,
+            context.entry(run.len),
+        )
+    });
+    let timeline = use_memo(log, |log| match log {
+        Some(_) => context.session.timeline(context.lang()),
+        None => Timeline::default(),
+    });
+    let len = if is_wanted { run.len } else { 0 };
+    let axis = use_memo(
+        (
+            context.notebook_state.axis,
+            len,
+            timeline.clone(),
+            code.is_some(),
+        ),
+        |(by, len, timeline, _)| code.map(|code| Rc::new((code.axis)(*by, *len, timeline))),
+    );
+    (timeline, Option::clone(&axis))
+}
 
+/// The bar, if it is open and its part is loaded.
+pub(super) fn view(
+    context: &Context,
+    timeline: Rc<Timeline>,
+    axis: Option<Rc<Axis>>,
+    onkeydown: Callback<KeyboardEvent>,
+) -> Option<Html> {
+    let code = CODE.get().ok().filter(|_| context.layout.has_timeline)?;
+    Some((code.view)(context, timeline, axis?, onkeydown))
+}
+
+fn bar(
+    context: &Context,
+    timeline: Rc<Timeline>,
+    axis: Rc<Axis>,
+    onkeydown: Callback<KeyboardEvent>,
+) -> Html {
+    let lang = context.lang();
+    let current = context.run.current;
+    let ribbons = context.run.branches.iter().enumerate();
+    let ribbons = ribbons.filter_map(|(index, branch)| {
+        let from = branch
+            .from
+            .filter(|fork| fork.branch == current && index != current)?;
+        Some(Ribbon {
+            from: from.position,
+            to: branch.len.min(context.run.len),
+        })
+    });
+    let value_text = position_text::with_time(context, &timeline);
+    let has_clock = timeline.clock.is_some();
+    let close = lang.say("Close the timeline", "关闭时间线");
+    let onclick = context.interface.on(|layout| {
+        layout.has_timeline = false;
+        super::player::focus();
+    });
     html! {
-        <div ref={node} class="timeline" role="slider" tabindex="0" aria-label={props.lang.say("Timeline", "时间线")}
-            aria-orientation="horizontal" aria-valuemin="0" aria-valuemax={props.axis.last().to_string()}
-            aria-valuenow={props.position.to_string()} aria-valuetext={props.value_text.clone()}
-            {onpointerdown} {onpointermove} onpointerup={stop.clone()} onpointercancel={stop}>
-            // Two stacked layers, so that moving the needle does not repaint the timeline.
-            <svg class="wv still" width="100%" height="100%" aria-hidden="true" focusable="false">
-                <Threads timeline={props.timeline.clone()} axis={props.axis.clone()} steps={props.steps.clone()} lang={props.lang} />
-            </svg>
-            <svg class="wv" width="100%" height="100%" aria-hidden="true" focusable="false">
-                <svg width="100%" height="100%" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none">
-                    { for props.ribbons.iter().map(|ribbon| draw_ribbon(ribbon, scale)) }
-                    <rect class="fade" x={scale.unit(props.position as f64)} y="0" width={units(WIDTH * 1.1)} height={units(HEIGHT - 14.0)} />
-                    if let Some(unseen) = props.unseen {
-                        <rect class="unseen" x={scale.unit(unseen as f64 + 0.2)} y="0" width={units(WIDTH * 1.1)} height={units(HEIGHT)} />
-                    }
-                </svg>
-                { props.unseen.map_or_else(Html::default, |unseen| predict_first_label(unseen, scale, props.lang)) }
-                { for props.changed.iter().map(|&position| html! {
-                    <svg x={scale.percent(position as f64)} y="0" height="100%" overflow="visible" class="difference">
-                        <path d="M0 2v7M0 12v2" />
-                    </svg>
-                }) }
-                if let Some(position) = props.difference {
-                    <svg x={scale.percent(position as f64)} y="0" height="100%" overflow="visible" class="difference">
-                        <line x1="0" x2="0" y1="0" y2="100%" /><path d="M-5 16l5 6l5 -6" />
-                    </svg>
-                }
-                <svg x={scale.percent(props.position as f64)} y="0" height="100%" overflow="visible" class="needle">
-                    <line x1="0" x2="0" y1="-4" y2="100%" />
-                    <path d="M-7 -10h14v11l-7 7l-7 -7z" />
-                    <circle cx="0" cy="100%" r="4" />
-                </svg>
-            </svg>
-        </div>
+        <section class="timeline-bar" aria-label={lang.say("Timeline", "时间线")} {onkeydown}>
+            <TimelineBar {timeline} {axis} steps={Rc::new(context.session.step_ends())} position={context.shown} unseen={context.session.unseen()}
+                value_text={value_text.clone()} ribbons={ribbons.collect::<Vec<_>>()} difference={context.session.consequence().or(context.session.difference())}
+                changed={changed_positions(context)} on_seek={context.send.reform(Message::Seek)} {lang} />
+            <div class="timeline-foot no-print">
+                <span class="now">{ value_text }</span>
+                if has_clock { { axis_choice(context) } }
+                <button type="button" class="btn icon small text" aria-label={close} title={close} {onclick}>{ icon(Icon::Cross) }</button>
+            </div>
+        </section>
     }
 }
 
-/// The label that explains the hidden part of the timeline, if it fits.
-fn predict_first_label(unseen: usize, scale: Scale, lang: Lang) -> Html {
-    let words = lang.say(
-        "Predict first: the rest shows the answer",
-        "先猜一猜，后面就是答案",
-    );
-    let from = unseen as f64 + 0.2;
-    let remaining = 1.0 - scale.share(from);
-    min_width_class(words, remaining).map_or_else(Html::default, |shown| {
-        html! { <text class={classes!("lab", "quiet", shown)} x={scale.percent(from)} dx="12" y="50%" dy="4">{ words }</text> }
-    })
+fn axis_choice(context: &Context) -> Html {
+    let lang = context.lang();
+    let modes = [
+        (AxisMode::Events, lang.say("Events", "事件")),
+        (AxisMode::Time, lang.say("Time", "时间")),
+    ];
+    html! {
+        <span class="seg" role="radiogroup" aria-label={lang.say("Timeline axis", "时间线的刻度")}>
+            { for modes.map(|(by, name)| html! {
+                <button type="button" role="radio" aria-checked={(by == context.notebook_state.axis).to_string()}
+                    onclick={context.on(Message::Axis(by))}>{ name }</button>
+            }) }
+        </span>
+    }
 }
 
-fn draw_ribbon(ribbon: &Ribbon, scale: Scale) -> Html {
-    let (from, to) = (scale.unit(ribbon.from as f64), scale.unit(ribbon.to as f64));
-    html! { <path class="ribbon" d={format!("M{from} {RULER}V17H{to}")} /> }
+/// The positions in the current branch whose output has changed. Limited to `MARKS`: more would merge into one bar.
+pub(super) fn changed_positions(context: &Context) -> Vec<usize> {
+    const MARKS: usize = 200;
+    let here = context.notebook_state.changed_in(context.run.current);
+    here.map(|changed| changed.position).take(MARKS).collect()
 }

@@ -3,7 +3,7 @@
 use lesson::Verb;
 use yew::prelude::*;
 
-use crate::lesson_page::completion::comes_before_verb;
+use super::completion::comes_before_verb;
 use crate::lesson_page::state::ParseFailure;
 
 /// The longest text that is highlighted, in bytes, because each word becomes a DOM element. Longer text scrolls within

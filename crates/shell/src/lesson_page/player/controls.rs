@@ -4,7 +4,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
-use crate::lesson_page::film::percent;
+use crate::lesson_page::stage::film::percent;
 use crate::strings::Lang;
 
 pub(super) const PLAY_ID: &str = "play-button";

@@ -4,14 +4,16 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::controls::icon_button;
+use super::popup::Popup;
+use super::position_text;
 use crate::components::Icon;
+use crate::lesson_page::article::notes;
 use crate::lesson_page::context::Context;
-use crate::lesson_page::export::{self, CopyLink};
-use crate::lesson_page::focus::Choice;
 use crate::lesson_page::interface::{Layout, PopupKind};
-use crate::lesson_page::popup::Popup;
+use crate::lesson_page::saving::export::{self, CopyLink};
+use crate::lesson_page::stage::focus::Choice;
+use crate::lesson_page::stage::runs_bar;
 use crate::lesson_page::state::{Drawer, Message, SPEEDS};
-use crate::lesson_page::{notes, position_text, runs_bar};
 
 pub(in crate::lesson_page) fn view(context: &Context) -> Html {
     let lang = context.lang();

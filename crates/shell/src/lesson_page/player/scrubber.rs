@@ -3,16 +3,17 @@
 use yew::prelude::*;
 
 use super::controls::Scrubber;
+use super::position_text;
 use super::track::Track;
 use crate::lesson_page::context::Context;
-use crate::lesson_page::film::percent;
-use crate::lesson_page::{position_text, timeline_bar};
+use crate::lesson_page::stage::film::percent;
+use crate::lesson_page::timeline;
 
 pub(super) fn view(context: &Context) -> Html {
     let track = Track::of(context.session);
     let projector = context.projector.clone();
     let at = |position: usize| percent(track.share(position as f64));
-    let changed = timeline_bar::changed_positions(context).into_iter().map(at);
+    let changed = timeline::changed_positions(context).into_iter().map(at);
     let marks = changed
         .map(|x| html! { <rect class="changed-result" {x} y="2" width="2" height="8" /> })
         .collect();

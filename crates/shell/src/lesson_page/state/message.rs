@@ -9,7 +9,7 @@ use super::deferred::handlers;
 use super::{
     Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, StateMut,
 };
-use crate::lesson_page::axis::AxisMode;
+use crate::lesson_page::timeline::axis::AxisMode;
 use crate::workshop::{RunScript, Variation};
 
 /// A user action or other event that updates the state.

@@ -9,7 +9,7 @@ use super::{
     RejectedLine,
 };
 use crate::by_id::ById;
-use crate::lesson_page::axis::AxisMode;
+use crate::lesson_page::timeline::axis::AxisMode;
 use crate::workshop::Draft;
 
 /// Cells, answers, notices, and the settings of the player.

@@ -7,7 +7,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::components::button;
-use crate::lesson_page::completion::{Completion, last_word, offers, verb_at};
+use crate::lesson_page::editor::completion::{Completion, last_word, offers, verb_at};
 use crate::lesson_page::editor::limit::use_limit;
 use crate::lesson_page::editor::{cursor_offset, is_composing};
 use crate::lesson_page::language::CommandLanguage;

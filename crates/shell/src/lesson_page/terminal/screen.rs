@@ -7,11 +7,11 @@ use yew::prelude::*;
 
 use super::{TerminalView, echo, view_callback};
 use crate::components::{button, with_code};
-use crate::lesson_page::caret::caret;
-use crate::lesson_page::completion::suggested_verb;
+use crate::lesson_page::article::output;
 use crate::lesson_page::context::Context;
+use crate::lesson_page::editor::caret::caret;
+use crate::lesson_page::editor::completion::suggested_verb;
 use crate::lesson_page::log_entry::LogEntry;
-use crate::lesson_page::output;
 use crate::lesson_page::state::{CommandOutput, Echo, Input, Message, RejectedLine};
 use crate::strings::Lang;
 

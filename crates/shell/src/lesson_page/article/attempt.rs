@@ -1,0 +1,356 @@
+//! A challenge: the goal, the hints (whose use is counted), the learner's commands and the verdict.
+
+use std::rc::Rc;
+
+use lesson::{Challenge, ChallengeKind, Program, StartingPoint, Test};
+use yew::prelude::*;
+
+use super::output;
+use super::{judges, prose, verdict};
+use crate::components::{Icon, Tone, button, chip};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::editor::{EditTarget, Editor};
+use crate::lesson_page::running::RunningChip;
+use crate::lesson_page::state::{Attempt, Message};
+use crate::page::Page;
+use crate::strings::{Lang, in_lines, plural};
+
+/// Renders a challenge.
+pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
+    let (notebook_state, lang, page) = (context.notebook_state, context.lang(), context.page);
+    let attempt = &notebook_state.attempts[&challenge.id];
+    html! {
+        <div class="callout challenge" id={challenge.id.clone()} role="group" aria-label={lang.say("Challenge", "挑战")}>
+            <div class="tag"><span>{ lang.say("Challenge", "挑战") }</span>{ progress_chip(attempt, challenge.hints.len(), lang) }</div>
+            { prose::blocks(&challenge.goal, page) }
+            { task(challenge, context) }
+            { hints(challenge, attempt, context) }
+            { editor(&challenge.id, Some(challenge), attempt, context) }
+            if attempt.solved { { explanation(challenge, attempt, page) } }
+            { solution(challenge, attempt, context) }
+        </div>
+    }
+}
+
+/// The explanation of a solved challenge. It is collapsed after a later failed attempt, to which it does not apply.
+pub(crate) fn explanation(challenge: &Challenge, attempt: &Attempt, page: &Page) -> Html {
+    let why = prose::blocks(&challenge.why, page);
+    let latest = attempt.outcome.as_ref();
+    let latest = latest.and_then(|outcome| outcome.verdict.as_ref());
+    if attempt.failure.is_none() && latest.is_none_or(|verdict| verdict.solved) {
+        return html! { <div class="why" role="status">{ why }</div> };
+    }
+    let before = page.lang.say(
+        "You solved this earlier: why it works",
+        "你之前已经解决过：为什么可行",
+    );
+    html! { <details class="why"><summary>{ before }</summary>{ why }</details> }
+}
+
+fn progress_chip(attempt: &Attempt, hints: usize, lang: Lang) -> Html {
+    let used = match attempt.hints {
+        0 => String::new(),
+        used => lang.say(
+            format!(", with {used} of {hints} hints"),
+            format!("，用了 {used}/{hints} 条提示"),
+        ),
+    };
+    let tries = match attempt.tries {
+        1 => lang.say("1 attempt".to_string(), "1 次".to_string()),
+        tries => lang.say(format!("{tries} attempts"), format!("{tries} 次")),
+    };
+    if attempt.solved {
+        chip(
+            Tone::Ok,
+            Some(Icon::Check),
+            &lang.say(
+                format!("solved, {tries}{used}"),
+                format!("已解决，{tries}{used}"),
+            ),
+        )
+    } else if !attempt.accepted.is_empty() {
+        let words = lang.say("solved before you started over", "从头开始之前已解决");
+        chip(Tone::Plain, Some(Icon::Check), words)
+    } else if attempt.tries > 0 {
+        chip(
+            Tone::Unknown,
+            None,
+            &lang.say(
+                format!("not yet, {tries}{used}"),
+                format!("尚未通过，{tries}{used}"),
+            ),
+        )
+    } else {
+        chip(
+            Tone::Plain,
+            None,
+            &format!("{}{used}", lang.say("not solved", "未解决")),
+        )
+    }
+}
+
+/// The task: the starting state, the allowed commands and their maximum number.
+fn task(challenge: &Challenge, context: &Context) -> Html {
+    let (lang, page) = (context.lang(), context.page);
+    // A program challenge shows the program itself, which may be edited freely.
+    if let ChallengeKind::Program { .. } = &challenge.work {
+        return prose::blocks(&challenge.given, page);
+    }
+    let given = match (&challenge.given[..], &challenge.from) {
+        ([], StartingPoint::Start) => {
+            html! { <p>{ lang.say("An empty world.", "什么都没有：从头开始。") }</p> }
+        }
+        ([], _) => {
+            html! { <p>{ lang.say("The state at this point of the lesson.", "课程到这里为止的状态。") }</p> }
+        }
+        (given, _) => prose::blocks(given, page),
+    };
+    let rules = challenge
+        .conditions
+        .iter()
+        .filter_map(|condition| match &condition.test {
+            test @ (Test::Allow(_) | Test::Forbid(_)) => Some(verdict::rule(test, lang)),
+            _ => None,
+        });
+    let rules: Vec<Html> = rules.collect();
+    let any = rules
+        .is_empty()
+        .then(|| lang.say("Any commands", "任何命令"));
+    let most = match challenge.limit {
+        Some(limit) => lang.say(
+            format!("{} at most.", plural(limit, "command")),
+            format!("最多 {limit} 条。"),
+        ),
+        None if any.is_some() => {
+            lang.say("as many as you like.".to_string(), "数量不限。".to_string())
+        }
+        None => lang.say(
+            "As many commands as you like.".to_string(),
+            "命令数量不限。".to_string(),
+        ),
+    };
+    html! {
+        <dl class="task">
+            <dt>{ lang.say("Start", "起点") }</dt>
+            <dd>{ given }
+                <span class="needs-script no-print">{ button("btn text small", lang.say("Show it on the stage", "在舞台上显示"), context.on(Message::WorkOn(challenge.id.clone()))) }</span>
+            </dd>
+            <dt>{ lang.say("Rules", "规则") }</dt>
+            <dd>{ any }{ any.map(|_| lang.say(", ", "，")) }{ for rules.into_iter().map(|rule| html! { <>{ rule }{ " " }</> }) }{ most }</dd>
+            { follow_up(challenge, lang) }
+            if let seeds @ 2.. = challenge.seeds {
+                <dt>{ lang.say("Runs", "次数") }</dt>
+                <dd>{ lang.say(
+                    format!("The judge tries your answer {seeds} times, with different random seeds, so that luck does not decide."),
+                    format!("判题时会换用不同的随机种子运行 {seeds} 次，以排除运气的影响。"),
+                ) }</dd>
+            }
+        </dl>
+    }
+}
+
+/// The commands that the judge runs after the learner's.
+fn follow_up(challenge: &Challenge, lang: Lang) -> Html {
+    let scripts = challenge.conditions.iter().filter_map(|it| match &it.test {
+        Test::Probe(probe) if probe.prints.is_none() => Some(probe.command.lines()),
+        _ => None,
+    });
+    let lines: Vec<&str> = scripts.flatten().collect();
+    if lines.is_empty() {
+        return html! {};
+    }
+    html! {
+        <>
+            <dt>{ lang.say("Then", "随后") }</dt>
+            <dd>{ lang.say("The judge runs ", "判题时接着运行 ") }{ verdict::code_list(&lines, lang) }</dd>
+        </>
+    }
+}
+
+/// The hints revealed so far, and the button for the next one.
+pub(crate) fn hints(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html {
+    let lang = context.lang();
+    if challenge.hints.is_empty() {
+        return html! {};
+    }
+    html! {
+        <ol class="hints">
+            { for challenge.hints.iter().take(attempt.hints).enumerate().map(|(i, hint)| html! {
+                <li class="used"><b>{ lang.say(format!("Hint {} ", i + 1), format!("提示 {} ", i + 1)) }</b>{ prose::blocks(hint, context.page) }</li>
+            }) }
+            if attempt.hints < challenge.hints.len() {
+                <li>{ button("btn text small", lang.say(format!("Show hint {}", attempt.hints + 1), format!("显示提示 {}", attempt.hints + 1)), context.on(Message::Hint(challenge.id.clone()))) }</li>
+            }
+        </ol>
+    }
+}
+
+/// The editor for the learner's commands or program, and the outcome.
+pub(crate) fn editor(
+    id: &str,
+    challenge: Option<&Challenge>,
+    attempt: &Attempt,
+    context: &Context,
+) -> Html {
+    let lang = context.lang();
+    let is_program = judges::is_program(&context.notebook_state.lesson, id);
+    let message = |message: fn(String) -> Message| {
+        let id = id.to_string();
+        context.send.reform(move |()| message(id.clone()))
+    };
+    let on_run = message(Message::Try);
+    let on_mend = {
+        let (id, send) = (id.to_string(), context.send.clone());
+        Callback::from(move |text: String| {
+            send.emit(Message::EditAttempt(id.clone(), text));
+            send.emit(Message::Try(id.clone()));
+        })
+    };
+    let (verbs, placeholder) = match is_program {
+        false => (
+            context.session.language().verbs,
+            lang.say("your commands, one per line", "在此输入命令，每行一条"),
+        ),
+        true => (&[][..], lang.say("your program", "你的程序")),
+    };
+    let name = if challenge.is_some() {
+        lang.say("Your attempt", "你的尝试")
+    } else {
+        lang.say("Program", "程序")
+    };
+    let (state, chip) = match attempt.judging {
+        Some(_) if !is_program => {
+            let run = context.session.background_run();
+            ("", html! { <RunningChip queued=false {lang} {run} /> })
+        }
+        _ => status_chip(attempt, challenge.is_some(), lang),
+    };
+    let on_stop = match is_program {
+        true => message(Message::Dismissed).reform(drop),
+        false => context.on(Message::Halt),
+    };
+    html! {
+        <div class={classes!("cell", state)} role="group" aria-label={name}>
+            <header>
+                { chip }
+                <span class="grow"></span>
+                if attempt.judging.is_some() {
+                    { button("btn text small", lang.say("Stop", "停止"), on_stop) }
+                } else {
+                    <button type="button" class="btn text small" onclick={on_run.reform(|_: MouseEvent| ())}>
+                        { if challenge.is_some() { lang.say("Try it", "试一试") } else { lang.say("Run", "运行") } }<kbd class="wide-only">{ "ctrl ⏎" }</kbd>
+                    </button>
+                }
+            </header>
+            <Editor text={attempt.text.clone()} label={name.to_string()} failure={attempt.failure.clone()}
+                history={Rc::new(Vec::new())} {verbs} {lang} of={EditTarget::Attempt(id.to_string())} send={context.send.clone()} placeholder={placeholder.to_string()} />
+            if let Some(failure) = &attempt.failure { { output::parse_error(&attempt.text, failure, context.session.language().verbs, lang, on_mend) } }
+            if let Some(lines) = attempt.judging.as_ref().filter(|_| is_program) {
+                <pre class="out">{ in_lines(lines, lang) }</pre>
+            }
+            if let Some(outcome) = &attempt.outcome {
+                <div class="printed" role="status">
+                    { verdict::view(challenge, outcome, context) }
+                </div>
+            }
+            if attempt.text != attempt.start && !attempt.start.is_empty() {
+                <footer><span class="grow"></span>
+                    { button("btn text small quiet", lang.say("Restore original", "恢复原文"), message(Message::RestoreAttempt).reform(|_: MouseEvent| ())) }
+                </footer>
+            }
+        </div>
+    }
+}
+
+fn status_chip(attempt: &Attempt, is_challenge: bool, lang: Lang) -> (&'static str, Html) {
+    let verdict = attempt
+        .outcome
+        .as_ref()
+        .map(|outcome| outcome.verdict.as_ref().map(|verdict| verdict.solved));
+    if attempt.failure.is_some() {
+        return (
+            "bad",
+            chip(Tone::Fail, Some(Icon::Cross), lang.say("failed", "失败")),
+        );
+    }
+    match (&attempt.judging, verdict) {
+        (Some(lines), _) => (
+            "",
+            html! { <RunningChip queued={lines.is_empty()} {lang} /> },
+        ),
+        (None, _) if attempt.stopped => (
+            "",
+            chip(
+                Tone::Unknown,
+                Some(Icon::Pause),
+                lang.say("stopped", "已停止"),
+            ),
+        ),
+        (None, Some(Some(true))) => (
+            "fresh",
+            chip(
+                Tone::Ok,
+                Some(Icon::Check),
+                lang.say("goal reached", "达到目标"),
+            ),
+        ),
+        (None, Some(Some(false))) => (
+            "bad",
+            chip(
+                Tone::Fail,
+                Some(Icon::Cross),
+                lang.say("not yet", "尚未通过"),
+            ),
+        ),
+        (None, Some(None)) if is_challenge => (
+            "",
+            chip(Tone::Plain, None, lang.say("not judged", "未判题")),
+        ),
+        (None, Some(None)) => (
+            "fresh",
+            chip(Tone::Ok, Some(Icon::Check), lang.say("done", "完成")),
+        ),
+        (None, None) => ("", chip(Tone::Plain, None, lang.say("not run", "未运行"))),
+    }
+}
+
+/// A sample solution, offered after an attempt or once all hints are revealed.
+fn solution(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html {
+    let lang = context.lang();
+    if !attempt.solved && attempt.tries == 0 && attempt.hints < challenge.hints.len() {
+        return html! {};
+    }
+    let solution = match &challenge.work {
+        ChallengeKind::Commands { solution, .. } | ChallengeKind::Program { solution, .. } => {
+            solution
+        }
+    };
+    let words = match (attempt.compared, attempt.solved) {
+        (true, _) => lang.say("Hide the solution", "收起答案"),
+        (false, true) => lang.say("Compare with a solution", "与参考答案对比"),
+        (false, false) => lang.say("Show a solution", "显示参考答案"),
+    };
+    html! {
+        <div class="solution">
+            <p class="do"><button type="button" class="btn text" aria-expanded={attempt.compared.to_string()}
+                onclick={context.on(Message::Compare(challenge.id.clone()))}>{ words }</button></p>
+            if attempt.compared {
+                <div class="compare">
+                    <div><p class="tag">{ lang.say("Yours", "你的") }</p><pre class="code">{ attempt.text.trim_end() }</pre></div>
+                    <div><p class="tag">{ lang.say("A solution", "参考答案") }</p><pre class="code">{ solution.trim_end() }</pre></div>
+                </div>
+            }
+        </div>
+    }
+}
+
+/// A program that a judge runs.
+pub(crate) fn program(program: &Program, context: &Context) -> Html {
+    let attempt = &context.notebook_state.attempts[&program.id];
+    html! {
+        <div id={program.id.clone()}>
+            { editor(&program.id, None, attempt, context) }
+            if let (Some(verdict), None) = (&program.verdict, &attempt.outcome) { <pre class="out scriptless" lang={Lang::En.tag()}>{ verdict.clone() }</pre> }
+        </div>
+    }
+}

@@ -1,0 +1,111 @@
+//! The end of a lesson: what was learned, what was missed, what is left to do, and the next lesson.
+
+use lesson::{Block, prose::plain_all};
+use yew::prelude::*;
+
+use super::next;
+use crate::components::{Icon, Tone, chip};
+use crate::lesson_page::context::Context;
+use crate::site::review::REVIEW_PATH;
+use crate::strings::{Lang, plural};
+
+/// The list of unfinished items is collapsed if it has more than this many.
+const MAX_EXPANDED: usize = 3;
+/// How many characters of a question are shown in the list.
+const MAX_LABEL_CHARS: usize = 60;
+
+/// The closing section below the last block.
+pub(crate) fn view(context: &Context) -> Html {
+    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let open: Vec<&Block> = notebook_state
+        .tasks()
+        .filter(|(_, done)| !done)
+        .map(|(block, _)| block)
+        .collect();
+    // Steps share one item, because they are run in sequence, not individually.
+    let steps = open.iter().filter(|block| matches!(block, Block::Cell(_)));
+    let (first, steps) = (
+        steps.clone().next().and_then(|step| step.id()),
+        steps.count(),
+    );
+    let asked = open.iter().filter(|block| !matches!(block, Block::Cell(_)));
+    html! {
+        <section class="finish" id="finish" aria-labelledby="finish-name">
+            <h2 id="finish-name">
+                { match open.is_empty() {
+                    true => lang.say("Done", "学完了"),
+                    false => lang.say("Wrapping up", "小结"),
+                } }
+                if open.is_empty() { { chip(Tone::Ok, Some(Icon::Check), lang.say("all complete", "全部完成")) } }
+            </h2>
+            if !notebook_state.lesson.learned.is_empty() { <p class="learned">{ &notebook_state.lesson.learned }</p> }
+            { missed(context) }
+            { next::view(context) }
+            if !open.is_empty() {
+                <details class="needs-script" open={open.len() <= MAX_EXPANDED}>
+                    <summary>{ remaining_text(open.len(), lang) }</summary>
+                    <ul>
+                        if let Some(first) = first {
+                            <li><a href={format!("#{first}")}>{ lang.say(format!("{} not run yet", plural(steps, "step")), format!("还有 {steps} 步没有运行")) }</a></li>
+                        }
+                        { for asked.map(|block| item_link(block, lang)) }
+                    </ul>
+                </details>
+            }
+        </section>
+    }
+}
+
+/// The questions whose first answer was wrong, also if a later one was right.
+fn missed(context: &Context) -> Html {
+    let (lesson, lang) = (&context.notebook_state.lesson, context.lang());
+    if context.layout.missed.is_empty() {
+        return html! {};
+    }
+    let questions = context
+        .layout
+        .missed
+        .iter()
+        .filter_map(|id| lesson.block(id));
+    html! {
+        <div class="missed">
+            <p>
+                { lang.say("Missed at the first try, and back in your ", "这些问题第一次没有答对，一天之后会出现在") }
+                <a href={context.page.link(REVIEW_PATH)}>{ lang.say("review", "复习") }</a>
+                { lang.say(" after a day:", "里：") }
+            </p>
+            <ul>{ for questions.map(|block| item_link(block, lang)) }</ul>
+        </div>
+    }
+}
+
+fn remaining_text(count: usize, lang: Lang) -> String {
+    lang.say(
+        match count {
+            1 => "1 item left to do".to_string(),
+            count => format!("{count} items left to do"),
+        },
+        format!("还有 {count} 项没有完成"),
+    )
+}
+
+/// A link to a prediction or a challenge, labelled with the start of its text.
+fn item_link(block: &Block, lang: Lang) -> Html {
+    let (kind, text) = match block {
+        Block::Predict(predict) => (
+            lang.say("Question: ", "问题："),
+            plain_all(&predict.question),
+        ),
+        Block::Challenge(challenge) => (
+            lang.say("Challenge: ", "挑战："),
+            plain_all(&challenge.goal),
+        ),
+        _ => return html! {},
+    };
+    let text = text.lines().next().unwrap_or_default();
+    let mut name: String = text.chars().take(MAX_LABEL_CHARS).collect();
+    if name.len() < text.len() {
+        name.push('…');
+    }
+    html! { <li><a href={format!("#{}", block.id().unwrap_or_default())}>{ kind }{ name }</a></li> }
+}

@@ -1,0 +1,131 @@
+//! Judges the learner's programs, each in its own worker with the script engine, which nothing else on the page needs.
+//!
+//! That worker belongs to a subject, so the page's program supplies it with [`set_judge`].
+
+use std::cell::{Cell, RefCell};
+use std::fmt::Debug;
+use std::rc::Rc;
+
+use lesson::{Block, ChallengeKind, Lesson, Sentence};
+use yew::prelude::*;
+
+use crate::by_id::ById;
+use crate::components;
+use crate::lesson_page::state::Message;
+use crate::page::{Assets, Page};
+
+/// What a judge tells the page.
+pub enum JudgeReport {
+    /// The output so far.
+    Going(Vec<Sentence>),
+    /// The complete output. Its last line is the verdict.
+    Verdict(Vec<Sentence>),
+    /// An error in the program.
+    Wrong {
+        /// Its line, from 1.
+        line: usize,
+        /// Its column, from 1.
+        column: usize,
+        /// What is wrong, in the page's language.
+        message: String,
+    },
+    /// Why the program was not judged.
+    Failed(String),
+}
+
+/// A judge at work. Dropping it stops the judge.
+pub type RunningJudge = Box<dyn Debug>;
+
+/// Starts a judge on the text of a program.
+type Start = fn(&Page, &Assets, &str, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
+
+thread_local! {
+    static START: Cell<Option<Start>> = const { Cell::new(None) };
+}
+
+/// Declares how this program starts a judge.
+pub fn set_judge(start: Start) {
+    START.set(Some(start));
+}
+
+/// The running judges, by block ID. Dropping one terminates its worker.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Judges(Rc<RefCell<ById<RunningJudge>>>);
+
+impl PartialEq for Judges {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Judges {
+    /// Starts a judge for a block's program, replacing any that is still running for that block.
+    pub(crate) fn call(
+        &self,
+        id: &str,
+        text: &str,
+        page: &Page,
+        assets: &Assets,
+        send: Callback<Message>,
+    ) {
+        let lang = page.lang;
+        let block = id.to_string();
+        let tell = Box::new(move |judged| {
+            let id = block.clone();
+            send.emit(match judged {
+                JudgeReport::Going(lines) => Message::Judging(id, lines),
+                JudgeReport::Verdict(lines) => Message::Judged(id, lines),
+                JudgeReport::Failed(why) => {
+                    components::show_notice(|_| why.clone());
+                    Message::Dismissed(id)
+                }
+                JudgeReport::Wrong {
+                    line,
+                    column,
+                    message,
+                } => Message::Wrong(id, line, column, message),
+            });
+        });
+        // A subject's own program, which `cargo xtask serve` shows first, has no workers.
+        let Some(start) = START.get() else {
+            return tell(JudgeReport::Failed(lang.say(
+                "The judge of programs is still being compiled. This page reloads when it is ready.",
+                "评测程序还在编译。编译完成后，页面会自动刷新。",
+            ).to_owned()));
+        };
+        let judge = start(page, assets, text, tell);
+        self.0.borrow_mut().insert(id.to_string(), judge);
+    }
+
+    /// Terminates the judge of a block, after its verdict or on a stop.
+    pub(crate) fn dismiss(&self, id: &str) {
+        self.0.borrow_mut().remove(id);
+    }
+}
+
+/// Whether a block is a program, which is judged in a worker instead of by its world.
+#[must_use]
+pub fn is_program(lesson: &Lesson, id: &str) -> bool {
+    lesson.block(id).is_some_and(needs_judge)
+}
+
+/// Whether a lesson has such a block that is no exercise.
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) fn has_program(lesson: &Lesson) -> bool {
+    let mut programs = lesson.blocks.iter().filter(|block| needs_judge(block));
+    programs.any(|block| {
+        block
+            .id()
+            .is_some_and(|id| !super::exercise::is_exercise(lesson, id))
+    })
+}
+
+fn needs_judge(block: &Block) -> bool {
+    match block {
+        Block::Program(_) => true,
+        Block::Challenge(challenge) => {
+            matches!(challenge.work, ChallengeKind::Program { .. })
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,53 @@
+//! A listing, in which the line that caused the stage's frame is highlighted.
+
+use lesson::internal::{Listing, split_comment};
+use stage_kit::Still;
+use yew::prelude::*;
+
+use crate::lesson_page::context::Context;
+
+/// The index of the running line, and its values.
+fn running<'a>(listing: Listing, still: &'a Still) -> Option<(usize, &'a str)> {
+    let line = still.running(listing.id)?;
+    Some((listing.lines_with(line.fragment).next()?, &line.values))
+}
+
+pub(crate) fn view(listing: Listing, context: &Context) -> Html {
+    let running = running(listing, context.shown_still());
+    let row = |(at, line): (usize, &str)| {
+        let (code, comment) = split_comment(line);
+        let indent = &code[..code.len() - code.trim_start().len()];
+        let values = running
+            .filter(|(line, _)| *line == at)
+            .map(|(_, values)| format!("{indent}{values}"));
+        let class = classes!("row", values.is_some().then_some("running"));
+        html! {
+            <span {class} data-values={values}>{ code }<i>{ comment }</i>{ "\n" }</span>
+        }
+    };
+    // The style sheet keeps room for the values, so that nothing below the listing moves.
+    html! {
+        <pre id={listing.id.to_owned()} class={classes!("code", "numbered", running.is_none().then_some("idle"))} tabindex="0" data-language="go">
+            <code>{ for listing.code.lines().enumerate().map(row) }</code>
+        </pre>
+    }
+}
+
+/// The running lines of a still, which a screen reader gets with its caption.
+pub(crate) fn spoken(still: &Still, context: &Context) -> Html {
+    let line = |listing: Listing| {
+        let (at, values) = running(listing, still)?;
+        let (number, code) = (
+            at + 1,
+            split_comment(listing.code.lines().nth(at)?).0.trim(),
+        );
+        let words = context.lang().say(
+            format!(" Line {number}: {code}; {values}"),
+            format!("第 {number} 行：{code}；{values}"),
+        );
+        Some(html! { <span class="vh">{ words }</span> })
+    };
+    Listing::all(&context.notebook_state.lesson)
+        .filter_map(line)
+        .collect()
+}

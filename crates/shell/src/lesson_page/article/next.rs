@@ -1,0 +1,80 @@
+//! A lesson's place in its chapter and on the learner's track, and the link to the next lesson.
+
+use lesson::{SummaryEntry, Track};
+use yew::prelude::*;
+
+use crate::lesson_page::context::Context;
+use crate::page::lesson_path;
+use crate::site::track;
+
+/// The track that the learner follows, if this lesson is on it.
+fn followed<'a>(context: &'a Context) -> Option<&'a Track> {
+    let track = context.page.summary.track(context.layout.track.as_deref());
+    track.filter(|track| track.has(&context.notebook_state.lesson.id))
+}
+
+/// "2 of 15 in Raft consensus", or the position on the learner's track.
+pub(crate) fn position(context: &Context) -> Option<String> {
+    let (lang, id) = (context.lang(), &context.notebook_state.lesson.id);
+    if let Some(track) = followed(context) {
+        let number = track.lessons.iter().position(|other| other == id)? + 1;
+        let (title, count) = (lang.of(&track.title), track.lessons.len());
+        return Some(lang.say(
+            format!("{number} of {count} on your track, {title}"),
+            format!("当前路线“{title}”：第 {number} 课，共 {count} 课"),
+        ));
+    }
+    let part = context.page.summary.part_of(id)?;
+    let mut lessons = part.lessons.iter();
+    let number = lessons.position(|listed| listed.id.as_ref() == Some(id))? + 1;
+    let (title, count) = (lang.of(&part.title), part.lessons.len());
+    Some(if title.is_empty() {
+        lang.say(
+            format!("Lesson {number} of {count}"),
+            format!("第 {number} 课，共 {count} 课"),
+        )
+    } else {
+        lang.say(
+            format!("{number} of {count} in {title}"),
+            format!("{title}：第 {number} 课，共 {count} 课"),
+        )
+    })
+}
+
+/// The buttons at the end of a lesson. "Next" follows the learner's track if this lesson is on it, or else the curriculum.
+pub(crate) fn view(context: &Context) -> Html {
+    let (page, lang) = (context.page, context.lang());
+    let (lesson, curriculum) = (page.lesson(), &page.summary);
+    let track = followed(context);
+    let route = track::route(curriculum, track);
+    let at = route
+        .iter()
+        .position(|listed| listed.id.as_ref() == Some(&lesson.id));
+    let next = match lesson.became.first() {
+        Some(successor) => curriculum.listed(successor),
+        None => at.and_then(|at| route.get(at + 1).copied()),
+    };
+    // Until every cell has run, the next cell has the page's one solid button.
+    let onward = if context.next_cell.is_none() {
+        "btn solid"
+    } else {
+        "btn"
+    };
+    let link = |listed: &SummaryEntry| {
+        let href = page.link(&lesson_path(listed.id.as_deref().unwrap_or_default()));
+        html! { <a class={onward} {href}>{ lang.say("Next: ", "下一课：") }{ lang.of(&listed.title) }</a> }
+    };
+    let all = if next.is_some() { "btn text" } else { onward };
+    html! {
+        <p class="do">
+            { next.map(link) }
+            <a class={all} href={page.curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a>
+            if let Some(track) = track.filter(|_| next.is_none()) {
+                <span class="on-track">{ lang.say(
+                    format!("This is the last lesson on your track, {}.", track.title[0]),
+                    format!("这是当前路线“{}”的最后一课。", track.title[1]),
+                ) }</span>
+            }
+        </p>
+    }
+}

@@ -1,0 +1,304 @@
+//! The output of a cell's latest commands, rendered in chunks so that a step re-renders only the last one.
+
+use lesson::internal::error_once;
+use lesson::{Refusal, Sentence, Verb};
+use yew::prelude::*;
+
+use crate::lesson_page::editor::caret::caret;
+use crate::lesson_page::editor::completion::suggested_verb;
+use crate::lesson_page::language::CommandLanguage;
+use crate::lesson_page::log_entry::{ExecutedCommands, LogEntry, OUTPUT_CHUNK};
+use crate::lesson_page::state::{
+    CellState, CommandOutput, Message, ParseFailure, Status, as_error, is_expected,
+};
+use crate::strings::{Lang, plural, without_direction_controls};
+
+/// Properties of a cell, also used to render its output.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct CellViewProps {
+    /// The cell's index.
+    pub index: usize,
+    pub cell: CellState,
+    pub status: Status,
+    /// Whether the stage is playing its film.
+    pub is_playing: bool,
+    /// Whether it is the one to run next.
+    pub is_next: bool,
+    /// Whether it ran after an action on the picture.
+    pub follows_action: bool,
+    /// Its latest log entries.
+    pub done: ExecutedCommands,
+    /// The language of its commands.
+    pub language: CommandLanguage,
+    /// The language of the page.
+    pub lang: Lang,
+    /// Sends a message to the state.
+    pub send: Callback<Message>,
+}
+
+/// The output of the commands.
+pub(crate) fn view(props: &CellViewProps) -> Html {
+    let CellViewProps {
+        index,
+        cell,
+        done,
+        lang,
+        send,
+        status,
+        ..
+    } = props;
+    if done.is_empty() || *status == Status::Edited || cell.failure.is_some() {
+        return html! {};
+    }
+    let recorded = AttrValue::from(cell.recorded().to_string());
+    let segments = done
+        .entries
+        .chunks(OUTPUT_CHUNK)
+        .enumerate()
+        .map(|(i, entries)| {
+            let before = done.before + i * OUTPUT_CHUNK;
+            let done = ExecutedCommands {
+                before,
+                entries: entries.to_vec(),
+            };
+            html! { <OutputChunk key={before} {index} {done} whole={cell.whole} recorded={recorded.clone()} lang={*lang} send={send.clone()} /> }
+        });
+    html! {
+        <div class={classes!("printed", matches!(status, Status::InputsChanged | Status::Running).then_some("old"))}>
+            if done.before > 0 {
+                <p class="why">{ lang.say(
+                    format!("The output of the previous {} commands is in the trace.", done.before),
+                    format!("之前 {} 条命令的输出见运行记录。", done.before),
+                ) }</p>
+            }
+            <>{ for segments }</>
+            { full_output_button(props) }
+        </div>
+    }
+}
+
+/// The button that toggles between one line per command and the full output. Omitted if the two are the same.
+fn full_output_button(props: &CellViewProps) -> Html {
+    /// The most commands whose summary and output are compared. With more, the two are assumed to differ.
+    const MAX_COMPARED: usize = 20;
+    let CellViewProps {
+        index,
+        cell,
+        done,
+        lang,
+        send,
+        ..
+    } = props;
+    let entries = done
+        .entries
+        .iter()
+        .filter(|entry| entry.refusal().is_none());
+    let text: Vec<String> = entries
+        .take(MAX_COMPARED)
+        .map(|entry| entry.told(*lang))
+        .collect();
+    let moments = done
+        .entries
+        .iter()
+        .filter(|entry| entry.refusal().is_none());
+    let same = done.entries.len() <= MAX_COMPARED
+        && moments.zip(&text).all(|(entry, text)| {
+            text.is_empty() || entry.is_help() || *text == entry.moment(*lang)
+        });
+    if same {
+        return html! {};
+    }
+    let lines: usize = text.iter().map(|text| text.lines().count()).sum();
+    let words = match (cell.whole, done.entries.len() <= MAX_COMPARED) {
+        (true, _) => lang.say(
+            "One line per command".to_string(),
+            "每条命令只显示一行".to_string(),
+        ),
+        (false, true) => lang.say(
+            format!("Full output, {}", plural(lines, "line")),
+            format!("完整输出（{lines} 行）"),
+        ),
+        (false, false) => lang.say("Full output".to_string(), "完整输出".to_string()),
+    };
+    let index = *index;
+    let onclick = send.reform(move |_: MouseEvent| Message::Whole(index));
+    html! { <p class="more-output no-print"><button type="button" class="btn text small" aria-expanded={cell.whole.to_string()} {onclick}>{ words }</button></p> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct OutputChunkProps {
+    index: usize,
+    done: ExecutedCommands,
+    /// Whether the full output is shown.
+    whole: bool,
+    /// The recorded output, if the cell is unedited.
+    recorded: AttrValue,
+    lang: Lang,
+    send: Callback<Message>,
+}
+
+/// The output of consecutive commands. A refusal shows the engine's message, then the reason, then a fix.
+#[component]
+fn OutputChunk(props: &OutputChunkProps) -> Html {
+    let OutputChunkProps {
+        index,
+        done,
+        whole,
+        recorded,
+        lang,
+        send,
+    } = props;
+    let (index, before) = (*index, done.before);
+    let entries = done.entries.iter().enumerate();
+    let lines = entries.map(|(i, entry)| {
+        let command = before + i;
+        let fix = send.reform(move |lines: String| Message::Fix(index, command, lines));
+        // Format only the page's language: a step renders many entries.
+        let output = match entry.refusal() {
+            None if !whole && !entry.is_help() => summary_line(entry, *lang),
+            None => line(
+                &CommandOutput::Events(entry.told(*lang).into()),
+                *lang,
+                None,
+            ),
+            Some(refusal) if is_expected(refusal, recorded) => expected_refusal(refusal, *lang),
+            Some(refusal) => line(&CommandOutput::Refused(refusal.clone()), *lang, Some(fix)),
+        };
+        // Yew matches unkeyed children from the end, so one more line would rewrite all the others.
+        html! { <key={command}>{ output }</> }
+    });
+    html! { <div class="stretch">{ for lines }</div> }
+}
+
+/// A command's one-line summary, as the player shows it.
+fn summary_line(entry: &LogEntry, lang: Lang) -> Html {
+    match entry.moment(lang) {
+        text if text.is_empty() => html! {},
+        text => html! { <p class="out told">{ text }</p> },
+    }
+}
+
+/// A refusal that the lesson expects: the engine's message and the reason, without error styling.
+fn expected_refusal(refusal: &Refusal, lang: Lang) -> Html {
+    html! {
+        <>
+            <pre class="out">{ as_error(refusal.message.in_lang(lang)) }</pre>
+            if !refusal.why.is_empty() { <p class="why">{ reason(refusal, lang) }</p> }
+        </>
+    }
+}
+
+/// The explanation of a refusal, with the label that it has in a recorded output and that lessons refer to.
+fn reason(refusal: &Refusal, lang: Lang) -> String {
+    match refusal.why.in_lang(lang) {
+        "" => String::new(),
+        why => format!("{}{why}", lang.say("why: ", "原因：")),
+    }
+}
+
+/// Like [`line()`], but a drawn table scrolls even if other lines follow it.
+pub(crate) fn line_with_tables(printed: &CommandOutput, lang: Lang) -> Html {
+    let CommandOutput::Events(text) = printed else {
+        return line(printed, lang, None);
+    };
+    let lines: Vec<&str> = text.in_lang(lang).lines().collect();
+    let blocks = lines.chunk_by(|a, b| a.starts_with(['|', '+']) == b.starts_with(['|', '+']));
+    let block = |lines: &[&str]| line(&CommandOutput::Events(lines.join("\n").into()), lang, None);
+    blocks.map(block).collect()
+}
+
+/// The output of one command.
+pub(crate) fn line(printed: &CommandOutput, lang: Lang, on_fix: Option<Callback<String>>) -> Html {
+    let message = |text: &Sentence| without_direction_controls(text.in_lang(lang));
+    match printed {
+        CommandOutput::Events(text) if text.is_empty() => html! {},
+        // Focusable, so that keyboard users can scroll it with the arrow keys.
+        CommandOutput::Events(text) if has_columns(text.en()) => html! {
+            <pre class="out columns" tabindex="0" role="group" aria-label={lang.say("Table", "表格")}>{ message(text) }</pre>
+        },
+        CommandOutput::Events(text) => html! { <pre class="out">{ message(text) }</pre> },
+        CommandOutput::Refused(refusal) => html! {
+            <>
+                <pre class="out refused">{ as_error(error_once(&message(&refusal.message))) }</pre>
+                if !refusal.why.is_empty() || refusal.fix.is_some() {
+                    <p class="why">
+                        { reason(refusal, lang) }
+                        if let (Some(fix), Some(on_fix)) = (&refusal.fix, on_fix) {
+                            { " " }{ fix_button(lang.say("Use", "改用"), fix, on_fix) }
+                        }
+                    </p>
+                }
+            </>
+        },
+    }
+}
+
+/// A button that applies one or more suggested lines.
+pub(crate) fn fix_button(words: &str, lines: &str, on_take: Callback<String>) -> Html {
+    let shown = lines.replace('\n', "; ");
+    let lines = lines.to_string();
+    let onclick = on_take.reform(move |_: MouseEvent| lines.clone());
+    html! { <button type="button" class="fix" {onclick}>{ words }{ " " }<code>{ shown }</code></button> }
+}
+
+/// A parse error: the line, a caret under the error, what was expected, and a suggested verb. `on_mend` receives the
+/// whole text with that verb substituted.
+pub(crate) fn parse_error(
+    text: &str,
+    failure: &ParseFailure,
+    verbs: &[Verb],
+    lang: Lang,
+    on_mend: Callback<String>,
+) -> Html {
+    let meant = suggested_verb(text, &failure.span, verbs);
+    let mend = meant.map(|verb| {
+        let (before, after) = (&text[..failure.span.start], &text[failure.span.end..]);
+        let mended = format!("{before}{verb}{after}");
+        fix_button(
+            lang.say("Use", "改用"),
+            verb,
+            on_mend.reform(move |_| mended.clone()),
+        )
+    });
+    html! {
+        <>
+            <div class="out refused" role="alert">{ caret(text, failure, lang) }</div>
+            if let Some(mend) = mend { <p class="why">{ mend }</p> }
+        </>
+    }
+}
+
+/// Whether the text is a table, whose lines must not wrap: each line has at least four columns, or starts with `|` or
+/// `+`.
+fn has_columns(text: &str) -> bool {
+    let in_columns = |line: &str| {
+        let gaps = line.split("  ").filter(|part| !part.trim().is_empty());
+        line.starts_with(['|', '+']) || gaps.count() >= 4
+    };
+    text.lines().count() > 1 && text.lines().all(in_columns)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tables_are_told_from_lines_that_may_break() {
+        let counts =
+            "structure    comparisons   moves   slots\nbinary heap            6       7       0";
+        let drawn = "+------+\n| A  B |\n+------+";
+        for table in [counts, drawn] {
+            assert!(has_columns(table), "{table}");
+        }
+        let hits = "1  0.4649  a long text, found\n2  0.4011  another  one";
+        for text in [
+            hits,
+            "swap 0 1 -> 1 0 2",
+            "a  b  c  d",
+            "",
+            &format!("so many trials\n{counts}"),
+        ] {
+            assert!(!has_columns(text), "{text}");
+        }
+    }
+}

@@ -1,0 +1,329 @@
+//! A prediction: a question that the learner answers before seeing the result.
+
+use lesson::{Answer, Block, Grade, Predict, Prose};
+use yew::prelude::*;
+
+use super::{prose, veil};
+use crate::components::{Icon, Tone, button, chip};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::player::popup;
+use crate::lesson_page::state::{Message, Prediction};
+use crate::page::Page;
+use crate::strings::Lang;
+use stage_kit::Selectable;
+
+/// The list of items on the stage is collapsed if it has more than this many.
+const MAX_EXPANDED: usize = 8;
+
+/// Renders a prediction.
+pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
+    let notebook_state = context.notebook_state;
+    let points = match predict.answer {
+        Answer::Point { .. } => context.session.points(context.lang()),
+        _ => Vec::new(),
+    };
+    let waiting = notebook_state.pointing.as_deref() == Some(&predict.id);
+    html! {
+        <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={notebook_state.predictions.get(&predict.id).cloned()}
+            is_open={context.awaited.contains(&predict.id.as_str())} is_review={notebook_state.reviewing.is_some()}
+            {points} {waiting} asked={notebook_state.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct PredictViewProps {
+    id: String,
+    prediction: Option<Prediction>,
+    points: Vec<Selectable>,
+    waiting: bool,
+    asked: bool,
+    /// Whether it veils what follows it.
+    is_open: bool,
+    is_review: bool,
+    page: Page,
+    send: Callback<Message>,
+}
+
+#[component]
+fn PredictView(props: &PredictViewProps) -> Html {
+    let PredictViewProps {
+        id,
+        prediction,
+        page,
+        send,
+        asked,
+        ..
+    } = props;
+    let Some(Block::Predict(predict)) = page.lesson().block(id) else {
+        panic!("the lesson has no prediction `{id}`");
+    };
+    let lang = page.lang;
+    // The selected or typed answer, before it is submitted.
+    let draft = use_state(String::new);
+    let gradable = !draft.trim().is_empty() && predict.grade(&draft) != Grade::NoNumber;
+    // Answering and retracting both remove the control that has the focus, so the question takes it.
+    let root = use_node_ref();
+    let keep_focus = {
+        let root = root.clone();
+        move || {
+            if let Some(root) = root.cast::<web_sys::HtmlElement>() {
+                let options = web_sys::FocusOptions::new();
+                options.set_prevent_scroll(true);
+                let _ = root.focus_with_options(&options);
+            }
+        }
+    };
+    let onsubmit = {
+        let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
+        let keep_focus = keep_focus.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if gradable {
+                keep_focus();
+                send.emit(Message::Answer(id.clone(), (*draft).clone()));
+            }
+        })
+    };
+    let heading = format!("{}-question", predict.id);
+    let veil_controls = || {
+        let (keep_focus, skipped) = (keep_focus.clone(), id.clone());
+        let skip = send.reform(move |()| Message::Hint(skipped.clone()));
+        veil::controls(
+            page.lesson(),
+            id,
+            lang,
+            &skip,
+            &Callback::from(move |()| keep_focus()),
+        )
+    };
+    let has_veil = prediction.is_none() && !props.is_review && !page.lesson().laboratory;
+    let veil_controls = has_veil.then(veil_controls);
+    let name = if props.is_review {
+        lang.say("Question", "问题")
+    } else {
+        lang.say("Predict", "先猜一猜")
+    };
+    html! {
+        <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={name}
+            data-open={props.is_open.then_some("")}>
+            <div class="tag"><span>{ name }</span>{ status_chip(prediction.as_ref(), lang) }</div>
+            <form {onsubmit}>
+                <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
+                { answer_input(predict, props, &draft, &heading) }
+                if prediction.is_none() {
+                    <p class="do">
+                        <button type="submit" class="btn" aria-disabled={(!gradable).to_string()}>{ lang.say("Check my answer", "提交答案") }</button>
+                        if let Answer::Number { .. } = &predict.answer {
+                            if !draft.trim().is_empty() && !gradable {
+                                <span class="fail" role="alert">{ lang.say("Enter a number, such as 0.25 or 1/4", "请输入一个数，例如 0.25 或 1/4") }</span>
+                            }
+                        }
+                    </p>
+                }
+            </form>
+            if let Some(controls) = veil_controls { { controls } }
+            if let Some(prediction) = prediction {
+                <div class="why" role="status">{ feedback(predict, prediction, page) }{ prose::blocks(&predict.why, page) }</div>
+                if !props.is_review { <p class="do"><button type="button" class="btn text small" onclick={{
+                    let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
+                    Callback::from(move |_: MouseEvent| { keep_focus(); draft.set(String::new()); send.emit(Message::Forget(id.clone())) })
+                }}>{ lang.say("Answer again", "重新作答") }</button></p> }
+            } else {
+                <div class="why scriptless">{ prose::blocks(&predict.why, page) }</div>
+            }
+        </div>
+    }
+}
+
+fn status_chip(prediction: Option<&Prediction>, lang: Lang) -> Html {
+    match prediction {
+        None => chip(Tone::Plain, None, lang.say("not answered", "未回答")),
+        Some(Prediction { right: true, .. }) => chip(
+            Tone::Ok,
+            Some(Icon::Check),
+            lang.say("answered, correct", "已回答，正确"),
+        ),
+        Some(_) => chip(
+            Tone::Unknown,
+            Some(Icon::Cross),
+            lang.say("answered, incorrect", "已回答，不对"),
+        ),
+    }
+}
+
+fn answer_input(
+    predict: &Predict,
+    props: &PredictViewProps,
+    draft: &UseStateHandle<String>,
+    heading: &str,
+) -> Html {
+    let PredictViewProps {
+        prediction,
+        points,
+        waiting,
+        page,
+        send,
+        ..
+    } = props;
+    let lang = page.lang;
+    match &predict.answer {
+        Answer::Choice { choices, right } => {
+            let options: Vec<_> = choices
+                .iter()
+                .map(|choice| (choice.id.clone(), prose_line(&choice.text, page)))
+                .collect();
+            radios(
+                &predict.id,
+                &options,
+                prediction.as_ref(),
+                right,
+                draft,
+                heading,
+                lang,
+            )
+        }
+        Answer::Number { value, unit, .. } => {
+            let oninput = {
+                let draft = draft.clone();
+                Callback::from(move |event: InputEvent| {
+                    draft.set(
+                        event
+                            .target_unchecked_into::<web_sys::HtmlInputElement>()
+                            .value(),
+                    )
+                })
+            };
+            let given = prediction
+                .as_ref()
+                .map(|prediction| prediction.answer.clone());
+            html! {
+                <p class="number">
+                    <input type="text" inputmode="decimal" autocomplete="off" aria-labelledby={heading.to_string()} size="12"
+                        value={given.clone().unwrap_or_else(|| (**draft).clone())} readonly={given.is_some()} {oninput}
+                        data-unsaved={(given.is_none() && !draft.trim().is_empty()).then_some("")} />
+                    <span>{ unit }</span>
+                    if given.is_some() { <b>{ lang.say(format!("The answer is {value}"), format!("答案是 {value}")) }</b> }
+                </p>
+            }
+        }
+        Answer::Point { thing } => {
+            let options: Vec<_> = points
+                .iter()
+                .map(|point| (point.id.clone(), html! { { &point.label } }))
+                .collect();
+            // Only items on the stage can be picked, and the answer may be there only at another position of the run.
+            if prediction.is_none() && !options.iter().any(|(id, _)| id == thing) {
+                let id = predict.id.clone();
+                let show = send.reform(move |_: MouseEvent| {
+                    // The button goes once the picture is there.
+                    if let Some(question) = gloo_utils::document().get_element_by_id(&id) {
+                        popup::focus(&question);
+                    }
+                    Message::WorkOn(id.clone())
+                });
+                return html! {
+                    <p class="do elsewhere">
+                        <span>{ lang.say("This question is about the moment after the cell above.", "这个问题问的是上面那个单元格刚运行完的时刻。") }</span>
+                        { button("btn needs-script no-print", lang.say("Show that moment", "显示那个时刻"), show) }
+                    </p>
+                };
+            }
+            let by_name = radios(
+                &predict.id,
+                &options,
+                prediction.as_ref(),
+                thing,
+                draft,
+                heading,
+                lang,
+            );
+            let wait = {
+                let (send, id, waiting) = (send.clone(), predict.id.clone(), *waiting);
+                Callback::from(move |_: MouseEvent| {
+                    send.emit(Message::Pointing((!waiting).then(|| id.clone())))
+                })
+            };
+            html! {
+                <>
+                    if prediction.is_none() {
+                        <p class="do">
+                            <button type="button" class="btn" aria-pressed={waiting.to_string()} onclick={wait}>
+                                { if *waiting { lang.say("Click it in the picture", "请在图中点击") } else { lang.say("Point at it in the picture", "在图中指出") } }
+                            </button>
+                        </p>
+                    }
+                    <details class="by-name" open={options.len() <= MAX_EXPANDED}>
+                        <summary>{ match prediction {
+                            None => lang.say("or choose it by name", "或按名字选择"),
+                            Some(_) => lang.say("all options", "全部选项"),
+                        } }</summary>
+                        { by_name }
+                    </details>
+                </>
+            }
+        }
+    }
+}
+
+/// The choices as radio buttons. Once answered, marks the learner's choice and the correct one.
+fn radios(
+    name: &str,
+    options: &[(String, Html)],
+    prediction: Option<&Prediction>,
+    right: &str,
+    draft: &UseStateHandle<String>,
+    heading: &str,
+    lang: Lang,
+) -> Html {
+    let mine = prediction.map(|prediction| prediction.answer.clone());
+    let yours = lang.say("your answer", "你的回答");
+    html! {
+        <div class="choices" role="radiogroup" aria-labelledby={heading.to_string()}>
+            { for options.iter().map(|(id, text)| {
+                let is_mine = mine.as_ref() == Some(id);
+                let is_right = mine.is_some() && id == right;
+                let onchange = {
+                    let (draft, id) = (draft.clone(), id.clone());
+                    Callback::from(move |_: Event| draft.set(id.clone()))
+                };
+                let checked = is_mine || (mine.is_none() && **draft == *id);
+                html! {
+                    <div key={id.as_str()} class={classes!(is_mine.then_some("mine"), is_right.then_some("right"))}>
+                        <label>
+                            <input type="radio" name={name.to_string()} value={id.clone()} {checked} disabled={mine.is_some()} {onchange} />
+                            <span>{ text.clone() }</span>
+                            if is_mine {
+                                { match is_right {
+                                    true => chip(Tone::Ok, Some(Icon::Check), yours),
+                                    false => chip(Tone::Unknown, Some(Icon::Cross), yours),
+                                } }
+                            } else if is_right {
+                                { chip(Tone::Ok, Some(Icon::Check), lang.say("correct", "正确")) }
+                            }
+                        </label>
+                    </div>
+                }
+            }) }
+        </div>
+    }
+}
+
+/// The feedback on this choice.
+fn feedback(predict: &Predict, prediction: &Prediction, page: &Page) -> Html {
+    match &predict.answer {
+        Answer::Choice { choices, .. } => choices
+            .iter()
+            .find(|choice| choice.id == prediction.answer)
+            .map(|choice| prose::blocks(&choice.feedback, page))
+            .unwrap_or_default(),
+        _ => html! {},
+    }
+}
+
+/// Renders a choice, inline if it is a single paragraph.
+fn prose_line(text: &[Prose], page: &Page) -> Html {
+    match text {
+        [Prose::Paragraph(text)] => prose::inline(text, page),
+        text => prose::blocks(text, page),
+    }
+}

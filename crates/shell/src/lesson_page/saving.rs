@@ -1,0 +1,20 @@
+//! The learner's work outside the page: in the browser's storage, in files and in links.
+//!
+//! | Modules | Job |
+//! | --- | --- |
+//! | `autosave`, `answers`, `files` | write the work, the log of answers and imported files |
+//! | `save_alert` | says that a save has failed |
+//! | `saved_work`, `notice` | read stored work, and say what became of it |
+//! | `export`, `result_csv`, `embed` | notebooks, links, pictures, tables and frames |
+//! | `handoff` | takes a lesson's run to its playground |
+
+pub(super) mod answers;
+pub(super) mod autosave;
+pub(super) mod embed;
+pub(super) mod export;
+pub(super) mod files;
+pub(super) mod handoff;
+pub(super) mod notice;
+pub(super) mod result_csv;
+pub(super) mod save_alert;
+pub(super) mod saved_work;

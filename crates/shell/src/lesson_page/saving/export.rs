@@ -1,0 +1,374 @@
+//! Export and import of the run as a link, `iframe`, notebook, picture or table, and starting over.
+
+use std::rc::Rc;
+
+use lesson::internal::Journal;
+use lesson::{Deferred, Diagnostic, LINK_MAX, LinkError, Notebook, Sentence};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::embed;
+use crate::components::{Icon, button, download, icon, picture, show_notice};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::session::SharedSession;
+use crate::lesson_page::state::{Message, Notice};
+use crate::site::journal;
+use crate::site::notebook::{ImportError, WholeNotebook, other_course, text_of};
+use crate::site::retention::ExpiryWarning;
+use crate::strings::Lang;
+use crate::{optional, storage};
+
+mod menu;
+
+/// What the learner can save as a file.
+#[derive(Clone, Copy)]
+pub(crate) enum Format {
+    Notebook,
+    Csv,
+    /// The rows of the latest query.
+    Result,
+    Svg,
+    Png,
+}
+
+/// The export menu, writing and reading files, and embedding: the optional part `export`.
+#[derive(Clone, Copy)]
+struct Files {
+    save: fn(Format, &SharedSession, Lang) -> Result<(), JsValue>,
+    open: fn(web_sys::File, String, Callback<Message>),
+    menu: fn(&Context) -> Html,
+    embedded_view: fn(&Context, Callback<KeyboardEvent>) -> Html,
+}
+
+const FUNCTIONS: Files = Files {
+    save,
+    open,
+    menu: menu::view,
+    embedded_view: embed::view,
+};
+
+static FILES: Deferred<Files> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `export`.
+pub fn link_export() {
+    FILES.link(FUNCTIONS);
+}
+
+/// Runs `action` at once if the part is loaded, and otherwise after its download.
+fn with_files(action: impl FnOnce(Files) + 'static) {
+    if let Ok(files) = FILES.get() {
+        return action(files);
+    }
+    spawn_local(async move {
+        if optional::load_or_report(optional::EXPORT).await {
+            action(FILES.get().expect("it has just been loaded"));
+        }
+    });
+}
+
+/// The content of an embedded page.
+pub(crate) fn embedded_view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+    let files = FILES
+        .get()
+        .expect("an embedded page loads the part before it starts");
+    (files.embedded_view)(context, onkeydown)
+}
+
+/// The click handler of a button that saves a file.
+pub(crate) fn on_save(context: &Context, format: Format) -> Callback<MouseEvent> {
+    let (lang, shared) = (context.lang(), context.shared.clone());
+    Callback::from(move |_| {
+        let shared = shared.clone();
+        with_files(move |files| report_failure((files.save)(format, &shared, lang)));
+    })
+}
+
+fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValue> {
+    let session = shared.borrow();
+    let lesson = &session.notebook_state().lesson;
+    let id = &lesson.id;
+    match format {
+        Format::Notebook => {
+            let notebook = session.notebook();
+            let course = storage::course_id().unwrap_or_default();
+            let markdown = journal::read(id).to_markdown(&notebook, lesson, &course);
+            let tables = notebook.unsaved_files().join(lang.say(", ", "、"));
+            if !tables.is_empty() {
+                show_notice(|lang| {
+                    lang.say(
+                    format!("The notebook lacks the data of an earlier import, which this browser could not store: {tables}. Keep the original files."),
+                    format!("笔记本缺少之前导入、但浏览器存不下的数据：{tables}。请保留原始文件。"),
+                )
+                });
+            }
+            download::save(&format!("{id}.notebook.md"), "text/markdown", &markdown)
+        }
+        Format::Csv => {
+            let csv = session.description(lang).table.csv();
+            download::save(&format!("{id}.csv"), "text/csv", &csv)
+        }
+        Format::Result => {
+            super::result_csv::save(format!("{id}.result.csv"), session.result());
+            Ok(())
+        }
+        Format::Svg => stage_svg(shared, lang, |svg| {
+            download::save(&format!("{id}.svg"), "image/svg+xml", svg)
+        }),
+        Format::Png => stage_svg(shared, lang, |svg| {
+            picture::save_png(format!("{id}.png"), svg)
+        }),
+    }
+}
+
+fn open(file: web_sys::File, lesson: String, send: Callback<Message>) {
+    spawn_local(async move {
+        let name = file.name();
+        match text_of(&file).await {
+            Ok(text) => match other_course(&text) {
+                Some(why) => show_notice(|lang| why.in_lang(lang).to_owned()),
+                None => send.emit(import(&text, &name, &lesson)),
+            },
+            Err(why) => send.emit(bad_file(&name, why)),
+        }
+    });
+}
+
+/// The "Save and export" section at the end of the article.
+pub(crate) fn view(context: &Context) -> Html {
+    let (lang, send) = (context.lang(), context.send.clone());
+    let menu = FILES.get().ok().filter(|_| context.layout.has_exports);
+    let interface = context.interface.clone();
+    let toggle = Callback::from(move |_: MouseEvent| {
+        let interface = interface.clone();
+        with_files(move |_| interface.change(|layout| layout.has_exports = !layout.has_exports));
+    });
+    let onchange = {
+        let (send, id) = (send.clone(), context.notebook_state.lesson.id.clone());
+        Callback::from(move |event: Event| {
+            let input: web_sys::HtmlInputElement = event.target_unchecked_into();
+            let Some(file) = input.files().and_then(|files| files.get(0)) else {
+                return;
+            };
+            // So that the same file can be chosen again.
+            input.set_value("");
+            let (send, id) = (send.clone(), id.clone());
+            with_files(move |files| (files.open)(file, id, send));
+        })
+    };
+    let attempts = &context.notebook_state.attempts;
+    let has_accepted = attempts.iter().any(|(_, it)| !it.accepted.is_empty());
+    html! {
+        <section class="take no-print" aria-labelledby="take-name">
+            <h2 id="take-name" tabindex="-1">{ lang.say("Save and export", "保存与导出") }</h2>
+            <p>{ lang.say("Your work is saved automatically in this browser. Export a notebook to open it elsewhere. Starting over keeps your notes and your review schedule.", "你的进度自动存在这个浏览器里。存成文件后，在这里或别处都能再打开。从头开始会保留笔记和复习计划。") }</p>
+            <ExpiryWarning {lang} />
+            <div class="do">
+                <button type="button" class="btn export-button" aria-expanded={menu.is_some().to_string()} onclick={toggle}>
+                    { lang.say("Share or export", "分享或导出") }{ icon(Icon::Next) }
+                </button>
+                if let Some(files) = menu { { (files.menu)(context) } }
+                <label class="btn text file">{ lang.say("Open a notebook", "打开笔记本") }<input type="file" {onchange} /></label>
+                { button("btn text", lang.say("Start over", "从头开始"), context.on(Message::StartOver)) }
+            </div>
+            if has_accepted {
+                <p class="small quiet">{ lang.say("Starting over keeps the answers that solved a challenge, so they still count in an exported notebook.", "从头开始会保留已通过的挑战答案，它们在导出的笔记本里仍然有效。") }</p>
+            }
+            if context.notebook_state.before.is_some() {
+                <p class="do" role="status">
+                    <span>{ lang.say("You can still restore your earlier work on this page.", "你之前在本页的进度还可以找回。") }</span>
+                    { button("btn small", lang.say("Restore my work", "找回我的进度"), context.on(Message::BringBack)) }
+                </p>
+            }
+        </section>
+    }
+}
+
+/// The click handler of a control that leads to that section, and opens its menu.
+pub(crate) fn on_reveal(context: &Context) -> Callback<MouseEvent> {
+    let interface = context.interface.clone();
+    Callback::from(move |_| {
+        let interface = interface.clone();
+        with_files(move |_| interface.change(|layout| layout.has_exports = true));
+        reveal();
+    })
+}
+
+/// Scrolls to that section, which a playground keeps collapsed, and gives it the focus.
+fn reveal() {
+    let Some(heading) = gloo_utils::document().get_element_by_id("take-name") else {
+        return;
+    };
+    if let Ok(Some(details)) = heading.closest("details") {
+        // Setting an attribute fails only for an invalid name.
+        let _ = details.set_attribute("open", "");
+    }
+    heading.scroll_into_view();
+    crate::lesson_page::player::popup::focus(&heading);
+}
+
+fn bad_file(name: &str, why: Sentence) -> Message {
+    let error = Diagnostic {
+        file: name.to_string(),
+        line: 1,
+        message: why,
+    };
+    Message::Notice(Some(Notice::BadFile(vec![error])))
+}
+
+/// Merges an imported journal into the lesson's own, and says if the storage refuses it.
+fn import_journal(lesson: &str, imported: &Journal) {
+    if !journal::import(lesson, imported) {
+        show_notice(|lang| {
+            lang.say(
+                "This browser cannot save the file’s notes and answers: its storage is full or disabled. Keep the file.",
+                "浏览器无法保存文件里的笔记和答题记录：存储已满或被关闭。请保留这个文件。",
+            )
+        });
+    }
+}
+
+/// Imports the journal in a file, and returns the message that opens its work. The file is one lesson's Markdown, or a whole
+/// notebook.
+fn import(text: &str, name: &str, lesson: &str) -> Message {
+    let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
+    if text.trim_start().starts_with('{') {
+        return match WholeNotebook::parse(text) {
+            Ok(whole) => match (whole.of_lesson(lesson), whole.journal(lesson)) {
+                (Some(notebook), journal) => {
+                    journal.inspect(|journal| import_journal(lesson, journal));
+                    Message::Open(Rc::new(notebook.clone()))
+                }
+                (None, Some(journal)) => {
+                    import_journal(lesson, journal);
+                    Message::Notice(None)
+                }
+                (None, None) => bad(
+                    format!("it contains no work for this page, `{lesson}`"),
+                    format!("里面没有本页（`{lesson}`）的进度"),
+                ),
+            },
+            Err(ImportError::TooNew(version)) => bad(
+                format!("it uses the newer format {version}"),
+                format!("它是更新的第 {version} 版格式"),
+            ),
+            Err(ImportError::Malformed(error)) => bad(error.clone(), error),
+            Err(ImportError::NoText(why)) => bad_file(name, why),
+            Err(ImportError::Misfiled { under, of }) => bad(
+                format!("work for the lesson `{of}` is stored under `{under}`"),
+                format!("课程 `{of}` 的进度放在了 `{under}` 名下"),
+            ),
+        };
+    }
+    match Notebook::parse(text, name) {
+        Ok(notebook) => {
+            if notebook.lesson == lesson {
+                import_journal(lesson, &Journal::from_markdown(text));
+            }
+            Message::Open(Rc::new(notebook))
+        }
+        Err(errors) => Message::Notice(Some(Notice::BadFile(errors))),
+    }
+}
+
+fn stage_svg(
+    shared: &SharedSession,
+    lang: Lang,
+    save: impl FnOnce(&str) -> Result<(), JsValue>,
+) -> Result<(), JsValue> {
+    let Some(stage) = gloo_utils::document().get_element_by_id("stage-panel") else {
+        return Ok(());
+    };
+    let title = shared.borrow().description(lang).sentence();
+    match picture::svg_of(&stage, &title)? {
+        Some(svg) => save(&svg),
+        None => Ok(()),
+    }
+}
+
+fn report_failure(result: Result<(), JsValue>) {
+    if let Err(error) = result {
+        web_sys::console::error_1(&error);
+    }
+}
+
+/// The longest URL, in bytes, that no chat app truncates: Discord allows 2,000 characters, Telegram 4,096.
+const MAX_SAFE_LINK: usize = 2_000;
+
+/// Properties of [`CopyLink`].
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct CopyLinkProps {
+    /// The page's session.
+    pub shared: SharedSession,
+    /// The language.
+    pub lang: Lang,
+    /// Sends a message to the state.
+    pub send: Callback<Message>,
+    /// Gives the end of a link that carries the notes of a lesson. Without it, the link has only the run.
+    #[prop_or_default]
+    pub notes: Option<Callback<String, String>>,
+}
+
+/// Copies a link to the current run.
+#[component]
+pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
+    let lang = props.lang;
+    // The result of the last click: copied, or the URL to copy manually.
+    let status = use_state(|| None::<Result<(), String>>);
+    let onclick = {
+        let (shared, send, status) = (props.shared.clone(), props.send.clone(), status.clone());
+        let notes = props.notes.clone();
+        Callback::from(move |_: MouseEvent| {
+            let link = shared.borrow().link();
+            let lesson = shared.borrow().notebook_state().lesson.id.clone();
+            let notes = notes.as_ref().map(|notes| notes.emit(lesson));
+            if super::files::overflows_link(&link, shared.borrow().language()) {
+                return send.emit(Message::Notice(Some(Notice::FileInLink)));
+            }
+            match link
+                .encode()
+                .map(|hash| hash + notes.as_deref().unwrap_or_default())
+            {
+                Ok(hash) if hash.len() > LINK_MAX => show_notice(|lang| {
+                    lang.say(
+                        "Your notes do not fit in a link. Share the notebook instead, which has them all.",
+                        "笔记太长，链接里放不下。请改为分享笔记本文件，里面有全部笔记。",
+                    )
+                }),
+                Err(LinkError::TooLong(bytes)) => {
+                    send.emit(Message::Notice(Some(Notice::TooLong(bytes))))
+                }
+                Err(error) => send.emit(Message::Notice(Some(Notice::BadLink(error)))),
+                Ok(hash) => {
+                    let address = gloo_utils::window().location();
+                    let here = address.href().unwrap_or_default();
+                    let link = format!("{}{hash}", here.split('#').next().unwrap_or_default());
+                    let (status, send) = (status.clone(), send.clone());
+                    spawn_local(async move {
+                        let copied = download::copy(&link).await;
+                        if copied && link.len() > MAX_SAFE_LINK {
+                            send.emit(Message::Notice(Some(Notice::LongLink(link.len()))));
+                        }
+                        status.set(Some(if copied { Ok(()) } else { Err(link) }));
+                    });
+                }
+            }
+        })
+    };
+    let label = match props.notes {
+        Some(_) => lang.say("Copy link with my notes", "复制链接，附上我的笔记"),
+        None => lang.say("Copy link", "复制链接"),
+    };
+    html! {
+        <span class="copy-link">
+            <button type="button" class="item" {onclick}>{ label }</button>
+            <span role="status">
+                { match &*status {
+                    None => html! {},
+                    Some(Ok(())) => html! { { lang.say("copied", "已复制") } },
+                    Some(Err(link)) => html! { <a href={link.clone()}>{ lang.say("copy this link", "请复制此链接") }</a> },
+                } }
+            </span>
+        </span>
+    }
+}

@@ -1,0 +1,60 @@
+//! "Continue in the playground": takes a lesson's run, as far as the current position, to its world's playground.
+//!
+//! The run is passed through the browser's storage, since it may be too long for a link. Without storage, a link is
+//! used.
+
+use std::rc::Rc;
+
+use lesson::{Lesson, Notebook};
+use yew::prelude::*;
+
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::Message;
+use crate::page::playground_path;
+use crate::storage;
+
+const KEY: &str = "lockstep.handoff";
+
+/// The link from a lesson to its playground.
+pub(crate) fn link(context: &Context) -> Html {
+    let href = context
+        .page
+        .link(&playground_path(&context.notebook_state.lesson.world));
+    let onclick = {
+        let (shared, href) = (context.shared.clone(), href.clone());
+        Callback::from(move |event: MouseEvent| {
+            let session = shared.borrow();
+            if !storage::set(KEY, &session.handoff())
+                && let Ok(hash) = session.link().encode()
+            {
+                event.prevent_default();
+                // A browser that refuses to navigate stays on the lesson.
+                let _ = gloo_utils::window()
+                    .location()
+                    .assign(&format!("{href}{hash}"));
+            }
+        })
+    };
+    let words = context
+        .lang()
+        .say("Continue in the playground", "到演练场里继续");
+    html! { <p class="do no-print"><a class="btn" {href} {onclick}>{ words }</a>{ crate::lesson_page::article::notes::add_button(context, "btn text") }</p> }
+}
+
+/// Whether a lesson may have left a run for this page.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn is_waiting(lesson: &Lesson) -> bool {
+    lesson.laboratory && storage::has(KEY)
+}
+
+/// The run that a lesson has left for this playground.
+pub(crate) fn peek(playground: &Lesson) -> Option<Notebook> {
+    super::saved_work::notebook(KEY).filter(|run| run.lesson == playground.id)
+}
+
+/// Takes the run that a lesson has left for this playground.
+pub(crate) fn take(playground: &Lesson) -> Option<Message> {
+    let run = peek(playground)?;
+    storage::remove(KEY);
+    Some(Message::Open(Rc::new(run)))
+}

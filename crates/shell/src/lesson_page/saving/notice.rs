@@ -1,0 +1,181 @@
+//! Notices about the work as a whole: an updated lesson, a link that cannot be opened.
+//!
+//! Most of them are in [`deferred`], and appear once their code is loaded.
+
+pub(crate) mod deferred;
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use lesson::Notebook;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::export::{Format, on_save};
+use super::saved_work;
+use crate::components::{Icon, button, icon};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::running::RunningChip;
+use crate::lesson_page::state::{Conflict, Message, NotebookState, Notice as About, Task};
+use crate::optional;
+use crate::strings::Lang;
+
+/// The notices and their buttons, placed above the article so that they cover nothing.
+pub(crate) fn view(context: &Context) -> Html {
+    let (state, lang) = (context.notebook_state, context.lang());
+    let background = context.session.background_run();
+    let played = background.and_then(|background| replay_text(&background.task, lang));
+    // The question about another tab floats: see `save_alert`.
+    let question = state.question.as_ref();
+    let question = question.filter(|it| !matches!(it, Conflict::Elsewhere(_)));
+    let code = saved_work::code();
+    html! {
+        <>
+            if let Some((question, code)) = question.zip(code) { { (code.question_notice)(question, context) } }
+            if let Some(words) = played {
+                <ReplayNotice {lang} {words} stop={context.on(Message::Halt)} />
+            } else if let Some(about) = &state.notice {
+                { info_notice(about, context) }
+            }
+            { match code {
+                Some(code) if has_changed_results(state) => (code.changed_results)(context),
+                None if is_waiting(state) => html! { <PendingNotice {lang} on_load={context.send.reform(|()| Message::Reparse)} /> },
+                _ => html! {},
+            } }
+        </>
+    }
+}
+
+/// Whether a notice cannot be shown until its code is loaded.
+pub(crate) fn is_waiting(state: &NotebookState) -> bool {
+    let is_deferred = !matches!(state.notice, None | Some(About::StartedOver(_)));
+    saved_work::code().is_none()
+        && (is_deferred || state.question.is_some() || has_changed_results(state))
+}
+
+fn has_changed_results(state: &NotebookState) -> bool {
+    !(state.seen || state.changed.is_empty() && state.homeless.is_empty())
+}
+
+fn info_notice(about: &About, context: &Context) -> Html {
+    match (saved_work::code(), about) {
+        (Some(code), _) => (code.info_notice)(about, context),
+        (None, About::StartedOver(work)) => started_over(work, context),
+        (None, _) => html! {},
+    }
+}
+
+/// It is not deferred, because its button undoes the reset.
+fn started_over(work: &Rc<Notebook>, context: &Context) -> Html {
+    let lang = context.lang();
+    // If the lesson has changed since, the run belongs to its earlier version.
+    let restore = match work.version == context.notebook_state.lesson.version {
+        true => Message::Open(work.clone()),
+        false => Message::Keep(work.clone()),
+    };
+    let label = lang.say("Restore my work", "找回我的进度");
+    closable(
+        lang.say("This page has been reset.", "本页已恢复原样。")
+            .into(),
+        button("btn small", label, context.on(restore)),
+        lang,
+        context.on(Message::Notice(None)),
+    )
+}
+
+/// A notice that can be closed.
+pub(crate) fn closable(
+    words: String,
+    buttons: Html,
+    lang: Lang,
+    close: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <div class="about-work" role="status">
+            <p>{ words }</p>
+            <p class="do">{ buttons }</p>
+            <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")} onclick={close}>{ icon(Icon::Cross) }</button>
+        </div>
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct PendingNoticeProps {
+    lang: Lang,
+    on_load: Callback<()>,
+}
+
+/// Downloads the code of the deferred notices. It shows nothing unless that fails.
+#[component]
+fn PendingNotice(PendingNoticeProps { lang, on_load }: &PendingNoticeProps) -> Html {
+    let has_failed = use_state(|| false);
+    use_effect_with(*has_failed, {
+        let (has_failed, on_load) = (has_failed.clone(), on_load.clone());
+        move |_| match *has_failed {
+            true => crate::lesson_page::article::scroll::show_notices(),
+            false => spawn_local(async move {
+                match optional::load(optional::SAVED_WORK).await {
+                    true => on_load.emit(()),
+                    false => has_failed.set(true),
+                }
+            }),
+        }
+    });
+    if !*has_failed {
+        return html! {};
+    }
+    let retry = Callback::from(move |_| has_failed.set(false));
+    html! {
+        <div class="about-work" role="status">
+            <p>{ lang.say("A message about your work did not load. Check your connection and try again, or reload the page.", "一条关于你的进度的提示没有载入。请检查网络后重试，或重新载入页面。") }</p>
+            <p class="do">{ button("btn small", lang.say("Try again", "重试"), retry) }</p>
+        </div>
+    }
+}
+
+/// The notice for a background run, unless a cell, the terminal or a challenge shows its status.
+fn replay_text(task: &Task, lang: Lang) -> Option<&'static str> {
+    match task {
+        Task::Cell(..) | Task::Input => None,
+        Task::Work(_) => Some(lang.say("Replaying your run.", "正在重放你的运行。")),
+        Task::Link(_) => Some(lang.say("Replaying the shared run.", "正在播放分享的运行。")),
+        Task::Run(_) => Some(lang.say("Playing the run.", "正在播放这次运行。")),
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct ReplayNoticeProps {
+    lang: Lang,
+    words: &'static str,
+    stop: Callback<MouseEvent>,
+}
+
+/// The notice that a run is being replayed, with a Stop button. It appears after a delay, so short replays show
+/// nothing.
+#[component]
+fn ReplayNotice(ReplayNoticeProps { lang, words, stop }: &ReplayNoticeProps) -> Html {
+    const SHOW_AFTER_MS: u32 = 150;
+    let shown = use_state(|| false);
+    use_effect_with((), {
+        let shown = shown.setter();
+        move |()| {
+            let timer = Timeout::new(SHOW_AFTER_MS, move || shown.set(true));
+            move || drop(timer)
+        }
+    });
+    if !*shown {
+        return html! {};
+    }
+    html! {
+        <div class="about-work" role="status">
+            <p>{ *words }{ " " }<RunningChip queued={false} lang={*lang} /></p>
+            <p class="do">{ button("btn small", lang.say("Stop", "停止"), stop.clone()) }</p>
+        </div>
+    }
+}
+
+/// The button that saves the work as a notebook file.
+pub(crate) fn save_button(context: &Context) -> Html {
+    let save = on_save(context, Format::Notebook);
+    html! { <button type="button" class="btn small" onclick={save}>{ context.lang().say("Save it as a file", "存成文件") }</button> }
+}

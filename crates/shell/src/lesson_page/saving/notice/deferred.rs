@@ -1,0 +1,333 @@
+//! The notices about saved work, files and links. They belong to the optional part `saved_work`, so call them only through
+//! [`crate::lesson_page::saving::saved_work`].
+
+use std::rc::Rc;
+
+use lesson::{LinkError, Localized, Notebook, RestoreError};
+use yew::prelude::*;
+
+use super::{closable, save_button};
+use crate::components::{Icon, button, icon};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::saving::save_alert::SaveFailure;
+use crate::lesson_page::stage::drawer::shortened;
+use crate::lesson_page::state::{Conflict, Message, Notice as About, Origin, Task};
+use crate::strings::Lang;
+
+/// Lists the commands whose output has changed since the work was saved or shared, each with a button that seeks to it.
+pub(crate) fn changed_results(context: &Context) -> Html {
+    /// The most that are listed; the rest are only counted.
+    const LISTED: usize = 8;
+    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (changed, homeless) = (&notebook_state.changed, &notebook_state.homeless);
+    let commands = changed.iter().take(LISTED).map(|changed| {
+        let on_go = {
+            let (send, branch, position) = (context.send.clone(), changed.branch, changed.position);
+            Callback::from(move |_: MouseEvent| {
+                send.emit(Message::Switch(branch));
+                send.emit(Message::Seek(position));
+            })
+        };
+        let location = lang.say(format!("Command {}", changed.position), format!("命令 {}", changed.position));
+        html! { <li>{ button("btn text small", location, on_go) }{ " " }<code>{ shortened(changed.command.clone()) }</code>{ lang.say(": ", "：") }{ changed.how.in_lang(lang) }</li> }
+    });
+    let answers = homeless.iter().map(|saved| html! {
+        <li>{ lang.say("Your answer to a removed question, ", "这个问题已经没有了，你的回答是 ") }<code>{ &saved.id }</code>{ lang.say(": ", "：") }<code>{ &saved.answer }</code></li>
+    });
+    let more = changed.len().saturating_sub(LISTED);
+    html! {
+        <div class="about-work" role="status">
+            <p>{ lang.say(
+                "The site has been updated since this was saved. Everything has been restored, with these differences:",
+                "保存之后，网站更新过。内容已全部恢复，只有以下几处和当时不同：",
+            ) }</p>
+            <ul>
+                { for commands }
+                if more > 0 { <li>{ lang.say(format!("and {more} more, marked on the slider under the picture"), format!("另有 {more} 处，已在图下方的进度条上标出")) }</li> }
+                { for answers }
+            </ul>
+            <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")} onclick={context.on(Message::Seen)}>{ icon(Icon::Cross) }</button>
+        </div>
+    }
+}
+
+/// A question that only the learner can answer. It cannot be dismissed.
+pub(crate) fn question_notice(question: &Conflict, context: &Context) -> Html {
+    let lang = context.lang();
+    let button =
+        |words: &'static str, message: Message| button("btn small", words, context.on(message));
+    let (words, buttons) = match question {
+        Conflict::Updated(work) => (
+            lang.say("This lesson was updated, including a cell that you had edited. Nothing is saved until you choose.", "这一课更新过，其中有你编辑过的单元格。作出选择之前，这里的改动不会保存。"),
+            html! { <>
+                { button(lang.say("Keep mine", "保留我的"), Message::Keep(work.clone())) }
+                { button(lang.say("Start with the new version", "用新的"), Message::TakeNew(work.clone())) }
+                { button(lang.say("Compare", "对比"), Message::Ask(Conflict::Compare(work.clone()))) }
+            </> },
+        ),
+        Conflict::Compare(work) => return compare(work, context),
+        Conflict::Elsewhere(work) => (
+            lang.say("You have changed your work on this page in another tab. Nothing here is saved until you choose.", "你在另一个标签页里改动了本页的进度。作出选择之前，这里的改动不会保存。"),
+            html! { <>
+                { button(lang.say("Load the other tab’s work", "在这里打开那份进度"), Message::Open(work.clone())) }
+                { button(lang.say("Keep this tab’s work", "保留这里的"), Message::Stay) }
+            </> },
+        ),
+        Conflict::Unplayed(work) => (
+            lang.say("The replay of your run was stopped. The run stays saved until you choose.", "你的运行还没有全部重放就停止了。作出选择之前，它一直保存着。"),
+            html! { <>
+                { button(lang.say("Replay it", "重新播放"), Message::Replay(work.clone())) }
+                { button(lang.say("Keep this tab’s work", "保留这里的"), Message::Stay) }
+            </> },
+        ),
+        Conflict::Crashed(work) => (
+            lang.say(
+                "The page crashed or hung when it last replayed your run, so only your text and answers were opened. The run stays saved until you choose.",
+                "上次重放你的运行时，页面崩溃或卡住了，所以这次只打开了文字和答案。作出选择之前，这次运行一直保存着。",
+            ),
+            html! { <>
+                { button(lang.say("Discard the run", "丢弃这次运行"), Message::Stay) }
+                { button(lang.say("Replay it", "重新播放"), Message::Replay(work.clone())) }
+            </> },
+        ),
+    };
+    html! {
+        <div class="about-work" role="status">
+            <p>{ words }</p>
+            <p class="do">{ buttons }</p>
+        </div>
+    }
+}
+
+/// A notice that can be closed.
+pub(crate) fn info_notice(about: &About, context: &Context) -> Html {
+    let lang = context.lang();
+    let button =
+        |words: &'static str, message: Message| button("btn small", words, context.on(message));
+    let bring_back = |work: &Rc<Notebook>| {
+        button(
+            lang.say("Restore my previous work", "找回原来的"),
+            Message::Open(work.clone()),
+        )
+    };
+    let (words, buttons) = match about {
+        About::Replaced(work) => (
+            lang.say("This has replaced your previous work here, which you can still restore.".into(), "现在打开的是另一份进度。原来的还留着，可以找回。".into()),
+            bring_back(work),
+        ),
+        About::OtherLesson(id) => (
+            lang.say(format!("This notebook belongs to another page, `{id}`. Nothing was changed."), format!("这个文件是另一个页面 `{id}` 的进度，没有作任何改动。")),
+            html! {},
+        ),
+        About::BadFile(errors) => (
+            format!(
+                "{}{}",
+                lang.say("This file is not a notebook. ", "这个文件不是笔记本。"),
+                errors.iter().map(|error| error.told(lang)).collect::<Vec<_>>().join(lang.say("; ", "；"))
+            ),
+            html! {},
+        ),
+        About::BadRun(error, before) => (restore_error(error, lang), before.as_ref().map_or_else(Html::default, bring_back)),
+        About::BadLink(error) => (
+            link_error(error, lang),
+            match error {
+                LinkError::TooMany(_) => save_button(context),
+                _ => html! {},
+            },
+        ),
+        About::OtherSeed(seed) => (
+            lang.say(
+                format!("This link uses seed {seed}, but this lesson uses seed {}. It was not opened.", context.notebook_state.lesson.seed),
+                format!("这个链接的种子是 {seed}，而本课是 {}，所以没有打开。", context.notebook_state.lesson.seed),
+            ),
+            html! {},
+        ),
+        About::Opened => (lang.say("This is the run that was shared with you.".into(), "这是分享给你的运行。".into()), html! {}),
+        About::Interrupted(task) => (
+            lang.say("The replay was stopped, so the run was not opened.".into(), "运行没有放完就停止了，所以没有打开。".into()),
+            match task {
+                Task::Link(link) => button(lang.say("Replay it", "重新播放"), Message::OpenLink(link.clone())),
+                Task::Run(run) => button(lang.say("Replay it", "重新播放"), Message::OpenRun(run.clone())),
+                Task::Work(_) | Task::Cell(..) | Task::Input => html! {},
+            },
+        ),
+        About::TooLong(bytes) => (
+            lang.say(
+                format!("A link to this run would take {bytes} bytes; the limit is {}.", lesson::LINK_MAX),
+                format!("这次运行做成链接要 {bytes} 字节，上限是 {}。", lesson::LINK_MAX),
+            ),
+            save_button(context),
+        ),
+        About::LongLink(bytes) => (
+            lang.say(
+                format!("Link copied. It has {bytes} characters, and some chat apps truncate long links. A notebook file has no such limit."),
+                format!("链接已复制，共 {bytes} 个字符。有些聊天软件会截断它，那样就打不开了；笔记本文件没有这个问题。"),
+            ),
+            save_button(context),
+        ),
+        About::FileInLink => (
+            lang.say(
+                "This run includes an imported file, which is too large for a link. Share a notebook file instead; it will contain your data.".into(),
+                "这次运行包含导入的文件，链接里放不下。请改用笔记本文件分享，其中会包含你的数据。".into(),
+            ),
+            save_button(context),
+        ),
+        About::NotKept => (SaveFailure::Storage.words(lang).into(), save_button(context)),
+        About::FileNotKept => (SaveFailure::File.words(lang).into(), save_button(context)),
+        About::StartedOver(work) => return super::started_over(work, context),
+    };
+    closable(words, buttons, lang, context.on(Message::Notice(None)))
+}
+
+/// The texts that differ, side by side.
+fn compare(work: &Rc<Notebook>, context: &Context) -> Html {
+    let lang = context.lang();
+    let theirs = |id: &str| {
+        context
+            .notebook_state
+            .cells
+            .iter()
+            .find(|cell| cell.id == id)
+            .and_then(|cell| match &cell.origin {
+                Origin::Lesson { input, .. } => Some(input.clone()),
+                Origin::Learner { .. } => None,
+            })
+    };
+    html! {
+        <div class="about-work" role="status">
+            <p>{ lang.say("Your text, and the lesson’s new text:", "你写的内容，与课程现在的内容：") }</p>
+            { for work.cells.iter().map(|cell| html! {
+                <div class="compare">
+                    <div><p class="tag">{ lang.say(format!("Yours, {}", cell.id), format!("你的，{}", cell.id)) }</p><pre class="code">{ cell.text.trim_end() }</pre></div>
+                    <div><p class="tag">{ lang.say("The lesson", "课程") }</p><pre class="code">{ theirs(&cell.id).unwrap_or_else(|| lang.say("(removed)", "（已不存在）").to_string()) }</pre></div>
+                </div>
+            }) }
+            if work.cells.is_empty() { <p>{ lang.say("You had not edited any cells.", "你没有改过任何单元格。") }</p> }
+            <p class="do">
+                { button("btn small", lang.say("Keep mine", "保留我的"), context.on(Message::Keep(work.clone()))) }
+                { button("btn small", lang.say("Start with the new version", "用新的"), context.on(Message::TakeNew(work.clone()))) }
+            </p>
+        </div>
+    }
+}
+
+/// The `expected` texts of [`LinkError::Malformed`], with their translations.
+const EXPECTED: [(&str, &str); 7] = [
+    ("a world", "实验台的名字"),
+    ("a seed, a whole number", "种子（整数）"),
+    ("a position, a whole number", "位置（整数）"),
+    ("a position within the actions", "不超过命令条数的位置"),
+    ("nothing after the position", "链接的结尾"),
+    ("an action", "一条命令"),
+    (
+        "a number of times, within 10,000 actions in all",
+        "重复次数（命令总共不超过 10,000 条）",
+    ),
+];
+
+/// The detailed message for a link that could not be opened or created.
+fn link_error(error: &LinkError, lang: Lang) -> String {
+    match error {
+        LinkError::TooLong(bytes) => lang.say(
+            format!("This link has {bytes} bytes; the limit is {}. It was not opened.", lesson::LINK_MAX),
+            format!("这个链接有 {bytes} 字节，上限是 {}，所以没有打开。", lesson::LINK_MAX),
+        ),
+        LinkError::TooMany(commands) => lang.say(
+            format!("This run has {commands} commands; a link holds at most {}.", lesson::ACTIONS_MAX),
+            format!("这次运行有 {commands} 条命令，一个链接最多容纳 {} 条。", lesson::ACTIONS_MAX),
+        ),
+        LinkError::Malformed { at, expected } => {
+            let known = EXPECTED.iter().find(|(en, _)| en == expected);
+            let expected = known.map_or(*expected, |(en, zh)| lang.say(*en, *zh));
+            lang.say(
+                format!("This link is damaged: at character {at}, {expected} was expected. It was not opened."),
+                format!("这个链接已损坏：第 {at} 个字符处应为{expected}，所以没有打开。"),
+            )
+        }
+        LinkError::TooNew(version) => lang.say(
+            format!("This link was made by a newer version of the site (format {version}). Reload the page to update it; the link was not opened."),
+            format!("这个链接由更新的版本生成（格式 {version}）。请重新载入页面以更新；链接没有打开。"),
+        ),
+        LinkError::UnknownWorld(world) => lang.say(
+            format!("This link is for the world `{world}`, which this page does not use. It was not opened."),
+            format!("这个链接是 `{world}` 的运行，与本页不符，所以没有打开。"),
+        ),
+        LinkError::NoCommand { line, command, error } => lang.say(
+            format!("Command {line} of this link, `{command}`, cannot be read: {error}. It was not opened."),
+            format!("这个链接的第 {line} 条命令 `{command}` 无法读取：{}。链接没有打开。", error.message.zh()),
+        ),
+        LinkError::Refused { line, command, refusal } => lang.say(
+            format!("Command {line} of this link, `{command}`, is refused by the engine: {refusal}. It was not opened."),
+            format!("这个链接的第 {line} 条命令 `{command}` 被引擎拒绝：{}。链接没有打开。", refusal.message.zh()),
+        ),
+        LinkError::Accepted { line, command } => lang.say(
+            format!("Command {line} of this link, `{command}`, was refused when the link was made, and is not now: the engine has changed. It was not opened."),
+            format!("这个链接的第 {line} 条命令 `{command}` 在生成时被拒绝，现在却被接受：引擎已改变。链接没有打开。"),
+        ),
+    }
+}
+
+fn restore_error(error: &RestoreError, lang: Lang) -> String {
+    let what = match error {
+        RestoreError::NoMain => lang.say(
+            "it has no first branch".to_string(),
+            "没有第一个分支".to_string(),
+        ),
+        RestoreError::NoPlace { branch } => lang.say(
+            format!("branch {branch} forks from a position that does not exist"),
+            format!("分支 {branch} 的起点不存在"),
+        ),
+        RestoreError::Script {
+            branch,
+            step,
+            error,
+        } => lang.say(
+            format!("branch {branch}, step `{step}`, {error}"),
+            format!("分支 {branch}，步骤 `{step}`：{error}"),
+        ),
+    };
+    lang.say(
+        format!("Your cells and answers were restored, but not the run: {what}."),
+        format!("文字已打开，运行没有：{what}。"),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use labs::shuffle::ShuffleWorld;
+    use lesson::{Link, World};
+
+    use super::*;
+
+    #[test]
+    fn a_broken_link_is_explained_in_chinese_on_a_chinese_page() {
+        for hash in [
+            "#nothing",
+            "#v1",
+            "#v1.shuffle.x",
+            "#v1.shuffle.7.swap+2+5;;.0",
+            "#v1.shuffle.7.draw*0.1",
+            "#v1.shuffle.7.draw.x",
+            "#v1.shuffle.7.draw.2",
+            "#v1.shuffle.7.draw.1.1",
+            "#v1.shuffle.7.swep.1",
+            "#v1.shuffle.7.swap+2+9.1",
+        ] {
+            let opened = Link::decode(hash, &[ShuffleWorld::NAME])
+                .and_then(|link| link.open::<ShuffleWorld>());
+            let error = opened.map(|player| player.len()).unwrap_err();
+            let message = link_error(&error, Lang::Zh);
+            let outside = message.split('`').step_by(2);
+            let is_english =
+                |word: &str| word.len() > 1 && word.is_ascii() && word.parse::<u32>().is_err();
+            for text in outside {
+                let mut words = text.split(|c: char| !c.is_ascii_alphanumeric());
+                assert_eq!(
+                    words.find(|word| is_english(word)),
+                    None,
+                    "{hash}: {message}"
+                );
+            }
+        }
+    }
+}

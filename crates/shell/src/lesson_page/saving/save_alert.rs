@@ -1,0 +1,114 @@
+//! Says that work is not being saved, where no layout or scroll position can hide it.
+//!
+//! The alert floats below the header. Once it is closed, a mark stays in the header until saving works again.
+
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::{notice, saved_work};
+use crate::components::{Icon, icon};
+use crate::lesson_page::article::scroll;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::Conflict;
+use crate::strings::Lang;
+
+/// Why some or all of the work is not saved.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum SaveFailure {
+    /// The storage is full or disabled.
+    Storage,
+    /// An imported file does not fit in the storage. The rest is saved.
+    File,
+    /// Another tab has saved work, and the code that reads it did not load.
+    OtherTab,
+}
+
+impl SaveFailure {
+    pub(crate) fn words(self, lang: Lang) -> &'static str {
+        match self {
+            SaveFailure::Storage => lang.say(
+                "This browser cannot save your work: its storage is full or disabled. The page still works, but save a file if you want to continue later.",
+                "浏览器拒绝保存你的进度：存储已满或被关闭。页面照常可用，但下次要接着做，请先存成文件。",
+            ),
+            SaveFailure::File => lang.say(
+                "The imported file is too large for this browser’s storage, so its data won’t be kept when you leave or reload. The rest of your work is saved. To keep the data, save this page’s notebook now: the home page’s export will not have it.",
+                "导入的文件太大，浏览器存不下，离开或刷新页面后它的数据不会保留。其余进度照常保存。要保留这些数据，请现在把本页存成笔记本文件；首页导出的笔记本里没有这些数据。",
+            ),
+            SaveFailure::OtherTab => lang.say(
+                "You have changed your work on this page in another tab, and this tab could not load it. Nothing here is saved until it can. Check your connection, or reload the page.",
+                "你在另一个标签页里改动了本页的进度，但这里没能载入。载入之前，这里的改动不会保存。请检查网络，或重新载入页面。",
+            ),
+        }
+    }
+}
+
+/// What the last save lacked.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Unsaved {
+    failure: SaveFailure,
+    is_open: bool,
+}
+
+impl Unsaved {
+    pub(crate) fn new(failure: SaveFailure) -> Unsaved {
+        Unsaved {
+            failure,
+            is_open: true,
+        }
+    }
+}
+
+/// The alerts: a failed save, and the question about another tab, which stops saving and can come at any time.
+pub(crate) fn view(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Html {
+    let question = context.notebook_state.question.as_ref();
+    let question = question.filter(|it| matches!(it, Conflict::Elsewhere(_)));
+    let failure = unsaved.as_ref().filter(|it| it.is_open);
+    if question.is_none() && failure.is_none() {
+        return html! {};
+    }
+    let close = set_open(unsaved, false, || {
+        let mark = gloo_utils::document().get_element_by_id("unsaved");
+        if let Some(mark) = mark.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
+            // The header is outside the page's scroll padding, so focusing would scroll.
+            let window = gloo_utils::window();
+            let top = window.scroll_y().unwrap_or_default();
+            if mark.focus().is_ok() {
+                window.scroll_to_with_x_and_y(0.0, top);
+            }
+        }
+    });
+    let lang = context.lang();
+    html! {
+        <div class="save-alerts no-print" role="alert">
+            if let Some((question, code)) = question.zip(saved_work::code()) { { (code.question_notice)(question, context) } }
+            if let Some(unsaved) = failure { { notice::closable(unsaved.failure.words(lang).into(), notice::save_button(context), lang, close) } }
+        </div>
+    }
+}
+
+/// The header's mark, if anything is not saved. It leads to the explanation.
+pub(crate) fn mark(context: &Context, unsaved: &UseStateHandle<Option<Unsaved>>) -> Option<Html> {
+    let lang = context.lang();
+    let is_kept = context.notebook_state.is_kept();
+    let words = match unsaved.as_ref().map(|it| it.failure) {
+        None if is_kept => return None,
+        Some(SaveFailure::File) if is_kept => lang.say("File not saved", "文件未保存"),
+        _ => lang.say("Not saved", "未保存"),
+    };
+    let onclick = set_open(unsaved, true, scroll::show_notices);
+    Some(
+        html! { <button type="button" id="unsaved" class="btn small unsaved" {onclick}>{ icon(Icon::Cross) }{ words }</button> },
+    )
+}
+
+fn set_open(
+    unsaved: &UseStateHandle<Option<Unsaved>>,
+    is_open: bool,
+    then: fn(),
+) -> Callback<MouseEvent> {
+    let unsaved = unsaved.clone();
+    Callback::from(move |_| {
+        unsaved.set((*unsaved).clone().map(|it| Unsaved { is_open, ..it }));
+        then();
+    })
+}

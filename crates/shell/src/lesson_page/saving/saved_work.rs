@@ -1,0 +1,53 @@
+//! The optional part `saved_work`: the readers of what the browser has stored, and the notices about opened work and links.
+//!
+//! A first visit needs neither. A page loads the part before it starts if there is anything to open (`autosave::opens_anything`),
+//! and otherwise when a notice needs it or another tab saves.
+
+use lesson::{Deferred, Notebook};
+use yew::Html;
+
+use super::notice::deferred;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::{Conflict, Notice};
+use crate::site::progress::Progress;
+use crate::storage;
+
+/// The functions of the part.
+#[derive(Clone, Copy)]
+pub(crate) struct Code {
+    notebook: fn(&str) -> Option<Notebook>,
+    progress: fn(&str) -> Option<Progress>,
+    pub question_notice: fn(&Conflict, &Context) -> Html,
+    pub info_notice: fn(&Notice, &Context) -> Html,
+    pub changed_results: fn(&Context) -> Html,
+}
+
+const FUNCTIONS: Code = Code {
+    notebook: storage::get,
+    progress: storage::get,
+    question_notice: deferred::question_notice,
+    info_notice: deferred::info_notice,
+    changed_results: deferred::changed_results,
+};
+
+static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
+
+/// The entry point of the optional part `saved_work`.
+pub fn link_saved_work() {
+    CODE.link(FUNCTIONS);
+}
+
+/// The part's functions, if it is loaded.
+pub(crate) fn code() -> Option<Code> {
+    CODE.get().ok()
+}
+
+/// The notebook stored under `key`. `None` also while the part is not loaded.
+pub(crate) fn notebook(key: &str) -> Option<Notebook> {
+    (code()?.notebook)(key)
+}
+
+/// The progress stored under `key`. `None` also while the part is not loaded.
+pub(crate) fn progress(key: &str) -> Option<Progress> {
+    (code()?.progress)(key)
+}

@@ -1,0 +1,57 @@
+//! The line under two runs side by side, which says where they first differ.
+
+use yew::prelude::*;
+
+use super::drawer;
+use crate::components::button;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::Message;
+
+/// The first command at which two side-by-side runs differ, with a button that seeks to it.
+pub(crate) fn difference(context: &Context) -> Html {
+    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let Some(at) = context.session.difference() else {
+        return html! { <p class="differs">{ lang.say("Both runs are the same.", "两次运行完全相同。") }</p> };
+    };
+    let line = |branch: usize| match context.session.entry(branch, at + 1) {
+        Some(entry) => drawer::shortened(entry.line()),
+        None => lang.say("(ends)", "（结束）").to_string(),
+    };
+    let (a, b) = (
+        line(context.run.current),
+        line(notebook_state.beside.unwrap_or(0)),
+    );
+    let go = Message::Seek((at + 1).min(context.run.len));
+    html! {
+        <p class="differs">
+            { button("btn text small", lang.say(format!("First difference: command {}", at + 1), format!("第一处不同：命令 {}", at + 1)), context.on(go)) }
+            <code>{ a }</code>{ lang.say(" vs ", " 对 ") }<code>{ b }</code>
+            { result_difference(context) }
+        </p>
+    }
+}
+
+/// The first command that both runs share but whose output differs, with the differing lines.
+fn result_difference(context: &Context) -> Html {
+    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (Some(at), Some(beside)) = (context.session.consequence(), notebook_state.beside) else {
+        return html! {};
+    };
+    let printed = |branch: usize| {
+        let entry = context.session.entry(branch, at + 1);
+        entry.map(|entry| entry.told(lang)).unwrap_or_default()
+    };
+    let (a, b) = (printed(context.run.current), printed(beside));
+    let same = a.lines().zip(b.lines()).take_while(|(a, b)| a == b).count();
+    let line = |text: &str| match text.lines().nth(same) {
+        Some(line) => html! { <code>{ line }</code> },
+        None => html! { { lang.say("no more output", "没有了") } },
+    };
+    html! {
+        <>
+            <br />
+            { button("btn text small", lang.say(format!("First different result: command {}", at + 1), format!("第一处结果不同：命令 {}", at + 1)), context.on(Message::Seek(at + 1))) }
+            { line(&a) }{ lang.say(" vs ", " 对 ") }{ line(&b) }
+        </>
+    }
+}

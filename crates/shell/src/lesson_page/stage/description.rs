@@ -1,0 +1,114 @@
+//! A picture in words: its caption, and the numbers behind it.
+
+use charts::{Description, Table};
+use yew::prelude::*;
+
+use crate::components::{Icon, icon};
+use crate::lesson_page::article::listing;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::interface::Fold;
+use crate::strings::{Lang, without_direction_controls};
+
+/// The line under the picture. `present` is the caption at the run's position. The complete drawing has none, and gets the
+/// finding of its description instead.
+pub(in crate::lesson_page) fn caption(context: &Context, present: &str) -> Html {
+    let lang = context.lang();
+    let description = context.session.description(lang);
+    let bold = |caption: &str| html! { <b>{ without_direction_controls(caption) }</b> };
+    let is_playing = context.projector.is_playing();
+    let at_rest = match present {
+        "" => finding(&description, lang),
+        _ => bold(present),
+    };
+    let of_frame = context.projection.as_ref().map(|projection| match present {
+        "" => finding(&context.projector.description(), lang),
+        _ if is_playing && !projection.is_captioned => html! {},
+        _ => bold(&projection.still.caption),
+    });
+    // Screen readers hear the result of a film once, and otherwise only the frames that the learner steps to.
+    let (announced, passing) = match of_frame {
+        Some(frame) if !is_playing => (frame, None),
+        frame => (at_rest, frame),
+    };
+    let spoken = if passing.is_some() {
+        &context.stills().0
+    } else {
+        context.shown_still()
+    };
+    html! {
+        <div class="description">
+            <div id="in-words">
+                <p role="status" class={passing.as_ref().map(|_| "vh")}>{ announced }{ listing::spoken(spoken, context) }</p>
+                if let Some(passing) = passing { <p aria-hidden="true">{ passing }</p> }
+                if !present.is_empty() { <div class="printed-finding">{ finding(&description, lang) }</div> }
+                // The menu needs the program. This is part of the pre-rendered page only.
+                if !context.projector.is_connected() {
+                    <details class="numbers script-less">
+                        <summary>{ lang.say("The numbers", "数字") }</summary>
+                        { in_full(&description, lang) }
+                    </details>
+                }
+            </div>
+            if !context.notebook_state.lesson.laboratory && !context.notebook_state.is_embedded { { fold_button(context) } }
+        </div>
+    }
+}
+
+/// On a phone, the button that folds the picture away. It covers the caption, so a tap anywhere on that works.
+fn fold_button(context: &Context) -> Html {
+    let is_folded = context.layout.fold.is_some();
+    let label = match is_folded {
+        true => context.lang().say("Show the picture", "展开图"),
+        false => context.lang().say("Hide the picture", "收起图"),
+    };
+    let onclick = context
+        .interface
+        .on(|layout| layout.fold = layout.fold.is_none().then_some(Fold::Chosen));
+    html! {
+        <button type="button" class="btn icon small text narrow-only fold-button" aria-label={label} title={label}
+            aria-expanded={(!is_folded).to_string()} aria-controls="stage-panel" {onclick}>{ icon(Icon::Next) }</button>
+    }
+}
+
+/// The drawer's content: the description of the moment that the stage shows.
+pub(in crate::lesson_page) fn numbers(context: &Context) -> Html {
+    html! { <div class="numbers">{ in_full(&context.projector.description(), context.lang()) }</div> }
+}
+
+fn in_full(description: &Description, lang: Lang) -> Html {
+    html! {
+        <>
+            <p>{ finding(description, lang) }</p>
+            if !description.table.rows.is_empty() { { table(&description.table) } }
+        </>
+    }
+}
+
+fn finding(description: &Description, lang: Lang) -> Html {
+    html! {
+        <>
+            if !description.verdict.is_empty() { <b>{ without_direction_controls(&description.verdict) }</b>{ lang.say(" ", "") } }
+            { without_direction_controls(&description.finding) }
+        </>
+    }
+}
+
+/// Renders a table of text.
+pub fn table(table: &Table) -> Html {
+    html! {
+        <div class="scroll" tabindex="0" role="group" aria-label={table.caption.clone()}>
+            <table class="tbl">
+                if !table.caption.is_empty() { <caption>{ &table.caption }</caption> }
+                <thead><tr>{ for table.headers.iter().map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
+                <tbody>
+                    { for table.rows.iter().map(|row| html! {
+                        <tr>{ for row.iter().enumerate().map(|(i, cell)| match i {
+                            0 => html! { <th scope="row">{ cell }</th> },
+                            _ => html! { <td>{ cell }</td> },
+                        }) }</tr>
+                    }) }
+                </tbody>
+            </table>
+        </div>
+    }
+}

@@ -1,0 +1,130 @@
+//! The drawer, which shows the causes of an item's state, the full trace or the numbers. It takes space from the stage (on a phone,
+//! from the prose below it) and never covers the picture that it explains.
+
+use yew::prelude::*;
+
+use super::description;
+use crate::components::{Icon, icon};
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::{Drawer, Message};
+use crate::strings::Lang;
+use stage_kit::{Explanation, Reason};
+
+/// The drawer, if it is open.
+pub(crate) fn view(context: &Context) -> Html {
+    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (heading, content) = match &notebook_state.drawer {
+        None if context.layout.has_numbers => (
+            lang.say("The numbers", "数字").to_string(),
+            description::numbers(context),
+        ),
+        None => return html! {},
+        Some(Drawer::Trace) => (lang.say("Trace", "运行记录").to_string(), trace(context)),
+        Some(Drawer::Why(thing)) => match context.session.why(thing, lang) {
+            Some(why) => (why.question.clone(), chain(context, &why)),
+            None => (
+                thing.clone(),
+                html! { <p>{ lang.say("It is not on the stage at this point.", "现在舞台上没有它。") }</p> },
+            ),
+        },
+    };
+    html! {
+        <section class="drawer" aria-labelledby="drawer-name">
+            <div class="drawer-head">
+                <h2 id="drawer-name">{ heading }</h2>
+                <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")}
+                    onclick={context.on(Message::Close)}>{ icon(Icon::Cross) }</button>
+            </div>
+            { content }
+        </section>
+    }
+}
+
+/// The chain of causes. Clicking one seeks to its command.
+fn chain(context: &Context, why: &Explanation) -> Html {
+    let lang = context.lang();
+    let last = why.chain.len().saturating_sub(1);
+    html! {
+        <>
+            <p class="quiet small">{ lang.say("Click a line to go to that moment.", "点击一行，即可跳到那一刻。") }</p>
+            <ol class="chain">
+                { for why.chain.iter().enumerate().map(|(i, reason)| html! {
+                    <li class={(i == last).then_some("now")}>
+                        <button type="button" onclick={context.on(Message::Seek(reason.position))}>
+                            <b>{ &reason.what }</b>
+                            { reason_text(reason, lang) }
+                        </button>
+                    </li>
+                }) }
+            </ol>
+        </>
+    }
+}
+
+/// The command's number and its effect, which may be a line of the world's output.
+fn reason_text(reason: &Reason, lang: Lang) -> String {
+    let (command, how) = (reason.position, &reason.how);
+    if how.is_empty() {
+        return lang.say(format!("command {command}"), format!("命令 {command}"));
+    }
+    lang.say(
+        format!("command {command}: {how}"),
+        format!("命令 {command}：{how}"),
+    )
+}
+
+/// The most characters of a command that a list shows; pasted commands can be very long.
+const MAX_COMMAND_CHARS: usize = 600;
+
+/// Truncates a command for display in a list.
+pub(crate) fn shortened(mut command: String) -> String {
+    if let Some((at, _)) = command.char_indices().nth(MAX_COMMAND_CHARS) {
+        command.truncate(at);
+        command.push('…');
+    }
+    command
+}
+
+/// The most trace lines listed, centred on the current position.
+const MAX_TRACE_LINES: usize = 200;
+
+/// The run's commands and their output. Those after the current position are dimmed.
+fn trace(context: &Context) -> Html {
+    let lang = context.lang();
+    let (len, position) = (context.run.len, context.shown);
+    let first =
+        (position.saturating_sub(MAX_TRACE_LINES / 2)).min(len.saturating_sub(MAX_TRACE_LINES));
+    let shown = first..len.min(first + MAX_TRACE_LINES);
+    html! {
+        <>
+            if shown.len() < len {
+                <p class="quiet small">{ lang.say(
+                    format!("Commands {} to {} of {}", shown.start + 1, shown.end, len),
+                    format!("第 {} 到 {} 条命令，共 {} 条", shown.start + 1, shown.end, len),
+                ) }</p>
+            }
+            <ol class="trace" start={(shown.start + 1).to_string()}>
+                { for shown.map(|i| {
+                    let entry = context.entry(i + 1).expect("the branch is as long");
+                    let class = classes!(
+                        (i + 1 == position).then_some("now"),
+                        (i >= position).then_some("future"),
+                        entry.refusal().is_some().then_some("refused"),
+                    );
+                    let printed = entry.told(lang);
+                    let mut lines = printed.lines();
+                    let first = lines.next().unwrap_or_default().to_string();
+                    let more = lines.count();
+                    html! {
+                        <li {class}>
+                            <button type="button" aria-current={(i + 1 == position).then_some("step")} onclick={context.on(Message::Seek(i + 1))}>
+                                <code>{ shortened(entry.line()) }</code>
+                                <span>{ first }{ if more > 0 { lang.say(format!(" (+{more} lines)"), format!("（另 {more} 行）")) } else { String::new() } }</span>
+                            </button>
+                        </li>
+                    }
+                }) }
+            </ol>
+        </>
+    }
+}

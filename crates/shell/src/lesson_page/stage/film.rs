@@ -1,0 +1,528 @@
+//! Plays on the stage how the run got to its position.
+//!
+//! The state moves at once, so output, verdicts and saved work never wait for a film. The [`Projector`] then shows earlier
+//! frames instead of the present one, until the film ends or the learner does anything else.
+//!
+//! ```text
+//!   message ──> State::update ──> cue ──> build the reel, in slices ──> one clock ──> the page renders once per frame
+//!                                                                            └─────> travel.js moves objects in between
+//! ```
+
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+
+use charts::Description;
+use gloo_timers::future::TimeoutFuture;
+use stage_kit::{Playhead, Reel, Still, View};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::focus::{self, Choice};
+use crate::lesson_page::clock::{SLICE_MS, now};
+use crate::lesson_page::log_entry::LogEntry;
+use crate::lesson_page::session::{BuildReel, SharedSession};
+use crate::lesson_page::state::Message;
+use crate::strings::Lang;
+use crate::travel;
+
+mod browser;
+mod cue;
+mod dimming;
+mod playback;
+use cue::Cue;
+use dimming::Baseline;
+pub(in crate::lesson_page) use playback::percent;
+
+/// A film that starts by itself waits this long for its replay. It then goes straight from its first frame to its last.
+const PATIENCE_MS: f64 = 2_000.0;
+
+/// What the player's controls ask of a film.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Action {
+    Play,
+    Resume,
+    PreviousFrame,
+    NextFrame,
+    /// Go to this moment of a single command's film.
+    Scrub(f64),
+}
+
+/// The view and the film of the stage. Clones share them.
+#[derive(Clone)]
+pub(crate) struct Projector(Rc<Shared>);
+
+struct Shared {
+    session: SharedSession,
+    lang: Lang,
+    redraw: UseForceUpdateHandle,
+    /// Sends a message straight to the state.
+    update: Callback<Message>,
+    played: [NodeRef; 2],
+    state: RefCell<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// Where the controls in a still send their messages; `None` until the page has been hydrated.
+    send: Option<Callback<Message>>,
+    choice: Choice,
+    is_compact: bool,
+    film: Option<Film>,
+    baseline: Option<Baseline>,
+    is_slowed: bool,
+    /// The position at which playback ends, if that is before the end of the run.
+    stop: Option<usize>,
+    /// The time until which playback waits for a caption to be read.
+    next_command_at: f64,
+    /// The number of films and playbacks started. It tells a task that it was superseded.
+    serial: u32,
+}
+
+struct Film {
+    serial: u32,
+    /// The positions that it leads from and to.
+    range: Range<usize>,
+    subject: Subject,
+    /// Only the first still, while an action is pending.
+    reel: Reel,
+    /// It keeps the frames' worlds, which the numbers describe.
+    builder: Rc<RefCell<Box<dyn BuildReel>>>,
+    /// The moment that the scrubber was dragged to, until anything else moves the film.
+    scrubbed: Option<f64>,
+    /// What to do once the reel is built.
+    pending: Option<Action>,
+    /// In milliseconds.
+    time: u32,
+    /// The serial number of the playback in progress.
+    playback: Option<u32>,
+    /// Whether objects travel between frames. With reduced motion they do not.
+    travels: bool,
+}
+
+/// What a film leads up to. The film is dropped when this changes.
+#[derive(PartialEq)]
+struct Subject {
+    branch: usize,
+    entry: Option<LogEntry>,
+    beside: Option<usize>,
+    view: View,
+}
+
+/// What the stage shows instead of the present.
+pub(crate) struct Projection {
+    pub still: Still,
+    /// The previous still, while objects travel from it, with a key that is new for each travel.
+    pub previous: Option<(String, Html)>,
+    /// The still's index, and the number of stills.
+    pub frame: (usize, usize),
+    /// The position after the still's command.
+    pub position: usize,
+    /// Whether the still stays long enough for its caption to be read, when the film plays.
+    pub is_captioned: bool,
+}
+
+/// The page's projector, and a callback that passes messages to `send` and starts the films that they call for.
+#[hook]
+pub(crate) fn use_projector(
+    session: &SharedSession,
+    lang: Lang,
+    send: Callback<Message>,
+) -> (Projector, Callback<Message>) {
+    let redraw = use_force_update();
+    let projector = use_memo((), |()| {
+        Projector(Rc::new(Shared {
+            session: session.clone(),
+            lang,
+            redraw,
+            update: send,
+            played: Default::default(),
+            state: RefCell::default(),
+        }))
+    });
+    let dispatcher = Projector::clone(&projector);
+    let dispatch = use_callback((), move |message, ()| dispatcher.dispatch(message));
+    (Projector::clone(&projector), dispatch)
+}
+
+/// Connects the projector to the rendered page. `send` is the callback of the page's controls.
+#[hook]
+pub(crate) fn use_projection(projector: &Projector, send: Callback<Message>, is_embedded: bool) {
+    let this = projector.clone();
+    // An embedded page has a stage of its own.
+    use_effect_with(is_embedded, move |_| {
+        this.0.state.borrow_mut().send = Some(send);
+        let watching = browser::watch(&this);
+        move || drop(watching)
+    });
+    let this = projector.clone();
+    use_effect(move || this.pose());
+}
+
+impl Projector {
+    /// What the stage shows at the current position.
+    pub(crate) fn view(&self) -> View {
+        let (session, state) = (self.0.session.borrow(), self.0.state.borrow());
+        let mut view = focus::view(&*session, state.choice);
+        let is_shared = session.notebook_state().beside.is_some();
+        view.is_compact = !view.panels.is_empty() && (state.is_compact || is_shared);
+        view
+    }
+
+    /// The frame to show, unless that is the present.
+    pub(crate) fn projection(&self) -> Option<Projection> {
+        let state = self.0.state.borrow();
+        let film = state.film.as_ref().filter(|film| !film.is_over())?;
+        let (stills, Playhead { index, travel, .. }) = (film.reel.stills(), film.playhead());
+        let previous = travel.map(|_| (film.travel_key(), stills[index - 1].html.clone()));
+        Some(Projection {
+            still: stills[index].clone(),
+            previous,
+            frame: (index, stills.len()),
+            position: film.position(),
+            is_captioned: film.reel.is_captioned(index),
+        })
+    }
+
+    /// The description of what the stage shows.
+    pub(crate) fn description(&self) -> Description {
+        let lang = self.0.lang;
+        match self
+            .0
+            .state
+            .borrow()
+            .film
+            .as_ref()
+            .filter(|film| !film.is_over())
+        {
+            Some(film) => {
+                film.builder
+                    .borrow()
+                    .description(&film.reel, film.playhead().index, lang)
+            }
+            None => self.0.session.borrow().description(lang),
+        }
+    }
+
+    /// Whether the stage is too small for the wide box.
+    pub(crate) fn is_compact(&self) -> bool {
+        self.0.state.borrow().is_compact
+    }
+
+    /// Whether the page runs in a browser, and has been hydrated.
+    pub(crate) fn is_connected(&self) -> bool {
+        self.0.state.borrow().send.is_some()
+    }
+
+    /// Whether a film is playing, or is about to.
+    pub(crate) fn is_playing(&self) -> bool {
+        let state = self.0.state.borrow();
+        state.film.as_ref().is_some_and(Film::is_playing)
+    }
+
+    /// Whether the learner has left the choice of the view to the page.
+    pub(crate) fn is_automatic(&self) -> bool {
+        self.choice() == Choice::Automatic
+    }
+
+    pub(crate) fn choice(&self) -> Choice {
+        self.0.state.borrow().choice
+    }
+
+    pub(crate) fn choose(&self, choice: Choice) {
+        self.change(|state| state.choice = choice);
+        // The view may be the same, but a playground's example gives way to any choice.
+        self.0.redraw.force_update();
+    }
+
+    /// Ends the film at once.
+    pub(crate) fn skip(&self) {
+        let mut state = self.0.state.borrow_mut();
+        match &mut state.film {
+            Some(film) if film.pending.is_some() => state.film = None,
+            Some(film) if !film.is_over() || film.scrubbed.is_some() => {
+                film.time = film.reel.duration();
+                film.playback = None;
+                film.scrubbed = None;
+            }
+            _ => return,
+        }
+        self.0.redraw.force_update();
+    }
+
+    fn dispatch(&self, message: Message) {
+        // Playback and the playground's clock wait for the film. The learner's input never does.
+        let waits = match message {
+            Message::Tick => {
+                let is_on = self.0.session.borrow().notebook_state().playing;
+                !is_on
+                    || self.is_playing()
+                    || now() < self.0.state.borrow().next_command_at
+                    || self.stops()
+            }
+            Message::Elapse(_) => self
+                .0
+                .state
+                .borrow()
+                .film
+                .as_ref()
+                .is_some_and(Film::is_watched),
+            _ => false,
+        };
+        if waits {
+            return;
+        }
+        if cue::starts_from_the_picture(&message) {
+            self.settle();
+        }
+        if message == Message::PlayOrPause {
+            self.0.state.borrow_mut().stop = None;
+        }
+        let cue = Cue::of(&message, &*self.0.session.borrow());
+        self.0.update.emit(message);
+        self.drop_outdated_film();
+        let Some(cue) = cue else {
+            return;
+        };
+        self.skip();
+        let has_panel = !self.view().panels.is_empty();
+        let range = cue.range(&*self.0.session.borrow(), has_panel);
+        if let Some(range) = range.filter(|_| travel::allows_motion()) {
+            self.load(range, Action::Play, PATIENCE_MS);
+        }
+        self.stops();
+    }
+
+    fn subject(&self) -> Subject {
+        let session = self.0.session.borrow();
+        let run = session.outline();
+        Subject {
+            branch: run.current,
+            entry: session.entry(run.current, run.position),
+            beside: session.notebook_state().beside,
+            view: self.view(),
+        }
+    }
+
+    fn drop_outdated_film(&self) {
+        let is_outdated = |film: &Film| film.subject != self.subject();
+        if self.0.state.borrow().film.as_ref().is_some_and(is_outdated) {
+            self.0.state.borrow_mut().film = None;
+        }
+    }
+
+    /// Changes the view. A film that is playing starts again in the new one.
+    fn change(&self, change: impl FnOnce(&mut State)) {
+        let (before, is_playing) = (self.view(), self.is_playing());
+        change(&mut self.0.state.borrow_mut());
+        if self.view() == before {
+            return;
+        }
+        let film = self.0.state.borrow_mut().film.take();
+        if let Some(film) = film.filter(|_| is_playing) {
+            self.load(film.range, Action::Play, PATIENCE_MS);
+        }
+        self.0.redraw.force_update();
+    }
+
+    /// Applies an action to the film, which is that of the current step if there is none yet.
+    fn act(&self, action: Action) {
+        let step = cue::current_step(&*self.0.session.borrow());
+        if action == Action::Play {
+            self.0
+                .state
+                .borrow_mut()
+                .film
+                .take_if(|film| Some(&film.range) != step.as_ref());
+        }
+        self.act_on(step, action);
+    }
+
+    /// Applies an action to the film, which is that of `range` if there is none yet.
+    fn act_on(&self, range: Option<Range<usize>>, action: Action) {
+        let is_built = (self.0.state.borrow().film.as_ref()).map(|film| film.pending.is_none());
+        match (is_built, range) {
+            (Some(true), _) => self.perform(action),
+            (None, Some(range)) => self.load(range, action, f64::INFINITY),
+            _ => {}
+        }
+        if let Some(film) = &mut self.0.state.borrow_mut().film {
+            // A film that is still being built does the latest action only.
+            film.pending = film.pending.and(Some(action));
+            film.scrubbed = match action {
+                Action::Scrub(moment) => Some(moment),
+                _ => None,
+            };
+        }
+        self.0.redraw.force_update();
+    }
+
+    /// Builds the reel of a range, then performs the action.
+    fn load(&self, range: Range<usize>, action: Action, patience: f64) {
+        let (subject, start) = (self.subject(), now());
+        let mut state = self.0.state.borrow_mut();
+        let session = self.0.session.borrow();
+        let builder = session.film(
+            range.clone(),
+            subject.view.clone(),
+            self.0.lang,
+            &state.send.clone().unwrap_or_default(),
+        );
+        let reel = builder.opening();
+        let builder = Rc::new(RefCell::new(builder));
+        state.serial += 1;
+        let serial = state.serial;
+        state.film = Some(Film {
+            serial,
+            range,
+            subject,
+            reel,
+            builder: builder.clone(),
+            scrubbed: None,
+            pending: Some(action),
+            time: 0,
+            playback: None,
+            travels: travel::allows_motion(),
+        });
+        drop((state, session));
+        self.0.redraw.force_update();
+        let this = self.clone();
+        spawn_local(async move {
+            loop {
+                // The page paints the output first.
+                TimeoutFuture::new(0).await;
+                let film = this.0.state.borrow().film.as_ref().map(|film| film.serial);
+                if film != Some(serial) {
+                    return;
+                }
+                let reel = build_for_a_slice(&mut **builder.borrow_mut(), now() - start > patience);
+                if let Some(reel) = reel {
+                    return this.install(reel);
+                }
+            }
+        });
+    }
+
+    fn install(&self, reel: Reel) {
+        let action = self.0.state.borrow_mut().film.as_mut().and_then(|film| {
+            (film.time, film.reel) = (reel.duration(), reel);
+            film.pending.take()
+        });
+        action.into_iter().for_each(|action| self.perform(action));
+    }
+
+    fn perform(&self, action: Action) {
+        let mut guard = self.0.state.borrow_mut();
+        let state = &mut *guard;
+        let Some(film) = &mut state.film else {
+            return;
+        };
+        let (time, duration) = (film.time, film.reel.duration());
+        let mut ends = film.reel.ends().iter().copied();
+        let (from, to) = match action {
+            Action::Play => (0, duration),
+            Action::Resume => (time, duration),
+            Action::NextFrame => {
+                let next = ends.find(|end| *end > time).unwrap_or(time);
+                (if film.travels { time } else { next }, next)
+            }
+            Action::PreviousFrame => {
+                let previous = ends.rfind(|end| *end < time).unwrap_or(0);
+                (previous, previous)
+            }
+            Action::Scrub(moment) => (
+                ((moment.fract() * f64::from(duration)) as u32)
+                    .max(1)
+                    .min(duration),
+                0,
+            ),
+        };
+        state.serial += 1;
+        (film.time, film.playback) = (from, (from < to).then_some(state.serial));
+        if from < to {
+            spawn_local(self.clone().play(state.serial, from..to));
+        }
+        drop(guard);
+        self.0.redraw.force_update();
+        if action == Action::Play && duration == 0 {
+            self.after_film(0);
+        }
+    }
+
+    /// The clock. A hidden tab has no animation frames, so its film is over when it returns.
+    async fn play(self, serial: u32, times: Range<u32>) {
+        let mut elapsed = 0.0;
+        let mut last = now();
+        loop {
+            travel::animation_frame().await;
+            let previous = std::mem::replace(&mut last, now());
+            elapsed += (last - previous) * self.speed();
+            let mut state = self.0.state.borrow_mut();
+            let Some(film) = state.film.as_mut().filter(|it| it.playback == Some(serial)) else {
+                return;
+            };
+            let before = film.playhead();
+            film.time = times.start.saturating_add(elapsed as u32).min(times.end);
+            film.playback = film.playback.filter(|_| film.time < times.end);
+            let (after, is_playing) = (film.playhead(), film.playback.is_some());
+            let afterword = film.is_over().then(|| film.reel.afterword_ms());
+            drop(state);
+            match is_playing && (before.index, before.travel) == (after.index, after.travel) {
+                true => self.pose(),
+                false => self.0.redraw.force_update(),
+            }
+            if let Some(ms) = afterword {
+                self.after_film(ms);
+            }
+        }
+    }
+
+    /// Sets the travelling objects and the scrubber to the film's time.
+    fn pose(&self) {
+        if let Some(film) = &self.0.state.borrow().film
+            && let Some(ms) = film.playhead().travel
+        {
+            travel::pose(&film.travel_key(), ms, film.playhead().elapsed);
+        }
+        self.move_thumb();
+    }
+}
+
+impl Film {
+    fn is_playing(&self) -> bool {
+        self.playback.is_some() || self.pending == Some(Action::Play)
+    }
+
+    /// Whether the stage shows the present.
+    fn is_over(&self) -> bool {
+        match self.pending {
+            Some(action) => action != Action::Play,
+            None => self.time >= self.reel.duration(),
+        }
+    }
+
+    /// Whether it is playing, paused before its end, or being built.
+    fn is_watched(&self) -> bool {
+        self.pending.is_some() || !self.is_over()
+    }
+
+    fn travel_key(&self) -> String {
+        format!("{}-{}", self.serial, self.playhead().index)
+    }
+
+    fn playhead(&self) -> Playhead {
+        let mut playhead = self.reel.at(self.time);
+        playhead.travel = playhead.travel.filter(|_| self.travels);
+        playhead
+    }
+}
+
+fn build_for_a_slice(builder: &mut dyn BuildReel, hurry: bool) -> Option<Reel> {
+    let start = now();
+    loop {
+        let reel = builder.advance(hurry);
+        if reel.is_some() || now() - start > SLICE_MS {
+            return reel;
+        }
+    }
+}

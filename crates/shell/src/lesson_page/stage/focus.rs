@@ -1,0 +1,84 @@
+//! Decides which panels the stage shows: those of the block that the run is at, unless the learner has chosen others.
+
+use lesson::Focus;
+use stage_kit::View;
+
+use crate::lesson_page::session::Session;
+use crate::lesson_page::state::RunOrigin;
+
+/// The learner's choice in the list of views. It is not part of their work.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Choice {
+    /// What the lesson or the playground asks for.
+    #[default]
+    Automatic,
+    /// The panel with this name.
+    Panel(&'static str),
+    /// The complete drawing.
+    Everything,
+}
+
+/// The view at the current position, in the wide layout.
+pub(crate) fn view(session: &dyn Session, choice: Choice) -> View {
+    let only = |name: Option<&str>| {
+        let mut view = View::default();
+        view.panels.extend(name.map(str::to_owned));
+        view
+    };
+    match choice {
+        Choice::Panel(name) => only(Some(name)),
+        Choice::Everything => only(None),
+        Choice::Automatic if session.notebook_state().lesson.is_blank() => {
+            only(session.playground_panel())
+        }
+        Choice::Automatic => lesson_view(session),
+    }
+}
+
+fn lesson_view(session: &dyn Session) -> View {
+    let Some(focus) = focus(session) else {
+        return View::default();
+    };
+    let mut view = View::of(focus);
+    // A mark describes what the lesson's own commands did.
+    let is_marked = !view.marks.is_empty()
+        && session.outline().step == Some(&focus.block)
+        && session.whose() == RunOrigin::Lesson;
+    if !is_marked {
+        view.marks.clear();
+    }
+    view
+}
+
+/// The focus of the question being asked, the challenge being worked on, or else the latest cell. A run from elsewhere has none.
+fn focus(session: &dyn Session) -> Option<&Focus> {
+    let (state, staging, run) = (
+        session.notebook_state(),
+        session.staging(),
+        session.outline(),
+    );
+    let first = staging.blocks().first()?;
+    let answered = state.marked.as_ref();
+    let answered = answered.filter(|(_, place)| *place == (run.current, run.position));
+    let reviewed = state.reviewing.as_ref();
+    let reviewed = reviewed.filter(|(_, position)| (0, *position) == (run.current, run.position));
+    let asked = state.pointing.as_ref().or(state.asking.as_ref());
+    let asked = asked.or(reviewed.map(|(id, _)| id));
+    let challenge = match session.whose() {
+        RunOrigin::Start(id) | RunOrigin::Try(id) => Some(id),
+        _ => None,
+    };
+    let block = asked.or(challenge.as_ref());
+    match block.or(answered.map(|(id, _)| id)) {
+        Some(id) => staging.of(id),
+        None if run.position == 0 => Some(first),
+        None => session.steps_begun().find_map(|step| staging.of(step)),
+    }
+}
+
+/// The panels of the lesson before the current step.
+pub(crate) fn previous_panels(session: &dyn Session) -> Option<&Vec<String>> {
+    let mut earlier = session.steps_begun().skip(1);
+    let focus = earlier.find_map(|step| session.staging().of(step))?;
+    Some(&focus.panels)
+}

@@ -1,0 +1,85 @@
+//! After a prediction was answered by pointing, marks the chosen and the right item on the stage until the run moves.
+//!
+//! The marks are attributes that an effect sets on the drawing, so no stage has to know about them.
+
+use lesson::{Answer, Block};
+use stage_kit::View;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::lesson_page::context::Context;
+
+/// The items to mark.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Marks {
+    right: String,
+    /// The learner's answer, unless it was right.
+    wrong: Option<String>,
+}
+
+impl Marks {
+    pub(crate) fn of(context: &Context) -> Option<Marks> {
+        let state = context.notebook_state;
+        let (id, position) = state.marked.as_ref()?;
+        let prediction = state.predictions.get(id)?;
+        let Block::Predict(predict) = state.lesson.block(id)? else {
+            return None;
+        };
+        let Answer::Point { thing } = &predict.answer else {
+            return None;
+        };
+        (*position == (context.run.current, context.run.position)).then(|| Marks {
+            right: thing.clone(),
+            wrong: (!prediction.right).then(|| prediction.answer.clone()),
+        })
+    }
+
+    /// The key to the marks, which also names both items.
+    pub(crate) fn banner(&self, context: &Context) -> Html {
+        let lang = context.lang();
+        let points = context.session.points(lang);
+        let label = |id: &String| {
+            let point = points.iter().find(|it| it.id == *id);
+            point.map_or(id, |it| &it.label).clone()
+        };
+        html! {
+            <p class="pointing marks" role="status">
+                if let Some(wrong) = &self.wrong { <span data-mark="wrong">{ lang.say("Your answer: ", "你的回答：") }{ label(wrong) }</span> }
+                <span data-mark="right">{ lang.say("Correct: ", "正确答案：") }{ label(&self.right) }</span>
+            </p>
+        }
+    }
+}
+
+/// Sets the attribute `data-mark` on the marked items. `drawing` is what the drawing changes with at one position: the run
+/// beside this one, the view, and the frame of a film.
+#[hook]
+pub fn use_marks(marks: Option<Marks>, drawing: (Option<usize>, View, Option<usize>)) {
+    use_effect_with((marks, drawing), |(marks, _)| {
+        let marked = marks.as_ref().and_then(mark).unwrap_or_default();
+        move || {
+            for item in marked {
+                // Removing an attribute fails only for an invalid name.
+                let _ = item.remove_attribute("data-mark");
+            }
+        }
+    });
+}
+
+fn mark(marks: &Marks) -> Option<Vec<Element>> {
+    let picture = gloo_utils::document()
+        .query_selector("#stage-panel .pic")
+        .ok()??;
+    let items = picture.query_selector_all("[data-point]").ok()?;
+    let items = (0..items.length()).filter_map(|at| items.item(at)?.dyn_into().ok());
+    let marked = items.filter(|item: &Element| {
+        let mark = match item.get_attribute("data-point") {
+            Some(id) if id == marks.right => "right",
+            id if id == marks.wrong => "wrong",
+            _ => return false,
+        };
+        item.set_attribute("data-mark", mark).is_ok()
+    });
+    Some(marked.collect())
+}

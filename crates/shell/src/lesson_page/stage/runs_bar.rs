@@ -1,0 +1,250 @@
+//! The row above the picture, which appears once there is a fork or an attempt: a tab per run, Undo, and the way back to the
+//! lesson.
+
+use lesson::Block;
+use yew::prelude::*;
+
+use super::rename::Rename;
+use crate::components::button;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::{EARLIER, Message, RunOrigin};
+
+/// The row, unless there is nothing to choose or to return from.
+pub(crate) fn view(context: &Context) -> Option<Html> {
+    let lang = context.lang();
+    let origin = origin(context);
+    if context.notebook_state.is_embedded
+        || shows_only_drag(context)
+        || origin.is_none() && !has_tabs(context)
+    {
+        return None;
+    }
+    // Both buttons may remove the row, and the focus with it.
+    let leaving = |message: Message| {
+        context.send.reform(move |_: MouseEvent| {
+            crate::lesson_page::player::focus();
+            message.clone()
+        })
+    };
+    let has_left = origin.is_some();
+    Some(html! {
+        <div class="stage-head">
+            if has_tabs(context) { { tabs(context) }{ rename(context) } }
+            if let Some(origin) = origin { { origin } }
+            <span class="grow"></span>
+            if let Some((label, message)) = beside(context).filter(|_| !has_left || context.notebook_state.beside.is_some()) {
+                { button("btn text small wide-only", label, context.on(message)) }
+            }
+            if context.run.can_undo { { button("btn text small", lang.say("Undo", "撤销"), leaving(Message::Undo)) } }
+            if has_left { { button("btn text small", lang.say("Back to the lesson", "回到课程"), leaving(Message::BackToLesson)) } }
+        </div>
+    })
+}
+
+/// Whether the only fork is that of a slider. It has its own Undo, and a new row would move the picture under the learner's hand.
+fn shows_only_drag(context: &Context) -> bool {
+    (context.run.current, context.run.branches.len()) == (1, 2)
+        && context.notebook_state.beside.is_none()
+        && context.session.state().has_drag()
+        && super::slider::is_shown(context)
+}
+
+/// Whether there are runs to choose from. A guide's script is the first branch and your own run the second, so it takes a third.
+pub(crate) fn has_tabs(context: &Context) -> bool {
+    let count = context.run.branches.len();
+    let is_on_own_run = is_guided(context) && count == 2 && context.run.current == 1;
+    count > 1 && !is_on_own_run && !shows_only_drag(context) && !context.notebook_state.is_embedded
+}
+
+fn is_guided(context: &Context) -> bool {
+    context.notebook_state.lesson.laboratory && !context.notebook_state.lesson.is_blank()
+}
+
+/// The label and the message of the control that compares two runs.
+pub(crate) fn beside(context: &Context) -> Option<(&'static str, Message)> {
+    let lang = context.lang();
+    if context.notebook_state.beside.is_some() {
+        return Some((lang.say("Show one run", "单独显示"), Message::Beside(None)));
+    }
+    let current = context.run.current;
+    let parent = context.run.branches[current].from.map(|fork| fork.branch);
+    let other = parent.unwrap_or(usize::from(current == 0));
+    let message = Message::Beside(Some(other));
+    has_tabs(context).then_some((lang.say("Side by side", "并排同步"), message))
+}
+
+/// The name of a branch on its tab.
+pub(crate) fn name(context: &Context, branch: usize) -> String {
+    let lang = context.lang();
+    let name = context.run.branches[branch].name;
+    let blocks = context.notebook_state.lesson.blocks.iter();
+    let challenges = blocks.filter(|block| matches!(block, Block::Challenge(_)));
+    let attempt = challenges.clone().enumerate().find_map(|(i, challenge)| {
+        Some((
+            i + 1,
+            name.strip_prefix(challenge.id()?)?.strip_prefix(' ')?,
+        ))
+    });
+    if let Some((challenge, number)) = attempt {
+        return match challenges.count() {
+            1 => lang.say(format!("Attempt {number}"), format!("尝试 {number}")),
+            _ => lang.say(
+                format!("Challenge {challenge}, attempt {number}"),
+                format!("挑战 {challenge}，尝试 {number}"),
+            ),
+        };
+    }
+    match (name, name.strip_prefix("fork "), name.strip_prefix(EARLIER)) {
+        ("main", ..) if is_guided(context) => lang.say("Tour script", "导览脚本").to_owned(),
+        ("main", ..) => lang.say("This run", "本次运行").to_owned(),
+        (_, Some(number), _) => lang.say(format!("Fork {number}"), format!("分支 {number}")),
+        (.., Some("1")) => lang.say("Earlier version", "旧版").to_owned(),
+        (.., Some(number)) => lang.say(
+            format!("Earlier version {number}"),
+            format!("旧版 {number}"),
+        ),
+        _ => name.to_owned(),
+    }
+}
+
+/// A tab per branch; beyond four, the older forks are in a list.
+fn tabs(context: &Context) -> Html {
+    let lang = context.lang();
+    let branches = context.run.branches.len();
+    let current = context.run.current;
+    let shown: Vec<usize> = (0..branches)
+        .filter(|&i| i == 0 || i == current || i + 2 >= branches)
+        .collect();
+    let hidden: Vec<usize> = (0..branches).filter(|i| !shown.contains(i)).collect();
+    let onkeydown = {
+        let (send, shown) = (context.send.clone(), shown.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let at = shown.iter().position(|&i| i == current).unwrap_or(0);
+            let to = match event.key().as_str() {
+                "ArrowRight" => (at + 1) % shown.len(),
+                "ArrowLeft" => (at + shown.len() - 1) % shown.len(),
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            send.emit(Message::Switch(shown[to]));
+        })
+    };
+    let choose = context.send.reform(|event: Event| {
+        let select: web_sys::HtmlSelectElement = event.target_unchecked_into();
+        Message::Switch(select.value().parse().unwrap_or(0))
+    });
+    html! {
+        <>
+            <div class="tabs" role="tablist" aria-label={lang.say("Runs", "运行")} {onkeydown}>
+                { for shown.iter().map(|&branch| {
+                    let chosen = branch == current;
+                    html! {
+                        <button type="button" role="tab" aria-selected={chosen.to_string()} aria-controls="stage-panel"
+                            tabindex={if chosen { "0" } else { "-1" }} onclick={context.on(Message::Switch(branch))}>{ name(context, branch) }</button>
+                    }
+                }) }
+            </div>
+            if !hidden.is_empty() {
+                <select class="more" aria-label={lang.say("Older forks", "更早的分支")} onchange={choose}>
+                    <option selected={true} value={current.to_string()}>{ lang.say("more", "更多") }</option>
+                    { for hidden.iter().map(|&branch| html! { <option value={branch.to_string()}>{ name(context, branch) }</option> }) }
+                </select>
+            }
+        </>
+    }
+}
+
+/// The control that renames the current run, shown once there are several.
+fn rename(context: &Context) -> Html {
+    let (current, branches) = (context.run.current, context.run.branches.len());
+    if branches < 2 {
+        return html! {};
+    }
+    let others = (0..branches).filter(|&branch| branch != current);
+    // Both the displayed and the stored names must stay unique.
+    let taken: Vec<String> = others
+        .flat_map(|branch| {
+            [
+                name(context, branch),
+                context.run.branches[branch].name.to_string(),
+            ]
+        })
+        .collect();
+    let on_name = context
+        .send
+        .reform(move |name| Message::Rename(current, name));
+    html! { <Rename key={current} name={name(context, current)} {taken} lang={context.lang()} {on_name} /> }
+}
+
+/// Says which run is shown, if it is not the lesson's.
+fn origin(context: &Context) -> Option<Html> {
+    let lang = context.lang();
+    let (words, challenge) = match context.session.whose() {
+        RunOrigin::Lesson => return None,
+        // In a playground, the learner's own run is the normal case.
+        RunOrigin::Own(_) | RunOrigin::Shared if context.notebook_state.lesson.laboratory => {
+            return None;
+        }
+        RunOrigin::Start(id) => (
+            lang.say(
+                "This is the challenge’s starting state.",
+                "挑战从这里开始。",
+            )
+            .to_string(),
+            Some(id),
+        ),
+        RunOrigin::Try(id) => (attempt_text(context, &id), Some(id)),
+        RunOrigin::Shared => (
+            lang.say("This run was shared with you.", "这是别人分享给你的运行。")
+                .to_string(),
+            None,
+        ),
+        RunOrigin::Earlier => (
+            lang.say(
+                "This is your run from before the lesson was updated.",
+                "这是课程更新之前你的运行。",
+            )
+            .to_owned(),
+            None,
+        ),
+        RunOrigin::Own(_) if let Some(seed) = context.run.branches[context.run.current].seed => (
+            lang.say(
+                format!("This is your own run, with seed {seed}."),
+                format!("这是你自己的运行，种子为 {seed}。"),
+            ),
+            None,
+        ),
+        RunOrigin::Own(at) => (
+            lang.say(
+                format!("Your run differs from the lesson’s after command {at}."),
+                format!("你在第 {at} 条命令之后离开了课程的运行。"),
+            ),
+            None,
+        ),
+    };
+    Some(html! {
+        <p class="whose" role="status">
+            <span>{ words }</span>
+            if let Some(id) = challenge { { " " }<a href={format!("#{id}")}>{ lang.say("The task", "看题目") }</a> }
+        </p>
+    })
+}
+
+/// Says whether the attempt on the stage is the one that the verdict describes.
+fn attempt_text(context: &Context, id: &str) -> String {
+    let (lang, branch) = (context.lang(), &context.run.branches[context.run.current]);
+    let is_latest = branch.name == format!("{id} {}", context.notebook_state.attempts[id].tries);
+    match branch.seed {
+        _ if !is_latest => lang
+            .say("This is an earlier attempt.", "这是之前的一次尝试。")
+            .to_owned(),
+        None => lang
+            .say("This is the run that was judged.", "这就是判题所用的运行。")
+            .to_owned(),
+        Some(seed) => lang.say(
+            format!("This is the run that was judged, with seed {seed}."),
+            format!("这就是判题所用的运行，种子为 {seed}。"),
+        ),
+    }
+}
