@@ -84,7 +84,7 @@ pub(super) trait Session {
 impl dyn Session + '_ {
     /// The part of the state that is the same for every world.
     pub(super) fn notebook_state(&self) -> &NotebookState {
-        self.state().sheet
+        self.state().notebook_state
     }
 
     /// The shape of the run, and the position in it.

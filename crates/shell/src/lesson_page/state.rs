@@ -104,7 +104,7 @@ pub struct State<W: World> {
     pub errand: Option<BackgroundRun<W>>,
     /// The actions queued behind it, in order.
     queue: Vec<QueuedAction>,
-    agreed: PrefixCache,
+    prefix_cache: PrefixCache,
     /// The latest drag of a cell's slider.
     drag: Option<Drag>,
 }
@@ -119,7 +119,7 @@ impl<W: World> State<W> {
             script,
             errand: None,
             queue: Vec::new(),
-            agreed: PrefixCache::default(),
+            prefix_cache: PrefixCache::default(),
             drag: None,
         };
         fresh.change(|state| state.begin());
@@ -249,29 +249,29 @@ impl<W: World> State<W> {
 
     pub(super) fn read(&self) -> StateRef<'_> {
         StateRef {
-            sheet: &self.sheet,
+            notebook_state: &self.sheet,
             player: AnyPlayer::of(&self.player),
             script: &self.script.any,
             task: self.errand.as_ref().map(|background| &background.task),
             queue: &self.queue,
-            agreed: &self.agreed,
+            prefix_cache: &self.prefix_cache,
             drag: self.drag.as_ref(),
         }
     }
 
     fn change(&mut self, change: impl FnOnce(&mut StateMut<'_>)) {
         // The public field has the world's type, so it cannot be lent as it is.
-        let mut errand = self.errand.take().map(BackgroundRun::into_driver);
+        let mut background_run = self.errand.take().map(BackgroundRun::into_driver);
         change(&mut StateMut {
-            sheet: &mut self.sheet,
+            notebook_state: &mut self.sheet,
             player: AnyPlayer::of_mut(&mut self.player),
             script: &mut self.script.any,
-            errand: &mut errand,
+            background_run: &mut background_run,
             queue: &mut self.queue,
-            agreed: &mut self.agreed,
+            prefix_cache: &mut self.prefix_cache,
             drag: &mut self.drag,
         });
-        self.errand = errand.map(BackgroundRun::from_driver);
+        self.errand = background_run.map(BackgroundRun::from_driver);
     }
 }
 

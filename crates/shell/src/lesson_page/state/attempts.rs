@@ -195,7 +195,7 @@ impl StateRef<'_> {
             StartingPoint::Cell(id) => self.end_of(id),
             StartingPoint::Here => {
                 let before = self
-                    .sheet
+                    .notebook_state
                     .lesson
                     .cells()
                     .take_while(|cell| cell.line < challenge.line);
@@ -209,14 +209,14 @@ impl StateMut<'_> {
     /// Starts an attempt. Commands are judged here, in the background if that takes long. A program is judged in a worker.
     pub(super) fn try_challenge(&mut self, id: &str) {
         let world_type = self.world_type();
-        let Some(attempt) = self.sheet.attempts.get_mut(id) else {
+        let Some(attempt) = self.notebook_state.attempts.get_mut(id) else {
             return;
         };
         attempt.failure = None;
         attempt.stopped = false;
         attempt.outcome = None;
         attempt.submitted.clone_from(&attempt.text);
-        let challenge = match self.sheet.lesson.block(id) {
+        let challenge = match self.notebook_state.lesson.block(id) {
             Some(Block::Challenge(challenge))
                 if matches!(challenge.work, ChallengeKind::Commands { .. }) =>
             {
@@ -246,13 +246,18 @@ impl StateMut<'_> {
         let mut player = self.player.clone();
         player.switch(0);
         player.seek(self.read().start_of(&challenge));
-        let run = AttemptRun::new(self.sheet.lesson.clone(), challenge, commands, player);
+        let run = AttemptRun::new(
+            self.notebook_state.lesson.clone(),
+            challenge,
+            commands,
+            player,
+        );
         self.start_run(task, PendingWork::Attempt(Box::new(run)));
     }
 
     /// Shows the result of an attempt whose run has ended. There is none if it was stopped, or if the judge gave up.
     pub(super) fn end_attempt(&mut self, id: &str, played: Option<Played>, was_stopped: bool) {
-        let Some(attempt) = self.sheet.attempts.get_mut(id) else {
+        let Some(attempt) = self.notebook_state.attempts.get_mut(id) else {
             return;
         };
         (attempt.judging, attempt.stopped) = (None, was_stopped);
@@ -262,9 +267,9 @@ impl StateMut<'_> {
             return;
         };
         *self.player = played.player;
-        self.sheet.work += 1;
+        self.notebook_state.work += 1;
         if played.verdict.is_none() {
-            self.sheet.working = Some(id.to_owned());
+            self.notebook_state.working = Some(id.to_owned());
         } else {
             attempt.tries += 1;
             if let branch @ 1.. = self.player.current() {
@@ -278,7 +283,7 @@ impl StateMut<'_> {
             commands: played.commands,
             printed: played.printed,
         };
-        self.sheet.record_outcome(id, outcome);
+        self.notebook_state.record_outcome(id, outcome);
     }
 }
 

@@ -318,7 +318,7 @@ impl Steps {
 impl StateRef<'_> {
     /// Whether the background run is running this cell.
     pub(super) fn is_running(&self, cell: usize) -> bool {
-        self.running_cell() == Some(&self.sheet.cells[cell].id)
+        self.running_cell() == Some(&self.notebook_state.cells[cell].id)
     }
 
     /// The ID of the cell that is running in the background, if any.
@@ -334,7 +334,7 @@ impl StateMut<'_> {
     /// Runs a cell: synchronously if it is short, otherwise in the background. If a background run is in progress,
     /// queues the cell.
     pub(super) fn run_cell(&mut self, cell: usize) {
-        if self.errand.is_some() {
+        if self.background_run.is_some() {
             self.enqueue_cell(cell);
             return;
         }
@@ -343,7 +343,7 @@ impl StateMut<'_> {
             return;
         };
         if cost(self.world_type(), &steps) > BACKGROUND_COST || self.player.len() <= CHEAP_TO_COPY {
-            let CellState { id, text, .. } = &self.sheet.cells[cell];
+            let CellState { id, text, .. } = &self.notebook_state.cells[cell];
             let task = Task::Cell(id.clone(), text.clone());
             self.start_run(task, PendingWork::steps(self.player.clone(), start, steps));
             return;
@@ -365,7 +365,7 @@ impl StateMut<'_> {
             task,
             going: SharedWork(Rc::new(RefCell::new(Some(going)))),
         };
-        *self.errand = Some(background.clone());
+        *self.background_run = Some(background.clone());
         if !is_long {
             let start = now();
             while background.advance() == Progress::More {
@@ -379,11 +379,11 @@ impl StateMut<'_> {
 
     /// Queues a cell behind the background run, unless it is already queued or running.
     fn enqueue_cell(&mut self, cell: usize) {
-        let CellState { id, text, .. } = &self.sheet.cells[cell];
+        let CellState { id, text, .. } = &self.notebook_state.cells[cell];
         let task = Task::Cell(id.clone(), text.clone());
         let waiting = QueuedAction::Cell(id.clone());
         let runs = self
-            .errand
+            .background_run
             .as_ref()
             .is_some_and(|background| background.task == task);
         if !runs && !self.queue.contains(&waiting) {
@@ -393,19 +393,24 @@ impl StateMut<'_> {
 
     /// Completes the background run, which took `ms` milliseconds: adopts its result and starts the queued actions.
     pub(super) fn on_run_finished(&mut self, ms: f64) {
-        let was_input = matches!(&self.errand, Some(it) if it.task == Task::Input);
+        let was_input = matches!(&self.background_run, Some(it) if it.task == Task::Input);
         if let Some(cell) = self.finish_run(true) {
-            self.sheet.cells[cell].took_ms = Some(ms);
+            self.notebook_state.cells[cell].took_ms = Some(ms);
         }
         if was_input && self.queue.is_empty() {
             self.continue_paused();
         }
-        while self.errand.is_none() && !self.queue.is_empty() {
+        while self.background_run.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
                 QueuedAction::Link(link) => self.open_link(&link),
                 QueuedAction::Input(input) => (handlers().enter)(self, &input),
                 QueuedAction::Cell(id) => {
-                    if let Some(cell) = self.sheet.cells.iter().position(|cell| cell.id == id) {
+                    if let Some(cell) = self
+                        .notebook_state
+                        .cells
+                        .iter()
+                        .position(|cell| cell.id == id)
+                    {
                         self.run_cell(cell);
                     }
                 }
@@ -415,7 +420,7 @@ impl StateMut<'_> {
 
     /// Judges the attempt in progress to its end, if there is one.
     pub(super) fn finish_attempt(&mut self) {
-        if let Some(run) = self.errand.clone().filter(RunDriver::is_attempt) {
+        if let Some(run) = self.background_run.clone().filter(RunDriver::is_attempt) {
             while run.advance() == Progress::More {}
             self.finish_run(true);
         }
@@ -425,11 +430,12 @@ impl StateMut<'_> {
     pub(super) fn stop(&mut self) {
         let queue = std::mem::take(self.queue);
         if let Some(cell) = self.finish_run(false) {
-            self.sheet.cells[cell].stopped = true;
+            self.notebook_state.cells[cell].stopped = true;
         }
         for action in queue {
             if let QueuedAction::Input(input) = action {
-                self.sheet.drop_input(self.player.position(), &input);
+                self.notebook_state
+                    .drop_input(self.player.position(), &input);
             }
         }
     }
@@ -439,21 +445,21 @@ impl StateMut<'_> {
         if self.read().is_running(cell) {
             self.stop();
         } else {
-            let waiting = QueuedAction::Cell(self.sheet.cells[cell].id.clone());
+            let waiting = QueuedAction::Cell(self.notebook_state.cells[cell].id.clone());
             self.queue.retain(|other| *other != waiting);
         }
     }
 
     /// Whether the background run appends at the current position, so that seeking must stop it.
     pub(super) fn is_extending(&self) -> bool {
-        let background = self.errand.as_ref().filter(|it| !it.is_attempt());
+        let background = self.background_run.as_ref().filter(|it| !it.is_attempt());
         background.is_some_and(|background| matches!(background.task, Task::Cell(..) | Task::Input))
     }
 
     /// Ends the background run and adopts its result. A partial result is adopted only for a cell or terminal input.
     /// Returns the index of the cell that ran, if it still exists.
     fn finish_run(&mut self, done: bool) -> Option<usize> {
-        let background = self.errand.take()?;
+        let background = self.background_run.take()?;
         let going = background.going.0.take()?;
         match background.task {
             Task::Cell(id, _) => {
@@ -462,21 +468,27 @@ impl StateMut<'_> {
                     return None;
                 }
                 *self.player = going.end();
-                self.sheet.work += 1;
+                self.notebook_state.work += 1;
                 self.note_reached();
-                return self.sheet.cells.iter().position(|cell| cell.id == id);
+                return self
+                    .notebook_state
+                    .cells
+                    .iter()
+                    .position(|cell| cell.id == id);
             }
             // The program may be endless. Keeping its progress would make every reload replay all of it.
             Task::Input if !done && going.is_repeating() => {
-                self.sheet.end_input(self.player.position());
+                self.notebook_state.end_input(self.player.position());
             }
             Task::Input => {
                 *self.player = going.end();
-                self.sheet.work += 1;
-                self.sheet.end_input(self.player.position());
+                self.notebook_state.work += 1;
+                self.notebook_state.end_input(self.player.position());
             }
-            Task::Work(work) if !done => self.sheet.question = Some(Conflict::Unplayed(work)),
-            task if !done => self.sheet.notice = Some(Notice::Interrupted(task)),
+            Task::Work(work) if !done => {
+                self.notebook_state.question = Some(Conflict::Unplayed(work))
+            }
+            task if !done => self.notebook_state.notice = Some(Notice::Interrupted(task)),
             Task::Work(notebook) => {
                 *self.player = going.end();
                 self.restore_position(&notebook);

@@ -183,7 +183,7 @@ pub(super) struct RunPlan {
 
 impl StateRef<'_> {
     pub(crate) fn status(&self, cell: usize) -> Status {
-        let state = &self.sheet.cells[cell];
+        let state = &self.notebook_state.cells[cell];
         if self.is_running(cell) {
             return Status::Running;
         }
@@ -204,9 +204,9 @@ impl StateRef<'_> {
                 Status::Edited
             };
         };
-        if !self.agreed.as_played(cell) {
+        if !self.prefix_cache.as_played(cell) {
             let done = self.player.position().clamp(range.start, range.end) - range.start;
-            return match self.agreed.cut_short(cell) {
+            return match self.prefix_cache.cut_short(cell) {
                 _ if state.stopped => Status::Stopped,
                 // Another command interrupted the step; the text itself was not edited.
                 Some(_) if done == 0 => Status::NotRun,
@@ -214,7 +214,7 @@ impl StateRef<'_> {
                 None => Status::Edited,
             };
         }
-        if !self.agreed.reaches(cell) {
+        if !self.prefix_cache.reaches(cell) {
             return Status::InputsChanged;
         }
         let position = self.player.position();
@@ -249,7 +249,7 @@ impl StateRef<'_> {
 
     /// The indexes of a cell's log entries on the current branch, up to the current position.
     pub(crate) fn done(&self, cell: usize) -> Range<usize> {
-        let Some(range) = self.range_of(&self.sheet.cells[cell].id) else {
+        let Some(range) = self.range_of(&self.notebook_state.cells[cell].id) else {
             return 0..0;
         };
         range.start..range.end.min(self.player.position()).max(range.start)
@@ -265,22 +265,22 @@ impl StateMut<'_> {
     /// Plans the run to the end of a cell that is about to run. The matching prefix is reused; the rest is played, and
     /// forks if the branch continued differently. `None` if the cell does not parse.
     pub(super) fn plan_run_to(&mut self, cell: usize) -> Option<RunPlan> {
-        let state = &mut self.sheet.cells[cell];
+        let state = &mut self.notebook_state.cells[cell];
         state.failure = None;
         state.took_ms = None;
         state.stopped = false;
         if let Err(failure) = self.commands_of(cell) {
-            self.sheet.cells[cell].failure = Some(failure);
+            self.notebook_state.cells[cell].failure = Some(failure);
             return None;
         }
-        let state = &mut self.sheet.cells[cell];
+        let state = &mut self.notebook_state.cells[cell];
         if state.history.last() != Some(&state.text) {
             state.history.push(state.text.clone());
         }
         let agreement = self.common_prefix(cell + 1);
         let steps = (agreement.cells..=cell).map(|next| {
             let commands = self.cell_commands(next).commands().to_vec();
-            (self.sheet.cells[next].id.clone(), commands)
+            (self.notebook_state.cells[next].id.clone(), commands)
         });
         let steps = steps.filter(|(_, commands)| !commands.is_empty());
         Some(RunPlan {
@@ -292,14 +292,14 @@ impl StateMut<'_> {
     /// Marks the cells whose end the run has reached.
     pub(super) fn note_reached(&mut self) {
         let position = self.player.position();
-        for cell in 0..self.sheet.cells.len() {
+        for cell in 0..self.notebook_state.cells.len() {
             let ended = self
                 .read()
-                .range_of(&self.sheet.cells[cell].id)
+                .range_of(&self.notebook_state.cells[cell].id)
                 .is_some_and(|range| range.end <= position);
-            self.sheet.cells[cell].reached |= ended;
+            self.notebook_state.cells[cell].reached |= ended;
         }
-        self.sheet.note_done();
+        self.notebook_state.note_done();
     }
 }
 

@@ -90,7 +90,7 @@ impl StateMut<'_> {
                 stood = position;
             }
         }
-        self.sheet.changed = changed;
+        self.notebook_state.changed = changed;
         stood
     }
 
@@ -101,11 +101,16 @@ impl StateMut<'_> {
             .iter()
             .filter(|cell| !cell.printed.is_empty())
         {
-            let Some(cell) = self.sheet.cells.iter().position(|cell| cell.id == saved.id) else {
+            let Some(cell) = self
+                .notebook_state
+                .cells
+                .iter()
+                .position(|cell| cell.id == saved.id)
+            else {
                 continue;
             };
             // It parsed when it was saved, so a parse error is not the learner's typo.
-            self.sheet.cells[cell].failure = self.commands_of(cell).err();
+            self.notebook_state.cells[cell].failure = self.commands_of(cell).err();
             let done = self.read().done(cell);
             let others = match done.len() {
                 ..=MAX_COMPARED => differing(&self.read().printed(cell), &saved.printed),
@@ -120,7 +125,7 @@ impl StateMut<'_> {
                 how: Sentence::new("its output has changed", "当时的输出与现在不同"),
             });
             let changed: Vec<ChangedResult> = changed.collect();
-            self.sheet.changed.extend(changed);
+            self.notebook_state.changed.extend(changed);
         }
     }
 }

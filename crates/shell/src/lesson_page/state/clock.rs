@@ -67,8 +67,8 @@ impl StateRef<'_> {
 impl StateMut<'_> {
     /// Starts the clock after a learner's command, unless it is paused or the command is for manual stepping.
     pub(super) fn release_clock(&mut self, command: &dyn DynCommand) {
-        if let Clock::Held | Clock::Running(_) = self.sheet.clock {
-            self.sheet.clock = match self.world_type().pauses_clock(command) {
+        if let Clock::Held | Clock::Running(_) = self.notebook_state.clock {
+            self.notebook_state.clock = match self.world_type().pauses_clock(command) {
                 true => Clock::Held,
                 false => Clock::Running(0),
             };
@@ -77,22 +77,22 @@ impl StateMut<'_> {
 
     /// Lets time pass, in slow motion where the world has a phase that would be over between two ticks.
     pub(super) fn elapse(&mut self, ms: u64) {
-        let Clock::Running(unattended) = self.sheet.clock else {
+        let Clock::Running(unattended) = self.notebook_state.clock else {
             return;
         };
-        if self.errand.is_some() {
+        if self.background_run.is_some() {
             return;
         }
-        self.sheet.clock = match unattended + ms {
+        self.notebook_state.clock = match unattended + ms {
             UNATTENDED_MS.. => Clock::Held,
             unattended => Clock::Running(unattended),
         };
-        if self.sheet.lingering > 0 {
-            self.sheet.lingering -= 1;
+        if self.notebook_state.lingering > 0 {
+            self.notebook_state.lingering -= 1;
             return;
         }
         let frame = self.player.world().frame_ms(ms).unwrap_or(ms);
-        self.sheet.lingering = if frame < ms { LINGER_TICKS } else { 0 };
+        self.notebook_state.lingering = if frame < ms { LINGER_TICKS } else { 0 };
         self.log_idle(frame);
     }
 
@@ -101,7 +101,7 @@ impl StateMut<'_> {
         let before = self.extendable_idle_ms().filter(|_| self.player.retract());
         if let Some(command) = self.world_type().idle(before.unwrap_or(0) + ms) {
             self.player.run(IDLE, vec![command]);
-            self.sheet.work += u64::from(!self.player.last().is_none_or(is_quiet));
+            self.notebook_state.work += u64::from(!self.player.last().is_none_or(is_quiet));
         }
     }
 

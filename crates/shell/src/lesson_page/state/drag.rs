@@ -25,13 +25,14 @@ pub(super) struct Drag {
 impl StateRef<'_> {
     /// Whether the background run is that of a dragged value, which gets no film.
     pub(crate) fn is_dragging(&self) -> bool {
-        self.drag.is_some_and(|drag| drag.work > self.sheet.work)
+        self.drag
+            .is_some_and(|drag| drag.work > self.notebook_state.work)
     }
 
     /// Whether the latest edit is a drag, whose fork is the last branch.
     pub(crate) fn has_drag(&self) -> bool {
         self.drag.is_some_and(|drag| {
-            drag.work >= self.sheet.work
+            drag.work >= self.notebook_state.work
                 && self.player.branches().count() > drag.base.branches().count()
         })
     }
@@ -40,27 +41,33 @@ impl StateRef<'_> {
 impl StateMut<'_> {
     /// Gives a cell the text with the dragged value, and runs it. The stage keeps the previous value until that is done.
     pub(super) fn drag(&mut self, cell: usize, text: String) {
-        if self.errand.is_some() {
+        if self.background_run.is_some() {
             return;
         }
         let earlier = self.drag.take();
-        let earlier = earlier.filter(|drag| drag.cell == cell && drag.work == self.sheet.work);
+        let earlier =
+            earlier.filter(|drag| drag.cell == cell && drag.work == self.notebook_state.work);
         let mut drag = earlier.unwrap_or_else(|| Drag {
             cell,
             base: self.player.clone(),
-            text: self.sheet.cells[cell].text.clone(),
-            history: self.sheet.cells[cell].history.len(),
+            text: self.notebook_state.cells[cell].text.clone(),
+            history: self.notebook_state.cells[cell].history.len(),
             work: 0,
         });
-        self.sheet.edit(cell, text.clone());
-        self.sheet.cells[cell].history.truncate(drag.history);
+        self.notebook_state.edit(cell, text.clone());
+        self.notebook_state.cells[cell]
+            .history
+            .truncate(drag.history);
         let branches = drag.base.branches().count();
-        self.sheet.beside = self.sheet.beside.filter(|&branch| branch < branches);
+        self.notebook_state.beside = self
+            .notebook_state
+            .beside
+            .filter(|&branch| branch < branches);
         let shown = std::mem::replace(self.player, drag.base.clone());
         let plan = self.plan_run_to(cell);
         let base = std::mem::replace(self.player, shown);
         if let Some(RunPlan { start, steps }) = plan {
-            let task = Task::Cell(self.sheet.cells[cell].id.clone(), text);
+            let task = Task::Cell(self.notebook_state.cells[cell].id.clone(), text);
             self.start_run(task, PendingWork::steps(base, start, steps));
         }
         drag.work = self.work_when_done();
@@ -69,7 +76,7 @@ impl StateMut<'_> {
 
     /// The end of a background run is one more revision.
     fn work_when_done(&self) -> u64 {
-        self.sheet.work + u64::from(self.errand.is_some())
+        self.notebook_state.work + u64::from(self.background_run.is_some())
     }
 
     /// Undoes the drag before a message that moves on from it. Returns whether the drag is to outlast the message, although that
@@ -78,7 +85,7 @@ impl StateMut<'_> {
         let drag = self
             .drag
             .as_ref()
-            .filter(|drag| drag.work >= self.sheet.work);
+            .filter(|drag| drag.work >= self.notebook_state.work);
         let Some(dragged) = drag.map(|drag| drag.cell) else {
             return false;
         };
@@ -119,8 +126,8 @@ impl StateMut<'_> {
         let has_fork = self.read().has_drag();
         // A value that was stopped early has changed the text, but has not forked yet.
         let is_latest = |drag: &mut Drag| {
-            drag.work >= self.sheet.work
-                && (has_fork || drag.text != self.sheet.cells[drag.cell].text)
+            drag.work >= self.notebook_state.work
+                && (has_fork || drag.text != self.notebook_state.cells[drag.cell].text)
         };
         let Some(drag) = self.drag.take_if(is_latest) else {
             return false;
@@ -130,8 +137,8 @@ impl StateMut<'_> {
         }
         self.player
             .seek(drag.base.position().min(self.player.len()));
-        self.sheet.beside = None;
-        self.sheet.edit(drag.cell, drag.text);
+        self.notebook_state.beside = None;
+        self.notebook_state.edit(drag.cell, drag.text);
         self.refresh_prefix();
         true
     }

@@ -12,36 +12,39 @@ use crate::lesson_page::script::AnyScript;
 
 /// The fields of a state, for reading.
 pub(crate) struct StateRef<'a> {
-    pub(crate) sheet: &'a NotebookState,
+    pub(crate) notebook_state: &'a NotebookState,
     pub(crate) player: &'a AnyPlayer,
     pub(super) script: &'a AnyScript,
     /// The task of the background run.
     pub(super) task: Option<&'a Task>,
     pub(super) queue: &'a [QueuedAction],
-    pub(super) agreed: &'a PrefixCache,
+    pub(super) prefix_cache: &'a PrefixCache,
     pub(super) drag: Option<&'a Drag>,
 }
 
 /// The fields of a state, for changing.
 pub(super) struct StateMut<'a> {
-    pub sheet: &'a mut NotebookState,
+    pub notebook_state: &'a mut NotebookState,
     pub player: &'a mut AnyPlayer,
     pub script: &'a mut AnyScript,
-    pub errand: &'a mut Option<RunDriver>,
+    pub background_run: &'a mut Option<RunDriver>,
     pub queue: &'a mut Vec<QueuedAction>,
-    pub agreed: &'a mut PrefixCache,
+    pub prefix_cache: &'a mut PrefixCache,
     pub drag: &'a mut Option<Drag>,
 }
 
 impl StateMut<'_> {
     pub(super) fn read(&self) -> StateRef<'_> {
         StateRef {
-            sheet: self.sheet,
+            notebook_state: self.notebook_state,
             player: self.player,
             script: self.script,
-            task: self.errand.as_ref().map(|background| &background.task),
+            task: self
+                .background_run
+                .as_ref()
+                .map(|background| &background.task),
             queue: self.queue,
-            agreed: self.agreed,
+            prefix_cache: self.prefix_cache,
             drag: self.drag.as_ref(),
         }
     }
@@ -50,24 +53,24 @@ impl StateMut<'_> {
         self.player.world_type()
     }
 
-    /// Takes a new sheet and a player at the script's start to the lesson's initial state.
+    /// Takes a new notebook state and a player at the script's start to the lesson's initial state.
     pub(super) fn begin(&mut self) {
         self.player.next_step();
-        if self.sheet.lesson.laboratory && self.world_type().idle(1).is_some() {
-            self.sheet.clock = Clock::Held;
+        if self.notebook_state.lesson.laboratory && self.world_type().idle(1).is_some() {
+            self.notebook_state.clock = Clock::Held;
         }
         self.note_reached();
         self.refresh_prefix();
     }
 
-    /// Returns to the initial state of a lesson, whose script is the current one. Returns the previous sheet.
+    /// Returns to the initial state of a lesson, whose script is the current one. Returns the previous notebook state.
     pub(super) fn reset(&mut self, lesson: Rc<Lesson>) -> NotebookState {
-        let old = std::mem::replace(self.sheet, NotebookState::new(lesson));
+        let old = std::mem::replace(self.notebook_state, NotebookState::new(lesson));
         *self.player = self.script.run().clone();
-        *self.errand = None;
+        *self.background_run = None;
         *self.drag = None;
         self.queue.clear();
-        *self.agreed = PrefixCache::default();
+        *self.prefix_cache = PrefixCache::default();
         self.begin();
         old
     }
@@ -81,7 +84,7 @@ impl StateRef<'_> {
             .rev();
         let here = begun
             .filter_map(|step| {
-                self.sheet
+                self.notebook_state
                     .lesson
                     .cells()
                     .position(|cell| cell.id == step.name)
@@ -89,12 +92,12 @@ impl StateRef<'_> {
             .next();
         (
             here.map_or(0, |cell| cell + 1),
-            self.sheet.lesson.cells().count(),
+            self.notebook_state.lesson.cells().count(),
         )
     }
 
     pub(crate) fn neighbour(&self) -> Option<(usize, usize, AnyWorld)> {
-        let branch = self.sheet.beside?;
+        let branch = self.notebook_state.beside?;
         let position = self
             .player
             .position()
@@ -104,12 +107,12 @@ impl StateRef<'_> {
 
     pub(crate) fn difference(&self) -> Option<usize> {
         self.player
-            .first_difference(self.player.current(), self.sheet.beside?)
+            .first_difference(self.player.current(), self.notebook_state.beside?)
     }
 
     pub(crate) fn consequence(&self) -> Option<usize> {
         self.player
-            .first_consequence(self.player.current(), self.sheet.beside?)
+            .first_consequence(self.player.current(), self.notebook_state.beside?)
     }
 
     /// The seed of the run on the stage.
@@ -117,19 +120,26 @@ impl StateRef<'_> {
         self.player
             .branch()
             .seed()
-            .unwrap_or(self.sheet.lesson.seed)
+            .unwrap_or(self.notebook_state.lesson.seed)
     }
 
     /// The end of what has run: in a lesson's own run, of the furthest cell that has. Later cells would answer its questions.
     pub(crate) fn reached(&self) -> usize {
-        if self.player.current() != 0 || self.sheet.is_embedded || self.sheet.lesson.laboratory {
+        if self.player.current() != 0
+            || self.notebook_state.is_embedded
+            || self.notebook_state.lesson.laboratory
+        {
             return self.player.len();
         }
         let branch = self.player.branch();
         let position = self.player.position();
         let has_run = |step: &usize| {
             let step = &branch.steps()[*step];
-            let cell = self.sheet.cells.iter().find(|cell| cell.id == step.name);
+            let cell = self
+                .notebook_state
+                .cells
+                .iter()
+                .find(|cell| cell.id == step.name);
             step.start < position || cell.is_none_or(|cell| cell.reached)
         };
         let last = (0..branch.steps().len()).rfind(has_run);

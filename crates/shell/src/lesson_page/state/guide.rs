@@ -107,7 +107,7 @@ impl Guide {
 
 impl StateMut<'_> {
     pub(super) fn guide(&mut self, message: GuideMessage) {
-        let (guide, lesson) = (&mut self.sheet.guide, &self.sheet.lesson);
+        let (guide, lesson) = (&mut self.notebook_state.guide, &self.notebook_state.lesson);
         match message {
             GuideMessage::Show(section) => (guide.chosen, guide.prepared) = (Some(section), 0),
             GuideMessage::Find(id) => guide.chosen = guide.section_of(lesson, &id).or(guide.chosen),
@@ -138,11 +138,14 @@ impl StateMut<'_> {
     /// Runs commands as a step named after a cell. The clock waits for the learner's next command.
     fn run_for_guide(&mut self, cell: &str, commands: Vec<AnyCommand>) {
         self.stop();
-        self.sheet.hold_clock();
+        self.notebook_state.hold_clock();
         self.player.run(cell, commands);
-        self.sheet.work += 1;
-        self.sheet.guide.chosen = self.sheet.guide.section_of(&self.sheet.lesson, cell);
-        self.sheet.guide.playing = None;
+        self.notebook_state.work += 1;
+        self.notebook_state.guide.chosen = self
+            .notebook_state
+            .guide
+            .section_of(&self.notebook_state.lesson, cell);
+        self.notebook_state.guide.playing = None;
         self.judge_exercise();
     }
 
@@ -152,10 +155,10 @@ impl StateMut<'_> {
         let (range, step) = (self.scripted(&cell), self.scripted_commands(&cell));
         let scripted = self.script.run().world_at(0, range.start);
         let mut commands = self.player.world().preparation(&*scripted, step.clone());
-        self.sheet.guide.prepared = commands.len();
+        self.notebook_state.guide.prepared = commands.len();
         commands.extend(step.into_iter().take(1));
         self.run_for_guide(&cell, commands);
-        self.sheet.guide.playing = Some(TourStep {
+        self.notebook_state.guide.playing = Some(TourStep {
             cell,
             delay_ms: HOLD_MS,
             left: range.skip(1).collect(),
@@ -166,8 +169,9 @@ impl StateMut<'_> {
 
     /// Shows the next frame of the last command's effects, or runs the next command, or ends the step.
     fn advance_step(&mut self) {
-        let playing = self.sheet.guide.playing.take();
-        let is_disturbed = self.errand.is_some() || matches!(self.sheet.clock, Clock::Running(_));
+        let playing = self.notebook_state.guide.playing.take();
+        let is_disturbed =
+            self.background_run.is_some() || matches!(self.notebook_state.clock, Clock::Running(_));
         let Some(mut playing) =
             playing.filter(|it| it.position == self.position() && !is_disturbed)
         else {
@@ -184,7 +188,7 @@ impl StateMut<'_> {
             };
         } else if let Some(next) = playing.left.pop_front() {
             self.player.act(self.script.log()[next].command().boxed());
-            self.sheet.work += 1;
+            self.notebook_state.work += 1;
             playing.frames = 0;
             playing.delay_ms = if playing.left.is_empty() {
                 FRAME_MS
@@ -192,25 +196,26 @@ impl StateMut<'_> {
                 HOLD_MS
             };
         } else {
-            let (guide, lesson) = (&mut self.sheet.guide, &self.sheet.lesson);
+            let (guide, lesson) = (&mut self.notebook_state.guide, &self.notebook_state.lesson);
             if guide.chosen == guide.section_of(lesson, &playing.cell) {
                 guide.chosen = guide.section_after(lesson, &playing.cell);
             }
             return;
         }
         playing.position = self.position();
-        self.sheet.guide.playing = Some(playing);
+        self.notebook_state.guide.playing = Some(playing);
     }
 
     fn start_exercise(&mut self, id: &str) {
-        let Some(StartingPoint::Cell(cell)) = self.sheet.challenge(id).map(|it| it.from.clone())
+        let Some(StartingPoint::Cell(cell)) =
+            self.notebook_state.challenge(id).map(|it| it.from.clone())
         else {
             return;
         };
-        if let Some(attempt) = self.sheet.attempts.get_mut(id) {
+        if let Some(attempt) = self.notebook_state.attempts.get_mut(id) {
             attempt.tries += 1;
         }
-        self.sheet.guide.prepared = 0;
+        self.notebook_state.guide.prepared = 0;
         self.run_for_guide(&cell, self.scripted_commands(&cell));
     }
 
@@ -218,11 +223,11 @@ impl StateMut<'_> {
     fn exercise(&self) -> Option<(&Challenge, usize)> {
         let (branch, position) = (self.player.branch(), self.player.position());
         let begun = &branch.steps()[..branch.steps_begun(position)];
-        let is_cell = |name: &str| self.sheet.cells.iter().any(|cell| cell.id == name);
+        let is_cell = |name: &str| self.notebook_state.cells.iter().any(|cell| cell.id == name);
         let step = begun.iter().rposition(|step| is_cell(&step.name))?;
         let from = StartingPoint::Cell(begun[step].name.clone());
         let challenge = self
-            .sheet
+            .notebook_state
             .lesson
             .blocks
             .iter()
@@ -264,18 +269,18 @@ impl StateMut<'_> {
         });
         let solved = judged.as_ref().filter(|judged| judged.verdict.solved);
         // The clock runs on after a repair, so the run is recorded only at the moment that it becomes a solution.
-        let before = self.sheet.guide.judged.as_ref();
+        let before = self.notebook_state.guide.judged.as_ref();
         let solved =
             solved.filter(|now| !before.is_some_and(|it| it.id == now.id && it.verdict.solved));
         if let Some(judged) = solved
             && let Some(run) = self.exercise_run()
-            && let Some(attempt) = self.sheet.attempts.get_mut(&judged.id)
+            && let Some(attempt) = self.notebook_state.attempts.get_mut(&judged.id)
         {
-            self.sheet.work += u64::from(!attempt.solved || attempt.accepted != run);
+            self.notebook_state.work += u64::from(!attempt.solved || attempt.accepted != run);
             attempt.accepted = run;
             attempt.solved = true;
             attempt.tries = attempt.tries.max(1);
         }
-        self.sheet.guide.judged = judged;
+        self.notebook_state.guide.judged = judged;
     }
 }

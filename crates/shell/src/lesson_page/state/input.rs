@@ -138,7 +138,7 @@ impl StateMut<'_> {
     /// parse. If a multi-line command such as a program does not parse, it runs nothing, so that the learner can fix
     /// the text.
     pub(super) fn enter(&mut self, input: &Rc<Input>) {
-        if self.errand.is_some() {
+        if self.background_run.is_some() {
             self.queue.push(QueuedAction::Input(input.clone()));
             return;
         }
@@ -166,10 +166,10 @@ impl StateMut<'_> {
             rejected = vec![rejected.swap_remove(at)];
             rejected[0].position = start;
             steps.clear();
-            self.sheet.returned = Some(input.clone());
+            self.notebook_state.returned = Some(input.clone());
         }
         rejected.truncate(REJECTED_MAX);
-        let shown = &mut self.sheet.rejected;
+        let shown = &mut self.notebook_state.rejected;
         shown.retain(|earlier| earlier.position <= start);
         shown.extend(rejected.into_iter().map(Rc::new));
         shown.drain(..shown.len().saturating_sub(REJECTED_MAX));
@@ -195,9 +195,10 @@ impl StateMut<'_> {
         let Some(command) = self.player.last().map(|entry| entry.command().boxed()) else {
             return;
         };
-        if self.sheet.lesson.is_blank() && self.player.world().has_paused(&*command) {
+        if self.notebook_state.lesson.is_blank() && self.player.world().has_paused(&*command) {
             let position = self.player.position() + 1;
-            self.sheet.running = vec![Echo::new(self.world_type(), position, &*command, "")];
+            self.notebook_state.running =
+                vec![Echo::new(self.world_type(), position, &*command, "")];
             let going = PendingWork::repeating(self.player.clone(), command);
             self.start_run(Task::Input, going);
         }
@@ -213,7 +214,7 @@ impl StateMut<'_> {
         let positions = (self.player.position() + 1..).zip(&commands);
         let echoes = positions
             .map(|(at, (command, typed))| Echo::new(world_type, at, command.as_ref(), typed));
-        self.sheet.running = echoes.collect();
+        self.notebook_state.running = echoes.collect();
         let commands = commands.into_iter().map(|(command, _)| command);
         let steps = match is_one_step {
             true => vec![(String::new(), commands.collect())],
@@ -223,7 +224,8 @@ impl StateMut<'_> {
         };
         // An attempt stays as it was judged, so an action on it forks.
         let last_step = self.player.branch().steps().last();
-        let is_attempt = last_step.is_some_and(|step| self.sheet.challenge(&step.name).is_some());
+        let is_attempt =
+            last_step.is_some_and(|step| self.notebook_state.challenge(&step.name).is_some());
         let steps = Steps::new(self.player.clone(), steps, is_one_step && is_attempt);
         self.start_run(Task::Input, PendingWork::Steps(Box::new(steps)));
     }

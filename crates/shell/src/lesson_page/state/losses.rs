@@ -8,7 +8,7 @@ impl StateRef<'_> {
     /// The question to ask before a message, if it would discard typed text for good.
     pub(crate) fn loss(&self, message: &Message) -> Option<Sentence> {
         let question = match message {
-            Message::Remove(cell) if !self.sheet.cells[*cell].text.trim().is_empty() => {
+            Message::Remove(cell) if !self.notebook_state.cells[*cell].text.trim().is_empty() => {
                 ["Remove this cell and its text?", "删除这个单元格及其内容？"]
             }
             Message::RestoreAttempt(_) => [
@@ -26,25 +26,29 @@ impl StateRef<'_> {
 
     /// Whether a message would set the current work aside, in the place of other work with typed text.
     fn displaces_earlier_work(&self, message: &Message) -> bool {
-        let sheet = self.sheet;
-        let Some(before) = &sheet.before else {
+        let notebook_state = self.notebook_state;
+        let Some(before) = &notebook_state.before else {
             return false;
         };
-        let was_only_viewed = sheet.imported == Some(sheet.work);
+        let was_only_viewed = notebook_state.imported == Some(notebook_state.work);
         let sets_aside = match message {
             Message::StartOver => true,
             Message::Open(coming) => {
-                coming.lesson == sheet.lesson.id
+                coming.lesson == notebook_state.lesson.id
                     && !was_only_viewed
                     && !coming.is_same_work(before)
                     && !coming.is_same_work(&self.notebook())
             }
             Message::OpenLink(link) => {
-                sheet.lesson.is_blank() && link.seed != sheet.lesson.seed && !was_only_viewed
+                notebook_state.lesson.is_blank()
+                    && link.seed != notebook_state.lesson.seed
+                    && !was_only_viewed
             }
             _ => false,
         };
-        sets_aside && sheet.has_typed_text(before) && sheet.has_new_work(&self.notebook())
+        sets_aside
+            && notebook_state.has_typed_text(before)
+            && notebook_state.has_new_work(&self.notebook())
     }
 }
 

@@ -354,11 +354,11 @@ impl StateMut<'_> {
     /// Applies a message. A long attempt is left to run in the background.
     pub(super) fn dispatch(&mut self, message: Message) {
         // The timer stops only after the next render, so one more tick may follow a pause.
-        if matches!(message, Message::Tick) && !self.sheet.playing {
+        if matches!(message, Message::Tick) && !self.notebook_state.playing {
             return;
         }
         let keeps_drag = self.prepare_drag_for(&message);
-        self.sheet.playing &= !message.stops_playing();
+        self.notebook_state.playing &= !message.stops_playing();
         let is_move = message.is_move();
         // A cell runs from the current position, so seeking stops it. Seeking is allowed while another run is loading.
         let looks = is_move || message == Message::PlayOrPause;
@@ -367,12 +367,12 @@ impl StateMut<'_> {
         }
         let is_own = matches!(message, Message::Act(_) | Message::Halt);
         if message.changes_the_run() && !is_own || matches!(message, Message::Run(_)) {
-            self.sheet.hold_clock();
+            self.notebook_state.hold_clock();
         }
-        self.sheet.moves += u64::from(is_move);
+        self.notebook_state.moves += u64::from(is_move);
         let goes_on = matches!(message, Message::Next | Message::NextStep | Message::Tick);
         if message.stops_playing() || goes_on || message == Message::PlayOrPause {
-            self.sheet.asking = None;
+            self.notebook_state.asking = None;
         }
         if goes_on && self.stops_to_ask() {
             return;
@@ -387,21 +387,22 @@ impl StateMut<'_> {
             Message::Last => self.player.seek(self.player.len()),
             Message::PlayOrPause => self.play_or_pause(),
             Message::Tick => {
-                self.sheet.playing &=
+                self.notebook_state.playing &=
                     self.player.next() && self.player.position() < self.player.len()
             }
             Message::Switch(branch) => self.switch(branch),
             Message::Beside(branch) => {
-                self.sheet.beside = branch.filter(|&branch| branch < self.player.branches().count())
+                self.notebook_state.beside =
+                    branch.filter(|&branch| branch < self.player.branches().count())
             }
             Message::Rename(branch, name) => {
-                self.sheet.work += u64::from(self.player.rename(branch, name.trim()));
+                self.notebook_state.work += u64::from(self.player.rename(branch, name.trim()));
             }
             Message::Undo => self.undo(),
             Message::Redo => self.redo(),
             Message::Run(cell) => {
-                self.sheet.work += 1;
-                self.sheet.clear_selection();
+                self.notebook_state.work += 1;
+                self.notebook_state.clear_selection();
                 self.run_cell(cell);
             }
             Message::Stop(cell) => self.stop_cell(cell),
@@ -411,18 +412,18 @@ impl StateMut<'_> {
             Message::Fix(cell, command, lines) => self.fix(cell, command, &lines),
             Message::Took(cell, ms) => {
                 if !matches!(self.read().status(cell), Status::Running | Status::Queued) {
-                    self.sheet.cells[cell].took_ms = Some(ms);
+                    self.notebook_state.cells[cell].took_ms = Some(ms);
                 }
             }
             Message::Add(after) => self.add_cell(after),
             Message::Remove(cell) => self.remove_cell(cell),
             Message::Answer(id, answer) => {
                 let location = (self.player.current(), self.player.position());
-                self.sheet.marked = Some((id.clone(), location));
-                self.sheet.answer(id, answer);
+                self.notebook_state.marked = Some((id.clone(), location));
+                self.notebook_state.answer(id, answer);
             }
             Message::WorkOn(id) => {
-                self.sheet.working = None;
+                self.notebook_state.working = None;
                 self.show_question(&id);
                 self.work_on(&id);
             }
@@ -430,22 +431,22 @@ impl StateMut<'_> {
             Message::BringBack => self.restore_previous_work(),
             Message::EditAttempt(id, text) => {
                 self.work_on(&id);
-                self.sheet.work += 1;
-                if let Some(attempt) = self.sheet.attempts.get_mut(&id) {
+                self.notebook_state.work += 1;
+                if let Some(attempt) = self.notebook_state.attempts.get_mut(&id) {
                     attempt.failure = None;
                     attempt.text = text;
                 }
             }
             Message::Try(id) => {
-                self.sheet.work += 1;
-                self.sheet.clear_selection();
+                self.notebook_state.work += 1;
+                self.notebook_state.clear_selection();
                 self.try_challenge(&id);
             }
             Message::Open(notebook) => self.open(&notebook),
             Message::Keep(notebook) => self.open_migrated(&notebook),
             Message::Kept(notebook) => self.on_saved_elsewhere(&notebook),
             Message::Replay(notebook) => {
-                self.sheet.question = None;
+                self.notebook_state.question = None;
                 self.replay_saved_run(&notebook);
             }
             Message::StartOver => self.start_over(),
@@ -454,7 +455,7 @@ impl StateMut<'_> {
             Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
             Message::Act(line) => self.act(&line),
             Message::Enter(input) => (handlers().enter)(self, &input),
-            Message::Reparse => *self.agreed = Default::default(),
+            Message::Reparse => *self.prefix_cache = Default::default(),
             Message::Elapse(ms) => (handlers().elapse)(self, ms),
             Message::Guide(message) => (handlers().guide)(self, message),
             Message::Recover(notebook) => self.recover(&notebook),
@@ -487,7 +488,7 @@ impl StateMut<'_> {
             | Message::Point(_)
             | Message::Trace
             | Message::Close
-            | Message::Embed => self.sheet.update(message),
+            | Message::Embed => self.notebook_state.update(message),
         }
         if keeps_drag {
             self.extend_drag();
@@ -503,7 +504,7 @@ impl StateMut<'_> {
             PrivateMessage::Drag(cell, text) => self.drag(cell, text),
             PrivateMessage::Review(id) => {
                 self.show_question(&id);
-                self.sheet.reviewing = Some((id, self.player.position()));
+                self.notebook_state.reviewing = Some((id, self.player.position()));
             }
         }
         self.note_reached();
@@ -511,42 +512,42 @@ impl StateMut<'_> {
     }
 
     fn play_or_pause(&mut self) {
-        if self.sheet.playing {
-            self.sheet.playing = false;
+        if self.notebook_state.playing {
+            self.notebook_state.playing = false;
             return;
         }
         if self.player.position() == self.player.len() {
             self.player.seek(0);
         }
-        self.sheet.playing = !self.player.is_empty();
+        self.notebook_state.playing = !self.player.is_empty();
     }
 
     fn switch(&mut self, branch: usize) {
         if branch < self.player.branches().count() {
             let was = self.player.current();
             self.player.switch(branch);
-            if self.sheet.beside == Some(branch) {
-                self.sheet.beside = Some(was);
+            if self.notebook_state.beside == Some(branch) {
+                self.notebook_state.beside = Some(was);
             }
         }
     }
 
     fn fix(&mut self, cell: usize, command: usize, lines: &str) {
-        let mut text = self.sheet.cells[cell].text.clone();
+        let mut text = self.notebook_state.cells[cell].text.clone();
         if let Some(range) = self.world_type().commands(&text).get(command).cloned() {
             text.replace_range(range, lines);
-            self.sheet.edit(cell, text);
-            self.sheet.clear_selection();
+            self.notebook_state.edit(cell, text);
+            self.notebook_state.clear_selection();
             self.run_cell(cell);
         }
     }
 
     fn add_cell(&mut self, after: usize) {
-        self.sheet.work += 1;
+        self.notebook_state.work += 1;
         // A removed cell leaves its step in the run, so a new cell must not reuse its ID.
         let is_taken = |id: &str| {
             let branches = self.player.branches();
-            self.sheet.cells.iter().any(|cell| cell.id == id)
+            self.notebook_state.cells.iter().any(|cell| cell.id == id)
                 || branches
                     .iter()
                     .any(|branch| branch.step_named(id).is_some())
@@ -556,19 +557,19 @@ impl StateMut<'_> {
             .find(|id| !is_taken(id))
             .expect("there are more numbers than cells");
         let origin = Origin::Learner {
-            after: self.sheet.cells[after].id.clone(),
+            after: self.notebook_state.cells[after].id.clone(),
         };
         let mut cell = CellState::new(id, String::new(), origin);
         cell.fresh = true;
-        self.sheet.cells.insert(after + 1, cell);
+        self.notebook_state.cells.insert(after + 1, cell);
     }
 
     fn remove_cell(&mut self, cell: usize) {
-        if let Origin::Learner { after } = self.sheet.cells[cell].origin.clone() {
+        if let Origin::Learner { after } = self.notebook_state.cells[cell].origin.clone() {
             self.stop_cell(cell);
-            self.sheet.work += 1;
-            let gone = self.sheet.cells.remove(cell);
-            for other in &mut self.sheet.cells {
+            self.notebook_state.work += 1;
+            let gone = self.notebook_state.cells.remove(cell);
+            for other in &mut self.notebook_state.cells {
                 if other.origin
                     == (Origin::Learner {
                         after: gone.id.clone(),

@@ -86,7 +86,9 @@ impl StateMut<'_> {
     /// Migrates saved work to the current version of the lesson.
     pub(super) fn migrated(&self, work: &Notebook) -> Notebook {
         let mut migrated = work.clone();
-        migrated.version.clone_from(&self.sheet.lesson.version);
+        migrated
+            .version
+            .clone_from(&self.notebook_state.lesson.version);
         // Drop the verdicts, which refer to the old conditions. Whether a challenge was ever solved is kept.
         for attempt in &mut migrated.attempts {
             attempt.last = None;
@@ -106,7 +108,7 @@ impl StateMut<'_> {
             .map(|entry| entry.command().to_string());
         let first = first.map(|line| {
             world_type
-                .notebook_start(work, self.sheet.lesson.seed)
+                .notebook_start(work, self.notebook_state.lesson.seed)
                 .signed(line)
         });
         if let Some((line, first)) = is.first_mut().zip(first.as_ref()) {
@@ -124,7 +126,7 @@ impl StateMut<'_> {
         let same = same.count();
         migrated.branches[0].steps = steps(&is, None);
         let rest = &was[same..];
-        let is_own = |line: &Line<'_>| self.sheet.lesson.block(line.step).is_none();
+        let is_own = |line: &Line<'_>| self.notebook_state.lesson.block(line.step).is_none();
         if same == is.len() && rest.iter().all(is_own) {
             migrated.branches[0].steps.extend(steps(rest, None));
         } else if !rest.is_empty() {

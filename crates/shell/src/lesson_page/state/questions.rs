@@ -8,17 +8,17 @@ use super::{StateMut, StateRef};
 impl<'a> StateRef<'a> {
     pub(crate) fn unseen(&self) -> Option<usize> {
         let branch = self.player.branch();
-        if self.player.current() != 0 || self.sheet.is_embedded {
+        if self.player.current() != 0 || self.notebook_state.is_embedded {
             return None;
         }
         let mut is_open = false;
-        self.sheet
+        self.notebook_state
             .lesson
             .blocks
             .iter()
             .find_map(|block| match block {
                 Block::Predict(predict) => {
-                    is_open |= self.sheet.predictions.get(&predict.id).is_none();
+                    is_open |= self.notebook_state.predictions.get(&predict.id).is_none();
                     None
                 }
                 Block::Cell(cell) => {
@@ -32,7 +32,7 @@ impl<'a> StateRef<'a> {
 
     pub(crate) fn looks_at(&self) -> Option<(String, String)> {
         let mut open = self.open_here();
-        let predict = open.find(|predict| match &self.sheet.asking {
+        let predict = open.find(|predict| match &self.notebook_state.asking {
             Some(asking) => predict.id == *asking,
             None => true,
         })?;
@@ -46,22 +46,26 @@ impl<'a> StateRef<'a> {
 
     /// The predictions that the learner has never answered, has not skipped, and has not run past.
     pub(crate) fn awaited_questions(&self) -> Vec<&'a str> {
-        let sheet = self.sheet;
+        let notebook_state = self.notebook_state;
         let mut awaited = Vec::new();
-        if sheet.lesson.laboratory || sheet.is_embedded || sheet.reviewing.is_some() {
+        if notebook_state.lesson.laboratory
+            || notebook_state.is_embedded
+            || notebook_state.reviewing.is_some()
+        {
             return awaited;
         }
-        for block in &sheet.lesson.blocks {
+        for block in &notebook_state.lesson.blocks {
             match block {
                 Block::Predict(Predict { id, .. })
-                    if !sheet.ever.contains(id) && !sheet.skipped.contains(id) =>
+                    if !notebook_state.ever.contains(id)
+                        && !notebook_state.skipped.contains(id) =>
                 {
                     awaited.push(id.as_str());
                 }
                 Block::Cell(cell) => {
                     let range = self.range_of(&cell.id);
                     let is_begun = range.is_some_and(|range| range.start < self.player.position());
-                    if is_begun || sheet.ever.contains(&cell.id) {
+                    if is_begun || notebook_state.ever.contains(&cell.id) {
                         awaited.clear();
                     }
                 }
@@ -81,7 +85,7 @@ impl<'a> StateRef<'a> {
     /// The unanswered predictions between the current position and the next cell, or the end.
     fn open_here(&self) -> impl Iterator<Item = &Predict> {
         let (branch, position) = (self.player.branch(), self.player.position());
-        let blocks = &self.sheet.lesson.blocks;
+        let blocks = &self.notebook_state.lesson.blocks;
         let cell = |block: &Block| matches!(block, Block::Cell(_));
         let next = branch.steps().iter().find(|step| step.start == position);
         let end = match next {
@@ -90,16 +94,20 @@ impl<'a> StateRef<'a> {
                 .position(|block| cell(block) && block.id() == Some(&next.name)),
             None => (position == branch.len()).then_some(blocks.len()),
         };
-        let end = end.filter(|_| !self.sheet.is_embedded).unwrap_or(0);
+        let end = end
+            .filter(|_| !self.notebook_state.is_embedded)
+            .unwrap_or(0);
         let start = blocks[..end].iter().rposition(cell).map_or(0, |at| at + 1);
-        let reviewing = self.sheet.reviewing.as_ref();
+        let reviewing = self.notebook_state.reviewing.as_ref();
         blocks[start..end]
             .iter()
             .filter_map(move |block| match block {
                 Block::Predict(predict) if reviewing.is_some_and(|(id, _)| *id != predict.id) => {
                     None
                 }
-                Block::Predict(predict) if self.sheet.predictions.get(&predict.id).is_none() => {
+                Block::Predict(predict)
+                    if self.notebook_state.predictions.get(&predict.id).is_none() =>
+                {
                     Some(predict)
                 }
                 _ => None,
@@ -114,10 +122,12 @@ impl StateMut<'_> {
             return false;
         };
         // The learner has gone on from the earlier ones, whose veil would cover this one.
-        self.sheet.skipped.extend(self.sheet.asked.last().cloned());
-        self.sheet.asked.push(id.clone());
-        self.sheet.asking = Some(id);
-        self.sheet.playing = false;
+        self.notebook_state
+            .skipped
+            .extend(self.notebook_state.asked.last().cloned());
+        self.notebook_state.asked.push(id.clone());
+        self.notebook_state.asking = Some(id);
+        self.notebook_state.playing = false;
         true
     }
 
@@ -127,7 +137,7 @@ impl StateMut<'_> {
         let (branch, position) = (self.player.branch(), self.player.position());
         let state = self.read();
         let mut open = state.open_here().filter(|_| position < branch.len());
-        open.find(|predict| !self.sheet.asked.contains(&predict.id))
+        open.find(|predict| !self.notebook_state.asked.contains(&predict.id))
             .map(|predict| predict.id.clone())
     }
 }

@@ -29,14 +29,14 @@ impl StateRef<'_> {
     pub(crate) fn whose(&self) -> RunOrigin {
         let (branch, position) = (self.player.branch(), self.player.position());
         if let Some(id) = self
-            .sheet
+            .notebook_state
             .working
             .as_ref()
             .filter(|id| self.is_at_start_of(id))
         {
             return RunOrigin::Start(id.clone());
         }
-        let tried = self.sheet.attempts.iter().find_map(|(id, _)| {
+        let tried = self.notebook_state.attempts.iter().find_map(|(id, _)| {
             let number = branch.name().strip_prefix(id)?.strip_prefix(' ')?;
             number.parse::<usize>().ok().map(|_| id.to_string())
         });
@@ -66,8 +66,8 @@ impl StateRef<'_> {
         let Some((latest, earlier)) = begun.split_last() else {
             return false;
         };
-        !self.sheet.lesson.laboratory
-            && latest.name == self.sheet.cells[cell].id
+        !self.notebook_state.lesson.laboratory
+            && latest.name == self.notebook_state.cells[cell].id
             && earlier.iter().any(|step| step.name.is_empty())
             && matches!(self.whose(), RunOrigin::Own(_))
     }
@@ -94,7 +94,7 @@ impl StateRef<'_> {
 
     fn is_at_start_of(&self, id: &str) -> bool {
         let start = self
-            .sheet
+            .notebook_state
             .challenge(id)
             .map(|challenge| self.start_of(challenge));
         self.player.current() == 0 && start == Some(self.player.position())
@@ -114,7 +114,7 @@ impl StateMut<'_> {
             }
             RunOrigin::Earlier => self.read().fork_position().min(self.player.position()),
         };
-        self.sheet.working = None;
+        self.notebook_state.working = None;
         self.player.switch(0);
         self.player.seek(at.min(self.player.len()));
     }
@@ -140,26 +140,26 @@ impl StateMut<'_> {
     /// Returns to the lesson's run if the stage shows an attempt or a run that continues one, so that no cell runs on top of it.
     pub(super) fn leave_attempt(&mut self) {
         let branch = self.player.branch();
-        let mut ids = self.sheet.attempts.iter().map(|(id, _)| id);
+        let mut ids = self.notebook_state.attempts.iter().map(|(id, _)| id);
         if branch.seed().is_some() || ids.any(|id| branch.step_named(id).is_some()) {
             self.player.switch(0);
-            self.sheet.beside = self.sheet.beside.filter(|&other| other != 0);
+            self.notebook_state.beside = self.notebook_state.beside.filter(|&other| other != 0);
         }
-        self.sheet.working = None;
+        self.notebook_state.working = None;
     }
 
     /// Returns to the moment of the lesson's run that a prediction is about.
     pub(super) fn show_question(&mut self, id: &str) {
-        if let Some(Block::Predict(_)) = self.sheet.lesson.block(id) {
+        if let Some(Block::Predict(_)) = self.notebook_state.lesson.block(id) {
             self.player.switch(0);
             self.player.seek(self.end_before(id));
-            self.sheet.beside = None;
+            self.notebook_state.beside = None;
         }
     }
 
     /// The position of the lesson's run after the last cell above a block.
     fn end_before(&self, id: &str) -> usize {
-        let blocks = self.sheet.lesson.blocks.iter();
+        let blocks = self.notebook_state.lesson.blocks.iter();
         let above = blocks.take_while(|block| block.id() != Some(id));
         let cells = above.filter_map(|block| match block {
             Block::Cell(Cell { id, .. }) => Some(id.as_str()),
@@ -171,14 +171,20 @@ impl StateMut<'_> {
     /// Shows a challenge's starting state when the learner starts working on it, unless the stage shows an attempt at
     /// it.
     pub(super) fn work_on(&mut self, id: &str) {
-        let is_new = self.sheet.working.as_deref() != Some(id);
-        let Some(challenge) = self.sheet.challenge(id).filter(|_| is_new).cloned() else {
+        let is_new = self.notebook_state.working.as_deref() != Some(id);
+        let Some(challenge) = self
+            .notebook_state
+            .challenge(id)
+            .filter(|_| is_new)
+            .cloned()
+        else {
             return;
         };
-        if self.errand.is_some() || matches!(challenge.work, ChallengeKind::Program { .. }) {
+        if self.background_run.is_some() || matches!(challenge.work, ChallengeKind::Program { .. })
+        {
             return;
         }
-        self.sheet.working = Some(id.to_string());
+        self.notebook_state.working = Some(id.to_string());
         if self.read().whose() != RunOrigin::Try(id.to_string()) {
             let start = self.read().start_of(&challenge);
             self.player.switch(0);

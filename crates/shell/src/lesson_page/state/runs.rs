@@ -25,24 +25,26 @@ impl StateMut<'_> {
     /// Opens a shared run next to the existing branches, forking where it differs. Queued if a background run is in
     /// progress.
     pub(super) fn open_link(&mut self, link: &Rc<Link>) {
-        if self.errand.is_some() {
+        if self.background_run.is_some() {
             self.queue.push(QueuedAction::Link(link.clone()));
             return;
         }
         let world_type = self.world_type();
         // A link in which no command parses cannot be opened.
         let mut commands = readable_commands(world_type, link);
-        let seed = Some(link.seed).filter(|&seed| seed != self.sheet.lesson.seed);
+        let seed = Some(link.seed).filter(|&seed| seed != self.notebook_state.lesson.seed);
         match world_type.link_commands(link) {
             Err(error) if commands.is_empty() || link.world != world_type.name() => {
-                self.sheet.notice = Some(Notice::BadLink(error))
+                self.notebook_state.notice = Some(Notice::BadLink(error))
             }
-            _ if link.seed != self.sheet.lesson.seed && self.sheet.lesson.is_blank() => {
+            _ if link.seed != self.notebook_state.lesson.seed
+                && self.notebook_state.lesson.is_blank() =>
+            {
                 self.reseed(link.seed);
                 self.open_link(link);
             }
-            _ if !self.sheet.uses_seed(link.seed) => {
-                self.sheet.notice = Some(Notice::OtherSeed(link.seed))
+            _ if !self.notebook_state.uses_seed(link.seed) => {
+                self.notebook_state.notice = Some(Notice::OtherSeed(link.seed))
             }
             _ if seed.is_none() && *world_type.link_start(link) != *self.player.start() => {
                 self.open_in_other_world(link, &commands)
@@ -91,7 +93,7 @@ impl StateMut<'_> {
                 let task = Task::Link(link.clone());
                 self.start_run(task, PendingWork::Saved(Box::new(kept.rehearsal)));
             }
-            Err(error) => self.sheet.notice = Some(Notice::BadRun(error, None)),
+            Err(error) => self.notebook_state.notice = Some(Notice::BadRun(error, None)),
         }
     }
 
@@ -101,18 +103,18 @@ impl StateMut<'_> {
         if *player.start() != *self.player.start() {
             let commands = readable_commands(self.world_type(), link);
             player.switch(branch_starting_with(&player, &commands, None).unwrap_or(0));
-            if self.sheet.work > 0 {
-                self.sheet.before = Some(Rc::new(self.read().notebook()));
+            if self.notebook_state.work > 0 {
+                self.notebook_state.before = Some(Rc::new(self.read().notebook()));
             }
         }
         *self.player = player;
-        self.sheet.work += 1;
-        self.sheet.visited = Some(self.sheet.work);
+        self.notebook_state.work += 1;
+        self.notebook_state.visited = Some(self.notebook_state.work);
         let position = self.compare_link(link);
-        self.sheet.seen = false;
+        self.notebook_state.seen = false;
         self.player.seek(position.min(self.player.len()));
         self.note_reached();
-        self.sheet.notice = Some(Notice::Opened);
+        self.notebook_state.notice = Some(Notice::Opened);
     }
 }
 
@@ -167,7 +169,7 @@ impl StateMut<'_> {
         let steps = match steps {
             Ok(steps) => steps,
             Err(error) => {
-                self.sheet.notice = Some(Notice::BadLink(error));
+                self.notebook_state.notice = Some(Notice::BadLink(error));
                 return;
             }
         };
@@ -199,13 +201,14 @@ impl StateMut<'_> {
         let was = self.player.current();
         let count = self.player.branches().count();
         *self.player = player;
-        self.sheet.work += 1;
+        self.notebook_state.work += 1;
         if self.player.branches().count() > count {
             // If the name is taken, this branch keeps its default name.
             self.player.rename(count, &run.name);
         }
         self.player.seek(run.position.min(self.player.len()));
-        self.sheet.beside = Some(was).filter(|&was| run.beside && was != self.player.current());
+        self.notebook_state.beside =
+            Some(was).filter(|&was| run.beside && was != self.player.current());
     }
 }
 

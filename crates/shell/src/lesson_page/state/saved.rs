@@ -63,7 +63,7 @@ pub enum Conflict {
 impl StateRef<'_> {
     pub(crate) fn notebook(&self) -> Notebook {
         let printed = |cell| self.saved_output(cell);
-        self.sheet
+        self.notebook_state
             .notebook(self.saved_run(), self.unplayed(), &printed)
     }
 
@@ -87,7 +87,10 @@ impl StateRef<'_> {
         let player = self.player;
         let only_script = player.branches().count() == 1
             && player.len() == self.script.len()
-            && *player.start() == *player.world_type().new_world(self.sheet.lesson.seed);
+            && *player.start()
+                == *player
+                    .world_type()
+                    .new_world(self.notebook_state.lesson.seed);
         let branches = match only_script {
             true => Vec::new(),
             false => player.save(),
@@ -97,7 +100,7 @@ impl StateRef<'_> {
 
     /// Opened work whose run has not been replayed yet.
     fn unplayed(&self) -> Option<&Rc<Notebook>> {
-        match (self.task, &self.sheet.question) {
+        match (self.task, &self.notebook_state.question) {
             (Some(Task::Work(work)), _)
             | (None, Some(Conflict::Unplayed(work) | Conflict::Crashed(work))) => Some(work),
             _ => None,
@@ -108,30 +111,39 @@ impl StateRef<'_> {
 impl StateMut<'_> {
     /// Opens a notebook of this lesson, or shows why it cannot be opened.
     pub(super) fn open(&mut self, notebook: &Rc<Notebook>) {
-        match notebook.fit(&self.sheet.lesson) {
+        match notebook.fit(&self.notebook_state.lesson) {
             Compatibility::Other => {
-                self.sheet.notice = Some(Notice::OtherLesson(notebook.lesson.clone()))
+                self.notebook_state.notice = Some(Notice::OtherLesson(notebook.lesson.clone()))
             }
-            Compatibility::Updated if let Some(seed) = self.sheet.other_seed(notebook) => {
-                self.sheet.before.take_if(|it| it.is_same_work(notebook));
+            Compatibility::Updated if let Some(seed) = self.notebook_state.other_seed(notebook) => {
+                self.notebook_state
+                    .before
+                    .take_if(|it| it.is_same_work(notebook));
                 let replaced = self.reseed(seed);
                 self.open(notebook);
-                self.sheet.notice = self.sheet.notice.take().or(replaced.map(Notice::Replaced));
+                self.notebook_state.notice = self
+                    .notebook_state
+                    .notice
+                    .take()
+                    .or(replaced.map(Notice::Replaced));
             }
             Compatibility::Updated if self.has_conflict(notebook) => {
-                self.sheet.question = Some(Conflict::Updated(notebook.clone()));
+                self.notebook_state.question = Some(Conflict::Updated(notebook.clone()));
             }
             Compatibility::Updated => self.open(&Rc::new(self.migrated(notebook))),
             Compatibility::Same => {
-                self.sheet.question = None;
-                let restored = self.sheet.before.take_if(|it| it.is_same_work(notebook));
+                self.notebook_state.question = None;
+                let restored = self
+                    .notebook_state
+                    .before
+                    .take_if(|it| it.is_same_work(notebook));
                 let before = self.set_work_aside(Some(notebook));
-                self.sheet.work += 1;
+                self.notebook_state.work += 1;
                 self.load_texts(notebook);
                 self.replay_saved_run(notebook);
                 let is_imported = before.is_some() && restored.is_none();
-                self.sheet.imported = is_imported.then_some(self.sheet.work);
-                match &mut self.sheet.notice {
+                self.notebook_state.imported = is_imported.then_some(self.notebook_state.work);
+                match &mut self.notebook_state.notice {
                     Some(Notice::BadRun(_, there)) => *there = before,
                     notice => *notice = notice.take().or(before.map(Notice::Replaced)),
                 }
@@ -144,83 +156,89 @@ impl StateMut<'_> {
     /// replaced.
     fn set_work_aside(&mut self, coming: Option<&Notebook>) -> Option<Rc<Notebook>> {
         let work = Rc::new(self.read().notebook());
-        if !self.sheet.has_new_work(&work)
+        if !self.notebook_state.has_new_work(&work)
             || coming.is_some_and(|coming| coming.is_same_work(&work))
         {
             return None;
         }
-        if self.sheet.imported != Some(self.sheet.work) || self.sheet.before.is_none() {
-            self.sheet.before = Some(work);
+        if self.notebook_state.imported != Some(self.notebook_state.work)
+            || self.notebook_state.before.is_none()
+        {
+            self.notebook_state.before = Some(work);
         }
-        self.sheet.before.clone()
+        self.notebook_state.before.clone()
     }
 
     /// Empties a playground and gives it another seed. Returns the work that it set aside.
     pub(super) fn reseed(&mut self, seed: u64) -> Option<Rc<Notebook>> {
         let replaced = self.set_work_aside(None);
-        let lesson = Rc::new(self.sheet.lesson.with_seed(seed));
+        let lesson = Rc::new(self.notebook_state.lesson.with_seed(seed));
         *self.script = AnyScript::of(self.world_type(), &lesson);
         let old = self.reset(lesson);
-        (self.sheet.work, self.sheet.axis, self.sheet.before) = (old.work, old.axis, old.before);
+        (
+            self.notebook_state.work,
+            self.notebook_state.axis,
+            self.notebook_state.before,
+        ) = (old.work, old.axis, old.before);
         replaced
     }
 
     /// Opens the texts of saved work, and asks the learner whether to replay its run.
     pub(super) fn recover(&mut self, notebook: &Rc<Notebook>) {
-        if let Some(seed) = self.sheet.other_seed(notebook) {
+        if let Some(seed) = self.notebook_state.other_seed(notebook) {
             self.reseed(seed);
         }
-        let notebook = match notebook.fit(&self.sheet.lesson) {
+        let notebook = match notebook.fit(&self.notebook_state.lesson) {
             Compatibility::Updated => Rc::new(self.migrated(notebook)),
             Compatibility::Same | Compatibility::Other => notebook.clone(),
         };
         self.load_texts(&notebook);
-        self.sheet.question = Some(Conflict::Crashed(notebook));
+        self.notebook_state.question = Some(Conflict::Crashed(notebook));
     }
 
     /// Handles work saved by another tab. Continuing here would overwrite it, so the learner is asked first.
     pub(super) fn on_saved_elsewhere(&mut self, notebook: &Rc<Notebook>) {
         if !self.read().notebook().is_same_work(notebook) {
-            self.sheet.question = Some(Conflict::Elsewhere(notebook.clone()));
-        } else if let Some(Conflict::Elsewhere(_)) = self.sheet.question {
-            self.sheet.question = None;
+            self.notebook_state.question = Some(Conflict::Elsewhere(notebook.clone()));
+        } else if let Some(Conflict::Elsewhere(_)) = self.notebook_state.question {
+            self.notebook_state.question = None;
         }
     }
 
     /// Migrates saved work to the current lesson and opens it, together with its run.
     pub(super) fn open_migrated(&mut self, notebook: &Rc<Notebook>) {
         let notebook = &Rc::new(self.migrated(notebook));
-        self.sheet.question = None;
+        self.notebook_state.question = None;
         self.load_texts(notebook);
         self.replay_saved_run(notebook);
-        self.sheet.work += 1;
+        self.notebook_state.work += 1;
     }
 
     fn load_texts(&mut self, notebook: &Notebook) {
-        let mut old = self.reset(self.sheet.lesson.clone());
-        self.sheet.load_texts(notebook, &mut old);
+        let mut old = self.reset(self.notebook_state.lesson.clone());
+        self.notebook_state.load_texts(notebook, &mut old);
     }
 
     /// Replays the run of a notebook whose texts are already loaded.
     pub(super) fn replay_saved_run(&mut self, notebook: &Rc<Notebook>) {
-        self.sheet.notice = None;
+        self.notebook_state.notice = None;
         if notebook.branches.is_empty() {
             self.restore_position(notebook);
             return;
         }
         let start = self
             .world_type()
-            .notebook_start(notebook, self.sheet.lesson.seed);
+            .notebook_start(notebook, self.notebook_state.lesson.seed);
         match AnyReplay::of_kept(start, &notebook.branches) {
             Ok(kept) => {
                 let stood = notebook.position;
-                self.sheet.missing = stood - kept.position(notebook.branch, stood);
+                self.notebook_state.missing = stood - kept.position(notebook.branch, stood);
                 let left_out = kept.left_out.into_iter();
-                self.sheet.changed = left_out.map(ChangedResult::left_out).collect();
+                self.notebook_state.changed = left_out.map(ChangedResult::left_out).collect();
                 let task = Task::Work(notebook.clone());
                 self.start_run(task, PendingWork::Saved(Box::new(kept.rehearsal)));
             }
-            Err(error) => self.sheet.notice = Some(Notice::BadRun(error, None)),
+            Err(error) => self.notebook_state.notice = Some(Notice::BadRun(error, None)),
         }
     }
 
@@ -229,9 +247,9 @@ impl StateMut<'_> {
         if notebook.branch < self.player.branches().count() {
             self.player.switch(notebook.branch);
         }
-        let position = notebook.position - self.sheet.missing;
+        let position = notebook.position - self.notebook_state.missing;
         self.player.seek(position.min(self.player.len()));
-        for cell in &mut self.sheet.cells {
+        for cell in &mut self.notebook_state.cells {
             let mut saved = notebook.cells.iter();
             cell.stopped = saved.any(|saved| saved.stopped && saved.id == cell.id);
         }
@@ -245,35 +263,35 @@ impl StateMut<'_> {
         let notebook = Rc::new(self.read().notebook());
         // Starting over twice in a row does not displace the work that the first time set aside.
         let earlier = self
-            .sheet
+            .notebook_state
             .before
             .take()
-            .filter(|_| !self.sheet.has_new_work(&notebook));
-        let ever = std::mem::take(&mut self.sheet.ever);
+            .filter(|_| !self.notebook_state.has_new_work(&notebook));
+        let ever = std::mem::take(&mut self.notebook_state.ever);
         // A question about overwriting saved work stays open. A run that awaited its replay is already in the notebook.
         let question = self
-            .sheet
+            .notebook_state
             .question
             .clone()
-            .filter(|_| !self.sheet.is_kept());
-        let (work, axis) = (self.sheet.work, self.sheet.axis);
-        self.reset(self.sheet.lesson.clone());
-        self.sheet.axis = axis;
-        self.sheet.work = work + 1;
-        self.sheet.question = question;
-        self.sheet.ever = ever;
-        self.sheet.keep_accepted(&notebook);
-        self.sheet.before = earlier.or(Some(notebook));
+            .filter(|_| !self.notebook_state.is_kept());
+        let (work, axis) = (self.notebook_state.work, self.notebook_state.axis);
+        self.reset(self.notebook_state.lesson.clone());
+        self.notebook_state.axis = axis;
+        self.notebook_state.work = work + 1;
+        self.notebook_state.question = question;
+        self.notebook_state.ever = ever;
+        self.notebook_state.keep_accepted(&notebook);
+        self.notebook_state.before = earlier.or(Some(notebook));
     }
 
     /// Restores the work that starting over set aside.
     pub(super) fn restore_previous_work(&mut self) {
-        let Some(notebook) = self.sheet.before.clone() else {
+        let Some(notebook) = self.notebook_state.before.clone() else {
             return;
         };
-        match notebook.fit(&self.sheet.lesson) {
-            Compatibility::Updated if !self.sheet.lesson.is_blank() => {
-                self.sheet.before = None;
+        match notebook.fit(&self.notebook_state.lesson) {
+            Compatibility::Updated if !self.notebook_state.lesson.is_blank() => {
+                self.notebook_state.before = None;
                 self.open_migrated(&notebook);
             }
             _ => self.open(&notebook),

@@ -15,7 +15,10 @@ impl StateMut<'_> {
         }
         // Undo may have removed the branch shown beside this one.
         let branches = self.player.branches().count();
-        self.sheet.beside = self.sheet.beside.filter(|&branch| branch < branches);
+        self.notebook_state.beside = self
+            .notebook_state
+            .beside
+            .filter(|&branch| branch < branches);
         self.follow_run();
     }
 
@@ -27,20 +30,20 @@ impl StateMut<'_> {
 
     /// Gives each cell that matched the run until now the text that the run has for it. An edit that was never run stays.
     fn follow_run(&mut self) {
-        self.sheet.work += 1;
-        for cell in 0..self.sheet.cells.len() {
-            if self.agreed.as_played(cell)
+        self.notebook_state.work += 1;
+        for cell in 0..self.notebook_state.cells.len() {
+            if self.prefix_cache.as_played(cell)
                 && let Some(text) = self.played_text(cell)
-                && text != self.sheet.cells[cell].text
+                && text != self.notebook_state.cells[cell].text
             {
-                self.sheet.cells[cell].replace_text(text);
+                self.notebook_state.cells[cell].replace_text(text);
             }
         }
     }
 
     /// The text whose commands the run has for a cell: its current one, else the lesson's, else the latest that was run.
     fn played_text(&self, cell: usize) -> Option<String> {
-        let state = &self.sheet.cells[cell];
+        let state = &self.notebook_state.cells[cell];
         let range = self.read().range_of(&state.id)?;
         let original = match &state.origin {
             Origin::Lesson { input, .. } => Some(input),
