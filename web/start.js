@@ -71,6 +71,8 @@ const showFailure = (cause) => {
   panel.setAttribute('aria-labelledby', 'failure-name');
   panel.setAttribute('aria-describedby', 'failure-what');
   document.body.prepend(panel);
+  // No question can be answered now, so nothing stays veiled.
+  dataset.reading = '';
   // An embedded run leaves the focus to the page around it.
   if (!('embed' in dataset)) panel.focus();
 };

@@ -134,3 +134,40 @@ fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
         }
     }
 }
+
+/// When a `:has()` may have changed, Chromium restyles every descendant that any rule selects after any `:has()`. So one rule
+/// that ends in an arbitrary element makes each step of a lesson restyle whole subtrees.
+#[test]
+fn a_selector_that_goes_on_after_has_ends_in_a_named_element() {
+    for file in all_sheets() {
+        let text = without_comments(&fs::read_to_string(&file).expect("a style sheet can be read"));
+        for selector in selectors(&without_arguments(&text)) {
+            let compounds: Vec<&str> = selector.split_whitespace().collect();
+            let Some((subject, ancestors)) = compounds.split_last() else {
+                continue;
+            };
+            let is_arbitrary = subject.starts_with(['*', ':']) && !subject.starts_with(":is");
+            assert!(
+                !(is_arbitrary && ancestors.iter().any(|ancestor| ancestor.contains(":has"))),
+                "{}: {selector}",
+                shown(&file)
+            );
+        }
+    }
+}
+
+/// Removes all parentheses with their contents, but for the word `:has`.
+fn without_arguments(css: &str) -> String {
+    let mut depth = 0;
+    let mut kept = String::new();
+    for (at, letter) in css.char_indices() {
+        match letter {
+            '(' => depth += 1,
+            ')' => depth -= 1,
+            _ if depth == 0 => kept.push(letter),
+            _ if css[at..].starts_with(":has(") => kept.push_str(":has"),
+            _ => {}
+        }
+    }
+    kept
+}
