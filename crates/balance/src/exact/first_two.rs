@@ -71,13 +71,18 @@ fn before_swap_any<T: Mass>(after: &Square<T>) -> Square<T> {
     // The diagonal is empty, so "all but y" of row x is "all c but x and y".
     let rows: Vec<Vec<T>> = (0..n).map(|x| sums_without_one(after.row(x))).collect();
     let columns: Vec<Vec<T>> = (0..n).map(|y| sums_without_one(&after.column(y))).collect();
+    // Dividing 128-bit numbers is slow in WebAssembly, so each weight is computed once per step.
+    let untouched = T::ALL.part(all - touching, all);
+    let two = T::ALL.part(2, all);
+    let cells = after.cells();
     let mut before = Square::filled(n, T::NONE);
-    for (x, y) in distinct_pairs(n) {
-        let sum = before.at_mut(x, y);
-        *sum += after.at(x, y).part(all - touching, all);
-        *sum += after.at(y, x).part(2, all);
-        *sum += rows[x][y].part(2, all);
-        *sum += columns[y][x].part(2, all);
+    for (x, row) in before.cells_mut().chunks_mut(n).enumerate() {
+        for (y, sum) in row.iter_mut().enumerate().filter(|(y, _)| *y != x) {
+            *sum += cells[x * n + y].times(untouched);
+            *sum += cells[y * n + x].times(two);
+            *sum += rows[x][y].times(two);
+            *sum += columns[y][x].times(two);
+        }
     }
     before
 }
@@ -101,32 +106,37 @@ fn sums_without_one<T: Mass>(amounts: &[T]) -> Vec<T> {
 fn before_swap_with<T: Mass>(position: usize, bound: usize, after: &Square<T>) -> Square<T> {
     let n = after.n();
     let all = bound as u128;
+    let one = T::ALL.part(1, all);
+    // By how many of x and y can be drawn.
+    let untouched = [0, 1, 2].map(|drawn| T::ALL.part(all.saturating_sub(drawn), all));
+    let cells = after.cells();
+    let at = |x: usize, y: usize| cells[x * n + y];
     let mut before = Square::filled(n, T::NONE);
-    for (x, y) in distinct_pairs(n) {
-        let sum = before.at_mut(x, y);
-        if x == position {
-            // x goes to each j; where j is y, they change places.
-            for j in (0..bound).filter(|&j| j != y) {
-                *sum += after.at(j, y).part(1, all);
-            }
-            if y < bound {
-                *sum += after.at(y, x).part(1, all);
-            }
-        } else if y == position {
-            for j in (0..bound).filter(|&j| j != x) {
-                *sum += after.at(x, j).part(1, all);
-            }
-            if x < bound {
-                *sum += after.at(y, x).part(1, all);
-            }
-        } else {
-            let drawn = [x, y].iter().filter(|&&p| p < bound).count() as u128;
-            *sum += after.at(x, y).part(all - drawn, all);
-            if x < bound {
-                *sum += after.at(position, y).part(1, all);
-            }
-            if y < bound {
-                *sum += after.at(x, position).part(1, all);
+    for (x, row) in before.cells_mut().chunks_mut(n).enumerate() {
+        for (y, sum) in row.iter_mut().enumerate().filter(|(y, _)| *y != x) {
+            if x == position {
+                // x goes to each j; where j is y, they change places.
+                for j in (0..bound).filter(|&j| j != y) {
+                    *sum += at(j, y).times(one);
+                }
+                if y < bound {
+                    *sum += at(y, x).times(one);
+                }
+            } else if y == position {
+                for j in (0..bound).filter(|&j| j != x) {
+                    *sum += at(x, j).times(one);
+                }
+                if x < bound {
+                    *sum += at(y, x).times(one);
+                }
+            } else {
+                *sum += at(x, y).times(untouched[usize::from(x < bound) + usize::from(y < bound)]);
+                if x < bound {
+                    *sum += at(position, y).times(one);
+                }
+                if y < bound {
+                    *sum += at(x, position).times(one);
+                }
             }
         }
     }
