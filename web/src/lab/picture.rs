@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use charts::{Chart, Description, Table};
+use gloo_timers::callback::Timeout;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -62,6 +63,7 @@ pub(crate) fn Picture(
         })
     };
     let description = &drawn.description;
+    let is_due = use_is_table_due(description);
     html! {
         <div class="picture">
             <div class="drawn">{ Html::from_html_unchecked(drawn.svg.clone()) }</div>
@@ -72,10 +74,31 @@ pub(crate) fn Picture(
             { children.clone() }
             <details class="numbers" {ontoggle}>
                 <summary>{ lang.say("Data table", "数据表") }</summary>
-                if !*live || *open { <DataTable table={description.table.clone()} /> }
+                if !*live && is_due || *open { <DataTable table={description.table.clone()} /> }
             </details>
         </div>
     }
+}
+
+/// Whether a closed table should be rendered now. A large one costs more than its chart, so it waits until the chart has
+/// stopped changing.
+#[hook]
+fn use_is_table_due(description: &Rc<Description>) -> bool {
+    const MAX_IMMEDIATE_ROWS: usize = 32;
+    const DELAY_MS: u32 = 200;
+    let is_small = description.table.rows.len() <= MAX_IMMEDIATE_ROWS;
+    let large = (!is_small).then(|| description.clone());
+    let settled = use_state_eq(|| large.clone());
+    use_effect_with(large.clone(), {
+        let settled = settled.setter();
+        move |large| {
+            let later = large
+                .clone()
+                .map(|large| Timeout::new(DELAY_MS, move || settled.set(Some(large))));
+            move || drop(later)
+        }
+    });
+    is_small || *settled == large
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
