@@ -35,7 +35,7 @@ const CASES = [
 test('every optional part of every world has a case', () => {
   const partsOf = (world) => [...source(`play/${world}/`).matchAll(/<link rel="optional-part" data-part="(\w+)"/g)].map(([, part]) => part);
   // All worlds have these, and one test each covers them, below or in the tests of its feature.
-  const isOwn = (part) => !['export', 'notes', 'review', 'saved_work', 'site_search', 'timeline'].includes(part);
+  const isOwn = (part) => !['export', 'interaction', 'notes', 'review', 'saved_work', 'site_search', 'timeline'].includes(part);
   const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter(isOwn).map((part) => `${world} ${part}`));
   assert.deepEqual(CASES.map(([world, part]) => `${world} ${part}`).sort(), declared.sort());
 });
@@ -44,7 +44,7 @@ for (const [world, part, plain, text, output] of CASES) {
   test(`${world} downloads ${part} for the first command that needs it, and for saved work`, () =>
     visit(`play/${world}/`, {}, async (page) => {
       await enter(page, plain);
-      assert.deepEqual(await downloaded(page), [world, 'lesson', 'page', 'playground', 'shared'].sort());
+      assert.deepEqual(await downloaded(page), [world, 'interaction', 'lesson', 'page', 'playground', 'shared'].sort());
       await enter(page, text);
       await enter(page, plain);
       await page.locator('.terminal .command').nth(2).waitFor();
@@ -57,9 +57,9 @@ for (const [world, part, plain, text, output] of CASES) {
     }));
 }
 
-test('a lesson starts without optional parts, and downloads SQL when a cell needs it', () =>
+test('a lesson starts without its world’s optional part, and downloads SQL when a cell needs it', () =>
   visit('lessons/inverted-index/', {}, async (page) => {
-    assert.deepEqual(await downloaded(page), ['lesson', 'page', 'search', 'shared']);
+    assert.deepEqual(await downloaded(page), ['interaction', 'lesson', 'page', 'search', 'shared']);
     const cell = page.locator('.cell').first();
     await cell.locator('textarea').fill(SQL);
     await cell.locator('textarea').press('Control+Enter');
@@ -68,12 +68,12 @@ test('a lesson starts without optional parts, and downloads SQL when a cell need
     const download = page.waitForEvent('download');
     await (await exportItem(page, 'Notebook (Markdown)')).click();
     assert.ok(readFileSync(await (await download).path(), 'utf8').includes(SQL));
-    assert.deepEqual(await downloaded(page), ['export', 'lesson', 'page', 'search', 'shared', 'sql_to_dsl']);
+    assert.deepEqual(await downloaded(page), ['export', 'interaction', 'lesson', 'page', 'search', 'shared', 'sql_to_dsl']);
   }));
 
 test('a lesson on transactions downloads real schemas and labels only when a cell has them', () =>
   visit('lessons/row-locks/', {}, async (page) => {
-    assert.deepEqual(await downloaded(page), ['lesson', 'page', 'shared', 'transactions']);
+    assert.deepEqual(await downloaded(page), ['interaction', 'lesson', 'page', 'shared', 'transactions']);
     const cell = page.locator('.cell').first();
     await cell.locator('textarea').fill('CREATE TABLE p (id UUID PRIMARY KEY);\n-- Transaction B\nCREATE TABLE c (p UUID REFERENCES p);\nINSERT INTO c VALUES (gen_random_uuid());');
     await cell.locator('textarea').press('Control+Enter');
@@ -125,6 +125,26 @@ test('a lesson downloads the readers of saved work only if it has some, and keep
     assert.equal(await saved(page, 'inverted-index'), work);
   }));
 
+test('a lesson runs its cells before the part `interaction` arrives, and then opens the menu and judges the attempt that waited', () =>
+  visit(LESSON, {}, async (page) => {
+    let release;
+    const held = new Promise((resolve) => { release = resolve; });
+    await page.route(/assets\/interaction-/, (route) => held.then(() => route.continue()));
+    await page.reload();
+    const cell = page.locator('.cell').nth(1);
+    await cell.getByRole('button', { name: /^Run/ }).click();
+    await cell.locator('.printed').waitFor();
+    const challenge = page.locator('.challenge').first();
+    await challenge.locator('textarea').fill('analyze Mine');
+    await challenge.locator('textarea').press('Control+Enter');
+    await page.getByText('Loading the code for this command').waitFor();
+    await page.locator('.more-button').click();
+    assert.equal(await page.locator('.popup, .challenge .printed').count(), 0);
+    release();
+    await challenge.locator('.printed > *').first().waitFor();
+    await page.locator('.popup').waitFor();
+  }));
+
 test('a tab that cannot read the work of another tab says so, and does not overwrite it', () =>
   visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
     await page.route(/assets\/saved_work-/, (route) => route.abort());
@@ -168,5 +188,5 @@ test('search reports a failed download of its code, and works when it is opened 
 
 test('a lesson with a program starts with the judge', () =>
   visit('lessons/fair-shuffle/', {}, async (page) => {
-    assert.deepEqual(await downloaded(page), ['judge', 'lesson', 'page', 'shared', 'shuffle']);
+    assert.deepEqual(await downloaded(page), ['interaction', 'judge', 'lesson', 'page', 'shared', 'shuffle']);
   }));

@@ -44,7 +44,11 @@ async function newWindow(browser, origin, { javascript, language, touch, painted
   listen(window);
   await context.addInitScript(() => {
     globalThis.programSettled = new Promise((resolve) => {
-      for (const event of ['lockstep-answers', 'lockstep-failed']) addEventListener(event, () => resolve());
+      const event = (name) => new Promise((fired) => addEventListener(name, fired));
+      // A lesson answers before it has the part `interaction`.
+      const complete = event('lockstep-complete');
+      event('lockstep-answers').then(() => document.querySelector('link[data-part=interaction]') && complete).then(() => resolve());
+      event('lockstep-failed').then(() => resolve());
     });
   });
   window.page = await context.newPage();

@@ -12,6 +12,7 @@ pub use crate::lesson_page::article::prose::{
     blocks as prose_blocks, inline as prose_inline, view as prose_view,
 };
 pub use crate::lesson_page::article::static_html::StaticHtml;
+pub use crate::lesson_page::interaction::link_interaction;
 pub use crate::lesson_page::review::link_review;
 pub use crate::lesson_page::root::lesson_page;
 pub use crate::lesson_page::session::SharedSession;

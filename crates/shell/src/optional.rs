@@ -5,6 +5,7 @@
 //!
 //! | Part | Contents | Pages that can load it |
 //! | --- | --- | --- |
+//! | `interaction` | menus, the drawer and the tabs of forks; judging an attempt; opening work and links. Every lesson downloads it right after it has started | all worlds |
 //! | `export` | the export menu; export and import of notebooks, pictures, tables and query results; embedding | all worlds |
 //! | `playground` | the terminal and the guide | all worlds |
 //! | `judge` | the page's side of the worker that judges a learner's program | all worlds |
@@ -47,6 +48,8 @@ use crate::components::tell;
 
 /// Export and import of notebooks, pictures and tables.
 pub const EXPORT: &str = "export";
+/// What a page shows or does only after the learner has asked for it.
+pub(crate) const INTERACTION: &str = "interaction";
 /// The terminal and the guide.
 pub const PLAYGROUND: &str = "playground";
 /// The page's side of the judge.

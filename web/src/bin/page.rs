@@ -127,6 +127,7 @@ mod parts {
             };
         }
         optional_parts! {
+            interaction => shell::internal::link_interaction,
             export => web::lesson_page::link_export,
             playground => web::lesson_page::link_playground,
             judge => web::lesson_page::link_judge,

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::{LessonApp, LessonProps};
 use crate::lesson_page::{EarlyInput, Script, SharedSession, StaticHtml, load_initial_parts};
+use crate::optional;
 use crate::page::{Assets, Page};
 use crate::workshop::Workshop;
 
@@ -52,6 +53,9 @@ pub fn start_lesson<R: Stage>(
             shared,
             stills: StaticHtml::default(),
         });
+        // If this fails, whatever needs the part tries again, and reports it.
+        optional::load(optional::INTERACTION).await;
+        announce("lockstep-complete");
         if let Some(script) = script {
             script.work_out().await;
         }
@@ -76,10 +80,15 @@ fn mount<Root: BaseComponent>(props: Root::Properties, draw: impl FnOnce(yew::Re
         gloo_timers::future::TimeoutFuture::new(0).await;
         typed.again();
         // `static/waiting.js` has buffered the presses made before hydration.
-        if let Ok(answers) = web_sys::Event::new("lockstep-answers") {
-            let _ = gloo_utils::window().dispatch_event(&answers);
-        }
+        announce("lockstep-answers");
     });
+}
+
+/// Tells the page's scripts how far the program has started.
+fn announce(name: &str) {
+    if let Ok(event) = web_sys::Event::new(name) {
+        let _ = gloo_utils::window().dispatch_event(&event);
+    }
 }
 
 /// Installs the hook that reports panics.

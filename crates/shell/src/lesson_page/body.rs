@@ -15,6 +15,7 @@ use super::article::{exercise, notes};
 use super::clock::now;
 use super::context::Context;
 use super::gate::use_gate;
+use super::interaction;
 use super::interface::{PopupKind, use_interface};
 use super::player::keys;
 use super::running::use_background_run;
@@ -22,9 +23,9 @@ use super::saving::autosave::{use_autosave, use_saved_view};
 use super::saving::{answers, embed, export, save_alert};
 use super::session::SharedSession;
 use super::stage::film::{use_projection, use_projector};
-use super::stage::{point_marks, pointing, touch};
+use super::stage::{point_marks, pointing};
 use super::state::{Message, Notice};
-use super::{article, panes, player, playground, review, stage, terminal, timeline};
+use super::{article, panes, playground, review, stage, terminal, timeline};
 use crate::components::{confirm, notice};
 use crate::page::{Assets, Page};
 use crate::site::page_header;
@@ -79,6 +80,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         assets,
         static_html,
         checks: &checks,
+        lacks_views: Default::default(),
         stills: Default::default(),
     };
     let (notebook_state, run) = (context.notebook_state, &context.run);
@@ -114,14 +116,13 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let terminal = use_state(terminal::TerminalView::default);
     let onkeydown = shortcuts(&context);
     let switch_pane = panes::use_switch();
-    let popup = popup.map(|popup| match popup {
-        PopupKind::Menu => player::menu::view(&context),
-        PopupKind::Shortcuts => keys::help(&context, timeline.clock.is_some()),
-        PopupKind::Actions(offer) => touch::menu(&context, offer),
+    let popup = popup.and_then(|popup| {
+        let views = interaction::views(&context)?;
+        Some((views.popup)(&context, popup, timeline.clock.is_some()))
     });
     let mark = save_alert::mark(&context, &unsaved);
     let alerts = mark.as_ref().map(|_| save_alert::view(&context, &unsaved));
-    html! {
+    let page = html! {
         <>
             if !notebook_state.is_embedded {
                 // The style sheet hides this, so it shows only where styles are blocked, as in a sandboxed frame.
@@ -146,7 +147,9 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
             if let Some(popup) = popup { { popup } }
             if is_loading { { notice(None, html! { lang.say("Loading the code for this command…", "正在载入这条命令所需的代码……") }) } }
         </>
-    }
+    };
+    interaction::use_download(&context);
+    page
 }
 
 /// The handler of the player's keys.

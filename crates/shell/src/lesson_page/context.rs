@@ -1,6 +1,6 @@
 //! The context from which every part of the page is rendered.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 
 use stage_kit::Still;
 use yew::prelude::*;
@@ -49,6 +49,8 @@ pub(super) struct Context<'a> {
     pub static_html: &'a StaticHtml,
     /// The reports on the learner's exercises.
     pub checks: &'a Checks,
+    /// Whether this render has missed a view of the part `interaction`.
+    pub lacks_views: Cell<bool>,
     /// See [`Context::stills`].
     pub stills: OnceCell<(Still, Option<Still>)>,
 }

@@ -1,4 +1,4 @@
-//! Holds back messages while the world's optional part is downloaded.
+//! Holds back messages while an optional part is downloaded: the world's, or `interaction`.
 //!
 //! The state parses and runs commands synchronously, so the part must be loaded before it sees a command that needs it. Later
 //! messages wait too, which keeps their order.
@@ -36,18 +36,18 @@ pub fn use_gate(shared: &SharedSession, send: Callback<Message>) -> (Callback<Me
             }
             return;
         }
-        let Some(part) = missing_part(&shared, &message) else {
+        if missing_parts(&shared, &message).is_empty() {
             return send.emit(message);
-        };
+        }
         *queue.borrow_mut() = Some(VecDeque::from([message]));
         redraw.force_update();
         let (queue, shared, send) = (queue.clone(), shared.clone(), send.clone());
         spawn_local(async move {
-            optional::load_or_report(part).await;
+            load_parts(&queue, &shared).await;
             let messages = queue.take().unwrap_or_default();
             send.emit(Message::Reparse);
             for message in messages {
-                match (missing_part(&shared, &message), message) {
+                match (missing_parts(&shared, &message).first(), message) {
                     (None, message) => send.emit(message),
                     (Some(_), Message::Enter(input)) => send.emit(Message::Return(input)),
                     // Its text is still in its cell, file or address.
@@ -64,17 +64,39 @@ fn is_immediate(message: &Message) -> bool {
     matches!(message, Message::Edit(..) | Message::EditAttempt(..))
 }
 
-/// The part that must be loaded before the state may see a message.
-fn missing_part(shared: &SharedSession, message: &Message) -> Option<&'static str> {
+/// Tries once to load each part that a waiting message needs. More messages may arrive meanwhile.
+async fn load_parts(queue: &Queue, shared: &SharedSession) {
+    let mut tried = Vec::new();
+    let untried = |tried: &[&str]| {
+        let queue = queue.borrow();
+        let messages = queue.iter().flatten();
+        messages
+            .flat_map(|message| missing_parts(shared, message))
+            .find(|part| !tried.contains(part))
+    };
+    while let Some(part) = untried(&tried) {
+        tried.push(part);
+        optional::load_or_report(part).await;
+    }
+}
+
+/// The parts that must be loaded before the state may see a message.
+fn missing_parts(shared: &SharedSession, message: &Message) -> Vec<&'static str> {
     let session = shared.borrow();
     let language = session.language();
-    let part = language
-        .optional_part
-        .filter(|it| !optional::is_loaded(it))?;
-    let is_needed = scripts(message, Some(session.notebook_state()))
-        .into_iter()
-        .any(language.needs_optional_part);
-    is_needed.then_some(part)
+    let mut parts = Vec::new();
+    if message.opens_run() && !optional::is_loaded(optional::INTERACTION) {
+        parts.push(optional::INTERACTION);
+    }
+    if let Some(part) = language.optional_part
+        && !optional::is_loaded(part)
+        && scripts(message, Some(session.notebook_state()))
+            .into_iter()
+            .any(language.needs_optional_part)
+    {
+        parts.push(part);
+    }
+    parts
 }
 
 /// The texts that a message may run, apart from the lesson's own and those already in the log.
@@ -139,11 +161,17 @@ pub async fn load_initial_parts<W: lesson::World>(lesson: &lesson::Lesson) -> bo
         }
         return true;
     }
-    // First, because the saved work says which other parts are needed.
-    if super::saving::autosave::opens_anything(lesson, language.world)
-        && !optional::load(optional::SAVED_WORK).await
-    {
-        return false;
+    if super::saving::autosave::opens_anything(lesson, language.world) {
+        // Both downloads start now.
+        spawn_local(async {
+            optional::load(optional::INTERACTION).await;
+        });
+        // Before the world's part, because the saved work says whether that is needed.
+        if !optional::load(optional::SAVED_WORK).await
+            || !optional::load(optional::INTERACTION).await
+        {
+            return false;
+        }
     }
     for part in initial_parts(lesson, language) {
         if !optional::load(&part).await {
@@ -160,7 +188,7 @@ fn initial_parts(
 ) -> Vec<String> {
     let mut parts = optional::listed_in_page();
     if crate::frame::is_embedded() {
-        parts.push(optional::EXPORT.to_owned());
+        parts.extend([optional::EXPORT, optional::INTERACTION].map(String::from));
     }
     let is_needed = |_: &&str| {
         let opened = super::saving::autosave::opened_at_start(lesson, language.world);

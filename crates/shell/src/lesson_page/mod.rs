@@ -21,7 +21,7 @@
 //! | `playground`, `terminal`, `review` | the page's other layouts |
 //! | `saving` | storage, files and links |
 //! | `interface`, `panes`, `early_input` | what is open, where the focus is, and what you typed before the program started |
-//! | `gate`, `running`, `clock` | work that must wait for a download, or run in slices |
+//! | `gate`, `interaction`, `running`, `clock` | work that must wait for a download, or run in slices |
 //!
 //! After an attempt at a challenge, the stage shows the run that the verdict describes (`lesson::Evidence`). If that is another
 //! seed's, it gets a branch with its own initial world (`Player::fork_with_seed`), which is saved with an empty first step
@@ -59,6 +59,7 @@ mod panes;
 
 mod clock;
 mod gate;
+pub(crate) mod interaction;
 mod running;
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]

@@ -12,8 +12,9 @@ use yew::prelude::*;
 
 use super::article::exercise;
 use super::context::Context;
+use super::interaction;
 use super::interface::Fold;
-use super::state::Message;
+use super::state::{Message, RunOrigin};
 use super::{player, playground};
 use crate::components::{Icon, icon};
 use crate::travel;
@@ -61,7 +62,9 @@ pub(super) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Htm
         Fold::Chosen => "folded",
         Fold::Typing => "folded typing",
     });
-    let runs_bar = runs_bar::view(context);
+    let views = || interaction::views(context);
+    let has_left = context.run.branches.len() > 1 || context.session.whose() != RunOrigin::Lesson;
+    let runs_bar = has_left.then(|| (views()?.runs_bar)(context)).flatten();
     let has_runs_bar = runs_bar.is_some();
     let has_drawer = notebook_state.drawer.is_some() || context.layout.has_numbers;
     let name = |branch: usize| runs_bar::name(context, branch);
@@ -80,10 +83,10 @@ pub(super) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Htm
                     if let Some((branch, beside)) = notebook_state.beside.zip(beside) {
                         <div class="ties" aria-hidden="true"></div>
                         { picture(beside.html, None, Some(name(branch))) }
-                        { comparison::difference(context) }
+                        { views().map(|views| (views.difference)(context)).unwrap_or_default() }
                     }
                 </div>
-                { drawer::view(context) }
+                { has_drawer.then(|| Some((views()?.drawer)(context))).flatten().unwrap_or_default() }
             </div>
             { description::caption(context, &here.caption) }
             if let Some(slider) = slider::view(context) { { slider } }

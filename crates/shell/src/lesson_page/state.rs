@@ -73,7 +73,7 @@ pub(super) use input::Echo;
 pub use input::{Input, RejectedLine};
 
 mod deferred;
-pub(super) use deferred::link_playground_handlers;
+pub(super) use deferred::{link_interaction_handlers, link_playground_handlers};
 
 mod drag;
 use drag::Drag;

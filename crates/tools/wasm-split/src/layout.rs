@@ -18,6 +18,7 @@ enum Hosts {
 /// The optional parts; see `web/src/bin/page.rs`.
 const OPTIONAL: &[(&str, Hosts)] = &[
     ("site_search", Hosts::All),
+    ("interaction", Hosts::Lessons),
     ("export", Hosts::Lessons),
     ("judge", Hosts::Lessons),
     ("exercise", Hosts::Lessons),

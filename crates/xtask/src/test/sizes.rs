@@ -33,6 +33,7 @@ const LIMITS: &[(&str, u64)] = &[
     // Optional parts of every world.
     ("exercise", 42),
     ("export", 77),
+    ("interaction", 40),
     ("judge", 14),
     ("notes", 28),
     ("playground", 54),

@@ -10,6 +10,7 @@ use super::{judges, prose, verdict};
 use crate::components::{Icon, Tone, button, chip};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::editor::{EditTarget, Editor};
+use crate::lesson_page::interaction;
 use crate::lesson_page::running::RunningChip;
 use crate::lesson_page::state::{Attempt, Message};
 use crate::page::Page;
@@ -250,7 +251,7 @@ pub(crate) fn editor(
             }
             if let Some(outcome) = &attempt.outcome {
                 <div class="printed" role="status">
-                    { verdict::view(challenge, outcome, context) }
+                    if let Some(views) = interaction::views(context) { { (views.verdict)(challenge, outcome, context) } }
                 </div>
             }
             if attempt.text != attempt.start && !attempt.start.is_empty() {

@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use super::completion::{Completion, current_line, last_word, offers, verb_at};
 use super::history::{History, use_history};
-use super::limit::{Limit, use_limit};
+use super::limit::{LengthLimit, use_limit};
 use super::{EditTarget, EditorProps, cursor_offset, is_composing};
 use crate::lesson_page::state::Message;
 
 /// An editor's text area as it was rendered, for its event handlers.
 pub(super) struct Field {
     pub node: NodeRef,
-    pub limit: Limit,
+    pub limit: LengthLimit,
     /// The completions of the word before the cursor.
     pub offered: Vec<Completion>,
     /// The verb of the cursor's line.

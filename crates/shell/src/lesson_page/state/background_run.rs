@@ -19,8 +19,8 @@ use lesson::{Link, Notebook, Sentence, World};
 
 use super::attempt_run::AttemptRun;
 use super::cells::RunPlan;
-use super::deferred::handlers;
-use super::{CellState, Conflict, Input, Notice, StateMut, StateRef};
+use super::deferred::{interaction, playground};
+use super::{CellState, Conflict, Input, Message, Notice, StateMut, StateRef};
 use crate::lesson_page::clock::now;
 use crate::workshop::RunScript;
 
@@ -218,7 +218,7 @@ impl PendingWork {
         match self {
             PendingWork::Steps(steps) => steps.advance(),
             PendingWork::Saved(rehearsal) => rehearsal.advance(),
-            PendingWork::Attempt(attempt) => attempt.advance(),
+            PendingWork::Attempt(attempt) => (interaction().advance_attempt)(attempt),
         }
     }
 
@@ -402,8 +402,8 @@ impl StateMut<'_> {
         }
         while self.background_run.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
-                QueuedAction::Link(link) => self.open_link(&link),
-                QueuedAction::Input(input) => (handlers().enter)(self, &input),
+                QueuedAction::Link(link) => (interaction().open)(self, Message::OpenLink(link)),
+                QueuedAction::Input(input) => (playground().enter)(self, &input),
                 QueuedAction::Cell(id) => {
                     if let Some(cell) = self
                         .notebook_state
@@ -462,11 +462,7 @@ impl StateMut<'_> {
         let background = self.background_run.take()?;
         let going = background.going.0.take()?;
         match background.task {
-            Task::Cell(id, _) => {
-                if let PendingWork::Attempt(attempt) = going {
-                    self.end_attempt(&id, done.then(|| attempt.end()).flatten(), !done);
-                    return None;
-                }
+            Task::Cell(id, _) if !matches!(going, PendingWork::Attempt(_)) => {
                 *self.player = going.end();
                 self.notebook_state.work += 1;
                 self.note_reached();
@@ -485,17 +481,28 @@ impl StateMut<'_> {
                 self.notebook_state.work += 1;
                 self.notebook_state.end_input(self.player.position());
             }
-            Task::Work(work) if !done => {
-                self.notebook_state.question = Some(Conflict::Unplayed(work))
+            task => (interaction().adopt)(self, task, going, done),
+        }
+        None
+    }
+
+    /// Adopts the result of an attempt or of a replay. Neither shows a partial result.
+    pub(super) fn adopt_opened(&mut self, task: Task, going: PendingWork, done: bool) {
+        match (task, going) {
+            (Task::Cell(id, _), PendingWork::Attempt(attempt)) => {
+                self.end_attempt(&id, done.then(|| attempt.end()).flatten(), !done);
             }
-            task if !done => self.notebook_state.notice = Some(Notice::Interrupted(task)),
-            Task::Work(notebook) => {
+            (Task::Cell(..) | Task::Input, _) => unreachable!("`finish_run` adopts these"),
+            (Task::Work(work), _) if !done => {
+                self.notebook_state.question = Some(Conflict::Unplayed(work));
+            }
+            (task, _) if !done => self.notebook_state.notice = Some(Notice::Interrupted(task)),
+            (Task::Work(notebook), going) => {
                 *self.player = going.end();
                 self.restore_position(&notebook);
             }
-            Task::Link(link) => self.adopt_shared_run(&link, going.end()),
-            Task::Run(run) => self.adopt_generated_run(&run, going.end()),
+            (Task::Link(link), going) => self.adopt_shared_run(&link, going.end()),
+            (Task::Run(run), going) => self.adopt_generated_run(&run, going.end()),
         }
-        None
     }
 }

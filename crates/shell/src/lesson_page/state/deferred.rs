@@ -1,34 +1,106 @@
-//! The handlers of the messages that only a playground sends. They are in the optional part `playground`, so that a lesson does
-//! not download them.
+//! The handlers that are in optional parts, so that a lesson starts without them: those of the messages that only a playground
+//! sends, and those of the part `interaction`.
 
 use std::rc::Rc;
 
 use lesson::Deferred;
 
-use super::{GuideMessage, Input, StateMut};
+use super::attempt_run::AttemptRun;
+use super::background_run::PendingWork;
+use super::{GuideMessage, Input, Message, StateMut, Task};
 
 #[derive(Clone, Copy)]
-pub(super) struct Handlers {
+pub(super) struct PlaygroundHandlers {
     pub(super) enter: fn(&mut StateMut<'_>, &Rc<Input>),
     pub(super) elapse: fn(&mut StateMut<'_>, u64),
     pub(super) guide: fn(&mut StateMut<'_>, GuideMessage),
 }
 
-const FUNCTIONS: Handlers = Handlers {
+const PLAYGROUND_FUNCTIONS: PlaygroundHandlers = PlaygroundHandlers {
     enter: |state, input| state.enter(input),
     elapse: |state, ms| state.elapse(ms),
     guide: |state, message| state.guide(message),
 };
 
-static HANDLERS: Deferred<Handlers> = Deferred::new(FUNCTIONS);
+static PLAYGROUND: Deferred<PlaygroundHandlers> = Deferred::new(PLAYGROUND_FUNCTIONS);
 
 /// Only the entry point of the optional part may call this.
 pub(crate) fn link_playground_handlers() {
-    HANDLERS.link(FUNCTIONS);
+    PLAYGROUND.link(PLAYGROUND_FUNCTIONS);
 }
 
-pub(super) fn handlers() -> Handlers {
-    HANDLERS
+pub(super) fn playground() -> PlaygroundHandlers {
+    PLAYGROUND
         .get()
         .expect("a playground loads its part before it starts")
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct InteractionHandlers {
+    /// Applies a message that [opens a run](Message::opens_run).
+    pub(super) open: fn(&mut StateMut<'_>, Message),
+    pub(super) advance_attempt: fn(&mut AttemptRun) -> bool,
+    /// Adopts the work that such a message has started. The flag says whether it is complete.
+    pub(super) adopt: fn(&mut StateMut<'_>, Task, PendingWork, bool),
+}
+
+const INTERACTION_FUNCTIONS: InteractionHandlers = InteractionHandlers {
+    open,
+    advance_attempt: AttemptRun::advance,
+    adopt: |state, task, work, is_complete| state.adopt_opened(task, work, is_complete),
+};
+
+static INTERACTION: Deferred<InteractionHandlers> = Deferred::new(INTERACTION_FUNCTIONS);
+
+/// Only the entry point of the optional part may call this.
+pub(crate) fn link_interaction_handlers() {
+    INTERACTION.link(INTERACTION_FUNCTIONS);
+}
+
+pub(super) fn interaction() -> InteractionHandlers {
+    INTERACTION
+        .get()
+        .expect("the gate holds a message back until its part is loaded")
+}
+
+impl Message {
+    /// Whether it opens a run other than the lesson's: an attempt, saved work, a link, or a run that the page generates. Such
+    /// a message needs the part `interaction`.
+    pub(in crate::lesson_page) fn opens_run(&self) -> bool {
+        use Message::{BringBack, Keep, Open, OpenLink, OpenRun, Recover, Replay, Try, Vary};
+        matches!(
+            self,
+            Try(_)
+                | Open(_)
+                | Keep(_)
+                | Replay(_)
+                | Recover(_)
+                | BringBack
+                | OpenLink(_)
+                | OpenRun(_)
+                | Vary(_)
+        )
+    }
+}
+
+fn open(state: &mut StateMut<'_>, message: Message) {
+    match message {
+        Message::Try(id) => {
+            state.notebook_state.work += 1;
+            state.notebook_state.clear_selection();
+            state.try_challenge(&id);
+        }
+        Message::Open(notebook) => state.open(&notebook),
+        Message::Keep(notebook) => state.open_migrated(&notebook),
+        Message::Replay(notebook) => {
+            state.notebook_state.question = None;
+            state.replay_saved_run(&notebook);
+        }
+        Message::Recover(notebook) => state.recover(&notebook),
+        Message::BringBack => state.restore_previous_work(),
+        Message::OpenLink(link) => state.open_link(&link),
+        Message::OpenRun(run) => state.open_run(&run),
+        Message::Vary(variation) => state.open_run(&Rc::new(state.varied(variation))),
+        _ => unreachable!("this message opens no run"),
+    }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lesson::{Link, Notebook, Sentence};
 
 use super::cells::{CellState, LEARNER_CELL_PREFIX, Origin, Status};
-use super::deferred::handlers;
+use super::deferred::{interaction, playground};
 use super::{
     Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, StateMut,
 };
@@ -333,7 +333,7 @@ impl NotebookState {
     }
 
     /// A selection changes what some pictures show, so it must not outlive the step that it was made in.
-    fn clear_selection(&mut self) {
+    pub(super) fn clear_selection(&mut self) {
         self.drawer
             .take_if(|drawer| matches!(drawer, Drawer::Why(_)));
         self.marked = None;
@@ -428,7 +428,6 @@ impl StateMut<'_> {
                 self.work_on(&id);
             }
             Message::BackToLesson => self.back_to_lesson(),
-            Message::BringBack => self.restore_previous_work(),
             Message::EditAttempt(id, text) => {
                 self.work_on(&id);
                 self.notebook_state.work += 1;
@@ -437,28 +436,22 @@ impl StateMut<'_> {
                     attempt.text = text;
                 }
             }
-            Message::Try(id) => {
-                self.notebook_state.work += 1;
-                self.notebook_state.clear_selection();
-                self.try_challenge(&id);
-            }
-            Message::Open(notebook) => self.open(&notebook),
-            Message::Keep(notebook) => self.open_migrated(&notebook),
+            Message::Try(_)
+            | Message::Open(_)
+            | Message::Keep(_)
+            | Message::Replay(_)
+            | Message::Recover(_)
+            | Message::BringBack
+            | Message::OpenLink(_)
+            | Message::OpenRun(_)
+            | Message::Vary(_) => (interaction().open)(self, message),
             Message::Kept(notebook) => self.on_saved_elsewhere(&notebook),
-            Message::Replay(notebook) => {
-                self.notebook_state.question = None;
-                self.replay_saved_run(&notebook);
-            }
             Message::StartOver => self.start_over(),
-            Message::OpenLink(link) => self.open_link(&link),
-            Message::OpenRun(run) => self.open_run(&run),
-            Message::Vary(variation) => self.open_run(&Rc::new(self.varied(variation))),
             Message::Act(line) => self.act(&line),
-            Message::Enter(input) => (handlers().enter)(self, &input),
+            Message::Enter(input) => (playground().enter)(self, &input),
             Message::Reparse => *self.prefix_cache = Default::default(),
-            Message::Elapse(ms) => (handlers().elapse)(self, ms),
-            Message::Guide(message) => (handlers().guide)(self, message),
-            Message::Recover(notebook) => self.recover(&notebook),
+            Message::Elapse(ms) => (playground().elapse)(self, ms),
+            Message::Guide(message) => (playground().guide)(self, message),
             Message::Pause
             | Message::Speed(_)
             | Message::Axis(_)

@@ -11,8 +11,9 @@ use super::check::continued;
 use super::editor::CodeEditor;
 use super::{Checked, Checks};
 use crate::components::{self, Icon, Tone, button, chip, confirm, download, with_code};
-use crate::lesson_page::article::{attempt, prose, verdict};
+use crate::lesson_page::article::{attempt, prose};
 use crate::lesson_page::context::Context;
+use crate::lesson_page::interaction;
 use crate::lesson_page::state::{Attempt, Message};
 use crate::strings::{Lang, without_direction_controls};
 use crate::workshop::RunScript;
@@ -73,7 +74,7 @@ pub(super) fn view(challenge: &Challenge, context: &Context) -> Html {
                 } else if let Some(Checked { report, .. }) = &checked {
                     { self::report(id, report, context) }
                 } else if let Some(outcome) = &attempt.outcome {
-                    { verdict::view(None, outcome, context) }
+                    if let Some(views) = interaction::views(context) { { (views.verdict)(None, outcome, context) } }
                 }
             </div>
             if !is_current { <p class="why quiet">{ lang.say("You have edited the code since this check.", "这次检查之后，你又修改了代码。") }</p> }
