@@ -1,59 +1,33 @@
-//! The worker's program. A message is an array: the bytes of a request, and for `Read` the file as a `Blob`.
+//! The worker's program. The request `Read` comes with a file.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
     use std::cell::RefCell;
     use std::rc::Rc;
 
-    use js_sys::{Array, Uint8Array};
     use trace_worker::{Request, Response, Viewer};
-    use wasm_bindgen::prelude::*;
-    use wasm_bindgen_futures::JsFuture;
-    use web_sys::{Blob, DedicatedWorkerGlobalScope, MessageEvent};
+    use worker_loop::internal::{File, post, serve_with_files};
 
-    fn scope() -> DedicatedWorkerGlobalScope {
-        js_sys::global().unchecked_into()
-    }
-
-    fn post(response: Response) {
-        let bytes = postcard::to_allocvec(&response).expect("plain data can be serialized");
-        scope()
-            .post_message(&Uint8Array::from(&bytes[..]))
-            .expect("bytes can be posted");
-    }
-
-    async fn handle(viewer: Rc<RefCell<Viewer>>, message: Array) {
-        let request = Uint8Array::new(&message.get(0)).to_vec();
-        let request = postcard::from_bytes(&request).expect("the page is from the same build");
+    async fn handle(viewer: Rc<RefCell<Viewer>>, request: Request, file: File) {
         let mut bytes = Vec::new();
         if let Request::Read(lang, _) = request {
-            let file: Blob = message.get(1).unchecked_into();
-            if let Some(refusal) = Viewer::refuse_size(lang, file.size() as u64) {
+            if let Some(refusal) = Viewer::refuse_size(lang, file.size()) {
                 return post(refusal);
             }
-            match JsFuture::from(file.array_buffer()).await {
-                Ok(buffer) => bytes = Uint8Array::new(&buffer).to_vec(),
-                Err(_) => {
-                    let why = lang.say(
-                        "The browser could not read this file. Is it a folder?",
-                        "浏览器无法读取这个文件。它是文件夹吗？",
-                    );
-                    return post(Response::Failed(why.into()));
-                }
-            }
+            let Some(content) = file.read().await else {
+                let why = lang.say(
+                    "The browser could not read this file. Is it a folder?",
+                    "浏览器无法读取这个文件。它是文件夹吗？",
+                );
+                return post(Response::Failed(why.into()));
+            };
+            bytes = content;
         }
         viewer.borrow_mut().handle(request, &bytes, &mut post);
     }
 
     let viewer = Rc::new(RefCell::new(Viewer::default()));
-    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        wasm_bindgen_futures::spawn_local(handle(viewer.clone(), event.data().unchecked_into()));
-    });
-    scope().set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
-    // Tells the page that the worker is ready.
-    scope()
-        .post_message(&JsValue::NULL)
-        .expect("null can be posted");
+    serve_with_files(move |request, file| handle(viewer.clone(), request, file));
 }
 
 #[cfg(not(target_arch = "wasm32"))]
