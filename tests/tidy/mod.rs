@@ -97,7 +97,7 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 27] = [
+const NON_ENGINES: [&str; 28] = [
     "shell",
     "deadlock-report",
     "exercises",
@@ -124,6 +124,7 @@ const NON_ENGINES: [&str; 27] = [
     "wasm-test",
     "web",
     "worker",
+    "worker-loop",
     "tests",
 ];
 
@@ -270,11 +271,21 @@ fn dependencies_point_one_way() {
                 "raft-world",
                 "shuffle-world",
             ]),
-            "trace-worker" => BTreeSet::from(["lesson", "trace-formats", "traces"]),
-            "history-worker" => BTreeSet::from(["history-formats", "lesson", "linearizability"]),
-            "orders-worker" => BTreeSet::from(["lesson", "transactions", "transactions-world"]),
-            "raft-worker" => BTreeSet::from(["exercises", "lesson", "raft-lab"]),
-            "client-worker" => BTreeSet::from(["client-lab"]),
+            "trace-worker" => BTreeSet::from(["lesson", "trace-formats", "traces", "worker-loop"]),
+            "history-worker" => BTreeSet::from([
+                "history-formats",
+                "lesson",
+                "linearizability",
+                "worker-loop",
+            ]),
+            "orders-worker" => BTreeSet::from([
+                "lesson",
+                "transactions",
+                "transactions-world",
+                "worker-loop",
+            ]),
+            "raft-worker" => BTreeSet::from(["exercises", "lesson", "raft-lab", "worker-loop"]),
+            "client-worker" => BTreeSet::from(["client-lab", "worker-loop"]),
             "transactions" => BTreeSet::from(["sql"]),
             "raft-lab" => BTreeSet::from(["goroutines"]),
             // It runs Go against the servers, and shares the reading of Go files with the Raft laboratory.
@@ -377,6 +388,7 @@ fn only_the_page_its_stages_and_its_workers_know_the_browser() {
                 "orders-worker",
                 "raft-worker",
                 "client-worker",
+                "worker-loop",
                 "stage-kit",
                 "test-kit",
                 "bench",
