@@ -48,19 +48,26 @@ const VARIABLES_MAX: usize = 200;
 pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Measurement> {
     let world = run.world;
     let words: Vec<&str> = metric.split_whitespace().collect();
-    let verified = |count: fn(&VerifyResult) -> usize| {
-        let verified = world.verified.as_deref();
-        verified.map_or(Value::Missing, |it| Value::count(count(it)))
-    };
-    Some(match words[..] {
+    of_current_run(&words, world)
+        .or_else(|| of_ending(&words, run))
+        .or_else(|| of_hidden_runs(&words, world))
+        .or_else(|| of_changed_program(&words, world))
+        .or_else(|| of_many_schedules(&words, world))
+        .or_else(|| of_verified_schedule(&words, world))
+        .or_else(|| of_verified_report(&words, world))
+}
+
+/// The metrics of the current run as it stands.
+fn of_current_run(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    Some(match *words {
         ["output"] => {
             let printed = world
                 .machine()
-                .map(|it| it.printed().trim_end().replace('\n', " "));
+                .map(|machine| machine.printed().trim_end().replace('\n', " "));
             Measurement::new(
                 "The program's output",
                 "程序的输出",
-                Value::text(printed.filter(|it| !it.is_empty())),
+                Value::text(printed.filter(|text| !text.is_empty())),
             )
         }
         ["value", name] => Measurement::new(
@@ -68,12 +75,12 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Meas
             format!("`{name}` 的值"),
             world
                 .machine()
-                .map_or(Value::Missing, |it| variable(&it, name)),
+                .map_or(Value::Missing, |machine| variable(&machine, name)),
         ),
         ["goroutines"] => Measurement::new(
             "The number of goroutines that have not returned",
             "尚未返回的 goroutine 数",
-            Value::count(world.machine().map_or(0, |it| it.stuck().len())),
+            Value::count(world.machine().map_or(0, |machine| machine.stuck().len())),
         ),
         ["state", name] => {
             let number = name
@@ -84,23 +91,60 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Meas
             Measurement::new(
                 format!("The state of {name}"),
                 format!("{name} 的状态"),
-                Value::text(world.machine().and_then(|it| state(&it, number))),
+                Value::text(world.machine().and_then(|machine| state(&machine, number))),
             )
         }
+        _ => return None,
+    })
+}
+
+/// The metrics of how the current run ends, and of what goes wrong in it.
+fn of_ending(words: &[&str], run: &JudgedRun<'_, GoWorld>) -> Option<Measurement> {
+    let world = run.world;
+    Some(match *words {
         ["exit"] => {
-            let exit = world.machine().and_then(|it| Some(it.outcome()?.exit));
+            let exit = world
+                .machine()
+                .and_then(|machine| Some(machine.outcome()?.exit));
             Measurement::new(
                 "The program's exit status",
                 "程序的退出码",
-                exit.map_or(Value::Missing, |it| Value::count(it.into())),
+                exit.map_or(Value::Missing, |status| Value::count(status.into())),
             )
         }
+        ["races"] => Measurement::new(
+            "The number of variables with a data race in this run",
+            "这次运行中存在数据竞争的变量数",
+            Value::count(world.machine().map_or(0, |machine| machine.races().len())),
+        ),
+        ["leaks"] => Measurement::new(
+            "The number of leaked goroutines",
+            "泄漏的 goroutine 数",
+            Value::count(world.leaks().len()),
+        ),
+        ["main"] => Measurement::new(
+            "The state of `main`",
+            "`main` 的状态",
+            Value::text(main_state(run)),
+        ),
+        ["deadlocked"] => Measurement::new(
+            "The number of deadlocked goroutines",
+            "陷入死锁的 goroutine 数",
+            Value::count(deadlocked(world)),
+        ),
+        _ => return None,
+    })
+}
+
+/// The metrics for which the program is run again, out of sight.
+fn of_hidden_runs(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    Some(match *words {
         ["writes", name] => Measurement::new(
             format!("The number of writes to `{name}`"),
             format!("写入 `{name}` 的次数"),
             world
                 .source()
-                .and_then(|it| writes(it.text(), name))
+                .and_then(|source| writes(source.text(), name))
                 .map_or(Value::Missing, Value::count),
         ),
         ["increments", name] => Measurement::new(
@@ -117,32 +161,12 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Meas
             "能够并发工作的 goroutine 数",
             Value::count((world.source()).map_or(0, |source| contenders(source.program()))),
         ),
-        ["results-from", name, offset] => Measurement::new(
-            format!("The number of different results when {name} starts at {offset}"),
-            format!("{name} 从 {offset} 开始时不同结果的个数"),
-            results_from(world, name, offset.parse().ok()?),
-        ),
-        ["output-with", old, new] => {
-            let run = world.source().and_then(|it| run_with(it.text(), old, new));
-            Measurement::new(
-                format!("The output with `{new}` in place of `{old}`"),
-                format!("把 `{old}` 换成 `{new}` 之后的输出"),
-                run.map_or(Value::Missing, |it| output(&it.outcome)),
-            )
-        }
-        ["goroutines-with", old, new] => {
-            let run = world.source().and_then(|it| run_with(it.text(), old, new));
-            Measurement::new(
-                "The peak number of goroutines besides `main` in that run",
-                "那次运行中除 `main` 以外的 goroutine 数峰值",
-                run.map_or(Value::Missing, |it| Value::count(it.goroutines)),
-            )
-        }
         ["untimed.leaks"] => Measurement::new(
             "The number of goroutines that leak with other timing",
             "换一种时序后泄漏的 goroutine 数",
             world.source().map_or(Value::Missing, |source| {
-                let mut leaks = untimed_runs(source.program()).map(|it| it.0.leaks().len());
+                let mut leaks =
+                    untimed_runs(source.program()).map(|(machine, _)| machine.leaks().len());
                 Value::count(leaks.find(|count| *count > 0).unwrap_or(0))
             }),
         ),
@@ -151,77 +175,97 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Meas
             "换一种时序后出现 panic、死锁或数据竞争的运行次数",
             world.source().map_or(Value::Missing, |source| {
                 let failed = untimed_runs(source.program()).filter(|(machine, _)| {
-                    !machine.races().is_empty() || machine.outcome().is_some_and(|it| it.exit != 0)
+                    !machine.races().is_empty()
+                        || machine.outcome().is_some_and(|outcome| outcome.exit != 0)
                 });
                 Value::count(failed.count())
             }),
         ),
+        _ => return None,
+    })
+}
+
+/// The metrics for which the program is run with other data.
+fn of_changed_program(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    Some(match *words {
+        ["output-from", name, offset] => Measurement::new(
+            format!("The output when {name} starts at {offset}"),
+            format!("{name} 从 {offset} 开始时的输出"),
+            output_from(world, name, offset.parse().ok()?),
+        ),
+        ["results-from", name, offset] => Measurement::new(
+            format!("The number of different results when {name} starts at {offset}"),
+            format!("{name} 从 {offset} 开始时不同结果的个数"),
+            results_from(world, name, offset.parse().ok()?),
+        ),
+        ["output-with", old, new] => {
+            let run = world
+                .source()
+                .and_then(|source| run_with(source.text(), old, new));
+            Measurement::new(
+                format!("The output with `{new}` in place of `{old}`"),
+                format!("把 `{old}` 换成 `{new}` 之后的输出"),
+                run.map_or(Value::Missing, |run| output(&run.outcome)),
+            )
+        }
+        ["goroutines-with", old, new] => {
+            let run = world
+                .source()
+                .and_then(|source| run_with(source.text(), old, new));
+            Measurement::new(
+                "The peak number of goroutines besides `main` in that run",
+                "那次运行中除 `main` 以外的 goroutine 数峰值",
+                run.map_or(Value::Missing, |run| Value::count(run.goroutines)),
+            )
+        }
+        _ => return None,
+    })
+}
+
+/// The metrics of what `schedules` and `runs` found.
+fn of_many_schedules(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    Some(match *words {
         ["schedules.results"] => Measurement::new(
             "The number of different results over all schedules",
             "所有调度产生的不同结果数",
             world
                 .found()
-                .map_or(Value::Missing, |it| Value::count(it.ends.len())),
+                .map_or(Value::Missing, |found| Value::count(found.ends.len())),
         ),
         ["sampled.results"] => Measurement::new(
             "The number of different results in the random runs",
             "随机运行产生的不同结果数",
-            world
-                .sampled()
-                .map_or(Value::Missing, |it| Value::count(it.outcomes().len())),
-        ),
-        ["races"] => Measurement::new(
-            "The number of variables with a data race in this run",
-            "这次运行中存在数据竞争的变量数",
-            Value::count(world.machine().map_or(0, |it| it.races().len())),
-        ),
-        ["leaks"] => Measurement::new(
-            "The number of leaked goroutines",
-            "泄漏的 goroutine 数",
-            Value::count(world.leaks().len()),
-        ),
-        ["main"] => Measurement::new(
-            "The state of `main`",
-            "`main` 的状态",
-            Value::text(main_state(run)),
+            world.sampled().map_or(Value::Missing, |sampled| {
+                Value::count(sampled.outcomes().len())
+            }),
         ),
         ["sampled.crashes"] => Measurement::new(
             "The number of random runs that crash or deadlock",
             "崩溃或死锁的随机运行次数",
-            world.sampled().map_or(Value::Missing, |it| {
-                let outcomes = it.outcomes();
-                let failed = outcomes.iter().filter(|it| it.0.exit != 0);
-                Value::count(failed.map(|it| it.1).sum::<usize>())
+            world.sampled().map_or(Value::Missing, |sampled| {
+                let outcomes = sampled.outcomes();
+                let failed = outcomes.iter().filter(|(outcome, _)| outcome.exit != 0);
+                Value::count(failed.map(|(_, times)| times).sum())
             }),
         ),
-        ["verified.leaks"] => Measurement::new(
-            "The number of leaked goroutines in the worst schedule",
-            "最坏调度下泄漏的 goroutine 数",
-            verified(|it| {
-                it.report
-                    .leaks
-                    .iter()
-                    .map(|it| it.0.len())
-                    .max()
-                    .unwrap_or(0)
-            }),
-        ),
-        ["verified.crashes"] => Measurement::new(
-            "The number of ways to crash or deadlock",
-            "崩溃或死锁的结果数",
-            verified(|it| {
-                it.report
-                    .outcomes
-                    .iter()
-                    .filter(|it| it.0.exit != 0)
-                    .count()
-            }),
-        ),
-        ["deadlocked"] => Measurement::new(
-            "The number of deadlocked goroutines",
-            "陷入死锁的 goroutine 数",
-            Value::count(deadlocked(world)),
-        ),
+        _ => return None,
+    })
+}
+
+/// The metrics of single schedules that `verify` found.
+fn of_verified_schedule(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    Some(match *words {
+        ["verified.output"] => {
+            let outcome = world
+                .verified
+                .as_deref()
+                .and_then(|result| result.wrong_outcome().or(result.report.outcomes.first()));
+            Measurement::new(
+                "The output in the worst schedule",
+                "最坏调度下的输出",
+                outcome.map_or(Value::Missing, |(outcome, _)| output(outcome)),
+            )
+        }
         ["updaters"] => Measurement::new(
             "The number of goroutines that make an update",
             "执行了更新的 goroutine 数",
@@ -235,41 +279,58 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, GoWorld>) -> Option<Meas
             format!("打印时持有 {} 的 goroutine 数", mutexes.join(" 和 ")),
             Value::count(printers(world, mutexes)),
         ),
-        ["output-from", name, offset] => Measurement::new(
-            format!("The output when {name} starts at {offset}"),
-            format!("{name} 从 {offset} 开始时的输出"),
-            output_from(world, name, offset.parse().ok()?),
-        ),
-        ["verified.output"] => {
-            let outcome = world
-                .verified
-                .as_deref()
-                .and_then(|it| it.wrong_outcome().or(it.report.outcomes.first()));
-            Measurement::new(
-                "The output in the worst schedule",
-                "最坏调度下的输出",
-                outcome.map_or(Value::Missing, |it| output(&it.0)),
-            )
-        }
+        _ => return None,
+    })
+}
+
+/// The counts in the report of `verify`.
+fn of_verified_report(words: &[&str], world: &GoWorld) -> Option<Measurement> {
+    let verified = |count: fn(&VerifyResult) -> usize| {
+        let verified = world.verified.as_deref();
+        verified.map_or(Value::Missing, |result| Value::count(count(result)))
+    };
+    Some(match *words {
         ["verified.livelock"] => Measurement::new(
             "The number of steps in the loop that can repeat forever",
             "可以永远重复的循环所含的步数",
-            verified(|it| it.report.livelock.as_ref().map_or(0, |it| it.cycle.len())),
+            verified(|result| {
+                result
+                    .report
+                    .livelock
+                    .as_ref()
+                    .map_or(0, |livelock| livelock.cycle.len())
+            }),
         ),
         ["verified.races"] => Measurement::new(
             "The number of variables with a data race",
             "存在数据竞争的变量数",
-            verified(|it| it.report.races.len()),
+            verified(|result| result.report.races.len()),
+        ),
+        ["verified.leaks"] => Measurement::new(
+            "The number of leaked goroutines in the worst schedule",
+            "最坏调度下泄漏的 goroutine 数",
+            verified(|result| {
+                let counts = result.report.leaks.iter().map(|(leaks, _)| leaks.len());
+                counts.max().unwrap_or(0)
+            }),
+        ),
+        ["verified.crashes"] => Measurement::new(
+            "The number of ways to crash or deadlock",
+            "崩溃或死锁的结果数",
+            verified(|result| {
+                let outcomes = result.report.outcomes.iter();
+                outcomes.filter(|(outcome, _)| outcome.exit != 0).count()
+            }),
         ),
         ["verified.concurrency"] => Measurement::new(
             "The peak number of concurrent goroutines besides main",
             "除 main 以外同时存在的 goroutine 数峰值",
-            verified(|it| it.report.concurrency),
+            verified(|result| result.report.concurrency),
         ),
         ["verified.unfinished"] => Measurement::new(
             "The number of checks that stopped at their limit of states",
             "因状态太多而中止的检查数",
-            verified(|it| usize::from(!it.report.is_complete)),
+            verified(|result| usize::from(!result.report.is_complete)),
         ),
         _ => return None,
     })
