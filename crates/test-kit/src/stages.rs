@@ -10,6 +10,7 @@ use world_kit::Declared;
 
 use crate::report::Report;
 
+mod actions;
 mod chinese;
 mod descriptions;
 mod films;
@@ -66,9 +67,10 @@ macro_rules! stage_tests {
     };
 }
 
-/// What `stage_tests!` calls. It may change in any release.
+/// What `stage_tests!` and the tests of Lockstep's own stages call. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use super::actions::{after_action, after_first_action};
     use super::*;
 
     /// The macro's last two arguments. Without them, translations are not checked.
