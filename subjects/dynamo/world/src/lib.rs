@@ -1,6 +1,7 @@
 //! The world of a Dynamo-style store.
 
 pub mod dynamo;
+mod fault_verbs;
 mod left_out;
 pub mod repair;
 

@@ -1,7 +1,7 @@
 //! The verbs and their options, for help and completion.
 
 use lesson::{Offer, Verb};
-use world_kit::help;
+use world_kit::{help, offer};
 
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
@@ -114,19 +114,6 @@ pub(super) const VERBS: &[Verb] = &[
     ),
     help::VERB,
 ];
-
-const fn offer(
-    behind: &'static [&'static str],
-    word: &'static str,
-    en: &'static str,
-    zh: &'static str,
-) -> Offer {
-    Offer {
-        behind,
-        word,
-        about: [en, zh],
-    }
-}
 
 pub(super) const OFFERS: &[Offer] = &[
     offer(

@@ -1,7 +1,9 @@
 //! The verbs and options, for help and completion.
 
 use lesson::{Offer, Verb};
-use world_kit::help;
+use world_kit::{help, offer};
+
+use crate::fault_verbs;
 
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
@@ -40,31 +42,11 @@ pub(super) const VERBS: &[Verb] = &[
         "Set how long messages take from one node to another",
         "设置消息从一个节点到另一个节点的耗时",
     ),
-    Verb::new(
-        "partition",
-        "partition <node>...",
-        "Separate these nodes from the others",
-        "把这些节点与其余节点隔开",
-    ),
-    Verb::new("heal", "heal", "End the partition", "结束网络分区"),
-    Verb::new(
-        "crash",
-        "crash <node>",
-        "Stop a node; it keeps its data and hints",
-        "让节点宕机，它的数据和提示仍然保留",
-    ),
-    Verb::new(
-        "restart",
-        "restart <node>",
-        "Start a crashed node again",
-        "重启宕机的节点",
-    ),
-    Verb::new(
-        "skew",
-        "skew <node> <duration>",
-        "Set a node's clock ahead, or behind with a minus sign",
-        "把节点的时钟调快，带负号则调慢",
-    ),
+    fault_verbs::PARTITION,
+    fault_verbs::HEAL,
+    fault_verbs::CRASH,
+    fault_verbs::RESTART,
+    fault_verbs::SKEW,
     Verb::new(
         "run",
         "run <duration>",
@@ -97,19 +79,6 @@ pub(super) const VERBS: &[Verb] = &[
     ),
     help::VERB,
 ];
-
-const fn offer(
-    behind: &'static [&'static str],
-    word: &'static str,
-    en: &'static str,
-    zh: &'static str,
-) -> Offer {
-    Offer {
-        behind,
-        word,
-        about: [en, zh],
-    }
-}
 
 const REQUESTS: &[&str] = &["put", "get", "del"];
 

@@ -3,6 +3,8 @@
 use lesson::{Offer, Verb};
 use world_kit::{help, offer};
 
+use crate::fault_verbs;
+
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
         "cluster",
@@ -76,31 +78,11 @@ pub(super) const VERBS: &[Verb] = &[
         "Set how long messages take from one node to another",
         "设置消息从一个节点到另一个节点所需的时间",
     ),
-    Verb::new(
-        "partition",
-        "partition <node>...",
-        "Separate these nodes from the others",
-        "把这些节点与其余节点隔开",
-    ),
-    Verb::new("heal", "heal", "End the partition", "结束网络分区"),
-    Verb::new(
-        "crash",
-        "crash <node>",
-        "Stop a node; it keeps its data and hints",
-        "让节点宕机，它的数据和提示仍然保留",
-    ),
-    Verb::new(
-        "restart",
-        "restart <node>",
-        "Start a crashed node again",
-        "重启宕机的节点",
-    ),
-    Verb::new(
-        "skew",
-        "skew <node> <duration>",
-        "Set a node's clock ahead, or behind with a minus sign",
-        "把节点的时钟调快，带负号则调慢",
-    ),
+    fault_verbs::PARTITION,
+    fault_verbs::HEAL,
+    fault_verbs::CRASH,
+    fault_verbs::RESTART,
+    fault_verbs::SKEW,
     Verb::new(
         "run",
         "run <duration>",

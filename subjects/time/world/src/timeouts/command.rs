@@ -4,12 +4,12 @@ use std::fmt;
 use std::str::FromStr;
 
 use lesson::ParseError;
-use world_kit::duration::{go_duration, next_go_duration};
+use world_kit::duration::{argument, go_duration, next_go_duration};
 use world_kit::help::Help;
 use world_kit::line::{Line, read};
 
 use super::reference::{OFFERS, VERBS};
-use super::{Ending, Fault, Plan, Step, Told, seconds};
+use super::{Ending, Fault, Plan, Step, Told};
 use crate::output::keyword;
 
 /// The longest timeout, and the longest delay of a slow server.
@@ -153,14 +153,6 @@ impl fmt::Display for Plan {
     }
 }
 
-/// A duration as it is typed. Fractions of a second are in milliseconds, which parse without rounding.
-fn duration(ms: u64) -> String {
-    match ms % 1000 {
-        0 => format!("{}s", seconds(ms)),
-        _ => format!("{ms}ms"),
-    }
-}
-
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -176,7 +168,7 @@ impl fmt::Display for Command {
                     }
                 }
                 if scenario.delay_ms != default.delay_ms {
-                    write!(f, " delay={}", duration(scenario.delay_ms))?;
+                    write!(f, " delay={}", argument(scenario.delay_ms))?;
                 }
                 f.write_str(if scenario.is_client_view {
                     " view=client"
@@ -184,7 +176,7 @@ impl fmt::Display for Command {
                     ""
                 })
             }
-            Command::Timeout(ms) => write!(f, "timeout {}", duration(*ms)),
+            Command::Timeout(ms) => write!(f, "timeout {}", argument(*ms)),
             Command::OnTimeout(plan) => write!(f, "on-timeout {plan}"),
             Command::Dedupe(is_on) => write!(f, "dedupe {}", keyword(SWITCH, *is_on)),
             Command::Reset => f.write_str("reset"),

@@ -1,14 +1,14 @@
 //! The words for runs and settings, which the output and the stage share.
 
 use lesson::{Lang, say};
+use world_kit::duration::{Precision, decimal};
 
 use super::{Answer, Fault, Request, Run, Settings, Step, Told};
 
 /// Milliseconds as a number of seconds: `2`, `0.5`.
 #[must_use]
 pub fn seconds(ms: u64) -> String {
-    let text = format!("{}.{:03}", ms / 1000, ms % 1000);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+    decimal(ms, Precision::Exact)
 }
 
 impl Told {
