@@ -15,6 +15,7 @@
 use etcd_world::etcd::{EtcdWorld, WatcherView, range};
 use mvcc::watch::WatcherState;
 use mvcc::{Span, Store};
+use stage_kit::internal::Scale;
 use stage_kit::{Scene, draw, selectable};
 use yew::prelude::*;
 
@@ -76,8 +77,7 @@ impl RevisionScale {
     }
 
     fn x(&self, revision: i64) -> f64 {
-        let share = (revision - self.low) as f64 / (self.high - self.low).max(1) as f64;
-        BAR.0 + share.clamp(0.0, 1.0) * (BAR.1 - BAR.0)
+        Scale::new((self.low as f64, self.high as f64), BAR).at(revision as f64)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Maps times to x coordinates.
 
 use redis_world::redis::RedisWorld;
+use stage_kit::internal;
 
 /// The width of the lanes, which fits a phone, and where their time axis begins and ends.
 pub(crate) const WIDTH: f64 = 370.0;
@@ -30,8 +31,7 @@ impl Scale {
     }
 
     pub(crate) fn x(&self, ms: i64) -> f64 {
-        let share = (ms - self.from) as f64 / (self.to - self.from) as f64;
-        LEFT + (RIGHT - LEFT) * share.clamp(0.0, 1.0)
+        internal::Scale::new((self.from as f64, self.to as f64), (LEFT, RIGHT)).at(ms as f64)
     }
 
     /// The times that get a label: whole seconds, spaced so that there are only a few.

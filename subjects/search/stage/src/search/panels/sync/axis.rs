@@ -3,6 +3,7 @@
 use lesson::say;
 use postings::feed::FeedMode;
 use search_world::search::{Event, SyncEvent};
+use stage_kit::internal::Scale;
 use stage_kit::shapes::{
     Point, WHOLE, arrow, bar, cross, fitted, keyed, path, text, text_width, through, token,
 };
@@ -215,8 +216,7 @@ impl<'a> Axis<'a> {
     }
 
     fn x(&self, second: f64) -> f64 {
-        let (left, right) = self.frame.pick((166.0, 550.0), (101.0, 289.0));
-        let share = (second + 0.5) / (self.last + 1) as f64;
-        left + (right - left) * share.clamp(0.0, 1.0)
+        let pixels = self.frame.pick((166.0, 550.0), (101.0, 289.0));
+        Scale::new((-0.5, self.last as f64 + 0.5), pixels).at(second)
     }
 }
