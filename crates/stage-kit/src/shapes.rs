@@ -148,6 +148,8 @@ pub fn headline(class: &str, at: Point, figure: impl Into<String>, words: &str) 
 }
 
 /// An upper estimate of a text's width, in a font of `size` pixels.
+///
+/// It differs from [`charts::width_of`], whose table is finer. Panels are laid out with this one.
 #[must_use]
 pub fn text_width(words: &str, size: f64) -> f64 {
     let ems = |c: char| match c {
