@@ -1,7 +1,7 @@
 //! What Lockstep's own stages, page and tests need beyond the public modules. It may change in any release.
 
 pub use crate::action::offered;
-pub use crate::buttons::{button_row, buttons};
+pub use crate::buttons::{button, button_row, button_rows, buttons};
 pub use crate::diagram::draw as draw_diagram;
 pub use crate::legend::{legend, legend_below};
 pub use crate::panel::RunningLine;

@@ -7,7 +7,7 @@ use charts::{Description, Table};
 use commit_world::run::{Command, Event, Model, Run};
 use lesson::{Branch, Entry, Lang, World};
 use stage_kit::{
-    Action, Explanation, Frame, Panel, Picture, Scene, Selectable, Stage, Timeline, draw,
+    Action, Explanation, Frame, Panel, Picture, Scene, Selectable, Stage, Timeline, draw, internal,
 };
 use yew::prelude::*;
 
@@ -144,9 +144,8 @@ fn buttons<M: Drawn>(scene: &Scene<Run<M>>) -> Html {
         ("search", "Map all crash points", "搜索所有崩溃点"),
         ("rules", "Start again", "重新开始"),
     ];
-    let button = |&(command, en, zh): &(&'static str, &'static str, &'static str), works: bool| {
-        let onclick = on_act.reform(move |_: MouseEvent| command.to_owned());
-        html! { <button type="button" class="btn small" disabled={!works} {onclick}>{ scene.lang.say(en, zh) }</button> }
+    let button = |&(command, en, zh): &(&str, &str, &str), works: bool| {
+        internal::button(on_act, Action::new(scene.lang.say(en, zh), command), works)
     };
     let works = |command: &str| {
         command

@@ -6,7 +6,7 @@ use charts::{Description, Table};
 use dynamo::store::NodeId;
 use dynamo_world::dynamo::{Command, DynamoWorld, Event, Fault, Kind};
 use lesson::{Branch, Entry, Lang, say};
-use stage_kit::internal::button_row;
+use stage_kit::internal::button_rows;
 use stage_kit::{
     Action, Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind, Timeline,
     draw, history_of,
@@ -198,9 +198,6 @@ fn changes(old: Option<&[String]>, new: &[String], lang: Lang) -> Vec<String> {
 
 /// A row of buttons for each node, and one for the cluster.
 fn buttons(scene: &Scene<DynamoWorld>) -> Html {
-    let Some(on_act) = &scene.on_act else {
-        return Html::default();
-    };
     let lang = scene.lang;
     let common = vec![
         Action::new(lang.say("Run 10 s", "运行 10 秒"), "run 10s"),
@@ -208,9 +205,6 @@ fn buttons(scene: &Scene<DynamoWorld>) -> Html {
     ];
     let of_node = |node| actions::of_node(scene.world, node, lang);
     let rows = scene.world.store().nodes().map(of_node).chain([common]);
-    html! {
-        <div class="acts needs-script" role="group" aria-label={lang.say("Act on the cluster", "对集群操作")}>
-            { for rows.map(|row| html! { <p>{ button_row(on_act, row) }</p> }) }
-        </div>
-    }
+    let name = lang.say("Act on the cluster", "对集群操作");
+    button_rows(scene.on_act.as_ref(), name, rows.collect())
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use charts::{Description, Table};
 use lesson::{Branch, Entry, Lang, Localized, Sentence, say};
 use queues_world::stream::{Command, Event, Part, StreamWorld, report};
-use stage_kit::internal::button_row;
+use stage_kit::internal::button_rows;
 use stage_kit::{
     Action, Band, Explanation, LineStyle, Panel, Scene, Selectable, Stage, Thread, TickKind,
     Timeline, Tone, draw, history_of, selectable,
@@ -244,9 +244,8 @@ fn parts(world: &StreamWorld) -> Vec<(Part, Sentence)> {
 }
 
 fn buttons(scene: &Scene<StreamWorld>) -> Html {
-    let (Some(on_act), lang, system) = (&scene.on_act, scene.lang, scene.world.system()) else {
-        return html! {};
-    };
+    let lang = scene.lang;
+    let system = scene.world.system();
     let faults = parts(scene.world).into_iter().filter_map(|(part, _)| {
         let (is_down, name) = match &part {
             Part::Server(n) => (system.cluster.replicas()[n - 1].is_down, format!(" {part}")),
@@ -277,10 +276,7 @@ fn buttons(scene: &Scene<StreamWorld>) -> Html {
         lang.say("Power off all servers", "所有服务器断电"),
         Command::PowerOff(Part::Servers),
     );
-    html! {
-        <div class="acts needs-script" role="group" aria-label={lang.say("Act on the stream", "对流操作")}>
-            <p>{ button_row(on_act, steps) }</p>
-            <p>{ button_row(on_act, faults.chain([power]).collect()) }</p>
-        </div>
-    }
+    let name = lang.say("Act on the stream", "对流操作");
+    let rows = vec![steps, faults.chain([power]).collect()];
+    button_rows(scene.on_act.as_ref(), name, rows)
 }

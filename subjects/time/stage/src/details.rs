@@ -2,7 +2,7 @@
 
 use charts::Description;
 use lesson::{Entry, Lang, World};
-use stage_kit::internal::button_row;
+use stage_kit::internal::button_rows;
 use stage_kit::{Action, Scene, draw};
 use time_world::Output;
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub(crate) fn draw<W: World>(
     html! {
         <div class={classes!("stage-picture", format!("{}-picture", W::NAME))}>
             { draw::picture("scene compact-box", (size.0 as u32, size.1 as u32), description.sentence(), shapes) }
-            { actions(scene, buttons) }
+            { button_rows(scene.on_act.as_ref(), scene.lang.say("Commands", "命令"), buttons) }
             if !table.rows.is_empty() {
                 <div class="time-table" role="group" tabindex="0" aria-label={table.caption.clone()}>
                     <table>
@@ -31,17 +31,6 @@ pub(crate) fn draw<W: World>(
                     </table>
                 </div>
             }
-        </div>
-    }
-}
-
-fn actions<W: World>(scene: &Scene<W>, rows: Vec<Vec<Action>>) -> Html {
-    let Some(on_act) = &scene.on_act else {
-        return Html::default();
-    };
-    html! {
-        <div class="acts needs-script" role="group" aria-label={scene.lang.say("Commands", "命令")}>
-            { for rows.into_iter().map(|row| html! { <p>{ button_row(on_act, row) }</p> }) }
         </div>
     }
 }

@@ -2,7 +2,7 @@
 
 use consistency_world::history::{HistoryWorld, Operation};
 use lesson::{World, say};
-use stage_kit::Scene;
+use stage_kit::{Action, Scene, internal};
 use yew::prelude::*;
 
 pub(super) fn draw(scene: &Scene<HistoryWorld>) -> Html {
@@ -16,10 +16,9 @@ pub(super) fn draw(scene: &Scene<HistoryWorld>) -> Html {
             "check" => !operations.is_empty(),
             line => line
                 .parse()
-                .is_ok_and(|it| scene.world.clone().apply(&it).is_ok()),
+                .is_ok_and(|parsed| scene.world.clone().apply(&parsed).is_ok()),
         };
-        let onclick = on_act.reform(move |_: MouseEvent| command.clone());
-        html! { <button type="button" class="btn small" disabled={!works} {onclick}>{ words }</button> }
+        internal::button(on_act, Action::new(words, command), works)
     };
     let row = |Operation { name, call, .. }: &Operation| {
         let (start, end) = (i16::from(call.interval.start), i16::from(call.interval.end));

@@ -2,7 +2,7 @@
 
 use crdt_world::crdt::{Command, CrdtWorld, NAMES, Replica};
 use lesson::{World, say};
-use stage_kit::Scene;
+use stage_kit::{Action, Scene, internal};
 use yew::prelude::*;
 
 /// The switch between online and offline, and what it means.
@@ -48,9 +48,8 @@ pub(super) fn buttons(scene: &Scene<CrdtWorld>) -> Html {
     let button = |command: String, words: String| {
         let works = command
             .parse()
-            .is_ok_and(|it| world.clone().apply(&it).is_ok());
-        let onclick = on_act.reform(move |_: MouseEvent| command.clone());
-        html! { <button type="button" class="btn small" disabled={!works} {onclick}>{ words }</button> }
+            .is_ok_and(|parsed| world.clone().apply(&parsed).is_ok());
+        internal::button(on_act, Action::new(words, command), works)
     };
     let names = &NAMES[..world.replicas().len()];
     let row = |name: &&str| {

@@ -1,15 +1,12 @@
 //! Buttons for the main faults. They act on the selected instance, or on the first.
 
 use operations_world::discovery::{DiscoveryWorld, words};
-use stage_kit::internal::button_row;
+use stage_kit::internal::button_rows;
 use stage_kit::{Action, Scene};
 use yew::prelude::*;
 
 /// Renders the buttons, or nothing on a read-only stage.
 pub(super) fn draw(scene: &Scene<DiscoveryWorld>) -> Html {
-    let Some(on_act) = &scene.on_act else {
-        return html! {};
-    };
     let (service, lang) = (scene.world.service(), scene.lang);
     let instances = service.instances();
     let selected = instances
@@ -46,10 +43,6 @@ pub(super) fn draw(scene: &Scene<DiscoveryWorld>) -> Html {
     if !service.is_deploying() {
         shared.push(on_all("deploy", "Deploy", "滚动发布"));
     }
-    html! {
-        <div class="acts needs-script" role="group" aria-label={lang.say("Act on the service", "对服务操作")}>
-            <p>{ button_row(on_act, own) }</p>
-            <p>{ button_row(on_act, shared) }</p>
-        </div>
-    }
+    let group = lang.say("Act on the service", "对服务操作");
+    button_rows(scene.on_act.as_ref(), group, vec![own, shared])
 }

@@ -2,7 +2,7 @@
 
 use lesson::{Lang, World, say};
 use queues_world::pipeline::{Model, PipelineWorld};
-use stage_kit::Scene;
+use stage_kit::{Action, Scene, internal};
 use yew::prelude::*;
 
 pub(super) fn draw(scene: &Scene<PipelineWorld>) -> Html {
@@ -14,9 +14,8 @@ pub(super) fn draw(scene: &Scene<PipelineWorld>) -> Html {
         let works = command == "search"
             || command
                 .parse()
-                .is_ok_and(|it| scene.world.clone().apply(&it).is_ok());
-        let onclick = on_act.reform(move |_: MouseEvent| command.clone());
-        html! { <button type="button" class="btn small" disabled={!works} {onclick}>{ words }</button> }
+                .is_ok_and(|parsed| scene.world.clone().apply(&parsed).is_ok());
+        internal::button(on_act, Action::new(words, command), works)
     };
     html! {
         <div class="acts needs-script" role="group" aria-label={scene.lang.say("Act on the pipeline", "对管道操作")}>

@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 use lesson::Lang;
 use search_world::search::{AlgorithmState, SearchWorld, Walk, WalkTrace, seek_name};
 use small_sort::SmallCollect;
-use stage_kit::{Scene, draw};
+use stage_kit::internal::button_row;
+use stage_kit::{Action, Scene, draw};
 use yew::prelude::*;
 
 use super::strings;
@@ -64,16 +65,12 @@ fn buttons(scene: &Scene<SearchWorld>, walk: &Walk) -> Html {
     if walk.at >= walk.course.length() {
         return html! {};
     }
-    let button = |line: &'static str, label: &'static str| {
-        html! { <button type="button" class="btn small" onclick={act.reform(move |_: MouseEvent| line.to_string())}>{ label }</button> }
-    };
-    html! {
-        <p class="do">
-            { button("step", lang.say("Next comparison", "下一次比较")) }
-            { button("step 10", lang.say("Next 10", "再比较 10 次")) }
-            { button("step end", lang.say("Run to the end", "执行到结束")) }
-        </p>
-    }
+    let steps = vec![
+        Action::new(lang.say("Next comparison", "下一次比较"), "step"),
+        Action::new(lang.say("Next 10", "再比较 10 次"), "step 10"),
+        Action::new(lang.say("Run to the end", "执行到结束"), "step end"),
+    ];
+    html! { <p class="do">{ button_row(act, steps) }</p> }
 }
 
 fn panel(
