@@ -18,7 +18,8 @@ pub(crate) struct Live {
     changed: Condvar,
 }
 
-struct Version {
+#[derive(Clone)]
+pub(crate) struct Version {
     number: u64,
     errors: Vec<String>,
 }
@@ -60,21 +61,9 @@ impl Live {
         Some((headers, text).into_response())
     }
 
-    /// Adds the reload script and the current errors to a page.
-    pub(crate) fn inject(&self, page: &str) -> String {
-        let version = lock(&self.version);
-        decorate(page, version.number, &version.errors)
-    }
-
-    /// A page with nothing but the current errors, or `message` if there are none.
-    pub(crate) fn error_page(&self, message: String) -> Html<String> {
-        let page = "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
-                    <meta name=\"viewport\" content=\"width=device-width\"><title>Error</title></head><body></body></html>";
-        let version = lock(&self.version);
-        Html(match version.errors.is_empty() {
-            true => decorate(page, version.number, &[message]),
-            false => decorate(page, version.number, &version.errors),
-        })
+    /// Take it before you read a page. Otherwise an old page could get a newer number, and would never reload.
+    pub(crate) fn version(&self) -> Version {
+        lock(&self.version).clone()
     }
 
     /// Returns the version's number once it differs from `since`, or after the timeout.
@@ -85,6 +74,23 @@ impl Live {
             .changed
             .wait_timeout_while(version, LONG_POLL_TIMEOUT, is_same);
         waited.unwrap_or_else(PoisonError::into_inner).0.number
+    }
+}
+
+impl Version {
+    /// Adds the reload script and the errors to a page.
+    pub(crate) fn inject(&self, page: &str) -> String {
+        decorate(page, self.number, &self.errors)
+    }
+
+    /// A page with nothing but the errors, or `message` if there are none.
+    pub(crate) fn error_page(&self, message: String) -> Html<String> {
+        let page = "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
+                    <meta name=\"viewport\" content=\"width=device-width\"><title>Error</title></head><body></body></html>";
+        if self.errors.is_empty() {
+            return Html(decorate(page, self.number, &[message]));
+        }
+        Html(self.inject(page))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Turns a request into a response.
 
-use crate::live::Live;
+use crate::live::{Live, Version};
 use crate::{Content, Files, lock};
 use axum::body::{Body, Bytes};
 use axum::extract::Request;
@@ -82,6 +82,7 @@ impl Site {
         if let Some(response) = self.live.as_ref().and_then(|live| live.respond(uri)) {
             return response;
         }
+        let version = self.live.as_ref().map(Live::version);
         let (status, path, content) = match self.resolve(uri.path()) {
             Resolved::File(path) => {
                 let content = self.files.read(&path);
@@ -101,9 +102,13 @@ impl Site {
             }
         };
         match content {
-            Ok(Some(content)) => self.send(request, status, &path, content),
-            Ok(None) => self.fail(StatusCode::NOT_FOUND, "not found".to_owned()),
-            Err(error) => self.fail(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()),
+            Ok(Some(content)) => self.send(request, status, &path, content, version),
+            Ok(None) => fail(StatusCode::NOT_FOUND, "not found".to_owned(), version),
+            Err(error) => fail(
+                StatusCode::INTERNAL_SERVER_ERROR,
+                error.to_string(),
+                version,
+            ),
         }
     }
 
@@ -137,10 +142,11 @@ impl Site {
         status: StatusCode,
         path: &str,
         content: Content,
+        version: Option<Version>,
     ) -> Response<Body> {
-        let bytes = match (&self.live, content) {
-            (Some(live), page) if path.ends_with(".html") => {
-                Bytes::from(live.inject(&String::from_utf8_lossy(&page)))
+        let bytes = match (version, content) {
+            (Some(version), page) if path.ends_with(".html") => {
+                Bytes::from(version.inject(&String::from_utf8_lossy(&page)))
             }
             (_, Content::Borrowed(bytes)) => Bytes::from_static(bytes),
             (_, Content::Owned(bytes)) => Bytes::from(bytes),
@@ -162,14 +168,6 @@ impl Site {
         (status, headers, encoding, compressed).into_response()
     }
 
-    /// A response without a file. On a live site it is a page that reloads, so that it goes away with its cause.
-    fn fail(&self, status: StatusCode, message: String) -> Response<Body> {
-        match &self.live {
-            Some(live) => (status, live.error_page(message)).into_response(),
-            None => (status, message).into_response(),
-        }
-    }
-
     fn compress(&self, request: &Request, bytes: &[u8]) -> Option<Bytes> {
         let brotli = self.brotli.filter(|_| accepts_brotli(request))?;
         let mut hasher = DefaultHasher::new();
@@ -181,6 +179,14 @@ impl Site {
         let compressed = Bytes::from(brotli(bytes)?);
         lock(&self.compressed).insert(key, compressed.clone());
         Some(compressed)
+    }
+}
+
+/// A response without a file. On a live site it is a page that reloads, so that it goes away with its cause.
+fn fail(status: StatusCode, message: String, version: Option<Version>) -> Response<Body> {
+    match version {
+        Some(version) => (status, version.error_page(message)).into_response(),
+        None => (status, message).into_response(),
     }
 }
 
