@@ -99,29 +99,34 @@ test('serve follows edits, new and deleted lessons and settings, and shows error
   const browser = await launch();
   t.after(() => browser.close());
   const page = await browser.newPage();
+  await page.addInitScript(() => addEventListener('lockstep-complete', () => { document.documentElement.dataset.started = ''; }));
   await page.goto(`${url}lessons/first/`);
   const errors = page.locator('#preview-errors');
   await errors.getByText(`${file}:${line}: `).waitFor();
 
   write(file, lesson.replace('# Reading old values', '# Fixed'));
-  await page.getByRole('heading', { name: 'Fixed' }).waitFor();
-  assert.equal(await errors.count(), 0);
+  const withoutErrors = page.locator('body:not(:has(#preview-errors))');
+  await withoutErrors.getByRole('heading', { name: 'Fixed' }).waitFor();
 
   write(file, lesson.replace('get color\n', 'get color\nget other\nput other 1\n'));
-  await errors.getByText('lockstep record served').waitFor();
+  // A page that is still starting changes under axe.
+  await page.locator('html[data-started] #preview-errors').getByText('lockstep record served').waitFor();
   await assertAccessible(page, 'a lesson with errors');
   lockstep('record served');
-  await page.locator('body:not(:has(#preview-errors)) h1').waitFor();
+  await withoutErrors.locator('h1').waitFor();
 
-  await page.goto(url);
+  // In a new tab, because one more reload of the lesson would interrupt the navigation.
+  await page.close();
+  const home = await browser.newPage();
+  await home.goto(url, { waitUntil: 'commit' });
   write('served/lessons/second/en.md', lesson.replace('# Reading old values', '# Added'));
-  await page.getByRole('link', { name: 'Added' }).first().waitFor();
+  await home.getByRole('link', { name: 'Added' }).first().waitFor();
   rmSync(join(WORK, 'served/lessons/second'), { recursive: true });
   write('served/lockstep.toml', 'title = "Renamed"\n');
-  await page.getByRole('heading', { name: 'Renamed' }).waitFor();
+  await home.getByRole('heading', { name: 'Renamed' }).waitFor();
   assert.equal((await fetch(`${url}lessons/second/`)).status, 404);
   write('served/lockstep.toml', '\ntitel = "Renamed"\n');
-  await errors.getByText('served/lockstep.toml:2: ').waitFor();
+  await home.locator('#preview-errors').getByText('served/lockstep.toml:2: ').waitFor();
 });
 
 test('build ships only what the course uses, reads untidy files as clean ones, and spares other files', () => {

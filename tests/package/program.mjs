@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after } from 'node:test';
@@ -90,5 +90,7 @@ export const read = (path) => readFileSync(join(WORK, path), 'utf8');
  */
 export function write(path, text, options) {
   mkdirSync(dirname(join(WORK, path)), { recursive: true });
-  writeFileSync(join(WORK, path), text, options);
+  // As an editor saves, so that a server never sees the file empty.
+  writeFileSync(join(WORK, `${path}~`), text, options);
+  renameSync(join(WORK, `${path}~`), join(WORK, path));
 }
