@@ -127,8 +127,18 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
     let sitting = Sitting::of_this_page();
     let count = sitting.0.len();
     let number = sitting.current().map_or(count, |current| current + 1);
+    let heading = match count {
+        0 => lang.say("Review", "复习").to_owned(),
+        _ => lang.say(
+            format!("Review · question {number} of {count}"),
+            format!("复习 · 第 {number} 题，共 {count} 题"),
+        ),
+    };
     let question = match lesson.block(id) {
         Some(Block::Predict(question)) => predict::view(question, context),
+        _ if count == 0 => {
+            html! { <p>{ lang.say("This review’s address is damaged, so it names no question.", "这个复习地址已损坏，里面没有题目。") }</p> }
+        }
         _ => {
             html! { <p>{ lang.say("This lesson no longer has that question.", "这一课已经没有这个问题了。") }</p> }
         }
@@ -136,7 +146,7 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
     html! {
         <main id="main" class="lesson review" tabindex="-1">
             <article class="prose">
-                <p class="no">{ lang.say(format!("Review · question {number} of {count}"), format!("复习 · 第 {number} 题，共 {count} 题")) }</p>
+                <p class="no">{ heading }</p>
                 <h1>{ &lesson.title }</h1>
                 if !is_about_its_picture(lesson, id) {
                     <p class="small quiet other-case">{ lang.say(
