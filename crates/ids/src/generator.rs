@@ -87,7 +87,7 @@ pub enum NextError {
 pub struct Generator {
     layout: Layout,
     node: i64,
-    backwards: RollbackPolicy,
+    rollback_policy: RollbackPolicy,
     /// The time of the last id.
     time: i64,
     /// The last ID. While the clock shows `time`, the next ID is this plus one, unless its step is `step_max`.
@@ -118,7 +118,7 @@ impl Generator {
         Ok(Generator {
             layout,
             node,
-            backwards: rollback_policy,
+            rollback_policy,
             time,
             last: layout.id(Parts { time, node, step }),
             step_max: layout.step_max(),
@@ -166,7 +166,7 @@ impl Generator {
     /// The policy for clock rollback.
     #[must_use]
     pub fn backwards(&self) -> RollbackPolicy {
-        self.backwards
+        self.rollback_policy
     }
 
     /// Resumes after a predecessor: no ID with a time up to `time` will be generated. A process that persists this
@@ -191,7 +191,7 @@ impl Generator {
             return Ok(self.enter(now, 0));
         }
         let behind = self.time - now;
-        match self.backwards {
+        match self.rollback_policy {
             RollbackPolicy::Unnoticed if behind > 0 => Ok(self.enter(now, 0)),
             RollbackPolicy::Refuse if behind > 0 => Err(NextError::Behind(behind)),
             RollbackPolicy::Wait if behind > 0 => Err(NextError::Until(self.time)),
@@ -214,7 +214,7 @@ impl Generator {
             return Err(NextError::Over);
         }
         let id = self.enter(until, 0);
-        match self.backwards {
+        match self.rollback_policy {
             RollbackPolicy::CountOn => Err(NextError::Sleeps { id, until }),
             _ => Ok(id),
         }
@@ -233,7 +233,7 @@ impl Generator {
 
     /// Whether `time` overflows its field. `bwmarrin/snowflake` does not check this either: its IDs become negative.
     fn overflows(&self, time: i64) -> bool {
-        self.backwards != RollbackPolicy::Unnoticed && time > self.layout.time_max()
+        self.rollback_policy != RollbackPolicy::Unnoticed && time > self.layout.time_max()
     }
 }
 

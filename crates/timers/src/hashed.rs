@@ -14,13 +14,13 @@ use crate::queue::{Counts, Queue, TimerEntry, is_live};
 pub struct HashedWheel {
     slots: Vec<Vec<TimerEntry>>,
     /// A bitmap of the non-empty slots.
-    taken: Vec<u64>,
+    occupied: Vec<u64>,
     /// The next tick to be processed.
     hand: u64,
     /// The number of entries in all slots, including stale ones.
-    filed: usize,
+    len: usize,
     /// The number of entries that were cancelled but not yet dropped.
-    unwanted: usize,
+    cancelled: usize,
     counts: Counts,
 }
 
@@ -37,10 +37,10 @@ impl HashedWheel {
         );
         HashedWheel {
             slots: vec![Vec::new(); slots],
-            taken: vec![0; slots.div_ceil(64)],
+            occupied: vec![0; slots.div_ceil(64)],
             hand: 1,
-            filed: 0,
-            unwanted: 0,
+            len: 0,
+            cancelled: 0,
             counts: Counts::default(),
         }
     }
@@ -64,7 +64,7 @@ impl HashedWheel {
     pub fn check(&self) {
         for (at, slot) in self.slots.iter().enumerate() {
             assert_eq!(
-                self.taken[at / 64] >> (at % 64) & 1 == 1,
+                self.occupied[at / 64] >> (at % 64) & 1 == 1,
                 !slot.is_empty(),
                 "slot {at}"
             );
@@ -92,7 +92,7 @@ impl HashedWheel {
     fn first_occupied(&self, from: usize, to: usize) -> Option<usize> {
         let mut at = from;
         while at < to {
-            let word = self.taken[at / 64] >> (at % 64);
+            let word = self.occupied[at / 64] >> (at % 64);
             if word != 0 {
                 let found = at + word.trailing_zeros() as usize;
                 return (found < to).then_some(found);
@@ -104,7 +104,7 @@ impl HashedWheel {
 
     fn open(&mut self, at: u64, stamps: &[u32], due: &mut Vec<TimerEntry>) {
         let slot = self.slot_of(at);
-        let filed = self.slots[slot].len();
+        let entries = self.slots[slot].len();
         let mut stale = 0;
         self.slots[slot].retain(|timer| {
             if !is_live(timer, stamps) {
@@ -118,17 +118,17 @@ impl HashedWheel {
         });
         let kept = self.slots[slot].len();
         self.clear_if_empty(slot);
-        self.filed -= filed - kept;
-        self.unwanted = self.unwanted.saturating_sub(stale);
+        self.len -= entries - kept;
+        self.cancelled = self.cancelled.saturating_sub(stale);
         self.counts.slots += 1;
-        self.counts.comparisons += (filed - stale) as u64;
+        self.counts.comparisons += (entries - stale) as u64;
         self.counts.passed_over += kept as u64;
         self.counts.stale += stale as u64;
     }
 
     fn clear_if_empty(&mut self, slot: usize) {
         if self.slots[slot].is_empty() {
-            self.taken[slot / 64] &= !(1 << (slot % 64));
+            self.occupied[slot / 64] &= !(1 << (slot % 64));
         }
     }
 }
@@ -138,21 +138,21 @@ impl Queue for HashedWheel {
         debug_assert!(timer.deadline >= self.hand, "{timer:?} at {}", self.hand);
         let slot = self.slot_of(timer.deadline);
         self.slots[slot].push(timer);
-        self.taken[slot / 64] |= 1 << (slot % 64);
-        self.filed += 1;
+        self.occupied[slot / 64] |= 1 << (slot % 64);
+        self.len += 1;
         self.counts.moves += 1;
     }
 
     fn remove(&mut self, _: u32, stamps: &[u32]) {
-        self.unwanted += 1;
-        if self.unwanted * 3 > self.filed * 2 + 1024 {
+        self.cancelled += 1;
+        if self.cancelled * 3 > self.len * 2 + 1024 {
             for slot in 0..self.slots.len() {
                 self.slots[slot].retain(|timer| is_live(timer, stamps));
                 self.clear_if_empty(slot);
             }
             let kept = self.slots.iter().map(Vec::len).sum();
-            self.counts.stale += (self.filed - kept) as u64;
-            (self.filed, self.unwanted) = (kept, 0);
+            self.counts.stale += (self.len - kept) as u64;
+            (self.len, self.cancelled) = (kept, 0);
         }
     }
 

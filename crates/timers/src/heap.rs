@@ -170,7 +170,7 @@ impl<const ARITY: usize> Queue for Heap<ARITY> {
 
     fn remove(&mut self, id: u32, _: &[u32]) {
         let at = self.places[id as usize] as usize;
-        debug_assert_eq!(self.array[at].id, id, "a timer that is removed is filed");
+        debug_assert_eq!(self.array[at].id, id, "a removed timer is in the heap");
         self.remove_at(at);
     }
 

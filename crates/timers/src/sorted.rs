@@ -28,7 +28,7 @@ impl Queue for SortedList {
 
     fn remove(&mut self, id: u32, _: &[u32]) {
         let at = self.list.iter().position(|timer| timer.id == id);
-        let at = at.expect("a timer that is removed was filed");
+        let at = at.expect("a removed timer is in the list");
         self.counts.passed_over += at as u64;
         self.counts.moves += (self.list.len() - at - 1) as u64;
         self.list.remove(at);

@@ -29,9 +29,9 @@ pub struct Wheel {
     /// Nothing happens up to this tick, so an idle tick costs one comparison.
     quiet_until: u64,
     /// The number of entries in all slots, including stale ones.
-    filed: usize,
+    len: usize,
     /// The number of entries that were cancelled but not yet dropped.
-    unwanted: usize,
+    cancelled: usize,
     counts: Counts,
 }
 
@@ -43,7 +43,7 @@ struct Level {
     mask: u64,
     slots: Vec<Vec<TimerEntry>>,
     /// A bitmap of the non-empty slots.
-    taken: Vec<u64>,
+    occupied: Vec<u64>,
 }
 
 /// The position of a slot in the wheel.
@@ -91,7 +91,7 @@ impl Wheel {
                 shift,
                 mask: slots as u64 - 1,
                 slots: vec![Vec::new(); slots],
-                taken: vec![0; slots.div_ceil(64)],
+                occupied: vec![0; slots.div_ceil(64)],
             };
             shift += bits;
             level
@@ -108,8 +108,8 @@ impl Wheel {
             level_of,
             hand,
             quiet_until: u64::MAX,
-            filed: 0,
-            unwanted: 0,
+            len: 0,
+            cancelled: 0,
             counts: Counts::default(),
         }
     }
@@ -202,17 +202,17 @@ impl Wheel {
     /// # Panics
     /// If an invariant is violated.
     pub fn check(&self) {
-        let mut filed = 0;
+        let mut entries = 0;
         for position in self.places() {
             let level = &self.levels[position.level - 1];
-            let taken = level.taken[position.slot / 64] >> (position.slot % 64) & 1 == 1;
-            assert_eq!(taken, !self.slot(position).is_empty(), "{position:?}");
-            if !taken {
+            let is_occupied = level.occupied[position.slot / 64] >> (position.slot % 64) & 1 == 1;
+            assert_eq!(is_occupied, !self.slot(position).is_empty(), "{position:?}");
+            if !is_occupied {
                 continue;
             }
             let opens = level.opens(self.hand, position.slot as u64);
             for timer in self.slot(position) {
-                filed += 1;
+                entries += 1;
                 assert!(
                     opens <= timer.deadline,
                     "{timer:?} in {position:?} opens at {opens}"
@@ -223,7 +223,7 @@ impl Wheel {
                 );
             }
         }
-        assert_eq!(filed, self.filed, "entries in slots");
+        assert_eq!(entries, self.len, "entries in slots");
         let next = self.next_event();
         assert!(
             next.is_none_or(|next| next > self.quiet_until),
@@ -247,7 +247,7 @@ impl Wheel {
         let (SlotPosition { level, slot }, opens) = self.place_and_opening(timer.deadline);
         let level = &mut self.levels[level - 1];
         level.slots[slot].push(timer);
-        level.taken[slot / 64] |= 1 << (slot % 64);
+        level.occupied[slot / 64] |= 1 << (slot % 64);
         opens
     }
 
@@ -265,7 +265,7 @@ impl Wheel {
             let event = match found {
                 Some(slot) => self.hand - from as u64 + slot as u64,
                 // If level 1 is empty, jump to the next event; otherwise to the next revolution.
-                None if level.taken.iter().all(|&word| word == 0) => match self.next_event() {
+                None if level.occupied.iter().all(|&word| word == 0) => match self.next_event() {
                     Some(event) => event & !mask,
                     None => u64::MAX,
                 },
@@ -297,22 +297,22 @@ impl Wheel {
                 break;
             }
             let slot = (self.hand >> level.shift & level.mask) as usize;
-            if level.taken[slot / 64] >> (slot % 64) & 1 == 0 {
+            if level.occupied[slot / 64] >> (slot % 64) & 1 == 0 {
                 continue;
             }
             self.counts.slots += 1;
-            level.taken[slot / 64] &= !(1 << (slot % 64));
+            level.occupied[slot / 64] &= !(1 << (slot % 64));
             let mut moving = std::mem::take(&mut level.slots[slot]);
-            let filed = moving.len();
+            let entries = moving.len();
             keep_live(&mut moving, stamps);
-            let stale = filed - moving.len();
+            let stale = entries - moving.len();
             for &timer in &moving {
                 // The caller recomputes the next event afterwards.
                 self.put(timer);
             }
             moving.clear();
-            self.counts.cascades += (filed - stale) as u64;
-            self.counts.moves += (filed - stale) as u64;
+            self.counts.cascades += (entries - stale) as u64;
+            self.counts.moves += (entries - stale) as u64;
             self.drop_stale(stale);
             // An entry may have been parked again in this very slot of the last level.
             let level = &mut self.levels[at];
@@ -327,10 +327,10 @@ impl Wheel {
     fn open(&mut self, at: u64, stamps: &[u32], due: &mut Vec<TimerEntry>) {
         let level = &mut self.levels[0];
         let slot = (at & level.mask) as usize;
-        level.taken[slot / 64] &= !(1 << (slot % 64));
+        level.occupied[slot / 64] &= !(1 << (slot % 64));
         self.counts.slots += 1;
         let timers = &mut level.slots[slot];
-        let filed = timers.len();
+        let entries = timers.len();
         for timer in timers.iter() {
             debug_assert_eq!(timer.deadline, at, "level 1 is exact");
             if is_live(timer, stamps) {
@@ -338,14 +338,14 @@ impl Wheel {
             }
         }
         timers.clear();
-        let stale = filed - due.len();
-        self.filed -= due.len();
+        let stale = entries - due.len();
+        self.len -= due.len();
         self.drop_stale(stale);
     }
 
     fn drop_stale(&mut self, stale: usize) {
-        self.filed -= stale;
-        self.unwanted = self.unwanted.saturating_sub(stale);
+        self.len -= stale;
+        self.cancelled = self.cancelled.saturating_sub(stale);
         self.counts.stale += stale as u64;
     }
 
@@ -358,13 +358,13 @@ impl Wheel {
                 timers.retain(|timer| is_live(timer, stamps));
                 kept += timers.len();
                 if timers.is_empty() {
-                    level.taken[slot / 64] &= !(1 << (slot % 64));
+                    level.occupied[slot / 64] &= !(1 << (slot % 64));
                 }
             }
         }
-        self.counts.stale += (self.filed - kept) as u64;
-        self.filed = kept;
-        self.unwanted = 0;
+        self.counts.stale += (self.len - kept) as u64;
+        self.len = kept;
+        self.cancelled = 0;
     }
 }
 
@@ -401,7 +401,7 @@ impl Level {
     fn first_occupied(&self, from: usize, to: usize) -> Option<usize> {
         let mut at = from;
         while at < to {
-            let word = self.taken[at / 64] >> (at % 64);
+            let word = self.occupied[at / 64] >> (at % 64);
             if word != 0 {
                 let found = at + word.trailing_zeros() as usize;
                 return (found < to).then_some(found);
@@ -416,7 +416,7 @@ impl Queue for Wheel {
     #[inline]
     fn insert(&mut self, timer: TimerEntry) {
         debug_assert!(timer.deadline >= self.hand, "{timer:?} at {}", self.hand);
-        self.filed += 1;
+        self.len += 1;
         self.counts.moves += 1;
         let opens = self.put(timer);
         // A hand at tick 0, as some traces have it, may open a slot at once.
@@ -425,8 +425,8 @@ impl Queue for Wheel {
 
     #[inline]
     fn remove(&mut self, _: u32, stamps: &[u32]) {
-        self.unwanted += 1;
-        if self.unwanted * 3 > self.filed * 2 + 1024 {
+        self.cancelled += 1;
+        if self.cancelled * 3 > self.len * 2 + 1024 {
             self.sweep(stamps);
         }
     }

@@ -213,7 +213,7 @@ impl Node {
         } else {
             vote::Campaign::Election
         };
-        self.hup(kind);
+        self.try_campaign(kind);
     }
 
     /// Proposes an entry. Success does not mean committed: the entry may be lost if its leader fails.

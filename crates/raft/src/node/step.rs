@@ -159,7 +159,7 @@ impl Node {
             MessageKind::TimeoutNow => {
                 self.event(EventKind::TimeoutNowReceived { from: message.from });
                 // Skip PreVote even if it is enabled: the leader itself requested this election.
-                self.hup(Campaign::Transfer);
+                self.try_campaign(Campaign::Transfer);
             }
             MessageKind::ReadIndexResp => {
                 if let Context::Read(context) = std::mem::take(&mut message.context) {

@@ -21,7 +21,7 @@ pub(super) enum Campaign {
 
 impl Node {
     /// Starts a campaign if the node is eligible.
-    pub(super) fn hup(&mut self, campaign: Campaign) {
+    pub(super) fn try_campaign(&mut self, campaign: Campaign) {
         if self.role == Role::Leader {
             self.event(EventKind::AlreadyLeader);
         } else if !self.is_promotable() {

@@ -95,13 +95,13 @@ fn a_timer_that_is_put_off_for_ever_does_not_fill_the_memory() {
         timers.reset(1, 1_000_000).unwrap();
     }
     let positions = timers.queue().shape();
-    let filed: usize = (1..=positions.len())
+    let entries: usize = (1..=positions.len())
         .flat_map(|level| {
             (0..positions[level - 1]).map(move |slot| timers::wheel::SlotPosition { level, slot })
         })
         .map(|position| timers.queue().slot(position).len())
         .sum();
-    assert!(filed < 10_000, "{filed} entries for one timer");
+    assert!(entries < 10_000, "{entries} entries for one timer");
 }
 
 #[test]
