@@ -1,14 +1,69 @@
 //! Shuffle algorithms, random number generators, exact distributions, and the statistics of a run.
 //!
-//! A client shuffles its list of servers and connects to the first, or to the second if the first is down. If the
-//! shuffle is fair, every server gets the same share. Many shuffles look fair and are not, and this crate shows it in
-//! three ways that must agree:
+//! # The idea
+//!
+//! The crate is named after load balancing. A client shuffles its list of servers and connects to
+//! the first, or to the second if the first is down. If the shuffle is fair, every server gets the
+//! same share. Many shuffles look fair and are not, and this crate shows it in three ways that must
+//! agree:
 //!
 //! ```text
 //!   draw by draw      trial::Trial       every draw and every move, for a stage to replay
 //!   by mathematics    exact, enumerate   what each position, pair and order gets in the long run
 //!   by experiment     run::Run, stats    millions of trials, counted, and how far that is from fair
 //! ```
+//!
+//! # A worked example
+//!
+//! The plain Fisher-Yates loop, beside a biased one that looks almost the same. `below(k)` draws a
+//! number from 0 to k - 1.
+//!
+//! ```
+//! use balance::exact::PermutationCounts;
+//! use balance::generator::{Generator, Kind};
+//! use balance::{Shuffle, Trial};
+//!
+//! fn fisher_yates(list: &mut [u8], random: &mut Generator) {
+//!     for i in (0..list.len()).rev() {
+//!         // Choose position i's element among those not yet placed, and never touch it again.
+//!         list.swap(i, random.below(i as u32 + 1) as usize);
+//!     }
+//! }
+//!
+//! fn swap_with_any(list: &mut [u8], random: &mut Generator) {
+//!     for i in 0..list.len() {
+//!         list.swap(i, random.below(list.len() as u32) as usize);
+//!     }
+//! }
+//!
+//! // Given the same draws, the crate's shuffles do exactly this.
+//! let random = || Kind::Pcg32.seeded(1);
+//! let mut fair = [0, 1, 2, 3, 4, 5, 6];
+//! let mut biased = fair;
+//! fisher_yates(&mut fair, &mut random());
+//! swap_with_any(&mut biased, &mut random());
+//! assert_eq!(Trial::complete(Shuffle::FisherYates, 7, &mut random())?, fair);
+//! assert_eq!(Trial::complete(Shuffle::SwapWithAny, 7, &mut random())?, biased);
+//!
+//! // For three elements, Fisher-Yates has 3 x 2 x 1 sequences of draws: one for each of the six
+//! // orders. The other loop has 3 x 3 x 3, and 27 cannot be divided evenly among six.
+//! let chances = |shuffle| PermutationCounts::of(shuffle, 3).map(|counts| counts.chances());
+//! assert_eq!(chances(Shuffle::FisherYates)?, [1.0 / 6.0; 6]);
+//! let of_27 = [4.0, 5.0, 5.0, 5.0, 4.0, 4.0];
+//! assert_eq!(chances(Shuffle::SwapWithAny)?, of_27.map(|count| count / 27.0));
+//! # Ok::<(), balance::Refusal>(())
+//! ```
+//!
+//! # Modules, in reading order
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`shuffle`], [`trial`] | the seven shuffles, and their plain version, one draw at a time |
+//! | [`generator`] | random numbers; [`generator::digits`] bounds them without bias |
+//! | [`enumerate`] | the plain way to an exact distribution: try every sequence of draws |
+//! | [`exact`] | faster ways to it, for the seven shuffles |
+//! | [`stats`] | whether a run's counts are too far from fair to be chance |
+//! | [`run`] | the fast path, which can be skipped: the same trials, eight at a time |
 //!
 //! # Conventions
 //! * The list starts as `0, 1, .., n-1` for every trial. *Value* `v` is the element that started at position `v`.

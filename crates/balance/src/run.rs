@@ -1,5 +1,8 @@
 //! Runs millions of trials and counts the results.
 //!
+//! This is the fast path. The plain version is `run/reference.rs`, which runs one
+//! [`Trial`](crate::Trial) at a time; the tests check that both give the same counts.
+//!
 //! The caller advances a [`Run`] one slice at a time. The counts depend neither on the slicing nor on which worker does
 //! the work: trials come in chunks of [`CHUNK`], each chunk has its own seed ([`seed_for_chunk`]), and counts are
 //! additive. Within a chunk, trial t takes its numbers from *lane* t mod 8, one of eight generators, so that eight

@@ -10,6 +10,9 @@
 //! | `sort_coin_comparator_insertion` | insertion sort whose "less" is a fair coin | up to n(n-1)/2 coins | all, unequally |
 //! | `sort_coin_comparator_v8_timsort` | V8's `sort` with such a comparator | about n log n coins | all, unequally |
 //!
+//! The [crate's example](crate#a-worked-example) has the plain loops of the second and the third.
+//! [`Trial`](crate::Trial) runs all seven.
+//!
 //! Fisher-Yates: R. A. Fisher and F. Yates, *Statistical Tables* (1938), in R. Durstenfeld's form (CACM 7(7), 1964);
 //! Knuth, TAOCP 2, 3.4.2, Algorithm P. Sattolo: S. Sattolo, *Inf. Process. Lett.* 22 (1986). Inside-out is what Go's
 //! `rand.Perm` does.

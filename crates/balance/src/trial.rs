@@ -149,8 +149,13 @@ impl Trial {
         match self.next {
             NextDraw::First { .. } | NextDraw::Second { .. } => Some(n),
             NextDraw::Partner { i } => Some(match self.shuffle {
+                // n^n equally likely sequences of draws. For n above 2 that is not a multiple of
+                // n!, so some orders must get more of them than others.
                 Shuffle::SwapWithAny => n,
+                // No element may stay where it is, so only the (n-1)! single cycles occur.
                 Shuffle::Sattolo => i as u32,
+                // Fisher-Yates and inside-out: position i itself is included. That makes n!
+                // sequences of draws, and each gives a different order.
                 _ => i as u32 + 1,
             }),
             NextDraw::Sink { .. } | NextDraw::Run { .. } | NextDraw::Search { .. } => Some(2),

@@ -132,6 +132,8 @@ impl Generator {
     /// Why the call cannot return an ID yet. The caller continues it by passing the next clock reading.
     #[inline]
     pub fn next(&mut self, now: i64) -> Result<i64, NextError> {
+        // The fast path. The step is in the lowest bits, so adding one gives the next ID, unless
+        // the carry would run into the node bits and produce another node's ID.
         if now == self.time && self.last & self.step_max != self.step_max {
             self.last += 1;
             return Ok(self.last);
@@ -177,28 +179,38 @@ impl Generator {
         }
     }
 
-    /// The slow path, kept separate so that the fast path inlines to a few instructions.
+    /// Handles a new time, a clock rollback and exhausted steps. It is separate so that the fast
+    /// path inlines to a few instructions.
     #[cold]
     #[inline(never)]
     fn next_slow(&mut self, now: i64) -> Result<i64, NextError> {
+        // The time would run into the sign bit, and new IDs would sort before old ones.
         if self.overflows(now) {
             return Err(NextError::Over);
         }
+        // A call that polls for the next unit looks for nothing else, so a rollback in the meantime
+        // only makes it wait longer, under any policy.
         if self.waiting && now <= self.time {
             return Err(NextError::Until(self.time + 1));
         }
+        // While `self.time` only grows, no ID has a later time, so all steps of `now` are free.
         if now > self.time {
             return Ok(self.enter(now, 0));
         }
         let behind = self.time - now;
         match self.rollback_policy {
+            // The only case in which `self.time` decreases, so that a generator can repeat itself.
             RollbackPolicy::Unnoticed if behind > 0 => Ok(self.enter(now, 0)),
+            // Only the last time's step is remembered, so no ID of an earlier time is safe.
             RollbackPolicy::Refuse if behind > 0 => Err(NextError::Behind(behind)),
             RollbackPolicy::Wait if behind > 0 => Err(NextError::Until(self.time)),
+            // The clock shows `self.time` and the fast path failed, so the steps are exhausted.
+            // Wrapping to step 0 would repeat this unit's first ID.
             RollbackPolicy::Unnoticed | RollbackPolicy::Refuse | RollbackPolicy::Wait => {
                 self.waiting = true;
                 Err(NextError::Until(self.time + 1))
             }
+            // Uniqueness needs only that (time, step) grows, not that the time is the clock's.
             RollbackPolicy::CountOn | RollbackPolicy::Borrow => self.increment(),
         }
     }
@@ -214,6 +226,8 @@ impl Generator {
             return Err(NextError::Over);
         }
         let id = self.enter(until, 0);
+        // Sleeping keeps a borrowed time from being handed out before the clock reaches it. Without
+        // that, a process that restarts and forgets `self.time` could generate the same ID again.
         match self.rollback_policy {
             RollbackPolicy::CountOn => Err(NextError::Sleeps { id, until }),
             _ => Ok(id),

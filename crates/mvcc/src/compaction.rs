@@ -40,6 +40,8 @@ impl Store {
         if request.revision > self.revision() {
             return Err(Error::FutureRevision);
         }
+        // Reject older reads from now on, and commit that before any row is removed. Otherwise a
+        // read, or one after a crash, could see a history with some of its versions missing.
         self.set_compact_revision(request.revision);
         let mut meta = self.backend().meta();
         meta.scheduled_compaction = Some(request.revision);
@@ -71,10 +73,12 @@ impl Store {
         let Some(mut removal) = self.removals.pop_front() else {
             return false;
         };
+        // The index goes first: it decides which rows stay, and must never name a removed one.
         let kept = removal
             .kept
             .take()
             .unwrap_or_else(|| self.compact_index(removal.revision));
+        // Rows are in revision order, so the scan can stop at the first one after the compaction.
         let batch: Vec<(RowId, i64)> = {
             let old = self
                 .backend()
@@ -89,6 +93,7 @@ impl Store {
             .map(|&(id, _)| id)
             .filter(|id| kept.binary_search(id).is_err());
         self.backend_mut().remove_rows(gone);
+        // Only the last batch marks it finished, so a crash before that repeats the removal.
         if batch.len() < COMPACTION_BATCH {
             let mut meta = self.backend().meta();
             meta.finished_compaction = Some(removal.revision);

@@ -200,6 +200,7 @@ impl KeyIndex {
     /// Records a put at `revision`, starting a new generation if the key is deleted. O(1) amortised.
     pub(crate) fn put(&mut self, revision: Revision, row: RowId) {
         self.push(revision, false, row);
+        // A recreated key gets a new create revision, so a lock's holder can tell it from its own.
         if self.version == 0 {
             self.created = revision;
         }
@@ -267,12 +268,15 @@ impl KeyIndex {
     /// If one main revision wrote the key twice, the later write wins.
     #[must_use]
     pub fn get(&self, at: i64) -> Option<&Entry> {
+        // Most reads are at the current revision, and need no search.
         let last = self.entries.last()?;
         let entry = if last.main <= at {
             last
         } else {
+            // A version stays current until the next write, so take the last one not after `at`.
             &self.entries[self.count_up_to(at).checked_sub(1)?]
         };
+        // A tombstone hides the older versions, which are kept only for reads before it.
         (!entry.is_tombstone()).then_some(entry)
     }
 
@@ -308,6 +312,9 @@ impl KeyIndex {
                 kept: None,
             };
         };
+        // Reads below `at` will be rejected, so no read can reach a version before this one. This
+        // one must stay however old it is: it is the key's value at `at`. If it is a tombstone it
+        // can go too, because finding no entry also means that the key does not exist.
         let entry = self.entries[current];
         let kept = (!entry.is_tombstone()).then_some(entry);
         let gone = if entry.is_tombstone() {

@@ -80,6 +80,8 @@ impl Store {
 
     /// Resolves the main revision that a request reads, and checks that it is readable while the store is at `current`.
     pub(crate) fn readable(&self, revision: i64, current: i64) -> Result<i64, Error> {
+        // A read at a revision must always give the same answer. A future revision has none yet,
+        // and below the compaction some of the versions may be gone.
         if revision > current {
             Err(Error::FutureRevision)
         } else if revision <= 0 {

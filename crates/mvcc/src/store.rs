@@ -451,9 +451,11 @@ impl WriteTxn<'_> {
         if sub == 0 {
             return;
         }
+        // In the same batch as the rows, so that after a crash the entry is not applied twice.
         let mut meta = store.backend.meta();
         meta.consistent_index = store.entry;
         store.backend.set_meta(meta);
+        // Readers ignore versions above the current revision, so this shows all changes at once.
         store.revision += 1;
         store
             .watchers

@@ -181,6 +181,7 @@ impl TreeIndex {
     /// Calls `kept` with each retained entry up to `at`.
     pub(crate) fn compact(&mut self, at: i64, keep_tombstone: bool, mut kept: impl FnMut(&Entry)) {
         for page in &mut self.pages {
+            // Look before writing, so that an unaffected page stays shared with the clones.
             if page
                 .histories()
                 .iter()

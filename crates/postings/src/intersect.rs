@@ -22,9 +22,12 @@
 //! So the shortest list should lead: it bounds the number of rounds, and each round costs at most a logarithm per list.
 //! The bound "m times the number of lists" holds for hash tables, but for none of these.
 //!
-//! [`counted`] runs the same code and counts every comparison. [`sorted`] is the fast path: a [plan](plan()) for each
-//! pair, with SIMD where the CPU supports it. A [`Set`] is a list prepared for fast intersection, with bitmaps where it
-//! is dense.
+//! [`by`] is the plain version: read `leapfrog` and `gallop` in `intersect/seek.rs`. [`counted`]
+//! runs the same code and counts every comparison.
+//!
+//! The other files are the fast path, and can be skipped. [`sorted`] has a [plan](plan()) for each
+//! pair, with SIMD where the CPU supports it. A [`Set`] is a list prepared for fast intersection,
+//! with bitmaps where it is dense.
 //!
 //! Sources: Bentley and Yao, "An almost optimal algorithm for unbounded searching" (1976), for galloping; Demaine,
 //! López-Ortiz and Munro, "Adaptive set intersections" (2000); Moffat and Zobel, "Self-indexing inverted files" (1996), for

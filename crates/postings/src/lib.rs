@@ -37,14 +37,25 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! # Modules
+//! # Modules, in reading order
 //!
-//! [`analysis`] tokenizes text, and [`mapping`] assigns each field a type. A [`segment`] holds the posting lists of
-//! some documents; an [`index`] holds the segments and controls when writes become searchable. [`mod@intersect`] and
-//! [`phrase`] combine lists. [`query`] defines the queries, [`single_char`] rewrites those for a single character,
-//! [`run`] executes them, [`rank`] scores the hits, [`highlight`] marks the matches in them, and [`aggregate`] computes
-//! statistics over them. [`feed`] keeps an index in sync with a table. [`dsl`] and `sql` (a feature) are the query
-//! languages.
+//! Three modules hold the idea:
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`segment`] | the posting lists of some documents |
+//! | [`mod@intersect`] | AND; `intersect/seek.rs` is the plain version, the rest is for speed |
+//! | [`phrase`] | phrases, as intersections of positions |
+//!
+//! The rest builds a search engine around them, and is optional:
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`analysis`], [`mapping`] | tokenizing text, and the type of each field |
+//! | [`index`], [`feed`] | when writes become searchable; keeping an index in sync with a table |
+//! | [`query`], [`single_char`], [`run`] | queries, rewriting those for one character, execution |
+//! | [`rank`], [`highlight`], [`aggregate`] | scores, marked matches, and statistics of the hits |
+//! | [`dsl`], `sql` (a feature) | the query languages |
 //!
 //! Not implemented: files, posting list compression, sharding. Document numbers and positions have 32 bits, so a
 //! segment holds fewer than 2^32 positions.

@@ -53,6 +53,7 @@ pub fn starts(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
     for (term, offset) in terms {
         match field.postings(term) {
             Some(list) => lists.push((list.places(), *offset)),
+            // A phrase needs every one of its terms.
             None => return Vec::new(),
         }
     }
@@ -60,6 +61,8 @@ pub fn starts(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
     let Some(((rarest, offset), rest)) = lists.split_first() else {
         return Vec::new();
     };
+    // Each occurrence of the rarest term implies one start. The other terms can only rule starts
+    // out, so beginning with the fewest bounds all later work. No phrase starts before position 0.
     let mut starts: Vec<u32> = rarest
         .iter()
         .filter_map(|position| position.checked_sub(*offset))
@@ -67,9 +70,13 @@ pub fn starts(field: &Field, terms: &[(String, u32)]) -> Vec<u32> {
     let mut next = Vec::new();
     for (positions, offset) in rest {
         next.clear();
+        // Keep the starts that have this term `offset` later. Shifting those few, and not the
+        // term's positions, lets the intersection skip most of the longer list.
         intersect::pair_at(&starts, positions, *offset, &mut next);
         std::mem::swap(&mut starts, &mut next);
     }
+    // Positions run on from one document to the next, so the end of one and the beginning of the
+    // next can spell the phrase. Its last term must be in the document where it starts.
     let reach = terms.iter().map(|(_, offset)| *offset).max().unwrap_or(0);
     let mut doc = 0;
     starts.retain(|&start| {

@@ -172,6 +172,9 @@ impl Log {
     }
 
     /// Whether a log that ends in `last` is at least as up to date as this one (paper, section 5.4.1).
+    ///
+    /// The last term counts before the length, because a deposed leader can have a long tail of
+    /// entries that were never committed.
     #[must_use]
     pub fn is_up_to_date(&self, last: EntryId) -> bool {
         let own = self.last();

@@ -15,6 +15,10 @@
 //!
 //! This is Varghese and Lauck's scheme 7, with the placement of `antlabs/timer` and of Linux up to 4.7. Our additions:
 //! a bitmap per level to skip empty time (a plain wheel pays for every tick, even an empty one), and lazy cancellation.
+//!
+//! Read [`Wheel::process`] first: it is the plain tick, a cascade and then one slot. Then read
+//! `place_and_opening` and `cascade`. `turn`, `quiet_until` and the bitmaps are the fast path over
+//! empty time, and can be skipped.
 
 use crate::queue::{Counts, Queue, TimerEntry, is_live};
 
@@ -152,15 +156,20 @@ impl Wheel {
     /// Like [`Wheel::place`], but also returns the tick at which that slot is opened.
     #[inline]
     fn place_and_opening(&self, deadline: u64) -> (SlotPosition, u64) {
+        // The distance selects the finest level that reaches the deadline within one revolution. In
+        // a finer one, the hand would open the slot a revolution or more too early.
         let distance = deadline - self.hand;
         let level = usize::from(self.level_of[(64 - distance.leading_zeros()) as usize]);
         let Level { shift, mask, .. } = self.levels[level];
         let reach = (mask + 1) << shift;
+        // Beyond the last level's reach, park the timer as far ahead as possible. The cascade of
+        // that slot places it again, by its real deadline.
         let nominal = if distance < reach {
             deadline
         } else {
             self.hand + (reach - 1)
         };
+        // The deadline selects the slot, not the distance, so entries stay put as the hand moves.
         let position = SlotPosition {
             level: level + 1,
             slot: (nominal >> shift & mask) as usize,
@@ -191,6 +200,7 @@ impl Wheel {
             "{next:?} comes before tick {at}"
         );
         self.hand = at;
+        // Cascade first: a coarse slot that starts at this tick may hold a timer that is due now.
         self.cascade(stamps);
         self.open(at, stamps, due);
         self.hand = at + 1;
@@ -293,6 +303,7 @@ impl Wheel {
     fn cascade(&mut self, stamps: &[u32]) {
         for at in 1..self.levels.len() {
             let level = &mut self.levels[at];
+            // As in an odometer, a level moves on only when all finer ones have wrapped to 0.
             if self.hand & ((1 << level.shift) - 1) != 0 {
                 break;
             }
@@ -304,10 +315,12 @@ impl Wheel {
             level.occupied[slot / 64] &= !(1 << (slot % 64));
             let mut moving = std::mem::take(&mut level.slots[slot]);
             let entries = moving.len();
+            // A cancelled timer is dropped here, and never pays for the finer levels.
             keep_live(&mut moving, stamps);
             let stale = entries - moving.len();
             for &timer in &moving {
-                // The caller recomputes the next event afterwards.
+                // It is placed by the distance that is left, so it may skip levels. The caller
+                // recomputes the next event afterwards.
                 self.put(timer);
             }
             moving.clear();

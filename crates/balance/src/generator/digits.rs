@@ -1,4 +1,14 @@
-//! Batched draws: several bounded numbers from one 32-bit number.
+//! Bounded draws without bias, and several of them from one 32-bit number.
+//!
+//! # One draw
+//!
+//! `x % 6` is biased, because 6 does not divide 2^32: four of the results get one more x than the
+//! other two. The high half of `x * 6` has the same flaw, but its low half tells the surplus apart.
+//! The products with one high half are 6 apart, and the low halves from `2^32 mod 6` up span a
+//! multiple of 6. So every result has equally many x there, and the other x are drawn again. This
+//! is Lemire's method, and it is [`draw`] with a single bound.
+//!
+//! # Several draws
 //!
 //! A shuffle of 7 needs draws below 7, 6, 5, 4, 3 and 2: together one of 5,040 outcomes, or 12.3 bits. Spending a
 //! 32-bit number on each is wasteful. Take one number x and multiply: the high half of `x * 7` is the first draw, and
@@ -65,7 +75,8 @@ pub fn draw(generator: &mut Generator, bounds: &[u32], digits: &mut [u32]) {
     let product: u32 = bounds.iter().product();
     loop {
         let rest = split(generator.next_u32(), bounds, digits);
-        // The remainder costs a division, so it is computed only when it can matter.
+        // Accept from 2^32 mod product on. 2^32 does not fit, but 2^32 - product has the same
+        // remainder. That costs a division, which a rest of at least `product` makes unnecessary.
         if rest >= product || rest >= product.wrapping_neg() % product {
             return;
         }

@@ -169,14 +169,17 @@ pub(super) fn leapfrog(seek: Seek, lists: &[&[u32]], watch: &mut impl Observer) 
             if is_there {
                 continue;
             }
+            // A hit must be in every list, so there is none after the end of this one.
             let Some(&passed) = lists[list].get(to) else {
                 break 'round;
             };
+            // This list has nothing from `doc` to just below `passed`, so the leader can skip that.
             // The leader is at `doc`, which is below `passed`, so its seek starts at the next entry.
             watch.next(0, at[0]);
             let (to, is_there) = seek_in(seek, lead, 0, at[0] + 1, passed, watch);
             at[0] = to;
             agreed = if is_there { list } else { 0 };
+            // If the leader overshot in turn, `passed` is no hit, and need not be compared again.
             if !is_there && to < lead.len() {
                 watch.next(list, at[list]);
                 at[list] += 1;
@@ -263,6 +266,9 @@ fn binary(low: usize, high: usize, look: &mut impl FnMut(usize) -> Ordering) -> 
     (low, false)
 }
 
+/// Exponential search (Bentley and Yao). Doubling the jump passes a target d entries ahead after
+/// about log2(d) comparisons, and bisecting the last jump takes as many again. So the cost depends
+/// on the distance, which is usually short, and not on the length of the list.
 fn gallop(length: usize, from: usize, look: &mut impl FnMut(usize) -> Ordering) -> (usize, bool) {
     let (mut low, mut jump) = (from, 1);
     // Invariant: entries before `low` are below the target.
@@ -274,6 +280,7 @@ fn gallop(length: usize, from: usize, look: &mut impl FnMut(usize) -> Ordering) 
         match look(at) {
             Ordering::Less => (low, jump) = (at + 1, 2 * jump),
             Ordering::Equal => return (at, true),
+            // The target can only be among the entries that this jump skipped.
             Ordering::Greater => return binary(low, at, look),
         }
     }

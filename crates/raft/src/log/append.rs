@@ -26,6 +26,9 @@ impl Log {
         append: AppendRules,
         mut event: impl FnMut(EventKind),
     ) -> Option<Index> {
+        // The consistency check (section 5.3). A leader creates at most one entry per index in its
+        // term, and every append passed this check. So by induction, two logs that share
+        // `previous` share everything before it.
         let fits = if append.check_previous {
             self.contains(previous)
         } else {
@@ -35,6 +38,8 @@ impl Log {
             return None;
         }
         let last = previous.index + entries.len() as u64;
+        // Truncate only where the terms differ. This append may be older than one that was already
+        // acknowledged, and the leader may have counted those later entries towards a commit.
         let conflict = if append.keep_tail {
             self.find_conflict(entries, &mut event)
         } else {
@@ -43,6 +48,7 @@ impl Log {
         if let Some(conflict) = conflict
             && !entries.is_empty()
         {
+            // Every leader has every committed entry (section 5.4.3), so none can conflict.
             let committed = self.committed;
             assert!(
                 !self.is_strict || conflict > committed,

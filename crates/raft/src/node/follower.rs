@@ -11,6 +11,7 @@ use crate::snapshot::Snapshot;
 use crate::tracker::Tracker;
 
 impl Node {
+    /// The receiver's side of AppendEntries (figure 2). The term has already been checked.
     pub(super) fn handle_append(&mut self, message: &mut Message) {
         let leader = message.from;
         let previous = EntryId {
@@ -21,6 +22,8 @@ impl Node {
         let rules = self.config.rules;
         if previous.index < committed && rules.repeated_appends_keep_the_tail {
             // A late or duplicate append: it starts below the local commit index.
+            // Committed entries match the leader's, so acknowledge those. `previous` may be
+            // compacted, and then could not be checked.
             self.send(Message {
                 index: committed,
                 ..Message::new(MessageKind::AppResp, leader)
@@ -39,6 +42,8 @@ impl Node {
             .try_append(previous, &mut message.entries, append, push)
         {
             Some(index) => {
+                // Only the log up to `index` is known to match the leader's. A tail beyond it may
+                // be a deposed leader's, so the leader's commit index does not cover it.
                 let checked = if rules.append_commits_what_it_checked {
                     index
                 } else {
@@ -77,6 +82,7 @@ impl Node {
     }
 
     pub(super) fn handle_heartbeat(&mut self, message: &mut Message) {
+        // A heartbeat has no consistency check: the leader capped `commit` at what matches here.
         self.log.commit_to(message.commit);
         self.send(Message {
             context: std::mem::take(&mut message.context),
@@ -124,6 +130,8 @@ impl Node {
             self.event(EventKind::SnapshotOfOthers { snapshot: id });
             return false;
         }
+        // By log matching, this log already has everything in the snapshot. Replacing it would drop
+        // later entries, which may have been acknowledged.
         if self.log.contains(id) {
             let (commit, last) = (self.log.committed(), self.log.last());
             self.event(EventKind::FastForwarded {

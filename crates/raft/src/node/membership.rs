@@ -1,4 +1,11 @@
 //! Membership changes, which take effect on each node when it applies them.
+//!
+//! In the paper (section 6) a change takes effect as soon as it is in the log, and so must be
+//! undone if that entry is overwritten. Here, as in etcd, only committed changes take effect. The
+//! price is that a node's membership lags its log. Two rules limit that lag: a leader accepts a
+//! change only after it has applied the previous one (`proposals`), and a node does not campaign
+//! while a committed change is unapplied (`vote`). [`confchange`](crate::confchange) explains why
+//! the quorums before and after one change overlap.
 
 use super::{Node, Role};
 use crate::confchange::{ChangeError, Changer};
@@ -73,6 +80,8 @@ impl Node {
     pub(super) fn applied_to(&mut self, index: Index, bytes: u64) {
         let applied = index.max(self.log.applied());
         self.log.applied_to(applied, bytes);
+        // The change that entered the joint configuration is applied, so it is committed. Only then
+        // may the new voters go on to decide alone (section 6).
         let leaves = self.tracker.configuration.auto_leave
             && self.role == Role::Leader
             && applied >= self.pending_change;

@@ -81,6 +81,8 @@ impl Node {
         let (index, applied) = (self.pending_change, self.log.applied());
         let is_joint = self.tracker.configuration.voters.is_joint();
         let leaves = change.operations.is_empty();
+        // Quorums overlap across one change, but need not across two: {1, 2} is a majority of
+        // nodes 1 to 3, and {3, 4, 5} is one of nodes 1 to 5 (thesis, 4.1).
         if index > applied && self.config.rules.one_change_at_a_time {
             Some(ChangeRefusal::Pending { index, applied })
         } else if is_joint && !leaves {

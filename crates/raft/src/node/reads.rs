@@ -92,6 +92,8 @@ impl Node {
     }
 
     fn read_at_leader(&mut self, request: ReadRequest) {
+        // A new leader has every committed entry, but its commit index may lag its predecessor's.
+        // A read at that index could miss an acknowledged write (section 8).
         let knows_commit = self.log.term(self.log.committed()) == Ok(self.term);
         if self.config.rules.reads_wait_for_own_term && !knows_commit {
             self.reads.held.push(request);
@@ -110,8 +112,12 @@ impl Node {
         }
     }
 
+    /// ReadIndex (thesis, 6.4): records the commit index, and asks a quorum whether this node is
+    /// still leader.
     fn confirm_read(&mut self, request: ReadRequest) {
+        // If it is, every write that completed before the read began is at or below this index.
         let commit = self.log.committed();
+        // A lease saves the round trip by trusting clocks instead (thesis, 6.4.1).
         let is_leased = self.config.read_option == ReadOption::LeaseBased;
         if self.tracker.is_only_voter(self.config.id)
             || is_leased
@@ -129,6 +135,7 @@ impl Node {
         self.reads
             .acknowledged
             .insert(self.config.id, self.reads.newest_position());
+        // Earlier heartbeats prove nothing: another leader may have been elected since.
         self.broadcast_heartbeat();
     }
 
@@ -152,6 +159,7 @@ impl Node {
     pub(super) fn answer_confirmed_reads(&mut self) {
         if !self.reads.queue.is_empty() {
             let acknowledged = |id: NodeId| self.reads.acknowledged.get(&id).copied();
+            // The same question as for the commit index: what has a quorum acknowledged?
             let confirmed = self.effective_voters().committed(acknowledged);
             self.answer_reads_up_to(confirmed);
         }

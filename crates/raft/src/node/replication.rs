@@ -1,4 +1,9 @@
-//! Log replication (paper, section 5.3).
+//! Log replication, on the leader (paper, section 5.3).
+//!
+//! The plain algorithm is four functions. `send_append` sends a peer what it lacks. If the peer
+//! rejects that, `handle_rejected_append` backtracks. If it accepts, `handle_accepted_append`
+//! records how far its log matches, and `try_commit` applies the commit rule. The states of a
+//! [`Progress`](crate::progress::Progress) and its window are flow control, and can be skipped.
 
 use super::{Node, Role};
 use crate::event::EventKind;
@@ -36,6 +41,7 @@ impl Node {
         if peer.is_paused() {
             return false;
         }
+        // An append names the entry before the new ones, for the follower's consistency check.
         let index = peer.next - 1;
         let Ok(log_term) = self.log.term(index) else {
             return self.send_snapshot(to);
@@ -220,6 +226,8 @@ impl Node {
         let is_own = from == self.config.id;
         if self.try_commit() {
             self.release_held_reads();
+            // Followers can apply only what they know to be committed, so do not leave that news to
+            // the next heartbeat.
             self.broadcast_append();
         } else if !is_own && self.tracker.progress[from].can_raise_commit(self.log.committed()) {
             self.send_append(from, true);
@@ -237,9 +245,8 @@ impl Node {
         }
     }
 
-    /// Commits the highest index replicated on a quorum, if its entry is of the current term. Entries of earlier terms
-    /// may still be overwritten even when a majority holds them, and are committed indirectly (section 5.4.2, figure
-    /// 8).
+    /// The commit rule: commits the highest index replicated on a quorum, if its entry is of the
+    /// current term. Returns whether the commit index advanced.
     pub(super) fn try_commit(&mut self) -> bool {
         let progress = &self.tracker.progress;
         let acknowledged = |id: NodeId| progress.get(id).map(|peer| peer.matched);
@@ -247,6 +254,10 @@ impl Node {
         if index <= self.log.committed() {
             return false;
         }
+        // A majority is not enough for an entry of an earlier term. A node that lacks it can still
+        // win an election with a last entry of a term in between, and overwrite it (section 5.4.2,
+        // figure 8). Once an entry of this term is on a majority, that node cannot win, so the
+        // entry commits together with everything before it.
         let term = self.log.term(index);
         let may_commit = if self.config.rules.commit_only_own_term {
             term == Ok(self.term)
@@ -268,6 +279,8 @@ impl Node {
         let peer = self.tracker.progress.get_mut(from).expect("a member");
         peer.is_recently_active = true;
         peer.is_flow_paused = false;
+        // Appends have no retry timer. If one was lost, this append repeats it, or is rejected and
+        // makes the leader backtrack.
         if peer.matched < last || peer.state == ProgressState::Probe {
             self.send_append(from, true);
         }

@@ -123,6 +123,7 @@ impl Node {
 
     /// Resets all state that belongs to a role or a term.
     fn reset(&mut self, term: Term) {
+        // The vote lasts for its whole term, whatever the role. Otherwise a node could vote twice.
         if self.term != term {
             self.term = term;
             self.vote = NOBODY;
@@ -132,11 +133,14 @@ impl Node {
         self.heartbeat_elapsed = 0;
         let timeout = self.config.election_timeout_ticks;
         let spread = self.config.election_spread_ticks.unwrap_or(timeout);
+        // With equal timeouts, candidates could split the vote again in every term (section 5.2).
         self.randomized_timeout = timeout + self.random.below(spread);
         self.transfer_target = NOBODY;
         self.tracker.votes.clear();
         let last = self.log.last_index();
         let window = self.tracker.window();
+        // A new leader knows nothing of the other logs. It guesses that they equal its own, and
+        // backtracks when an append is rejected (section 5.3).
         for (id, peer) in self.tracker.progress.iter_mut() {
             let matched = if id == self.config.id { last } else { 0 };
             *peer = Progress::new(matched, last + 1, peer.is_learner, window.clone());

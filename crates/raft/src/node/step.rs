@@ -79,6 +79,7 @@ impl Node {
             MessageKind::PreVote => {}
             MessageKind::PreVoteResp if !is_rejection => {}
             _ => {
+                // Another election has begun, so this node's role in its own term is obsolete.
                 self.event(EventKind::SawHigherTerm { kind, from, higher });
                 self.become_follower(higher, if kind.is_from_leader() { from } else { NOBODY });
             }

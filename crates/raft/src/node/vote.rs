@@ -109,16 +109,17 @@ impl Node {
         true
     }
 
+    /// Grants or rejects a vote or a pre-vote. A real request from a later term has already moved
+    /// this node to that term, and so cleared its vote.
     pub(super) fn handle_vote_request(&mut self, message: &Message) {
         let ballot = self.ballot(message);
         let is_vote = message.kind == MessageKind::Vote;
-        let may_vote = self.vote == message.from
-            || (self.vote == NOBODY && self.leader == NOBODY)
-            || (!is_vote && message.term > self.term)
-            || (is_vote && !self.config.rules.one_vote_per_term);
-        let has_enough = self.log.is_up_to_date(ballot.candidate_last)
+        // The election restriction (section 5.4.1). A committed entry is on a majority, so any
+        // winner needs the vote of a node that has it. That node rejects a log that is behind its
+        // own, so no leader lacks a committed entry.
+        let is_up_to_date = self.log.is_up_to_date(ballot.candidate_last)
             || !self.config.rules.votes_need_up_to_date_log;
-        if !may_vote || !has_enough {
+        if !self.may_vote(message) || !is_up_to_date {
             return self.reject_vote(message);
         }
         self.event(EventKind::CastVote(ballot));
@@ -133,10 +134,26 @@ impl Node {
             term,
             ..Message::new(response_to(message.kind), message.from)
         });
+        // A pre-vote promises nothing, so only a real vote is recorded. Restarting the timer gives
+        // the candidate time to win before this node competes with it.
         if is_vote {
             self.election_elapsed = 0;
             self.vote = message.from;
         }
+    }
+
+    /// Whether this node's vote is available to the sender of `request`. With one vote per node and
+    /// term, two candidates cannot both have a majority (section 5.2).
+    fn may_vote(&self, request: &Message) -> bool {
+        // The request may be a duplicate. Granting it again is still one vote.
+        let is_repeat = self.vote == request.from;
+        // A node that knows this term's leader has nothing to vote on, even if it never voted.
+        let is_undecided = self.vote == NOBODY && self.leader == NOBODY;
+        // A pre-vote asks about a later term, in which this node's vote is still free.
+        let is_for_later_term = request.kind == MessageKind::PreVote && request.term > self.term;
+        let may_vote_twice =
+            request.kind == MessageKind::Vote && !self.config.rules.one_vote_per_term;
+        is_repeat || is_undecided || is_for_later_term || may_vote_twice
     }
 
     pub(super) fn reject_vote(&mut self, message: &Message) {
@@ -196,6 +213,7 @@ impl Node {
             }
             VoteResult::Won => {
                 self.become_leader();
+                // Announce it at once, before another node times out and starts a new election.
                 self.broadcast_append();
             }
             VoteResult::Lost => self.become_follower(self.term, NOBODY),
