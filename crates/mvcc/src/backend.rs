@@ -211,12 +211,19 @@ impl Backend {
     /// The row with this ID; `None` if compaction has removed it. O(1).
     #[must_use]
     pub fn row(&self, id: RowId) -> Option<&Row> {
-        let chunk = (id / CHUNK).checked_sub(self.first_chunk)?;
+        self.slot(id).as_ref()
+    }
+
+    /// Where the row with this ID is stored. Unlike [`Backend::row`], it does not load the row.
+    pub(crate) fn slot(&self, id: RowId) -> &Option<Row> {
+        let Some(chunk) = (id / CHUNK).checked_sub(self.first_chunk) else {
+            return &None;
+        };
         let rows = self
             .chunks
             .get(chunk as usize)
             .map_or(&self.open[..], |chunk| &chunk.rows);
-        rows.get((id % CHUNK) as usize)?.as_ref()
+        rows.get((id % CHUNK) as usize).unwrap_or(&None)
     }
 
     /// Removes a row. Returns whether it was present.

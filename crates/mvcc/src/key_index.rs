@@ -280,6 +280,13 @@ impl KeyIndex {
         (!entry.is_tombstone()).then_some(entry)
     }
 
+    /// Whether all retained versions are known to be later than `at`, without loading the entries.
+    pub(crate) fn starts_after(&self, at: i64) -> bool {
+        // Entries of an earlier generation would make the list longer than this one's puts.
+        let is_only_generation = self.entries.len() as i64 <= self.version;
+        is_only_generation & (at < self.created.main)
+    }
+
     /// Combines the first, middle and last entries, which loads most of what [`KeyIndex::get`] reads of a short history.
     pub(crate) fn sample(&self) -> i64 {
         let entries = self.entries();

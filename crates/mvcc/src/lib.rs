@@ -93,6 +93,10 @@
 //! | `time`, `apply`, `server`, `size` | background tasks, the log, crash recovery, size limits |
 //! | `invariants` | invariant checks |
 //!
+//! The plain read is [`Store::get`]: [`KeyIndex::get`] finds the version, and the backend has its
+//! row. A plain range read, [`TreeIndex::range`], finds one for each key. The modules `scan` and
+//! `tree_index/page` and the inline storage in `bytes` are for speed, and can be skipped.
+//!
 //! # Not implemented
 //!
 //! Raft and the network (a server is a single-member cluster), the log file (see `wal`), users and roles, the quota and
@@ -112,6 +116,7 @@ mod backend;
 mod check;
 mod range;
 mod request;
+mod scan;
 mod store;
 mod txn;
 

@@ -7,14 +7,11 @@ use std::cmp::Ordering;
 
 use crate::bytes::Value;
 use crate::error::Error;
-use crate::key_index::{Entry, KeyIndex};
+use crate::key_index::Entry;
 use crate::record::KeyValue;
 use crate::request::{RangeRequest, RangeResponse, SortOrder, SortTarget};
 use crate::store::Store;
 use crate::tree_index::Span;
-
-/// The number of keys that a scan resolves together.
-const BATCH_KEYS: usize = 16;
 
 impl Store {
     /// Reads a key or a range, at the current or a past revision.
@@ -34,11 +31,12 @@ impl Store {
     /// [`Error::FutureRevision`], [`Error::Compacted`].
     pub fn get(&self, key: &[u8], revision: i64) -> Result<Option<&KeyValue>, Error> {
         let at = self.readable(revision, self.revision())?;
-        Ok(self
-            .index()
-            .get(key)
-            .and_then(|index| index.get(at))
-            .map(|entry| self.record(entry)))
+        Ok(self.get_at(key, at))
+    }
+
+    pub(crate) fn get_at(&self, key: &[u8], at: i64) -> Option<&KeyValue> {
+        let entry = self.index().get(key)?.get(at)?;
+        Some(self.record(entry))
     }
 
     /// Borrows the records of a range at a main revision (0 or less for the current one), in key order. Costs the same
@@ -52,30 +50,7 @@ impl Store {
         revision: i64,
     ) -> Result<impl Iterator<Item = &KeyValue>, Error> {
         let at = self.readable(revision, self.revision())?;
-        let batches = self.index().batches(span, BATCH_KEYS);
-        Ok(batches
-            .flat_map(move |batch| self.records(batch, at))
-            .flatten())
-    }
-
-    /// The records of up to [`BATCH_KEYS`] keys at a main revision.
-    ///
-    /// A key's entries and its record are each likely to miss the cache. Each step is a short loop over all keys, without
-    /// an unpredictable branch on what it loads, so that the processor waits for their misses at the same time.
-    fn records(&self, batch: &[KeyIndex], at: i64) -> [Option<&KeyValue>; BATCH_KEYS] {
-        prefetch(batch.iter().map(KeyIndex::sample));
-        let mut entries = [None; BATCH_KEYS];
-        for (entry, index) in entries.iter_mut().zip(batch) {
-            *entry = index.get(at);
-        }
-        let records = entries.map(|entry| entry.map(|entry| self.record(entry)));
-        prefetch(
-            records
-                .iter()
-                .flatten()
-                .map(|kv| kv.value.last().map_or(0, |&byte| byte.into())),
-        );
-        records
+        Ok(self.records(span, at))
     }
 
     /// Resolves the main revision that a request reads, and checks that it is readable while the store is at `current`.
@@ -111,28 +86,30 @@ impl Store {
         current: i64,
     ) -> Result<RangeResponse, Error> {
         let at = self.readable(request.revision, current)?;
-        let mut entries = self
-            .index()
-            .range(Span::new(&request.key, &request.range_end), at);
+        let span = Span::new(&request.key, &request.range_end);
+        // The index alone knows which keys existed, so counting reads no record.
+        let count_all = || self.index().range(span, at).count();
         if request.count_only {
             return Ok(RangeResponse {
                 revision: current,
-                count: entries.count() as i64,
+                count: count_all() as i64,
                 ..RangeResponse::default()
             });
         }
         let limit = usize::try_from(request.limit).unwrap_or(0);
+        // One record beyond the limit shows whether there are more.
         let fetch = if limit > 0 && !request.needs_all_records() {
             limit.saturating_add(1)
         } else {
             usize::MAX
         };
-        let mut kvs: Vec<&KeyValue> = entries
-            .by_ref()
-            .take(fetch)
-            .map(|entry| self.record(entry))
-            .collect();
-        let count = (kvs.len() + entries.count()) as i64;
+        let mut kvs: Vec<&KeyValue> = match span {
+            Span::Key(key) => self.get_at(key, at).into_iter().collect(),
+            Span::Range(..) | Span::From(_) => self.records(span, at).take(fetch).collect(),
+        };
+        // As in etcd, the count covers the whole span, whatever the limit and the filters.
+        let has_all = kvs.len() < fetch;
+        let count = if has_all { kvs.len() } else { count_all() };
 
         kvs.retain(|kv| request.admits(kv));
         request.sort(&mut kvs);
@@ -148,14 +125,9 @@ impl Store {
             revision: current,
             kvs,
             more,
-            count,
+            count: count as i64,
         })
     }
-}
-
-/// Loads values only to bring their memory into the cache.
-fn prefetch(values: impl Iterator<Item = i64>) {
-    std::hint::black_box(values.fold(0, |all, value| all ^ value));
 }
 
 fn without_value(kv: &KeyValue, keys_only: bool) -> KeyValue {

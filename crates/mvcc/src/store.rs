@@ -428,8 +428,7 @@ impl WriteTxn<'_> {
     }
 
     fn current(&self, key: &[u8]) -> Option<&KeyValue> {
-        let entry = self.store.index.get(key)?.get(i64::MAX)?;
-        Some(self.store.record(entry))
+        self.store.get_at(key, i64::MAX)
     }
 
     fn next_revision(&mut self) -> Revision {

@@ -141,39 +141,18 @@ impl TreeIndex {
     ///
     /// O(log keys + keys in the span x log versions of each).
     pub fn range(&self, span: Span<'_>, at: i64) -> impl Iterator<Item = &Entry> {
-        let one = if let Span::Key(key) = span {
-            self.get(key)
-        } else {
-            None
-        };
-        let many = if let Span::Key(_) = span {
-            None
-        } else {
-            Some(
-                self.from(span.start())
-                    .flatten()
-                    .take_while(move |index| span.ends_after(index.key())),
-            )
-        };
-        one.into_iter()
-            .chain(many.into_iter().flatten())
-            .filter_map(move |index| index.get(at))
+        let histories = self.by_page(span).flatten();
+        histories.filter_map(move |index| index.get(at))
     }
 
-    /// The histories of the keys in `span`, in key order, in slices of up to `size`.
-    pub(crate) fn batches(&self, span: Span<'_>, size: usize) -> impl Iterator<Item = &[KeyIndex]> {
-        self.from(span.start())
-            .flat_map(move |histories| histories.chunks(size))
-            .map(move |batch| &batch[..batch.partition_point(|index| span.ends_after(index.key()))])
-            .take_while(|batch| !batch.is_empty())
-    }
-
-    /// The histories of all keys from `key` on, page by page.
-    fn from(&self, key: &[u8]) -> impl Iterator<Item = &[KeyIndex]> {
-        let first = self.page_of(key).min(self.pages.len());
-        let mut pages = self.pages[first..].iter();
-        let begun = pages.next().map_or(&[][..], |page| page.from(key));
-        std::iter::once(begun).chain(pages.map(|page| page.histories()))
+    /// The histories of the keys in `span`, in key order, as one slice for each page.
+    pub(crate) fn by_page(&self, span: Span<'_>) -> impl Iterator<Item = &[KeyIndex]> {
+        let first = self.page_of(span.start());
+        let pages = self.firsts[first..].iter().zip(&self.pages[first..]);
+        pages
+            .enumerate()
+            .take_while(move |&(at, (first_key, _))| at == 0 || span.ends_after(first_key))
+            .map(move |(at, (_, page))| page.within(span, at == 0))
     }
 
     /// Applies a compaction at `at`, and removes the keys left without entries. O(keys and dropped entries).
@@ -290,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn batches_hold_exactly_the_keys_of_their_span() {
+    fn the_slices_of_a_span_hold_exactly_its_keys() {
         let keys: Vec<String> = (0..200)
             .map(|i| format!("{:03}", i * 37 % 200 * 2))
             .collect();
@@ -298,12 +277,12 @@ mod tests {
         for key in (0..410).step_by(7).map(|key| format!("{key:03}")) {
             for end in ["", "\0", "000", "032", "129", "398", "999"] {
                 let span = Span::new(key.as_bytes(), end.as_bytes());
-                let batched = index.batches(span, 16).flatten().map(KeyIndex::key);
+                let sliced = index.by_page(span).flatten().map(KeyIndex::key);
                 let contained = index
                     .iter()
                     .map(|(key, _)| key)
                     .filter(|key| span.contains(key));
-                assert!(batched.eq(contained), "{span:?}");
+                assert!(sliced.eq(contained), "{span:?}");
             }
         }
     }

@@ -4,6 +4,7 @@
 //! the tags are stored contiguously: a lookup reads 64 bytes, and then usually one history. (Oukid et al., FPTree,
 //! SIGMOD 2016, section 4.2, call them fingerprints.)
 
+use super::Span;
 use crate::bytes::Bytes;
 use crate::key_index::KeyIndex;
 
@@ -60,9 +61,25 @@ impl Page {
             .find(|&at| **self.histories[at].key() == *key)
     }
 
-    /// The histories of the keys from `key` on.
-    pub(super) fn from(&self, key: &[u8]) -> &[KeyIndex] {
-        &self.histories[self.below(key)..]
+    /// The histories of the keys in `span`.
+    ///
+    /// Only a span's first page can have keys before its start.
+    pub(super) fn within(&self, span: Span<'_>, is_first: bool) -> &[KeyIndex] {
+        if let Span::Key(key) = span {
+            return self.get(key).map_or(&[], std::slice::from_ref);
+        }
+        let start = if is_first {
+            self.below(span.start())
+        } else {
+            0
+        };
+        let rest = &self.histories[start..];
+        if span.ends_after(self.last()) {
+            return rest;
+        }
+        // A linear search loads only histories that the caller reads anyway.
+        let inside = rest.iter().take_while(|index| span.ends_after(index.key()));
+        &rest[..inside.count()]
     }
 
     /// The number of keys less than `key`.
