@@ -23,14 +23,15 @@
 //! sparse list needs only one container.
 
 mod bits;
+mod builder;
+mod containers;
 mod cursor;
 
-use super::pair::{InstructionSet, Strategy, pair_with, plan, seek_with};
-use super::scalar::{self, BLOCK};
-#[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
-use super::simd;
+use super::scalar::BLOCK;
 use super::skips::Skips;
-use bits::{decode, decode_intersection};
+use bits::decode;
+use builder::Builder;
+use containers::Containers;
 use cursor::{ContainerSlice, Cursor};
 use std::ops::Range;
 
@@ -69,7 +70,7 @@ const LARGE_BITMAP_WORDS: usize = 1 << 16;
 #[derive(Clone, Debug, Default)]
 pub struct Set {
     /// Ascending and disjoint; the gaps between them hold no documents.
-    containers: Vec<Container>,
+    containers: Containers,
     /// Zero padding that aligns the first entry to a cache line, then the entries of all sparse containers, strictly
     /// ascending.
     entries: Vec<u32>,
@@ -83,26 +84,11 @@ pub struct Set {
     length: usize,
 }
 
-/// A run of adjacent chunks in one form.
-#[derive(Clone, Debug)]
-struct Container {
-    chunks: Range<usize>,
-    form: Form,
-}
-
-#[derive(Clone, Debug)]
-enum Form {
-    /// The index range of its entries.
-    Entries(Range<usize>),
-    /// The index of its first word; each chunk has [`CHUNK_WORDS`].
-    Bits(usize),
-}
-
 impl Set {
     /// The set of the documents in a list, which must be strictly ascending.
     #[must_use]
     pub fn new(list: &[u32]) -> Set {
-        let mut set = Set::default();
+        let mut set = Builder::default();
         let mut rest = list;
         for chunks in dense_ranges(list) {
             let before = rest.partition_point(|&entry| chunk_of(entry) < chunks.start);
@@ -113,25 +99,9 @@ impl Set {
             rest = &rest[within..];
         }
         set.push_sparse(rest);
+        let mut set = set.finish();
         set.optimize();
         set
-    }
-
-    fn push_sparse(&mut self, entries: &[u32]) {
-        if let (Some(&first), Some(&last)) = (entries.first(), entries.last()) {
-            self.entries.extend_from_slice(entries);
-            self.add_entries(chunk_of(first)..chunk_of(last) + 1, entries.len());
-        }
-    }
-
-    fn push_dense(&mut self, chunks: Range<usize>, entries: &[u32]) {
-        let from = self.words.len();
-        self.words.resize(from + chunks.len() * CHUNK_WORDS, 0);
-        for &entry in entries {
-            let position = entry as usize - chunks.start * CHUNK;
-            self.words[from + position / 64] |= 1 << (position % 64);
-        }
-        self.add_bits(chunks, entries.len());
     }
 
     /// The number of documents.
@@ -155,12 +125,12 @@ impl Set {
     /// The intersection of two sets.
     #[must_use]
     pub fn and(&self, other: &Set) -> Set {
-        let mut both = Set::default();
+        let mut both = Builder::default();
         let most = self.words.len().min(other.words.len());
         let is_thin =
             most >= LARGE_BITMAP_WORDS && self.density() * other.density() * SPARSE_RESULT < 1.0;
         if !is_thin {
-            both.words.reserve(most);
+            both.reserve_words(most);
         }
         let (mut a, mut b) = (Cursor::new(self), Cursor::new(other));
         // Terminates because at least one cursor advances in every round.
@@ -172,7 +142,7 @@ impl Set {
             a.container += usize::from(left.end <= right.end);
             b.container += usize::from(right.end <= left.end);
         }
-        both
+        both.finish()
     }
 
     /// The intersection of all the sets, starting with the smallest. The intersection of no sets is empty.
@@ -214,77 +184,6 @@ impl Set {
         held as f64 / (64 * self.words.len()).max(1) as f64
     }
 
-    /// Appends the intersection of two sets within `chunks`. `is_thin` means that two bitmaps are expected to share few
-    /// documents.
-    fn add(&mut self, chunks: &Range<usize>, a: &mut Cursor, b: &mut Cursor, is_thin: bool) {
-        if let Some(few) = a.few(chunks, b) {
-            return self.add_by_seeking(chunks, few, b.set);
-        }
-        if let Some(few) = b.few(chunks, a) {
-            return self.add_by_seeking(chunks, few, a.set);
-        }
-        let before = self.entries.len();
-        match (a.part(chunks), b.part(chunks)) {
-            (ContainerSlice::Entries([]), _) | (_, ContainerSlice::Entries([])) => return,
-            (ContainerSlice::Entries(left), ContainerSlice::Entries(right)) => {
-                let (short, long, of_long) = match left.len() <= right.len() {
-                    true => (left, right, b.set),
-                    false => (right, left, a.set),
-                };
-                let strategy = plan(short.len(), long.len());
-                if strategy == Strategy::Gallop && !of_long.skips.is_empty() {
-                    return self.add_by_seeking(chunks, short, of_long);
-                }
-                pair_with(
-                    InstructionSet::detect(),
-                    strategy,
-                    short,
-                    long,
-                    0,
-                    &mut self.entries,
-                );
-            }
-            (ContainerSlice::Entries(entries), ContainerSlice::Bits(words))
-            | (ContainerSlice::Bits(words), ContainerSlice::Entries(entries)) => {
-                let (first, hits) = ((chunks.start * CHUNK) as u32, &mut self.entries);
-                match InstructionSet::detect() {
-                    InstructionSet::Scalar => scalar::look(entries, words, first, hits),
-                    #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
-                    InstructionSet::Simd => simd::look(entries, words, first, hits),
-                }
-            }
-            (ContainerSlice::Bits(a), ContainerSlice::Bits(b)) if is_thin => {
-                decode_intersection(a, b, chunks.start, &mut self.entries);
-            }
-            (ContainerSlice::Bits(a), ContainerSlice::Bits(b)) => {
-                // The result stays a bitmap however sparse it is: at worst it has one word per entry of the smaller
-                // set.
-                let count = match InstructionSet::detect() {
-                    InstructionSet::Scalar => scalar::and(a, b, &mut self.words),
-                    #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
-                    InstructionSet::Simd => simd::and(a, b, &mut self.words),
-                };
-                self.add_bits(chunks.clone(), count);
-                return;
-            }
-        }
-        self.add_entries(chunks.clone(), self.entries.len() - before);
-    }
-
-    /// Appends those of `entries`, which lie in `chunks`, that are among another set's entries. Its skip data covers
-    /// all of its entries, and searching them all finds the same hits.
-    fn add_by_seeking(&mut self, chunks: &Range<usize>, entries: &[u32], of: &Set) {
-        let before = self.entries.len();
-        seek_with(
-            InstructionSet::detect(),
-            entries,
-            of.entries(),
-            &of.skips,
-            &mut self.entries,
-        );
-        self.add_entries(chunks.clone(), self.entries.len() - before);
-    }
-
     /// Prepares a long-lived set for fast search: aligns its entries, and builds skip data.
     fn optimize(&mut self) {
         if self.entries.is_empty() {
@@ -301,48 +200,6 @@ impl Set {
 
     fn entries(&self) -> &[u32] {
         &self.entries[self.padding..]
-    }
-
-    /// Registers the last `count` entries, which lie in `chunks`.
-    fn add_entries(&mut self, chunks: Range<usize>, count: usize) {
-        if count == 0 {
-            return;
-        }
-        self.length += count;
-        let end = self.entries.len();
-        match self.containers.last_mut() {
-            Some(Container {
-                chunks: before,
-                form: Form::Entries(range),
-            }) => {
-                before.end = chunks.end;
-                range.end = end;
-            }
-            _ => self.containers.push(Container {
-                chunks,
-                form: Form::Entries(end - count..end),
-            }),
-        }
-    }
-
-    /// Registers the last words, which cover `chunks` and have `count` bits set.
-    fn add_bits(&mut self, chunks: Range<usize>, count: usize) {
-        self.length += count;
-        match self.containers.last_mut() {
-            Some(Container {
-                chunks: before,
-                form: Form::Bits(_),
-            }) if before.end == chunks.start => {
-                before.end = chunks.end;
-            }
-            _ => {
-                let start = self.words.len() - chunks.len() * CHUNK_WORDS;
-                self.containers.push(Container {
-                    chunks,
-                    form: Form::Bits(start),
-                });
-            }
-        }
     }
 }
 

@@ -45,7 +45,7 @@ use simd128 as lanes;
 use lanes::WIDTH;
 pub(super) use lanes::is_there;
 
-/// Below this many entries, galloping is scalar; below this many vectors of entries, so are bitmap probes.
+/// Below this many entries, galloping is scalar.
 const FEW: usize = 4;
 
 /// Appends to `hits` each entry of `short` for which `entry + shift` is in `long`.
@@ -129,16 +129,19 @@ pub(super) use scalar::look;
 #[cfg(target_arch = "x86_64")]
 #[target_feature(enable = "avx2,popcnt")]
 fn gather(entries: &[u32], words: &[u64], first: u32, hits: &mut Vec<u32>) {
-    if entries.len() < FEW * WIDTH {
+    let Some(last) = entries.last_chunk::<WIDTH>() else {
         return scalar::look(entries, words, first, hits);
-    }
+    };
     hits.reserve(entries.len() + WIDTH);
     let (groups, rest) = entries.as_chunks::<WIDTH>();
     for group in groups {
         let entries = lanes::load(group);
         add(entries, lanes::look(words, first, entries), hits);
     }
-    scalar::look(rest, words, first, hits);
+    // A partial last group extends backwards, and masks the lanes that it repeats.
+    let last = lanes::load(last);
+    let new_lanes = u32::MAX << (WIDTH - rest.len());
+    add(last, lanes::look(words, first, last) & new_lanes, hits);
 }
 
 /// Appends the lanes of `numbers` that the mask `bits` selects.

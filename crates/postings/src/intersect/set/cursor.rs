@@ -1,7 +1,8 @@
 //! A cursor over the containers of a set.
 
 use super::super::pair::{Strategy, plan};
-use super::{CHUNK_WORDS, Container, Form, Set, chunk_of};
+use super::containers::{Container, Form};
+use super::{CHUNK_WORDS, Set, chunk_of};
 use std::ops::Range;
 
 /// All or part of a container's contents.
@@ -31,6 +32,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// The chunks of the current container, from its first unconsumed entry on.
+    #[inline]
     pub(super) fn container(&self) -> Option<Range<usize>> {
         let Container { chunks, form } = self.set.containers.get(self.container)?;
         let start = match form {
@@ -44,6 +46,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// The current container's contents within `chunks`, which must come after those of earlier calls.
+    #[inline]
     pub(super) fn part(&mut self, chunks: &Range<usize>) -> ContainerSlice<'a> {
         let container = &self.set.containers[self.container];
         match &container.form {
@@ -57,6 +60,7 @@ impl<'a> Cursor<'a> {
 
     /// Like [`Cursor::part`], but only if the entries are few enough to look up among all the other set's entries,
     /// which is faster than narrowing those first.
+    #[inline]
     pub(super) fn few(&mut self, chunks: &Range<usize>, other: &Cursor) -> Option<&'a [u32]> {
         let set = self.set;
         let few = &set.containers[self.container].form;

@@ -1,3 +1,4 @@
+use super::containers::{Container, Form};
 use super::*;
 use fastrand::Rng;
 
@@ -6,7 +7,7 @@ impl Set {
     fn check(&self) {
         let mut before = 0;
         let (mut entries, mut words) = (0, 0);
-        for Container { chunks, form } in &self.containers {
+        for Container { chunks, form } in self.containers.iter() {
             assert!(before <= chunks.start && !chunks.is_empty(), "{self:?}");
             before = chunks.end;
             match form {
@@ -115,14 +116,14 @@ fn a_list_about_as_thick_as_the_limit_stays_in_one_piece() {
     // One in 64 on average, so some chunks have slightly fewer.
     let mut rng = Rng::with_seed(1);
     let list: Vec<u32> = (0..1_000_000).filter(|_| rng.u32(..64) == 0).collect();
-    assert!(Set::new(&list).containers.len() <= 4);
+    assert!(Set::new(&list).containers.iter().count() <= 4);
 }
 
 #[test]
 fn a_thin_list_is_one_stretch_however_far_its_entries_lie_apart() {
     let list: Vec<u32> = (0..1000).map(|n| n * 4_000_000).collect();
     let set = Set::new(&list);
-    assert_eq!((set.containers.len(), set.has_bits()), (1, false));
+    assert_eq!((set.containers.iter().count(), set.has_bits()), (1, false));
 }
 
 #[test]
@@ -150,5 +151,5 @@ fn what_lies_between_near_clusters_is_held_with_them() {
         .collect();
     let set = Set::new(&list);
     set.check();
-    assert_eq!((set.containers.len(), set.to_list()), (2, list));
+    assert_eq!((set.containers.iter().count(), set.to_list()), (2, list));
 }

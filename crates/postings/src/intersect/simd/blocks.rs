@@ -1,6 +1,6 @@
 //! Merges both lists, block by block.
 
-use super::super::scalar;
+use super::super::scalar::{self, BLOCK};
 use super::{WIDTH, add, lanes};
 
 /// Appends to `hits` each entry of `short` for which `entry + shift` is in `long`.
@@ -27,6 +27,18 @@ pub(super) fn pair(short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32>)
         i += usize::from(left <= right);
         j += usize::from(right <= left);
     }
-    let (short, long) = (&short[i * WIDTH..], &long[j * 2 * WIDTH..]);
+    let mut short = &short[i * WIDTH..];
+    let mut long = &long[j * 2 * WIDTH..];
+    // Less than a vector of the short list can still span many blocks of the long one.
+    while let (Some(&entry), Some(block)) = (short.first(), long.first_chunk::<BLOCK>()) {
+        if block[BLOCK - 1] < entry + shift {
+            long = &long[BLOCK..];
+        } else {
+            if lanes::holds(block, entry + shift) {
+                hits.push(entry);
+            }
+            short = &short[1..];
+        }
+    }
     scalar::walk(short, long, shift, hits);
 }

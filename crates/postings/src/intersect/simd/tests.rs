@@ -118,7 +118,7 @@ fn a_look_at_the_bit_of_each_finds_what_the_plain_way_finds() {
         let words: Vec<u64> = (0..1 + rng.usize(..70)).map(|_| rng.u64(..)).collect();
         let first = [0, 4096, u32::MAX - 64 * 70][rng.usize(..3)];
         let most = 64 * words.len() as u32;
-        let count = [3, 40, 300][rng.usize(..3)];
+        let count = [3, 10, 40, 300][rng.usize(..4)];
         let entries = sorted((0..count).map(|_| first + rng.u32(..most)).collect());
         let is_set = |entry: &&u32| {
             words[(*entry - first) as usize / 64] >> ((*entry - first) % 64) & 1 == 1
