@@ -32,66 +32,65 @@ impl InPlace {
 
     /// Runs and counts `blocks` blocks of eight trials.
     pub(crate) fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
-        let mut block = sorted();
         if let (true, Bins::Positions { positions, pairs }) = (self.from_the_end, &mut tally.bins) {
             tally.trials += blocks * LANES as u64;
             if self.n == SEVEN {
                 count_sevens(feed, blocks, &self.schedule, positions, pairs);
                 return;
             }
-            for _ in 0..blocks {
-                self.count_as_they_settle(feed, &mut block, positions, pairs);
-            }
+            self.count_as_they_settle(feed, blocks, positions, pairs);
             return;
         }
+        let mut block = sorted();
         for _ in 0..blocks {
             self.block(feed, &mut block);
             count_block(&block, self.n, tally);
         }
     }
 
-    /// Runs eight trials. Counts each element when it reaches its final position, which saves writing it there.
-    #[inline(always)]
+    /// Counts each element when it reaches its final position, which saves writing it there.
     fn count_as_they_settle<L: Lanes>(
         &self,
         feed: &mut Feed<L>,
-        block: &mut Block,
+        blocks: u64,
         positions: &mut [u32],
         pairs: &mut [u32],
     ) {
         let n = self.n;
-        reset(block, n);
-        // The XOR of the last two elements to settle, from which the first gives the second.
-        let mut last_two = [0; LANES];
-        for &group in &self.schedule.groups {
-            feed.reserve_trial(group, self.schedule.trials_in_a_number);
-            // The draws are extracted as they are needed, so that they stay in registers.
-            let mut rests = feed.rest;
-            // The one remaining element is already in place, and its draw has one outcome.
-            for step in group.first..group.last.min(n - 1) {
-                // The masks change nothing, but let the compiler omit the bounds checks.
-                let i = (n - 1 - step) % LIST_CAPACITY;
-                let bound = u64::from(self.schedule.steps[step].bound) % LIST_CAPACITY as u64;
-                let row: &mut [u32; ROW_WINDOW] = positions[i * n..]
-                    .first_chunk_mut()
-                    .expect("the counters are padded");
-                if i == 1 {
-                    last_two = std::array::from_fn(|lane| block[lane][0] ^ block[lane][1]);
-                }
-                for lane in 0..LANES {
-                    let product = u64::from(rests[lane]) * bound;
-                    rests[lane] = product as u32;
-                    let (list, j) = (&mut block[lane], (product >> 32) as usize);
-                    let settled = list[j];
-                    list[j] = list[i];
-                    row[usize::from(settled)] += 1;
+        // Fisher-Yates draws the partner of i among the first i + 1, Sattolo among the first i.
+        // The remainder changes nothing, but lets the compiler omit bounds checks.
+        let itself = (self.schedule.steps[0].bound as usize - (n - 1)) % 2;
+        let mut block = sorted();
+        let mut numbers = vec![[0; LANES]; self.schedule.groups.len()];
+        for _ in 0..blocks {
+            // In a loop of their own, the generators do not compete with the swaps for registers.
+            self.schedule.next_numbers(feed, &mut numbers);
+            reset(&mut block, n);
+            let mut rests = [0; LANES];
+            for (group, &numbers) in self.schedule.groups.iter().zip(&numbers) {
+                rests = numbers;
+                for i in ((n - group.last).max(2)..n - group.first).rev() {
+                    let row = positions[i * n..].first_chunk_mut();
+                    settle(
+                        &mut block,
+                        i,
+                        itself,
+                        &mut rests,
+                        row.expect("the counters are padded"),
+                    );
                 }
             }
-            feed.rest = rests;
-        }
-        for (list, both) in block.iter().zip(last_two) {
-            positions[list[0] as usize] += 1;
-            pairs[list[0] as usize * n + (list[0] ^ both) as usize] += 1;
+            // The last step decides both of the first two positions, which also count as a pair.
+            for (lane, list) in block.iter().enumerate() {
+                let product = u64::from(rests[lane]) * (1 + itself) as u64;
+                feed.rest[lane] = product as u32;
+                let j = (product >> 32) as usize;
+                let second = usize::from(list[j]);
+                let first = usize::from(list[1 - j]);
+                positions[first] += 1;
+                positions[n + second] += 1;
+                pairs[first * n + second] += 1;
+            }
         }
     }
 
@@ -120,6 +119,30 @@ impl InPlace {
                 }
             }
         }
+    }
+}
+
+/// One step of eight trials: draws an element among each list's first `i + itself`, counts it in
+/// the `row` of position `i`, and moves the element at `i` into its place.
+#[inline(always)]
+fn settle(
+    block: &mut Block,
+    i: usize,
+    itself: usize,
+    rests: &mut Words,
+    row: &mut [u32; ROW_WINDOW],
+) {
+    // The mask changes nothing, but lets the compiler omit the bounds checks.
+    let i = i % LIST_CAPACITY;
+    let bound = (i + itself) as u64;
+    for lane in 0..LANES {
+        let product = u64::from(rests[lane]) * bound;
+        rests[lane] = product as u32;
+        let list = &mut block[lane];
+        let j = (product >> 32) as usize;
+        let settled = list[j];
+        list[j] = list[i];
+        row[usize::from(settled)] += 1;
     }
 }
 

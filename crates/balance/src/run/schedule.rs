@@ -77,6 +77,19 @@ impl Schedule {
         })
     }
 
+    /// Fills `numbers` with what the next eight trials draw from: one number per group and lane.
+    #[inline(always)]
+    pub(crate) fn next_numbers<L: Lanes>(&self, feed: &mut Feed<L>, numbers: &mut [Words]) {
+        if self.trials_in_a_number > 1 {
+            feed.reserve_trial(self.groups[0], self.trials_in_a_number);
+            numbers[0] = feed.rest;
+            return;
+        }
+        for (group, numbers) in self.groups.iter().zip(numbers) {
+            group.fill_accepted(&mut feed.lanes, std::slice::from_mut(numbers));
+        }
+    }
+
     /// Draws a group for eight trials at once. `drawn[step][lane]` is below the bound of that step.
     #[inline(always)]
     pub(crate) fn draw<L: Lanes>(
@@ -189,7 +202,13 @@ impl Group {
     #[inline(always)]
     pub(crate) fn accepted<L: Lanes, const N: usize>(self, lanes: &mut L) -> [Words; N] {
         let mut numbers = [[0; LANES]; N];
-        match &mut numbers[..] {
+        self.fill_accepted(lanes, &mut numbers);
+        numbers
+    }
+
+    #[inline(always)]
+    fn fill_accepted<L: Lanes>(self, lanes: &mut L, numbers: &mut [Words]) {
+        match &mut *numbers {
             [only] => *only = lanes.next(),
             many => lanes.fill(many),
         }
@@ -198,9 +217,8 @@ impl Group {
             .flatten()
             .fold(false, |any, &number| any | self.rejects(number));
         if any {
-            self.replace_rejected(lanes, &mut numbers);
+            self.replace_rejected(lanes, numbers);
         }
-        numbers
     }
 
     #[inline(always)]
