@@ -37,6 +37,9 @@ const KNOWN: u32 = 4;
 /// The increment of the generation counter, which takes the remaining bits of a stamp.
 const GENERATION_STEP: u32 = 8;
 
+/// The tables grow by fewer than this many IDs beyond the one that is added.
+const MAX_GROWTH: usize = 1024;
+
 /// Timer IDs are below this, because the tables are indexed by ID.
 pub const MAX_IDS: u32 = 1 << 24;
 
@@ -100,6 +103,7 @@ impl<Q: Queue> Timers<Q> {
     ///
     /// # Errors
     /// [`Refusal::Pending`], [`Refusal::Id`], [`Refusal::Period`], [`Refusal::TooFar`].
+    #[inline]
     pub fn add(&mut self, id: u32, delay: i64, period: Option<u64>) -> Result<u64, Refusal> {
         if id >= MAX_IDS {
             return Err(Refusal::Id { id });
@@ -131,6 +135,7 @@ impl<Q: Queue> Timers<Q> {
     }
 
     /// Removes a timer, with all future fires of a periodic one. Returns whether it was pending.
+    #[inline]
     pub fn cancel(&mut self, id: u32) -> bool {
         let pending = self.is_pending(id);
         if pending {
@@ -166,10 +171,9 @@ impl<Q: Queue> Timers<Q> {
     pub fn advance(&mut self, to: u64, mut fire: impl FnMut(u64, u32)) {
         let to = to.min(MAX_TIME);
         while let Some(at) = self.queue.advance(to, &self.stamps, &mut self.due) {
-            let mut due = std::mem::take(&mut self.due);
             debug_assert!(self.now < at && at <= to, "{} < {at} <= {to}", self.now);
             self.now = at;
-            for timer in due.drain(..) {
+            for &timer in &self.due {
                 let id = timer.id as usize;
                 if timer.stamp & PERIODIC != 0 {
                     // A deadline beyond `MAX_TIME` is never reached; its entry stays in the queue.
@@ -182,7 +186,7 @@ impl<Q: Queue> Timers<Q> {
                 }
                 fire(at, timer.id);
             }
-            self.due = due;
+            self.due.clear();
         }
         self.now = self.now.max(to);
     }
@@ -245,14 +249,19 @@ impl<Q: Queue> Timers<Q> {
         }
     }
 
-    /// Grows the tables by doubling. A stamp of 0 means that the timer was never added.
+    /// Grows the tables. A stamp of 0 means that the timer was never added.
     #[cold]
     fn grow(&mut self, len: usize) {
-        let len = len.next_power_of_two();
+        // The vectors double their capacity anyway. Filling all of it with zeros would make the
+        // system map memory that may never be used.
+        let len = len
+            .next_power_of_two()
+            .min(len.next_multiple_of(MAX_GROWTH));
         self.stamps.resize(len, 0);
         self.deadlines.resize(len, 0);
     }
 
+    #[inline]
     fn enqueue(&mut self, id: u32, deadline: u64) {
         let at = id as usize;
         let stamp = self.stamps[at].wrapping_add(GENERATION_STEP) | PENDING;
