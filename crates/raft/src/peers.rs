@@ -5,36 +5,34 @@ use std::ops::Index;
 use crate::NodeId;
 use crate::progress::Progress;
 
-/// Progress by ID, in a sorted vector. Lookup is O(log n) and iteration is sequential; with few members, this is faster
-/// than a tree.
+/// Progress by ID, in a sorted vector. A lookup is a linear search, which for a cluster's few
+/// members is faster than a binary search or a tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Peers(Vec<(NodeId, Progress)>);
 
 impl Peers {
-    fn find(&self, id: NodeId) -> Result<usize, usize> {
-        self.0.binary_search_by_key(&id, |&(id, _)| id)
-    }
-
     /// The progress of a member.
     #[must_use]
     pub fn get(&self, id: NodeId) -> Option<&Progress> {
-        self.find(id).ok().map(|at| &self.0[at].1)
+        let (_, progress) = self.0.iter().find(|(member, _)| *member == id)?;
+        Some(progress)
     }
 
     /// The progress of a member, mutably.
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
-        self.find(id).ok().map(|at| &mut self.0[at].1)
+        let (_, progress) = self.0.iter_mut().find(|(member, _)| *member == id)?;
+        Some(progress)
     }
 
     /// Whether `id` is a member.
     #[must_use]
     pub fn contains(&self, id: NodeId) -> bool {
-        self.find(id).is_ok()
+        self.get(id).is_some()
     }
 
     /// Adds a member, or replaces its progress.
     pub fn insert(&mut self, id: NodeId, progress: Progress) {
-        match self.find(id) {
+        match self.0.binary_search_by_key(&id, |&(member, _)| member) {
             Ok(at) => self.0[at].1 = progress,
             Err(at) => self.0.insert(at, (id, progress)),
         }
@@ -42,9 +40,7 @@ impl Peers {
 
     /// Removes a member.
     pub fn remove(&mut self, id: NodeId) {
-        if let Ok(at) = self.find(id) {
-            self.0.remove(at);
-        }
+        self.retain(|member| member != id);
     }
 
     /// Keeps the members for which `keep` returns true.

@@ -6,6 +6,7 @@ use crate::entry::Entry;
 
 impl Log {
     /// The entries to apply next, up to the commit index. `allow_unstable` includes those not yet durable locally.
+    #[inline]
     pub(crate) fn next_committed(&self, allow_unstable: bool) -> Option<std::ops::Range<Index>> {
         if self.is_applying_paused || self.unstable.snapshot.is_some() {
             return None;

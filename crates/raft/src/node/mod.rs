@@ -451,27 +451,49 @@ impl Node {
         });
     }
 
-    /// Sets a message's sender and term, and queues it to be sent immediately or after persisting.
-    fn send(&mut self, mut message: Message) {
-        use MessageKind::*;
-        if message.from == NOBODY {
-            message.from = self.config.id;
-        }
-        match message.kind {
-            Vote | PreVote | VoteResp | PreVoteResp => {
-                assert!(message.term > 0, "{:?} names its term", message.kind)
-            }
-            Prop | ReadIndex => message.term = 0,
-            _ => message.term = self.term,
-        }
-        let is_own = message.to == self.config.id;
-        let waits = message.kind.waits_for_persistence()
-            && (is_own || self.config.rules.persist_before_answering);
-        if waits {
-            self.after_persist.push(message);
+    /// Sets a message's sender and term, and queues it.
+    ///
+    /// Inlining saves a copy of the message and the tests of its kind, but costs code at every call
+    /// site, so it is not done in WebAssembly.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn send(&mut self, message: Message) {
+        let from = if message.from == NOBODY {
+            self.config.id
         } else {
-            assert!(!is_own, "{:?} to itself", message.kind);
-            self.outbox.push(message);
+            message.from
+        };
+        let term = self.term_to_send(message.kind, message.term);
+        let queue = self.queue_for(message.kind, message.to);
+        queue.push(Message {
+            from,
+            term,
+            ..message
+        });
+    }
+
+    fn term_to_send(&self, kind: MessageKind, named: Term) -> Term {
+        use MessageKind::*;
+        match kind {
+            // A pre-vote concerns a term that the node has not entered, so votes name their own.
+            Vote | PreVote | VoteResp | PreVoteResp => {
+                assert!(named > 0, "{kind:?} names its term");
+                named
+            }
+            // A forwarded request is valid in any term.
+            Prop | ReadIndex => 0,
+            _ => self.term,
+        }
+    }
+
+    /// A vote or an acknowledgement is a promise that must survive a crash, so it waits until the
+    /// state behind it is durable (figure 2). Other messages may be sent immediately.
+    fn queue_for(&mut self, kind: MessageKind, to: NodeId) -> &mut Vec<Message> {
+        let is_own = to == self.config.id;
+        if kind.waits_for_persistence() && (is_own || self.config.rules.persist_before_answering) {
+            &mut self.after_persist
+        } else {
+            assert!(!is_own, "{kind:?} to itself");
+            &mut self.outbox
         }
     }
 }

@@ -30,12 +30,12 @@ impl Node {
     #[must_use]
     pub fn has_ready(&self) -> bool {
         let hard_state = self.hard_state();
-        self.soft_state() != self.emitted_soft
-            || (!hard_state.is_empty() && hard_state != self.emitted_hard)
+        !self.outbox.is_empty()
+            || !self.after_persist.is_empty()
+            || self.soft_state() != self.emitted_soft
+            || (hard_state != self.emitted_hard && !hard_state.is_empty())
             || self.log.unstable.next_snapshot().is_some()
             || !self.log.unstable.next_entries().is_empty()
-            || !self.outbox.is_empty()
-            || !self.after_persist.is_empty()
             || !self.read_states.is_empty()
             || self.log.next_committed(self.applies_unstable()).is_some()
     }
@@ -112,8 +112,9 @@ impl Node {
             .count();
         if own == self.after_persist.len() {
             std::mem::swap(&mut self.accepted.to_self, &mut self.after_persist);
-        } else if own == 0 {
-            ready.messages.append(&mut self.after_persist);
+        } else if own == 0 && ready.messages.is_empty() {
+            // A follower's usual case. Swapping the lists saves copying the messages.
+            std::mem::swap(&mut ready.messages, &mut self.after_persist);
         } else {
             let to_self = |message: &mut Message| message.to == id;
             self.accepted
