@@ -428,8 +428,7 @@ impl WriteTxn<'_> {
     }
 
     fn current(&self, key: &[u8]) -> Option<&KeyValue> {
-        let entry = self.store.index.get(key)?.get(i64::MAX)?;
-        Some(self.store.record(entry))
+        self.store.get_at(key, i64::MAX)
     }
 
     fn next_revision(&mut self) -> Revision {
@@ -451,9 +450,11 @@ impl WriteTxn<'_> {
         if sub == 0 {
             return;
         }
+        // In the same batch as the rows, so that after a crash the entry is not applied twice.
         let mut meta = store.backend.meta();
         meta.consistent_index = store.entry;
         store.backend.set_meta(meta);
+        // Readers ignore versions above the current revision, so this shows all changes at once.
         store.revision += 1;
         store
             .watchers

@@ -79,6 +79,7 @@ impl Node {
             MessageKind::PreVote => {}
             MessageKind::PreVoteResp if !is_rejection => {}
             _ => {
+                // Another election has begun, so this node's role in its own term is obsolete.
                 self.event(EventKind::SawHigherTerm { kind, from, higher });
                 self.become_follower(higher, if kind.is_from_leader() { from } else { NOBODY });
             }
@@ -159,7 +160,7 @@ impl Node {
             MessageKind::TimeoutNow => {
                 self.event(EventKind::TimeoutNowReceived { from: message.from });
                 // Skip PreVote even if it is enabled: the leader itself requested this election.
-                self.hup(Campaign::Transfer);
+                self.try_campaign(Campaign::Transfer);
             }
             MessageKind::ReadIndexResp => {
                 if let Context::Read(context) = std::mem::take(&mut message.context) {
