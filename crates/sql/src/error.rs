@@ -37,12 +37,6 @@ impl Error {
         Error::new(1235, format!("{UNSUPPORTED}'{what}'"))
     }
 
-    /// What was passed to [`Error::unsupported`], if that made this error.
-    pub(crate) fn missing_feature(&self) -> Option<&str> {
-        let quoted = self.message.strip_prefix(UNSUPPORTED)?;
-        quoted.strip_prefix('\'')?.strip_suffix('\'')
-    }
-
     /// Error 1105, which TiDB uses when MySQL has no code. The engine's own limits use it.
     pub fn other(message: impl Into<String>) -> Error {
         Error::new(1105, message)

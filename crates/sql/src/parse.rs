@@ -4,6 +4,8 @@
 //! and precedence, and the other modules turn its tree into ours. The short statements around queries are read from
 //! its tokens, starting in `statements`: many are TiDB's own, and its parser for the rest would add the DDL of every
 //! other dialect to the page. The rows of an INSERT are read from the text itself, in `values`.
+//!
+//! `transactional` is a second parser, for the `transactions` engine. It does not use `sqlparser`.
 
 mod alter;
 pub(crate) mod change;

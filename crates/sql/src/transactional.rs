@@ -1,8 +1,8 @@
 //! The statements that the `transactions` engine runs, in PostgreSQL's or MySQL's spelling: queries and changes with joins,
 //! definitions, settings and transaction control.
 //!
-//! Expressions and queries on one table go through the same parser as [`crate::statement`]. Joins, WITH, UNION and definitions have
-//! readers of their own. The tree does not record its dialect, so one statement can run under either database's rules.
+//! They have a parser of their own, apart from that of [`crate::statement`]. The tree does not
+//! record its dialect, so one statement can run under either database's rules.
 //!
 //! A name that PostgreSQL must not fold to lower case keeps its double quotes: `"Seat"`.
 
@@ -15,8 +15,8 @@ mod walk;
 
 pub use crate::expr::{Arithmetic, Comparison};
 #[doc(hidden)]
-pub use crate::parse::transactional::extended::{
-    CAST, column_of_type, obstacles, operator_of, parse_extended,
+pub use crate::parse::transactional::{
+    CAST, column_of_type, obstacles, operator_of, parse_any, parse_extended,
 };
 pub use crate::parse::transactional::{parse, parse_basic};
 use crate::value::Value;

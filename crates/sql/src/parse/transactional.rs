@@ -1,162 +1,164 @@
 //! From text to a [`Parsed`] statement of a transaction.
 //!
-//! `respell` rewrites the text into what the grammar reads, and sets subqueries aside. Queries and expressions then go
-//! through the same parser as all others, and `lower` turns its tree into the public one. `extended` reads
-//! what real schemas need beyond that.
+//! `lexer` cuts the text into tokens by the rules of its dialect. A recursive-descent [`Parser`]
+//! then reads them once, and builds the tree as it goes. Each module adds the methods for one part
+//! of the grammar; start with `parser`, `expression` and `select`.
+//!
+//! A page downloads the engine's rarer code only when a statement needs it. So the parser notes the
+//! first thing that takes a statement beyond the basic forms:
+//!
+//! | A statement is | if it has | Accepted by |
+//! | --- | --- | --- |
+//! | basic | one table in each query, and plain types | [`parse_basic`] |
+//! | composite | joins, WITH, UNION or a rarer clause | [`parse`] |
+//! | extended | casts, dates, foreign keys and the rest of real schemas | [`parse_any`] |
+//!
+//! Valid SQL that the tree has no place for is refused by name, since a syntax error would blame
+//! the user. Where the parser merely stops at such SQL, `refusals` finds the name.
 
-mod cause;
+mod call;
 mod control;
+mod edit;
 mod expression;
-pub(crate) mod extended;
-mod lower;
+mod extended;
+mod from;
+mod headings;
+mod insert;
+mod lexer;
+mod lists;
+mod literal;
 mod names;
-mod respell;
-mod rows;
-mod spelling;
-mod table;
+mod obstacles;
+mod operand;
+mod parser;
+mod query;
+mod refusals;
+mod select;
+mod settings;
+mod with;
 
-use std::ops::Range;
+use super::MAX_BYTES;
+use crate::transactional::{Column, Dialect, ParseError, Parsed, Statement};
+pub use expression::operator_of;
+pub use obstacles::obstacles;
+use parser::Parser;
 
-use super::cursor::Cursor;
-use super::lexer::Lexeme;
-use super::{MAX_BYTES, lexer};
-use crate::error::{Error, Result};
-use crate::transactional::{Dialect, ParseError, Parsed, Statement};
-use respell::{Nested, SUBQUERY, VARIABLE};
+/// The functions that stand for a cast in PostgreSQL's and in MySQL's spelling. Their second
+/// operand is the type's text.
+pub const CAST: [&str; 2] = ["cast$postgres", "cast$mysql"];
 
-type Outcome<T> = std::result::Result<T, ParseError>;
+type Outcome<T> = Result<T, ParseError>;
+
+/// Reads ALTER TABLE and the definitions of all but tables and indexes, if one comes next. It is a
+/// parameter so that [`parse_basic`] does not link it.
+type Objects = fn(&mut Parser) -> Outcome<Option<Statement>>;
+
+/// The statements that an entry point accepts.
+#[derive(Clone, Copy)]
+enum Grammar {
+    Basic,
+    Composite,
+    Extended(Objects),
+}
 
 /// Parses one statement, which may end with a semicolon or with `\gset`.
 pub fn parse(sql: &str, dialect: Dialect) -> Outcome<Parsed> {
-    parse_with(sql, dialect, Nested::default())
+    read(sql, dialect, Grammar::Composite)
 }
 
-/// The same for a statement that is not [composite](Parsed::is_composite). It links less code.
+/// The same for a statement that is not [composite](Parsed::is_composite).
 #[doc(hidden)]
 pub fn parse_basic(sql: &str, dialect: Dialect) -> Outcome<Parsed> {
-    parse_with(sql, dialect, Nested::with(None))
+    read(sql, dialect, Grammar::Basic)
 }
 
-fn parse_with(sql: &str, dialect: Dialect, nested: Nested) -> Outcome<Parsed> {
+/// Like [`parse`], but also accepts what real schemas, dumps and ORMs need. It links more code.
+pub fn parse_any(sql: &str, dialect: Dialect) -> Outcome<Parsed> {
+    read(
+        sql,
+        dialect,
+        Grammar::Extended(|parser| parser.object_definition()),
+    )
+}
+
+/// Parses a statement that `plain` has failed on. `None` if that failure stands.
+pub fn parse_extended(
+    sql: &str,
+    dialect: Dialect,
+    plain: fn(&str, Dialect) -> Outcome<Parsed>,
+) -> Option<Outcome<Parsed>> {
+    match parse_any(sql, dialect) {
+        Err(error) if plain(sql, dialect).is_err_and(|failure| failure == error) => None,
+        outcome => Some(outcome),
+    }
+}
+
+/// A nameless column of the type that a text spells.
+pub fn column_of_type(text: &str, dialect: Dialect) -> Outcome<Column> {
+    let mut parser = Parser::new(text, dialect).map_err(|_| unsupported("this type"))?;
+    let column = parser.cast_type()?;
+    match parser.obstacles.pop() {
+        Some(what) => Err(ParseError::Unsupported(what)),
+        None => Ok(column),
+    }
+}
+
+fn read(sql: &str, dialect: Dialect, grammar: Grammar) -> Outcome<Parsed> {
     if sql.len() > MAX_BYTES {
-        return Err(unsupported(&format!(
-            "a statement of more than {} KiB",
-            MAX_BYTES >> 10
-        )));
+        let what = format!("a statement of more than {} KiB", MAX_BYTES >> 10);
+        return Err(unsupported(&what));
     }
     let sql = sql.trim().trim_end_matches(';');
-    let gset = sql
+    let before_gset = sql
         .strip_suffix("\\gset")
         .filter(|_| dialect == Dialect::Postgres);
-    let mut reader = Reader { dialect, nested };
-    let text = reader.respell(gset.unwrap_or(sql), 0)?;
-    let mut statement = reader.statement(&text)?;
-    match (&mut statement, gset) {
-        (_, None) => {}
-        (Statement::Select(select), _) => select.into = Some(Vec::new()),
-        _ => return Err(unsupported("\\gset after a statement other than SELECT")),
+    let mut parser = Parser::new(before_gset.unwrap_or(sql), dialect)?;
+    let outcome = parser.statement(grammar);
+    let excess = match grammar {
+        Grammar::Basic => parser.extended.as_deref().or(parser.composite),
+        Grammar::Composite => parser.extended.as_deref(),
+        Grammar::Extended(_) => None,
+    };
+    if let Some(what) = excess {
+        return Err(unsupported(what));
     }
-    Ok(reader.nested.within(statement))
-}
-
-/// The state of parsing one statement.
-struct Reader {
-    dialect: Dialect,
-    nested: Nested,
-}
-
-impl Reader {
-    fn is_postgres(&self) -> bool {
-        self.dialect == Dialect::Postgres
-    }
-
-    fn statement(&mut self, text: &str) -> Outcome<Statement> {
-        match text[lexer::next(text, 0).1].to_ascii_uppercase().as_str() {
-            "SELECT" | "INSERT" | "UPDATE" | "DELETE" | "WITH" => self.rows(text),
-            "REPLACE" if !self.is_postgres() => self.rows(text),
-            "CREATE" | "DROP" => self.read(text, |cursor| self.definition(cursor)),
-            _ => self.read(text, |cursor| self.control(cursor)),
-        }
-    }
-
-    /// Lets `parse` read the whole of a respelt text.
-    fn read<T>(&self, text: &str, parse: impl FnOnce(&mut Cursor) -> Result<T>) -> Outcome<T> {
-        let result = super::read(text, |cursor| {
-            let parsed = parse(cursor)?;
-            match cursor.here().of(text) {
-                "" => Ok(parsed),
-                ";" => Err(Error::unsupported("several statements at once")),
-                _ => Err(cursor.unexpected()),
-            }
-        });
-        result.map_err(|error| match (error.code, error.span) {
-            (1064, span) => self.syntax_error(text, span.map_or(0, |span| span.start as usize)),
-            _ => unsupported(error.missing_feature().unwrap_or(&error.message)),
-        })
-    }
-
-    /// A syntax error at a byte of a respelt text.
-    fn syntax_error(&self, text: &str, at: usize) -> ParseError {
-        let token = &text[lexer::next(text, at).1];
-        ParseError::Syntax(self.as_written(token), self.as_written(text[at..].trim()))
-    }
-
-    /// Undoes the respelling of a text, for a heading or a message.
-    fn as_written(&self, text: &str) -> String {
-        let mut text = match self.dialect {
-            Dialect::Postgres => text.replace(VARIABLE, ":").replace('`', ""),
-            Dialect::MySql => text.replace(VARIABLE, "@"),
+    let mut statement = outcome?;
+    if before_gset.is_some() {
+        let Statement::Select(select) = &mut statement else {
+            return Err(unsupported("\\gset after a statement other than SELECT"));
         };
-        for (number, written) in self.nested.texts.iter().enumerate().rev() {
-            text = text.replace(&format!("{SUBQUERY}{number}"), written);
+        select.into = Some(Vec::new());
+    }
+    Ok(Parsed {
+        cascades: matches!(statement, Statement::DropTable(..)) && parser.previous().is("CASCADE"),
+        statement,
+        subqueries: parser.subqueries,
+        is_composite: parser.composite.is_some(),
+        is_extended: parser.extended.is_some(),
+    })
+}
+
+impl Parser<'_> {
+    /// Reads the whole text.
+    fn statement(&mut self, grammar: Grammar) -> Outcome<Statement> {
+        if let Some(statement) = self.definition(grammar)? {
+            self.finish_definition()?;
+            return Ok(statement);
         }
-        text.replace(respell::EXISTS, "EXISTS")
-            .replace(&format!("{}.", respell::OWN_TABLE), "")
-            .replace(respell::OWN_TABLE, "*")
+        if self.eat("SET") {
+            let statement = self.set()?;
+            return self.expect_end().map(|()| statement);
+        }
+        let statement = if self.is_about_rows() && !(self.is_postgres() && self.at(&["REPLACE"])) {
+            self.outermost_rows()
+        } else {
+            self.control()
+        };
+        let whole = statement.and_then(|statement| self.expect_end().map(|()| statement));
+        whole.map_err(|error| self.explain(error))
     }
 }
 
 fn unsupported(what: &str) -> ParseError {
     ParseError::Unsupported(what.to_owned())
-}
-
-/// Where a run of words, which are separated by spaces, first stands in a text.
-fn find(text: &str, words: &str) -> Option<Range<usize>> {
-    Phrases::of(text).find(words)
-}
-
-/// A text that is lexed once, and searched for many runs of words.
-struct Phrases<'a> {
-    text: &'a str,
-    /// The tokens that can start one, each with its first byte in lower case. Those of a long list of values cannot.
-    starts: Vec<(u8, usize)>,
-}
-
-impl Phrases<'_> {
-    fn of(text: &str) -> Phrases<'_> {
-        let mut starts = Vec::new();
-        let mut at = 0;
-        while let Some(&first) = text.as_bytes().get(at) {
-            let (kind, end) = lexer::lexeme(text, at);
-            if kind != Lexeme::Blank && !matches!(first, b'0'..=b'9' | b',' | b'(' | b')' | b'\'') {
-                starts.push((first.to_ascii_lowercase(), at));
-            }
-            at = end;
-        }
-        Phrases { text, starts }
-    }
-
-    fn find(&self, words: &str) -> Option<Range<usize>> {
-        let initial = words.as_bytes()[0].to_ascii_lowercase();
-        let mut starts = self.starts.iter().filter(|start| start.0 == initial);
-        starts.find_map(|&(_, start)| {
-            let mut end = start;
-            let matches = words.split(' ').all(|word| {
-                let range = lexer::next(self.text, end).1;
-                end = range.end;
-                self.text[range].eq_ignore_ascii_case(word)
-            });
-            matches.then_some(start..end)
-        })
-    }
 }

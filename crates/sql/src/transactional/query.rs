@@ -16,6 +16,9 @@ pub struct Parsed {
     pub statement: Statement,
     /// Whether any part has more than the basic clauses on one table: a join, WITH, OFFSET and their like.
     pub is_composite: bool,
+    /// Whether it has casts, dates, foreign keys or anything else that `parse` refuses.
+    #[doc(hidden)]
+    pub is_extended: bool,
     /// Whether it is a DROP TABLE with CASCADE.
     pub cascades: bool,
 }

@@ -6,3 +6,4 @@ mod errors;
 mod functions;
 mod language;
 mod random;
+mod transactional;

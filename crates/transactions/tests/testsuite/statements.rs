@@ -12,10 +12,7 @@ use crate::outcome::Outcome;
 use crate::script::name;
 
 /// The mistakes for which only the error's code is the server's. The text has another position or row number.
-const OTHER_TEXT: [&str; 6] = [
-    "SELECT COALESCE(v, *) FROM t",
-    "SELECT * FROM t WHERE id == 1",
-    "DELETE t WHERE id = 1",
+const OTHER_TEXT: [&str; 3] = [
     "UPDATE t SET v += 1",
     "UPDATE t SET v = v * 200000000",
     "CREATE TABLE u (a)",

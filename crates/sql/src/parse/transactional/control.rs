@@ -1,280 +1,248 @@
-//! The statements that begin and end transactions, and those that change a session's settings.
+//! The statements that begin and end transactions, and those that lock tables.
 
-use sqlparser::tokenizer::Token;
-
-use super::Reader;
-use super::expression::expr;
-use super::names::table_name;
-use super::respell::VARIABLE;
-use crate::error::{Error, Result};
-use crate::parse::cursor::Cursor;
-use crate::transactional::{Item, Level, Modes, Select, Statement, TABLE_LOCKS};
-use crate::value::Value;
+use super::lexer::Kind;
+use super::names::MAX_NAME;
+use super::{Outcome, Parser, unsupported};
+use crate::transactional::{Level, Modes, ParseError, Statement, TABLE_LOCKS};
 
 /// The first words of the statements that one of the databases has and the tree lacks.
-const MISSING: &str = " ALTER ANALYZE CALL CHECKPOINT CLOSE CLUSTER COMMENT COPY DEALLOCATE DECLARE DESC DESCRIBE DISCARD DO \
-    EXECUTE EXPLAIN FETCH FLUSH GRANT HANDLER KILL LISTEN LOAD LOCK MERGE MOVE NOTIFY OPTIMIZE PREPARE REFRESH REINDEX RENAME \
-    REPLACE RESET REVOKE SHOW TABLE UNLISTEN UNLOCK USE VACUUM VALUES WITH ";
+#[rustfmt::skip]
+const MISSING: &[&str] = &[
+    "ALTER", "ANALYZE", "CALL", "CHECKPOINT", "CLOSE", "CLUSTER", "COMMENT", "COPY", "CREATE",
+    "DEALLOCATE", "DECLARE", "DESC", "DESCRIBE", "DISCARD", "DO", "DROP", "EXECUTE", "EXPLAIN",
+    "FETCH", "FLUSH", "GRANT", "HANDLER", "KILL", "LISTEN", "LOAD", "LOCK", "MERGE", "MOVE",
+    "NOTIFY", "OPTIMIZE", "PREPARE", "REFRESH", "REINDEX", "RENAME", "REPLACE", "RESET", "REVOKE",
+    "SHOW", "TABLE", "UNLISTEN", "UNLOCK", "USE", "VACUUM", "VALUES",
+];
 
-impl Reader {
-    pub(super) fn control(&self, cursor: &mut Cursor) -> Result<Statement> {
-        let postgres = self.is_postgres();
-        let name = |cursor: &mut Cursor| {
-            let name = cursor.name()?.text;
-            Ok::<_, Error>(if postgres {
-                name.to_ascii_lowercase()
-            } else {
-                name
-            })
+/// The words that do not name such a statement without the one after them.
+const UNFINISHED: &[&str] = &["ALTER", "LOCK", "SHOW", "UNLOCK"];
+#[rustfmt::skip]
+const UNFINISHED_DEFINITION: &[&str] = &[
+    "CREATE", "DROP", "OR", "REPLACE", "TEMP", "TEMPORARY", "UNLOGGED",
+];
+
+impl Parser<'_> {
+    pub(super) fn control(&mut self) -> Outcome<Statement> {
+        let own = if self.is_postgres() {
+            self.control_in_postgres()?
+        } else {
+            self.control_in_mysql()?
         };
-        let noise =
-            |cursor: &mut Cursor| cursor.eat("WORK") || postgres && cursor.eat("TRANSACTION");
-        Ok(if cursor.eat("START") {
-            cursor.refuse(" ALL REPLICA SLAVE ", "START ")?;
-            cursor.expect("TRANSACTION")?;
-            Statement::Begin(self.modes(cursor, postgres)?)
-        } else if cursor.eat("BEGIN") {
-            noise(cursor);
-            Statement::Begin(if postgres {
-                self.modes(cursor, true)?
+        if let Some(statement) = own {
+            return Ok(statement);
+        }
+        let is_postgres = self.is_postgres();
+        Ok(if self.eat("START") {
+            self.refuse(&["ALL", "REPLICA", "SLAVE"], "START ")?;
+            self.expect("TRANSACTION")?;
+            Statement::Begin(self.modes(is_postgres)?)
+        } else if self.eat("BEGIN") {
+            self.skip_noise_word();
+            Statement::Begin(if is_postgres {
+                self.modes(true)?
             } else {
                 Modes::default()
             })
-        } else if postgres && cursor.eat("PREPARE TRANSACTION") {
-            Statement::Prepare(cursor.string()?)
-        } else if postgres && cursor.eat("COMMIT PREPARED") {
-            Statement::CommitPrepared(cursor.string()?)
-        } else if postgres && cursor.eat("ROLLBACK PREPARED") {
-            Statement::RollbackPrepared(cursor.string()?)
-        } else if cursor.eat("COMMIT") || postgres && cursor.eat("END") {
-            noise(cursor);
-            refuse_chain(cursor)?;
+        } else if self.eat("COMMIT") || is_postgres && self.eat("END") {
+            self.ending_options()?;
             Statement::Commit
-        } else if cursor.eat("ROLLBACK") || postgres && cursor.eat("ABORT") {
-            noise(cursor);
-            refuse_chain(cursor)?;
-            match cursor.eat("TO SAVEPOINT") || cursor.eat("TO") {
-                true => Statement::RollbackTo(name(cursor)?),
-                false => Statement::Rollback,
+        } else if self.eat("ROLLBACK") || is_postgres && self.eat("ABORT") {
+            self.ending_options()?;
+            match self.eat_any(&["TO SAVEPOINT", "TO"]) {
+                Some(_) => Statement::RollbackTo(self.savepoint()?),
+                None => Statement::Rollback,
             }
-        } else if cursor.eat("SAVEPOINT") {
-            Statement::Savepoint(name(cursor)?)
-        } else if cursor.eat("RELEASE SAVEPOINT") || postgres && cursor.eat("RELEASE") {
-            Statement::Release(name(cursor)?)
-        } else if cursor.eat("TRUNCATE") {
-            cursor.eat("TABLE");
-            let table = table_name(&cursor.table()?)?;
-            cursor.refuse(
-                " CASCADE CONTINUE NOWAIT RESTART RESTRICT WAIT ",
-                "TRUNCATE .. ",
-            )?;
-            if postgres && *cursor.peek(0) == Token::Comma {
-                return Err(Error::unsupported("several tables in one TRUNCATE"));
-            }
-            Statement::Truncate(table)
-        } else if cursor.eat("SET") {
-            self.set(cursor)?
-        } else if postgres && cursor.eat("SHOW TRANSACTION ISOLATION LEVEL") {
-            Statement::Show("transaction_isolation".into())
-        } else if postgres && cursor.eat("SHOW") {
-            Statement::Show(cursor.word()?.text.to_ascii_lowercase())
-        } else if postgres && cursor.eat("LOCK") {
-            lock_table(cursor)?
-        } else if !postgres && (cursor.eat("LOCK TABLES") || cursor.eat("LOCK TABLE")) {
-            lock_tables(cursor)?
-        } else if !postgres && (cursor.eat("UNLOCK TABLES") || cursor.eat("UNLOCK TABLE")) {
-            Statement::UnlockTables
-        } else if !postgres && cursor.eat("XA") {
-            xa(cursor)?
-        } else if cursor.at_one_of(MISSING) {
-            return Err(cursor.unsupported_phrase("", " ALTER LOCK SHOW UNLOCK "));
-        } else if *cursor.peek(0) == Token::LParen {
-            return Err(Error::unsupported("a query in parentheses"));
+        } else if self.eat("SAVEPOINT") {
+            Statement::Savepoint(self.savepoint()?)
+        } else if self.eat("RELEASE SAVEPOINT") || is_postgres && self.eat("RELEASE") {
+            Statement::Release(self.savepoint()?)
+        } else if self.eat("TRUNCATE") {
+            self.truncate()?
         } else {
-            return Err(cursor.unexpected());
+            return Err(self.unknown_statement());
+        })
+    }
+
+    fn control_in_postgres(&mut self) -> Outcome<Option<Statement>> {
+        Ok(Some(if self.eat("PREPARE TRANSACTION") {
+            Statement::Prepare(self.string()?)
+        } else if self.eat("COMMIT PREPARED") {
+            Statement::CommitPrepared(self.string()?)
+        } else if self.eat("ROLLBACK PREPARED") {
+            Statement::RollbackPrepared(self.string()?)
+        } else if self.eat("SHOW TRANSACTION ISOLATION LEVEL") {
+            Statement::Show("transaction_isolation".into())
+        } else if self.eat("SHOW") {
+            Statement::Show(self.word()?.to_ascii_lowercase())
+        } else if self.eat("LOCK") {
+            self.lock_table()?
+        } else {
+            return Ok(None);
+        }))
+    }
+
+    fn control_in_mysql(&mut self) -> Outcome<Option<Statement>> {
+        Ok(Some(if self.eat_one_of(&["LOCK TABLES", "LOCK TABLE"]) {
+            self.lock_tables()?
+        } else if self.eat_one_of(&["UNLOCK TABLES", "UNLOCK TABLE"]) {
+            Statement::UnlockTables
+        } else if self.eat("XA") {
+            self.xa()?
+        } else {
+            return Ok(None);
+        }))
+    }
+
+    fn unknown_statement(&mut self) -> ParseError {
+        if !self.at(MISSING) || self.is_postgres() && self.at(&["USE"]) {
+            return self.unexpected();
+        }
+        let unfinished = if self.at(&["CREATE", "DROP"]) {
+            UNFINISHED_DEFINITION
+        } else {
+            UNFINISHED
+        };
+        let mut name = String::new();
+        while self.at(unfinished) && self.peek(1).kind == Kind::Word {
+            name += &self.advance().to_ascii_uppercase();
+            name.push(' ');
+        }
+        unsupported(&self.named(self.next, &name))
+    }
+
+    fn skip_noise_word(&mut self) {
+        if !self.eat("WORK") && self.is_postgres() {
+            self.eat("TRANSACTION");
+        }
+    }
+
+    fn ending_options(&mut self) -> Outcome<()> {
+        self.skip_noise_word();
+        self.eat("AND NO CHAIN");
+        if self.at(&["AND", "NO", "RELEASE"]) {
+            return Err(unsupported("AND CHAIN and RELEASE"));
+        }
+        Ok(())
+    }
+
+    fn savepoint(&mut self) -> Outcome<String> {
+        let name = self.name()?;
+        if name.chars().count() > MAX_NAME {
+            return Err(unsupported(&format!("the name {name}")));
+        }
+        Ok(if self.is_postgres() {
+            name.to_ascii_lowercase()
+        } else {
+            name
         })
     }
 
     /// MySQL's START TRANSACTION cannot choose a level.
-    fn modes(&self, cursor: &mut Cursor, has_level: bool) -> Result<Modes> {
+    pub(super) fn modes(&mut self, has_level: bool) -> Outcome<Modes> {
         let (mut modes, mut needs_one) = (Modes::default(), false);
         loop {
-            if has_level && cursor.eat("ISOLATION LEVEL") {
-                let level = Level::ALL
-                    .into_iter()
-                    .find(|level| cursor.eat(level.name()));
+            if has_level && self.eat("ISOLATION LEVEL") {
+                let level = Level::ALL.into_iter().find(|level| self.eat(level.name()));
                 if level.is_none() {
-                    let _first_half = cursor.eat("READ") || cursor.eat("REPEATABLE");
+                    let _first_half = self.eat("READ") || self.eat("REPEATABLE");
                 }
-                modes.level = Some(level.ok_or_else(|| cursor.unexpected())?);
-            } else if cursor.eat("READ") {
-                let read_only = cursor.eat("ONLY");
+                modes.level = Some(level.ok_or_else(|| self.unexpected())?);
+            } else if self.eat("READ") {
+                let read_only = self.eat("ONLY");
                 if !read_only {
-                    cursor.expect("WRITE")?;
+                    self.expect("WRITE")?;
                 }
                 if modes.read_only.replace(read_only) == Some(!read_only) && !self.is_postgres() {
-                    return Err(cursor.unexpected());
+                    return Err(self.unexpected());
                 }
-            } else if !self.is_postgres() && cursor.eat("WITH CONSISTENT SNAPSHOT") {
+            } else if !self.is_postgres() && self.eat("WITH CONSISTENT SNAPSHOT") {
                 modes.snapshot = true;
-            } else if self.is_postgres() && cursor.eat("DEFERRABLE") {
+            } else if self.is_postgres() && self.eat("DEFERRABLE") {
                 modes.deferrable = Some(true);
-            } else if self.is_postgres() && cursor.eat("NOT DEFERRABLE") {
+            } else if self.is_postgres() && self.eat("NOT DEFERRABLE") {
                 modes.deferrable = Some(false);
             } else {
-                cursor.refuse(" SNAPSHOT ", "TRANSACTION .. ")?;
+                self.refuse(&["SNAPSHOT"], "TRANSACTION .. ")?;
                 return if needs_one {
-                    Err(cursor.unexpected())
+                    Err(self.unexpected())
                 } else {
                     Ok(modes)
                 };
             }
-            needs_one = cursor.eat_token(&Token::Comma);
+            needs_one = self.eat(",");
         }
     }
 
-    fn set(&self, cursor: &mut Cursor) -> Result<Statement> {
-        let text = &cursor.grammar.sql;
-        let session = if self.is_postgres() {
-            "SESSION CHARACTERISTICS AS TRANSACTION"
-        } else {
-            "SESSION TRANSACTION"
-        };
-        if cursor.eat(session) {
-            return self.modes(cursor, true).map(Statement::SetSession);
-        }
-        let names_session = cursor.eat("SESSION");
-        if cursor.eat("TRANSACTION") {
-            if cursor.at_end() {
-                return Err(cursor.unexpected());
-            }
-            return self.modes(cursor, true).map(Statement::SetTransaction);
-        }
-        if !self.is_postgres() && cursor.eat("GLOBAL INNODB_PRINT_ALL_DEADLOCKS") {
-            cursor.expect_token(&Token::Eq)?;
-            let value = cursor
-                .string()
-                .or_else(|_| cursor.word().map(|word| word.text))
-                .or_else(|_| cursor.number().map(|number| number.to_string()))?;
-            return Ok(Statement::Set(
-                "innodb_print_all_deadlocks".into(),
-                Value::Text(value),
-            ));
-        }
-        cursor.refuse(
-            " CONSTRAINTS GLOBAL LOCAL NAMES PERSIST ROLE STATEMENT TIME @@GLOBAL ",
-            "SET ",
+    fn truncate(&mut self) -> Outcome<Statement> {
+        self.eat("TABLE");
+        let table = self.table_name()?;
+        self.refuse(
+            &[
+                "CASCADE", "CONTINUE", "NOWAIT", "RESTART", "RESTRICT", "WAIT",
+            ],
+            "TRUNCATE .. ",
         )?;
-        let is_for_next =
-            !names_session && cursor.at_one_of(" @@TX_ISOLATION @@TRANSACTION_ISOLATION ");
-        if cursor.eat("@@SESSION") {
-            cursor.expect_token(&Token::Period)?;
+        if self.is_postgres() && self.at_symbol(",") {
+            return Err(unsupported("several tables in one TRUNCATE"));
         }
-        let name = cursor.word()?.text.to_ascii_lowercase();
-        if !(cursor.eat_token(&Token::Assignment) || self.is_postgres() && cursor.eat("TO")) {
-            cursor.expect_token(&Token::Eq)?;
+        Ok(Statement::Truncate(table))
+    }
+
+    fn lock_table(&mut self) -> Outcome<Statement> {
+        self.eat("TABLE");
+        let (table, mut mode) = (self.table_name()?, TABLE_LOCKS.len() - 1);
+        if self.at_symbol(",") {
+            return Err(unsupported("several tables in one LOCK"));
         }
-        let statement = if let Some(variable) = name.strip_prefix(VARIABLE) {
-            let item = Item {
-                expr: Some(expr(&cursor.term()?, text)?),
-                heading: String::new(),
-                is_alias: false,
-            };
-            Statement::Select(Select {
-                items: vec![item],
-                into: Some(vec![variable.to_owned()]),
-                ..Select::default()
-            })
-        } else {
-            if *cursor.peek(0) == Token::Minus {
-                return Err(Error::unsupported("negative settings"));
+        if self.eat("IN") {
+            let named = TABLE_LOCKS
+                .iter()
+                .position(|name| self.eat(&format!("{name} MODE")));
+            mode = named.ok_or_else(|| self.unexpected())?;
+        }
+        Ok(Statement::LockTable(table, mode, self.eat("NOWAIT")))
+    }
+
+    fn lock_tables(&mut self) -> Outcome<Statement> {
+        let tables = self.list(|parser| {
+            let table = parser.table_name()?;
+            parser.refuse(&["AS", "IN", "LOW_PRIORITY"], "LOCK TABLES .. ")?;
+            let writes = parser.eat("WRITE");
+            if !writes && !parser.eat("READ") {
+                parser.name()?;
+                return Err(unsupported("aliases in LOCK TABLES"));
             }
-            if cursor.here().of(text).starts_with('@') {
-                return Err(Error::unsupported("a variable as the value of a setting"));
-            }
-            let word = cursor
-                .string()
-                .or_else(|_| cursor.word().map(|word| word.text));
-            let value = word.map(Value::Text).or_else(|_| {
-                cursor
-                    .number()
-                    .map(|number| Value::Int(number.min(1 << 40) as i64))
-            })?;
-            match Level::named(&value.to_string()).filter(|_| is_for_next) {
-                None => Statement::Set(name.trim_start_matches('@').to_owned(), value),
-                level => Statement::SetTransaction(Modes {
-                    level,
-                    ..Modes::default()
-                }),
-            }
-        };
-        match cursor.peek(0) {
-            Token::Comma => Err(Error::unsupported("several assignments in one SET")),
-            _ => Ok(statement),
+            parser.refuse(
+                &["CONCURRENT", "LOCAL", "NOWAIT", "WAIT"],
+                "LOCK TABLES .. ",
+            )?;
+            Ok((table, writes))
+        })?;
+        if (0..tables.len()).any(|at| tables[..at].iter().any(|(name, _)| *name == tables[at].0)) {
+            return Err(unsupported("one table twice in LOCK TABLES"));
         }
+        Ok(Statement::LockTables(tables))
     }
-}
 
-fn refuse_chain(cursor: &mut Cursor) -> Result<()> {
-    cursor.eat("AND NO CHAIN");
-    match cursor.at_one_of(" AND NO RELEASE ") {
-        true => Err(Error::unsupported("AND CHAIN and RELEASE")),
-        false => Ok(()),
-    }
-}
-
-fn lock_table(cursor: &mut Cursor) -> Result<Statement> {
-    cursor.eat("TABLE");
-    let (table, mut mode) = (table_name(&cursor.table()?)?, TABLE_LOCKS.len() - 1);
-    if *cursor.peek(0) == Token::Comma {
-        return Err(Error::unsupported("several tables in one LOCK"));
-    }
-    if cursor.eat("IN") {
-        let named = TABLE_LOCKS
-            .iter()
-            .position(|name| cursor.eat(&format!("{name} MODE")));
-        mode = named.ok_or_else(|| cursor.unexpected())?;
-    }
-    Ok(Statement::LockTable(table, mode, cursor.eat("NOWAIT")))
-}
-
-fn lock_tables(cursor: &mut Cursor) -> Result<Statement> {
-    let tables = cursor.list(|cursor| {
-        let table = table_name(&cursor.table()?)?;
-        cursor.refuse(" AS IN LOW_PRIORITY ", "LOCK TABLES .. ")?;
-        let writes = cursor.eat("WRITE");
-        if !writes && !cursor.eat("READ") {
-            cursor.name()?;
-            return Err(Error::unsupported("aliases in LOCK TABLES"));
+    fn xa(&mut self) -> Outcome<Statement> {
+        if self.eat("RECOVER") {
+            self.refuse(&["CONVERT", "FORMAT"], "XA RECOVER ")?;
+            return Ok(Statement::XaRecover);
         }
-        cursor.refuse(" CONCURRENT LOCAL NOWAIT WAIT ", "LOCK TABLES .. ")?;
-        Ok((table, writes))
-    })?;
-    if (0..tables.len()).any(|at| tables[..at].iter().any(|it| it.0 == tables[at].0)) {
-        return Err(Error::unsupported("one table twice in LOCK TABLES"));
+        let verb = self.eat_any(&["START", "BEGIN", "END", "PREPARE", "COMMIT", "ROLLBACK"]);
+        let (verb, name) = (verb.ok_or_else(|| self.unexpected())?, self.string()?);
+        if self.at_symbol(",") {
+            return Err(unsupported("XA branch qualifiers"));
+        }
+        self.refuse(&["JOIN", "RESUME", "SUSPEND"], "XA .. ")?;
+        Ok(match verb {
+            "END" => Statement::XaEnd(name),
+            "PREPARE" => Statement::Prepare(name),
+            "COMMIT" if self.eat("ONE PHASE") => Statement::CommitOnePhase(name),
+            "COMMIT" => Statement::CommitPrepared(name),
+            "ROLLBACK" => Statement::RollbackPrepared(name),
+            _ => Statement::XaStart(name),
+        })
     }
-    Ok(Statement::LockTables(tables))
-}
-
-fn xa(cursor: &mut Cursor) -> Result<Statement> {
-    if cursor.eat("RECOVER") {
-        cursor.refuse(" CONVERT FORMAT ", "XA RECOVER ")?;
-        return Ok(Statement::XaRecover);
-    }
-    let verb = ["START", "BEGIN", "END", "PREPARE", "COMMIT", "ROLLBACK"]
-        .into_iter()
-        .find(|verb| cursor.eat(verb));
-    let (verb, name) = (verb.ok_or_else(|| cursor.unexpected())?, cursor.string()?);
-    if *cursor.peek(0) == Token::Comma {
-        return Err(Error::unsupported("XA branch qualifiers"));
-    }
-    cursor.refuse(" JOIN RESUME SUSPEND ", "XA .. ")?;
-    Ok(match verb {
-        "END" => Statement::XaEnd(name),
-        "PREPARE" => Statement::Prepare(name),
-        "COMMIT" if cursor.eat("ONE PHASE") => Statement::CommitOnePhase(name),
-        "COMMIT" => Statement::CommitPrepared(name),
-        "ROLLBACK" => Statement::RollbackPrepared(name),
-        _ => Statement::XaStart(name),
-    })
 }

@@ -107,6 +107,11 @@ impl Source {
         self.alias = first.and_then(|first| first.alias.clone());
         self.from = from;
     }
+
+    /// Leaves it to `table`, `alias` and `hints` to describe the one table of a basic statement.
+    pub(crate) fn keep_only_table(&mut self) {
+        self.hints = self.from.pop().map_or(Vec::new(), |only| only.hints);
+    }
 }
 
 impl Select {
@@ -126,7 +131,22 @@ impl Select {
     }
 }
 
+impl Item {
+    pub(crate) fn unnamed(expr: Expr) -> Item {
+        Item {
+            expr: Some(expr),
+            heading: String::new(),
+            is_alias: false,
+        }
+    }
+}
+
 impl Op {
+    /// The expression that consists of it alone.
+    pub(crate) fn alone(self) -> Expr {
+        self.applied(Vec::new())
+    }
+
     /// The expression that applies it to operands.
     pub fn applied(self, args: Vec<Expr>) -> Expr {
         Expr { op: self, args }

@@ -1,32 +1,22 @@
 //! The changes of ALTER TABLE.
 
-use super::tokens::Kind;
-use super::{Outcome, Parser, unsupported};
+use super::{Kind, Outcome, Parser, unsupported};
 use crate::transactional::{Change, ChangeKind, Place, Table};
 
 const MAX_CHANGES: usize = 64;
 
 /// The changes that no statement can notice.
-const HARMLESS: [&str; 14] = [
-    "OWNER TO",
-    "DISABLE KEYS",
-    "ENABLE KEYS",
-    "ALGORITHM",
-    "LOCK",
-    "FORCE",
-    "REPLICA IDENTITY",
-    "CLUSTER ON",
-    "SET WITHOUT",
-    "SET TABLESPACE",
-    "SET SCHEMA",
-    "VALIDATE CONSTRAINT",
-    "DISABLE ROW LEVEL SECURITY",
-    "RESET",
+#[rustfmt::skip]
+const HARMLESS: &[&str] = &[
+    "OWNER TO", "DISABLE KEYS", "ENABLE KEYS", "ALGORITHM", "LOCK", "FORCE", "REPLICA IDENTITY",
+    "CLUSTER ON", "SET WITHOUT", "SET TABLESPACE", "SET SCHEMA", "VALIDATE CONSTRAINT",
+    "DISABLE ROW LEVEL SECURITY", "RESET",
 ];
 
 impl Parser<'_> {
     /// What follows the table's name.
     pub(super) fn changes(&mut self) -> Outcome<Vec<Change>> {
+        self.mark_extended("ALTER TABLE");
         let mut changes = Vec::new();
         while {
             self.change(&mut changes)?;
@@ -51,7 +41,7 @@ impl Parser<'_> {
         let mut is_optional = false;
         if self.eat("FORCE ROW LEVEL SECURITY") || self.eat("ENABLE ROW LEVEL SECURITY") {
             self.lacks("row-level security");
-        } else if self.eat_any(&HARMLESS).is_some() || self.peek(1).is("(") && self.eat("SET") {
+        } else if self.eat_one_of(HARMLESS) || self.peek(1).is("(") && self.eat("SET") {
             self.skip_item();
         } else if self.eat("ADD") {
             self.eat("COLUMN");
@@ -65,59 +55,44 @@ impl Parser<'_> {
                 self.expect(")")?;
             }
             let place = self.place()?;
-            kinds.extend(
-                parts
-                    .columns
-                    .drain(..)
-                    .map(|column| ChangeKind::AddColumn(column, place.clone())),
-            );
+            for column in parts.columns.drain(..) {
+                kinds.push(ChangeKind::AddColumn(column, place.clone()));
+            }
             kinds.extend(self.eat("NOT VALID").then_some(ChangeKind::SkipValidation));
-        } else if let Some(verb) = (!self.is_postgres())
-            .then(|| self.eat_any(&["MODIFY", "CHANGE"]))
-            .flatten()
-        {
+        } else if let Some(verb) = self.eat_any(self.either(&[], &["MODIFY", "CHANGE"])) {
             self.eat("COLUMN");
             is_optional = self.eat("IF EXISTS");
             let old = if verb == "CHANGE" {
-                self.name()?
+                self.identifier()?
             } else {
                 self.peek(0).text.clone()
             };
             self.column(&mut parts)?;
-            kinds.push(ChangeKind::ReplaceColumn(
-                old,
-                parts.columns.remove(0),
-                self.place()?,
-            ));
+            let column = parts.columns.remove(0);
+            kinds.push(ChangeKind::ReplaceColumn(old, column, self.place()?));
         } else if self.eat("DROP") {
             let (kind, has_if_exists) = self.dropped()?;
             is_optional = has_if_exists;
             kinds.push(kind);
-        } else if !self.peek(1).is_in(" CONSTRAINT INDEX CHECK ") && self.eat("ALTER") {
+        } else if !self.peek(1).is_in(&["CONSTRAINT", "INDEX", "CHECK"]) && self.eat("ALTER") {
             self.eat("COLUMN");
             kinds.extend(self.altered_column()?);
         } else if self.eat("RENAME COLUMN") || self.peek(2).is("TO") && self.eat("RENAME") {
-            let old = self.name()?;
+            let old = self.identifier()?;
             self.expect("TO")?;
-            kinds.push(ChangeKind::RenameColumn(old, self.name()?));
+            kinds.push(ChangeKind::RenameColumn(old, self.identifier()?));
         } else if self.table_option(&mut parts)? {
             while self.table_option(&mut parts)? {}
         } else {
             self.lacks_change("ALTER TABLE ..")?;
         }
         kinds.extend(parts.indexes.into_iter().map(ChangeKind::AddIndex));
-        kinds.extend(
-            parts
-                .checks
-                .into_iter()
-                .map(|(name, column, condition)| ChangeKind::AddCheck(name, column, condition)),
-        );
-        kinds.extend(
-            parts
-                .foreign_keys
-                .into_iter()
-                .map(ChangeKind::AddForeignKey),
-        );
+        for (name, column, condition) in parts.checks {
+            kinds.push(ChangeKind::AddCheck(name, column, condition));
+        }
+        for key in parts.foreign_keys {
+            kinds.push(ChangeKind::AddForeignKey(key));
+        }
         kinds.extend(parts.next_id.map(ChangeKind::SetNextId));
         kinds.extend(parts.collation.map(ChangeKind::SetCollation));
         if is_optional && kinds.len() > 1 {
@@ -145,7 +120,7 @@ impl Parser<'_> {
         Ok(if self.is_postgres() {
             Place::Default
         } else if self.eat("AFTER") {
-            Place::After(self.name()?)
+            Place::After(self.identifier()?)
         } else if self.eat("FIRST") {
             Place::First
         } else {
@@ -158,23 +133,16 @@ impl Parser<'_> {
         if self.eat("PRIMARY KEY") {
             return Ok((ChangeKind::DropIndex("PRIMARY".into()), false));
         }
-        if self.at(" PARTITION ") && !self.is_postgres() {
+        if self.at(&["PARTITION"]) && !self.is_postgres() {
             self.skip_rest();
             return Ok((ChangeKind::Unsupported("partitions".into()), false));
         }
-        let noun = match self.is_postgres() {
-            true => self.eat_any(&["CONSTRAINT", "COLUMN"]),
-            false => self.eat_any(&[
-                "CONSTRAINT",
-                "COLUMN",
-                "CHECK",
-                "INDEX",
-                "KEY",
-                "FOREIGN KEY",
-            ]),
-        };
+        let own: &[&str] = self.either(&[], &["CHECK", "INDEX", "KEY", "FOREIGN KEY"]);
+        let noun = self
+            .eat_any(&["CONSTRAINT", "COLUMN"])
+            .or_else(|| self.eat_any(own));
         let is_optional = self.eat("IF EXISTS");
-        let name = self.name()?;
+        let name = self.identifier()?;
         self.eat_any(&["CASCADE", "RESTRICT"]);
         let kind = match noun {
             Some("CONSTRAINT" | "CHECK") => ChangeKind::DropConstraint(name),
@@ -187,7 +155,7 @@ impl Parser<'_> {
 
     /// What follows ALTER COLUMN.
     fn altered_column(&mut self) -> Outcome<Option<ChangeKind>> {
-        let name = self.name()?;
+        let name = self.identifier()?;
         Ok(Some(if self.eat("SET DEFAULT") {
             ChangeKind::SetDefault(name, Some(self.default_value()?))
         } else if self.eat("DROP DEFAULT") {
@@ -196,7 +164,7 @@ impl Parser<'_> {
             ChangeKind::SetNotNull(name, phrase.starts_with("SET"))
         } else if self.eat("ADD") {
             ChangeKind::AddIdentity(name, self.identity()?.ok_or_else(|| self.unexpected())?)
-        } else if self.eat_any(&["SET DATA TYPE", "TYPE"]).is_some() {
+        } else if self.eat_one_of(&["SET DATA TYPE", "TYPE"]) {
             let column = self.column_type(&name)?;
             if self.peek(1).text == name && self.peek(2).is("::") && self.eat("USING") {
                 self.next += 2;
@@ -207,10 +175,7 @@ impl Parser<'_> {
                 self.skip_item();
             }
             ChangeKind::SetType(column)
-        } else if self
-            .eat_any(&["SET STATISTICS", "SET STORAGE", "SET COMPRESSION"])
-            .is_some()
-        {
+        } else if self.eat_one_of(&["SET STATISTICS", "SET STORAGE", "SET COMPRESSION"]) {
             self.skip_item();
             return Ok(None);
         } else {

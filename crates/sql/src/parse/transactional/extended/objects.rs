@@ -1,24 +1,16 @@
-//! Tells definitions apart, and reads those of everything but tables and indexes.
+//! The definitions that are never basic: of sequences, types and databases, the rarer ones of
+//! tables and indexes, and those that change nothing here.
 
-use super::tokens::Kind;
-use super::{Outcome, Parser, unsupported};
+use super::{Kind, Outcome, Parser, unsupported};
 use crate::transactional::{Action, Change, ChangeKind, Definition, Index, Sequence, Statement};
 
-/// The statements that cannot change an outcome. A function can only when it is called, which is refused.
-const HARMLESS: [&str; 13] = [
-    "COMMENT",
-    "GRANT",
-    "REVOKE",
-    "ALTER DEFAULT PRIVILEGES",
-    "CREATE EXTENSION",
-    "DROP EXTENSION",
-    "CREATE SCHEMA",
-    "CREATE FUNCTION",
-    "DROP FUNCTION",
-    "CREATE PROCEDURE",
-    "DROP PROCEDURE",
-    "CREATE ROLE",
-    "CREATE STATISTICS",
+/// The statements that cannot change an outcome. A function can only when it is called, which is
+/// refused.
+#[rustfmt::skip]
+const HARMLESS: &[&str] = &[
+    "COMMENT", "GRANT", "REVOKE", "ALTER DEFAULT PRIVILEGES", "CREATE EXTENSION", "DROP EXTENSION",
+    "CREATE SCHEMA", "CREATE FUNCTION", "DROP FUNCTION", "CREATE PROCEDURE", "DROP PROCEDURE",
+    "CREATE ROLE", "CREATE STATISTICS",
 ];
 
 /// The objects that can, by the word that follows CREATE and its options.
@@ -36,19 +28,13 @@ const LACKING: [(&str, &str); 10] = [
 ];
 
 /// The tags of the statements that can have OWNER TO.
-const OWNED: [&str; 9] = [
-    "ALTER SEQUENCE",
-    "ALTER TYPE",
-    "ALTER SCHEMA",
-    "ALTER DATABASE",
-    "ALTER FUNCTION",
-    "ALTER PROCEDURE",
-    "ALTER DOMAIN",
-    "ALTER VIEW",
-    "ALTER STATISTICS",
+#[rustfmt::skip]
+const OWNED: &[&str] = &[
+    "ALTER SEQUENCE", "ALTER TYPE", "ALTER SCHEMA", "ALTER DATABASE", "ALTER FUNCTION",
+    "ALTER PROCEDURE", "ALTER DOMAIN", "ALTER VIEW", "ALTER STATISTICS",
 ];
 
-pub(super) fn nothing(tag: &'static str) -> Statement {
+fn nothing(tag: &'static str) -> Statement {
     definition(tag, false, Action::Nothing)
 }
 
@@ -62,43 +48,35 @@ fn definition(tag: &'static str, is_optional: bool, action: Action) -> Statement
 
 impl Parser<'_> {
     /// `None` if the statement is not one that this module knows.
-    pub(super) fn definition(&mut self) -> Outcome<Option<Statement>> {
+    pub(in crate::parse::transactional) fn object_definition(
+        &mut self,
+    ) -> Outcome<Option<Statement>> {
         let is_postgres = self.is_postgres();
+        // A dump has statements that are only a comment.
+        if self.at_end() && self.sql.contains("/*") {
+            return Ok(Some(nothing("")));
+        }
         if let Some(tag) = self.harmless() {
             self.skip_rest();
             return Ok(Some(nothing(tag)));
         }
-        let statement = if self.eat("CREATE TABLE") {
-            self.create_table(false)?
-        } else if !is_postgres && self.eat("CREATE OR REPLACE TABLE") {
+        let statement = if !is_postgres && self.eat("CREATE OR REPLACE TABLE") {
+            self.mark_extended("CREATE OR REPLACE");
             self.create_table(true)?
         } else if self.eat("CREATE UNLOGGED TABLE") {
             self.lacks("unlogged tables");
             self.create_table(false)?
-        } else if let Some(phrase) = self.eat_any(&[
-            "CREATE INDEX",
-            "CREATE UNIQUE INDEX",
-            "CREATE FULLTEXT INDEX",
-            "CREATE SPATIAL INDEX",
-        ]) {
-            let unique = phrase.contains("UNIQUE");
-            let is_special = !unique && phrase != "CREATE INDEX";
+        } else if self.eat_one_of(&["CREATE FULLTEXT INDEX", "CREATE SPATIAL INDEX"]) {
             self.create_index(Index {
-                unique,
-                is_special,
+                is_special: true,
                 ..Index::default()
             })?
-        } else if self.eat("DROP TABLE") {
-            let if_exists = self.eat("IF EXISTS");
-            let tables = self.list(Self::object)?;
-            self.eat_any(&["CASCADE", "RESTRICT"]);
-            Statement::DropTable(tables, if_exists)
         } else if !is_postgres && self.peek(3).kind == Kind::Number && self.eat("DO SLEEP (") {
             self.advance();
             self.expect(")")?;
             definition("DO", false, Action::Sleep)
         } else if !is_postgres && self.eat("USE") {
-            definition("USE", false, Action::Use(self.name()?))
+            definition("USE", false, Action::Use(self.identifier()?))
         } else if let Some(tag) = self.eat_any(&[
             "ALTER TABLE",
             "DROP INDEX",
@@ -114,11 +92,11 @@ impl Parser<'_> {
             "DROP SCHEMA",
         ]) {
             let _is_the_same_here = tag == "DROP INDEX" && self.eat("CONCURRENTLY");
-            let mut is_optional = self.eat_any(&["IF EXISTS", "IF NOT EXISTS"]).is_some();
+            let mut is_optional = self.eat_one_of(&["IF EXISTS", "IF NOT EXISTS"]);
             let action = self.action(tag, &mut is_optional)?;
             self.refuse_obstacles()?;
             definition(tag, is_optional, action)
-        } else if self.at(" CREATE ")
+        } else if self.at(&["CREATE"])
             && let Some(what) = self.lacking_object()
         {
             return Err(unsupported(what));
@@ -131,15 +109,8 @@ impl Parser<'_> {
     /// The tag of a statement that changes nothing here, if that comes next.
     fn harmless(&mut self) -> Option<&'static str> {
         // No view or trigger can exist.
-        if self
-            .eat_any(&["DROP VIEW IF EXISTS", "DROP TRIGGER IF EXISTS"])
-            .is_some()
-        {
-            return Some(if self.tokens[1].is("VIEW") {
-                "DROP VIEW"
-            } else {
-                "DROP TRIGGER"
-            });
+        if let Some(phrase) = self.eat_any(&["DROP VIEW IF EXISTS", "DROP TRIGGER IF EXISTS"]) {
+            return phrase.strip_suffix(" IF EXISTS");
         }
         if !self.is_postgres() {
             return self.eat_any(&[
@@ -153,14 +124,14 @@ impl Parser<'_> {
         if let [.., owner, to, _, _] = &self.tokens[..]
             && owner.is("OWNER")
             && to.is("TO")
-            && let Some(tag) = self.eat_any(&OWNED)
+            && let Some(tag) = self.eat_any(OWNED)
         {
             return Some(tag);
         }
-        match self.eat("CREATE OR REPLACE FUNCTION") {
-            true => Some("CREATE FUNCTION"),
-            false => self.eat_any(&HARMLESS),
+        if self.eat("CREATE OR REPLACE FUNCTION") {
+            return Some("CREATE FUNCTION");
         }
+        self.eat_any(HARMLESS)
     }
 
     fn lacking_object(&self) -> Option<&'static str> {
@@ -179,19 +150,14 @@ impl Parser<'_> {
                 Action::AlterTable(self.object()?, self.changes()?)
             }
             "DROP INDEX" if !self.is_postgres() => {
-                let kind = ChangeKind::DropIndex(self.name()?);
+                let kind = ChangeKind::DropIndex(self.identifier()?);
                 self.expect("ON")?;
                 let table = self.object()?;
-                while self.eat_any(&["ALGORITHM", "LOCK"]).is_some() {
+                while self.eat_one_of(&["ALGORITHM", "LOCK"]) {
                     self.option_value()?;
                 }
-                Action::AlterTable(
-                    table,
-                    vec![Change {
-                        is_optional: std::mem::take(is_optional),
-                        kind,
-                    }],
-                )
+                let is_optional = std::mem::take(is_optional);
+                Action::AlterTable(table, vec![Change { is_optional, kind }])
             }
             "DROP INDEX" => Action::DropIndexes(self.dropped_objects()?),
             "DROP SEQUENCE" => Action::DropSequences(self.dropped_objects()?),
@@ -206,14 +172,8 @@ impl Parser<'_> {
                 if !self.eat("AS ENUM") {
                     return Err(unsupported("CREATE TYPE other than AS ENUM"));
                 }
-                Action::CreateEnum(
-                    name,
-                    if self.eat("( )") {
-                        Vec::new()
-                    } else {
-                        self.labels()?
-                    },
-                )
+                let labels = (!self.eat("( )")).then(|| self.labels()).transpose()?;
+                Action::CreateEnum(name, labels.unwrap_or_default())
             }
             "ALTER TYPE" => {
                 let name = self.object()?;
@@ -225,7 +185,7 @@ impl Parser<'_> {
                 Action::AddLabel(name, self.string()?)
             }
             _ => {
-                let name = self.name()?;
+                let name = self.identifier()?;
                 let mut collation = None;
                 while !self.at_end() {
                     if !self.default_collation(&mut collation)? {
@@ -237,18 +197,12 @@ impl Parser<'_> {
         })
     }
 
-    fn dropped_objects(&mut self) -> Outcome<Vec<String>> {
-        let names = self.list(Self::object)?;
-        self.eat_any(&["CASCADE", "RESTRICT"]);
-        Ok(names)
-    }
-
     fn sequence(&mut self) -> Outcome<Sequence> {
         let mut sequence = Sequence {
             name: self.object()?,
             ..Sequence::default()
         };
-        if self.at(" RENAME SET ") {
+        if self.at(&["RENAME", "SET"]) {
             return Err(unsupported("renaming or moving a sequence"));
         }
         self.sequence_options(&mut sequence)?;

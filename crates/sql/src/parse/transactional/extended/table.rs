@@ -1,13 +1,19 @@
 //! CREATE TABLE, and the options of a table.
 
-use super::super::names::is_system_schema;
-use super::{Outcome, Parser, unsupported};
+use super::{Outcome, Parser, is_system_schema, unsupported};
+use crate::parse::transactional::lexer::listed;
+use crate::schema::Auto;
 use crate::transactional::{Statement, Table};
 
 /// They concern storage and statistics.
-const HARMLESS_OPTIONS: &str = " AUTOEXTEND_SIZE AVG_ROW_LENGTH CHECKSUM COMMENT COMPRESSION DELAY_KEY_WRITE ENCRYPTED ENCRYPTION ENCRYPTION_KEY_ID \
-    KEY_BLOCK_SIZE MAX_ROWS MIN_ROWS PACK_KEYS PAGE_CHECKSUM PAGE_COMPRESSED PAGE_COMPRESSION_LEVEL ROW_FORMAT STATS_AUTO_RECALC \
-    STATS_PERSISTENT STATS_SAMPLE_PAGES STORAGE TABLESPACE TRANSACTIONAL ";
+#[rustfmt::skip]
+const HARMLESS_OPTIONS: &[&str] = &[
+    "AUTOEXTEND_SIZE", "AVG_ROW_LENGTH", "CHECKSUM", "COMMENT", "COMPRESSION", "DELAY_KEY_WRITE",
+    "ENCRYPTED", "ENCRYPTION", "ENCRYPTION_KEY_ID", "KEY_BLOCK_SIZE", "MAX_ROWS", "MIN_ROWS",
+    "PACK_KEYS", "PAGE_CHECKSUM", "PAGE_COMPRESSED", "PAGE_COMPRESSION_LEVEL", "ROW_FORMAT",
+    "STATS_AUTO_RECALC", "STATS_PERSISTENT", "STATS_SAMPLE_PAGES", "STORAGE", "TABLESPACE",
+    "TRANSACTIONAL",
+];
 
 impl Parser<'_> {
     /// The rest of CREATE TABLE.
@@ -30,12 +36,7 @@ impl Parser<'_> {
         if self.eat("PARTITION OF") {
             return Err(unsupported("partitions"));
         }
-        if self.at(" AS LIKE OF SELECT ") {
-            return Err(unsupported(&format!(
-                "CREATE TABLE .. {}",
-                self.advance().to_ascii_uppercase()
-            )));
-        }
+        self.refuse(&["AS", "LIKE", "OF", "SELECT"], "CREATE TABLE .. ")?;
         self.expect("(")?;
         if self.is_postgres() && self.at_symbol(")") {
             return Err(unsupported("a table without columns"));
@@ -45,8 +46,17 @@ impl Parser<'_> {
             self.eat(",")
         } {}
         self.expect(")")?;
+        let has_engine = self.eat_one_of(self.either(&[], &["ENGINE = InnoDB", "ENGINE InnoDB"]));
+        let options = self.next;
+        if has_engine {
+            self.eat(",");
+        }
         while self.table_option(&mut table)? {
             self.eat(",");
+        }
+        self.mark_extended_since(options, "the table option ");
+        if self.extended.is_none() {
+            keep_basics(&mut table);
         }
         table.obstacles = std::mem::take(&mut self.obstacles);
         Ok(Statement::CreateTable(table))
@@ -59,16 +69,14 @@ impl Parser<'_> {
             self.skip_item();
             return Ok(());
         }
-        let is_constraint = self.eat("CONSTRAINT");
-        let name = if is_constraint {
-            self.optional_name()
+        let is_constraint = self.at(&["CONSTRAINT"]);
+        let name = self.constraint_name();
+        if self.constraint(table, name, None)? {
+            Ok(())
+        } else if is_constraint {
+            Err(self.unexpected())
         } else {
-            None
-        };
-        match self.constraint(table, name, None)? {
-            true => Ok(()),
-            false if is_constraint => Err(self.unexpected()),
-            false => self.column(table),
+            self.column(table)
         }
     }
 
@@ -77,7 +85,7 @@ impl Parser<'_> {
         if self.eat("PARTITION BY") {
             self.lacks("partitions");
             self.skip_rest();
-        } else if self.at(" AS SELECT ") {
+        } else if self.at(&["AS", "SELECT"]) {
             self.lacks("CREATE TABLE .. AS");
             self.skip_rest();
         } else if self.is_postgres() {
@@ -95,9 +103,9 @@ impl Parser<'_> {
         } else if self.at(HARMLESS_OPTIONS) || self.eat("DATA") {
             self.advance();
             self.option_value()?;
-        } else if self.peek(1).is("=") && !self.at(" CHARSET COLLATE ") {
+        } else if self.peek(1).is("=") && !self.at(&["CHARSET", "COLLATE"]) {
             let option = self.advance().to_ascii_uppercase();
-            if !crate::parse::tokens::listed(HARMLESS_OPTIONS, &option) {
+            if !listed(HARMLESS_OPTIONS, &option) {
                 self.lacks(&format!("the table option {option}"));
             }
             self.next += 1;
@@ -111,7 +119,7 @@ impl Parser<'_> {
     /// Reads CHARSET or COLLATE, if one comes next.
     pub(super) fn default_collation(&mut self, collation: &mut Option<String>) -> Outcome<bool> {
         self.eat("DEFAULT");
-        if self.eat_any(&["CHARSET", "CHARACTER SET"]).is_some() {
+        if self.eat_one_of(&["CHARSET", "CHARACTER SET"]) {
             collation.get_or_insert(self.option_value()?);
         } else if self.eat("COLLATE") {
             *collation = Some(self.option_value()?);
@@ -128,7 +136,7 @@ impl Parser<'_> {
         } else if self.eat("ON COMMIT") {
             self.lacks("temporary tables");
             self.skip_rest();
-        } else if self.eat_any(&["WITH", "WITHOUT", "TABLESPACE"]).is_some() {
+        } else if self.eat_one_of(&["WITH", "WITHOUT", "TABLESPACE"]) {
             self.skip();
         } else if self.eat("USING") {
             let method = self.option_value()?;
@@ -139,5 +147,15 @@ impl Parser<'_> {
             return Ok(false);
         }
         Ok(true)
+    }
+}
+
+/// In a basic table, each column's `schema` says all about its type and its generated values.
+fn keep_basics(table: &mut Table) {
+    for column in &mut table.columns {
+        column.type_name.clear();
+        if column.identity.take().is_some() {
+            column.schema.auto = Some(Auto::Increment);
+        }
     }
 }

@@ -1,33 +1,44 @@
 //! The names of column types.
 
-use super::tokens::Kind;
-use super::{Outcome, Parser};
+use super::{Kind, Outcome, Parser};
 use crate::decimal::Decimal;
-use crate::parse::tokens::listed;
+use crate::parse::transactional::lexer::listed;
 use crate::schema::{Auto, ColumnType};
 use crate::transactional::{Collation, Column, Type};
 
 /// The types whose values are only stored.
-const OTHERS_IN_POSTGRES: &str = " BIT BOX CIDR CIRCLE DATERANGE GEOGRAPHY GEOMETRY HSTORE INET INT4RANGE INT8RANGE LINE LSEG LTREE \
-    MACADDR MACADDR8 MONEY NUMRANGE PATH POINT POLYGON REGCLASS TIMETZ TSQUERY TSRANGE TSTZRANGE TSVECTOR VARBIT VECTOR XML ";
-const OTHERS_IN_MYSQL: &str = " GEOMETRY GEOMETRYCOLLECTION GEOMCOLLECTION INET4 INET6 LINESTRING MULTILINESTRING MULTIPOINT MULTIPOLYGON POINT POLYGON \
-    SET VECTOR ";
+#[rustfmt::skip]
+const OTHERS_IN_POSTGRES: &[&str] = &[
+    "BIT", "BOX", "CIDR", "CIRCLE", "DATERANGE", "GEOGRAPHY", "GEOMETRY", "HSTORE", "INET",
+    "INT4RANGE", "INT8RANGE", "LINE", "LSEG", "LTREE", "MACADDR", "MACADDR8", "MONEY", "NUMRANGE",
+    "PATH", "POINT", "POLYGON", "REGCLASS", "TIMETZ", "TSQUERY", "TSRANGE", "TSTZRANGE", "TSVECTOR",
+    "VARBIT", "VECTOR", "XML",
+];
+#[rustfmt::skip]
+const OTHERS_IN_MYSQL: &[&str] = &[
+    "GEOMETRY", "GEOMETRYCOLLECTION", "GEOMCOLLECTION", "INET4", "INET6", "LINESTRING",
+    "MULTILINESTRING", "MULTIPOINT", "MULTIPOLYGON", "POINT", "POLYGON", "SET", "VECTOR",
+];
 
 /// Other names of a type, and the one that the code below knows.
-const SYNONYMS: [(&str, &str); 13] = [
-    (" INT INT4 ", "integer"),
-    (" INT2 ", "smallint"),
-    (" INT8 ", "bigint"),
-    (" BOOL ", "boolean"),
-    (" DEC DECIMAL FIXED ", "numeric"),
-    (" DOUBLE FLOAT8 ", "double precision"),
-    (" CHAR NCHAR BPCHAR ", "character"),
-    (" VARCHAR NVARCHAR ", "character varying"),
-    (" TIMESTAMPTZ ", "timestamp with time zone"),
-    (" SERIAL2 ", "smallserial"),
-    (" SERIAL4 ", "serial"),
-    (" SERIAL8 ", "bigserial"),
-    (" OID ", "bigint"),
+const SYNONYMS: [(&[&str], &str); 13] = [
+    (&["INT", "INT4"], "integer"),
+    (&["INT2"], "smallint"),
+    (&["INT8"], "bigint"),
+    (&["BOOL"], "boolean"),
+    (&["DEC", "DECIMAL", "FIXED"], "numeric"),
+    (&["DOUBLE", "FLOAT8"], "double precision"),
+    (&["CHAR", "NCHAR", "BPCHAR"], "character"),
+    (&["VARCHAR", "NVARCHAR"], "character varying"),
+    (&["TIMESTAMPTZ"], "timestamp with time zone"),
+    (&["SERIAL2"], "smallserial"),
+    (&["SERIAL4"], "serial"),
+    (&["SERIAL8"], "bigserial"),
+    (&["OID"], "bigint"),
+];
+
+const BASIC_INTEGERS: &[&str] = &[
+    "BIGINT", "BOOL", "BOOLEAN", "INT", "INT2", "INT4", "INT8", "INTEGER", "SMALLINT", "TINYINT",
 ];
 
 const MAX_LABELS: usize = 500;
@@ -35,20 +46,20 @@ const UNLIMITED: u32 = u32::MAX;
 
 impl Parser<'_> {
     /// A type as a cast spells it.
-    pub(super) fn cast_type(&mut self) -> Outcome<Column> {
-        if !self.is_postgres() && self.eat_any(&["SIGNED", "UNSIGNED"]).is_some() {
-            let unsigned = self.tokens[self.next - 1].is("UNSIGNED");
+    pub(in crate::parse::transactional) fn cast_type(&mut self) -> Outcome<Column> {
+        if !self.is_postgres() && self.eat_one_of(&["SIGNED", "UNSIGNED"]) {
+            let unsigned = self.previous().is("UNSIGNED");
             self.eat_any(&["INTEGER", "INT"]);
             return Ok(Column::new("", ColumnType::Int { bytes: 8, unsigned }));
         }
-        if !self.is_postgres() && self.at(" CHAR BINARY ") && !self.peek(1).is("(") {
+        if !self.is_postgres() && self.at(&["CHAR", "BINARY"]) && !self.peek(1).is("(") {
             let mut column = Column::new("", ColumnType::Varchar(UNLIMITED));
             if self.advance().eq_ignore_ascii_case("BINARY") {
                 column.ty = Type::Bytes {
                     length: UNLIMITED,
                     is_fixed: false,
                 };
-            } else if self.eat_any(&["CHARSET", "CHARACTER SET"]).is_some() {
+            } else if self.eat_one_of(&["CHARSET", "CHARACTER SET"]) {
                 self.option_value()?;
             }
             return Ok(column);
@@ -69,7 +80,12 @@ impl Parser<'_> {
         } else if self.is_other(&column.type_name) && self.at_symbol("(") {
             self.skip();
         } else if self.at_symbol("(") {
-            if self.is_postgres() && listed(" SMALLINT INTEGER BIGINT TEXT ", &column.type_name) {
+            if self.is_postgres()
+                && listed(
+                    &["SMALLINT", "INTEGER", "BIGINT", "TEXT"],
+                    &column.type_name,
+                )
+            {
                 return Err(self.unexpected());
             }
             let numbers = self.tuple(|parser| Ok(parser.integer()?.to_string()))?;
@@ -79,14 +95,16 @@ impl Parser<'_> {
                     .map(|number| number.parse().unwrap_or(UNLIMITED)),
             );
         }
-        if self.is_postgres() && listed(" TIME TIMESTAMP ", &column.type_name) {
+        if self.is_postgres() && listed(&["TIME", "TIMESTAMP"], &column.type_name) {
             let zone = self.eat_any(&["WITH TIME ZONE", "WITHOUT TIME ZONE"]);
             column.type_name += &format!(
                 " {}",
                 zone.unwrap_or("WITHOUT TIME ZONE").to_ascii_lowercase()
             );
         }
-        while column.type_name == "interval" && self.at(" YEAR MONTH DAY HOUR MINUTE SECOND TO ") {
+        while column.type_name == "interval"
+            && self.at(&["YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND", "TO"])
+        {
             self.lacks("INTERVAL with fields");
             self.advance();
         }
@@ -95,7 +113,8 @@ impl Parser<'_> {
         if !is_known && self.is_postgres() {
             column.ty = Type::Named;
         } else if !is_known {
-            if listed(" VARBINARY ", &column.type_name) || column.type_name == "character varying" {
+            if listed(&["VARBINARY"], &column.type_name) || column.type_name == "character varying"
+            {
                 return Err(self.unexpected());
             }
             self.lacks(&format!(
@@ -107,7 +126,7 @@ impl Parser<'_> {
             if self.at_symbol("[") {
                 self.skip();
             }
-            let type_name = format!("{}[]", column.type_name);
+            let type_name = column.type_name + "[]";
             column = Column {
                 ty: Type::Other,
                 type_name,
@@ -115,6 +134,24 @@ impl Parser<'_> {
             };
         }
         Ok(column)
+    }
+
+    /// Whether a basic table can have the type that has been read from a token on.
+    pub(super) fn is_basic_type(&self, first: usize, column: &Column) -> bool {
+        let (word, is_postgres) = (self.token(first), self.is_postgres());
+        let has_size = self.previous().is(")");
+        let is_known = match column.schema.ty {
+            ColumnType::Int { .. } if word.is_in(&["SERIAL", "BIGSERIAL"]) => is_postgres,
+            ColumnType::Int { .. } => word.is_in(BASIC_INTEGERS) && !self.previous().is("SIGNED"),
+            ColumnType::Decimal(..) => word.is_in(&["DECIMAL", "NUMERIC"]) && !column.is_unsigned,
+            ColumnType::Char(length) => word.is("CHAR") && has_size && (1..=255).contains(&length),
+            ColumnType::Text if word.is("TEXT") => !has_size,
+            ColumnType::Text | ColumnType::Varchar(1..=16_383) => {
+                word.is("VARCHAR") || self.token(first + 1).is("VARYING")
+            }
+            _ => false,
+        };
+        is_known && column.ty == Type::Plain
     }
 
     pub(super) fn labels(&mut self) -> Outcome<Vec<String>> {
@@ -129,12 +166,12 @@ impl Parser<'_> {
     fn type_name(&mut self) -> Outcome<String> {
         self.eat("NATIONAL");
         if self.is_postgres() && self.peek(1).is(".") {
-            self.next += 2;
+            self.next = self.end.min(self.next + 2);
         }
         match self.peek(0).kind {
             Kind::Name if self.peek(0).text.starts_with('"') => return Ok(self.advance()),
-            Kind::Word | Kind::Name if !self.at(" NOT NULL DEFAULT PRIMARY UNIQUE REFERENCES ") => {
-            }
+            Kind::Word | Kind::Name
+                if !self.at(&["NOT", "NULL", "DEFAULT", "PRIMARY", "UNIQUE", "REFERENCES"]) => {}
             _ => return Err(self.unexpected()),
         }
         let word = self.advance().to_ascii_lowercase();
@@ -150,23 +187,13 @@ impl Parser<'_> {
     }
 
     fn is_other(&self, name: &str) -> bool {
-        listed(
-            if self.is_postgres() {
-                OTHERS_IN_POSTGRES
-            } else {
-                OTHERS_IN_MYSQL
-            },
-            name,
-        )
+        listed(self.either(OTHERS_IN_POSTGRES, OTHERS_IN_MYSQL), name)
     }
 
     fn number_type(&mut self, column: &mut Column, sizes: &[u32]) -> bool {
         let is_postgres = self.is_postgres();
         let mut unsigned = false;
-        while let Some(word) = (!is_postgres)
-            .then(|| self.eat_any(&["UNSIGNED", "SIGNED", "ZEROFILL"]))
-            .flatten()
-        {
+        while let Some(word) = self.eat_any(self.either(&[], &["UNSIGNED", "SIGNED", "ZEROFILL"])) {
             unsigned |= word != "SIGNED";
             if word == "ZEROFILL" {
                 self.lacks("ZEROFILL");
@@ -189,7 +216,7 @@ impl Parser<'_> {
             ("smallint" | "smallserial", [] | [_]) => int(2),
             ("integer" | "serial", [] | [_]) => int(4),
             ("bigint" | "bigserial", [] | [_]) => int(8),
-            ("numeric", []) => (ColumnType::Decimal(10, 0), Type::Plain),
+            ("numeric", [] | [0] | [0, 0]) => (ColumnType::Decimal(10, 0), Type::Plain),
             ("numeric", &[precision @ 1..=1000]) => decimal(precision, 0),
             ("numeric", &[precision @ 1..=1000, scale @ ..=30]) if scale <= precision => {
                 decimal(precision, scale)

@@ -1,11 +1,7 @@
-//! WITH. Its queries have been set aside like all others, so this only finds the places that name them.
+//! WITH. Its queries become subqueries like all others, and the places that name them get their
+//! numbers.
 
-use super::{eat_subquery, token};
-use crate::error::{Error, Result};
-use crate::parse::cursor::Cursor;
-use crate::parse::lexer;
-use crate::parse::transactional::rows::optional_names;
-use crate::parse::transactional::{Outcome, Reader, unsupported};
+use super::{Outcome, Parser, unsupported};
 use crate::schema::same_name;
 use crate::transactional::{Origin, Select, Source, Statement};
 
@@ -16,26 +12,20 @@ struct Named {
     query: usize,
 }
 
-impl Reader {
-    /// A statement that may begin with WITH.
-    pub(super) fn with_queries(&mut self, text: &str, is_nested: bool) -> Outcome<Statement> {
-        if !text[lexer::next(text, 0).1].eq_ignore_ascii_case("WITH") {
-            return self.body(text);
+impl Parser<'_> {
+    /// A query or a change, which may begin with WITH.
+    pub(super) fn rows(&mut self) -> Outcome<Statement> {
+        if !self.eat("WITH") {
+            return self.rows_after_with();
         }
-        let (all, end) = self.read(text, |cursor| {
-            cursor.expect("WITH")?;
-            cursor.refuse(" RECURSIVE ", "WITH ")?;
-            let all = cursor.list(named)?;
-            cursor.refuse(" CYCLE MERGE SEARCH TABLE ", "WITH .. ")?;
-            if !cursor.at_one_of(" SELECT INSERT UPDATE DELETE VALUES ") && token(cursor, 0) != "("
-            {
-                return Err(cursor.unexpected());
-            }
-            let end = cursor.here().start as usize;
-            cursor.skip_to(text.len());
-            Ok((all, end))
-        })?;
-        let mut statement = self.body(&text[end..])?;
+        self.mark_composite("WITH");
+        self.refuse(&["RECURSIVE"], "WITH ")?;
+        let all = self.list(Self::named_query)?;
+        self.refuse(&["CYCLE", "MERGE", "SEARCH", "TABLE"], "WITH .. ")?;
+        if self.at(&["REPLACE"]) {
+            return Err(self.unexpected());
+        }
+        let mut statement = self.rows_after_with()?;
         for (at, named) in all.iter().enumerate() {
             if all[..at]
                 .iter()
@@ -43,13 +33,13 @@ impl Reader {
             {
                 return Err(unsupported("two WITH queries of one name"));
             }
-            let (own, later) = self.nested.subqueries.split_at_mut(named.query + 1);
+            let (own, later) = self.subqueries.split_at_mut(named.query + 1);
             let origin = own[named.query]
                 .source
                 .from
                 .first()
                 .map(|first| &first.origin);
-            if is_nested && matches!(origin, Some(Origin::Change(_))) {
+            if self.scope.open_queries > 0 && matches!(origin, Some(Origin::Change(_))) {
                 return Err(unsupported(
                     "INSERT, UPDATE and DELETE in the WITH of a subquery",
                 ));
@@ -62,23 +52,24 @@ impl Reader {
         }
         Ok(statement)
     }
-}
 
-fn named(cursor: &mut Cursor) -> Result<Named> {
-    let name = cursor.name()?.text;
-    let columns = optional_names(cursor)?;
-    cursor.expect("AS")?;
-    let is_materialized = !cursor.eat("NOT MATERIALIZED") && cursor.eat("MATERIALIZED");
-    let query = eat_subquery(cursor).ok_or_else(|| match token(cursor, 1) {
-        word if word.eq_ignore_ascii_case("TABLE") => Error::unsupported("TABLE as a query"),
-        _ => cursor.unexpected(),
-    })?;
-    Ok(Named {
-        name,
-        columns,
-        is_materialized,
-        query,
-    })
+    fn named_query(&mut self) -> Outcome<Named> {
+        let name = self.name()?;
+        let columns = self.optional_names()?;
+        self.expect("AS")?;
+        let is_materialized = !self.eat("NOT MATERIALIZED") && self.eat("MATERIALIZED");
+        let query = if self.peek(1).is_in(&["INSERT", "UPDATE", "DELETE"]) {
+            self.subquery()?
+        } else {
+            self.expect_subquery(false)?
+        };
+        Ok(Named {
+            name,
+            columns,
+            is_materialized,
+            query,
+        })
+    }
 }
 
 impl Named {
