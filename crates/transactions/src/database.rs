@@ -13,7 +13,7 @@ use crate::schema::{TYPES, has_foreign_letters, keyed, unquoted};
 use crate::session::Session;
 use crate::table::Table;
 use crate::transaction::Transaction;
-use crate::{Reply, SessionId, State, innodb, postgres, run};
+use crate::{Reply, SessionId, State, innodb, postgres};
 
 /// Whose rules a database follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,19 +83,11 @@ impl Statement {
             Flavor::Postgres => Dialect::Postgres,
             Flavor::InnoDb => Dialect::MySql,
         };
-        let mut parsed = run::parse(sql, dialect);
+        let parsed = match DEFINITIONS.loaded() {
+            Some(code) => (code.parse)(sql, dialect),
+            None => ast::parse_basic(sql, dialect),
+        };
         let is_extended = parsed.as_ref().map_or(true, define::is_needed_by);
-        parsed = parsed.or_else(|error| match DEFINITIONS.get() {
-            Ok(code) => (code.parse)(sql, dialect, error),
-            Err(_) => Err(error),
-        });
-        if let Ok(parsed) = &mut parsed {
-            parsed.cascades = matches!(parsed.statement, ast::Statement::DropTable(..))
-                && sql
-                    .to_ascii_uppercase()
-                    .trim_end_matches([' ', ';'])
-                    .ends_with(" CASCADE");
-        }
         let parsed = parsed.map(Rc::new).map_err(|error| {
             Rc::new(match error {
                 ParseError::Syntax(token, rest) => spelling.syntax_error(&token, &rest),

@@ -36,12 +36,17 @@ impl<F: Copy> OnDemand<F> {
         self.linked.get_or_init(|| std::hint::black_box(code));
     }
 
+    /// The code if it is there, for a caller that can do without. This is no [use](uses).
+    pub(crate) fn loaded(&self) -> Option<F> {
+        self.direct.or_else(|| self.linked.get().copied())
+    }
+
     pub(crate) fn get(&self) -> Result<F> {
         if !IS_SPLIT {
             USES.set(USES.get() + 1);
         }
-        let code = self.direct.or_else(|| self.linked.get().copied());
-        code.ok_or_else(|| Error::unsupported("this SQL, outside the transactions playground"))
+        self.loaded()
+            .ok_or_else(|| Error::unsupported("this SQL, outside the transactions playground"))
     }
 }
 

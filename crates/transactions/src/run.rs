@@ -8,9 +8,7 @@ mod composite;
 use std::fmt;
 use std::rc::Rc;
 
-use sql::transactional::{
-    self as ast, Expr, Locking, Modes, Op, Parsed, Select, Statement as Tree,
-};
+use sql::transactional::{Expr, Locking, Modes, Op, Parsed, Select, Statement as Tree};
 
 use crate::error::{Error, ErrorKind, Result};
 use crate::execution::{Execution, Scan};
@@ -24,21 +22,6 @@ use crate::{Answer, Database, Flavor, Level, Reply, Rows, SessionId, Status, Tra
 type Start = fn(&Database, SessionId, &Rc<Parsed>) -> Option<Box<dyn Composite>>;
 
 static COMPOSITE: OnDemand<Start> = OnDemand::new(composite::start);
-
-type Parse = fn(&str, ast::Dialect) -> std::result::Result<Parsed, ast::ParseError>;
-
-static PARSER: OnDemand<Parse> = OnDemand::new(ast::parse);
-
-/// Parses with the basic grammar, and only if that fails with the one that loads on demand.
-pub(crate) fn parse(
-    sql: &str,
-    dialect: ast::Dialect,
-) -> std::result::Result<Parsed, ast::ParseError> {
-    ast::parse_basic(sql, dialect).or_else(|error| match PARSER.get() {
-        Ok(parse) => parse(sql, dialect),
-        Err(_) => Err(error),
-    })
-}
 
 /// The progress of a statement whose plans run inside each other.
 trait Composite {
@@ -415,7 +398,6 @@ fn may_need_loops(parsed: &Parsed) -> bool {
 
 /// Links the code of this layer that [loads on demand](crate::on_demand).
 pub(crate) fn link() {
-    PARSER.link(ast::parse);
     COMPOSITE.link(composite::start);
 }
 

@@ -19,7 +19,7 @@ type Parsing = std::result::Result<Parsed, ParseError>;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Definitions {
-    pub parse: fn(&str, Dialect, ParseError) -> Parsing,
+    pub parse: fn(&str, Dialect) -> Parsing,
     pub define: fn(&mut Database, SessionId, &Parsed, &'static str) -> Result<Answer>,
     pub prepare: fn(&mut Database, SessionId, Rc<Parsed>) -> Result<Rc<Parsed>>,
     pub draw_defaults: fn(&mut Database, &Schema, &[Value]) -> Result<Values>,
@@ -46,9 +46,9 @@ pub(crate) fn link() {
     Scope::link();
 }
 
-/// Parses a statement that the plain grammars have rejected. A refusal names all that it can.
-fn parse(sql: &str, dialect: Dialect, rejection: ParseError) -> Parsing {
-    match ast::parse_extended(sql, dialect, crate::run::parse).unwrap_or(Err(rejection)) {
+/// Parses any statement. A refusal names all that it can.
+fn parse(sql: &str, dialect: Dialect) -> Parsing {
+    match ast::parse_any(sql, dialect) {
         Err(ParseError::Unsupported(first)) => {
             let all = ast::obstacles(sql, dialect, &first, has_function);
             Err(ParseError::Unsupported(all.join("; ")))

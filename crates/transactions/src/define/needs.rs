@@ -1,4 +1,4 @@
-//! Tells whether a statement that the plain parser has read needs code that loads on demand.
+//! Tells whether a statement needs code that loads on demand.
 
 use sql::Value;
 use sql::schema::ColumnType;
@@ -16,8 +16,7 @@ pub(crate) fn is_needed_by(parsed: &Parsed) -> bool {
         _ => is_call(expr),
     };
     match &parsed.statement {
-        _ if parsed.is_composite => true,
-        Tree::Define(_) | Tree::Settings(_) => true,
+        _ if parsed.is_composite || parsed.is_extended => true,
         Tree::Set(_, Value::Text(value)) if value.eq_ignore_ascii_case("DEFAULT") => true,
         Tree::Set(name, _) | Tree::Show(name) => !is_plain_setting(name),
         Tree::Insert(insert) if insert.upsert.as_ref().is_some_and(|upsert| upsert.replaces) => {

@@ -39,21 +39,11 @@ pub(super) fn call(scope: Scope, name: &str, mut args: Vec<Typed>) -> Result<Typ
             };
             explicit_cast(scope, args.remove(0), &texts[1], dialect)
         }
-        ("bytes$" | "text$", [Kind::Text]) => {
+        ("bytes$", [Kind::Text]) => {
             let bytes = convert::from_hex(&texts[0], Flavor::InnoDb)
                 .ok_or_else(|| unknown_function(name))?;
-            Ok(match name {
-                "text$" => (
-                    Node::Constant(Value::Text(
-                        convert::text_of(&bytes, Flavor::InnoDb).map_err(Fault::refusal)?,
-                    )),
-                    Kind::Text,
-                ),
-                _ => (
-                    Node::Constant(convert::from_hex(&texts[0], flavor).unwrap_or(bytes)),
-                    Kind::Bytes,
-                ),
-            })
+            let value = convert::from_hex(&texts[0], flavor).unwrap_or(bytes);
+            Ok((Node::Constant(value), Kind::Bytes))
         }
         ("array$", _) => array(&args),
         (_, [] | [Kind::Integer]) if is_clock(name) && name != "unix_timestamp" => {

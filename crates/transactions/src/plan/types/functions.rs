@@ -100,7 +100,6 @@ pub(super) fn call(scope: Scope, name: &str, mut args: Vec<Typed>) -> Result<Typ
         ("row$", _) => Err(Error::unsupported(
             "a row constructor outside a comparison with other rows",
         )),
-        ("op$", _) => Err(Error::unsupported("this combination of operators")),
         _ if has_function(name) => Err(wrong_arguments(scope, name)),
         _ => Err(unknown_function(name)),
     }
