@@ -253,7 +253,10 @@ pub(crate) fn arithmetic(
             return Ok(Value::Null);
         }
         return (OPERATIONS.get()?.compute)(
-            Operation::Float(operator, false),
+            Operation::Float {
+                operator,
+                is_single: false,
+            },
             &[a.clone(), b.clone()],
             &[],
             flavor,

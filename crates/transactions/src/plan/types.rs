@@ -229,7 +229,9 @@ impl Scope<'_> {
                 }
                 _ => 0,
             },
-            Node::Call(Function::Typed(Operation::Round(_, places)), _) => *places.max(&0) as u8,
+            Node::Call(Function::Typed(Operation::Round { places, .. }), _) => {
+                *places.max(&0) as u8
+            }
             Node::Call(Function::Arithmetic(Arithmetic::Multiply), args) => {
                 self.scale(&args[0]) + self.scale(&args[1])
             }

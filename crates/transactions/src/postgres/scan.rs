@@ -40,9 +40,12 @@ impl Database {
         let (table, access) = (self.tables[plan.table()].clone(), &plan.access);
         self.postgres.ssi.lock(
             id,
-            access.index.map_or(Read::Table(plan.table()), |index| {
-                Read::Index(plan.table(), index)
-            }),
+            access
+                .index
+                .map_or(Read::Table(plan.table()), |index| Read::Index {
+                    table: plan.table(),
+                    index,
+                }),
         );
         // A cascade scans once for each parent, so the keys share one allocation.
         let mut key = Vec::new();
@@ -121,9 +124,13 @@ impl Database {
             .map(|at| &chain.versions[at])
             .filter(|version| by_index && version.writer != id)
         {
-            self.postgres
-                .ssi
-                .lock(id, Read::Version(plan.table(), version.id));
+            self.postgres.ssi.lock(
+                id,
+                Read::Version {
+                    table: plan.table(),
+                    version: version.id,
+                },
+            );
         }
         let newer = &chain.versions[self.visible(id, chain).map_or(0, |at| at + 1)..];
         // An index scan follows the chain only as far as the version that it sees.

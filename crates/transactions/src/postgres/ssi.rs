@@ -25,16 +25,22 @@ pub(super) enum Read {
     Table(usize),
     /// All present rows.
     Page(usize),
-    Version(usize, u32),
+    Version {
+        table: usize,
+        version: u32,
+    },
     /// All future entries of an index.
-    Index(usize, usize),
+    Index {
+        table: usize,
+        index: usize,
+    },
 }
 
 impl Read {
     fn covers(self, other: Read) -> bool {
         match (self, other) {
-            (Read::Table(a), Read::Page(b) | Read::Version(b, _))
-            | (Read::Page(a), Read::Version(b, _)) => a == b,
+            (Read::Table(a), Read::Page(b) | Read::Version { table: b, .. })
+            | (Read::Page(a), Read::Version { table: b, .. }) => a == b,
             _ => self == other,
         }
     }
@@ -160,7 +166,7 @@ impl Ssi {
         if !self.follows(owner) || held().any(|held| held.covers(read)) {
             return;
         }
-        if let Read::Version(table, _) = read
+        if let Read::Version { table, .. } = read
             && held()
                 .filter(|&held| Read::Page(table).covers(held))
                 .count()

@@ -38,9 +38,10 @@ impl Database {
                 self.lock_row(id, (table, row), Strength::Update, false)?;
             }
             self.assign_id(id);
-            let replaced = write
-                .row
-                .map(|row| Read::Version(table, self.tables[table].rows[row].newest().id));
+            let replaced = write.row.map(|row| Read::Version {
+                table,
+                version: self.tables[table].rows[row].newest().id,
+            });
             self.postgres
                 .ssi
                 .check_conflict_in(id, replaced.unwrap_or(Read::Table(table)))?;
@@ -63,7 +64,7 @@ impl Database {
                 let duplicate = self.owner_of_key(id, table, index, &values, Some(row))?;
                 self.postgres
                     .ssi
-                    .check_conflict_in(id, Read::Index(table, index))?;
+                    .check_conflict_in(id, Read::Index { table, index })?;
                 if duplicate.is_some() {
                     return Err(schema.duplicate(index, &values).into());
                 }

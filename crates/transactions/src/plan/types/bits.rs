@@ -54,7 +54,10 @@ pub(super) fn bind(scope: Scope, name: &str, args: &[Expr]) -> Result<Typed> {
         _ if scope.is_narrow(&args[0]) => 32,
         _ => 64,
     };
-    let operation = Operation::Bits(bits, width);
+    let operation = Operation::Bits {
+        operator: bits,
+        width,
+    };
     Ok(apply(scope, operation, operands, Kind::Integer))
 }
 
@@ -62,7 +65,10 @@ pub(super) fn bind(scope: Scope, name: &str, args: &[Expr]) -> Result<Typed> {
 pub(super) fn as_unsigned(scope: Scope, arg: &Expr) -> Result<Typed> {
     let operand = operand(scope, arg)?.ok_or_else(|| wrong_arguments(scope, "cast"))?;
     let operands = vec![operand, Node::Constant(Value::Int(0))];
-    let operation = Operation::Bits(Bits::Or, Bits::UNSIGNED);
+    let operation = Operation::Bits {
+        operator: Bits::Or,
+        width: Bits::UNSIGNED,
+    };
     Ok(apply(scope, operation, operands, Kind::Integer))
 }
 

@@ -23,16 +23,22 @@ use crate::{Flavor, Kind};
 pub(crate) enum Operation {
     /// A `ColumnType::Double` beside [`Type::WideDecimal`] keeps the scale of each value.
     Cast(Type, ColumnType),
-    /// On floating-point numbers, and whether the result has 32 bits.
-    Float(Arithmetic, bool),
+    /// On floating-point numbers.
+    Float {
+        operator: Arithmetic,
+        /// Whether the result has 32 bits.
+        is_single: bool,
+    },
     /// A date or a timestamp plus an interval, as this kind.
     Shift(Kind),
     /// An interval plus another.
     Extend,
     /// An interval times a number.
     Scale,
-    /// A timestamp minus another, or with `true` a date minus another.
-    Difference(bool),
+    /// A timestamp minus another, or a date minus another.
+    Difference {
+        counts_days: bool,
+    },
     /// Seconds since 1970 as a timestamp.
     FromEpoch,
     /// A part of a timestamp or an interval.
@@ -51,12 +57,21 @@ pub(crate) enum Operation {
     PackUuid,
     /// An integer that must not be negative, and the text of its expression.
     Unsigned,
-    /// With the width of the result.
-    Bits(Bits, u8),
-    /// A text as a number, and whether it is an error if the text is more than that.
-    Digits(Reading, bool),
-    /// To this many decimal places.
-    Round(Rounding, i8),
+    Bits {
+        operator: Bits,
+        /// Of the result.
+        width: u8,
+    },
+    /// A text as a number.
+    Digits {
+        reading: Reading,
+        /// Whether it is an error if the text is more than that.
+        is_strict: bool,
+    },
+    Round {
+        rounding: Rounding,
+        places: i8,
+    },
     /// A division with all the places that the server computes.
     Quotient,
     Like(Likeness),
@@ -82,9 +97,9 @@ pub(super) fn compute(
         (_, [Value::Null, ..]) => Ok(Value::Null),
         _ if operation.is_strict() && operands.iter().any(Value::is_null) => Ok(Value::Null),
         (Operation::Unsigned, [value, expression]) => unsigned::check(value, expression),
-        (Operation::Bits(bits, width), _) => Ok(bits.compute(width, operands)),
-        (Operation::Digits(reading, is_strict), [text]) => reading.compute(is_strict, text),
-        (Operation::Round(rounding, places), [value]) => rounding.compute(places, value, flavor),
+        (Operation::Bits { operator, width }, _) => Ok(operator.compute(width, operands)),
+        (Operation::Digits { reading, is_strict }, [text]) => reading.compute(is_strict, text),
+        (Operation::Round { rounding, places }, [value]) => rounding.compute(places, value, flavor),
         (Operation::Quotient, [a, b]) => decimals::divide(a, b, flavor),
         (Operation::Like(likeness), [a, b, escape]) => likeness.compute([a, b, escape], flavor),
         (Operation::Text(text), _) => text.compute(operands, flavor),
@@ -98,9 +113,13 @@ pub(super) fn compute(
             value,
             flavor,
         ),
-        (Operation::Float(operator, is_single), [a, b]) => {
-            float_arithmetic(operator, is_single, [a, b], flavor)
-        }
+        (
+            Operation::Float {
+                operator,
+                is_single,
+            },
+            [a, b],
+        ) => float_arithmetic(operator, is_single, [a, b], flavor),
         (Operation::NewUuid, _) => cast(
             Target::new(Type::Uuid),
             &new_uuid(operands, row, flavor),
@@ -195,7 +214,7 @@ fn other(
         }
         Operation::Extend => Interval::of(first)?.plus(Interval::of(last)?)?.value(),
         Operation::Scale => Interval::of(first)?.times(exact(last)?)?.value(),
-        Operation::Difference(counts_days) => {
+        Operation::Difference { counts_days } => {
             let interval = Interval::between(time::of(first, flavor)?, time::of(last, flavor)?)?;
             if counts_days {
                 Value::Int(interval.length().unwrap_or(0) / DAY)

@@ -67,7 +67,10 @@ impl Rounding {
         };
         Ok(apply(
             scope,
-            Operation::Round(self, places),
+            Operation::Round {
+                rounding: self,
+                places,
+            },
             vec![node],
             kind,
         ))
@@ -175,7 +178,10 @@ pub(super) fn formula(scope: Scope, expr: &Expr) -> Result<Option<Typed>> {
         (Flavor::InnoDb, _, args) if has_quotient(expr) && args.iter().any(has_quotient) => {
             match unrounded(scope, expr)? {
                 ((node, Kind::Decimal), shown) => {
-                    let operation = Operation::Round(Rounding::Nearest, shown as i8);
+                    let operation = Operation::Round {
+                        rounding: Rounding::Nearest,
+                        places: shown as i8,
+                    };
                     apply(scope, operation, vec![node], Kind::Decimal)
                 }
                 (other, _) => other,

@@ -31,7 +31,10 @@ pub(super) fn number(scope: Scope, (node, _): Typed, reading: Reading) -> Typed 
         Reading::Double => Kind::Float,
         _ => Kind::Decimal,
     };
-    let operation = Operation::Digits(reading, fails_on_warnings(scope));
+    let operation = Operation::Digits {
+        reading,
+        is_strict: fails_on_warnings(scope),
+    };
     apply(scope, operation, vec![node], kind)
 }
 

@@ -34,7 +34,10 @@ pub(super) fn arithmetic(scope: Scope, operator: Arithmetic, a: Typed, b: Typed)
             let is_single = is_postgres && is_single(scope, &a.0) && is_single(scope, &b.0);
             Ok(apply(
                 scope,
-                Operation::Float(operator, is_single),
+                Operation::Float {
+                    operator,
+                    is_single,
+                },
                 vec![a.0, b.0],
                 Kind::Float,
             ))
@@ -109,7 +112,7 @@ pub(super) fn arithmetic(scope: Scope, operator: Arithmetic, a: Typed, b: Typed)
             };
             Ok(apply(
                 scope,
-                Operation::Difference(counts_days),
+                Operation::Difference { counts_days },
                 vec![a.0, b.0],
                 kind,
             ))

@@ -106,7 +106,11 @@ impl Sign {
                 Sign::of_node(scope, &Node::Column(at - scope.width()))
             }
             Node::Call(Function::Typed(operation), _) => match operation {
-                Operation::Unsigned | Operation::Bits(_, Bits::UNSIGNED) => Sign::Unsigned,
+                Operation::Unsigned
+                | Operation::Bits {
+                    width: Bits::UNSIGNED,
+                    ..
+                } => Sign::Unsigned,
                 _ => Sign::Signed,
             },
             Node::Constant(Value::Decimal(_)) => Sign::NoInteger,
