@@ -40,7 +40,8 @@ impl Database {
         }
         let answer = match tree {
             Tree::Select(_) | Tree::Insert(_) | Tree::Edit(_) | Tree::LockTable(..) => {
-                self.check_definitions_visible(id)?;
+                self.uncommitted
+                    .check_visible(self.sessions[id].transaction)?;
                 let parsed = match statement.is_extended || self.catalog.is_some() {
                     true => (DEFINITIONS.get()?.prepare)(self, id, parsed)?,
                     false => parsed,
@@ -65,14 +66,14 @@ impl Database {
                 return Err(Error::unsupported("UNLOCK TABLES"));
             }
             Tree::UnlockTables => {
-                if self.has_locked_tables(id) {
+                if self.metadata.has_locked_tables(id) {
                     self.end_block(id, true)?;
-                    self.unlock_tables(id);
+                    self.metadata.unlock_tables(id);
                 }
                 Answer::done("UNLOCK TABLES")
             }
             Tree::Begin(modes) => {
-                self.unlock_tables(id);
+                self.metadata.unlock_tables(id);
                 self.begin_block(id, *modes)?
             }
             // Deferred triggers can wait. If one fails, the whole transaction ends.

@@ -121,7 +121,7 @@ pub struct Database {
     pub(crate) tables: Vec<Rc<Table>>,
     /// What has been defined besides the tables. `None` until a definition needs the code that loads on demand.
     pub(crate) catalog: Option<Rc<Catalog>>,
-    pub(crate) uncommitted: Option<Rc<Uncommitted>>,
+    pub(crate) uncommitted: Uncommitted,
     /// The simulated time since the start, which `now()` reads.
     pub(crate) elapsed_ms: u64,
     pub(crate) sessions: Vec<Session>,
@@ -135,7 +135,7 @@ pub struct Database {
     pub(crate) postgres: postgres::Shared,
     /// Empty under PostgreSQL's rules, like `metadata`.
     pub(crate) locks: innodb::LockTable,
-    pub(crate) metadata: Vec<innodb::metadata::Held>,
+    pub(crate) metadata: innodb::MetadataLocks,
     /// `None` during a search, which draws nothing.
     pub(crate) journal: Option<Journal>,
     /// The replies of the current call. Empty between calls.
@@ -150,7 +150,7 @@ impl Database {
             defaults: Session::new(flavor, level),
             tables: Vec::new(),
             catalog: None,
-            uncommitted: None,
+            uncommitted: Uncommitted::default(),
             elapsed_ms: 0,
             sessions: Vec::new(),
             transactions: Vec::new(),
@@ -159,7 +159,7 @@ impl Database {
             has_foreign_keys: false,
             postgres: postgres::Shared::default(),
             locks: innodb::LockTable::default(),
-            metadata: Vec::new(),
+            metadata: innodb::MetadataLocks::default(),
             journal: Some(Journal::default()),
             replies: Vec::new(),
         }
@@ -219,7 +219,8 @@ impl Database {
     /// Ends a call, and returns its replies.
     pub(crate) fn conclude(&mut self) -> Vec<Reply> {
         let mut replies = self.settle();
-        self.settle_definitions();
+        self.uncommitted
+            .settle(&self.transactions, &mut self.tables, &mut self.catalog);
         let results = replies
             .iter_mut()
             .filter_map(|reply| reply.result.as_mut().ok()?.rows.as_mut());
@@ -248,7 +249,7 @@ impl Database {
         let fresh = self.defaults.clone();
         let closed = std::mem::replace(self.session(session), fresh);
         self.postgres.release_session(session, 0);
-        self.unlock_tables(session);
+        self.metadata.unlock_tables(session);
         if closed.running.is_some() {
             self.replies.push(Reply {
                 session,

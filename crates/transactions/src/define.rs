@@ -85,15 +85,18 @@ impl Database {
             return false;
         };
         table.foreign_keys.is_empty()
-            && (self.table_lockers().next().is_none() && !table.replaces
+            && (self.metadata.table_lockers().next().is_none() && !table.replaces
                 || self.table_named(&table.name).is_err())
     }
 
     /// Definitions are not versioned, and take no locks. So they are refused wherever that could show. `is_new` means
     /// that no existing table is concerned.
     fn begin_definition(&mut self, id: SessionId, tag: &str, is_new: bool) -> Result<()> {
-        self.check_definitions_visible(id)?;
-        if self.has_locked_tables(id) || self.table_lockers().next().is_some() && !is_new {
+        self.uncommitted
+            .check_visible(self.sessions[id].transaction)?;
+        if self.metadata.has_locked_tables(id)
+            || self.metadata.table_lockers().next().is_some() && !is_new
+        {
             return Err(Error::unsupported(
                 "CREATE, DROP and TRUNCATE under LOCK TABLES",
             ));
@@ -110,9 +113,12 @@ impl Database {
             )));
         }
         let read_only = match own.filter(|_| is_in_block) {
-            Some(own) => self
-                .defer_definitions(own)
-                .map(|()| self.transactions[own].read_only)?,
+            Some(own) => {
+                let transaction = &self.transactions[own];
+                self.uncommitted
+                    .defer(own, transaction, &self.tables, self.catalog.as_ref())?;
+                transaction.read_only
+            }
             None => self
                 .end_block_and_modes(id, true)
                 .map(|()| self.sessions[id].read_only)?,

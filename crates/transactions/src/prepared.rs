@@ -44,7 +44,7 @@ impl Database {
             _ if let Some((name, state)) = self.sessions[id].xa.clone() => {
                 return self.continue_xa(id, tree, &name, state);
             }
-            Tree::XaStart(_) if status != Status::Idle || self.has_locked_tables(id) => {
+            Tree::XaStart(_) if status != Status::Idle || self.metadata.has_locked_tables(id) => {
                 return Err(outside());
             }
             Tree::XaStart(name) => {

@@ -210,7 +210,7 @@ impl Database {
         }
         // MariaDB releases the later table locks only if InnoDB holds no lock at all.
         if self.locks.structures_of(id) == 0 {
-            self.release_metadata(id, mark.clock);
+            self.metadata.release(id, mark.clock);
         }
     }
 
@@ -268,7 +268,7 @@ impl Database {
         let owner = &mut self.sessions[transaction.session];
         owner.transaction.take_if(|current| *current == id);
         self.postgres.release(id, 0);
-        self.release_metadata(id, 0);
+        self.metadata.release(id, 0);
         self.locks.release(id);
         self.grant_requests();
     }

@@ -2,14 +2,11 @@
 //!
 //! There is one namespace, whatever qualifies a name. Where two would be needed, the statement is refused.
 
-use std::rc::Rc;
-
-use sql::transactional::{self as ast, Type};
+use sql::transactional as ast;
 
 use super::sequences::Sequence;
+use crate::Flavor;
 use crate::error::{Error, ErrorKind, Result};
-use crate::schema::unquoted;
-use crate::{Database, Flavor};
 
 const MAX_OBJECTS: usize = 256;
 
@@ -45,36 +42,16 @@ impl Catalog {
             ))),
         }
     }
-}
-
-fn find<'a, T>(entries: &'a [(String, T)], name: &str) -> Option<&'a T> {
-    entries
-        .iter()
-        .rfind(|(own, _)| own == name)
-        .map(|(_, entry)| entry)
-}
-
-fn invalid(state: &'static str, message: String) -> Error {
-    Error::postgres(ErrorKind::Invalid, state, message)
-}
-
-impl Database {
-    pub(super) fn catalog_mut(&mut self) -> &mut Catalog {
-        Rc::make_mut(self.catalog.get_or_insert_default())
-    }
 
     pub(super) fn create_database(&mut self, name: &str, collation: Option<&str>) -> Result<()> {
-        let catalog = self.catalog_mut();
-        catalog.check_room()?;
-        catalog
-            .collations
+        self.check_room()?;
+        self.collations
             .extend(collation.map(|collation| (name.to_owned(), collation.to_owned())));
         Ok(())
     }
 
-    pub(super) fn use_database(&mut self, name: &str) -> Result<()> {
-        let has_tables = !self.tables().is_empty();
-        let database = &mut self.catalog_mut().database;
+    pub(super) fn use_database(&mut self, name: &str, has_tables: bool) -> Result<()> {
+        let database = &mut self.database;
         if has_tables && database.as_ref().is_some_and(|current| current != name) {
             return Err(Error::unsupported("USE of a second database"));
         }
@@ -83,12 +60,14 @@ impl Database {
     }
 
     /// Records where a new table is, or refuses a second one of its name elsewhere.
-    pub(super) fn place_table(&mut self, table: &ast::Table) -> Result<()> {
-        let flavor = self.flavor;
-        let exists = self.table_named(&table.name).is_ok();
+    pub(super) fn place_table(
+        &mut self,
+        table: &ast::Table,
+        flavor: Flavor,
+        exists: bool,
+    ) -> Result<()> {
         let name = flavor.fold(&table.name);
-        let catalog = self.catalog_mut();
-        let default = catalog
+        let default = self
             .database
             .clone()
             .or((flavor == Flavor::Postgres).then(|| "public".into()));
@@ -98,11 +77,10 @@ impl Database {
             .map(|written| flavor.fold(written))
             .or(default.clone());
         if !exists {
-            catalog.namespaces.retain(|(other, _)| *other != name);
-            catalog
-                .namespaces
+            self.namespaces.retain(|(other, _)| *other != name);
+            self.namespaces
                 .extend(namespace.map(|namespace| (name, namespace)));
-        } else if find(&catalog.namespaces, &name)
+        } else if find(&self.namespaces, &name)
             .cloned()
             .or(default)
             .zip(namespace)
@@ -118,27 +96,20 @@ impl Database {
     /// These return the error that IF EXISTS or IF NOT EXISTS would spare them.
     pub(super) fn create_enum(&mut self, name: &str, labels: &[String]) -> Result<Option<Error>> {
         let name = Flavor::Postgres.fold(name);
-        let catalog = self.catalog_mut();
-        catalog.check_room()?;
-        if catalog.labels(&name).is_some() {
+        self.check_room()?;
+        if self.labels(&name).is_some() {
             return Ok(Some(invalid(
                 "42710",
                 format!("type \"{name}\" already exists"),
             )));
         }
-        catalog.enums.push((name, labels.to_vec()));
+        self.enums.push((name, labels.to_vec()));
         Ok(None)
     }
 
     pub(super) fn add_label(&mut self, name: &str, label: &str) -> Result<Option<Error>> {
-        let name = Flavor::Postgres.fold(name);
-        let found = self
-            .catalog_mut()
-            .enums
-            .iter_mut()
-            .find(|(own, _)| *own == name);
-        let (_, labels) =
-            found.ok_or_else(|| invalid("42704", format!("type \"{name}\" does not exist")))?;
+        let found = self.enums.iter_mut().find(|(own, _)| own == name);
+        let (_, labels) = found.ok_or_else(|| unknown_type(name))?;
         if labels.iter().any(|known| known == label) {
             return Ok(Some(invalid(
                 "42710",
@@ -146,36 +117,27 @@ impl Database {
             )));
         }
         labels.push(label.to_owned());
-        for table in 0..self.tables.len() {
-            let columns = &mut Rc::make_mut(&mut self.table_mut(table).schema).columns;
-            let users = columns
-                .iter_mut()
-                .filter(|column| column.ty == Type::Enum && column.type_name == name);
-            users.for_each(|column| column.labels.push(label.to_owned()));
-        }
         Ok(None)
     }
 
-    pub(super) fn drop_enums(&mut self, names: &[String]) -> Result<Option<Error>> {
-        let mut missing = None;
-        for written in names {
-            let name = Flavor::Postgres.fold(written);
-            let tables = self.tables.iter().filter(|table| !table.is_dropped);
-            if tables
-                .flat_map(|table| &table.schema.columns)
-                .any(|column| column.type_name == name)
-            {
-                return Err(Error::unsupported(format!(
-                    "dropping the type {}, which a column has",
-                    unquoted(written)
-                )));
-            }
-            let catalog = self.catalog_mut();
-            if catalog.labels(&name).is_none() {
-                missing = Some(invalid("42704", format!("type \"{name}\" does not exist")));
-            }
-            catalog.enums.retain(|(own, _)| *own != name);
-        }
-        Ok(missing)
+    pub(super) fn drop_enum(&mut self, name: &str) -> Option<Error> {
+        let missing = self.labels(name).is_none().then(|| unknown_type(name));
+        self.enums.retain(|(own, _)| own != name);
+        missing
     }
+}
+
+fn find<'a, T>(entries: &'a [(String, T)], name: &str) -> Option<&'a T> {
+    entries
+        .iter()
+        .rfind(|(own, _)| own == name)
+        .map(|(_, entry)| entry)
+}
+
+fn invalid(state: &'static str, message: String) -> Error {
+    Error::postgres(ErrorKind::Invalid, state, message)
+}
+
+fn unknown_type(name: &str) -> Error {
+    invalid("42704", format!("type \"{name}\" does not exist"))
 }

@@ -154,7 +154,8 @@ impl Database {
         id: SessionId,
         written: &ast::Table,
     ) -> Result<Option<Error>> {
-        self.place_table(written)?;
+        let (flavor, exists) = (self.flavor, self.table_named(&written.name).is_ok());
+        self.catalog_mut().place_table(written, flavor, exists)?;
         self.sweep_sequences();
         let mut table = written.clone();
         table.collation = self.collation_of(written);

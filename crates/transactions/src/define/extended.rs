@@ -8,6 +8,7 @@ use sql::transactional::{
     Statement as Tree,
 };
 
+use super::Catalog;
 use crate::error::{Error, ErrorKind, Result};
 use crate::note::{Note, notes};
 use crate::on_demand::OnDemand;
@@ -71,7 +72,11 @@ impl Database {
             None
         };
         match action {
-            Some(Action::Use(name)) => return self.use_database(name).map(|()| Answer::done(tag)),
+            Some(Action::Use(name)) => {
+                let has_tables = !self.tables().is_empty();
+                self.catalog_mut().use_database(name, has_tables)?;
+                return Ok(Answer::done(tag));
+            }
             Some(Action::Sleep) => {
                 self.note_sleep(id);
                 return Ok(Answer::done(tag));
@@ -147,10 +152,11 @@ impl Database {
             Action::CreateSequence(sequence) => self.create_sequence(sequence)?,
             Action::AlterSequence(sequence) => self.alter_sequence(sequence)?,
             Action::DropSequences(names) => self.drop_sequences(names),
-            Action::CreateEnum(name, labels) => self.create_enum(name, labels)?,
+            Action::CreateEnum(name, labels) => self.catalog_mut().create_enum(name, labels)?,
             Action::AddLabel(name, label) => self.add_label(name, label)?,
             Action::DropTypes(names) => self.drop_enums(names)?,
             Action::CreateDatabase(name, collation) => self
+                .catalog_mut()
                 .create_database(name, collation.as_deref())
                 .map(|()| None)?,
             Action::DropDatabase if self.tables().is_empty() => None,
@@ -165,6 +171,43 @@ impl Database {
             Some(error) if !definition.is_optional => Err(error),
             spared => Ok(spared),
         }
+    }
+
+    pub(super) fn catalog_mut(&mut self) -> &mut Catalog {
+        Rc::make_mut(self.catalog.get_or_insert_default())
+    }
+
+    /// The columns of the type get the label too.
+    fn add_label(&mut self, name: &str, label: &str) -> Result<Option<Error>> {
+        let name = Flavor::Postgres.fold(name);
+        if let Some(conflict) = self.catalog_mut().add_label(&name, label)? {
+            return Ok(Some(conflict));
+        }
+        for table in 0..self.tables.len() {
+            let columns = &mut Rc::make_mut(&mut self.table_mut(table).schema).columns;
+            let users = columns
+                .iter_mut()
+                .filter(|column| column.ty == ast::Type::Enum && column.type_name == name);
+            users.for_each(|column| column.labels.push(label.to_owned()));
+        }
+        Ok(None)
+    }
+
+    fn drop_enums(&mut self, names: &[String]) -> Result<Option<Error>> {
+        let mut missing = None;
+        for written in names {
+            let name = Flavor::Postgres.fold(written);
+            let tables = self.tables.iter().filter(|table| !table.is_dropped);
+            let mut columns = tables.flat_map(|table| &table.schema.columns);
+            if columns.any(|column| column.type_name == name) {
+                return Err(Error::unsupported(format!(
+                    "dropping the type {}, which a column has",
+                    schema::unquoted(written)
+                )));
+            }
+            missing = self.catalog_mut().drop_enum(&name).or(missing);
+        }
+        Ok(missing)
     }
 
     /// Says something, unless it has been said.

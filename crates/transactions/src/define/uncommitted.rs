@@ -7,62 +7,73 @@ use std::rc::Rc;
 use super::Catalog;
 use crate::error::{Error, Result};
 use crate::table::Table;
-use crate::{Database, Row, SessionId, State, TransactionId};
+use crate::transaction::Transaction;
+use crate::{Row, State, TransactionId};
+
+/// The one open transaction that has defined something, if there is one.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Uncommitted(Option<Rc<Saved>>);
 
 /// What a rollback restores.
 #[derive(Debug)]
-pub(crate) struct Uncommitted {
+struct Saved {
     transaction: TransactionId,
     tables: Vec<Rc<Table>>,
     catalog: Option<Rc<Catalog>>,
 }
 
-impl Database {
+impl Uncommitted {
     /// Comes before each of a transaction's definitions.
-    pub(super) fn defer_definitions(&mut self, id: TransactionId) -> Result<()> {
-        let transaction = &self.transactions[id];
-        if !transaction.savepoints.is_empty()
-            || self.uncommitted.is_none() && !transaction.undo.is_empty()
-        {
+    pub(super) fn defer(
+        &mut self,
+        id: TransactionId,
+        transaction: &Transaction,
+        tables: &[Rc<Table>],
+        catalog: Option<&Rc<Catalog>>,
+    ) -> Result<()> {
+        if !transaction.savepoints.is_empty() || self.0.is_none() && !transaction.undo.is_empty() {
             return Err(Error::unsupported(
                 "a definition after a savepoint, or in a transaction that began with a write",
             ));
         }
-        self.uncommitted.get_or_insert_with(|| {
-            Rc::new(Uncommitted {
+        self.0.get_or_insert_with(|| {
+            Rc::new(Saved {
                 transaction: id,
-                tables: self.tables.clone(),
-                catalog: self.catalog.clone(),
+                tables: tables.to_vec(),
+                catalog: catalog.cloned(),
             })
         });
         Ok(())
     }
 
-    pub(crate) fn check_definitions_visible(&self, id: SessionId) -> Result<()> {
-        match &self.uncommitted {
-            Some(definitions) if self.sessions[id].transaction != Some(definitions.transaction) => {
-                Err(Error::unsupported(
-                    "statements while another transaction has uncommitted definitions",
-                ))
-            }
+    /// Refuses a statement of any other transaction, and one outside a transaction.
+    pub(crate) fn check_visible(&self, to: Option<TransactionId>) -> Result<()> {
+        match &self.0 {
+            Some(saved) if to != Some(saved.transaction) => Err(Error::unsupported(
+                "statements while another transaction has uncommitted definitions",
+            )),
             _ => Ok(()),
         }
     }
 
     /// Keeps or undoes the definitions, if their transaction has ended.
-    pub(crate) fn settle_definitions(&mut self) {
+    pub(crate) fn settle(
+        &mut self,
+        transactions: &[Transaction],
+        tables: &mut [Rc<Table>],
+        catalog: &mut Option<Rc<Catalog>>,
+    ) {
         let ended = self
-            .uncommitted
-            .take_if(|saved| !self.transactions[saved.transaction].is_open());
+            .0
+            .take_if(|saved| !transactions[saved.transaction].is_open());
         let Some(saved) =
-            ended.filter(|saved| self.transactions[saved.transaction].state == State::Aborted)
+            ended.filter(|saved| transactions[saved.transaction].state == State::Aborted)
         else {
             return;
         };
-        self.catalog = saved.catalog.clone();
+        catalog.clone_from(&saved.catalog);
         // The journal still refers to the tables and rows that the transaction made, and IDs are never taken back.
-        for id in 0..self.tables.len() {
-            let table = self.table_mut(id);
+        for (id, table) in tables.iter_mut().map(Rc::make_mut).enumerate() {
             let count = table.rows.len();
             match saved.tables.get(id) {
                 Some(old) => {

@@ -5,6 +5,7 @@
 
 use small_sort::SmallSort;
 
+use super::metadata_locks::{Mode, Request};
 use crate::error::{Error, ErrorKind, Result};
 use crate::innodb::mysql_notes::Caveat;
 use crate::plan::TableUse;
@@ -14,45 +15,6 @@ use crate::{Database, Flavor, SessionId, TransactionId};
 
 /// The default of `lock_wait_timeout`.
 pub(crate) const TIMEOUT_MS: u64 = 86_400_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-enum Mode {
-    Read,
-    Write,
-    /// LOCK TABLES .. READ.
-    ReadOnly,
-    /// LOCK TABLES .. WRITE.
-    Exclusive,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Request {
-    table: usize,
-    mode: Mode,
-}
-
-impl Request {
-    fn conflicts(self, held: Request) -> bool {
-        let modes = [self.mode, held.mode];
-        self.table == held.table
-            && (modes.contains(&Mode::Exclusive)
-                || modes.contains(&Mode::ReadOnly) && modes.contains(&Mode::Write))
-    }
-
-    /// Waiting writers go first, whenever they came.
-    fn yields_to(self, waiting: Request) -> bool {
-        self.conflicts(waiting) && self.mode != Mode::Exclusive && waiting.mode != Mode::ReadOnly
-    }
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Held {
-    request: Request,
-    transaction: TransactionId,
-    /// The owner, once its LOCK TABLES has succeeded.
-    session: Option<SessionId>,
-    since: u32,
-}
 
 impl Database {
     /// LOCK TABLES first commits, and gives the session's tables to those that wait for them.
@@ -66,28 +28,9 @@ impl Database {
             ));
         }
         self.end_block_and_modes(id, true)?;
-        self.unlock_tables(id);
+        self.metadata.unlock_tables(id);
         self.run_waiters();
         Ok(())
-    }
-
-    /// The sessions that are under LOCK TABLES.
-    pub(crate) fn table_lockers(&self) -> impl Iterator<Item = SessionId> {
-        self.metadata.iter().filter_map(|it| it.session)
-    }
-
-    pub(crate) fn has_locked_tables(&self, id: SessionId) -> bool {
-        self.table_lockers().any(|it| it == id)
-    }
-
-    pub(crate) fn unlock_tables(&mut self, id: SessionId) {
-        self.metadata.retain(|it| it.session != Some(id));
-    }
-
-    /// Releases the locks that a transaction has taken after a time.
-    pub(crate) fn release_metadata(&mut self, id: TransactionId, after: u32) {
-        self.metadata
-            .retain(|it| it.session.is_some() || it.transaction != id || it.since <= after);
     }
 
     /// Locks a statement's tables.
@@ -97,7 +40,7 @@ impl Database {
         if self.transactions[id].read_only && tables.iter().any(TableUse::is_exclusive) {
             return Ok(());
         }
-        if self.has_locked_tables(session) {
+        if self.metadata.has_locked_tables(session) {
             return Ok(self.check_locked(session, tables)?);
         }
         let mut clauses = tables.iter().flat_map(|used| used.locking);
@@ -112,7 +55,9 @@ impl Database {
                 Mode::Read
             };
             let request = Request { table, mode };
-            if nowait && self.lacks(id, request) && !self.metadata_blockers(id, request).is_empty()
+            if nowait
+                && !self.metadata.holds(id, request)
+                && !self.metadata_blockers(id, request).is_empty()
             {
                 self.note_mysql(session, Caveat::NowaitOnTable);
                 return Err(self.flavor.lock_not_available("").into());
@@ -136,20 +81,18 @@ impl Database {
                 self.acquire(id, Request { table, mode })?;
             }
         }
-        for held in self.metadata.iter_mut().filter(|it| it.transaction == id) {
-            held.session = Some(self.transactions[id].session);
-        }
+        self.metadata
+            .pass_to_session(id, self.transactions[id].session);
         Ok(())
     }
 
     /// Under LOCK TABLES a statement can use only those tables, each once and by its own name.
     fn check_locked(&self, session: SessionId, tables: &[TableUse]) -> Result<()> {
-        let holds = |name, least| {
-            let mut own = self
-                .metadata
-                .iter()
-                .filter(|it| it.session == Some(session));
-            own.any(|it| Ok(it.request.table) == self.table_named(name) && it.request.mode >= least)
+        let holds = |name, mode| {
+            self.table_named(name).is_ok_and(|table| {
+                self.metadata
+                    .session_holds(session, Request { table, mode })
+            })
         };
         let wrong =
             |number, message| Err(Error::mariadb(ErrorKind::Invalid, number, "HY000", message));
@@ -176,13 +119,8 @@ impl Database {
         }
     }
 
-    fn lacks(&self, id: TransactionId, request: Request) -> bool {
-        let mut own = self.metadata.iter().filter(|it| it.transaction == id);
-        !own.any(|it| it.request.table == request.table && it.request.mode >= request.mode)
-    }
-
     fn acquire(&mut self, id: TransactionId, request: Request) -> Step<()> {
-        if !self.lacks(id, request) {
+        if self.metadata.holds(id, request) {
             return Ok(());
         }
         let blockers = self.metadata_blockers(id, request);
@@ -191,12 +129,7 @@ impl Database {
         }
         let since = self.tick();
         self.transactions[id].wait = None;
-        self.metadata.push(Held {
-            request,
-            transaction: id,
-            session: None,
-            since,
-        });
+        self.metadata.grant(id, request, since);
         Ok(())
     }
 
@@ -212,17 +145,13 @@ impl Database {
         id: TransactionId,
         request: Request,
     ) -> Vec<TransactionId> {
-        let held = self
-            .metadata
-            .iter()
-            .filter(|it| request.conflicts(it.request));
         let current = self.sessions.iter().filter_map(|it| it.transaction);
         let ahead = current.filter(|&it| {
             self.metadata_request(it)
                 .is_some_and(|it| request.yields_to(it))
         });
         let mut blockers = Vec::new();
-        for other in held.map(|it| it.transaction).chain(ahead) {
+        for other in self.metadata.conflicting(request).chain(ahead) {
             if other != id && !blockers.contains(&other) {
                 blockers.push(other);
             }
@@ -239,10 +168,7 @@ impl Database {
         let at = cycle.iter().position(is_ordinary).unwrap_or(0);
         let running = &self.sessions[self.transactions[cycle[at]].session].running;
         let start = running.as_ref().expect("it waits").mark.clock;
-        let has_earlier = self
-            .metadata
-            .iter()
-            .any(|it| it.transaction == cycle[at] && it.since <= start);
+        let has_earlier = self.metadata.held_any_at(cycle[at], start);
         let request = self.metadata_request(cycle[at]);
         match has_earlier || request.is_some_and(|it| it.mode == Mode::Exclusive) {
             true => (at, self.flavor.deadlock()),

@@ -5,6 +5,7 @@ mod gaps;
 mod lock_table;
 mod locks;
 pub(crate) mod metadata;
+pub(crate) mod metadata_locks;
 pub(crate) mod mysql;
 pub(crate) mod mysql_notes;
 mod omissions;
@@ -14,6 +15,7 @@ mod unlock;
 mod write;
 
 pub(crate) use lock_table::LockTable;
+pub(crate) use metadata_locks::MetadataLocks;
 pub(crate) use scan::Scan;
 pub(crate) use write::{Place, Progress};
 

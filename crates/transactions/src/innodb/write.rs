@@ -301,13 +301,14 @@ impl Database {
                 self.record_after(table, index, &key),
             );
             self.table_mut(table).entries[index].insert(at, (key.clone(), row));
-            self.split_gap(
+            self.locks.split_gap(
                 &next,
                 &RecordId {
                     table,
                     index,
                     key: Some(key),
                 },
+                &mut self.clock,
             );
         }
         self.mark_indexed(table, row);
@@ -334,13 +335,15 @@ impl Database {
                     self.record_after(table, index, &key),
                 );
                 self.table_mut(table).entries[index].remove(at);
-                self.merge_gap(
+                self.locks.merge_gap(
                     &RecordId {
                         table,
                         index,
                         key: Some(key),
                     },
                     &next,
+                    &mut self.transactions,
+                    &mut self.clock,
                 );
                 if is_partial {
                     self.lock_undone_gap(undone.writer, next);

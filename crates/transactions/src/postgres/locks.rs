@@ -43,7 +43,7 @@ pub(crate) enum Target {
     /// Not a lock, so neither `lock_timeout` nor the deadlock detector ends the wait.
     SafeSnapshot,
     /// MariaDB's lock on a table, for which a statement waits in the same way.
-    Metadata(crate::innodb::metadata::Request),
+    Metadata(crate::innodb::metadata_locks::Request),
 }
 
 impl Target {
