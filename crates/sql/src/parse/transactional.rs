@@ -18,9 +18,9 @@
 
 mod call;
 mod control;
+mod definition;
 mod edit;
 mod expression;
-mod extended;
 mod from;
 mod headings;
 mod insert;
