@@ -13,7 +13,7 @@ use crate::schema::{TYPES, has_foreign_letters, keyed, unquoted};
 use crate::session::Session;
 use crate::table::Table;
 use crate::transaction::Transaction;
-use crate::{Reply, SessionId, State, innodb, postgres, run};
+use crate::{Reply, SessionId, State, innodb, postgres};
 
 /// Whose rules a database follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,19 +83,11 @@ impl Statement {
             Flavor::Postgres => Dialect::Postgres,
             Flavor::InnoDb => Dialect::MySql,
         };
-        let mut parsed = run::parse(sql, dialect);
+        let parsed = match DEFINITIONS.loaded() {
+            Some(code) => (code.parse)(sql, dialect),
+            None => ast::parse_basic(sql, dialect),
+        };
         let is_extended = parsed.as_ref().map_or(true, define::is_needed_by);
-        parsed = parsed.or_else(|error| match DEFINITIONS.get() {
-            Ok(code) => (code.parse)(sql, dialect, error),
-            Err(_) => Err(error),
-        });
-        if let Ok(parsed) = &mut parsed {
-            parsed.cascades = matches!(parsed.statement, ast::Statement::DropTable(..))
-                && sql
-                    .to_ascii_uppercase()
-                    .trim_end_matches([' ', ';'])
-                    .ends_with(" CASCADE");
-        }
         let parsed = parsed.map(Rc::new).map_err(|error| {
             Rc::new(match error {
                 ParseError::Syntax(token, rest) => spelling.syntax_error(&token, &rest),
@@ -129,7 +121,7 @@ pub struct Database {
     pub(crate) tables: Vec<Rc<Table>>,
     /// What has been defined besides the tables. `None` until a definition needs the code that loads on demand.
     pub(crate) catalog: Option<Rc<Catalog>>,
-    pub(crate) uncommitted: Option<Rc<Uncommitted>>,
+    pub(crate) uncommitted: Uncommitted,
     /// The simulated time since the start, which `now()` reads.
     pub(crate) elapsed_ms: u64,
     pub(crate) sessions: Vec<Session>,
@@ -143,7 +135,7 @@ pub struct Database {
     pub(crate) postgres: postgres::Shared,
     /// Empty under PostgreSQL's rules, like `metadata`.
     pub(crate) locks: innodb::LockTable,
-    pub(crate) metadata: Vec<innodb::metadata::Held>,
+    pub(crate) metadata: innodb::MetadataLocks,
     /// `None` during a search, which draws nothing.
     pub(crate) journal: Option<Journal>,
     /// The replies of the current call. Empty between calls.
@@ -158,7 +150,7 @@ impl Database {
             defaults: Session::new(flavor, level),
             tables: Vec::new(),
             catalog: None,
-            uncommitted: None,
+            uncommitted: Uncommitted::default(),
             elapsed_ms: 0,
             sessions: Vec::new(),
             transactions: Vec::new(),
@@ -167,7 +159,7 @@ impl Database {
             has_foreign_keys: false,
             postgres: postgres::Shared::default(),
             locks: innodb::LockTable::default(),
-            metadata: Vec::new(),
+            metadata: innodb::MetadataLocks::default(),
             journal: Some(Journal::default()),
             replies: Vec::new(),
         }
@@ -227,7 +219,8 @@ impl Database {
     /// Ends a call, and returns its replies.
     pub(crate) fn conclude(&mut self) -> Vec<Reply> {
         let mut replies = self.settle();
-        self.settle_definitions();
+        self.uncommitted
+            .settle(&self.transactions, &mut self.tables, &mut self.catalog);
         let results = replies
             .iter_mut()
             .filter_map(|reply| reply.result.as_mut().ok()?.rows.as_mut());
@@ -256,7 +249,7 @@ impl Database {
         let fresh = self.defaults.clone();
         let closed = std::mem::replace(self.session(session), fresh);
         self.postgres.release_session(session, 0);
-        self.unlock_tables(session);
+        self.metadata.unlock_tables(session);
         if closed.running.is_some() {
             self.replies.push(Reply {
                 session,
