@@ -84,18 +84,30 @@ impl Index {
     /// that contain the term's name follow. Takes one or two passes over the whole text.
     #[must_use]
     pub fn find(&self, question: &str, lang: Lang) -> Vec<SearchResult<'_>> {
-        let mut found = self.matching(question, lang);
+        self.find_first(question, lang, usize::MAX)
+    }
+
+    /// The first results of [`Index::find`]. One letter matches nearly every entry, and cutting an
+    /// excerpt costs as much as ranking.
+    pub(super) fn find_first(
+        &self,
+        question: &str,
+        lang: Lang,
+        most: usize,
+    ) -> Vec<SearchResult<'_>> {
+        let mut found = self.matching(question, lang, most);
         let asked = normalised(question);
         let is_asked = |name: &String| normalised(name) == asked;
         for term in self.terms().filter(|entry| entry.also.iter().any(is_asked)) {
             // Texts refer to `Snowflake ID（雪花 ID）` as Snowflake ID.
             let name = term.name(lang).split('（').next().unwrap_or_default();
-            for more in self.matching(name, lang) {
+            for more in self.matching(name, lang, most.saturating_add(found.len())) {
                 if !found.iter().any(|found| found.entry == more.entry) {
                     found.push(more);
                 }
             }
         }
+        found.truncate(most);
         found
     }
 
@@ -105,7 +117,7 @@ impl Index {
             .filter(|entry| entry.kind == EntryKind::Term)
     }
 
-    fn matching(&self, question: &str, lang: Lang) -> Vec<SearchResult<'_>> {
+    fn matching(&self, question: &str, lang: Lang, most: usize) -> Vec<SearchResult<'_>> {
         let question = question.to_ascii_lowercase();
         let variants: Vec<Vec<String>> = question
             .split_whitespace()
@@ -134,6 +146,7 @@ impl Index {
         // There are few ranks, so one pass per rank replaces sorting.
         (0..=worst_rank(&words))
             .flat_map(|wanted| found.iter().filter(move |&&(rank, ..)| rank == wanted))
+            .take(most)
             .map(|&(_, lang, entry)| with_excerpt(entry, &words, lang))
             .collect()
     }
@@ -167,10 +180,7 @@ fn worst_rank(words: &[QueryWord<'_>]) -> u32 {
 /// number of words in the title, with ties broken by mentions. A lesson's introduction counts almost as much as its
 /// title.
 fn rank(entry: &Entry, question: &str, words: &[QueryWord<'_>], lang: Lang) -> Option<u32> {
-    let (name, text) = (
-        entry.name(lang).to_ascii_lowercase(),
-        entry.text(lang).to_ascii_lowercase(),
-    );
+    let name = entry.name(lang).to_ascii_lowercase();
     let is_lesson = entry.kind == EntryKind::Lesson;
     let names = [&name].into_iter().chain(&entry.also);
     // Normalising is the slow part, and a name can equal or begin with the query only if it has the query's first letter.
@@ -191,6 +201,7 @@ fn rank(entry: &Entry, question: &str, words: &[QueryWord<'_>], lang: Lang) -> O
     if names.iter().any(|name| name.starts_with(question)) {
         return Some(2 + u32::from(!is_lesson));
     }
+    let text = entry.text(lang).to_ascii_lowercase();
     let is_in = |word: &QueryWord<'_>, text: &str| word.position(text).is_some();
     if !words
         .iter()

@@ -36,12 +36,12 @@ pub fn link_site_search() {
 }
 
 fn find(index: &Index, question: &str, page: &Page) -> Vec<Found> {
-    let mut results = index.find(question, page.lang);
+    let mut results = index.find_first(question, page.lang, MAX_RESULTS);
     let is_partial = results.is_empty();
     if is_partial {
         results = index.find_partly(question, page.lang, MAX_RESULTS);
     }
-    let shown = results.iter().take(MAX_RESULTS).map(|found| Found {
+    let shown = results.iter().map(|found| Found {
         href: page.link(&found.entry.path),
         content: option(page, found),
         is_partial,
