@@ -21,7 +21,8 @@ function watch() {
     const stream = WebAssembly[name];
     WebAssembly[name] = async (source, ...imports) => {
       const bytes = await (await source).arrayBuffer();
-      seen.downloaded = performance.now();
+      // A lesson downloads one more part once it is interactive.
+      if (!seen.interactive) seen.downloaded = performance.now();
       return stream(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }), ...imports);
     };
   }
