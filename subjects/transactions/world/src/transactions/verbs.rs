@@ -2,7 +2,7 @@
 
 use lesson::{Offer, Verb};
 use transactions::script::first_word;
-use world_kit::help;
+use world_kit::{help, offer};
 
 pub(super) const VERBS: &[Verb] = &[
     Verb::new(
@@ -160,19 +160,6 @@ pub(super) const VERBS: &[Verb] = &[
 ];
 
 const RULES: &[&str] = &["database", "switch", "replay", "order"];
-
-const fn offer(
-    behind: &'static [&'static str],
-    word: &'static str,
-    en: &'static str,
-    zh: &'static str,
-) -> Offer {
-    Offer {
-        behind,
-        word,
-        about: [en, zh],
-    }
-}
 
 pub(super) const OFFERS: &[Offer] = &[
     offer(RULES, "postgres", "PostgreSQL 15", "PostgreSQL 15"),
