@@ -135,8 +135,9 @@ fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
     }
 }
 
-/// When a `:has()` may have changed, Chromium restyles every descendant that any rule selects after any `:has()`. So one rule
-/// that ends in an arbitrary element makes each step of a lesson restyle whole subtrees.
+/// When a `:has()` may have changed, Chromium restyles every descendant that any rule selects after
+/// any `:has()`. So one rule that ends in an arbitrary element makes each step of a lesson restyle
+/// whole subtrees.
 #[test]
 fn a_selector_that_goes_on_after_has_ends_in_a_named_element() {
     for file in all_sheets() {

@@ -61,7 +61,8 @@ impl Live {
         Some((headers, text).into_response())
     }
 
-    /// Take it before you read a page. Otherwise an old page could get a newer number, and would never reload.
+    /// Take it before you read a page. Otherwise an old page could get a newer number, and would
+    /// never reload.
     pub(crate) fn version(&self) -> Version {
         lock(&self.version).clone()
     }

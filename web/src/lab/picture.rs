@@ -80,8 +80,8 @@ pub(crate) fn Picture(
     }
 }
 
-/// Whether a closed table should be rendered now. A large one costs more than its chart, so it waits until the chart has
-/// stopped changing.
+/// Whether a closed table should be rendered now. A large one costs more than its chart, so it
+/// waits until the chart has stopped changing.
 #[hook]
 fn use_is_table_due(description: &Rc<Description>) -> bool {
     const MAX_IMMEDIATE_ROWS: usize = 32;

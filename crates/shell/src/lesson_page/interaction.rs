@@ -1,8 +1,10 @@
-//! The optional part `interaction`: what a page shows or does only after the learner has asked for it.
+//! The optional part `interaction`: what a page shows or does only after the learner has asked for
+//! it.
 //!
-//! That is the menus, the drawer, the tabs of forks, judging an attempt, and opening saved work or a link. None of it is on a
-//! first screen, so the page starts without it, and downloads it next. Stepping, running a cell and answering a prediction do not
-//! need it. A message that does waits in `gate`, and a view appears when its code has arrived.
+//! That is the menus, the drawer, the tabs of forks, judging an attempt, and opening saved work or
+//! a link. None of it is on a first screen, so the page starts without it, and downloads it next.
+//! Stepping, running a cell and answering a prediction do not need it. A message that does waits in
+//! `gate`, and a view appears when its code has arrived.
 
 use lesson::{Challenge, Deferred};
 use wasm_bindgen_futures::spawn_local;
@@ -43,7 +45,8 @@ pub fn link_interaction() {
     state::link_interaction_handlers();
 }
 
-/// The views, if the part is loaded. If it is not, [`use_download`] renders the page again when it is.
+/// The views, if the part is loaded. If it is not, [`use_download`] renders the page again when it
+/// is.
 pub(super) fn views(context: &Context) -> Option<Views> {
     let views = VIEWS.get().ok();
     context.lacks_views.set(views.is_none());

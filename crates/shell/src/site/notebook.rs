@@ -6,9 +6,10 @@
 //!   "journals": { "shuffle": { "answers": ["1767139200 first-wrong share even"], "notes": [ .. ] } } }
 //! ```
 //!
-//! A single lesson is exported as readable Markdown (`lesson_page::saving::export`). This file is for moving to another browser
-//! or machine, or for a backup. It holds the browser's stored work, and importing it restores that. Existing work is
-//! set aside, not overwritten, and its lesson offers to restore it (see `site::aside`). Journals are merged.
+//! A single lesson is exported as readable Markdown (`lesson_page::saving::export`). This file is
+//! for moving to another browser or machine, or for a backup. It holds the browser's stored work,
+//! and importing it restores that. Existing work is set aside, not overwritten, and its lesson
+//! offers to restore it (see `site::aside`). Journals are merged.
 
 use std::collections::BTreeMap;
 

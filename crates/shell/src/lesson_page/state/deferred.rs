@@ -1,5 +1,5 @@
-//! The handlers that are in optional parts, so that a lesson starts without them: those of the messages that only a playground
-//! sends, and those of the part `interaction`.
+//! The handlers that are in optional parts, so that a lesson starts without them: those of the
+//! messages that only a playground sends, and those of the part `interaction`.
 
 use std::rc::Rc;
 
@@ -64,8 +64,8 @@ pub(super) fn interaction() -> InteractionHandlers {
 }
 
 impl Message {
-    /// Whether it opens a run other than the lesson's: an attempt, saved work, a link, or a run that the page generates. Such
-    /// a message needs the part `interaction`.
+    /// Whether it opens a run other than the lesson's: an attempt, saved work, a link, or a run
+    /// that the page generates. Such a message needs the part `interaction`.
     pub(in crate::lesson_page) fn opens_run(&self) -> bool {
         use Message::{BringBack, Keep, Open, OpenLink, OpenRun, Recover, Replay, Try, Vary};
         matches!(

@@ -63,7 +63,8 @@ impl StateMut<'_> {
         self.refresh_prefix();
     }
 
-    /// Returns to the initial state of a lesson, whose script is the current one. Returns the previous notebook state.
+    /// Returns to the initial state of a lesson, whose script is the current one. Returns the
+    /// previous notebook state.
     pub(super) fn reset(&mut self, lesson: Rc<Lesson>) -> NotebookState {
         let old = std::mem::replace(self.notebook_state, NotebookState::new(lesson));
         *self.player = self.script.run().clone();
