@@ -28,8 +28,8 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 416),
-    (TOTAL, 14_290),
+    (COMMON, 372),
+    (TOTAL, 13_310),
     // Optional parts of every world.
     ("exercise", 42),
     ("export", 77),
@@ -49,7 +49,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("home", 177),
     ("laboratory", 200),
     ("load_laboratory", 107),
-    ("orders_worker", 800),
+    ("orders_worker", 521),
     ("raft_laboratory", 126),
     ("raft_worker", 990),
     ("script_worker", 219),
