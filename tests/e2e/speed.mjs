@@ -1,6 +1,7 @@
 // Benchmarks of the pages, for `cargo xtask bench --pages`. Prints each time beside its target, and needs an idle machine.
 
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import assert from 'node:assert/strict';
 import { PAGES, PHONE, arrive } from './arrival.mjs';
 import { settled, useRealisticSettings, visit } from './site.mjs';
@@ -236,4 +237,55 @@ for (const [rate, target] of [[1, 60], [4, 30]]) {
         t.diagnostic(`${lesson}, CPU slowed ${rate} times: ${perSecond.toFixed(0)} frames a second (target ${target}), longest ${Math.max(...times).toFixed(0)} ms`);
       }));
   }
+}
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const shown = (page, selector, hasText) => page.locator(selector).filter({ hasText }).first();
+const secondsSince = (start) => (performance.now() - start) / 1000;
+
+test('the speed of "Try every order"', (t) =>
+  visit('play/transactions/', { patience: 120_000, fresh: true }, async (page) => {
+    await press(page, 'Try every order of your own transactions');
+    const program = (session, id) => `program ${session} {\nBEGIN;\nSELECT v FROM t WHERE id = ${id % 3};\nUPDATE t SET v = v + 1 WHERE id = ${(id + 1) % 3};\nCOMMIT;\n}`;
+    const tables = 'CREATE TABLE t (id INT PRIMARY KEY, v INT);\nINSERT INTO t VALUES (0, 0), (1, 0), (2, 0);';
+    await page.locator('.orders textarea').fill([tables, ...['A', 'B', 'C'].map(program)].join('\n'));
+    const start = performance.now();
+    await press(page, 'Run all orders');
+    const verdict = await shown(page, '.orders-verdict', /^Ran /).innerText();
+    const orders = Number(verdict.match(/[\d,]+/)[0].replaceAll(',', ''));
+    t.diagnostic(`${orders} orders, ${(orders / secondsSince(start)).toFixed(0)} a second (target 20000)`);
+  }));
+
+test('the speed of a search of a Raft', (t) =>
+  visit('lab/raft/', { patience: 120_000, fresh: true }, async (page) => {
+    await page.getByLabel('Choose files').setInputFiles(fileURLToPath(new URL('../../crates/raft-lab/src/go/example.go', import.meta.url)));
+    await page.waitForTimeout(10_000);
+    t.diagnostic(`after 10 s: ${await page.getByText('times real time').first().innerText()} (target 30 per worker)`);
+  }));
+
+test('the speed of a search of a client', (t) =>
+  visit('lab/clients/', { patience: 120_000, fresh: true }, async (page) => {
+    const start = performance.now();
+    await press(page, 'A write under an etcd mutex');
+    await page.locator('.cl-finding').first().waitFor();
+    const found = secondsSince(start);
+    const verdict = await shown(page, '.cl-run', /violation.* in \d+ runs/).innerText();
+    t.diagnostic(`first finding after ${found.toFixed(1)} s, verdict after ${secondsSince(start).toFixed(1)} s: ${verdict.match(/\d+ runs/)}`);
+  }));
+
+for (const count of [10_000, 100_000]) {
+  test(`the first row of a trace of ${count} spans`, (t) =>
+    visit('lab/trace/', { patience: 120_000, fresh: true }, async (page) => {
+      const span = (_, n) => ({
+        traceId: 'a1', id: (n + 1).toString(16), parentId: n > 0 ? '1' : undefined, name: `op ${n}`,
+        timestamp: 1e15 + n * 10, duration: n > 0 ? 5 : 2e6, localEndpoint: { serviceName: 'shop' },
+      });
+      const buffer = Buffer.from(JSON.stringify(Array.from({ length: count }, span)));
+      const file = page.getByLabel('Choose a file');
+      // Playwright takes longer to hand the file over than the page takes to read it.
+      await file.evaluate((input) => input.addEventListener('input', () => { window.chosenAt = performance.now(); }));
+      await file.setInputFiles({ name: 'trace.json', mimeType: 'application/json', buffer });
+      const took = await page.waitForFunction(() => document.querySelector('[role=treeitem]') && performance.now() - window.chosenAt);
+      t.diagnostic(`${count} Zipkin spans, ${(buffer.length / 1e6).toFixed(0)} MB: first row after ${(await took.jsonValue()).toFixed(0)} ms`);
+    }));
 }
