@@ -7,11 +7,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 mod engines;
+mod enums;
+mod exports;
 mod imports;
 mod pages;
 mod panels;
 mod profiles;
 mod readme;
+mod source;
 mod styles;
 mod targets;
 mod worlds;
