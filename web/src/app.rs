@@ -1,22 +1,26 @@
-//! The root components, one for each part of the program, so that a lesson page does not download the laboratories.
+//! The root components, and how a page starts in the browser.
+//!
+//! The items here take the released [`Page`], for the programs of other crates. Our own program
+//! starts in `internal`. Both render the trees of `views`, so either can hydrate a page.
 
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 use shell::internal::{Start, data_block, report_panics};
 use yew::prelude::*;
 
-use crate::lab::load::LoadPage;
-use crate::lab::shuffle::ShufflePage;
 use crate::lesson_page::{SharedSession, StaticHtml};
-use crate::page::{Assets, Page, Route};
-use crate::site::curriculum::CurriculumPage;
-use crate::site::reference::ReferencePage;
-use crate::site::review::ReviewPage;
-use crate::site::{HomePage, glossary_page, laboratories_page, not_found_page};
+use crate::page::{Assets, Content, Page, SiteContent};
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
-use crate::stages::{ForShell, Stage, workshop};
+use crate::page::{PageData, data_block::DataBlock};
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
+use crate::stages::Stage;
 
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub use shell::internal::hydrate;
+
+#[cfg(all(target_arch = "wasm32", feature = "csr"))]
+#[doc(hidden)]
+pub mod internal;
+pub(crate) mod views;
 
 /// Properties of a page's root component, from the pre-renderer or the program.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -30,24 +34,11 @@ pub struct AppProps {
 /// The home page, the curriculum, the review, the glossary, command references, the list of laboratories, and the page for unknown addresses.
 #[component]
 pub fn SiteApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main = match &page.place {
-        Route::Home { swatches } => {
-            html! { <HomePage page={page.clone()} swatches={swatches.clone()} /> }
-        }
-        route if route.is_curriculum() => html! { <CurriculumPage page={page.clone()} /> },
-        route if route.is_review() => html! { <ReviewPage page={page.clone()} /> },
-        Route::Glossary { glossary } => glossary_page(page, glossary),
-        Route::Reference { manual } => {
-            html! { <ReferencePage page={page.clone()} manual={manual.clone()} /> }
-        }
-        Route::Laboratories => laboratories_page(page),
-        Route::NotFound
-        | Route::Lesson { .. }
-        | Route::Playground { .. }
-        | Route::Laboratory
-        | Route::TraceLaboratory
-        | Route::LoadLaboratory { .. } => not_found_page(page),
+    let content = match Content::from(&page.place) {
+        Content::Site(content) => content,
+        _ => SiteContent::NotFound,
     };
+    let main = views::site(&page.for_shell(), &content);
     with_layout(page, assets, main)
 }
 
@@ -78,14 +69,14 @@ pub fn LessonApp(props: &LessonProps) -> Html {
 /// The shuffle laboratory.
 #[component]
 pub fn LaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main = html! { <ShufflePage page={page.clone()} assets={assets.clone()} /> };
+    let main = views::shuffle_laboratory(&page.for_shell(), assets);
     with_layout(page, assets, main)
 }
 
 /// The load laboratory.
 #[component]
 pub fn LoadLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main = html! { <LoadPage page={page.clone()} assets={assets.clone()} /> };
+    let main = crate::adapters::load_laboratory(page, assets);
     with_layout(page, assets, main)
 }
 
@@ -100,58 +91,42 @@ pub fn TraceLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
 /// The history laboratory.
 #[component]
 pub fn HistoryLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main =
-        html! { <crate::lab::history::HistoryPage page={page.clone()} assets={assets.clone()} /> };
+    let main = views::history_laboratory(&page.for_shell());
     with_layout(page, assets, main)
 }
 
 /// The Raft laboratory.
 #[component]
 pub fn RaftLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main = html! { <crate::lab::raft::RaftPage page={page.clone()} assets={assets.clone()} /> };
+    let main = views::raft_laboratory(&page.for_shell());
     with_layout(page, assets, main)
 }
 
 /// The client laboratory.
 #[component]
 pub fn ClientLaboratoryApp(AppProps { page, assets }: &AppProps) -> Html {
-    let main =
-        html! { <crate::lab::clients::ClientPage page={page.clone()} assets={assets.clone()} /> };
+    let snippets = match Content::from(&page.place) {
+        Content::ClientLaboratory(snippets) => snippets,
+        _ => Default::default(),
+    };
+    let main = views::client_laboratory(&page.for_shell(), &snippets);
     with_layout(page, assets, main)
 }
 
 fn with_layout(page: &Page, assets: &Assets, main: Html) -> Html {
-    let page = page.for_shell();
-    html! {
-        <>
-            { shell::internal::page_header(&page, assets, html! {}) }
-            <div id="main" tabindex="-1">{ main }</div>
-            <shell::internal::UpdateOffer {page} assets={assets.clone()} />
-        </>
-    }
+    views::layout(&page.for_shell(), assets, main)
 }
 
 /// Starts a lesson on its world's stage.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson<R: Stage>(props: AppProps) {
-    start::<R>(props, Start::HYDRATE);
+    internal::start_on::<R>(props.page.for_shell(), props.assets, Start::HYDRATE);
 }
 
 /// Like [`start_lesson`], for a page pre-rendered by an older program: re-renders everything but the static content.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson_rerendered<R: Stage>(props: AppProps) {
-    start::<R>(props, Start::RERENDER);
-}
-
-#[cfg(all(target_arch = "wasm32", feature = "csr"))]
-fn start<R: Stage>(AppProps { page, assets }: AppProps, start: Start) {
-    crate::lesson_page::judge::install();
-    shell::internal::start_lesson::<ForShell<R>>(
-        page.for_shell(),
-        assets,
-        workshop::draw::<R>,
-        start,
-    );
+    internal::start_on::<R>(props.page.for_shell(), props.assets, Start::RERENDER);
 }
 
 /// Reads the current page's data and asset locations, and installs the hook that reports panics.
@@ -163,7 +138,7 @@ fn start<R: Stage>(AppProps { page, assets }: AppProps, start: Start) {
 pub fn read_page_props() -> AppProps {
     report_panics();
     AppProps {
-        page: data_block("page"),
+        page: PageData::from(data_block::<DataBlock>("page")).into(),
         assets: data_block("assets"),
     }
 }

@@ -1,8 +1,8 @@
 //! The site: one owner of state per page, every other component a function of its props.
 //!
-//! A page is a pure function of its data ([`page::Page`]). The pre-renderer writes that data into the page and renders
-//! it natively; the app reads it back and hydrates the same tree. What only the browser knows (saved work, the theme,
-//! the link's hash) is read in effects, after hydration.
+//! A page is a pure function of its data ([`page`]). The pre-renderer writes that data into the
+//! page and renders it natively; the app reads it back and hydrates the same tree. What only the
+//! browser knows (saved work, the theme, the link's hash) is read in effects, after hydration.
 //!
 //! The lesson page and the header are in the crate [`shell`], which knows no subject. This crate adds the list of stages,
 //! the workshops, the laboratories and the pages around the lessons.
@@ -18,6 +18,7 @@ pub mod site;
 pub mod stages;
 mod workshops;
 
+mod adapters;
 pub mod components;
 
 pub mod worker;

@@ -117,9 +117,20 @@ impl WorkerHandle {
         script: bool,
         tell: impl Fn(Response) + 'static,
     ) -> WorkerHandle {
-        if !script {
-            return Self::spawn_engines(page, assets, tell);
+        let page = page.for_shell();
+        if script {
+            Self::spawn_scripts(&page, assets, tell)
+        } else {
+            Self::spawn_engines(&page, assets, tell)
         }
+    }
+
+    /// Spawns the worker with the script engine.
+    fn spawn_scripts(
+        page: &shell::internal::Page,
+        assets: &Assets,
+        tell: impl Fn(Response) + 'static,
+    ) -> WorkerHandle {
         let client = programs::Client {
             tell: Box::new(tell),
             found: Box::new(|_, _| ()),
@@ -134,7 +145,7 @@ impl WorkerHandle {
 
     /// Spawns the worker without the script engine, and links none of the code for programs.
     pub(crate) fn spawn_engines(
-        page: &Page,
+        page: &shell::internal::Page,
         assets: &Assets,
         tell: impl Fn(Response) + 'static,
     ) -> WorkerHandle {
@@ -280,8 +291,18 @@ impl Judge {
         text: &str,
         tell: impl Fn(JudgeUpdate) + 'static,
     ) -> Judge {
+        Self::start_in_shell(&page.for_shell(), assets, text, tell)
+    }
+
+    /// Like [`Judge::start`], but links none of the code for the released [`Page`].
+    pub(crate) fn start_in_shell(
+        page: &shell::internal::Page,
+        assets: &Assets,
+        text: &str,
+        tell: impl Fn(JudgeUpdate) + 'static,
+    ) -> Judge {
         let output = JudgeOutput::default();
-        let worker = WorkerHandle::spawn(page, assets, true, move |response| {
+        let worker = WorkerHandle::spawn_scripts(page, assets, move |response| {
             if let Some(update) = output.update(response.news) {
                 tell(update);
             }

@@ -162,6 +162,12 @@ impl Page {
         self.link(if is_course { "" } else { CURRICULUM_PATH })
     }
 
+    /// The title of the list of laboratories.
+    #[must_use]
+    pub fn laboratories_title(&self) -> &'static str {
+        laboratories_title(&self.summary, self.lang)
+    }
+
     /// The name of the site: a course's title, or Lockstep.
     #[must_use]
     pub fn site_name(&self) -> &str {

@@ -1,4 +1,4 @@
-//! The program of every page: reads the page's data block and hydrates the pre-rendered HTML.
+//! The program of every page: loads the part that the page names, which hydrates it.
 //!
 //! A function marked `wasm_split` is the entry point of a part. Code that only it needs goes into separate files, which
 //! only pages of that kind load. A Raft lesson therefore does not load etcd's store, and shared code is loaded once.
@@ -6,7 +6,8 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    wasm_bindgen_futures::spawn_local(parts::start(web::app::read_page_props()));
+    shell::internal::report_panics();
+    wasm_bindgen_futures::spawn_local(parts::start());
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,17 +16,10 @@ fn main() {
 }
 
 #[cfg(target_arch = "wasm32")]
-#[cfg_attr(
-    not(feature = "parts"),
-    expect(
-        clippy::boxed_local,
-        reason = "a part is called through the table, with an address"
-    )
-)]
 mod parts {
     #[cfg(feature = "parts")]
     use wasm_split_helpers::wasm_split;
-    use web::app::{AppProps, LaboratoryApp, LoadLaboratoryApp, SiteApp, hydrate, start_lesson};
+    use web::app::internal as app;
 
     /// Calls the entry point of a part once its files are loaded.
     #[cfg(feature = "parts")]
@@ -43,64 +37,63 @@ mod parts {
 
     macro_rules! lessons {
         ($($world:ident => $stage:ident),+ $(,)?) => {
-            pub(super) async fn start(props: AppProps) {
+            pub(super) async fn start() {
                 #[cfg(feature = "parts")]
                 web::optional::set_loader(optional::load);
-                let props = Box::new(props);
-                match props.page.place.part() {
-                    "home" => begin!(home(props)),
-                    "laboratory" => begin!(laboratory(props)),
-                    "load_laboratory" => begin!(load_laboratory(props)),
-                    "trace_laboratory" => begin!(trace_laboratory(props)),
-                    "history_laboratory" => begin!(history_laboratory(props)),
-                    "raft_laboratory" => begin!(raft_laboratory(props)),
-                    "client_laboratory" => begin!(client_laboratory(props)),
-                    $(stringify!($world) => begin!($world(props)),)+
-                    part => panic!("the program has no part `{part}`"),
+                match app::part_of_this_page().as_str() {
+                    "home" => begin!(home()),
+                    "laboratory" => begin!(laboratory()),
+                    "load_laboratory" => begin!(load_laboratory()),
+                    "trace_laboratory" => begin!(trace_laboratory()),
+                    "history_laboratory" => begin!(history_laboratory()),
+                    "raft_laboratory" => begin!(raft_laboratory()),
+                    "client_laboratory" => begin!(client_laboratory()),
+                    $(stringify!($world) => begin!($world()),)+
+                    part => panic!("data block `page`: the program has no part `{part}`"),
                 }
             }
 
             $(#[cfg_attr(feature = "parts", wasm_split($world))]
-            fn $world(props: Box<AppProps>) {
-                start_lesson::<web::stages::$stage>(*props);
+            fn $world() {
+                app::start_stage::<web::stages::$stage>(shell::internal::Start::HYDRATE);
             })+
         };
     }
     web::for_stages!(lessons);
 
     #[cfg_attr(feature = "parts", wasm_split(home))]
-    fn home(props: Box<AppProps>) {
-        hydrate::<SiteApp>(*props);
+    fn home() {
+        app::start_site();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(laboratory))]
-    fn laboratory(props: Box<AppProps>) {
-        hydrate::<LaboratoryApp>(*props);
+    fn laboratory() {
+        app::start_shuffle_laboratory();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(load_laboratory))]
-    fn load_laboratory(props: Box<AppProps>) {
-        hydrate::<LoadLaboratoryApp>(*props);
+    fn load_laboratory() {
+        app::start_load_laboratory();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(trace_laboratory))]
-    fn trace_laboratory(props: Box<AppProps>) {
-        hydrate::<web::app::TraceLaboratoryApp>(*props);
+    fn trace_laboratory() {
+        app::start_trace_laboratory();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(history_laboratory))]
-    fn history_laboratory(props: Box<AppProps>) {
-        hydrate::<web::app::HistoryLaboratoryApp>(*props);
+    fn history_laboratory() {
+        app::start_history_laboratory();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(raft_laboratory))]
-    fn raft_laboratory(props: Box<AppProps>) {
-        hydrate::<web::app::RaftLaboratoryApp>(*props);
+    fn raft_laboratory() {
+        app::start_raft_laboratory();
     }
 
     #[cfg_attr(feature = "parts", wasm_split(client_laboratory))]
-    fn client_laboratory(props: Box<AppProps>) {
-        hydrate::<web::app::ClientLaboratoryApp>(*props);
+    fn client_laboratory() {
+        app::start_client_laboratory();
     }
 
     /// The entry points of the optional parts. The splitter lists the pages that can load each.

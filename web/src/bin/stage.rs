@@ -12,8 +12,9 @@ macro_rules! start {
     ($($world:ident => $stage:ident),+ $(,)?) => {
         #[cfg(target_arch = "wasm32")]
         fn main() {
+            shell::internal::report_panics();
             $(#[cfg($world)]
-            web::app::start_lesson_rerendered::<web::stages::$stage>(web::app::read_page_props());)+
+            web::app::internal::start_stage::<web::stages::$stage>(shell::internal::Start::RERENDER);)+
         }
     };
 }

@@ -1,21 +1,34 @@
 //! The `<head>` of a page: its title and description, and the files that only some pages load.
 
-use crate::page::{Page, Route};
-use crate::site::laboratories;
+use shell::internal::{laboratories_title, site_name};
 
-/// The style sheets of a page that shows no stage.
-pub(super) fn styles(page: &Page) -> &'static [&'static str] {
-    match &page.place {
-        route if route.is_file_laboratory() => &["lab_style"],
-        Route::Laboratory | Route::TraceLaboratory => &["lab_style"],
+use crate::page::{Content, PageData, SiteContent, StageContent};
+use crate::site::{curriculum, laboratories, review};
+
+/// The style sheets of a page. A stage's renderer lists its own instead.
+pub(super) fn styles(page: &PageData) -> &'static [&'static str] {
+    match &page.content {
+        Content::Site(site) => match site {
+            // The home page's demo uses the Raft stage's styles.
+            SiteContent::Home(_) if page.summary.course.is_none() => {
+                &["style", "home_style", "raft_style"]
+            }
+            SiteContent::Home(_) | SiteContent::Curriculum | SiteContent::Review(_) => {
+                &["style", "home_style"]
+            }
+            SiteContent::Reference(_) => &["style", "playground_style"],
+            SiteContent::Glossary(_) | SiteContent::Laboratories | SiteContent::NotFound => {
+                &["style"]
+            }
+        },
+        Content::Stage(_) => &[],
         // The retry storm's chart uses the overload stage's styles.
-        Route::LoadLaboratory { .. } => &["lab_style", "overload_style"],
-        Route::Home { .. } if page.summary.course.is_some() => &["style", "home_style"],
-        // The home page's demo uses the Raft stage's styles.
-        Route::Home { .. } => &["style", "home_style", "raft_style"],
-        route if route.is_curriculum() || route.is_review() => &["style", "home_style"],
-        Route::Reference { .. } => &["style", "playground_style"],
-        _ => &["style"],
+        Content::LoadLaboratory(_) => &["lab_style", "overload_style"],
+        Content::ShuffleLaboratory
+        | Content::TraceLaboratory
+        | Content::HistoryLaboratory
+        | Content::RaftLaboratory
+        | Content::ClientLaboratory(_) => &["lab_style"],
     }
 }
 
@@ -31,68 +44,84 @@ pub(super) fn runs_go(lesson: &lesson::Lesson) -> bool {
 }
 
 /// The worker that only this page starts.
-pub(super) fn worker(route: &Route) -> Option<&'static str> {
-    match route {
-        Route::Lesson { lesson } | Route::Playground { lesson, .. } if runs_go(lesson) => {
-            Some("raft_worker")
-        }
-        Route::Laboratory => Some("raft_worker"),
-        _ if route.is_history_laboratory() => Some("history_worker"),
-        _ if route.is_raft_laboratory() => Some("raft_worker"),
-        _ if route.is_client_laboratory() => Some("client_worker"),
-        _ if route.tries_every_order() => Some("orders_worker"),
-        _ => None,
+pub(super) fn worker(content: &Content) -> Option<&'static str> {
+    match content {
+        Content::Stage(stage) if runs_go(stage.lesson()) => Some("raft_worker"),
+        Content::Stage(stage) => stage.tries_every_order().then_some("orders_worker"),
+        Content::ShuffleLaboratory | Content::RaftLaboratory => Some("raft_worker"),
+        Content::HistoryLaboratory => Some("history_worker"),
+        Content::ClientLaboratory(_) => Some("client_worker"),
+        Content::Site(_) | Content::LoadLaboratory(_) | Content::TraceLaboratory => None,
     }
 }
 
-pub(super) fn title(page: &Page) -> String {
+pub(super) fn title(page: &PageData) -> String {
     let lang = page.lang;
-    let name = match &page.place {
-        Route::Home { .. } if page.summary.course.is_some() => return page.site_name().to_owned(),
-        Route::Home { .. } => {
-            return lang
-                .say(
+    let site_name = site_name(&page.summary, lang);
+    let name = match &page.content {
+        Content::Site(site) => match site {
+            SiteContent::Home(_) if page.summary.course.is_some() => return site_name.to_owned(),
+            SiteContent::Home(_) => {
+                let title = lang.say(
                     "Lockstep: distributed systems, step by step",
                     "Lockstep：一步一步学分布式系统",
-                )
-                .to_string();
+                );
+                return title.to_owned();
+            }
+            SiteContent::Curriculum => *lang.of(&curriculum::TITLE),
+            SiteContent::Review(_) => *lang.of(&review::TITLE),
+            SiteContent::Glossary(_) => lang.say("Glossary", "术语表"),
+            SiteContent::Reference(manual) => manual.title.as_str(),
+            SiteContent::Laboratories => laboratories_title(&page.summary, lang),
+            SiteContent::NotFound => lang.say("Not found", "没有这个页面"),
+        },
+        Content::Stage(StageContent::Playground { lesson, .. }) if !lesson.is_blank() => {
+            *lang.of(&laboratories::named(&lesson.id))
         }
-        Route::Playground { lesson, .. } if !lesson.is_blank() => {
-            lang.of(&laboratories::named(&lesson.id)).to_string()
-        }
-        Route::Lesson { lesson } | Route::Playground { lesson, .. } => lesson.title.clone(),
-        Route::Reference { manual } => manual.title.clone(),
-        Route::Laboratory => lang.say("Shuffle laboratory", "洗牌实验室").to_string(),
-        Route::LoadLaboratory { .. } => lang.say("Load laboratory", "负载实验室").to_string(),
-        Route::TraceLaboratory => lang.say("Trace laboratory", "链路追踪实验室").to_string(),
-        Route::Laboratories => page.laboratories_title().to_string(),
-        Route::Glossary { .. } => lang.say("Glossary", "术语表").to_string(),
-        Route::NotFound => lang.say("Not found", "没有这个页面").to_string(),
+        Content::Stage(stage) => stage.lesson().title.as_str(),
+        Content::ShuffleLaboratory => lang.say("Shuffle laboratory", "洗牌实验室"),
+        Content::LoadLaboratory(_) => lang.say("Load laboratory", "负载实验室"),
+        Content::TraceLaboratory => lang.say("Trace laboratory", "链路追踪实验室"),
+        Content::HistoryLaboratory => *lang.of(&laboratories::HISTORY),
+        Content::RaftLaboratory => *lang.of(&laboratories::RAFT),
+        Content::ClientLaboratory(_) => *lang.of(&laboratories::CLIENTS),
     };
-    format!("{name} · {}", page.site_name())
+    format!("{name} · {site_name}")
 }
 
-pub(super) fn description(page: &Page) -> String {
+pub(super) fn description(page: &PageData) -> String {
     let lang = page.lang;
-    match &page.place {
-        Route::Lesson { lesson } | Route::Playground { lesson, .. } => {
-            return lesson.summary.replace('`', "");
-        }
-        Route::Reference { .. } => lang.say(
-            "Every command of this playground, with its options and an example that you can run.",
-            "这个演练场的全部命令，附选项和可运行的示例。",
-        ),
-        _ if let Some(course) = &page.summary.course => lang.of(&course.description).as_str(),
-        Route::LoadLaboratory { .. } => lang.of(&laboratories::LOAD_ABOUT),
-        Route::TraceLaboratory => lang.of(&laboratories::TRACE_ABOUT),
-        Route::Laboratory | Route::Laboratories => lang.say(
-            "Shuffle up to a billion times in your browser and see which shuffles are fair.",
-            "在浏览器里洗牌十亿次，看看哪些洗牌算法是公平的。",
-        ),
-        _ => lang.say(
-            "Learn distributed systems by stepping through them: kill a leader, partition the network, rewind, and see why.",
-            "一步一步地运行分布式系统：让领导者宕机，制造网络分区，再回退看清原因。",
-        ),
-    }
-    .to_string()
+    let course = page.summary.course.as_ref();
+    let of_course = course.map(|course| lang.of(&course.description).as_str());
+    let of_lockstep = lang.say(
+        "Learn distributed systems by stepping through them: kill a leader, partition the network, rewind, and see why.",
+        "一步一步地运行分布式系统：让领导者宕机，制造网络分区，再回退看清原因。",
+    );
+    let of_shuffles = lang.say(
+        "Shuffle up to a billion times in your browser and see which shuffles are fair.",
+        "在浏览器里洗牌十亿次，看看哪些洗牌算法是公平的。",
+    );
+    let of_reference = lang.say(
+        "Every command of this playground, with its options and an example that you can run.",
+        "这个演练场的全部命令，附选项和可运行的示例。",
+    );
+    let description = match &page.content {
+        Content::Site(site) => match site {
+            SiteContent::Home(_) | SiteContent::Glossary(_) | SiteContent::NotFound => {
+                of_course.unwrap_or(of_lockstep)
+            }
+            SiteContent::Curriculum => *lang.of(&curriculum::ABOUT),
+            SiteContent::Review(_) => *lang.of(&review::ABOUT),
+            SiteContent::Reference(_) => of_reference,
+            SiteContent::Laboratories => of_course.unwrap_or(of_shuffles),
+        },
+        Content::Stage(stage) => return stage.lesson().summary.replace('`', ""),
+        Content::ShuffleLaboratory => of_shuffles,
+        Content::LoadLaboratory(_) => *lang.of(&laboratories::LOAD_ABOUT),
+        Content::TraceLaboratory => *lang.of(&laboratories::TRACE_ABOUT),
+        Content::HistoryLaboratory => *lang.of(&laboratories::HISTORY_ABOUT),
+        Content::RaftLaboratory => *lang.of(&laboratories::RAFT_ABOUT),
+        Content::ClientLaboratory(_) => *lang.of(&laboratories::CLIENTS_ABOUT),
+    };
+    description.to_owned()
 }

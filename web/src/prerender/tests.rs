@@ -1,8 +1,10 @@
 //! Posters of real stages.
 
 use lesson::{Player, parse_script};
+use shell::internal::has_thumbnail;
 
 use super::*;
+use crate::site::reference::gather as reference;
 
 #[test]
 fn a_thumbnail_has_shapes_and_none_of_the_lessons_text() {

@@ -1,25 +1,25 @@
 //! The list of all lessons, with the learner's progress: the page `/lessons/`, and a section of a course's home page.
 
 use lesson::{Part, Summary, SummaryEntry};
-use shell::internal::chapter_anchor;
+use shell::internal::{Page, chapter_anchor, prerequisites};
 use yew::prelude::*;
 
-use super::footer::footer;
+use super::footer;
 use super::learner::{Learner, use_learner};
 use super::notes;
 use super::swatch::{self, Swatch};
 use crate::by_id::ById;
-use crate::components::{ProgressState, prerequisites, progress_mark};
-use crate::page::{Page, lesson_path, thumbnail_path};
+use crate::components::{ProgressState, progress_mark};
+use crate::page::{lesson_path, thumbnail_path};
 use crate::strings::{Lang, plural};
 
-/// The page's title and its description.
-pub(crate) const TEXTS: [[&str; 2]; 2] = [
-    ["All lessons", "全部课程"],
-    [
-        "Each lesson runs a working model in your browser. Predict what it will do, step through the run, and then break it.",
-        "每一课都在你的浏览器里运行一个可以操作的模型：先猜结果，再单步执行，然后亲手弄坏它。",
-    ],
+/// The page's title, in English and in Chinese.
+pub(crate) const TITLE: [&str; 2] = ["All lessons", "全部课程"];
+
+/// Its description.
+pub(crate) const ABOUT: [&str; 2] = [
+    "Each lesson runs a working model in your browser. Predict what it will do, step through the run, and then break it.",
+    "每一课都在你的浏览器里运行一个可以操作的模型：先猜结果，再单步执行，然后亲手弄坏它。",
 ];
 
 #[derive(PartialEq, Properties)]
@@ -38,13 +38,13 @@ pub(crate) fn CurriculumPage(CurriculumPageProps { page }: &CurriculumPageProps)
             <main class="cur">
                 <header><h1 id="curriculum">{ count(lang, &page.summary) }</h1>{ key(lang) }</header>
                 <p class="in-a-lesson">
-                    { lang.of(&TEXTS[1]) }{ lang.say(" ", "") }
+                    { lang.of(&ABOUT) }{ lang.say(" ", "") }
                     <a href={page.link("#tracks")}>{ lang.say("A track picks the lessons for one goal.", "也可以按目标选择一条学习路线。") }</a>
                 </p>
                 <nav class="chapters no-print" aria-label={lang.say("Chapters", "章节")}>{ for page.summary.parts.iter().map(chapter) }</nav>
                 { parts(page, &ById::default(), &learner) }
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }

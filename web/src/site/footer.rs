@@ -1,16 +1,18 @@
 //! The footer of the pages around the lessons.
 
-use shell::internal::{Retention, use_retention};
+use shell::internal::{Page, Retention, use_retention};
 use yew::prelude::*;
 
 use super::laboratories::{ETCD, LOAD, SHUFFLE, TRACE};
-use crate::page::{LOAD_PATH, Page};
+use crate::page::{GLOSSARY_PATH, LABORATORIES_PATH, LOAD_PATH, SHUFFLE_PATH, TRACE_PATH};
 use crate::strings::Lang;
+
+pub use crate::adapters::footer;
 
 pub use shell::internal::{ExpiryWarning, ExpiryWarningProps};
 
 /// The page footer.
-pub fn footer(page: &Page) -> Html {
+pub(crate) fn view(page: &Page) -> Html {
     let lang = page.lang;
     html! {
         <footer class="foot no-print">
@@ -25,8 +27,8 @@ pub fn footer(page: &Page) -> Html {
 pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
     let lang = page.lang;
     let review = (crate::page::REVIEW_PATH, lang.say("Review", "复习"));
-    let glossary = ("glossary/", lang.say("Glossary", "术语表"));
-    let playgrounds = ("lab/", page.laboratories_title());
+    let glossary = (GLOSSARY_PATH, lang.say("Glossary", "术语表"));
+    let playgrounds = (LABORATORIES_PATH, page.laboratories_title());
     match &page.summary.course {
         Some(course) if course.has_glossary => vec![review, glossary, playgrounds],
         Some(_) => vec![review, playgrounds],
@@ -35,8 +37,8 @@ pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
             glossary,
             ("lab/etcd/", *lang.of(&ETCD)),
             (LOAD_PATH, *lang.of(&LOAD)),
-            ("lab/shuffle/", *lang.of(&SHUFFLE)),
-            ("lab/trace/", *lang.of(&TRACE)),
+            (SHUFFLE_PATH, *lang.of(&SHUFFLE)),
+            (TRACE_PATH, *lang.of(&TRACE)),
             (
                 crate::page::HISTORY_PATH,
                 *lang.of(&super::laboratories::HISTORY),

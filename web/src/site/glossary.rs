@@ -1,15 +1,15 @@
 //! The glossary page.
 
 use lesson::{Glossary, Term};
+use shell::internal::{Page, prose_blocks};
 use yew::prelude::*;
 
-use super::footer::footer;
-use crate::lesson_page::prose;
-use crate::page::{Page, lesson_path};
+use super::footer;
+use crate::page::lesson_path;
 use crate::strings::Lang;
 
 /// Every term, by subject, with its name in the other language beside it.
-pub fn glossary_page(page: &Page, glossary: &Glossary) -> Html {
+pub(crate) fn view(page: &Page, glossary: &Glossary) -> Html {
     let lang = page.lang;
     let groups = glossary.terms.chunk_by(|one, next| one.group == next.group);
     html! {
@@ -30,7 +30,7 @@ pub fn glossary_page(page: &Page, glossary: &Glossary) -> Html {
                 </nav>
                 { for groups.enumerate().map(|(at, terms)| group(page, at, terms)) }
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }
@@ -56,7 +56,7 @@ fn term(page: &Page, term: &Term) -> Html {
                 if name != other { <span lang={lang.other().tag()}>{ other }</span> }
             </dt>
             <dd>
-                { prose::blocks(lang.of(&term.meaning).as_slice(), page) }
+                { prose_blocks(lang.of(&term.meaning).as_slice(), page) }
                 if let Some(also) = synonyms(term, lang) { <p class="also-called">{ also }</p> }
                 if let Some((id, title)) = term.lesson.as_ref().and_then(|id| Some((id, page.summary.title_of(id)?))) {
                     <p class="also-called">{ lang.say("Lesson: ", "课程：") }<a href={page.link(&lesson_path(id))}>{ lang.of(title) }</a></p>

@@ -4,35 +4,33 @@
 use std::rc::Rc;
 
 use lesson::{CourseInfo, Summary, SummaryEntry};
+use shell::internal::Page;
 use stage_kit::Listener;
 use yew::prelude::*;
 
-use super::footer::footer;
+use super::footer;
 use super::learner::{Learner, use_learner};
-use super::notebook::MyNotebook;
+use super::notebook::NotebookView;
 use super::raft_demo::{DEMO_LESSON, RaftDemo};
 use super::swatch::Swatch;
 use super::{curriculum, notes, six, tools, track, tracks};
 use crate::by_id::ById;
 use crate::components::ProgressState;
-use crate::page::{CURRICULUM_PATH, Page, REVIEW_PATH, lesson_path};
+use crate::page::{CURRICULUM_PATH, REVIEW_PATH, lesson_path};
 use crate::strings::plural;
 
 /// The track that a newcomer starts on. Its first lesson explains the demo.
 const FIRST_TRACK: &str = "first-hour";
 
-/// Properties of [`HomePage`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct HomePageProps {
-    /// The page's data.
+#[derive(PartialEq, Properties)]
+pub(crate) struct HomeViewProps {
     pub page: Page,
-    /// The swatches of the written lessons that have no thumbnail.
     pub swatches: Rc<ById<Swatch>>,
 }
 
 /// The home page.
 #[component]
-pub fn HomePage(HomePageProps { page, swatches }: &HomePageProps) -> Html {
+pub(crate) fn HomeView(HomeViewProps { page, swatches }: &HomeViewProps) -> Html {
     let (learner, changed) = use_learner(page);
     use_effect_with(page.clone(), |page| {
         follow_hash(page);
@@ -58,9 +56,9 @@ pub fn HomePage(HomePageProps { page, swatches }: &HomePageProps) -> Html {
                     { all_lessons(page) }
                 }
                 { notes::section(page, &learner) }
-                <MyNotebook page={page.clone()} curriculum={(*page.summary).clone()} {changed} />
+                <NotebookView page={page.clone()} {changed} />
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }

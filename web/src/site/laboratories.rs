@@ -1,11 +1,14 @@
 //! The list of tools, laboratories and playgrounds.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
-use super::footer::footer;
+use super::footer;
 use super::tools;
 use crate::components::with_code;
-use crate::page::{LOAD_PATH, Page, Route, playground_path, reference_path};
+use crate::page::{LOAD_PATH, SHUFFLE_PATH, playground_path, reference_path};
+
+pub use crate::adapters::laboratories_page;
 
 /// The title of the shuffle laboratory, in English and in Chinese.
 pub const SHUFFLE: [&str; 2] = ["The shuffle laboratory", "洗牌实验室"];
@@ -90,7 +93,7 @@ pub fn named(id: &str) -> [&'static str; 2] {
 }
 
 /// The page that lists the laboratories and playgrounds.
-pub fn laboratories_page(page: &Page) -> Html {
+pub(crate) fn view(page: &Page) -> Html {
     let lang = page.lang;
     html! {
         <>
@@ -111,7 +114,7 @@ pub fn laboratories_page(page: &Page) -> Html {
                     </div>
                 }) }</dl>
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }
@@ -128,7 +131,7 @@ fn laboratories(page: &Page) -> Html {
             { for tools::ALL.iter().map(|tool| html! {
                 <><h2><a href={page.link(tool.path)}>{ lang.of(&tool.task) }</a></h2><p>{ lang.of(&tool.about) }</p></>
             }) }
-            <h2><a href={page.link(&Route::Laboratory.path())}>{ lang.of(&SHUFFLE) }</a></h2>
+            <h2><a href={page.link(SHUFFLE_PATH)}>{ lang.of(&SHUFFLE) }</a></h2>
             <p>{ lang.of(&SHUFFLE_ABOUT) }</p>
             <h2><a href={page.link(LOAD_PATH)}>{ lang.of(&LOAD) }</a></h2>
             <p>{ lang.of(&LOAD_ABOUT) }</p>

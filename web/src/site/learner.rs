@@ -2,8 +2,8 @@
 
 use lesson::Summary;
 use lesson::internal::RecordKind;
-use shell::internal::Succession;
 use shell::internal::review::{self, Schedule};
+use shell::internal::{Page, Succession};
 use stage_kit::Listener;
 use yew::prelude::*;
 
@@ -11,7 +11,6 @@ use super::notes::{self, Annotated};
 use super::progress::{self, Progress};
 use super::track;
 use crate::by_id::ById;
-use crate::page::Page;
 
 /// The learner's progress, track and schedule.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -3,17 +3,14 @@
 
 pub use shell::site::{RestoreOffer, failure, load_failure, progress, track};
 
-mod chrome;
-pub use chrome::{UpdateOffer, page_header};
+pub use crate::adapters::{HomePage, UpdateOffer, glossary_page, not_found_page, page_header};
 
-mod home;
-pub use home::HomePage;
+pub(crate) mod home;
 pub mod notebook;
 mod raft_demo;
 pub mod swatch;
 
-mod glossary;
-pub use glossary::glossary_page;
+pub(crate) mod glossary;
 
 pub mod laboratories;
 pub use laboratories::laboratories_page;
@@ -22,8 +19,7 @@ pub mod reference;
 
 pub mod search;
 
-mod not_found;
-pub use not_found::not_found_page;
+pub(crate) mod not_found;
 
 pub mod footer;
 pub use footer::footer;

@@ -1,12 +1,13 @@
 //! The 404 page.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
-use super::footer::{footer, other_pages};
-use crate::page::{Page, lesson_path};
+use super::footer::{self, other_pages};
+use crate::page::lesson_path;
 
 /// The 404 page.
-pub fn not_found_page(page: &Page) -> Html {
+pub(crate) fn view(page: &Page) -> Html {
     let lang = page.lang;
     html! {
         <>
@@ -18,14 +19,14 @@ pub fn not_found_page(page: &Page) -> Html {
                     "地址可能写错了，也可能页面搬走了。你的进度都还在。",
                 ) }</p>
                 <ul>
-                    <li><a href={page.for_shell().curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a></li>
+                    <li><a href={page.curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a></li>
                     { for page.summary.lessons().filter_map(|listed| Some((listed.id.as_ref()?, listed))).map(|(id, listed)| html! {
                         <li><a href={page.link(&lesson_path(id))}>{ lang.of(&listed.title) }</a></li>
                     }) }
                     { for other_pages(page).into_iter().map(|(path, title)| html! { <li><a href={page.link(path)}>{ title }</a></li> }) }
                 </ul>
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }

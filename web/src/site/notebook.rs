@@ -3,32 +3,32 @@
 use std::rc::Rc;
 
 use lesson::{Summary, playground_id};
-use shell::internal::NotebookSection;
+use shell::internal::{NotebookSection, Page};
 use yew::prelude::*;
 
 use super::laboratories;
-use crate::page::Page;
 use crate::strings::Lang;
+
+pub use crate::adapters::{MyNotebook, MyNotebookProps};
 
 pub use shell::site::notebook::*;
 
-/// Properties of [`MyNotebook`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct MyNotebookProps {
-    /// The data of the page that shows the notebook.
+#[derive(PartialEq, Properties)]
+pub(crate) struct NotebookViewProps {
     pub page: Page,
-    /// The table of contents, which names the pages that can have saved work.
-    pub curriculum: Summary,
     /// Called after an import, which makes the displayed progress stale.
     pub changed: Callback<()>,
 }
 
 /// The section that exports and imports all work.
 #[component]
-pub fn MyNotebook(props: &MyNotebookProps) -> Html {
-    let lang = props.page.lang;
-    let pages = Rc::<[_]>::from(pages(&props.curriculum, lang));
-    html! { <NotebookSection {lang} {pages} changed={props.changed.clone()} /> }
+pub(crate) fn NotebookView(props: &NotebookViewProps) -> Html {
+    section(&props.page.summary, props.page.lang, &props.changed)
+}
+
+pub(crate) fn section(curriculum: &Summary, lang: Lang, changed: &Callback<()>) -> Html {
+    let pages = Rc::<[_]>::from(pages(curriculum, lang));
+    html! { <NotebookSection {lang} {pages} changed={changed.clone()} /> }
 }
 
 /// The id and title of every page that saves work: lessons, the etcd laboratory and playgrounds.

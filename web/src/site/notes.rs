@@ -1,11 +1,11 @@
 //! Where the learner's notes are: links on the home page, and a mark in the list of lessons.
 
 use lesson::Summary;
-use shell::internal::{has_notes, playground_path};
+use shell::internal::{Page, has_notes, playground_path};
 use yew::prelude::*;
 
 use super::learner::Learner;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 
 /// A page that has notes.
 #[derive(Clone, Debug, PartialEq)]

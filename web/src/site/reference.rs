@@ -3,13 +3,16 @@
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
+use shell::internal::Page;
 use small_sort::SmallSort;
 use yew::prelude::*;
 
-use super::footer::footer;
+use super::footer;
 use crate::components::with_code;
-use crate::page::{Page, playground_path};
+use crate::page::playground_path;
 use crate::strings::{Lang, plural};
+
+pub use crate::adapters::{ReferencePage, ReferencePageProps};
 
 #[cfg(feature = "ssr")]
 pub mod gather;
@@ -70,18 +73,15 @@ fn matches(text: &str, query: &str) -> bool {
     query.split_whitespace().all(|word| text.contains(word))
 }
 
-/// Properties of [`ReferencePage`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ReferencePageProps {
-    /// The data of the page that shows the reference.
+#[derive(PartialEq, Properties)]
+pub(crate) struct ReferenceViewProps {
     pub page: Page,
-    /// Its content.
     pub manual: Rc<Manual>,
 }
 
 /// The reference, with a field that filters it.
 #[component]
-pub fn ReferencePage(ReferencePageProps { page, manual }: &ReferencePageProps) -> Html {
+pub(crate) fn ReferenceView(ReferenceViewProps { page, manual }: &ReferenceViewProps) -> Html {
     let lang = page.lang;
     let query = use_state(String::new);
     let oninput = {
@@ -136,7 +136,7 @@ pub fn ReferencePage(ReferencePageProps { page, manual }: &ReferencePageProps) -
                 { list("limits", lang.say("Limits", "限制"), &manual.limits) }
                 { list("unsupported", lang.say("Not supported", "不支持的功能"), &manual.missing) }
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }

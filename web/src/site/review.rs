@@ -1,85 +1,88 @@
 //! The page `/review/`: what is due, the results of a sitting, and practice by chapter. [`shell::internal::review`] has the schedule.
 
+use std::rc::Rc;
+
 use lesson::Part;
 use lesson::internal::RecordKind;
 use shell::internal::review::{self, Item, Outcome, SITTING_LENGTH, Schedule, Sitting};
-use shell::internal::{Retention, use_retention};
+use shell::internal::{Page, Retention, use_retention};
 use small_sort::SmallSort;
 use yew::prelude::*;
 
-use super::footer::footer;
+use super::footer;
 use super::learner::{Learner, use_learner};
 use crate::components::{Icon, Tone, chip};
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::{Lang, plural};
 
 mod catalogue;
-#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(crate) use catalogue::blocks as catalogue;
-use catalogue::{asking_order, questions};
+pub(crate) use catalogue::{Catalogue, LessonQuestions, Question};
 
-/// The page's title and its description.
-pub(crate) const TEXTS: [[&str; 2]; 2] = [
-    ["Review", "复习"],
-    [
-        "Recalling an idea after a delay makes it last. A question that you missed comes back after a day, and a finished lesson after a week and a month.",
-        "隔一段时间再回忆，才记得牢。答错的题一天后会再出现；学完的课，一周后和一个月后各抽一题。",
-    ],
+/// The page's title, in English and in Chinese.
+pub(crate) const TITLE: [&str; 2] = ["Review", "复习"];
+
+/// Its description.
+pub(crate) const ABOUT: [&str; 2] = [
+    "Recalling an idea after a delay makes it last. A question that you missed comes back after a day, and a finished lesson after a week and a month.",
+    "隔一段时间再回忆，才记得牢。答错的题一天后会再出现；学完的课，一周后和一个月后各抽一题。",
 ];
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ReviewPageProps {
     pub page: Page,
+    pub catalogue: Rc<Catalogue>,
 }
 
 /// The page.
 #[component]
-pub(crate) fn ReviewPage(ReviewPageProps { page }: &ReviewPageProps) -> Html {
+pub(crate) fn ReviewPage(ReviewPageProps { page, catalogue }: &ReviewPageProps) -> Html {
     let lang = page.lang;
     let (learner, _) = use_learner(page);
     let finished = use_state_eq(Sitting::default);
     use_effect_with(learner.schedules.len(), {
-        let (page, learner, finished) = (page.clone(), learner.clone(), finished.clone());
+        let catalogue = catalogue.clone();
+        let learner = learner.clone();
+        let finished = finished.clone();
         move |_| {
             finished.set(Sitting::of_this_page().ended());
-            drop_removed_questions(&page, &learner);
+            drop_removed_questions(&catalogue, &learner);
         }
     });
     let keeps_nothing = use_retention() == Retention::Never;
     html! {
         <>
             <main class="terms reviews">
-                <h1>{ lang.of(&TEXTS[0]) }</h1>
-                <p class="lead">{ lang.of(&TEXTS[1]) }</p>
+                <h1>{ lang.of(&TITLE) }</h1>
+                <p class="lead">{ lang.of(&ABOUT) }</p>
                 <p class="script-less">{ lang.say("A review needs JavaScript.", "复习需要启用 JavaScript。") }</p>
                 <div class="needs-script">
-                    if !finished.0.is_empty() { { results(page, &finished) } }
+                    if !finished.0.is_empty() { { results(page, catalogue, &finished) } }
                     if keeps_nothing {
                         <p class="about-work">{ lang.say(
                             "This browser stores nothing for this site, so no question can become due. You can still practise.",
                             "这个浏览器不为本站保存任何内容，所以不会有到期的题目。你仍然可以按章练习。",
                         ) }</p>
                     } else if !learner.schedules.is_empty() {
-                        { due_section(page, &learner) }
+                        { due_section(page, catalogue, &learner) }
                     }
                     <h2>{ lang.say("Practise a chapter", "按章练习") }</h2>
                     <p>{ lang.say(
                         "Up to ten questions, from the lessons that you have begun, or else from the whole chapter.",
                         "每次最多十道题，出自你学过的课；如果这一章还没学过，就出自整章。",
                     ) }</p>
-                    <ul class="practice">{ for page.summary.parts.iter().map(|part| practice_link(page, part, &learner)) }</ul>
+                    <ul class="practice">{ for page.summary.parts.iter().map(|part| practice_link(page, catalogue, part, &learner)) }</ul>
                 </div>
             </main>
-            { footer(page) }
+            { footer::view(page) }
         </>
     }
 }
 
 /// Ends the schedule of questions that their lesson no longer asks. The home page would otherwise count them forever.
-fn drop_removed_questions(page: &Page, learner: &Learner) {
+fn drop_removed_questions(catalogue: &Catalogue, learner: &Learner) {
     for (lesson, schedule) in &learner.schedules {
         for (id, _) in &schedule.missed {
-            if catalogue::find(page, lesson, id).is_none() {
+            if catalogue.find(lesson, id).is_none() {
                 review::record(lesson, RecordKind::Dropped, id, "");
             }
         }
@@ -104,11 +107,11 @@ struct DueQuestion {
 }
 
 /// What is due, the oldest first.
-fn due(page: &Page, learner: &Learner) -> Vec<DueQuestion> {
+fn due(catalogue: &Catalogue, learner: &Learner) -> Vec<DueQuestion> {
     let mut all = Vec::new();
     for (lesson, schedule) in &learner.schedules {
         for (missed, due) in schedule.due(learner.now) {
-            let asked = schedule.by_staleness(&questions(page, lesson));
+            let asked = schedule.by_staleness(&catalogue.question_ids(lesson));
             let question = asked
                 .into_iter()
                 .find(|id| missed.is_none_or(|missed| missed == *id));
@@ -123,15 +126,15 @@ fn due(page: &Page, learner: &Learner) -> Vec<DueQuestion> {
     all
 }
 
-fn due_section(page: &Page, learner: &Learner) -> Html {
+fn due_section(page: &Page, catalogue: &Catalogue, learner: &Learner) -> Html {
     let lang = page.lang;
-    let mut due = due(page, learner);
+    let mut due = due(catalogue, learner);
     let count = due.len();
     if count == 0 {
         return html! { <><h2>{ lang.say("Nothing is due", "没有到期的题目") }</h2><p>{ next_due(learner, lang) }</p></> };
     }
     due.truncate(SITTING_LENGTH);
-    due.small_sort_by_cached_key(|question| asking_order(page, &question.item));
+    due.small_sort_by_cached_key(|question| catalogue.asking_order(&page.summary, &question.item));
     let sitting = Sitting(due.iter().map(|question| question.item.clone()).collect());
     let start = if count > SITTING_LENGTH {
         lang.say("Review the ten oldest", "先复习最早的十道")
@@ -149,7 +152,9 @@ fn due_section(page: &Page, learner: &Learner) -> Html {
             question: id,
             ..
         } = &question.item;
-        let words = catalogue::find(page, lesson, id).map(|question| question.words);
+        let words = catalogue
+            .find(lesson, id)
+            .map(|question| question.words.as_str());
         html! { <li><span>{ title(page, &question.item) }<span class="asked-about">{ words }</span></span><span class="quiet">{ reason }</span></li> }
     };
     html! {
@@ -193,7 +198,7 @@ fn title<'a>(page: &'a Page, item: &'a Item) -> &'a String {
     title.map_or(&item.lesson, |title| page.lang.of(title))
 }
 
-fn results(page: &Page, sitting: &Sitting) -> Html {
+fn results(page: &Page, catalogue: &Catalogue, sitting: &Sitting) -> Html {
     let lang = page.lang;
     let count = |outcome| {
         sitting
@@ -223,8 +228,9 @@ fn results(page: &Page, sitting: &Sitting) -> Html {
             ),
             _ => chip(Tone::Plain, None, lang.say("skipped", "已跳过")),
         };
-        let words =
-            catalogue::find(page, &item.lesson, &item.question).map(|question| question.words);
+        let words = catalogue
+            .find(&item.lesson, &item.question)
+            .map(|question| question.words.as_str());
         let href = page.link(&format!("{}#{}", lesson_path(&item.lesson), item.question));
         html! { <li><span><a {href}>{ title(page, item) }</a><span class="asked-about">{ words }</span></span>{ mark }</li> }
     };
@@ -237,8 +243,8 @@ fn results(page: &Page, sitting: &Sitting) -> Html {
     }
 }
 
-fn practice_link(page: &Page, part: &Part, learner: &Learner) -> Html {
-    let sitting = practice(page, part, learner);
+fn practice_link(page: &Page, catalogue: &Catalogue, part: &Part, learner: &Learner) -> Html {
+    let sitting = practice(page, catalogue, part, learner);
     let title = match page.lang.of(&part.title).as_str() {
         "" => page.lang.say("All lessons", "全部课程"),
         title => title,
@@ -247,7 +253,7 @@ fn practice_link(page: &Page, part: &Part, learner: &Learner) -> Html {
 }
 
 /// Takes a question from each lesson in turn, starting with the lessons that were reviewed least.
-fn practice(page: &Page, part: &Part, learner: &Learner) -> Sitting {
+fn practice(page: &Page, catalogue: &Catalogue, part: &Part, learner: &Learner) -> Sitting {
     let mut lessons: Vec<&String> = part
         .lessons
         .iter()
@@ -265,7 +271,7 @@ fn practice(page: &Page, part: &Part, learner: &Learner) -> Sitting {
     lessons.small_sort_by(|a, b| schedule(a).reviewed.len().cmp(&schedule(b).reviewed.len()));
     let queues: Vec<Vec<&str>> = lessons
         .iter()
-        .map(|id| schedule(id).by_staleness(&questions(page, id)))
+        .map(|id| schedule(id).by_staleness(&catalogue.question_ids(id)))
         .collect();
     let round = |round: usize| {
         let turns = lessons.iter().zip(&queues);
@@ -275,6 +281,6 @@ fn practice(page: &Page, part: &Part, learner: &Learner) -> Sitting {
         .flat_map(round)
         .take(SITTING_LENGTH)
         .collect();
-    items.small_sort_by_cached_key(|item| asking_order(page, item));
+    items.small_sort_by_cached_key(|item| catalogue.asking_order(&page.summary, item));
     Sitting(items)
 }

@@ -1,11 +1,12 @@
 //! The six core algorithms on the home page: a card each, with a picture from its lessons and one sentence.
 
 use lesson::{Summary, Track};
+use shell::internal::Page;
 use yew::prelude::*;
 
 use super::card_picture::CardPicture;
 use super::tracks;
-use crate::page::{Page, RAFT_PATH, card_film_path, card_picture_path, lesson_path};
+use crate::page::{RAFT_PATH, card_film_path, card_picture_path, lesson_path};
 
 /// The id of their track.
 const TRACK: &str = "six-core-algorithms";

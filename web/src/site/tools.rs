@@ -1,9 +1,10 @@
 //! The tools that take the reader's own code or data, as the home page, the list of tools and the search present them.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
 use super::laboratories::{CLIENTS_ABOUT, HISTORY_ABOUT, RAFT_ABOUT, TRACE_ABOUT};
-use crate::page::{CLIENTS_PATH, HISTORY_PATH, Page, RAFT_PATH};
+use crate::page::{CLIENTS_PATH, HISTORY_PATH, RAFT_PATH};
 
 /// A tool. Each text is in English and in Chinese.
 pub(super) struct Tool {

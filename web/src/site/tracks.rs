@@ -1,12 +1,13 @@
 //! The tracks on the home page: a line for each, with its duration and a link to start, which unfolds to its lessons.
 
 use lesson::{SummaryEntry, Track};
+use shell::internal::Page;
 use yew::prelude::*;
 
 use super::learner::Learner;
 use super::track;
 use crate::components::{ProgressState, button};
-use crate::page::{Page, RAFT_PATH, lesson_path};
+use crate::page::{RAFT_PATH, lesson_path};
 use crate::strings::{Lang, plural};
 
 /// The path of the page on which a track is printed.

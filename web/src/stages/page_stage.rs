@@ -9,6 +9,7 @@ use stage_kit::{Action, Explanation, Panel, QueryResult, Scene, Selectable, Time
 use yew::prelude::*;
 
 use super::WorkshopInput;
+use super::workshop::{draw_from_released, draw_released};
 
 /// The stage of a world, with its workshop. Implement [`stage_kit::Stage`] instead: every listed stage gets this trait
 /// from that one. It keeps the former names `moment`, `points` and `why` for `summary`, `selectables` and `explain`.
@@ -88,13 +89,20 @@ pub trait Stage: Clone + PartialEq + 'static {
         Self::workshop(input)
     }
 
+    /// The workshop as the shell calls it. Our stages override it, so that a lesson links no code
+    /// for the released page. Only this crate calls it, and it may change.
+    #[doc(hidden)]
+    fn workshop_in_shell(input: &shell::internal::WorkshopInput<Self::World>) -> Html {
+        draw_released::<Self>(input)
+    }
+
     /// Renders the controls below a playground's introduction, which send commands to `on_act`. Most worlds have none.
     fn playground_tools(_lang: Lang, _on_act: Callback<String>) -> Html {
         html! {}
     }
 }
 
-/// The method that renders a world's workshop, if it has one.
+/// The methods that render a world's workshop, if it has one.
 macro_rules! workshop {
     (raft) => {
         workshop!(=> crate::workshops::raft::draw);
@@ -103,20 +111,26 @@ macro_rules! workshop {
         workshop!(=> crate::workshops::search::draw);
     };
     (transactions) => {
+        workshop!(=> crate::workshops::transactions::draw);
+    };
+    (=> $draw:path) => {
         fn workshop(input: &WorkshopInput<Self::World>) -> Html {
             Self::workshop_with_draft(input, &Draft::default())
         }
 
         fn workshop_with_draft(input: &WorkshopInput<Self::World>, draft: &Draft) -> Html {
-            crate::workshops::transactions::draw(input, draft)
+            draw_from_released(input, draft, $draw)
         }
-    };
-    (=> $draw:path) => {
-        fn workshop(input: &WorkshopInput<Self::World>) -> Html {
+
+        fn workshop_in_shell(input: &shell::internal::WorkshopInput<Self::World>) -> Html {
             $draw(input)
         }
     };
-    ($world:ident) => {};
+    ($world:ident) => {
+        fn workshop_in_shell(_: &shell::internal::WorkshopInput<Self::World>) -> Html {
+            Html::default()
+        }
+    };
 }
 
 macro_rules! forward_to_kit {

@@ -1,9 +1,8 @@
 //! The experiments below a lesson: real bugs, the same run with one setting changed, a thousand seeds, and trace files.
 
 use labs::raft::RaftWorld;
+use shell::internal::WorkshopInput;
 use yew::prelude::*;
-
-use crate::stages::WorkshopInput;
 
 mod cases;
 

@@ -3,13 +3,11 @@
 use charts::grouped;
 use labs::search::{Command, SearchWorld, TEXT_MAX};
 use lesson::Block;
-use shell::internal::confirm;
+use shell::internal::{Route, WorkshopInput, confirm};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::page::Route;
 use crate::site::notebook::text_of;
-use crate::stages::WorkshopInput;
 use crate::strings::Lang;
 
 /// The name of the index, and the prefix of its document IDs.

@@ -9,16 +9,16 @@ mod report;
 mod scenarios;
 
 use lesson::{Branch, Deferred, World};
-use shell::internal::Draft;
+use shell::internal::{Draft, Route, WorkshopInput};
 use yew::prelude::*;
 
-use crate::stages::{RunScript, Stage, TransactionsStage, WorkshopInput};
+use crate::stages::{RunScript, Stage, TransactionsStage};
 use crate::strings::Lang;
 
 type TransactionsWorld = <TransactionsStage as Stage>::World;
 type Command = <TransactionsWorld as World>::Command;
 
-type Draw = fn(&WorkshopInput<TransactionsWorld>, &Draft) -> Html;
+type Draw = fn(&WorkshopInput<TransactionsWorld>) -> Html;
 
 static TOOLS: Deferred<Draw> = Deferred::new(tools);
 
@@ -29,18 +29,25 @@ pub fn link_pasted_sql() {
 }
 
 /// Renders the tools, in the playground only.
-pub(crate) fn draw(workshop: &WorkshopInput<TransactionsWorld>, draft: &Draft) -> Html {
+pub(crate) fn draw(workshop: &WorkshopInput<TransactionsWorld>) -> Html {
+    let is_shown = matches!(
+        workshop.page.place,
+        Route::Playground {
+            has_workshop: true,
+            ..
+        }
+    );
     match TOOLS.get() {
-        Ok(tools) if workshop.page.place.tries_every_order() => tools(workshop, draft),
+        Ok(tools) if is_shown => tools(workshop),
         _ => html! {},
     }
 }
 
-fn tools(workshop: &WorkshopInput<TransactionsWorld>, draft: &Draft) -> Html {
+fn tools(workshop: &WorkshopInput<TransactionsWorld>) -> Html {
     let context = Playground {
         lang: workshop.page.lang,
         open: workshop.open.clone(),
-        draft: draft.clone(),
+        draft: workshop.draft.clone(),
         scenario: scenario_of(workshop.branch),
     };
     html! { <Tools playground={context} /> }

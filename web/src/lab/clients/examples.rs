@@ -1,25 +1,30 @@
 //! What there is to try without code of your own: classic mistakes, and the lessons' snippets.
-//!
-//! The snippets come with the page's data, as blocks of code whose "language" is their lesson's ID.
 
 use client_lab::internal::{BUGS, Bug, EXAMPLES, Example};
 use client_worker::internal::Draft;
-use lesson::{Block, Prose};
+use serde::{Deserialize, Serialize};
+use shell::internal::Page;
 use yew::prelude::*;
 
 use super::{Message, Scope};
-use crate::page::Page;
 
-/// The blocks for the page's data, from the Markdown of each lesson in the page's language.
+/// A lesson's Go code. The snippets are the page's data.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Snippet {
+    pub lesson: String,
+    pub code: String,
+}
+
+/// The snippets, from the Markdown of each lesson in the page's language.
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(crate) fn snippets<'m>(markdown: impl Fn(&str) -> Option<&'m str>) -> Vec<Block> {
-    let block = |example: &Example| {
-        Some(Block::Prose(Prose::Code {
-            language: example.lesson.to_owned(),
-            text: client_lab::internal::snippet(markdown(example.lesson)?)?.to_owned(),
-        }))
+pub(crate) fn snippets<'m>(markdown: impl Fn(&str) -> Option<&'m str>) -> Vec<Snippet> {
+    let snippet = |example: &Example| {
+        Some(Snippet {
+            lesson: example.lesson.to_owned(),
+            code: client_lab::internal::snippet(markdown(example.lesson)?)?.to_owned(),
+        })
     };
-    EXAMPLES.iter().filter_map(block).collect()
+    EXAMPLES.iter().filter_map(snippet).collect()
 }
 
 /// An example has its lesson's ID, and old links name a lesson that has since been split.
@@ -31,7 +36,7 @@ pub(super) fn current_name(name: &str) -> &str {
 }
 
 /// The fields of the mistake or the lesson with this name.
-pub(super) fn draft(page: &Page, name: &str) -> Option<Draft> {
+pub(super) fn draft(snippets: &[Snippet], name: &str) -> Option<Draft> {
     let draft = |code: &str, main: &str, setup: &[&str]| Draft {
         code: code.to_owned(),
         main: main.to_owned(),
@@ -42,12 +47,8 @@ pub(super) fn draft(page: &Page, name: &str) -> Option<Draft> {
         return Some(draft(bug.source, "", bug.setup));
     }
     let example = EXAMPLES.iter().find(|example| example.lesson == name)?;
-    page.lesson().blocks.iter().find_map(|block| match block {
-        Block::Prose(Prose::Code { language, text }) if language == name => {
-            Some(draft(text, example.main, example.setup))
-        }
-        _ => None,
-    })
+    let snippet = snippets.iter().find(|snippet| snippet.lesson == name)?;
+    Some(draft(&snippet.code, example.main, example.setup))
 }
 
 pub(super) fn choices(page: &Page, current: Option<&str>, link: &Scope) -> Html {

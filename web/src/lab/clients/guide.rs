@@ -1,9 +1,9 @@
 //! The text that explains what the laboratory runs and checks.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
 use crate::components::with_code;
-use crate::page::Page;
 
 pub(super) fn section(page: &Page) -> Html {
     let lang = page.lang;

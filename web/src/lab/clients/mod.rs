@@ -15,19 +15,22 @@ mod replay;
 mod result;
 mod session;
 
+use std::rc::Rc;
+
 use client_lab::internal::{Signature, TEMPLATES};
 use client_worker::internal::{Desk, Draft, Response};
+use shell::internal::Page;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+pub(crate) use self::examples::Snippet;
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub(crate) use self::examples::snippets;
 use self::session::Session;
 use super::browser::listen;
 use super::pool::Heard;
 use super::reading::{Reading, Refusal, dropped};
-use crate::app::AppProps;
 use crate::site::{footer, laboratories};
 
 type Scope = html::Scope<ClientPage>;
@@ -71,9 +74,15 @@ pub(crate) enum Message {
     Heard(Heard<Box<Response>>),
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct ClientPageProps {
+    pub page: Page,
+    pub snippets: Rc<Vec<Snippet>>,
+}
+
 impl Component for ClientPage {
     type Message = Message;
-    type Properties = AppProps;
+    type Properties = ClientPageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         ClientPage {
@@ -186,7 +195,7 @@ impl Component for ClientPage {
                     { result::section(self, page, link) }
                     { guide::section(page) }
                 </main>
-                { footer(page) }
+                { footer::view(page) }
             </>
         }
     }
@@ -206,7 +215,7 @@ impl ClientPage {
     }
 
     fn open(&mut self, ctx: &Context<Self>, name: &str, case: Option<u32>) {
-        let Some(draft) = examples::draft(&ctx.props().page, name) else {
+        let Some(draft) = examples::draft(&ctx.props().snippets, name) else {
             return self.refuse([
                 "This link names an example that does not exist.",
                 "这个链接指向的示例不存在。",

@@ -2,7 +2,7 @@
 
 use client_lab::internal::{Finding, Obstacle, Severity, Step, Survey, seconds};
 use lesson::{plural, say};
-use shell::internal::without_direction_controls;
+use shell::internal::{Page, without_direction_controls};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use super::session::Run;
 use super::{ClientPage, Message, Scope};
 use crate::components::{Icon, Tone, button, chip, with_code};
 use crate::lab::source::{clipped, quoted};
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::Lang;
 
 pub(super) fn section(state: &ClientPage, page: &Page, link: &Scope) -> Html {

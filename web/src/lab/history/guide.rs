@@ -1,9 +1,10 @@
 //! The examples, and the text that explains what the laboratory reads.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
 use crate::components::with_code;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 
 /// Each example's button and history.
 pub(super) const EXAMPLES: [([&str; 2], &str); 2] = [

@@ -9,13 +9,13 @@ mod result;
 mod timeline;
 
 use history_worker::{Handle, Report, Request, Response, Window};
+use shell::internal::Page;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, File};
 use yew::prelude::*;
 
 use super::file_input;
 use super::file_worker::Client;
-use crate::app::AppProps;
 use crate::site::{footer, laboratories};
 use crate::strings::Lang;
 
@@ -78,9 +78,14 @@ pub(crate) enum Message {
 
 type Link = html::Scope<HistoryPage>;
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct HistoryPageProps {
+    pub page: Page,
+}
+
 impl Component for HistoryPage {
     type Message = Message;
-    type Properties = AppProps;
+    type Properties = HistoryPageProps;
 
     fn create(_: &Context<Self>) -> Self {
         HistoryPage::default()
@@ -155,7 +160,7 @@ impl Component for HistoryPage {
                     { result::section(self, lang, link) }
                     { guide::section(page) }
                 </main>
-                { footer(page) }
+                { footer::view(page) }
             </>
         }
     }

@@ -22,27 +22,31 @@ mod storm;
 mod tail;
 mod utilisation;
 
+use std::rc::Rc;
+
 use gloo_timers::callback::Interval;
+use shell::internal::Page;
 use yew::prelude::*;
 
 use crate::lab::url_hash::{ParsedHash, use_url_hash};
-use crate::page::{Assets, Page, Route};
+use crate::page::Assets;
 use crate::strings::Lang;
 use crate::worker::{Request, WorkerHandle};
 use panel::Panel;
 use settings::Settings;
-use state::{LabAction, LabState};
+use state::{LabAction, LabState, Results};
 use storm::StormPane;
 use tail::{TailPane, percentile_index};
 use utilisation::UtilisationChart;
 
-/// Properties of [`LoadPage`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct LoadPageProps {
-    /// The page's data.
+pub use crate::adapters::{LoadPage, LoadPageProps};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct LoadLaboratoryProps {
     pub page: Page,
-    /// The locations of the workers.
     pub assets: Assets,
+    /// The results of the default settings.
+    pub known: Rc<Results>,
 }
 
 /// Playback time, in milliseconds, of one frame of the queues and of one second of the storm.
@@ -50,18 +54,16 @@ const FRAME_MS: u32 = 60;
 const SECOND_MS: u32 = 120;
 
 /// The load laboratory's page.
-///
-/// # Panics
-/// If `page` is not the load laboratory.
 #[component]
-pub fn LoadPage(LoadPageProps { page, assets }: &LoadPageProps) -> Html {
+pub(crate) fn LoadLaboratory(
+    LoadLaboratoryProps {
+        page,
+        assets,
+        known,
+    }: &LoadLaboratoryProps,
+) -> Html {
     let lang = page.lang;
-    let lab = use_reducer(|| {
-        let Route::LoadLaboratory { known } = &page.place else {
-            panic!("this is another page")
-        };
-        LabState::new((**known).clone())
-    });
+    let lab = use_reducer(|| LabState::new((**known).clone()));
     let hand = use_mut_ref(|| None::<WorkerHandle>);
     let run = use_mut_ref(|| 0_u32);
     let read = {

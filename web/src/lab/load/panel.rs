@@ -3,6 +3,7 @@
 use labs::load::Policy;
 use labs::trials::{RetryPolicy, TailSettings};
 use lesson::Sentence;
+use shell::internal::Page;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use super::settings::{
 use super::state::Results;
 use super::tail::capitalise;
 use crate::lab::slider::Slider;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::Lang;
 
 /// Properties of [`Panel`].

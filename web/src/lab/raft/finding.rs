@@ -5,6 +5,7 @@ use raft_lab::internal::clues;
 use raft_lab::{Class, Finding, Report};
 use raft_worker::Origin;
 use raft_worker::internal::{lesson_about, ranked_causes};
+use shell::internal::Page;
 use yew::prelude::*;
 
 use super::session::{Activity, Explanation, Session};
@@ -12,7 +13,7 @@ use super::summary::class_chip;
 use super::timeline::{Recording, Timeline};
 use super::{Message, Scope, case_name, clipped, quoted, said, seconds};
 use crate::components::button;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::Lang;
 
 /// The most faults that are listed, and the most lines of a stack.

@@ -1,9 +1,10 @@
 //! The text that explains what the laboratory runs and checks.
 
+use shell::internal::Page;
 use yew::prelude::*;
 
 use crate::components::with_code;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 
 pub(super) fn section(page: &Page) -> Html {
     let lang = page.lang;

@@ -21,6 +21,7 @@ use std::rc::Rc;
 use raft_lab::internal::seconds;
 use raft_lab::{Case, Finding, SourceLine};
 use raft_worker::{Link, Origin, Response};
+use shell::internal::Page;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -29,7 +30,6 @@ use self::settings::Settings;
 use super::browser::listen;
 use super::reading::{Reading, Refusal, dropped};
 use super::source::{self, Files, clipped};
-use crate::app::AppProps;
 use crate::site::{footer, laboratories};
 use crate::strings::Lang;
 
@@ -69,9 +69,14 @@ pub(crate) enum Message {
     Heard(u32, Result<Box<Response>, String>),
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct RaftPageProps {
+    pub page: Page,
+}
+
 impl Component for RaftPage {
     type Message = Message;
-    type Properties = AppProps;
+    type Properties = RaftPageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         RaftPage {
@@ -156,7 +161,7 @@ impl Component for RaftPage {
                     { summary::tables(session, lang, link) }
                     { guide::section(page) }
                 </main>
-                { footer(page) }
+                { footer::view(page) }
             </>
         }
     }

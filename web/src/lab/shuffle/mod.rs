@@ -41,11 +41,12 @@ mod workers;
 use std::rc::Rc;
 
 use labs::script::internal::Findings;
+use shell::internal::Page;
 use yew::prelude::*;
 
 use crate::lab::browser::use_widths;
 use crate::lab::url_hash::{ParsedHash, use_url_hash};
-use crate::page::{Assets, Page};
+use crate::page::Assets;
 use crate::strings::Lang;
 use board::Board;
 use editor::Editor;
@@ -59,24 +60,25 @@ use summary::Summary;
 use view::{View, Views, degrees};
 use workers::{RunLength, Runner, use_visibility, use_watchdog};
 
+pub use crate::adapters::{ShufflePage, ShufflePageProps};
+
 /// What the page's program needs. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use super::optional::link_shuffle_runs;
 }
 
-/// Properties of [`ShufflePage`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub struct ShufflePageProps {
-    /// The page's data.
+#[derive(PartialEq, Properties)]
+pub(crate) struct ShuffleLaboratoryProps {
     pub page: Page,
-    /// The locations of the workers.
     pub assets: Assets,
 }
 
 /// The shuffle laboratory's page.
 #[component]
-pub fn ShufflePage(ShufflePageProps { page, assets }: &ShufflePageProps) -> Html {
+pub(crate) fn ShuffleLaboratory(
+    ShuffleLaboratoryProps { page, assets }: &ShuffleLaboratoryProps,
+) -> Html {
     let lang = page.lang;
     let lab = use_reducer(LabState::new);
     let known = use_reducer(Known::default);

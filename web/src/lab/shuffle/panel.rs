@@ -2,6 +2,7 @@
 
 use balance::generator::Kind;
 use balance::{MAX_N, MIN_N};
+use shell::internal::Page;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use super::settings::{MAX_K, MAX_SEED, MAX_TRIALS, Settings};
 use super::state::Pane;
 use super::view::Views;
 use crate::lab::slider::Slider;
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::Lang;
 
 /// Properties of [`Panel`].

@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
+use shell::internal::Page;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::EventTarget;
 use yew::prelude::*;
@@ -13,7 +14,7 @@ use super::settings::Settings;
 use super::state::{LabAction, LabState};
 use super::{optional, seed_picker};
 use crate::lab::browser::listen;
-use crate::page::{Assets, Page};
+use crate::page::Assets;
 use crate::worker::programs::{self, Client};
 use crate::worker::{
     Experiment, Request, Response, SeedSweepSettings, ShuffleUnderTest, Update, WorkerHandle,

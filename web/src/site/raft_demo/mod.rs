@@ -16,12 +16,13 @@ mod timeline;
 
 use gloo_timers::callback::Interval;
 use raft::NodeId;
+use shell::internal::Page;
 use web_sys::{HtmlElement, PointerEvent};
 use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
-use crate::page::{Page, lesson_path};
+use crate::page::lesson_path;
 use crate::strings::Lang;
 use cluster::NODES;
 use ring::ring;

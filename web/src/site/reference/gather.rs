@@ -7,7 +7,7 @@ use lesson::{Book, Lesson, Link, Player, Playground, Reference, Verb, World, par
 use shell::internal::{blank_lesson, playground_title, starters, titled};
 
 use super::{Command, Manual};
-use crate::page::Route;
+use crate::page::{Route, StageContent};
 use crate::strings::Lang;
 
 /// The most lines of one command's output that an example shows.
@@ -64,7 +64,11 @@ pub fn blank(world: &str, lang: Lang) -> Lesson {
 /// The playground page of a blank lesson or a laboratory's guide.
 #[must_use]
 pub fn playground(lesson: Lesson, lang: Lang) -> Route {
-    Route::Playground {
+    playground_content(lesson, lang).into()
+}
+
+pub(crate) fn playground_content(lesson: Lesson, lang: Lang) -> StageContent {
+    StageContent::Playground {
         starters: starters(reference(&lesson.world), lang),
         lesson: Rc::new(lesson),
     }

@@ -5,7 +5,9 @@ use lesson::{Book, Playground, Track};
 use shell::internal::{lesson_entries, term_names};
 
 use super::index::{Entry, EntryKind, Index};
-use crate::page::{LOAD_PATH, Route, playground_path, reference_path};
+use crate::page::{
+    LABORATORIES_PATH, LOAD_PATH, SHUFFLE_PATH, TRACE_PATH, playground_path, reference_path,
+};
 use crate::site::reference::gather as reference;
 use crate::site::{glossary, laboratories, tools, tracks};
 use crate::strings::Lang;
@@ -61,7 +63,7 @@ fn track(track: &Track) -> Entry {
 fn laboratory() -> Entry {
     Entry {
         kind: EntryKind::Laboratory,
-        path: Route::Laboratory.path(),
+        path: SHUFFLE_PATH.to_owned(),
         name: laboratories::SHUFFLE.map(str::to_string),
         text: laboratories::SHUFFLE_ABOUT.map(str::to_string),
         also: Vec::new(),
@@ -83,7 +85,7 @@ fn trace_laboratory() -> Entry {
     let also = ["trace viewer", "tracing", "OTLP", "N+1", "调用链"];
     Entry {
         kind: EntryKind::Laboratory,
-        path: Route::TraceLaboratory.path(),
+        path: TRACE_PATH.to_owned(),
         name: laboratories::TRACE.map(str::to_string),
         text: laboratories::TRACE_ABOUT.map(str::to_string),
         also: also.map(str::to_string).to_vec(),
@@ -186,7 +188,7 @@ fn world(playground: Playground) -> [Entry; 2] {
 fn laboratories() -> Entry {
     Entry {
         kind: EntryKind::Laboratory,
-        path: Route::Laboratories.path(),
+        path: LABORATORIES_PATH.to_owned(),
         name: ["Tools and laboratories", "工具与实验室"].map(str::to_string),
         text: [
             "All tools, laboratories and playgrounds.",

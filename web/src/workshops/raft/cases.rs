@@ -1,9 +1,9 @@
 //! Bugs from real projects. Each is replayed on the stage, alone or beside the fixed run.
 
 use labs::raft::{CASES, Case, Symptom, invariants};
+use shell::internal::Route;
 use yew::prelude::*;
 
-use crate::page::Route;
 use crate::stages::RunScript;
 use crate::strings::Lang;
 

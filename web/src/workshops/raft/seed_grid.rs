@@ -2,10 +2,11 @@
 //! run.
 
 use labs::trials::{ELECTION_TICKS_MAX, Election, ElectionResults};
+use shell::internal::Page;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::{Assets, Page};
+use crate::page::Assets;
 use crate::stages::{RunScript, draw};
 use crate::strings::Lang;
 use crate::worker::{Request, Response, Update, WorkerHandle};
