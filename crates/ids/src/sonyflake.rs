@@ -159,15 +159,23 @@ impl Sonyflake {
         }
     }
 
-    /// The next id, when the wall clock shows `now_ns`.
+    /// The next ID, when the wall clock shows `now_ns`.
+    ///
+    /// IDs always increase, because the generator's own time never goes back, even if the clock
+    /// does.
     pub fn next(&mut self, now_ns: i64) -> CallResult {
         let current = now_ns.div_euclid(self.unit_ns) - self.start;
         let mut slept_ns = 0;
         if self.elapsed < current {
-            (self.elapsed, self.sequence) = (current, 0);
+            self.elapsed = current;
+            self.sequence = 0;
         } else {
+            // The clock is still in the last ID's time unit, or it went back. In both cases, keep
+            // that unit and take its next sequence number.
             self.sequence = (self.sequence + 1) & ((1 << self.sequence_bits) - 1);
             if self.sequence == 0 {
+                // The sequence overflowed, so borrow the next time unit, and sleep until the clock
+                // reaches it.
                 self.elapsed += 1;
                 // Saturates if the clock was set back by centuries.
                 slept_ns = (self.elapsed.saturating_sub(current))
@@ -175,9 +183,10 @@ impl Sonyflake {
                     .saturating_sub(now_ns.rem_euclid(self.unit_ns));
             }
         }
-        let id = match self.elapsed >= 1 << self.time_bits() {
-            true => Err(Refusal::OverTimeLimit),
-            false => Ok(self.id(self.elapsed, self.sequence, self.machine)),
+        let id = if self.elapsed >= 1 << self.time_bits() {
+            Err(Refusal::OverTimeLimit)
+        } else {
+            Ok(self.id(self.elapsed, self.sequence, self.machine))
         };
         CallResult { id, slept_ns }
     }
