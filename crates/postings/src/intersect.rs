@@ -23,7 +23,7 @@
 //! The bound "m times the number of lists" holds for hash tables, but for none of these.
 //!
 //! [`by`] is the plain version: read `leapfrog` and `gallop` in `intersect/seek.rs`. [`counted`]
-//! runs the same code and counts every comparison.
+//! runs the same code and counts every comparison, with an observer from `intersect/observer.rs`.
 //!
 //! The other files are the fast path, and can be skipped. [`sorted`] has a [plan](plan()) for each
 //! pair, with SIMD where the CPU supports it. A [`Set`] is a list prepared for fast intersection,
@@ -33,6 +33,7 @@
 //! López-Ortiz and Munro, "Adaptive set intersections" (2000); Moffat and Zobel, "Self-indexing inverted files" (1996), for
 //! skips; Lemire, Boytsov and Kurz, "SIMD compression and the intersection of sorted integers" (2016).
 
+mod observer;
 mod pair;
 mod scalar;
 mod seek;
@@ -41,8 +42,9 @@ mod set;
 mod simd;
 mod skips;
 
+pub use observer::{Counts, Observer, Step, Trace};
 pub use pair::{Strategy, pair, pair_at, plan};
-pub use seek::{BLOCK, Counts, Observer, Seek, Step, Trace};
+pub use seek::{BLOCK, Seek};
 pub use set::Set;
 
 /// The documents in all of the lists. Intersects the shortest first, with the fastest strategy for each pair's lengths.
