@@ -8,11 +8,12 @@ use crate::{NOBODY, NodeId, Term};
 
 impl Node {
     /// Advances the election or heartbeat timer by one tick.
+    #[inline]
     pub fn tick(&mut self) {
         self.election_elapsed += 1;
         match self.role {
             Role::Follower | Role::PreCandidate | Role::Candidate => {
-                if self.is_promotable() && self.election_elapsed >= self.randomized_timeout {
+                if self.election_elapsed >= self.randomized_timeout && self.is_promotable() {
                     self.election_elapsed = 0;
                     self.campaign();
                 }
@@ -21,6 +22,7 @@ impl Node {
         }
     }
 
+    #[inline]
     fn tick_leader(&mut self) {
         self.heartbeat_elapsed += 1;
         if self.election_elapsed >= self.config.election_timeout_ticks {
