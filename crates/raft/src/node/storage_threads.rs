@@ -120,7 +120,11 @@ impl Node {
             if lower < self.term && must_match {
                 let kind = MessageKind::StorageAppendResp;
                 self.event(EventKind::StorageAnswerLate { kind, lower });
-            } else if let Some(kind) = self.log.unstable.stable_to(last, must_match) {
+            } else if let Some(kind) =
+                self.log
+                    .unstable
+                    .stable_to(last, must_match, &mut self.spare)
+            {
                 self.event(kind);
             }
         }

@@ -25,9 +25,26 @@ struct Applied {
     payload_bytes: u64,
 }
 
+impl Applied {
+    /// The last index and the sizes of `entries`, unless there are none.
+    fn of(entries: &[Entry]) -> Option<Applied> {
+        let mut applied = Applied {
+            index: entries.last()?.index,
+            bytes: 0,
+            payload_bytes: 0,
+        };
+        for entry in entries {
+            applied.bytes += entry.size();
+            applied.payload_bytes += entry.payload.size();
+        }
+        Some(applied)
+    }
+}
+
 impl Node {
     /// Whether [`Node::ready`] would hold anything.
     #[must_use]
+    #[inline]
     pub fn has_ready(&self) -> bool {
         let hard_state = self.hard_state();
         !self.outbox.is_empty()
@@ -35,7 +52,7 @@ impl Node {
             || self.soft_state() != self.emitted_soft
             || (hard_state != self.emitted_hard && !hard_state.is_empty())
             || self.log.unstable.next_snapshot().is_some()
-            || !self.log.unstable.next_entries().is_empty()
+            || self.log.unstable.has_next_entries()
             || !self.read_states.is_empty()
             || self.log.next_committed(self.applies_unstable()).is_some()
     }
@@ -76,11 +93,15 @@ impl Node {
             .extend_from_slice(self.log.unstable.next_entries());
         ready.snapshot = self.log.unstable.next_snapshot().cloned();
         ready.committed.clear();
-        self.log
-            .next_committed_entries(self.applies_unstable(), &mut ready.committed);
+        self.log.next_committed_entries(
+            self.applies_unstable(),
+            &mut self.spare,
+            &mut ready.committed,
+        );
         ready.must_sync = must_sync(&self.emitted_hard, &hard_state, &ready.entries);
         ready.messages.clear();
         std::mem::swap(&mut ready.messages, &mut self.outbox);
+        let applied = Applied::of(&ready.committed);
         if is_async {
             ready.messages.extend(self.storage_append(
                 &ready.entries,
@@ -91,13 +112,13 @@ impl Node {
             self.after_persist.clear();
         } else {
             self.accept(ready);
+            self.accepted.applied = applied;
         }
         self.emitted_soft = soft_state;
         self.emitted_hard = ready.hard_state.unwrap_or(self.emitted_hard);
         self.log.unstable.accept();
-        if let Some(last) = ready.committed.last() {
-            let bytes = ready.committed.iter().map(Entry::size).sum();
-            self.log.accept_applying(last.index, bytes, !is_async);
+        if let Some(Applied { index, bytes, .. }) = applied {
+            self.log.accept_applying(index, bytes, !is_async);
         }
     }
 
@@ -126,15 +147,6 @@ impl Node {
         self.accepted.appended = self
             .append_ack(snapshot.is_some())
             .map(|answer| (answer, snapshot));
-        self.accepted.applied = ready.committed.last().map(|last| Applied {
-            index: last.index,
-            bytes: ready.committed.iter().map(Entry::size).sum(),
-            payload_bytes: ready
-                .committed
-                .iter()
-                .map(|entry| entry.payload.size())
-                .sum(),
-        });
     }
 
     /// Acknowledges that the last Ready is persisted, sent and applied.
