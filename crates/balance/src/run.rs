@@ -31,6 +31,8 @@ mod in_place;
 mod lanes;
 mod reference;
 mod schedule;
+#[cfg(not(target_arch = "wasm32"))]
+mod sevens;
 mod sorting;
 mod tables;
 mod tally;

@@ -3,6 +3,8 @@
 
 use super::lanes::{Feed, Lanes, Words};
 use super::schedule::{MAX_STEPS, Schedule, Step};
+#[cfg(not(target_arch = "wasm32"))]
+use super::sevens;
 use super::tally::{Bins, ROW_WINDOW, Tally};
 use super::{Block, LANES, LIST_CAPACITY};
 
@@ -34,10 +36,12 @@ impl InPlace {
     pub(crate) fn count<L: Lanes>(&self, feed: &mut Feed<L>, blocks: u64, tally: &mut Tally) {
         if let (true, Bins::Positions { positions, pairs }) = (self.from_the_end, &mut tally.bins) {
             tally.trials += blocks * LANES as u64;
-            if self.n == SEVEN {
-                count_sevens(feed, blocks, &self.schedule, positions, pairs);
-                return;
-            }
+            #[cfg(not(target_arch = "wasm32"))]
+            let blocks = if self.n == sevens::N {
+                blocks - sevens::count(&self.schedule, feed, blocks, positions, pairs)
+            } else {
+                blocks
+            };
             self.count_as_they_settle(feed, blocks, positions, pairs);
             return;
         }
@@ -143,54 +147,6 @@ fn settle(
         let settled = list[j];
         list[j] = list[i];
         row[usize::from(settled)] += 1;
-    }
-}
-
-/// The list length that has a specialized code path, because the lessons use it.
-const SEVEN: usize = 7;
-
-/// [`InPlace::count_as_they_settle`] specialized for lists of seven: every loop has a constant length, and the list and
-/// counters are small fixed-size arrays.
-fn count_sevens<L: Lanes>(
-    feed: &mut Feed<L>,
-    blocks: u64,
-    schedule: &Schedule,
-    positions: &mut [u32],
-    pairs: &mut [u32],
-) {
-    // Fisher-Yates draws the partner of i among the first i + 1, Sattolo among the first i.
-    let itself = schedule.steps[0].bound as usize - (SEVEN - 1);
-    // Rows of eight, so that a mask keeps columns in bounds. The first two positions are counted as a pair, from which
-    // both are derived.
-    let (mut settled_at, mut first_two) = ([[0_u32; 8]; SEVEN], [[0_u32; 8]; 8]);
-    schedule.each_trial(feed, blocks, |number| {
-        let mut rest = number;
-        let mut list: [u8; 8] = [0, 1, 2, 3, 4, 5, 6, 7];
-        let mut settled = 0;
-        for i in (1..SEVEN).rev() {
-            let product = u64::from(rest) * (i + itself) as u64;
-            rest = product as u32;
-            let j = ((product >> 32) % 8) as usize;
-            settled = usize::from(list[j] % 8);
-            list[j] = list[i];
-            if i > 1 {
-                settled_at[i][settled] += 1;
-            }
-        }
-        first_two[usize::from(list[0] % 8)][settled] += 1;
-        rest
-    });
-    for (first, row) in first_two.iter().enumerate().take(SEVEN) {
-        for (second, &count) in row.iter().enumerate().take(SEVEN) {
-            settled_at[0][first] += count;
-            settled_at[1][second] += count;
-            pairs[first * SEVEN + second] += count;
-        }
-    }
-    for (row, counts) in positions.chunks_exact_mut(SEVEN).zip(settled_at) {
-        row.iter_mut()
-            .zip(counts)
-            .for_each(|(sum, count)| *sum += count);
     }
 }
 

@@ -125,6 +125,28 @@ fn moving_elements_gives_what_the_tables_give() {
 }
 
 #[test]
+fn batches_of_sevens_equal_the_plain_way_wherever_a_slice_ends() {
+    for shuffle in [Shuffle::FisherYates, Shuffle::Sattolo] {
+        for generator in [Kind::Xoshiro128pp, Kind::Pcg32, Kind::ChaCha8] {
+            let settings = Settings {
+                shuffle,
+                n: 7,
+                generator,
+                seed: 11,
+            };
+            let mut run = Run::by_moving(settings).unwrap();
+            for trials in [1_000, 128, 136, 127, 1, 601] {
+                run.advance(trials);
+            }
+            let moved = run.counts();
+            let plain = reference_counts(settings, run.trials());
+            assert_eq!(moved.positions, plain.positions, "{settings:?}");
+            assert_eq!(moved.pairs, plain.pairs, "{settings:?}");
+        }
+    }
+}
+
+#[test]
 fn slices_do_not_change_counts_nor_points() {
     for (at, settings) in every_setting(&[3, 7, 20], 2).into_iter().enumerate() {
         let whole = 2_500 + if at % 10 == 0 { CHUNK } else { 0 };
