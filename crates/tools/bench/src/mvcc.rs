@@ -123,10 +123,10 @@ fn put(report: &mut Report, name: &str, requests: &[Put], small: bool) {
     if small {
         contestants.push(("imbl", Box::new(|| snapshots(requests).len() as u64)));
     }
-    report.compare(
+    report.compare_with_best(
         &format!("put, {name} keys x 10"),
         requests.len() as u64,
-        Some(1.3),
+        if small { 1.3 } else { 2.0 },
         &mut contestants,
     );
 }

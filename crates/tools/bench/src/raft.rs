@@ -10,7 +10,7 @@ const TICKS: u64 = 10_000;
 
 /// Runs this area's workloads. In WebAssembly there are no peers.
 pub fn run(report: &mut Report) {
-    for (batch, goal) in [(1, 3.0), (64, 2.5)] {
+    for batch in [1, 64] {
         let mut ours = ours::Trio::with(1);
         let mut contestants: Vec<Contestant> =
             vec![("raft", Box::new(move || ours.replicate(ENTRIES, batch)))];
@@ -22,7 +22,7 @@ pub fn run(report: &mut Report) {
             contestants.push((name, Box::new(work)));
         }
         let workload = format!("3 nodes, 64 bytes, batches of {batch}, an entry");
-        report.compare(&workload, ENTRIES, Some(goal), &mut contestants);
+        report.compare_with_best(&workload, ENTRIES, 3.0, &mut contestants);
     }
     for (workload, heartbeat_ticks) in [
         ("3 nodes, a tick with its heartbeats", 1),
@@ -35,7 +35,8 @@ pub fn run(report: &mut Report) {
             let mut theirs = theirs::Trio::with(heartbeat_ticks as usize);
             contestants.push(("raft-rs", Box::new(move || theirs.tick(TICKS))));
         }
-        report.compare(workload, TICKS, Some(2.0), &mut contestants);
+        let goal = if heartbeat_ticks == 1 { 2.0 } else { 1.2 };
+        report.compare(workload, TICKS, Some(goal), &mut contestants);
     }
 }
 

@@ -10,8 +10,9 @@
 //! | `fastrand [u8; N]` | length known at compile time: the fastest plain program | 7.5 ns |
 //! | `fastrand Vec` | a new list per trial, as in Go's `rand.Perm` and most naive programs | 22 ns |
 //!
-//! Goals are relative to the first. Our loops for n = 7 also have a compile-time length, so the second is the fair
-//! comparison there. It is usually the fastest peer, which has its own column.
+//! Our loops for n = 7 also have a compile-time length, so the second is the fair comparison there.
+//! It is usually the fastest peer, which has its own column. The goal for moving 7 elements is
+//! relative to the fastest peer, and the other goals to the first.
 
 use crate::{Contestant, Report};
 use balance::Shuffle;
@@ -26,7 +27,7 @@ pub fn run(report: &mut Report) {
     let trials = 1 << 21;
     let work = ours(Run::by_moving(fair(7, Kind::Xoshiro128pp)), trials);
     let moved = "n = 7, each list really moved";
-    report.compare(moved, trials, Some(2.0), &mut with_peers(work, 7, trials));
+    report.compare_with_best(moved, trials, 2.0, &mut with_peers(work, 7, trials));
     for kind in GOOD {
         let work = ours(Run::new(fair(7, kind)), trials);
         let name = format!("n = 7, by outcomes, {}", kind.name());
