@@ -44,15 +44,10 @@ pub(super) fn gallop(short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32
 #[inline]
 pub(super) fn and(a: &[u64], b: &[u64], out: &mut Vec<u64>) -> usize {
     let mut bits = 0;
-    // Work in chunks, so that the words are still cached when they are counted.
-    for (a, b) in a.chunks(64).zip(b.chunks(64)) {
-        let from = out.len();
-        out.extend(a.iter().zip(b).map(|(a, b)| a & b));
-        bits += out[from..]
-            .iter()
-            .map(|word| word.count_ones() as usize)
-            .sum::<usize>();
-    }
+    out.extend(a.iter().zip(b).map(|(a, b)| {
+        bits += (a & b).count_ones() as usize;
+        a & b
+    }));
     bits
 }
 
