@@ -16,8 +16,7 @@
 //! **Gallop.** Without skip data, eight entries are searched together: the last one bounds the range, then eight binary
 //! searches of that range are interleaved.
 //!
-//! **Probe.** In a bitmap, the bits for a vector of entries are gathered at once, if the processor has a gather
-//! instruction.
+//! **Probe.** In a bitmap, AVX2 tests the bits for a vector of entries at once.
 //!
 //! Each architecture has a file with the same few primitives: `avx2` (any x86-64 since 2013; detected at run time) and
 //! `simd128` (every browser since 2023; WebAssembly has no run-time detection, so the program always uses it).
@@ -122,7 +121,7 @@ pub(super) fn look(entries: &[u32], words: &[u64], first: u32, hits: &mut Vec<u3
     unsafe { gather(entries, words, first, hits) }
 }
 
-/// WebAssembly has no gather instruction.
+/// WebAssembly cannot shift each lane by a different amount.
 #[cfg(target_arch = "wasm32")]
 pub(super) use scalar::look;
 

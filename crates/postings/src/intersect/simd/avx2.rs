@@ -55,6 +55,26 @@ pub(crate) fn among(a: Vector, b: Vector) -> Vector {
     _mm256_or_si256(left, right)
 }
 
+/// A mask of the lanes of `a` whose low 16 bits equal those of any lane of `b` or `c`. It takes
+/// half as many comparisons as [`among`] does for both.
+#[target_feature(enable = "avx2")]
+#[inline]
+pub(crate) fn low_bits_among(a: Vector, b: Vector, c: Vector) -> u32 {
+    let pack = |low, high| _mm256_blend_epi16::<0b1010_1010>(low, _mm256_slli_epi32::<16>(high));
+    let a = pack(a, a);
+    let in_any_rotation = |b| {
+        let equal = |rotated| _mm256_cmpeq_epi16(a, rotated);
+        let by_one = equal(_mm256_shuffle_epi32::<0b00_11_10_01>(b));
+        let by_two = equal(_mm256_shuffle_epi32::<0b01_00_11_10>(b));
+        let by_three = equal(_mm256_shuffle_epi32::<0b10_01_00_11>(b));
+        or(or(equal(b), by_one), or(by_two, by_three))
+    };
+    let both = pack(b, c);
+    let swapped = _mm256_permute2x128_si256::<1>(both, both);
+    let found = or(in_any_rotation(both), in_any_rotation(swapped));
+    bits(or(found, _mm256_slli_epi32::<16>(found)))
+}
+
 /// All ones in the lanes that are equal, else zero.
 #[target_feature(enable = "avx2")]
 #[inline]
@@ -81,9 +101,15 @@ pub(crate) fn bits(numbers: Vector) -> u32 {
 pub(crate) fn front(numbers: Vector, bits: u32) -> [u32; 8] {
     let positions = _mm_cvtsi64_si128(PLACES[bits as usize & 255].cast_signed());
     let front = _mm256_permutevar8x32_epi32(numbers, _mm256_cvtepu8_epi32(positions));
+    to_array(front)
+}
+
+#[target_feature(enable = "avx2")]
+#[inline]
+fn to_array(numbers: Vector) -> [u32; 8] {
     let mut out = [0; 8];
     // SAFETY: the array has 32 bytes, and this store needs no alignment.
-    unsafe { _mm256_storeu_si256(out.as_mut_ptr().cast(), front) }
+    unsafe { _mm256_storeu_si256(out.as_mut_ptr().cast(), numbers) }
     out
 }
 
@@ -125,11 +151,15 @@ pub(crate) fn look(words: &[u64], first: u32, numbers: Vector) -> u32 {
     let last = words.len() * 2 - 1;
     let at = _mm256_srli_epi32::<5>(positions);
     let at = _mm256_min_epu32(at, splat(last as u32));
-    // SAFETY: each index is clamped to the 32-bit halves of `words`.
-    let halves = unsafe { _mm256_i32gather_epi32::<4>(words.as_ptr().cast(), at) };
+    // Separate loads, because the gather instruction is much slower on some processors.
+    let mut halves = to_array(at);
+    for half in &mut halves {
+        // SAFETY: each index is clamped to the 32-bit halves of `words`.
+        *half = unsafe { *words.as_ptr().cast::<u32>().add(*half as usize) };
+    }
     // Shift the wanted bit into the sign position.
     let back = _mm256_andnot_si256(positions, splat(31));
-    bits(_mm256_sllv_epi32(halves, back))
+    bits(_mm256_sllv_epi32(load(&halves), back))
 }
 
 /// For each 8-bit mask, the indices of its set bits, one per byte, lowest first.

@@ -16,9 +16,7 @@ pub(super) fn pair(short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32>)
     while i < a.len() && j < b.len() {
         let (left, [near, far]) = (&a[i], &b[j]);
         let entries = lanes::load(left);
-        let targets = lanes::add(entries, shift);
-        let near = lanes::among(targets, lanes::load(near));
-        let equal = lanes::bits(lanes::or(near, lanes::among(targets, lanes::load(far))));
+        let equal = matches(left, shift, near, far);
         // Hits are rare in the lists that use this strategy.
         if equal != 0 {
             add(entries, equal, hits);
@@ -41,4 +39,24 @@ pub(super) fn pair(short: &[u32], long: &[u32], shift: u32, hits: &mut Vec<u32>)
         }
     }
     scalar::walk(short, long, shift, hits);
+}
+
+/// A mask of the entries for which `entry + shift` is in one of two consecutive vectors.
+#[cfg_attr(target_arch = "x86_64", target_feature(enable = "avx2,popcnt"))]
+#[cfg_attr(target_arch = "wasm32", target_feature(enable = "simd128"))]
+#[inline]
+fn matches(entries: &[u32; WIDTH], shift: u32, near: &[u32; WIDTH], far: &[u32; WIDTH]) -> u32 {
+    let targets = lanes::add(lanes::load(entries), shift);
+    #[cfg(target_arch = "x86_64")]
+    {
+        let candidates = lanes::low_bits_among(targets, lanes::load(near), lanes::load(far));
+        let span =
+            || far[WIDTH - 1].max(entries[WIDTH - 1] + shift) - near[0].min(entries[0] + shift);
+        // Numbers less than 2^16 apart are equal if their low 16 bits are.
+        if candidates == 0 || span() < 1 << 16 {
+            return candidates;
+        }
+    }
+    let near = lanes::among(targets, lanes::load(near));
+    lanes::bits(lanes::or(near, lanes::among(targets, lanes::load(far))))
 }

@@ -88,6 +88,25 @@ fn vectors_agree_at_every_length_about_their_own_and_on_lists_made_to_trip_them(
 }
 
 #[test]
+fn entries_that_share_only_their_low_bits_are_not_hits() {
+    for seed in 0..200 {
+        let mut rng = Rng::with_seed(seed);
+        let low = rng.u32(1..40);
+        let mut list = || {
+            sorted(
+                (0..100)
+                    .map(|_| rng.u32(..8) << 16 | rng.u32(..low))
+                    .collect(),
+            )
+        };
+        both_agree(&list(), &list(), seed as u32 % 2, &format!("seed {seed}"));
+    }
+    let short: Vec<u32> = (0..8).collect();
+    let long: Vec<u32> = (65_521..=65_536).collect();
+    both_agree(&short, &long, 0, "the ends are exactly 2^16 apart");
+}
+
+#[test]
 fn words_are_shared_bit_by_bit_and_counted() {
     let mut rng = Rng::with_seed(3);
     for length in [0, 1, 63, 64, 65, 200] {
