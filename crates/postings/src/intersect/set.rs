@@ -26,6 +26,8 @@ mod bits;
 mod builder;
 mod containers;
 mod cursor;
+#[cfg(not(target_arch = "wasm32"))]
+mod shortcut;
 
 use super::scalar::BLOCK;
 use super::skips::Skips;
@@ -125,6 +127,10 @@ impl Set {
     /// The intersection of two sets.
     #[must_use]
     pub fn and(&self, other: &Set) -> Set {
+        #[cfg(not(target_arch = "wasm32"))]
+        if let Some(both) = self.and_by_probing(other) {
+            return both;
+        }
         let mut both = Builder::default();
         let most = self.words.len().min(other.words.len());
         let is_thin =

@@ -1,6 +1,21 @@
-//! Decodes bitmaps into entries.
+//! Probes bitmaps, and decodes them into entries.
 
+use super::super::pair::InstructionSet;
+use super::super::scalar;
+#[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
+use super::super::simd;
 use super::CHUNK;
+
+/// Appends the entries whose bits are set in `words`, which start at `chunk`.
+#[inline]
+pub(super) fn probe(entries: &[u32], words: &[u64], chunk: usize, hits: &mut Vec<u32>) {
+    let first = (chunk * CHUNK) as u32;
+    match InstructionSet::detect() {
+        InstructionSet::Scalar => scalar::look(entries, words, first, hits),
+        #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
+        InstructionSet::Simd => simd::look(entries, words, first, hits),
+    }
+}
 
 /// Appends the documents whose bits are set in `words`, which start at `chunk`.
 pub(super) fn decode(words: &[u64], chunk: usize, hits: &mut Vec<u32>) {

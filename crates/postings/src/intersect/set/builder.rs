@@ -5,7 +5,7 @@ use super::super::scalar;
 #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
 use super::super::simd;
 use super::super::skips::Skips;
-use super::bits::decode_intersection;
+use super::bits::{decode_intersection, probe};
 use super::containers::{Container, Containers, Form};
 use super::cursor::{ContainerSlice, Cursor};
 use super::{CHUNK, CHUNK_WORDS, Set, chunk_of};
@@ -21,6 +21,18 @@ pub(super) struct Builder {
 }
 
 impl Builder {
+    /// Starts with `entries`, which lie in `chunks`.
+    #[cfg(not(target_arch = "wasm32"))]
+    #[inline]
+    pub(super) fn sparse(chunks: Range<usize>, entries: Vec<u32>) -> Builder {
+        let mut set = Builder {
+            entries,
+            ..Builder::default()
+        };
+        set.add_entries(chunks, set.entries.len());
+        set
+    }
+
     /// The set, without padding or skip data.
     #[inline]
     pub(super) fn finish(self) -> Set {
@@ -95,12 +107,7 @@ impl Builder {
             }
             (ContainerSlice::Entries(entries), ContainerSlice::Bits(words))
             | (ContainerSlice::Bits(words), ContainerSlice::Entries(entries)) => {
-                let (first, hits) = ((chunks.start * CHUNK) as u32, &mut self.entries);
-                match InstructionSet::detect() {
-                    InstructionSet::Scalar => scalar::look(entries, words, first, hits),
-                    #[cfg(any(target_arch = "x86_64", target_arch = "wasm32"))]
-                    InstructionSet::Simd => simd::look(entries, words, first, hits),
-                }
+                probe(entries, words, chunks.start, &mut self.entries);
             }
             (ContainerSlice::Bits(a), ContainerSlice::Bits(b)) if is_thin => {
                 decode_intersection(a, b, chunks.start, &mut self.entries);
@@ -135,6 +142,7 @@ impl Builder {
     }
 
     /// Registers the last `count` entries, which lie in `chunks`.
+    #[inline]
     fn add_entries(&mut self, chunks: Range<usize>, count: usize) {
         if count == 0 {
             return;

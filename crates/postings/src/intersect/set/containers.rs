@@ -35,6 +35,12 @@ impl Containers {
         }
     }
 
+    /// The container, if there is exactly one.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(super) fn only(&self) -> Option<&Container> {
+        self.last.as_ref().filter(|_| self.earlier.is_empty())
+    }
+
     pub(super) fn last_mut(&mut self) -> Option<&mut Container> {
         self.last.as_mut()
     }
@@ -45,7 +51,7 @@ impl Containers {
         }
     }
 
-    #[cfg(test)]
+    #[cfg(any(test, not(target_arch = "wasm32")))]
     pub(super) fn iter(&self) -> impl Iterator<Item = &Container> {
         self.earlier.iter().chain(&self.last)
     }

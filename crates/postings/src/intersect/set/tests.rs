@@ -105,6 +105,32 @@ fn a_set_has_what_its_list_has_and_shares_what_the_lists_share() {
 }
 
 #[test]
+#[cfg(not(target_arch = "wasm32"))]
+fn the_shortcut_finds_what_a_merge_finds() {
+    use crate::intersect::{Seek, by};
+
+    let mut shortcuts = 0;
+    for seed in 0..100 {
+        let mut rng = Rng::with_seed(seed);
+        let mut dense: Vec<u32> = (8_000..13_000).filter(|_| rng.bool()).collect();
+        if rng.bool() {
+            // A container of entries before the bitmap.
+            dense.splice(..0, (0..4_000).step_by(100));
+        }
+        let range = 100 * rng.u32(..120)..rng.u32(12_000..20_000);
+        let sparse: Vec<u32> = range.step_by(100 * rng.usize(1..20)).collect();
+        let [a, b] = [&sparse, &dense].map(|list| Set::new(list));
+        shortcuts += usize::from(a.and_by_probing(&b).is_some());
+        let expected = by(Seek::Merge, &[&sparse, &dense]);
+        for both in [a.and(&b), b.and(&a)] {
+            both.check();
+            assert_eq!(both.to_list(), expected, "seed {seed}");
+        }
+    }
+    assert!((10..90).contains(&shortcuts), "{shortcuts}");
+}
+
+#[test]
 fn no_sets_share_nothing_and_one_is_itself() {
     assert!(Set::all(&[]).is_empty());
     let one = Set::new(&[1, 5, 70_000]);
