@@ -4,7 +4,8 @@ use std::cmp::Ordering;
 
 /// Receives each step of the intersection loop. `()` ignores them, at no cost.
 pub trait Observer {
-    /// Entry `at` of a list was compared with a target; `found` is the entry's ordering relative to it.
+    /// Entry `at` of a list was compared with a target; `found` is the entry's ordering relative
+    /// to it.
     fn compare(&mut self, list: usize, at: usize, found: Ordering);
     /// A seek has moved the cursor of a list from one entry to another, which may be the end.
     fn go(&mut self, list: usize, from: usize, to: usize);
@@ -30,8 +31,8 @@ pub struct Counts {
     pub skipped: u64,
     /// The number of documents found.
     pub hits: u64,
-    /// The entries that compared below the target since a cursor last moved. It passes them, but they do not count as
-    /// skipped.
+    /// The entries that compared below the target since a cursor last moved. It passes them, but
+    /// they do not count as skipped.
     below: u64,
 }
 
@@ -53,7 +54,8 @@ impl Observer for Counts {
 /// One step of an intersection. Lists and entries are indexed from 0, in the order given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Entry `at` of a list was compared with the target document; `found` is the entry's ordering relative to it.
+    /// Entry `at` of a list was compared with the target document; `found` is the entry's ordering
+    /// relative to it.
     Compare {
         /// The list's index.
         list: usize,
