@@ -24,9 +24,6 @@ pub(crate) use append::AppendRules;
 
 mod apply;
 
-mod spare;
-pub(crate) use spare::Spare;
-
 #[cfg(test)]
 mod tests;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::entry::Entry;
 use crate::event::EventKind;
-use crate::log::{EntryId, Spare};
+use crate::log::EntryId;
 use crate::snapshot::Snapshot;
 use crate::{Index, Term};
 
@@ -90,12 +90,7 @@ impl Unstable {
 
     /// Marks the entries up to `answer` as durable if that entry is still here. Otherwise returns an event with the
     /// reason: the entry may have been overwritten during the write.
-    pub(crate) fn stable_to(
-        &mut self,
-        answer: EntryId,
-        must_match: bool,
-        spare: &mut Spare,
-    ) -> Option<EventKind> {
+    pub(crate) fn stable_to(&mut self, answer: EntryId, must_match: bool) -> Option<EventKind> {
         let Some(own) = self.term(answer.index) else {
             return Some(EventKind::StorageAnswerMissing {
                 index: answer.index,
@@ -109,12 +104,8 @@ impl Unstable {
         if own != answer.term && must_match {
             return Some(EventKind::StorageAnswerMismatched { answer, own });
         }
-        if answer.index + 1 == self.end() {
-            spare.take_from(&mut self.entries);
-        } else {
-            self.entries
-                .drain(..(answer.index + 1 - self.offset) as usize);
-        }
+        self.entries
+            .drain(..(answer.index + 1 - self.offset) as usize);
         self.offset = answer.index + 1;
         self.in_progress = self.in_progress.max(self.offset);
         None

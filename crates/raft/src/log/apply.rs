@@ -1,6 +1,6 @@
 //! Handing out committed entries to be applied, within a byte limit, and acknowledging them.
 
-use super::{Log, Spare};
+use super::Log;
 use crate::Index;
 use crate::entry::Entry;
 
@@ -19,20 +19,11 @@ impl Log {
     }
 
     /// Appends the entries of [`Log::next_committed`] to `into`, limited to the remaining byte budget.
-    pub(crate) fn next_committed_entries(
-        &self,
-        allow_unstable: bool,
-        spare: &mut Spare,
-        into: &mut Vec<Entry>,
-    ) {
+    pub(crate) fn next_committed_entries(&self, allow_unstable: bool, into: &mut Vec<Entry>) {
         let Some(range) = self.next_committed(allow_unstable) else {
             return;
         };
         let is_limited = self.applying_bytes_max != u64::MAX;
-        let is_stored = self.first_index() <= range.start && range.end <= self.unstable.offset;
-        if is_stored && !is_limited {
-            return spare.extend(into, self.stable_entries(range.start, range.end));
-        }
         let bytes = if is_limited {
             self.applying_bytes_max - self.applying_bytes
         } else {

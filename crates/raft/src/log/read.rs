@@ -61,7 +61,7 @@ impl Log {
     }
 
     /// Entries on disk. With a rule off, some expected ones may be missing.
-    pub(super) fn stable_entries(&self, low: Index, high: Index) -> &[Entry] {
+    fn stable_entries(&self, low: Index, high: Index) -> &[Entry] {
         let end = if self.is_strict {
             high
         } else {

@@ -164,7 +164,7 @@ fn applying_pauses_at_the_limit_until_it_is_acknowledged() {
     log.applying_bytes_max = size * 2;
     log.commit_to(3);
     let mut first = Vec::new();
-    log.next_committed_entries(true, &mut Spare::default(), &mut first);
+    log.next_committed_entries(true, &mut first);
     assert_eq!(first.len(), 2);
     log.accept_applying(2, size * 2, true);
     assert_eq!(log.next_committed(true), None);
@@ -179,8 +179,7 @@ fn with_asynchronous_storage_only_what_is_durable_is_applied() {
     assert_eq!(log.next_committed(false), Some(1..2));
     assert_eq!(log.next_committed(true), Some(1..4));
     assert_eq!(
-        log.unstable
-            .stable_to(EntryId { term: 1, index: 2 }, true, &mut Spare::default()),
+        log.unstable.stable_to(EntryId { term: 1, index: 2 }, true),
         None
     );
     assert_eq!(log.next_committed(false), Some(1..3));
@@ -197,7 +196,7 @@ fn a_storage_answer_about_an_overwritten_entry_does_not_count() {
     );
     let answer = EntryId { term: 1, index: 3 };
     assert_eq!(
-        log.unstable.stable_to(answer, true, &mut Spare::default()),
+        log.unstable.stable_to(answer, true),
         Some(EventKind::StorageAnswerMismatched { answer, own: 2 })
     );
     assert_eq!(log.durable(), 1);

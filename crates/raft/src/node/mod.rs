@@ -30,7 +30,7 @@ use crate::confchange;
 use crate::config::{Config, ConfigError};
 use crate::entry::{Bytes, Change, Entry, Payload};
 use crate::event::{Event, EventKind};
-use crate::log::{Log, Spare};
+use crate::log::Log;
 use crate::message::{Context, Message, MessageKind};
 use crate::progress::Progress;
 use crate::random::Random;
@@ -107,7 +107,6 @@ pub struct Node {
     emitted_hard: HardState,
     /// The work that `advance` acknowledges.
     accepted: PendingAdvance,
-    spare: Spare,
 }
 
 /// The status of a node.
@@ -168,7 +167,6 @@ impl Node {
             },
             emitted_hard: HardState::default(),
             accepted: PendingAdvance::default(),
-            spare: Spare::default(),
         };
         node.switch_to(tracker);
         node.load(hard_state)?;

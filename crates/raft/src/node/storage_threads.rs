@@ -120,11 +120,7 @@ impl Node {
             if lower < self.term && must_match {
                 let kind = MessageKind::StorageAppendResp;
                 self.event(EventKind::StorageAnswerLate { kind, lower });
-            } else if let Some(kind) =
-                self.log
-                    .unstable
-                    .stable_to(last, must_match, &mut self.spare)
-            {
+            } else if let Some(kind) = self.log.unstable.stable_to(last, must_match) {
                 self.event(kind);
             }
         }

@@ -93,11 +93,8 @@ impl Node {
             .extend_from_slice(self.log.unstable.next_entries());
         ready.snapshot = self.log.unstable.next_snapshot().cloned();
         ready.committed.clear();
-        self.log.next_committed_entries(
-            self.applies_unstable(),
-            &mut self.spare,
-            &mut ready.committed,
-        );
+        self.log
+            .next_committed_entries(self.applies_unstable(), &mut ready.committed);
         ready.must_sync = must_sync(&self.emitted_hard, &hard_state, &ready.entries);
         ready.messages.clear();
         std::mem::swap(&mut ready.messages, &mut self.outbox);
