@@ -5,7 +5,7 @@ use std::fmt;
 use crate::answer::{is_near, numbers};
 use crate::attempt::{apply_and_print, join_outputs};
 use crate::diagnostic::{Diagnostic, Diagnostics};
-use crate::erased::{AnyCommand, AnyWorld, WorldType, world_type};
+use crate::erased::{AnyCommand, AnyWorld, DynWorld, WorldType, world_type};
 use crate::format::unknown_block;
 use crate::script::{ScriptError, parse_script};
 use crate::text::trim_line_ends;
@@ -113,6 +113,7 @@ pub fn check_report<W: World>(
     let language = Language {
         name: W::LANGUAGE,
         debug_parse: |text| format!("{:?}", parse_script::<W>(text)),
+        is_same_world: |a, b| a.typed::<W>() == b.typed::<W>(),
     };
     check_any(world_type::<W>(), language, lesson, judge, nearest)
 }
@@ -123,6 +124,7 @@ struct Language {
     name: &'static str,
     /// The result of parsing a text, in its `Debug` form.
     debug_parse: fn(&str) -> String,
+    is_same_world: fn(&dyn DynWorld, &dyn DynWorld) -> bool,
 }
 
 fn check_any(
@@ -241,14 +243,16 @@ impl Checker<'_> {
         while player.next_step() {
             ends.push((player.position(), player.world().boxed()));
         }
-        if player.world() != self.worlds.last().expect("it begins with one").as_ref() {
+        let is_same = self.language.is_same_world;
+        let played = self.worlds.last().expect("it begins with one");
+        if !is_same(player.world(), played.as_ref()) {
             self.diagnostics.add(
                 1,
                 "stepping through the lesson ends in a different state than playing it",
             );
         }
         for (i, (position, world)) in ends.iter().enumerate().rev() {
-            if (player.position(), player.world()) != (*position, world.as_ref()) {
+            if player.position() != *position || !is_same(player.world(), world.as_ref()) {
                 let line = lines.get(i).copied().unwrap_or(1);
                 self.diagnostics.add(
                     line,

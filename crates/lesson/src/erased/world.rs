@@ -17,7 +17,6 @@ pub type AnyWorld = Box<dyn DynWorld>;
 pub trait DynWorld: Any {
     fn world_type(&self) -> &'static dyn WorldType;
     fn boxed(&self) -> AnyWorld;
-    fn equals(&self, other: &dyn DynWorld) -> bool;
     /// Applies the command of an entry, and stores the outcome there.
     fn apply_to(&mut self, entry: &mut dyn DynEntry);
     /// Applies a part of the command of an entry, and stores the outcome so far there. Returns true while parts remain.
@@ -49,10 +48,6 @@ impl<W: World> DynWorld for Erased<W> {
 
     fn boxed(&self) -> AnyWorld {
         erase_world(self.0.clone())
-    }
-
-    fn equals(&self, other: &dyn DynWorld) -> bool {
-        self.0 == *other.typed::<W>()
     }
 
     fn apply_to(&mut self, entry: &mut dyn DynEntry) {
@@ -137,12 +132,6 @@ impl dyn DynWorld {
 impl Clone for AnyWorld {
     fn clone(&self) -> Self {
         self.boxed()
-    }
-}
-
-impl PartialEq for dyn DynWorld {
-    fn eq(&self, other: &Self) -> bool {
-        self.equals(other)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lesson::internal::{AnyBranch, AnyCommand, AnyPlayer, AnyReplay, WorldType};
+use lesson::internal::{AnyBranch, AnyCommand, AnyPlayer, AnyReplay, DynWorld, WorldType};
 use lesson::{Block, Fork, Link, LinkError, SavedBranch, SavedStep};
 
 use super::background_run::{PendingWork, QueuedAction};
@@ -46,7 +46,9 @@ impl StateMut<'_> {
             _ if !self.notebook_state.uses_seed(link.seed) => {
                 self.notebook_state.notice = Some(Notice::OtherSeed(link.seed))
             }
-            _ if seed.is_none() && *world_type.link_start(link) != *self.player.start() => {
+            _ if seed.is_none()
+                && !is_same_variant(&*world_type.link_start(link), &*self.player.start()) =>
+            {
                 self.open_in_other_world(link, &commands)
             }
             _ => {
@@ -100,7 +102,7 @@ impl StateMut<'_> {
     /// Adopts a replayed shared run, and reports the results that have changed since it was shared. Work with a
     /// different initial world is set aside and can be restored.
     pub(super) fn adopt_shared_run(&mut self, link: &Link, mut player: AnyPlayer) {
-        if *player.start() != *self.player.start() {
+        if !is_same_variant(&*player.start(), &*self.player.start()) {
             let commands = readable_commands(self.world_type(), link);
             player.switch(branch_starting_with(&player, &commands, None).unwrap_or(0));
             if self.notebook_state.work > 0 {
@@ -228,4 +230,10 @@ fn parse_lines(world_type: &dyn WorldType, lines: &[String]) -> Result<Vec<AnyCo
             })
     };
     numbered.map(read).collect()
+}
+
+/// Whether two initial worlds of one seed are the same, by [`lesson::World::tag_variant`].
+/// Comparing the worlds themselves would add up to 60 KB of code to a page.
+pub(super) fn is_same_variant(a: &dyn DynWorld, b: &dyn DynWorld) -> bool {
+    a.signed(String::new()) == b.signed(String::new())
 }

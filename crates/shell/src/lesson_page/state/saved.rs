@@ -86,12 +86,14 @@ impl StateRef<'_> {
             return (work.branches.clone(), work.branch, work.position);
         }
         let player = self.player;
+        let new_world = || {
+            player
+                .world_type()
+                .new_world(self.notebook_state.lesson.seed)
+        };
         let only_script = player.branches().count() == 1
             && player.len() == self.script.len()
-            && *player.start()
-                == *player
-                    .world_type()
-                    .new_world(self.notebook_state.lesson.seed);
+            && super::runs::is_same_variant(&*player.start(), &*new_world());
         let branches = match only_script {
             true => Vec::new(),
             false => player.save(),
