@@ -126,7 +126,12 @@ impl Reader<'_> {
         }
         let mut text = String::new();
         loop {
-            let end = self.rest.find(['"', '\\']).ok_or(Malformed)?;
+            // By bytes, because decoding each character of the search index takes several frames.
+            let bytes = self.rest.as_bytes();
+            let mut end = 0;
+            while !matches!(bytes.get(end).ok_or(Malformed)?, b'"' | b'\\') {
+                end += 1;
+            }
             text.push_str(&self.rest[..end]);
             self.rest = &self.rest[end..];
             if self.take('"') {

@@ -16,6 +16,8 @@ use serde::{Deserialize, Serialize};
 use crate::strings::Lang;
 
 mod partial;
+mod scan;
+use scan::{begins_with, occurrences};
 
 /// The whole index, stored in `assets/search-*.json` as a [data block](crate::page_data).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -201,16 +203,16 @@ fn rank(entry: &Entry, question: &str, words: &[QueryWord<'_>], lang: Lang) -> O
     if names.iter().any(|name| name.starts_with(question)) {
         return Some(2 + u32::from(!is_lesson));
     }
-    let text = entry.text(lang).to_ascii_lowercase();
+    let text = entry.text(lang);
     let is_in = |word: &QueryWord<'_>, text: &str| word.position(text).is_some();
     if !words
         .iter()
-        .all(|word| is_in(word, &name) || is_in(word, &text))
+        .all(|word| is_in(word, &name) || is_in(word, text))
     {
         return None;
     }
     let not_in_name = words.iter().filter(|word| !is_in(word, &name)).count() as u32;
-    let mentions = words.iter().map(|word| word.mentions(&text)).min()?;
+    let mentions = words.iter().map(|word| word.mentions(text)).min()?;
     let class = match is_lesson {
         true => not_in_name.min(1),
         false => not_in_name,
@@ -281,14 +283,14 @@ impl<'a> Pieces<'a> {
         let latin = |letter: char| letter.is_ascii_alphanumeric();
         let (first, rest) = self.0.split_first().expect("a word has a piece");
         let begins = first.chars().next().is_some_and(latin);
-        text.match_indices(first)
-            .filter(|&(at, _)| !(begins && text[..at].chars().next_back().is_some_and(latin)))
-            .find_map(|(at, _)| {
+        occurrences(text, first)
+            .filter(|&at| !(begins && text[..at].chars().next_back().is_some_and(latin)))
+            .find_map(|at| {
                 let end = rest.iter().try_fold(at + first.len(), |end, piece| {
                     let after = &text[end..];
                     let next = after.strip_prefix(' ').unwrap_or(after);
                     let space = after.len() - next.len();
-                    next.starts_with(piece).then_some(end + space + piece.len())
+                    begins_with(next.as_bytes(), piece).then_some(end + space + piece.len())
                 });
                 Some(at..end?)
             })
@@ -301,8 +303,7 @@ const EXCERPT_AFTER: usize = 60;
 /// The result for an entry, with an excerpt around the first matching word.
 fn with_excerpt<'a>(entry: &'a Entry, words: &[QueryWord<'_>], lang: Lang) -> SearchResult<'a> {
     let text = entry.text(lang);
-    let lower = text.to_ascii_lowercase();
-    let position = words.iter().find_map(|word| word.position(&lower));
+    let position = words.iter().find_map(|word| word.position(text));
     let position = position.unwrap_or_default();
     let before: String = last_chars(&text[..position.start], EXCERPT_BEFORE);
     let rest = &text[position.end..];

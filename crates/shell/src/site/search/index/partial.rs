@@ -80,10 +80,10 @@ impl Index {
 /// For each word, 3 if the entry's name has it, 2 if its text has, and otherwise 0.
 fn hits(entry: &Entry, words: &[QueryWord<'_>], lang: Lang) -> Vec<u32> {
     let names = format!("{} {}", entry.name(lang), entry.also.join(" ")).to_ascii_lowercase();
-    let text = entry.text(lang).to_ascii_lowercase();
+    let text = entry.text(lang);
     let hit = |word: &QueryWord<'_>| match word.position(&names) {
         Some(_) => 3,
-        None => 2 * u32::from(word.position(&text).is_some()),
+        None => 2 * u32::from(word.position(text).is_some()),
     };
     words.iter().map(hit).collect()
 }
