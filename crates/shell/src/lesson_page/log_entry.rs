@@ -140,9 +140,9 @@ pub(crate) struct ExecutedCommands {
 /// The most commands whose output a cell shows.
 const PRINTED_MAX: usize = 200;
 
-/// Output is rendered in chunks of this many commands, and only changed chunks are re-rendered. Chunk boundaries do not
-/// depend on the position, so a step re-renders only the last chunk.
-pub(crate) const OUTPUT_CHUNK: usize = 50;
+/// Output is laid out in stretches of this many commands. Their boundaries do not depend on the
+/// position, so a step changes only the last one.
+pub(crate) const STRETCH: usize = 50;
 
 impl ExecutedCommands {
     /// The latest of a cell's executed commands, given by their indexes in the log.
@@ -152,7 +152,7 @@ impl ExecutedCommands {
     ) -> ExecutedCommands {
         let before = match all.len() {
             few if few <= PRINTED_MAX => 0,
-            many => (many - PRINTED_MAX).next_multiple_of(OUTPUT_CHUNK),
+            many => (many - PRINTED_MAX).next_multiple_of(STRETCH),
         };
         ExecutedCommands {
             before,

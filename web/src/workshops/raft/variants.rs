@@ -7,18 +7,26 @@ use yew::prelude::*;
 use crate::stages::Variation;
 use crate::strings::Lang;
 
-/// The variations of the cluster at `position`. Each changes one setting and is named in command syntax: `prevote=on`.
-pub(super) fn of(branch: &Branch<RaftWorld>, position: usize) -> Vec<Variation> {
-    let Some((at, setup)) = start(branch, position) else {
-        return Vec::new();
-    };
-    // Consider only the commands up to the next cluster, because a lesson starts several.
-    let log = &branch.log()[at..];
-    let begins = |command: &Command| matches!(command, Command::Start(_) | Command::Trace(_));
-    let next = log.iter().skip(1);
-    let lines = 1 + next.take_while(|entry| !begins(&entry.command)).count();
-    let log = &log[..lines];
-    let did = |like: fn(&Command) -> bool| log.iter().any(|entry| like(&entry.command));
+/// The variations of the cluster that the command at `at` starts. Each changes one setting and is
+/// named in command syntax: `prevote=on`.
+pub(super) fn of(branch: &Branch<RaftWorld>, at: usize, setup: Setup) -> Vec<Variation> {
+    let mut has_retry = false;
+    let mut has_change = false;
+    let mut rules = Vec::new();
+    // One pass, because every step of a long run comes here.
+    for (index, entry) in (at + 1..).zip(&branch.log()[at + 1..]) {
+        match &entry.command {
+            // A lesson starts several clusters.
+            Command::Start(_) | Command::Trace(_) => break,
+            Command::Retry { .. } => has_retry = true,
+            Command::Change { .. } => has_change = true,
+            // For each rule that was disabled, offer a run that keeps it enabled.
+            Command::Rule(name, false) => {
+                rules.push((format!("rule {name} on"), index, Command::Rule(name, true)));
+            }
+            _ => {}
+        }
+    }
     let switched = |name: &str, on: bool| format!("{name}={}", if on { "on" } else { "off" });
     let mut changed = vec![(
         switched("prevote", !setup.pre_vote),
@@ -38,11 +46,11 @@ pub(super) fn of(branch: &Branch<RaftWorld>, position: usize) -> Vec<Variation> 
             },
         ));
     }
-    if setup.sessions || did(|command| matches!(command, Command::Retry { .. })) {
+    if setup.sessions || has_retry {
         let sessions = !setup.sessions;
         changed.push((switched("sessions", sessions), Setup { sessions, ..setup }));
     }
-    if setup.step_down || did(|command| matches!(command, Command::Change { .. })) {
+    if setup.step_down || has_change {
         let step_down = !setup.step_down;
         changed.push((
             switched("stepdown", step_down),
@@ -59,15 +67,6 @@ pub(super) fn of(branch: &Branch<RaftWorld>, position: usize) -> Vec<Variation> 
     let starts = changed
         .into_iter()
         .map(|(setting, setup)| (setting, at, Command::Start(setup)));
-    // For each rule that was disabled, offer a run that keeps it enabled.
-    let rules = (at..)
-        .zip(log)
-        .filter_map(|(i, entry)| match &entry.command {
-            Command::Rule(name, false) => {
-                Some((format!("rule {name} on"), i, Command::Rule(name, true)))
-            }
-            _ => None,
-        });
     starts
         .chain(rules)
         .map(|(name, at, command)| Variation {
@@ -78,14 +77,13 @@ pub(super) fn of(branch: &Branch<RaftWorld>, position: usize) -> Vec<Variation> 
         .collect()
 }
 
-/// The `start` command of the cluster at `position`, without its seed and initial leader, so that both are random.
-pub(super) fn start_of(branch: &Branch<RaftWorld>, position: usize) -> Option<String> {
-    let (_, setup) = start(branch, position)?;
-    Some(Command::Start(setup.without_outcome()).to_string())
+/// A cluster's `start` command without its seed and initial leader, so that both are random.
+pub(super) fn random_start(setup: Setup) -> String {
+    Command::Start(setup.without_outcome()).to_string()
 }
 
 /// The last `start` before `position`, or else the run's first. `None` within a trace.
-fn start(branch: &Branch<RaftWorld>, position: usize) -> Option<(usize, Setup)> {
+pub(super) fn start(branch: &Branch<RaftWorld>, position: usize) -> Option<(usize, Setup)> {
     let begins = |(i, entry): (usize, &std::rc::Rc<lesson::Entry<RaftWorld>>)| match &entry.command
     {
         Command::Start(setup) => Some((i, Some(*setup))),
@@ -136,8 +134,13 @@ mod tests {
         player
     }
 
+    fn variants(player: &Player<RaftWorld>) -> Vec<Variation> {
+        let start = start(player.branch(), player.position());
+        start.map_or_else(Vec::new, |(at, setup)| of(player.branch(), at, setup))
+    }
+
     fn settings(player: &Player<RaftWorld>) -> Vec<String> {
-        let variants = of(player.branch(), player.position());
+        let variants = variants(player);
         variants.into_iter().map(|variant| variant.name).collect()
     }
 
@@ -158,7 +161,7 @@ mod tests {
                 "rule one-vote-per-term on"
             ]
         );
-        let variants = of(player.branch(), player.position());
+        let variants = variants(&player);
         let changed = |variant: &Variation| (variant.at, variant.line.clone());
         assert_eq!(changed(&variants[0]), (0, "start 5".to_string()));
         assert_eq!(
@@ -170,7 +173,7 @@ mod tests {
     #[test]
     fn the_seeds_elect_their_own_leader() {
         let player = player(&["start 3 leader=1 prevote=on seed=9", "run 5"]);
-        let start = start_of(player.branch(), player.position());
+        let start = start(player.branch(), player.position()).map(|(_, setup)| random_start(setup));
         assert_eq!(start.as_deref(), Some("start 3 prevote=on"));
     }
 

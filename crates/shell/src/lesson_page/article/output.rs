@@ -8,19 +8,23 @@ use super::short_output::{Texts, shorten};
 use crate::lesson_page::editor::caret::caret;
 use crate::lesson_page::editor::completion::suggested_verb;
 use crate::lesson_page::language::CommandLanguage;
-use crate::lesson_page::log_entry::{ExecutedCommands, LogEntry, OUTPUT_CHUNK};
+use crate::lesson_page::log_entry::{ExecutedCommands, LogEntry, STRETCH};
 use crate::lesson_page::state::{
     CellState, CommandOutput, Message, ParseFailure, Status, as_error, is_expected,
 };
 use crate::strings::{Lang, plural, without_direction_controls};
 
-/// Properties of a cell, also used to render its output.
+/// The commands in one component, which is the most that a step formats again.
+const CHUNK: usize = 10;
+
+/// Properties of a cell, also used to render its output. They are compared in this order, and a
+/// step changes the status, so it does not compare a long text.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct CellViewProps {
     /// The cell's index.
     pub index: usize,
-    pub cell: CellState,
     pub status: Status,
+    pub cell: CellState,
     /// Whether the stage is playing its film.
     pub is_playing: bool,
     /// Whether it is the one to run next.
@@ -54,18 +58,19 @@ pub(crate) fn view(props: &CellViewProps) -> Html {
         return html! {};
     }
     let recorded = AttrValue::from(cell.recorded().to_string());
-    let segments = done
-        .entries
-        .chunks(OUTPUT_CHUNK)
-        .enumerate()
-        .map(|(i, entries)| {
-            let before = done.before + i * OUTPUT_CHUNK;
-            let done = ExecutedCommands {
-                before,
-                entries: entries.to_vec(),
-            };
-            html! { <OutputChunk key={before} {index} {done} whole={cell.whole} recorded={recorded.clone()} lang={*lang} send={send.clone()} /> }
-        });
+    let chunk = |(entries, before): (&[LogEntry], usize)| {
+        let done = ExecutedCommands {
+            before,
+            entries: entries.to_vec(),
+        };
+        html! { <OutputChunk key={before} {index} {done} whole={cell.whole} recorded={recorded.clone()} lang={*lang} send={send.clone()} /> }
+    };
+    let stretch = |(entries, before): (&[LogEntry], usize)| {
+        let chunks = entries.chunks(CHUNK).zip((before..).step_by(CHUNK));
+        html! { <div key={before} class="stretch">{ for chunks.map(chunk) }</div> }
+    };
+    let starts = (done.before..).step_by(STRETCH);
+    let segments = done.entries.chunks(STRETCH).zip(starts).map(stretch);
     html! {
         <div class={classes!("printed", matches!(status, Status::InputsChanged | Status::Running).then_some("old"))}>
             if done.before > 0 {
@@ -97,7 +102,7 @@ fn full_output_button(props: &CellViewProps) -> Html {
         .iter()
         .filter(|entry| entry.refusal().is_none());
     let text: Vec<String> = entries
-        .take(MAX_COMPARED)
+        .take_while(|_| done.entries.len() <= MAX_COMPARED)
         .map(|entry| entry.told(*lang))
         .collect();
     let moments = done
@@ -167,7 +172,7 @@ fn OutputChunk(props: &OutputChunkProps) -> Html {
         // Yew matches unkeyed children from the end, so one more line would rewrite all the others.
         html! { <key={command}>{ output }</> }
     });
-    html! { <div class="stretch">{ for lines }</div> }
+    lines.collect()
 }
 
 fn short_text(entry: &LogEntry, lang: Lang) -> String {

@@ -25,7 +25,11 @@ pub(super) fn shorten(command: &str, texts: impl Fn(Lang) -> Texts, lang: Lang) 
     let is_cut = english.summary.ends_with('…');
     let is_echo = stem.is_empty() || stem == command || is_cut && command.starts_with(stem);
     let is_quotation = quotes(stem, &lines);
-    let Texts { output, summary } = texts(lang);
+    let Texts { output, summary } = if lang == Lang::En {
+        english
+    } else {
+        texts(lang)
+    };
     let count = output.lines().count();
     if count <= LINES_MAX && (is_echo || is_quotation || is_cut && count > 0) {
         return output;
