@@ -11,6 +11,10 @@ use lesson::{Entry, Lesson, Player, World};
 #[cfg(target_arch = "wasm32")]
 const PRECOMPUTE_DELAY_MS: i32 = 6_000;
 
+/// How long precomputation leaves the CPU to the input that started it.
+#[cfg(target_arch = "wasm32")]
+const RESPONSE_MS: u32 = 100;
+
 /// The lesson's own run, positioned at its start. Clones share it.
 #[derive(Clone, Debug)]
 pub struct Script<W: World> {
@@ -110,11 +114,18 @@ impl AnyScript {
 
     #[cfg(target_arch = "wasm32")]
     async fn work_out(&self) {
+        use super::clock::{SLICE_MS, now};
         delay_or_first_input().await;
+        // The response to that input is painted first.
+        gloo_timers::future::TimeoutFuture::new(RESPONSE_MS).await;
+        let mut start = now();
         for entry in self.log().iter() {
             for event in 0..entry.event_count() {
                 while entry.precompute(event) {
-                    gloo_timers::future::TimeoutFuture::new(0).await;
+                    if now() - start > SLICE_MS {
+                        gloo_timers::future::TimeoutFuture::new(0).await;
+                        start = now();
+                    }
                 }
             }
         }
