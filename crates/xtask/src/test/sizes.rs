@@ -75,6 +75,11 @@ impl File {
         Some(match name.trim_end_matches("_style") {
             name if COMMON_FILES.contains(&name) => COMMON,
             "lab" => "laboratory",
+            // All drawings of a world share the limit `draw_<world>`.
+            name if name.starts_with("draw_") => match name.match_indices('_').nth(1) {
+                Some((panel, _)) => &name[..panel],
+                None => name,
+            },
             name => name,
         })
     }
@@ -112,26 +117,25 @@ fn by_group(code: &[File]) -> BTreeMap<&str, u64> {
 /// Prints the weights of a precompressed site.
 pub(crate) fn print_weights(site: &Path) -> Result<()> {
     let code = code(site, PRECOMPRESSED)?;
-    let lessons = files(site)?
-        .into_iter()
-        .filter(|file| file.ends_with("index.html"));
-    let lessons = lessons.filter(|file| {
-        file.starts_with(site.join("lessons")) || file.starts_with(site.join("zh/lessons"))
-    });
-    let pages = parallel_map(lessons.collect(), |file| {
-        first_visit(&fs::read_to_string(file)?, &code)
-    })?;
-    let mut heaviest: BTreeMap<String, u64> = BTreeMap::new();
-    for (parts, bytes) in pages {
-        let most = heaviest.entry(parts).or_default();
-        *most = bytes.max(*most);
+    let mut lessons = Vec::new();
+    for entry in fs::read_dir(site.join("lessons"))? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            lessons.push(entry.file_name().to_string_lossy().into_owned());
+        }
     }
-    println!(
-        "{:>7}  heaviest lesson on a first visit, by the parts that it loads",
-        "KiB"
-    );
-    for (parts, bytes) in &heaviest {
-        println!("{:7.1}  {parts}", kibibytes(*bytes));
+    let mut visits = parallel_map(lessons, |lesson| {
+        let weight = |folder| {
+            let page = site.join(folder).join(&lesson).join("index.html");
+            first_visit(&fs::read_to_string(page)?, &code)
+        };
+        Ok(([weight("lessons")?, weight("zh/lessons")?], lesson))
+    })?;
+    visits.sort();
+    println!("English Chinese  KiB that a first visit downloads before any input");
+    for (bytes, lesson) in visits {
+        let [english, chinese] = bytes.map(kibibytes);
+        println!("{english:7.1} {chinese:7.1}  {lesson}");
     }
     println!("\n{:>7}  own files", "KiB");
     for (group, bytes) in by_group(&code) {
@@ -206,29 +210,22 @@ fn over_limit<'a>(limits: &Limits, sizes: &BTreeMap<&'a str, u64>) -> Vec<&'a st
     over.map(|(group, _)| *group).collect()
 }
 
-/// The parts that a page loads beyond the common files, and all the bytes that it transfers until it is interactive.
-fn first_visit(html: &str, code: &[File]) -> Result<(String, u64)> {
+/// The bytes that a page downloads before any input. That includes the part `interaction`, which
+/// follows as soon as the page is interactive.
+fn first_visit(html: &str, code: &[File]) -> Result<u64> {
     let head = html.split("</head>").next().unwrap_or_default();
     let tags: Vec<&str> = head
         .lines()
-        .filter(|tag| !tag.contains("\"optional-part\""))
+        .filter(|tag| !tag.contains("\"optional-part\"") || tag.contains("\"interaction\""))
+        // These name workers, which start on demand.
+        .filter(|tag| !tag.starts_with("<meta"))
         .collect();
     // The page's script fetches the entry module by itself.
     let is_loaded = |file: &&File| {
         file.path.starts_with("assets/page-") || tags.iter().any(|tag| tag.contains(&file.path))
     };
-    let loaded: Vec<&File> = code.iter().filter(is_loaded).collect();
-    let parts = loaded.iter().filter(|file| file.path.ends_with(".wasm"));
-    let mut parts: Vec<&str> = parts
-        .filter_map(|file| file.group())
-        .filter(|it| *it != COMMON)
-        .collect();
-    parts.sort_by_key(|part| head.contains(&format!("data-part=\"{part}\"")));
-    let bytes = loaded.iter().map(|file| file.bytes).sum::<u64>();
-    Ok((
-        parts.join(" + "),
-        bytes + compressed(html.as_bytes(), PRECOMPRESSED)?.len() as u64,
-    ))
+    let bytes: u64 = code.iter().filter(is_loaded).map(|file| file.bytes).sum();
+    Ok(bytes + compressed(html.as_bytes(), PRECOMPRESSED)?.len() as u64)
 }
 
 fn kibibytes(bytes: u64) -> f64 {
@@ -249,12 +246,14 @@ mod tests {
     }
 
     #[test]
-    fn a_first_visit_counts_only_the_parts_that_the_page_starts_with() {
+    fn a_first_visit_counts_what_the_page_downloads_without_input() {
         let code = [
             "page-0.wasm",
             "search-1.wasm",
             "sql-2.wasm",
             "export-3.wasm",
+            "interaction-4.wasm",
+            "raft_worker-5.js",
         ];
         let code = code.map(|name| File {
             path: format!("assets/{name}"),
@@ -262,8 +261,9 @@ mod tests {
         });
         let html = "<link rel=\"part\" href=\"assets/search-1.wasm\">\n\
             <link rel=\"part\" data-part=\"sql\" href=\"assets/sql-2.wasm\">\n\
+            <link rel=\"optional-part\" data-part=\"interaction\" href=\"assets/interaction-4.wasm\">\n\
+            <meta name=\"worker\" content=\"assets/raft_worker-5.js\">\n\
             <link rel=\"optional-part\" data-part=\"export\" href=\"assets/export-3.wasm\">\n</head>";
-        let (parts, bytes) = first_visit(html, &code).unwrap();
-        assert_eq!((parts.as_str(), bytes / 1_000_000), ("search + sql", 3));
+        assert_eq!(first_visit(html, &code).unwrap() / 1_000_000, 4);
     }
 }
