@@ -3,8 +3,8 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { exportItem } from './menu.mjs';
-import { reloads, settled, source, visit } from './site.mjs';
+import { exportItem, openMenu } from './menu.mjs';
+import { reloads, settled, showView, source, visit } from './site.mjs';
 import { ALL_WORLDS } from './worlds.mjs';
 
 const SQL = "translate select * from cities where name = 'Paris'";
@@ -13,8 +13,11 @@ const FAILED_REQUEST = [/ERR_FAILED/, /Failed to fetch/, /Fetch API cannot load/
 const line = (page) => page.locator('#prompt-line');
 const commands = (page) => page.locator('.terminal .command').allInnerTexts();
 const saved = (page, id) => page.waitForFunction((key) => localStorage.getItem(key), `lockstep.work.${id}`).then((it) => it.jsonValue());
-const downloaded = (page) => page.evaluate(() =>
+const programs = (page) => page.evaluate(() =>
   performance.getEntriesByType('resource').flatMap(({ name }) => /\/(\w+)-\w+\.wasm$/.exec(name)?.[1] ?? []).sort());
+const isDrawing = (part) => part.startsWith('draw_');
+const downloaded = async (page) => (await programs(page)).filter((part) => !isDrawing(part));
+const drawings = async (page) => (await programs(page)).filter(isDrawing);
 
 async function enter(page, text) {
   await line(page).fill(text);
@@ -35,7 +38,7 @@ const CASES = [
 test('every optional part of every world has a case', () => {
   const partsOf = (world) => [...source(`play/${world}/`).matchAll(/<link rel="optional-part" data-part="(\w+)"/g)].map(([, part]) => part);
   // All worlds have these, and one test each covers them, below or in the tests of its feature.
-  const isOwn = (part) => !['export', 'interaction', 'notes', 'review', 'saved_work', 'site_search', 'timeline'].includes(part);
+  const isOwn = (part) => !isDrawing(part) && !['export', 'interaction', 'notes', 'review', 'saved_work', 'site_search', 'timeline'].includes(part);
   const declared = ALL_WORLDS.flatMap((world) => partsOf(world).filter(isOwn).map((part) => `${world} ${part}`));
   assert.deepEqual(CASES.map(([world, part]) => `${world} ${part}`).sort(), declared.sort());
 });
@@ -191,4 +194,26 @@ test('search reports a failed download of its code, and works when it is opened 
 test('a lesson with a program starts without the judge', () =>
   visit('lessons/fair-shuffle/', {}, async (page) => {
     assert.deepEqual(await downloaded(page), ['interaction', 'lesson', 'page', 'shared', 'shuffle']);
+  }));
+
+test('a lesson starts with the panels that it shows, and downloads another view when you choose it', () =>
+  visit('lessons/new-leader/', {}, async (page) => {
+    assert.deepEqual(await drawings(page), ['draw_raft_election']);
+    await showView(page);
+    await page.locator('.stage-picture .acts').waitFor();
+    assert.deepEqual(await drawings(page), ['draw_raft', 'draw_raft_election']);
+  }));
+
+test('a view that does not load gives way to the lesson’s, and can be chosen again', () =>
+  visit('lessons/new-leader/', { expected: FAILED_REQUEST }, async (page) => {
+    await page.route(/assets\/draw_raft-/, (route) => route.abort());
+    const views = (await openMenu(page)).locator('select');
+    await views.selectOption('All details');
+    await page.getByText('This picture has not loaded yet').waitFor();
+    await page.getByText('This feature did not load').waitFor();
+    await page.locator('.election-panel').waitFor();
+    assert.equal(await views.evaluate((select) => select.selectedIndex), 0);
+    await page.unrouteAll();
+    await views.selectOption('All details');
+    await page.locator('.stage-picture .acts').waitFor();
   }));

@@ -201,6 +201,8 @@ export async function showView(page, label) {
     select.selectedIndex = label ? [...select.options].findIndex((option) => option.label === label) : select.length - 1;
     select.dispatchEvent(new Event('change', { bubbles: true }));
     await press(more);
+    // Its drawing may be an optional part.
+    while (/has not loaded yet|这张图还没有载入/.test(document.querySelector('.stage').textContent)) await new Promise((resolve) => setTimeout(resolve, 10));
   }, label);
   await drawn(page);
 }

@@ -120,13 +120,13 @@ fn with_layout(page: &Page, assets: &Assets, main: Html) -> Html {
 /// Starts a lesson on its world's stage.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson<R: Stage>(props: AppProps) {
-    internal::start_on::<R>(props.page.for_shell(), props.assets, Start::HYDRATE);
+    internal::start_on::<R, false>(props.page.for_shell(), props.assets, Start::HYDRATE);
 }
 
 /// Like [`start_lesson`], for a page pre-rendered by an older program: re-renders everything but the static content.
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
 pub fn start_lesson_rerendered<R: Stage>(props: AppProps) {
-    internal::start_on::<R>(props.page.for_shell(), props.assets, Start::RERENDER);
+    internal::start_on::<R, false>(props.page.for_shell(), props.assets, Start::RERENDER);
 }
 
 /// Reads the current page's data and asset locations, and installs the hook that reports panics.

@@ -16,6 +16,7 @@
 //! | `review` | a question of a review | all worlds |
 //! | `timeline` | the timeline at the bottom of the window | all worlds |
 //! | `site_search` | matching and results of the header's search | all pages |
+//! | `draw_<world>`, `draw_<world>_<panel>` | the complete drawing, or one panel; `web/src/stages/drawing_parts.rs` lists them | that world |
 //! | `shuffle_runs` | the page's side of the workers and of the sandbox; exports | the shuffle laboratory |
 //! | `more_sql` | joins, functions and types in a query to a node | `commit`, `saga` |
 //! | `nginx` | nginx configuration | `load`, `overload` |
@@ -91,6 +92,12 @@ pub fn set_loader(loader: Loader) {
 #[must_use]
 pub fn is_loaded(part: &str) -> bool {
     LOADER.get().is_none() || LOADED.with_borrow(|loaded| loaded.iter().any(|it| it == part))
+}
+
+/// Whether the page has a file for this part that it did not start with.
+pub(crate) fn is_offered(part: &str) -> bool {
+    let link = format!("link[rel=optional-part][data-part=\"{part}\"]");
+    matches!(gloo_utils::head().query_selector(&link), Ok(Some(_)))
 }
 
 /// Loads a part if necessary. Returns false if the download fails; a later call tries again.

@@ -11,3 +11,8 @@ pub use crate::scale::Scale;
 pub use crate::selection::{TARGET_MIN, touchable};
 pub use crate::sketch::{Sketch, empty_picture, refusal_caption};
 pub use crate::untouched::Untouched;
+
+/// Drawings whose code is downloaded on demand.
+pub mod on_demand {
+    pub use crate::on_demand::{copied, draw_complete, link_complete, link_panel, unlinked};
+}

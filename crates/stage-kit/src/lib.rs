@@ -27,6 +27,8 @@ pub use timeline::{
 
 pub mod draw;
 
+mod on_demand;
+
 mod panel;
 pub use panel::{COMPACT, Frame, Panel, Picture, WIDE};
 

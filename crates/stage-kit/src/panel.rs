@@ -27,9 +27,10 @@ pub const COMPACT: Point = (390.0, 328.0);
 
 /// One picture of a world.
 pub struct Panel<W: World> {
-    name: &'static str,
-    title: [&'static str; 2],
-    pub(crate) draw: fn(&Frame<W>) -> Picture,
+    pub(crate) name: &'static str,
+    pub(crate) title: [&'static str; 2],
+    /// `None` if the code is [downloaded on demand](crate::on_demand).
+    pub(crate) draw: Option<fn(&Frame<W>) -> Picture>,
 }
 
 impl<W: World> Panel<W> {
@@ -43,12 +44,13 @@ impl<W: World> Panel<W> {
         draw: fn(&Frame<W>) -> Picture,
     ) -> Self {
         let title = [en, zh];
+        let draw = Some(draw);
         Panel { name, title, draw }
     }
 
     /// Its name in `show=`.
     #[must_use]
-    pub fn name(&self) -> &'static str {
+    pub const fn name(&self) -> &'static str {
         self.name
     }
 

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
 use crate::draw::element;
+use crate::on_demand::draw_panel;
 use crate::panel::RunningLine;
 use crate::shapes::{Point, pair};
 use crate::{Frame, Panel, Picture, Scene, Stage};
@@ -148,7 +149,7 @@ impl<W: World> Painter<W> {
                 title: panel.title(frame.lang),
                 class: frame.pick("wide-box", "compact-box"),
                 size: frame.size(),
-                picture: (panel.draw)(&frame),
+                picture: draw_panel(panel, &frame),
             });
         }
         Still::of_panels(boxes, view)

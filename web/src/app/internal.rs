@@ -8,6 +8,8 @@ use yew::Html;
 use super::views::{self, Layout, LayoutProps};
 use crate::page::StageContent;
 use crate::page::data_block::{OneVariant, part_of};
+#[cfg(feature = "parts")]
+pub use crate::stages::drawing_parts::panel_in;
 use crate::stages::{ForShell, Stage, workshop};
 
 /// The name of the part that hydrates this page. It is empty if the page names none.
@@ -25,7 +27,7 @@ pub fn part_of_this_page() -> String {
 /// Starts a lesson or a playground on the stage `R`.
 pub fn start_stage<R: Stage>(start: Start) {
     let (page, assets) = read_stage_page();
-    start_on::<R>(page, assets, start);
+    start_on::<R, { cfg!(feature = "parts") }>(page, assets, start);
 }
 
 // Inlining would copy the deserialisers into the part of every world.
@@ -35,9 +37,14 @@ fn read_stage_page() -> (Page, Assets) {
     (block.into(), data_block("assets"))
 }
 
-pub(super) fn start_on<R: Stage>(page: Page, assets: Assets, start: Start) {
+pub(super) fn start_on<R: Stage, const IS_SPLIT: bool>(page: Page, assets: Assets, start: Start) {
     crate::lesson_page::judge::install();
-    shell::internal::start_lesson::<ForShell<R>>(page, assets, workshop::draw::<R>, start);
+    shell::internal::start_lesson::<ForShell<R, IS_SPLIT>>(
+        page,
+        assets,
+        workshop::draw::<R>,
+        start,
+    );
 }
 
 /// Hydrates one of the pages around the lessons.

@@ -101,14 +101,42 @@ mod parts {
     mod optional {
         use std::pin::Pin;
 
+        use stage_kit::internal::on_demand;
         use wasm_split_helpers::{SplitLoaderError, wasm_split};
+        use web::app::internal::panel_in;
+        use web::stages::{self, Stage};
+
+        macro_rules! drawing_parts {
+            ($($stage:ident: $complete:ident [$($panel:ident),*])+) => {
+                fn load_drawing(part: &str) -> Pin<Box<dyn Future<Output = bool>>> {
+                    match part {
+                        $(stringify!($complete) => Box::pin(async { $complete().await.is_ok() }),
+                        $(stringify!($panel) => Box::pin(async { $panel().await.is_ok() }),)*)+
+                        part => panic!("the program has no optional part `{part}`"),
+                    }
+                }
+
+                $(#[wasm_split($complete, fallible)]
+                fn $complete() -> Result<(), SplitLoaderError> {
+                    on_demand::link_complete(<stages::$stage as Stage>::draw);
+                    Ok(())
+                }
+
+                $(#[wasm_split($panel, fallible)]
+                fn $panel() -> Result<(), SplitLoaderError> {
+                    on_demand::link_panel(&const { panel_in::<stages::$stage>(stringify!($panel)) });
+                    Ok(())
+                })*)+
+            };
+        }
+        web::internal_for_drawing_parts!(drawing_parts);
 
         macro_rules! optional_parts {
             ($($part:ident => $link:path),+ $(,)?) => {
                 pub(super) fn load(part: &str) -> Pin<Box<dyn Future<Output = bool>>> {
                     match part {
                         $(stringify!($part) => Box::pin(async { $part().await.is_ok() }),)+
-                        part => panic!("the program has no optional part `{part}`"),
+                        part => load_drawing(part),
                     }
                 }
 

@@ -9,7 +9,7 @@ use lesson::Deferred;
 use shell::internal::{self as shell_page, JudgeReport, RunningJudge};
 use wasm_bindgen_futures::spawn_local;
 
-use crate::page::{Assets, Page};
+use crate::page::Assets;
 use crate::worker::{Judge, JudgeUpdate, why_part_is_missing};
 
 type Start = fn(&shell_page::Page, &Assets, &str, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
@@ -66,5 +66,5 @@ fn start(
             },
         });
     };
-    Box::new(Judge::start(&Page::of_shell(page), assets, text, report))
+    Box::new(Judge::start_in_shell(page, assets, text, report))
 }

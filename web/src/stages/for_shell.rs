@@ -5,20 +5,27 @@ use std::rc::Rc;
 
 use charts::Description;
 use lesson::{Branch, Entry, Lang, World};
+use stage_kit::internal::on_demand;
 use stage_kit::{Action, Explanation, Panel, QueryResult, Scene, Selectable, Timeline};
 use yew::prelude::*;
 
 use super::Stage;
+use super::drawing_parts::Unlinked;
 
+/// With `IS_SPLIT`, it leaves out the drawings that are optional parts.
 #[derive(Clone, PartialEq)]
-pub(crate) struct ForShell<R>(PhantomData<R>);
+pub(crate) struct ForShell<R, const IS_SPLIT: bool = false>(PhantomData<R>);
 
-impl<R: Stage> stage_kit::Stage for ForShell<R> {
+impl<R: Stage, const IS_SPLIT: bool> stage_kit::Stage for ForShell<R, IS_SPLIT> {
     type World = R::World;
 
     const PROMPT: &'static str = R::PROMPT;
     const HAS_RESULTS: bool = R::HAS_RESULTS;
-    const PANELS: &'static [Panel<R::World>] = R::PANELS;
+    const PANELS: &'static [Panel<R::World>] = if IS_SPLIT {
+        Unlinked::<R>::PANELS
+    } else {
+        R::PANELS
+    };
 
     fn result(branch: &Branch<R::World>, position: usize) -> Option<QueryResult> {
         R::result(branch, position)
@@ -29,7 +36,11 @@ impl<R: Stage> stage_kit::Stage for ForShell<R> {
     }
 
     fn draw(scene: &Scene<R::World>) -> Html {
-        R::draw(scene)
+        if const { IS_SPLIT && Unlinked::<R>::IS_LISTED } {
+            on_demand::draw_complete(scene)
+        } else {
+            R::draw(scene)
+        }
     }
 
     fn description(

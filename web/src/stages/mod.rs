@@ -40,6 +40,8 @@ pub use zookeeper_stage::ZooKeeperStage;
 mod page_stage;
 pub use page_stage::Stage;
 
+pub(crate) mod drawing_parts;
+
 mod for_shell;
 pub(crate) use for_shell::ForShell;
 

@@ -23,7 +23,7 @@ use super::saving::autosave::{Autosave, use_autosave, use_autosaver, use_saved_v
 use super::saving::{answers, embed, export, save_alert};
 use super::session::SharedSession;
 use super::stage::film::{use_projection, use_projector};
-use super::stage::{point_marks, pointing};
+use super::stage::{drawings, point_marks, pointing};
 use super::state::{Message, Notice};
 use super::{article, panes, playground, review, stage, terminal, timeline};
 use crate::components::{confirm, notice};
@@ -109,7 +109,9 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         .as_ref()
         .filter(|it| **it != Notice::Opened && !super::saving::notice::is_waiting(notebook_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
-    let drawing = (notebook_state.beside, projector.view(), frame);
+    let view = projector.view();
+    drawings::use_download(&context, &view.panels);
+    let drawing = (notebook_state.beside, view, frame);
     point_marks::use_marks(point_marks::Marks::of(&context), drawing);
 
     let lang = page.lang;

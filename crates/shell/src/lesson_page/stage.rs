@@ -3,6 +3,7 @@
 //! | Modules | Job |
 //! | --- | --- |
 //! | `focus`, `film` | which panels are shown, and how the run got to its position |
+//! | `drawings` | the download of a panel that the lesson does not show |
 //! | `description`, `drawer` | the picture in words and numbers; causes, and the trace |
 //! | `touch`, `slider` | the actions of an object, and a number to drag |
 //! | `pointing`, `point_marks` | a prediction that is answered in the picture |
@@ -22,6 +23,7 @@ use point_marks::Marks;
 pub(super) mod comparison;
 pub(crate) mod description;
 pub(super) mod drawer;
+pub(crate) mod drawings;
 pub(super) mod film;
 pub(super) mod focus;
 pub(super) mod point_marks;

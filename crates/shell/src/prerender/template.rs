@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use lesson::{Lang, Staging};
 
 use super::Manifest;
+use crate::lesson_page::stage::drawings;
 use crate::page::{Assets, Page, Route};
 use crate::site::succession::{self, Succession};
 use crate::{optional, page_data};
@@ -139,6 +140,7 @@ impl Template {
             for (name, file) in self.files.optional_parts(document.part) {
                 let rel = match document.initial_parts.contains(&name) {
                     true => "part",
+                    false if drawings::is_initial(name, page, &document.staging) => "part",
                     false
                         if name == optional::WORKBENCH
                             && !document.initial_parts.contains(&optional::EXERCISE) =>

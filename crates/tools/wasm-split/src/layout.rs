@@ -4,6 +4,8 @@
 //! a copy of every module that one of them lacks. A page may therefore load a module twice, which is harmless for code and
 //! constants, but would reset mutable statics. A module with those moves from the optional part to the hosts if one of them has it
 //! already, or if two optional parts of one host use it.
+//!
+//! A lesson often loads several drawings, so what most of a world's drawings use is in the world.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -64,13 +66,15 @@ impl<'a> Layout<'a> {
                 users.entry(module).or_default().insert(part);
             }
         }
-        let is_main = |part: &&str| OPTIONAL.iter().all(|(name, _)| name != part);
+        let is_main = |part: &&str| {
+            drawn_world(part).is_none() && OPTIONAL.iter().all(|(name, _)| name != part)
+        };
         let main: BTreeSet<&str> = parts.keys().map(String::as_str).filter(is_main).collect();
         let lessons: BTreeSet<&str> = main.iter().copied().filter(|it| is_lesson(it)).collect();
         let hosts = OPTIONAL
             .iter()
             .filter(|(part, _)| parts.contains_key(*part));
-        let hosts: BTreeMap<&str, BTreeSet<&str>> = hosts
+        let mut hosts: BTreeMap<&str, BTreeSet<&str>> = hosts
             .map(|&(part, hosts)| match hosts {
                 Hosts::All => (part, main.clone()),
                 Hosts::Lessons => (part, lessons.clone()),
@@ -78,10 +82,23 @@ impl<'a> Layout<'a> {
             })
             .collect();
 
+        let mut drawings: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for part in parts.keys() {
+            if let Some(world) = drawn_world(part) {
+                hosts.insert(part, [world].into());
+                drawings.entry(world).or_default().insert(part);
+            }
+        }
+
         let mut files: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
         for (module, users) in users {
             let (mut owners, mut optional): (BTreeSet<&str>, BTreeSet<&str>) =
                 users.into_iter().partition(is_main);
+            for (world, all) in &drawings {
+                if all.intersection(&optional).count() * 2 > all.len().max(2) {
+                    owners.insert(world);
+                }
+            }
             let overlaps = |part: &str, owners: &BTreeSet<&str>, optional: &BTreeSet<&str>| {
                 let is_rival =
                     |other: &&str| *other != part && !hosts[other].is_disjoint(&hosts[part]);
@@ -160,6 +177,11 @@ impl<'a> Layout<'a> {
     }
 }
 
+/// The world of a part that holds a drawing: `draw_<world>` or `draw_<world>_<panel>`.
+fn drawn_world(part: &str) -> Option<&str> {
+    part.strip_prefix("draw_")?.split('_').next()
+}
+
 /// Whether a main part is that of a world.
 fn is_lesson(part: &str) -> bool {
     ![
@@ -211,6 +233,24 @@ mod tests {
             BTreeSet::from(["download", "export", "text"])
         );
         assert_eq!(files["sql_to_dsl"], BTreeSet::from(["sql"]));
+    }
+
+    #[test]
+    fn a_world_holds_what_most_of_its_drawings_use() {
+        let mut parts = parts();
+        for (part, modules) in [
+            ("draw_raft", ["all", "complete"]),
+            ("draw_raft_logs", ["captions", "logs"]),
+            ("draw_raft_check_quorum", ["captions", "quorum"]),
+        ] {
+            parts.insert(part.to_owned(), modules.map(String::from).into());
+        }
+        let layout = Layout::of(&parts, &BTreeSet::new());
+        assert_eq!(layout.files["raft"], ["captions", "few", "raft"].into());
+        assert_eq!(layout.files["draw_raft"], ["complete"].into());
+        assert_eq!(layout.files["draw_raft_check_quorum"], ["quorum"].into());
+        assert_eq!(layout.needs["raft+draw_raft_logs"], ["draw_raft_logs"]);
+        assert!(!layout.needs.contains_key("load+draw_raft"));
     }
 
     #[test]

@@ -308,11 +308,17 @@ impl Projector {
 
     /// Changes the view. A film that is playing starts again in the new one.
     fn change(&self, change: impl FnOnce(&mut State)) {
-        let (before, is_playing) = (self.view(), self.is_playing());
+        let before = self.view();
         change(&mut self.0.state.borrow_mut());
-        if self.view() == before {
-            return;
+        if self.view() != before {
+            self.draw_again();
         }
+    }
+
+    /// Discards every still that it has drawn.
+    pub(super) fn draw_again(&self) {
+        let is_playing = self.is_playing();
+        self.0.state.borrow_mut().baseline = None;
         let film = self.0.state.borrow_mut().film.take();
         if let Some(film) = film.filter(|_| is_playing) {
             self.load(film.range, Action::Play, PATIENCE_MS);
