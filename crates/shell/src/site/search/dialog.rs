@@ -255,6 +255,8 @@ async fn load(url: &str) -> Result<Index, LoadFailure> {
 
 async fn text_of(response: JsFuture) -> Option<String> {
     let response: web_sys::Response = response.await.ok()?.unchecked_into();
-    let text = JsFuture::from(response.text().ok()?).await.ok()?;
-    text.as_string().filter(|_| response.ok())
+    // As bytes, because `text()` would convert the whole index to UTF-16 and back.
+    let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
+    let bytes = js_sys::Uint8Array::new(&buffer).to_vec();
+    String::from_utf8(bytes).ok().filter(|_| response.ok())
 }
