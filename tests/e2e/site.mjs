@@ -201,8 +201,6 @@ export async function showView(page, label) {
     select.selectedIndex = label ? [...select.options].findIndex((option) => option.label === label) : select.length - 1;
     select.dispatchEvent(new Event('change', { bubbles: true }));
     await press(more);
-    // Its drawing may be an optional part.
-    while (/has not loaded yet|这张图还没有载入/.test(document.querySelector('.stage').textContent)) await new Promise((resolve) => setTimeout(resolve, 10));
   }, label);
   await drawn(page);
 }
@@ -241,10 +239,12 @@ export async function reloads(page, act) {
   await settled(page);
 }
 
-// Waits for fonts and two frames, after a change of size or theme.
+// Waits for fonts, the stage's drawing and two frames, after a change of size or theme.
 export async function drawn(page) {
   await page.evaluate(async () => {
     await document.fonts.ready;
+    // This sentence stands in for a drawing that is being downloaded.
+    while (document.querySelector('.pic > p.ui')) await new Promise(requestAnimationFrame);
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   });
 }

@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, visit } from './site.mjs';
+import { assertAccessible, showView, visit } from './site.mjs';
 
 test('a failed attempt shows the judged run and its measurement, until the next attempt', () =>
   visit('lessons/rate-limits/', {}, async (page) => {
@@ -82,6 +82,9 @@ test('pointing at the picture answers at once, and marks the chosen and the righ
     await question.locator('.tag', { hasText: 'answered, incorrect' }).waitFor();
     await page.locator('[data-point="n1"][data-mark="wrong"]').first().waitFor();
     await page.locator('[data-point="n2"][data-mark="right"]').first().waitFor();
+    // This drawing arrives only after the view has changed.
+    await showView(page);
+    await page.locator('.stage-picture [data-point="n2"][data-mark="right"]').first().waitFor();
     await page.locator('.scrubber').press('Home');
     await page.locator('[data-mark]').first().waitFor({ state: 'detached' });
   }));

@@ -30,7 +30,8 @@
 //!
 //! # Adding an optional part
 //!
-//! `subjects/search/world/src/search/sql.rs` is a small example. A world can have one optional part.
+//! `subjects/search/world/src/search/sql.rs` is a small example. Besides its drawings, a world can
+//! have one optional part.
 //!
 //! 1. Wrap the function, or a struct of functions, in a `static` `Deferred`. Call it only through `Deferred::get`: a direct
 //!    call pulls the code back into the world's part.

@@ -110,9 +110,10 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         .filter(|it| **it != Notice::Opened && !super::saving::notice::is_waiting(notebook_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
     let view = projector.view();
-    drawings::use_download(&context, &view.panels);
+    let is_drawn = drawings::use_download(&context, &view.panels);
     let drawing = (notebook_state.beside, view, frame);
-    point_marks::use_marks(point_marks::Marks::of(&context), drawing);
+    let marks = point_marks::Marks::of(&context).filter(|_| is_drawn);
+    point_marks::use_marks(marks, drawing);
 
     let lang = page.lang;
     let popup = context.layout.popup.as_ref();

@@ -195,10 +195,6 @@ fn initial_parts(
     if crate::frame::is_embedded() {
         parts.extend([optional::EXPORT, optional::INTERACTION].map(String::from));
     }
-    // A shared run may have left the lesson's cells, and then shows the complete drawing.
-    if super::saving::opening::message_from_url(language.world).is_some() {
-        parts.extend(super::stage::drawings::missing_parts(language.world, &[]));
-    }
     let is_needed = |_: &&str| {
         let opened = super::saving::opening::opened_at_start(lesson, language.world);
         let mut scripts = opened.iter().flat_map(|message| scripts(message, None));

@@ -3,7 +3,7 @@
 //! | Modules | Job |
 //! | --- | --- |
 //! | `focus`, `film` | which panels are shown, and how the run got to its position |
-//! | `drawings` | the download of a panel that the lesson does not show |
+//! | `drawings` | which drawings a page starts with, and the download of another |
 //! | `description`, `drawer` | the picture in words and numbers; causes, and the trace |
 //! | `touch`, `slider` | the actions of an object, and a number to drag |
 //! | `pointing`, `point_marks` | a prediction that is answered in the picture |

@@ -6,6 +6,7 @@ use stage_kit::Stage;
 use super::pictures::{self, CellPictures};
 use super::{Document, poster, rendered};
 use crate::app::{LessonApp, LessonProps};
+use crate::lesson_page::stage::drawings;
 use crate::lesson_page::{Script, SharedSession, StaticHtml};
 use crate::optional;
 use crate::page::{Assets, Page};
@@ -32,6 +33,7 @@ pub struct StageRenderer {
     cell_pictures: fn(&Lesson, &Staging, &[Lang]) -> CellPictures,
     needed_part: fn(&Lesson) -> Option<&'static str>,
     optional_part: Option<&'static str>,
+    panels: Vec<String>,
     body: Box<RenderBody>,
 }
 
@@ -50,6 +52,10 @@ impl StageRenderer {
             cell_pictures: pictures::of_cells::<R>,
             needed_part: needed_part::<R::World>,
             optional_part: R::World::OPTIONAL_PART.map(|part| part.name),
+            panels: R::PANELS
+                .iter()
+                .map(|panel| panel.name().to_owned())
+                .collect(),
             body: Box::new(move |page, assets, staging| body::<R>(page, assets, staging, workshop)),
         }
     }
@@ -95,6 +101,7 @@ impl StageRenderer {
             styles,
             part: self.world,
             initial_parts: initial_parts.into_iter().flatten().collect(),
+            drawings: drawings::initial_parts(lesson, &staging, &self.panels),
             worker: None,
             has_sandbox: false,
             body: (self.body)(page, assets, &staging),

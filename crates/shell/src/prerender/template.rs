@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use lesson::{Lang, Staging};
 
 use super::Manifest;
-use crate::lesson_page::stage::drawings;
 use crate::page::{Assets, Page, Route};
 use crate::site::succession::{self, Succession};
 use crate::{optional, page_data};
@@ -33,6 +32,8 @@ pub struct Document {
     pub part: &'static str,
     /// The optional parts that it needs from the start.
     pub initial_parts: Vec<&'static str>,
+    /// The drawings that it starts with, by their names as optional parts.
+    pub drawings: Vec<String>,
     /// The name in the manifest of a worker that only this page starts.
     pub worker: Option<&'static str>,
     /// Whether it runs pasted JavaScript.
@@ -140,7 +141,7 @@ impl Template {
             for (name, file) in self.files.optional_parts(document.part) {
                 let rel = match document.initial_parts.contains(&name) {
                     true => "part",
-                    false if drawings::is_initial(name, page, &document.staging) => "part",
+                    false if document.drawings.iter().any(|part| part == name) => "part",
                     false
                         if name == optional::WORKBENCH
                             && !document.initial_parts.contains(&optional::EXERCISE) =>

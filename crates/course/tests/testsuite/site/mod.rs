@@ -135,6 +135,10 @@ fn assets() -> Assets {
         parts.insert(part.to_owned(), json!([file]));
     }
     parts.insert("shuffle+export".to_owned(), json!([export]));
+    for part in ["draw_raft", "draw_raft_election"] {
+        let file = add(&format!("{part}_part"), &format!("{part}.wasm"));
+        parts.insert(format!("raft+{part}"), json!([file]));
+    }
     manifest.insert("parts".to_owned(), parts.into());
     files.extend([
         ("assets.json".into(), json!(manifest).to_string()),

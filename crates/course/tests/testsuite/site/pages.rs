@@ -65,7 +65,7 @@ fn only_the_assets_that_the_course_uses_are_shipped() {
     assert_eq!(programs(""), "export home page shuffle");
     assert_eq!(
         programs("include = ['new-leader']"),
-        "export home page raft shuffle worker"
+        "draw_raft draw_raft_election export home page raft shuffle worker"
     );
     let program = format!("{LESSON}\n```program #mine\nlet a = 1;\n```\n");
     assert!(site(&[(EN, &program)]).has("assets/script_worker.wasm"));
@@ -116,6 +116,16 @@ fn a_cell_shows_the_panel_that_it_names_and_an_unknown_name_lists_the_valid_ones
     assert!(page("show=election mark=n2").contains("data-marked"));
     assert!(page("mark=n2").contains("data-marked"));
     assert!(!page("").contains("class=\"scenes\""));
+
+    let starts_with = |attributes| {
+        let page = page(attributes);
+        ["draw_raft", "draw_raft_election"]
+            .map(|part| page.contains(&format!("rel=\"part\" data-part=\"{part}\"")))
+    };
+    assert_eq!(starts_with("show=election"), [false, true]);
+    assert_eq!(starts_with(""), [true, false]);
+    // A preview shows the complete drawing instead of a misspelt panel.
+    assert_eq!(starts_with("show=electon"), [true, false]);
 
     let errors = |attributes| {
         let course = course(&[(EN, &lesson(attributes))]);

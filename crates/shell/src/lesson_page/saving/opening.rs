@@ -110,7 +110,7 @@ pub(super) fn forget_link() {
 }
 
 /// The message for the URL's hash, if that is a share link. Notes may follow the run.
-pub(crate) fn message_from_url(world: &str) -> Option<Message> {
+pub(super) fn message_from_url(world: &str) -> Option<Message> {
     let hash = gloo_utils::window().location().hash().ok()?;
     let hash = hash.split('&').next().unwrap_or_default();
     // Anything else is an anchor. For one that the page lacks, the browser shows its top.

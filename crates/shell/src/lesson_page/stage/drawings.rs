@@ -19,38 +19,48 @@ fn parts(world: &str, panels: &[String]) -> Vec<String> {
 }
 
 /// Those of the parts that the page has yet to load. Most worlds have no such parts.
-pub(in crate::lesson_page) fn missing_parts(world: &str, panels: &[String]) -> Vec<String> {
+fn missing_parts(world: &str, panels: &[String]) -> Vec<String> {
     let mut parts = parts(world, panels);
     parts.retain(|part| !optional::is_loaded(part) && optional::is_offered(part));
     parts
 }
 
-/// Whether an optional part is a drawing that the page can show without the learner choosing it.
+/// The parts of the drawings that a page can show without the learner choosing them. `panels` are
+/// all those of its stage.
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(crate) fn is_initial(part: &str, page: &crate::page::Page, staging: &lesson::Staging) -> bool {
-    if !part.starts_with("draw_") {
-        return false;
-    }
-    let lesson = page.lesson();
-    let shows = |panels| parts(&lesson.world, panels).iter().any(|name| name == part);
-    let blocks = staging.blocks();
+pub(crate) fn initial_parts(
+    lesson: &lesson::Lesson,
+    staging: &lesson::Staging,
+    panels: &[String],
+) -> Vec<String> {
+    let world = &lesson.world;
     // A playground's picture follows its commands.
-    lesson.laboratory
-        || blocks.iter().any(|focus| shows(&focus.panels))
-        || blocks.is_empty() && shows(&[])
+    if lesson.laboratory {
+        return [parts(world, panels), parts(world, &[])].concat();
+    }
+    if staging.blocks().is_empty() {
+        return parts(world, &[]);
+    }
+    let of_block = |focus: &lesson::Focus| {
+        // As the painter does, for the preview of a course with a misspelt name.
+        let mut known = focus.panels.clone();
+        known.retain(|name| panels.contains(name));
+        parts(world, &known)
+    };
+    staging.blocks().iter().flat_map(of_block).collect()
 }
 
-/// Downloads what the stage's view lacks. If that fails, the stage returns to the lesson's view,
-/// and the next move or choice tries again.
+/// Downloads what the stage's view lacks, and returns whether it is complete. If that fails, the
+/// stage returns to the automatic view, and the next move or choice tries again.
 #[hook]
-pub(in crate::lesson_page) fn use_download(context: &Context<'_>, panels: &[String]) {
+pub(in crate::lesson_page) fn use_download(context: &Context<'_>, panels: &[String]) -> bool {
     let world = context.session.language().world;
-    let missing = missing_parts(world, panels);
-    let position = context.run.position;
+    let is_complete = missing_parts(world, panels).is_empty();
+    let occasion = (context.run.position, context.projector.choice());
     let projector = context.projector.clone();
     let is_loading = use_mut_ref(|| false);
-    use_effect_with((missing, position), move |(missing, _)| {
-        if missing.is_empty() || is_loading.replace(true) {
+    use_effect_with((is_complete, occasion), move |_| {
+        if is_complete || is_loading.replace(true) {
             return;
         }
         spawn_local(async move {
@@ -65,4 +75,5 @@ pub(in crate::lesson_page) fn use_download(context: &Context<'_>, panels: &[Stri
             is_loading.replace(false);
         });
     });
+    is_complete
 }
