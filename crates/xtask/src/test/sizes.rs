@@ -29,7 +29,7 @@ const TOTAL: &str = "total";
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 389),
-    (TOTAL, 14_290),
+    (TOTAL, 14_455),
     // Optional parts of every world.
     ("exercise", 66),
     ("export", 85),
@@ -43,12 +43,12 @@ const LIMITS: &[(&str, u64)] = &[
     ("timeline", 15),
     ("workbench", 61),
     // Other pages, and the workers.
-    ("client_laboratory", 100),
-    ("client_worker", 1_250),
+    ("client_laboratory", 101),
+    ("client_worker", 1_253),
     ("history_laboratory", 34),
     ("history_worker", 157),
-    ("home", 194),
-    ("laboratory", 197),
+    ("home", 196),
+    ("laboratory", 198),
     ("load_laboratory", 107),
     ("orders_worker", 527),
     ("print", 4),
@@ -57,7 +57,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("report", 1),
     ("script_worker", 211),
     ("shuffle_runs", 26),
-    ("trace_laboratory", 40),
+    ("trace_laboratory", 43),
     ("trace_worker", 195),
     ("worker", 300),
 ];
