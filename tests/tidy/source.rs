@@ -16,6 +16,8 @@ pub(super) static SOURCES: LazyLock<Sources> = LazyLock::new(|| {
     ["crates", "subjects", "tests", "web"]
         .into_iter()
         .flat_map(|folder| files(folder, ".rs"))
+        // Some npm packages ship Rust.
+        .filter(|file| !file.iter().any(|name| name == "node_modules"))
         .map(|file| (shown(&file).replace('\\', "/"), Source::new(read(&file))))
         .collect()
 });
