@@ -224,7 +224,7 @@ fn cell_attributes(fence: &Fence, diagnostics: &mut Diagnostics) {
     let mut words = fence.attributes.iter();
     if let Some(word) = words.find(|word| ![WHOLE, EXPECT_ERROR].contains(&word.as_str())) {
         let message = format!(
-            "expected `{WHOLE}`, `{EXPECT_ERROR}`, `show=`, `mark=`, `pace=`, `drag=` or nothing after `{} #{}`, got `{word}`",
+            "expected `{WHOLE}`, `{EXPECT_ERROR}`, `show=`, `mark=`, `pace=`, `setup=`, `drag=`, `label=`, `handle=` or nothing after `{} #{}`, got `{word}`",
             fence.kind, fence.id
         );
         diagnostics.add(fence.line, message);

@@ -153,7 +153,7 @@ fn every_mistake_in_english_is_found_with_its_line() {
             "```counter #dice",
             "```counter #dice now",
             "```counter #dice",
-            "expected `whole`, `expect-error`, `show=`, `mark=`, `pace=`, `drag=` or nothing after",
+            "expected `whole`, `expect-error`, `show=`, `mark=`, `pace=`, `setup=`, `drag=`, `label=`, `handle=` or nothing after",
         ),
         (
             "```predict #p1 choice",
