@@ -6,7 +6,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-mod conventions;
 mod engines;
 mod enums;
 mod exports;

@@ -1,10 +1,9 @@
-//! Separates Rust code from its comments and literals, so that a lint can search either.
+//! Separates Rust code from its comments and literals, so that a lint searches only code.
 //!
 //! The lints read the whole repository in an unoptimised build. A parser would be too slow, and so
 //! would iterators over every byte, which is why the loops here use indices.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::sync::LazyLock;
 
 use super::{files, read, shown};
@@ -26,7 +25,6 @@ pub(super) struct Source {
     pub text: String,
     /// The text with spaces for comments, strings and characters. Offsets are the same in both.
     pub code: String,
-    pub comments: Vec<Range<usize>>,
 }
 
 impl Source {
@@ -35,7 +33,6 @@ impl Source {
         let length = bytes.len();
         let mut code = String::with_capacity(length);
         let spaces = " ".repeat(length);
-        let mut comments = Vec::new();
         let mut at = 0;
         while at < length {
             let skipped = match bytes[at] {
@@ -48,30 +45,16 @@ impl Source {
                 at += 1;
                 continue;
             };
-            if bytes[at] == b'/' {
-                comments.push(at..at + skipped);
-            }
             code.push_str(&text[code.len()..at]);
             code.push_str(&spaces[..skipped]);
             at += skipped;
         }
         code.push_str(&text[code.len()..]);
-        Source {
-            text,
-            code,
-            comments,
-        }
+        Source { text, code }
     }
 
     pub(super) fn line_number(&self, offset: usize) -> usize {
         self.text[..offset].matches('\n').count() + 1
-    }
-
-    /// The whole lines that a range touches.
-    pub(super) fn lines_around(&self, range: &Range<usize>) -> Range<usize> {
-        let start = self.text[..range.start].rfind('\n').map_or(0, |at| at + 1);
-        let rest = &self.text[range.end..];
-        start..range.end + rest.find('\n').unwrap_or(rest.len())
     }
 }
 
