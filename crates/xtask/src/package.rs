@@ -43,8 +43,22 @@ To publish it, copy the folder to any static host.
 浏览器只能通过 Web 服务器运行本站。请在本目录执行上面的命令，再打开 http://127.0.0.1:8000/zh/。
 ";
 
-/// The manual, and the page that it links to. They keep their paths, so that the links work.
-const MANUAL: [&str; 3] = ["docs/courses.md", "docs/exercises.md", "lessons/README.md"];
+/// The pages for learners and teachers. They keep their paths, so that their links work.
+const MANUAL: &[&str] = &[
+    "docs/courses.md",
+    "docs/deadlocks.md",
+    "docs/exercises.md",
+    "docs/histories.md",
+    "docs/own-clients.md",
+    "docs/own-raft.md",
+    "docs/panels.md",
+    "docs/pictures.md",
+    "docs/shuffles.md",
+    "docs/studying.md",
+    "docs/traces.md",
+    "docs/workbench.md",
+    "lessons/README.md",
+];
 
 pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut is_dev = false;
@@ -132,7 +146,7 @@ fn package(mut compile: Command, site: Profile, out: &Path) -> Result<()> {
         &root().join("crates/lockstep/README.md"),
         &folder.join("README.md"),
     )?;
-    for file in LICENCES.into_iter().chain(MANUAL) {
+    for file in LICENCES.iter().chain(MANUAL) {
         copy(&root().join(file), &folder.join(file))?;
     }
     let notices = notices::text()?;
