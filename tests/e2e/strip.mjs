@@ -1,6 +1,6 @@
 // Screenshots of a lesson's films, for `cargo xtask strip`, whose help describes the arguments.
 
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { launch, SHORT_VISITS } from './browser.mjs';
 import { layoutFaults } from './fit.mjs';
@@ -21,7 +21,7 @@ const STYLE = `
 
 function sheetOf(world) {
   const owner = readdirSync(new URL('subjects/', ROOT)).find((name) =>
-    readdirSync(new URL(`subjects/${name}/stage/css/`, ROOT)).includes(`${world}.css`));
+    existsSync(new URL(`subjects/${name}/stage/css/${world}.css`, ROOT)));
   // Themes and languages are chosen per section here, not per page.
   const tokens = read('web/css/tokens.css').replace(':root[data-theme="dark"]', '.dark').replace(':root:lang(zh)', ':lang(zh)');
   return [tokens, read('web/css/scene.css'), read(`subjects/${owner}/stage/css/${world}.css`), STYLE].join('\n');

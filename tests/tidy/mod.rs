@@ -16,6 +16,7 @@ mod profiles;
 mod readme;
 mod source;
 mod styles;
+mod subjects;
 mod targets;
 mod worlds;
 

@@ -1,0 +1,111 @@
+//! subjects/README.md leads from each subject to its code and lessons. `UPDATE=1` rewrites it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lesson::{Lesson, exercise};
+
+use super::worlds::subject_of;
+use super::{NON_ENGINES, UTILITIES, dependencies, read, root};
+use crate::book::BOOK;
+
+const HEAD: &str = "\
+# Subjects
+
+To find the code behind a page, search here for the last part of its address, such as `hashed-wheel`.
+An *engine* implements a system, a *world* gives it commands, and a *stage* draws the world.
+The six core subjects come first. Each heading leads to what the subject imitates and leaves out.
+
+This page is generated: `UPDATE=1 cargo test -p tests tidy` rewrites it.
+";
+
+/// The core subjects, each with its algorithm and its module in the crate `exercises`.
+const CORE: [[&str; 3]; 6] = [
+    ["etcd", "MVCC", "mvcc"],
+    ["raft", "Raft", "raft"],
+    ["ids", "Snowflake IDs", "ids"],
+    ["timers", "timing wheels", "timers"],
+    ["search", "posting lists", "search"],
+    ["shuffle", "shuffles", "shuffle"],
+];
+
+#[test]
+fn the_list_of_subjects_links_to_their_code_and_lessons() {
+    let needs = dependencies();
+    let packages = needs.keys();
+    let mut subjects: Vec<&str> = packages
+        .filter_map(|name| name.strip_suffix("-world"))
+        .collect();
+    subjects.sort_by_key(|subject| CORE.iter().take_while(|[core, ..]| core != subject).count());
+    let sections: String = subjects.iter().map(|name| section(name, &needs)).collect();
+    let page = format!("{HEAD}{sections}");
+    test_kit::golden::assert_matches(&root().join("subjects/README.md"), &page);
+}
+
+fn section(subject: &str, needs: &BTreeMap<String, BTreeSet<String>>) -> String {
+    let core = CORE.iter().find(|[name, ..]| *name == subject);
+    let mut worlds = labs::worlds::NAMES.to_vec();
+    worlds.retain(|world| subject_of(world).ends_with(subject));
+    let lessons: Vec<&Lesson> = BOOK
+        .lessons
+        .iter()
+        .map(|[english, _]| english)
+        .filter(|lesson| worlds.contains(&lesson.world.as_str()))
+        .collect();
+    let engines = needs[&format!("{subject}-world")]
+        .union(&needs[&format!("{subject}-stage")])
+        .map(String::as_str)
+        .filter(|name| needs.contains_key(*name) && !name.ends_with("-world"))
+        .filter(|name| !NON_ENGINES.contains(name) && !UTILITIES.contains(name));
+    let exercises = lessons
+        .iter()
+        .flat_map(|lesson| exercise::all(lesson))
+        .filter_map(exercise::name_of);
+    let judges = core.map_or(subject, |[.., module]| module);
+
+    let readme = read(format!("subjects/{subject}/README.md"));
+    let title = readme
+        .lines()
+        .next()
+        .expect("it has a title")
+        .trim_start_matches("# ");
+    let algorithm = core.map(|[_, name, _]| format!("- Core algorithm: {name}\n"));
+    [
+        format!("\n## [{title}]({subject}/README.md)\n\n"),
+        algorithm.unwrap_or_default(),
+        row("Engines", engines, "../crates/*/src/lib.rs"),
+        row(
+            "Worlds",
+            worlds.clone(),
+            &format!("{subject}/world/src/*.rs"),
+        ),
+        row("Stages", worlds, &format!("{subject}/stage/src/*.rs")),
+        row(
+            "Exercises",
+            exercises,
+            &format!("../crates/exercises/src/subjects/{judges}.rs"),
+        ),
+        row(
+            "Lessons",
+            lessons.iter().map(|lesson| lesson.id.as_str()),
+            "../lessons/*/en.md",
+        ),
+    ]
+    .concat()
+}
+
+/// A list item that links each name to `target`, in which `*` stands for the name.
+fn row<'a>(label: &str, names: impl IntoIterator<Item = &'a str>, target: &str) -> String {
+    let link = |name| {
+        let path = target.replace('*', name);
+        assert!(
+            root().join("subjects").join(&path).exists(),
+            "there is no {path}"
+        );
+        format!("[{name}]({path})")
+    };
+    let links: Vec<String> = names.into_iter().map(link).collect();
+    if links.is_empty() {
+        return String::new();
+    }
+    format!("- {label}: {}\n", links.join(", "))
+}
