@@ -15,3 +15,11 @@ pub use declaration::{Declaration, Declared, RandomRuns};
 
 mod offer;
 pub use offer::offer;
+
+mod carrier;
+
+/// What only this repository's worlds need. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::carrier::{carried, carry};
+}
