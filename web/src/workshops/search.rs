@@ -1,7 +1,8 @@
 //! The experiment below a lesson: indexes and searches the learner's own text, pasted or from a file.
 
 use charts::grouped;
-use labs::search::{Command, SearchWorld, TEXT_MAX};
+use labs::search::internal::Op;
+use labs::search::{SearchWorld, TEXT_MAX};
 use lesson::Block;
 use shell::internal::{Route, WorkshopInput, confirm};
 use wasm_bindgen_futures::spawn_local;
@@ -21,7 +22,7 @@ pub(crate) fn draw(workshop: &WorkshopInput<SearchWorld>) -> Html {
     }
     let log = &workshop.branch.log()[..workshop.position];
     let is_there = log.iter().any(|entry| {
-        matches!(&entry.command, Command::Text { name, .. } if name == NAME)
+        matches!(Op::from(&entry.command), Op::Text { name, .. } if name == NAME)
             && entry.outcome.is_ok()
     });
     html! {
@@ -181,9 +182,9 @@ fn find(act: &Callback<String>, words: &NodeRef, how: &str) {
 /// The command that indexes a text. Its delimiter differs from every line of the text.
 fn index_command(text: String) -> String {
     let lines: Vec<&str> = text.lines().collect();
-    let command = Command::Text {
-        name: NAME.to_string(),
-        lines: lines.join("\n"),
+    let command = Op::Text {
+        name: NAME.into(),
+        lines: lines.join("\n").into(),
     };
     command.to_string()
 }
@@ -256,6 +257,7 @@ fn refused(why: TextError, lang: Lang) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use labs::search::Command;
     use lesson::World;
 
     #[test]

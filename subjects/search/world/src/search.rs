@@ -19,7 +19,11 @@ use small_sort::SmallCollect;
 use std::collections::BTreeMap;
 
 mod command;
-pub use command::{Command, FindMode, SyncCommand, TableCommand, UpdateTime};
+use command::Op;
+pub use command::{FindMode, SyncCommand, TableCommand, UpdateTime};
+
+mod released;
+pub use released::Command;
 
 mod datasets;
 
@@ -74,6 +78,7 @@ mod verbs;
 pub mod internal {
     use postings::{Index, Query, segment::Document};
 
+    pub use super::command::Op;
     pub use super::packing::Packing;
     pub use super::text::{LINE_MAX, documents};
 
@@ -196,28 +201,29 @@ impl World for SearchWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        self.check_limits(command)?;
-        match command {
-            Command::Put { body, .. } if command.is_bm25() => Ok(self.set_similarity(body)),
-            Command::Put { index, id, body } => {
+        let op = Op::from(command);
+        self.check_limits(&op)?;
+        match &op {
+            Op::Bm25 { k1, b } => Ok(self.set_similarity(*k1, *b)),
+            Op::Put { index, id, body } => {
                 let document = dsl::read_document(body).map_err(parse_refusal)?;
                 self.put(index, id, document)
             }
-            Command::Doc { id, text } => {
+            Op::Doc { id, text } => {
                 let index = self.current.clone();
-                let document = Document::from([(TEXT.to_string(), Value::from(text.as_str()))]);
+                let document = Document::from([(TEXT.to_string(), Value::from(&**text))]);
                 self.put(&index, id, document)
             }
-            Command::Help(help) => Ok(vec![Event::Help(help.answer())]),
-            Command::Get { index, id } => {
+            Op::Help(help) => Ok(vec![Event::Help(help.answer())]),
+            Op::Get { index, id } => {
                 let found = self.index_named(index)?.get(id).cloned();
-                self.current.clone_from(index);
+                self.current = index.to_string();
                 Ok(vec![Event::Got {
-                    id: id.clone(),
+                    id: id.to_string(),
                     document: found,
                 }])
             }
-            Command::Delete { index, id } => {
+            Op::Delete { index, id } => {
                 if self.index_named(index)?.get(id).is_none() {
                     let message = Sentence::new(
                         format!("not_found: there is no document {id} in `{index}`"),
@@ -225,16 +231,16 @@ impl World for SearchWorld {
                     );
                     return Err(Refusal::new(message));
                 }
-                self.current.clone_from(index);
+                self.current = index.to_string();
                 self.index_mut().delete(id);
-                Ok(vec![Event::Deleted { id: id.clone() }])
+                Ok(vec![Event::Deleted { id: id.to_string() }])
             }
-            Command::Search { index, body } => {
+            Op::Search { index, body } => {
                 let search = dsl::read(body).map_err(parse_refusal)?;
                 self.search(index, &search)
             }
-            Command::Explain { index, id, body } => self.explain(index, id, body),
-            Command::Sql(text) => {
+            Op::Explain { index, id, body } => self.explain(index, id, body),
+            Op::Sql(text) => {
                 let translate = sql::TRANSLATE.get().map_err(Refusal::new)?;
                 let translation = translate(text).map_err(parse_refusal)?.current();
                 let index = translation.table.clone();
@@ -243,60 +249,58 @@ impl World for SearchWorld {
                 let found = self.search(&index, &search)?;
                 let note = self.like_note(&translation.substrings, &found);
                 let mut events = vec![Event::Translated {
-                    sql: text.clone(),
+                    sql: text.to_string(),
                     translation,
                 }];
                 events.extend(found.into_iter().chain(note));
                 Ok(events)
             }
-            Command::Translate(text) => {
+            Op::Translate(text) => {
                 let translate = sql::TRANSLATE.get().map_err(Refusal::new)?;
                 let translation = translate(text).map_err(parse_refusal)?.current();
                 Ok(vec![Event::Translated {
-                    sql: text.clone(),
+                    sql: text.to_string(),
                     translation,
                 }])
             }
-            Command::Index { name, fields } => Ok(self.create_index(name, fields)),
-            Command::Load(name) => Ok(self.load(name)),
-            Command::Text { name, lines } => self.put_text(name, lines),
-            Command::Analyze { analyzer, text } => Ok(self.analyze(*analyzer, text)),
-            Command::Postings(term) => match Packing::asked(self, term) {
-                Some(packing) => Ok(vec![packing?.note()]),
-                None => Ok(self.postings(term)),
-            },
-            Command::Find { how, text } => self.find(*how, text),
-            Command::List { name, list } => {
-                self.lists.insert(name.clone(), list.clone());
+            Op::Index { name, fields } => Ok(self.create_index(name, fields)),
+            Op::Load(name) => Ok(self.load(name)),
+            Op::Text { name, lines } => self.put_text(name, lines),
+            Op::Analyze { analyzer, text } => Ok(self.analyze(*analyzer, text)),
+            Op::Postings(term) => Ok(self.postings(term)),
+            Op::PackedPostings(name) => Ok(vec![Packing::named(self, name)?.note()]),
+            Op::Find { how, text } => self.find(*how, text),
+            Op::List { name, list } => {
+                self.lists.insert(name.to_string(), list.to_vec());
                 Ok(vec![Event::Listed {
-                    name: name.clone(),
+                    name: name.to_string(),
                     length: list.len(),
                 }])
             }
-            Command::Intersect {
+            Op::Intersect {
                 ways: strategies,
                 names,
                 within,
             } => self.intersect(strategies, names, *within),
-            Command::Walk {
+            Op::Walk {
                 ways: strategies,
                 names,
             } => self.begin_walk(strategies, names),
-            Command::Step(count) => self.step(*count),
-            Command::Table(command) => self.apply_to_table(command),
-            Command::Feed(command) => self.apply_to_feed(*command),
-            Command::Poll => self.poll(),
-            Command::Refresh(index) => {
+            Op::Step(count) => self.step(*count),
+            Op::Table(command) => self.apply_to_table(command),
+            Op::Sync(command) => self.apply_to_feed(*command),
+            Op::Poll => self.poll(),
+            Op::Refresh(index) => {
                 self.select_index(index)?;
                 Ok(self.refresh())
             }
-            Command::Merge(index) => self.merge(index),
-            Command::Every(ms) => {
+            Op::Merge(index) => self.merge(index),
+            Op::Every(ms) => {
                 self.refresh_ms = *ms;
                 self.refreshed_ms = self.now_ms;
                 Ok(vec![Event::Every(*ms)])
             }
-            Command::Sleep(ms) => Ok(self.sleep(*ms)),
+            Op::Sleep(ms) => Ok(self.sleep(*ms)),
         }
     }
 
@@ -308,7 +312,7 @@ impl World for SearchWorld {
         film: &mut Film<Self>,
     ) -> Result<bool, Refusal> {
         *events = self.apply(command)?;
-        self.offer_phases(command, before, events.len(), film);
+        self.offer_phases(&Op::from(command), before, events.len(), film);
         Ok(false)
     }
 
@@ -321,35 +325,34 @@ impl World for SearchWorld {
     }
 
     fn is_read_only(command: &Command) -> bool {
-        matches!(
-            command,
-            Command::Help(_)
-                | Command::Find { .. }
-                | Command::Intersect { .. }
-                | Command::Analyze { .. }
-                | Command::Postings(_)
-                | Command::Translate(_)
-                | Command::Table(TableCommand::Show)
-                | Command::Feed(SyncCommand::Compare)
-        )
+        match Op::from(command) {
+            Op::Help(_)
+            | Op::Find { .. }
+            | Op::Intersect { .. }
+            | Op::Analyze { .. }
+            | Op::Postings(_)
+            | Op::PackedPostings(_)
+            | Op::Translate(_)
+            | Op::Sync(SyncCommand::Compare) => true,
+            Op::Table(command) => matches!(*command, TableCommand::Show),
+            _ => false,
+        }
     }
 
     fn cost(command: &Command) -> u64 {
-        match command {
-            Command::Load(_) | Command::Merge(_) => 20,
-            Command::Text { lines, .. } => 1 + lines.len() as u64 / 1_000,
-            Command::List { list, .. } => 1 + list.len() as u64 / 10_000,
-            Command::Intersect { .. } | Command::Walk { .. } => 10,
+        match Op::from(command) {
+            Op::Load(_) | Op::Merge(_) => 20,
+            Op::Text { lines, .. } => 1 + lines.len() as u64 / 1_000,
+            Op::List { list, .. } => 1 + list.len() as u64 / 10_000,
+            Op::Intersect { .. } | Op::Walk { .. } => 10,
             _ => 1,
         }
     }
 
     fn link_spelling(command: &Command) -> String {
         let (line, (former, current)) = (command.to_string(), command::RENAMED);
-        match command {
-            Command::Feed(_) | Command::Help(_) => {
-                line.replace(current, former).replace("binlog", "log")
-            }
+        match Op::from(command) {
+            Op::Sync(_) | Op::Help(_) => line.replace(current, former).replace("binlog", "log"),
             _ => line,
         }
     }

@@ -1,5 +1,6 @@
 //! The search world's commands and their parser. A command may span several lines.
 
+use std::borrow::Cow;
 use std::str::FromStr;
 
 use lesson::{ParseError, Sentence, Verb};
@@ -9,7 +10,6 @@ use world_kit::duration::parse_ms;
 use world_kit::help::Help;
 use world_kit::line::{Line, Word, after_han, without_prompt};
 
-use super::packing::PACKED;
 use super::{sentence, similarity, verbs};
 
 mod split;
@@ -23,132 +23,107 @@ mod display;
 mod lists;
 mod request;
 
-/// A command of the search world. JSON bodies and SQL are validated when parsed, and kept verbatim.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+/// A command as the world and its stage see it. Unlike [`Command`](super::Command), which carries
+/// it and documents the fields, it can gain variants.
+///
+/// It borrows its texts and lists from a `Command`, because a stage converts one for every frame.
+#[doc(hidden)]
+pub enum Op<'a> {
     /// Prints help.
     Help(Help),
-    /// Indexes a document. With an empty index and ID, and options for a body, it is `bm25`.
+    /// Indexes a document.
     Put {
-        /// The name of the index to write to.
-        index: String,
-        /// The document ID.
-        id: String,
-        /// The document, as JSON.
-        body: String,
+        index: Cow<'a, str>,
+        id: Cow<'a, str>,
+        body: Cow<'a, str>,
     },
     /// Indexes a plain-text document in the current index.
     Doc {
-        /// The document ID.
-        id: String,
-        /// The content of the document's text field.
-        text: String,
+        id: Cow<'a, str>,
+        text: Cow<'a, str>,
     },
     /// Gets a document.
     Get {
-        /// The name of the index to read from.
-        index: String,
-        /// The document ID.
-        id: String,
+        index: Cow<'a, str>,
+        id: Cow<'a, str>,
     },
     /// Deletes a document.
     Delete {
-        /// The name of the index to delete from.
-        index: String,
-        /// The document ID.
-        id: String,
+        index: Cow<'a, str>,
+        id: Cow<'a, str>,
     },
     /// Searches with Query DSL.
     Search {
-        /// The name of the index to search.
-        index: String,
-        /// The body, as JSON.
-        body: String,
+        index: Cow<'a, str>,
+        body: Cow<'a, str>,
     },
     /// Explains a score.
     Explain {
-        /// The name of the index that holds the document.
-        index: String,
-        /// The document ID.
-        id: String,
-        /// The body, as JSON.
-        body: String,
+        index: Cow<'a, str>,
+        id: Cow<'a, str>,
+        body: Cow<'a, str>,
     },
     /// Translates SQL to Query DSL, and runs it.
-    Sql(String),
+    Sql(Cow<'a, str>),
     /// Translates SQL to Query DSL without running it.
-    Translate(String),
+    Translate(Cow<'a, str>),
     /// Creates an empty index.
     Index {
-        /// The name of the new index.
-        name: String,
-        /// Explicit field types.
-        fields: Vec<(String, FieldType)>,
+        name: Cow<'a, str>,
+        fields: Cow<'a, [(String, FieldType)]>,
     },
     /// Loads a sample dataset into an index.
-    Load(String),
+    Load(Cow<'a, str>),
     /// Indexes each line as a document.
     Text {
-        /// The prefix of their IDs.
-        name: String,
-        /// The whole text, with its line breaks. Blank lines are skipped.
-        lines: String,
+        name: Cow<'a, str>,
+        lines: Cow<'a, str>,
     },
     /// Prints the tokens of a text.
     Analyze {
-        /// The analyzer; the index's by default.
         analyzer: Option<Analyzer>,
-        /// The text to tokenize.
-        text: String,
+        text: Cow<'a, str>,
     },
-    /// Prints the posting list of a term. If a space and `packed` follow the term, prints its compressed sizes.
-    Postings(String),
+    /// Prints the posting list of a term.
+    Postings(Cow<'a, str>),
     /// Searches for the terms of a text.
-    Find {
-        /// The search mode.
-        how: FindMode,
-        /// The query text, before analysis.
-        text: String,
-    },
+    Find { how: FindMode, text: Cow<'a, str> },
     /// Defines a list of document IDs.
     List {
-        /// The name by which later commands refer to the list.
-        name: String,
-        /// Its IDs, in ascending order.
-        list: Vec<u32>,
+        name: Cow<'a, str>,
+        list: Cow<'a, [u32]>,
     },
     /// Intersects lists.
     Intersect {
-        /// The algorithms to run.
-        ways: Vec<Seek>,
-        /// The names of lists, or terms for their posting lists. The first drives the intersection.
-        names: Vec<String>,
-        /// A budget of comparisons. It is only reported against, not enforced.
+        ways: Cow<'a, [Seek]>,
+        names: Cow<'a, [String]>,
         within: Option<u32>,
     },
     /// Starts a step-by-step intersection, paused before the first comparison.
     Walk {
-        /// The algorithms to run side by side.
-        ways: Vec<Seek>,
-        /// The names of lists, or terms for their posting lists. The first drives the intersection.
-        names: Vec<String>,
+        ways: Cow<'a, [Seek]>,
+        names: Cow<'a, [String]>,
     },
     /// Advances the walk by this many comparisons, or to its end (`None`).
     Step(Option<u64>),
     /// Prints or modifies the database table.
-    Table(TableCommand),
+    Table(Cow<'a, TableCommand>),
     /// Starts a job that syncs the table to an index, or compares the two.
-    Feed(SyncCommand),
+    Sync(SyncCommand),
     /// Runs the sync job once.
     Poll,
     /// Refreshes an index; the current one if the name is empty.
-    Refresh(String),
+    Refresh(Cow<'a, str>),
     /// Merges all segments of an index; the current one if the name is empty.
-    Merge(String),
+    Merge(Cow<'a, str>),
     /// Sets the refresh interval in milliseconds; `None` disables periodic refreshes.
     Every(Option<u64>),
     /// Advances the clock by this many milliseconds.
     Sleep(u64),
+    /// Prints the compressed sizes of a list, or of a term's posting list.
+    PackedPostings(Cow<'a, str>),
+    /// Sets and prints the current index's BM25 parameters. `None` keeps a parameter's value.
+    Bm25 { k1: Option<f64>, b: Option<f64> },
 }
 
 /// How `find` matches the terms of a text.
@@ -197,10 +172,10 @@ pub(super) fn verb_of(text: &str) -> Option<&'static Verb> {
     verbs::VERBS.iter().find(is_it)
 }
 
-impl FromStr for Command {
+impl FromStr for Op<'_> {
     type Err = ParseError;
 
-    fn from_str(text: &str) -> Result<Command, ParseError> {
+    fn from_str(text: &str) -> Result<Self, ParseError> {
         let text = &without_prompt(text);
         let verb = verb_of(text).map(|verb| verb.name);
         // Normalize the verb to its canonical spelling, which shifts no offsets. SQL is kept verbatim.
@@ -215,14 +190,14 @@ impl FromStr for Command {
             Some("GET" | "PUT" | "POST" | "DELETE") => request::request(text),
             Some("select") => {
                 let sql = text.trim();
-                read_sql(text, sql).map(|()| Command::Sql(sql.to_string()))
+                read_sql(text, sql).map(|()| Op::Sql(sql.to_string().into()))
             }
             Some("translate") => {
                 let sql = rest_after(text, "translate");
                 if sql.is_empty() {
                     return Err(Line::new(text).missing(["a `select`", "一条 `select`"]));
                 }
-                read_sql(text, sql).map(|()| Command::Translate(sql.to_string()))
+                read_sql(text, sql).map(|()| Op::Translate(sql.to_string().into()))
             }
             Some("text") => create::parse_text(text),
             Some("table") => sync::table(text),
@@ -235,7 +210,10 @@ impl FromStr for Command {
                     return Err(line.missing(["a text", "文本"]));
                 }
                 one_line(text, &rest)?;
-                Ok(Command::Doc { id, text: rest })
+                Ok(Op::Doc {
+                    id: id.into(),
+                    text: rest.into(),
+                })
             }
             Some("analyze") => {
                 let rest = rest_after(text, "analyze");
@@ -248,9 +226,9 @@ impl FromStr for Command {
                     return Err(Line::new(text).missing(["a text", "文本"]));
                 }
                 one_line(text, &text_of)?;
-                Ok(Command::Analyze {
+                Ok(Op::Analyze {
                     analyzer: named.map(|(_, analyzer)| *analyzer),
-                    text: text_of,
+                    text: text_of.into(),
                 })
             }
             Some("find") => {
@@ -269,7 +247,10 @@ impl FromStr for Command {
                     return Err(line.missing(["a text", "文本"]));
                 }
                 one_line(text, &rest)?;
-                Ok(Command::Find { how, text: rest })
+                Ok(Op::Find {
+                    how,
+                    text: rest.into(),
+                })
             }
             // A full-width question mark asks for help too.
             _ if text.trim() == "？" => parse_simple("?"),
@@ -290,21 +271,24 @@ fn is_text_alone(rest: &str) -> bool {
 }
 
 /// Parses a one-line command of plain words.
-fn parse_simple(text: &str) -> Result<Command, ParseError> {
+fn parse_simple(text: &str) -> Result<Op<'static>, ParseError> {
     if let Some(error) = split::no_command(text) {
         return Err(error);
     }
     let mut line = Line::new(text);
     let command = match line.verb(verbs::VERBS)? {
-        "load" => Command::Load(
+        "load" => Op::Load(
             line.choice(["a dataset", "示例数据集"], &DATASET_NAMES)?
-                .to_string(),
+                .into(),
         ),
         "index" => create::index(&mut line)?,
         "postings" => {
             let term = name(&mut line, ["a term", "词项"])?;
-            let is_packed = line.takes(PACKED.trim());
-            Command::Postings(term + if is_packed { PACKED } else { "" })
+            if line.takes("packed") {
+                Op::PackedPostings(term.into())
+            } else {
+                Op::Postings(term.into())
+            }
         }
         "bm25" => similarity::parse(&mut line)?,
         "list" => lists::list(&mut line)?,
@@ -312,11 +296,11 @@ fn parse_simple(text: &str) -> Result<Command, ParseError> {
         "walk" => lists::walk(&mut line)?,
         "step" => lists::step(&mut line)?,
         "sync" => sync::feed(&mut line)?,
-        "poll" => Command::Poll,
+        "poll" => Op::Poll,
         "refresh" => match line.take() {
-            None => Command::Refresh(String::new()),
-            Some(Word { text: "never", .. }) => Command::Every(None),
-            Some(Word { text: "every", .. }) => Command::Every(Some(time(&mut line, 1)?)),
+            None => Op::Refresh("".into()),
+            Some(Word { text: "never", .. }) => Op::Every(None),
+            Some(Word { text: "every", .. }) => Op::Every(Some(time(&mut line, 1)?)),
             Some(word) => {
                 return Err(found_instead(
                     [
@@ -327,13 +311,13 @@ fn parse_simple(text: &str) -> Result<Command, ParseError> {
                 ));
             }
         },
-        "merge" => Command::Merge(String::new()),
+        "merge" => Op::Merge("".into()),
         "help" if rest_after(text, "help") == RENAMED.0 => return parse_simple("help sync"),
-        "help" => Command::Help(Help {
+        "help" => Op::Help(Help {
             offers: super::offers::OFFERS,
             ..Help::parse(&mut line, verbs::VERBS)?
         }),
-        "sleep" => Command::Sleep(time(&mut line, 0)?),
+        "sleep" => Op::Sleep(time(&mut line, 0)?),
         verb => unreachable!("the verb {verb} has a line of its own"),
     };
     line.end()?;

@@ -2,7 +2,7 @@
 
 use lesson::{Refusal, Sentence};
 
-use super::{Command, FindMode, SearchWorld, TableCommand};
+use super::{FindMode, Op, SearchWorld, TableCommand};
 
 /// The maximum size of a document, in bytes.
 pub(super) const DOCUMENT_MAX: usize = 100_000;
@@ -19,21 +19,19 @@ pub(super) const ROWS_MAX: usize = 2_000;
 
 impl SearchWorld {
     /// Refuses a command that would exceed a limit.
-    pub(super) fn check_limits(&self, command: &Command) -> Result<(), Refusal> {
-        let (size, limit, [en, zh]) = match command {
-            Command::Put { body: text, .. }
-            | Command::Doc { text, .. }
-            | Command::Analyze { text, .. } => (
+    pub(super) fn check_limits(&self, op: &Op) -> Result<(), Refusal> {
+        let (size, limit, [en, zh]) = match op {
+            Op::Put { body: text, .. } | Op::Doc { text, .. } | Op::Analyze { text, .. } => (
                 text.len(),
                 DOCUMENT_MAX,
                 ["bytes in a document", "一篇文档的字节数"],
             ),
-            Command::Search { body, .. } | Command::Explain { body, .. } => (
+            Op::Search { body, .. } | Op::Explain { body, .. } => (
                 body.len(),
                 BODY_MAX,
                 ["bytes in a search body", "搜索请求体的字节数"],
             ),
-            Command::Find {
+            Op::Find {
                 how: FindMode::Pairs,
                 text,
             } => (
@@ -41,12 +39,12 @@ impl SearchWorld {
                 PAIRS_MAX,
                 ["characters in `find pairs`", "`find pairs` 的字符数"],
             ),
-            Command::Intersect { names, .. } | Command::Walk { names, .. } => (
+            Op::Intersect { names, .. } | Op::Walk { names, .. } => (
                 names.len(),
                 OPERANDS_MAX,
                 ["lists in an intersection", "求交集的列表数"],
             ),
-            Command::List { name, list } => {
+            Op::List { name, list } => {
                 let others = self.lists.iter().filter(|(other, _)| *other != name);
                 let listed = list.len() + others.map(|(_, list)| list.len()).sum::<usize>();
                 (
@@ -55,13 +53,16 @@ impl SearchWorld {
                     ["IDs in all lists together", "所有列表的 ID 总数"],
                 )
             }
-            Command::Table(TableCommand::Put {
-                place: selector, ..
-            }) if self.table.row(selector).is_none() => (
-                self.table.len() + 1,
-                ROWS_MAX,
-                ["rows in the table", "表的行数"],
-            ),
+            Op::Table(command)
+                if let TableCommand::Put { place, .. } = &**command
+                    && self.table.row(place).is_none() =>
+            {
+                (
+                    self.table.len() + 1,
+                    ROWS_MAX,
+                    ["rows in the table", "表的行数"],
+                )
+            }
             _ => return Ok(()),
         };
         if size <= limit {

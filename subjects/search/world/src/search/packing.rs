@@ -7,9 +7,6 @@ use lesson::{Lang, Refusal, Sentence};
 
 use super::{Event, SearchWorld};
 
-/// What follows the name in [`Command::Postings`](super::Command::Postings) to ask for the sizes.
-pub(super) const PACKED: &str = " packed";
-
 /// The number of gaps that share one bit width.
 const BLOCK: usize = 128;
 
@@ -26,10 +23,10 @@ pub struct Packing {
 }
 
 impl Packing {
-    /// Packs the list or term that the argument of `postings` names, if that asks for it.
-    pub fn asked(world: &SearchWorld, argument: &str) -> Option<Result<Packing, Refusal>> {
-        let name = argument.strip_suffix(PACKED)?.to_owned();
-        Some(world.lists_named(&[name]).map(|lists| Self::of(&lists[0])))
+    /// Packs the list of this name, or else the posting list of this term.
+    pub fn named(world: &SearchWorld, name: &str) -> Result<Packing, Refusal> {
+        let lists = world.lists_named(&[name.to_owned()])?;
+        Ok(Self::of(&lists[0]))
     }
 
     fn of(ids: &[u32]) -> Packing {

@@ -4,18 +4,17 @@ use lesson::{ParseError, Sentence};
 use postings::internal::Similarity;
 use world_kit::line::Line;
 
-use super::{Command, Event, SearchWorld};
+use super::{Event, Op, SearchWorld};
 
 /// The largest k1. Beyond it, scores round to nothing.
 const K1_MAX: f64 = 1_000.0;
 
-/// Parses the options of `bm25`. [`Command::Put`] carries them, as a write without a document.
-pub(super) fn parse(line: &mut Line) -> Result<Command, ParseError> {
+/// Parses the options of `bm25`.
+pub(super) fn parse(line: &mut Line) -> Result<Op<'static>, ParseError> {
     let options = line.options(&["k1", "b"])?;
-    let mut body = String::new();
-    for (name, most) in [("k1", K1_MAX), ("b", 1.0)] {
+    let parameter = |name: &str, most: f64| {
         let Some(word) = options.get(name) else {
-            continue;
+            return Ok(None);
         };
         let number = word.text.parse::<f64>().ok();
         let Some(number) = number.filter(|number| (0.0..=most).contains(number)) else {
@@ -25,34 +24,32 @@ pub(super) fn parse(line: &mut Line) -> Result<Command, ParseError> {
             );
             return Err(ParseError::new(word.span.clone(), message));
         };
-        body += &format!(" {name}={}", number.abs());
-    }
-    Ok(Command::Put {
-        index: String::new(),
-        id: String::new(),
-        body,
+        // The range admits -0, which would print with its sign.
+        Ok(Some(number.abs()))
+    };
+    Ok(Op::Bm25 {
+        k1: parameter("k1", K1_MAX)?,
+        b: parameter("b", 1.0)?,
     })
 }
 
-impl Command {
-    /// Whether this is what [`parse`] makes. A caller may index a document under an empty name, so
-    /// the body decides too: every document is a JSON object.
-    pub(super) fn is_bm25(&self) -> bool {
-        matches!(self, Command::Put { index, id, body }
-            if index.is_empty() && id.is_empty() && !body.contains('{'))
+/// Formats the options of `bm25`, each after a space.
+pub(super) fn format_options(k1: Option<f64>, b: Option<f64>) -> String {
+    let mut options = String::new();
+    for (name, number) in [("k1", k1), ("b", b)] {
+        if let Some(number) = number {
+            options += &format!(" {name}={number}");
+        }
     }
+    options
 }
 
 impl SearchWorld {
-    /// Applies the options that [`parse`] has checked. A parameter that they omit keeps its value.
-    pub(super) fn set_similarity(&mut self, options: &str) -> Vec<Event> {
-        let given = |name: &str| {
-            let mut words = options.split(' ');
-            words.find_map(|word| word.strip_prefix(name)?.parse().ok())
-        };
+    /// Applies `bm25`. A parameter that it omits keeps its value.
+    pub(super) fn set_similarity(&mut self, k1: Option<f64>, b: Option<f64>) -> Vec<Event> {
         let old = Similarity::of(self.index());
-        let k1 = given("k1=").unwrap_or(old.k1);
-        let b = given("b=").unwrap_or(old.b);
+        let k1 = k1.unwrap_or(old.k1);
+        let b = b.unwrap_or(old.b);
         Similarity { k1, b }.apply_to(self.index_mut());
         vec![Event::Note(Sentence::new(
             format!("BM25: k1 = {k1}, b = {b}"),

@@ -8,7 +8,7 @@ use test_kit::script::accept;
 fn sizes(ids: &str) -> [usize; 3] {
     let mut world = SearchWorld::new(1);
     accept(&mut world, &format!("list ids {ids}"));
-    Packing::asked(&world, "ids packed").unwrap().unwrap().sizes
+    Packing::named(&world, "ids").unwrap().sizes
 }
 
 #[test]

@@ -53,3 +53,15 @@ fn a_put_with_an_empty_id_indexes_its_document() {
         assert!(put.to_string().starts_with("PUT "), "{put}");
     }
 }
+
+#[test]
+fn a_put_with_an_empty_id_and_no_document_is_refused() {
+    for (index, body) in [("docs", " k1=2"), ("", "tea"), ("", "[1]"), ("", " k1=x")] {
+        let put = Command::Put {
+            index: index.to_owned(),
+            id: String::new(),
+            body: body.to_owned(),
+        };
+        assert!(SearchWorld::new(1).apply(&put).is_err(), "{put:?}");
+    }
+}

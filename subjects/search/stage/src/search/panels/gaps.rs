@@ -2,8 +2,7 @@
 
 use charts::grouped;
 use lesson::say;
-use search_world::search::Command;
-use search_world::search::internal::Packing;
+use search_world::search::internal::{Op, Packing};
 use stage_kit::Picture;
 use stage_kit::shapes::{bar, fitted, headline, keyed, pill, stagger, text};
 
@@ -13,11 +12,11 @@ use super::{Frame, merge};
 const ENTRIES: usize = 6;
 
 pub(in crate::search) fn draw(frame: &Frame) -> Picture {
-    let packing = match frame.command() {
-        Some(Command::Postings(argument)) => Packing::asked(frame.world, argument),
+    let packing = match frame.command().map(Op::from) {
+        Some(Op::PackedPostings(name)) => Packing::named(frame.world, &name).ok(),
         _ => None,
     };
-    let Some(Ok(Packing { gaps, sizes })) = packing else {
+    let Some(Packing { gaps, sizes }) = packing else {
         return merge::draw(frame);
     };
     let lang = frame.lang;

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use ::postings::intersect::Seek;
 use lesson::{plural, say};
-use search_world::search::{AlgorithmState, Command, Event, Walk, WalkTrace};
+use search_world::search::internal::Op;
+use search_world::search::{AlgorithmState, Event, Walk, WalkTrace};
 use small_sort::SmallSort;
 use stage_kit::Picture;
 use stage_kit::internal::Handle;
@@ -374,8 +375,8 @@ impl<'a> Zip<'a> {
         if self.ids.len() < COLUMNS {
             marks.push((COLUMNS as f64, (last + 1.0, y)));
         }
-        let value = match self.frame.command() {
-            Some(Command::Step(Some(count))) if self.state.is_over => self.walk.at.max(*count),
+        let value = match self.frame.command().map(Op::from) {
+            Some(Op::Step(Some(count))) if self.state.is_over => self.walk.at.max(count),
             _ => self.walk.at,
         };
         Some(Handle::line("zipper", value as f64, &marks))

@@ -2,7 +2,8 @@
 
 use ::postings::internal::Similarity;
 use lesson::{plural, say};
-use search_world::search::{Command, Event};
+use search_world::search::Event;
+use search_world::search::internal::Op;
 use small_sort::SmallSort;
 use stage_kit::Picture;
 use stage_kit::shapes::{
@@ -134,7 +135,7 @@ fn story(
                 Some(("sum +=", fitted(&format!("{place}: {sum}"), 1.0, 26.0))),
             )
         }
-        (_, Some(Event::Note(_))) if matches!(frame.command(), Some(Command::Put { .. })) => (
+        (_, Some(Event::Note(_))) if let Some(Op::Bm25 { .. }) = frame.command().map(Op::from) => (
             say!(
                 lang,
                 "Now k1 = {k1} and b = {b}.",

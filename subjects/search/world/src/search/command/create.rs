@@ -4,11 +4,11 @@ use lesson::{ParseError, Sentence};
 use postings::{Analyzer, FieldType};
 use world_kit::line::{Line, one_of};
 
-use super::{Command, found_instead, name};
+use super::{Op, found_instead, name};
 use crate::search::text::TEXT_MAX;
 
 /// Parses the arguments of `index`.
-pub(super) fn index(line: &mut Line) -> Result<Command, ParseError> {
+pub(super) fn index(line: &mut Line) -> Result<Op<'static>, ParseError> {
     let name = name(line, ["a name for the index", "索引名"])?;
     let mut fields: Vec<(String, FieldType)> = Vec::new();
     while let Some(word) = line.take() {
@@ -37,11 +37,14 @@ pub(super) fn index(line: &mut Line) -> Result<Command, ParseError> {
         }
         fields.push((field.to_string(), kind));
     }
-    Ok(Command::Index { name, fields })
+    Ok(Op::Index {
+        name: name.into(),
+        fields: fields.into(),
+    })
 }
 
 /// Parses `text <name> <<EOF` and its here-document.
-pub(super) fn parse_text(text: &str) -> Result<Command, ParseError> {
+pub(super) fn parse_text(text: &str) -> Result<Op<'static>, ParseError> {
     let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
     let mut line = Line::new(first);
     line.take();
@@ -80,7 +83,10 @@ pub(super) fn parse_text(text: &str) -> Result<Command, ParseError> {
                 );
                 return Err(ParseError::new(word.span, message));
             }
-            Ok(Command::Text { name, lines })
+            Ok(Op::Text {
+                name: name.into(),
+                lines: lines.into(),
+            })
         }
         _ => Err(ParseError::new(
             word.span,

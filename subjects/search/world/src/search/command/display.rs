@@ -1,27 +1,28 @@
 //! Writes the canonical spelling of a command, which parses back to the same command.
 
 use super::lists::{ALGORITHMS, steps};
-use super::{Command, find_name};
+use super::{Op, find_name};
+use crate::search::similarity::format_options;
 use postings::FieldType;
 use postings::intersect::Seek;
 use std::fmt;
 
-impl fmt::Display for Command {
+impl fmt::Display for Op<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Help(help) => write!(f, "{help}"),
-            Command::Put { body, .. } if self.is_bm25() => write!(f, "bm25{body}"),
-            Command::Put { index, id, body } => write!(f, "PUT {index}/_doc/{id} {body}"),
-            Command::Doc { id, text } => write!(f, "doc {id} {text}"),
-            Command::Get { index, id } => write!(f, "GET {index}/_doc/{id}"),
-            Command::Delete { index, id } => write!(f, "DELETE {index}/_doc/{id}"),
-            Command::Search { index, body } => write!(f, "GET {index}/_search {body}"),
-            Command::Explain { index, id, body } => {
+            Op::Help(help) => write!(f, "{help}"),
+            Op::Bm25 { k1, b } => write!(f, "bm25{}", format_options(*k1, *b)),
+            Op::Put { index, id, body } => write!(f, "PUT {index}/_doc/{id} {body}"),
+            Op::Doc { id, text } => write!(f, "doc {id} {text}"),
+            Op::Get { index, id } => write!(f, "GET {index}/_doc/{id}"),
+            Op::Delete { index, id } => write!(f, "DELETE {index}/_doc/{id}"),
+            Op::Search { index, body } => write!(f, "GET {index}/_search {body}"),
+            Op::Explain { index, id, body } => {
                 write!(f, "GET {index}/_explain/{id} {body}")
             }
-            Command::Sql(sql) => f.write_str(sql),
-            Command::Translate(sql) => write!(f, "translate {sql}"),
-            Command::Index { name, fields } => {
+            Op::Sql(sql) => f.write_str(sql),
+            Op::Translate(sql) => write!(f, "translate {sql}"),
+            Op::Index { name, fields } => {
                 write!(f, "index {name}")?;
                 fields.iter().try_for_each(|(field, kind)| match kind {
                     FieldType::Number => write!(f, " {field}=number"),
@@ -29,8 +30,8 @@ impl fmt::Display for Command {
                     FieldType::Text(analyzer) => write!(f, " {field}={}", analyzer.name()),
                 })
             }
-            Command::Load(name) => write!(f, "load {name}"),
-            Command::Text { name, lines } => {
+            Op::Load(name) => write!(f, "load {name}"),
+            Op::Text { name, lines } => {
                 let marks = (0..).map(|n| match n {
                     0 => "EOF".to_string(),
                     n => format!("EOF{n}"),
@@ -42,18 +43,19 @@ impl fmt::Display for Command {
                     false => write!(f, "text {name} <<{mark}\n{lines}\n{mark}"),
                 }
             }
-            Command::Analyze { analyzer, text } => match analyzer {
+            Op::Analyze { analyzer, text } => match analyzer {
                 Some(analyzer) => write!(f, "analyze {} {text}", analyzer.name()),
                 None => write!(f, "analyze {text}"),
             },
-            Command::Postings(term) => write!(f, "postings {term}"),
-            Command::Find { how, text } => write!(f, "find {} {text}", find_name(*how)),
-            Command::List { name, list } => {
+            Op::Postings(term) => write!(f, "postings {term}"),
+            Op::PackedPostings(name) => write!(f, "postings {name} packed"),
+            Op::Find { how, text } => write!(f, "find {} {text}", find_name(*how)),
+            Op::List { name, list } => {
                 write!(f, "list {name}")?;
                 let mut parts = steps(list).into_iter();
                 parts.try_for_each(|part| write!(f, " {part}"))
             }
-            Command::Intersect {
+            Op::Intersect {
                 ways: strategies,
                 names,
                 within,
@@ -66,7 +68,7 @@ impl fmt::Display for Command {
                 )?;
                 within.map_or(Ok(()), |most| write!(f, " within {most}"))
             }
-            Command::Walk {
+            Op::Walk {
                 ways: strategies,
                 names,
             } => {
@@ -77,23 +79,23 @@ impl fmt::Display for Command {
                     names.join(" ")
                 )
             }
-            Command::Step(Some(1)) => write!(f, "step"),
-            Command::Step(Some(count)) => write!(f, "step {count}"),
-            Command::Step(None) => write!(f, "step end"),
-            Command::Table(table) => write!(f, "{table}"),
-            Command::Feed(feed) => write!(f, "{feed}"),
-            Command::Poll => write!(f, "poll"),
-            Command::Refresh(index) => match index.is_empty() {
+            Op::Step(Some(1)) => write!(f, "step"),
+            Op::Step(Some(count)) => write!(f, "step {count}"),
+            Op::Step(None) => write!(f, "step end"),
+            Op::Table(table) => write!(f, "{table}"),
+            Op::Sync(feed) => write!(f, "{feed}"),
+            Op::Poll => write!(f, "poll"),
+            Op::Refresh(index) => match index.is_empty() {
                 true => write!(f, "refresh"),
                 false => write!(f, "POST {index}/_refresh"),
             },
-            Command::Merge(index) => match index.is_empty() {
+            Op::Merge(index) => match index.is_empty() {
                 true => write!(f, "merge"),
                 false => write!(f, "POST {index}/_forcemerge"),
             },
-            Command::Every(Some(ms)) => write!(f, "refresh every {ms}ms"),
-            Command::Every(None) => write!(f, "refresh never"),
-            Command::Sleep(ms) => write!(f, "sleep {ms}ms"),
+            Op::Every(Some(ms)) => write!(f, "refresh every {ms}ms"),
+            Op::Every(None) => write!(f, "refresh never"),
+            Op::Sleep(ms) => write!(f, "sleep {ms}ms"),
         }
     }
 }

@@ -4,7 +4,7 @@ use lesson::ParseError;
 use postings::intersect::Seek;
 use world_kit::line::{Line, Word};
 
-use super::{Command, name};
+use super::{Op, name};
 use crate::search::{LIST_MAX, STEPS_MAX};
 
 /// The algorithms by name; `all` runs the four that differ only in how they seek.
@@ -18,8 +18,8 @@ pub(super) const ALGORITHMS: [(&str, &[Seek]); 6] = [
 ];
 
 /// Parses the arguments of `intersect`.
-pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
-    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
+pub(super) fn intersect(line: &mut Line) -> Result<Op<'static>, ParseError> {
+    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?;
     let mut names = vec![name(line, ["a list or a term", "列表或词项"])?];
     let mut within = None;
     while let Some(word) = line.take() {
@@ -29,30 +29,30 @@ pub(super) fn intersect(line: &mut Line) -> Result<Command, ParseError> {
         }
         names.push(word.text.to_string());
     }
-    Ok(Command::Intersect {
-        ways: strategies,
-        names,
+    Ok(Op::Intersect {
+        ways: strategies.into(),
+        names: names.into(),
         within,
     })
 }
 
 /// Parses the arguments of `walk`.
-pub(super) fn walk(line: &mut Line) -> Result<Command, ParseError> {
-    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?.to_vec();
+pub(super) fn walk(line: &mut Line) -> Result<Op<'static>, ParseError> {
+    let strategies = line.choice(["an algorithm", "算法"], &ALGORITHMS)?;
     let mut names = vec![name(line, ["a list or a term", "列表或词项"])?];
     while let Some(word) = line.take() {
         names.push(word.text.to_string());
     }
-    Ok(Command::Walk {
-        ways: strategies,
-        names,
+    Ok(Op::Walk {
+        ways: strategies.into(),
+        names: names.into(),
     })
 }
 
 /// Parses the argument of `step`: a number of comparisons (default 1), or `end`.
-pub(super) fn step(line: &mut Line) -> Result<Command, ParseError> {
+pub(super) fn step(line: &mut Line) -> Result<Op<'static>, ParseError> {
     let next = line.clone().take();
-    Ok(Command::Step(match next.as_ref().map(|word| word.text) {
+    Ok(Op::Step(match next.as_ref().map(|word| word.text) {
         None => Some(1),
         Some("end") => {
             line.take();
@@ -65,7 +65,7 @@ pub(super) fn step(line: &mut Line) -> Result<Command, ParseError> {
 }
 
 /// Parses the arguments of `list`.
-pub(super) fn list(line: &mut Line) -> Result<Command, ParseError> {
+pub(super) fn list(line: &mut Line) -> Result<Op<'static>, ParseError> {
     let name = name(line, ["a name for the list", "列表名"])?;
     let mut list: Vec<u32> = Vec::new();
     while let Some(word) = line.take() {
@@ -110,7 +110,10 @@ pub(super) fn list(line: &mut Line) -> Result<Command, ParseError> {
     }
     list.sort_unstable();
     list.dedup();
-    Ok(Command::List { name, list })
+    Ok(Op::List {
+        name: name.into(),
+        list: list.into(),
+    })
 }
 
 /// Formats a list as runs with a constant step, `0..10 by 2`, and plain numbers where there is no run.

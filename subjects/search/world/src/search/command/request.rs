@@ -1,12 +1,12 @@
 //! Parses requests in the syntax of Elasticsearch's console.
 
-use super::{Command, offset_error};
+use super::{Op, offset_error};
 use lesson::{ParseError, Sentence};
 use postings::dsl;
 use std::ops::Range;
 
 /// Parses a request such as `GET reviews/_search {..}`.
-pub(super) fn request(text: &str) -> Result<Command, ParseError> {
+pub(super) fn request(text: &str) -> Result<Op<'static>, ParseError> {
     let start = text.len() - text.trim_start().len();
     let method_end = start
         + text[start..]
@@ -81,46 +81,46 @@ pub(super) fn request(text: &str) -> Result<Command, ParseError> {
                 return Err(wrong(text.trim_end().len()..text.trim_end().len()));
             }
             dsl::read_document(body).map_err(placed)?;
-            Command::Put {
-                index: index.to_string(),
-                id: id.to_string(),
-                body: body.to_string(),
+            Op::Put {
+                index: index.to_string().into(),
+                id: id.to_string().into(),
+                body: body.to_string().into(),
             }
         }
         ("GET", [index, "_doc", id]) => {
             no_body()?;
-            Command::Get {
-                index: index.to_string(),
-                id: id.to_string(),
+            Op::Get {
+                index: index.to_string().into(),
+                id: id.to_string().into(),
             }
         }
         ("DELETE", [index, "_doc", id]) => {
             no_body()?;
-            Command::Delete {
-                index: index.to_string(),
-                id: id.to_string(),
+            Op::Delete {
+                index: index.to_string().into(),
+                id: id.to_string().into(),
             }
         }
-        ("GET" | "POST", [index, "_search"]) => Command::Search {
-            index: index.to_string(),
-            body: search_body()?,
+        ("GET" | "POST", [index, "_search"]) => Op::Search {
+            index: index.to_string().into(),
+            body: search_body()?.into(),
         },
         ("GET" | "POST", [index, "_explain", id]) => {
             let body = search_body()?;
             dsl::read_explained(&body).map_err(placed)?;
-            Command::Explain {
-                index: index.to_string(),
-                id: id.to_string(),
-                body,
+            Op::Explain {
+                index: index.to_string().into(),
+                id: id.to_string().into(),
+                body: body.into(),
             }
         }
         ("POST", [index, "_refresh"]) => {
             no_body()?;
-            Command::Refresh(index.to_string())
+            Op::Refresh(index.to_string().into())
         }
         ("POST", [index, "_forcemerge"]) => {
             no_body()?;
-            Command::Merge(index.to_string())
+            Op::Merge(index.to_string().into())
         }
         _ => return Err(wrong(path_span)),
     })

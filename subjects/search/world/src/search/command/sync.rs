@@ -1,6 +1,7 @@
 //! The commands for the database table and the job that syncs it to an index: `table`, `sync`. Times are whole seconds,
 //! like update times.
 
+use std::borrow::Cow;
 use std::fmt;
 
 use lesson::ParseError;
@@ -8,7 +9,7 @@ use postings::feed::RowSelector;
 use world_kit::duration::parse_ms;
 use world_kit::line::{Line, Word};
 
-use super::{Command, found_instead, one_line, time};
+use super::{Op, found_instead, one_line, time};
 
 /// A command for the table.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,17 +68,17 @@ const SECONDS: [&str; 2] = [
 ];
 
 /// Parses `table`, `table put ..` and `table delete ..`.
-pub(super) fn table(text: &str) -> Result<Command, ParseError> {
+pub(super) fn table(text: &str) -> Result<Op<'static>, ParseError> {
     let mut line = Line::new(text);
     line.take();
     if line.is_at_end() {
-        return Ok(Command::Table(TableCommand::Show));
+        return Ok(Op::Table(Cow::Owned(TableCommand::Show)));
     }
     let is_put = line.choice(["an action", "操作"], &[("put", true), ("delete", false)])?;
     if !is_put {
         let place = place(&mut line)?;
         line.end()?;
-        return Ok(Command::Table(TableCommand::Delete(place)));
+        return Ok(Op::Table(Cow::Owned(TableCommand::Delete(place))));
     }
     let mut when = UpdateTime::Now;
     let next = line.clone().take();
@@ -101,7 +102,11 @@ pub(super) fn table(text: &str) -> Result<Command, ParseError> {
     }
     one_line(text, rest)?;
     let text = rest.to_string();
-    Ok(Command::Table(TableCommand::Put { place, when, text }))
+    Ok(Op::Table(Cow::Owned(TableCommand::Put {
+        place,
+        when,
+        text,
+    })))
 }
 
 fn late(value: &str, span: &std::ops::Range<usize>) -> Result<u64, ParseError> {
@@ -137,9 +142,9 @@ fn place(line: &mut Line) -> Result<RowSelector, ParseError> {
 }
 
 /// Parses the arguments of `sync`.
-pub(super) fn feed(line: &mut Line) -> Result<Command, ParseError> {
+pub(super) fn feed(line: &mut Line) -> Result<Op<'static>, ParseError> {
     if line.is_at_end() {
-        return Ok(Command::Feed(SyncCommand::Compare));
+        return Ok(Op::Sync(SyncCommand::Compare));
     }
     line.choice(["a sync method", "同步方式"], &[("by", ())])?;
     let by_time = line.choice(
@@ -155,7 +160,7 @@ pub(super) fn feed(line: &mut Line) -> Result<Command, ParseError> {
                 &[("start", false), ("end", true)],
             )?;
         }
-        return Ok(Command::Feed(SyncCommand::ByLog { from_end }));
+        return Ok(Op::Sync(SyncCommand::ByLog { from_end }));
     }
     let mut overlap = 0;
     if !line.is_at_end() {
@@ -168,7 +173,7 @@ pub(super) fn feed(line: &mut Line) -> Result<Command, ParseError> {
         }
         overlap = ms / 1_000;
     }
-    Ok(Command::Feed(SyncCommand::ByTime { overlap }))
+    Ok(Op::Sync(SyncCommand::ByTime { overlap }))
 }
 
 impl fmt::Display for TableCommand {
