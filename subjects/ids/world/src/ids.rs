@@ -16,7 +16,11 @@ use ids::{Generator, Layout};
 use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, World};
 
 mod command;
-pub use command::{Command, SourceName};
+use command::Op;
+pub use command::SourceName;
+
+mod released;
+pub use released::Command;
 
 mod event;
 pub use event::{DuplicateCause, Event, FirstOccurrence, IssuedId};
@@ -40,9 +44,6 @@ mod reference;
 mod chaos;
 pub use chaos::ChaosReport;
 
-mod extension;
-use extension::Extension;
-
 mod index;
 use index::Index;
 
@@ -54,7 +55,7 @@ mod serving;
 /// What only this subject's stage and tests need. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::extension::Extension;
+    pub use super::command::Op;
     pub use super::index::{CACHED_PAGES, Index, PAGE_ROWS, Page};
     pub use super::segments::{Segment, Segments, Settings};
 }
@@ -230,14 +231,12 @@ impl World for IdWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        if let Some(outcome) = self.apply_to_segments(command) {
+        let op = Op::from(command);
+        if let Some(outcome) = self.apply_to_segments(&op) {
             return outcome;
         }
-        if let Some(extension) = Extension::of(command) {
-            return self.extend(extension);
-        }
-        match command {
-            Command::Layout {
+        match &op {
+            Op::Layout {
                 node_bits,
                 step_bits,
                 epoch_ms,
@@ -255,42 +254,59 @@ impl World for IdWorld {
                 self.reset();
                 Ok(vec![Event::Layout(self.layout)])
             }
-            Command::Policy(rollback_policy) => {
+            Op::Policy(rollback_policy) => {
                 self.backwards = *rollback_policy;
                 self.reset();
                 Ok(vec![Event::Policy(*rollback_policy)])
             }
-            Command::Source(source) => {
+            Op::Source(source) => {
                 self.source = *source;
                 self.reset();
                 Ok(vec![Event::Source(*source)])
             }
-            Command::Start {
+            Op::Start {
                 name,
                 config,
                 policy,
             } => self.start(name, *config, policy.unwrap_or(self.backwards)),
-            Command::Clone { name, new } => self.clone_machine(name, new),
-            Command::Restart(name) => self.restart(name),
-            Command::Crash(name) => {
+            Op::Clone { name, new } => self.clone_machine(name, new),
+            Op::Restart(name) => self.restart(name),
+            Op::Crash(name) => {
                 self.process(name)?;
                 self.processes.remove(name);
                 Ok(vec![Event::Gone(name.clone())])
             }
-            Command::Skew { name, ms } => {
+            Op::Skew { name, ms } => {
                 self.process(name)?;
                 Ok(self.step_clock(name, *ms))
             }
-            Command::Tick(ms) => Ok(self.advance(*ms)),
-            Command::Next { name, count } => self.next(name, *count),
-            Command::Storm(ids) => self.chaos(*ids),
-            Command::Need(need) => Ok(vec![self.check_requirements(*need)]),
-            Command::Compare => Ok(vec![self.compare()]),
-            Command::Decode(id) => Ok(vec![Event::About(*id, self.decode(*id))]),
-            Command::Text(id) => Ok(vec![Event::encodings(*id)]),
-            Command::Sum => Ok(vec![self.stats()]),
-            Command::Show => Ok(self.show()),
-            Command::Help(help) => Ok(vec![Event::Help(help.answer())]),
+            Op::Tick(ms) => Ok(self.advance(*ms)),
+            Op::Next { name, count } => self.next(name, *count),
+            Op::Chaos(ids) => self.chaos(*ids),
+            Op::Need(need) => Ok(vec![self.check_requirements(*need)]),
+            Op::Compare => Ok(vec![self.compare()]),
+            Op::Decode(id) => Ok(vec![Event::About(*id, self.decode(*id))]),
+            Op::Text(id) => Ok(vec![Event::encodings(*id)]),
+            Op::Stats => Ok(vec![self.stats()]),
+            Op::Show => Ok(self.show()),
+            Op::Help(help) => Ok(vec![Event::Help(help.answer())]),
+            Op::Segments(settings) => {
+                self.reset();
+                self.segments = Some(Segments::new(*settings));
+                let step = settings.step;
+                Ok(vec![Event::Help(Sentence::new(
+                    format!("the database has max_id 1, and a step of {step}"),
+                    format!("数据库里 max_id 为 1，步长为 {step}"),
+                ))])
+            }
+            Op::Failover => {
+                Err(Refusal::new(["there is no database", "没有数据库"]).fix("segments"))
+            }
+            Op::Index(rows) => {
+                self.indexed = *rows;
+                let both = Index::both(self.seed, *rows);
+                Ok(both.map(|index| Event::Help(index.report())).into())
+            }
         }
     }
 
@@ -301,10 +317,11 @@ impl World for IdWorld {
         events: &mut Vec<Event>,
         film: &mut Film<Self>,
     ) -> Result<bool, Refusal> {
+        let op = Op::from(command);
         if film.is_recording() {
-            self.film_reservations(command, film);
+            self.film_reservations(&op, film);
         }
-        if let Some(Extension::Index(rows @ 4..)) = Extension::of(command) {
+        if let Op::Index(rows @ 4..) = op {
             for quarters in 1..4 {
                 film.offer("inserted", 0, || IdWorld {
                     indexed: rows * quarters / 4,
@@ -313,7 +330,7 @@ impl World for IdWorld {
             }
         }
         *events = self.apply(command)?;
-        if let Command::Decode(_) = command {
+        if let Op::Decode(_) = op {
             for field in ["timestamp", "sequence"] {
                 film.offer(field, events.len(), || self.clone());
             }
@@ -322,9 +339,9 @@ impl World for IdWorld {
     }
 
     fn cost(command: &Command) -> u64 {
-        match command {
-            Command::Next { count, .. } => 1 + u64::from(*count) / 10,
-            Command::Storm(ids) => 1 + u64::from(*ids) / 5,
+        match Op::from(command) {
+            Op::Next { count, .. } | Op::Index(count) => 1 + u64::from(count) / 10,
+            Op::Chaos(ids) => 1 + u64::from(ids) / 5,
             _ => 1,
         }
     }
@@ -334,10 +351,10 @@ impl World for IdWorld {
     }
 
     fn link_spelling(command: &Command) -> String {
-        match command {
-            Command::Storm(ids) => format!("storm {ids}"),
-            Command::Sum => "sum".to_string(),
-            command => command.to_string(),
+        match Op::from(command) {
+            Op::Chaos(ids) => format!("storm {ids}"),
+            Op::Stats => "sum".to_string(),
+            _ => command.to_string(),
         }
     }
 
@@ -356,29 +373,6 @@ impl World for IdWorld {
 
 /// Processes.
 impl IdWorld {
-    /// Applies an extension that does not act on existing segments.
-    fn extend(&mut self, extension: Extension) -> Result<Vec<Event>, Refusal> {
-        match extension {
-            Extension::Segments(settings) => {
-                self.reset();
-                self.segments = Some(Segments::new(settings));
-                let step = settings.step;
-                Ok(vec![Event::Help(Sentence::new(
-                    format!("the database has max_id 1, and a step of {step}"),
-                    format!("数据库里 max_id 为 1，步长为 {step}"),
-                ))])
-            }
-            Extension::Failover => {
-                Err(Refusal::new(["there is no database", "没有数据库"]).fix("segments"))
-            }
-            Extension::Index(rows) => {
-                self.indexed = rows;
-                let both = Index::both(self.seed, rows);
-                Ok(both.map(|index| Event::Help(index.report())).into())
-            }
-        }
-    }
-
     fn reset(&mut self) {
         self.segments = None;
         self.indexed = 0;

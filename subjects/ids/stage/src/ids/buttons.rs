@@ -2,7 +2,8 @@
 
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
-use ids_world::ids::{Command, IdWorld};
+use ids_world::ids::IdWorld;
+use ids_world::ids::internal::Op;
 use stage_kit::Scene;
 use yew::prelude::*;
 
@@ -84,7 +85,7 @@ fn sources(world: &IdWorld) -> Choices {
     if !all.contains(&world.source()) {
         all.push(world.source());
     }
-    let line = |source| Command::Source(source).to_string();
+    let line = |source| Op::Source(source).to_string();
     let name = |source| {
         line(source)
             .replacen("source ", "", 1)

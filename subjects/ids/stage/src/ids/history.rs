@@ -1,7 +1,7 @@
 //! Iterates over the log's events with storms expanded, and detects resets by `layout`, `policy`, `source` or
 //! `segments`.
 
-use ids_world::ids::internal::Extension;
+use ids_world::ids::internal::Op;
 use ids_world::ids::{Event, IdWorld};
 use lesson::Branch;
 
@@ -24,9 +24,10 @@ pub(super) fn for_each_event<'a>(
 /// Whether the command before `position` ended all processes and discarded all IDs. `show` emits the same events but
 /// resets nothing.
 pub(super) fn is_reset(branch: &Branch<IdWorld>, position: usize) -> bool {
-    use ids_world::ids::Command::{Layout, Policy, Source};
     let entry = &branch.log()[position - 1];
-    let resets = matches!(entry.command, Layout { .. } | Policy(_) | Source(_))
-        || matches!(Extension::of(&entry.command), Some(Extension::Segments(_)));
+    let resets = matches!(
+        Op::from(&entry.command),
+        Op::Layout { .. } | Op::Policy(_) | Op::Source(_) | Op::Segments(_)
+    );
     entry.outcome.is_ok() && resets
 }

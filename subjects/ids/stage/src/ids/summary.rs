@@ -3,7 +3,8 @@
 use ids::allocate::Source;
 use ids::generator::RollbackPolicy;
 use ids::{Layout, Parts};
-use ids_world::ids::{CapacityCheck, Command, Event, IdWorld, IssuedId};
+use ids_world::ids::internal::Op;
+use ids_world::ids::{CapacityCheck, Event, IdWorld, IssuedId};
 use lesson::{Entry, Lang, Localized};
 use stage_kit::draw;
 
@@ -20,7 +21,7 @@ pub(super) fn summarize(entry: &Entry<IdWorld>, lang: Lang) -> String {
     };
     let mut told: Vec<String> = Vec::new();
     let mut makers: Vec<&str> = Vec::new();
-    let looks = matches!(entry.command, Command::Show);
+    let looks = matches!(Op::from(&entry.command), Op::Show);
     let last_time = events
         .iter()
         .rposition(|event| matches!(event, Event::Time(_)));
@@ -42,10 +43,10 @@ pub(super) fn summarize(entry: &Entry<IdWorld>, lang: Lang) -> String {
             event => told.push(summarize_event(event, lang)),
         }
     }
-    if let Command::Start {
+    if let Op::Start {
         policy: Some(policy),
         ..
-    } = entry.command
+    } = Op::from(&entry.command)
     {
         told.push(setting(policy.name(), explain_policy(policy, lang), lang));
     }

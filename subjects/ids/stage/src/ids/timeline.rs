@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use ids_world::ids::{Command, Event, IdWorld};
+use ids_world::ids::internal::Op;
+use ids_world::ids::{Event, IdWorld};
 use lesson::{Branch, Lang};
 use small_sort::SmallSort;
 use stage_kit::{Band, Clock, LineStyle, Stroke, Thread, TickKind, Timeline, Tone};
@@ -35,7 +36,8 @@ pub(super) fn timeline(branch: &Branch<IdWorld>, lang: Lang) -> Timeline {
             anew = position;
             lives.values_mut().for_each(|life| life.end(at));
             made.clear();
-            ages.push((at, setting_label(&branch.log()[position - 1].command)));
+            let setting = Op::from(&branch.log()[position - 1].command);
+            ages.push((at, setting_label(&setting)));
             clock.note(position, START);
             timeline.mark(at, TickKind::Long);
         }
@@ -108,16 +110,16 @@ impl ProcessThread {
 }
 
 /// A setting's short label: `10 + 12`, `wait`, `lease ttl=100 check=yes`.
-fn setting_label(command: &Command) -> String {
-    match command {
-        Command::Layout {
+fn setting_label(setting: &Op) -> String {
+    match setting {
+        Op::Layout {
             node_bits,
             step_bits,
             ..
         } => format!("{node_bits} + {step_bits}"),
-        Command::Policy(policy) => policy.name().to_string(),
-        Command::Start { config, .. } => format!("step={}", config.unwrap_or_default()),
-        command => command.to_string().replacen("source ", "", 1),
+        Op::Policy(policy) => policy.name().to_string(),
+        Op::Segments(settings) => format!("step={}", settings.step),
+        source => source.to_string().replacen("source ", "", 1),
     }
 }
 

@@ -11,23 +11,27 @@ use world_kit::duration::next_steps;
 use world_kit::help::{self, Help};
 use world_kit::line::{Line, Word, after_han, read};
 
-use super::extension::{self, Extension};
+use super::segments::Settings;
 
 /// The largest count that `next` accepts.
 pub(super) const NEXT_MAX: u32 = 10_000;
 /// The largest count that `chaos` accepts.
 pub(super) const CHAOS_MAX: u32 = 2_000;
+/// The most rows that `index` inserts.
+pub(super) const ROWS_MAX: u32 = 5_000;
+/// The fewest IDs in a segment.
+pub(super) const STEP_MIN: i64 = 10;
+/// The most IDs in a segment.
+pub(super) const STEP_MAX: i64 = 1_000_000;
 
-/// A command of this world.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+/// A command as the world and its stage see it. Unlike [`Command`](super::Command), which carries
+/// it and documents the fields, it can gain variants.
+#[doc(hidden)]
+pub enum Op {
     /// Sets the bit layout.
     Layout {
-        /// The width of the worker ID.
         node_bits: u8,
-        /// The width of the sequence number.
         step_bits: u8,
-        /// Time 0, in Unix milliseconds. Defaults to Twitter's epoch.
         epoch_ms: Option<i64>,
     },
     /// Sets the clock rollback policy.
@@ -36,42 +40,24 @@ pub enum Command {
     Source(Source),
     /// Starts a process on a new machine.
     Start {
-        /// The process's name.
         name: String,
-        /// The worker ID in its configuration. Defaults to the machine's number.
         config: Option<i64>,
-        /// Its generator's clock rollback policy. Defaults to the world's.
         policy: Option<RollbackPolicy>,
     },
     /// Clones a machine from its image, and starts a process on the clone.
-    Clone {
-        /// The process whose machine is cloned.
-        name: String,
-        /// The new process's name.
-        new: String,
-    },
+    Clone { name: String, new: String },
     /// Shuts a process down cleanly and starts it again.
     Restart(String),
     /// Crashes a process's machine.
     Crash(String),
     /// Steps a clock.
-    Skew {
-        /// The process whose clock is stepped.
-        name: String,
-        /// The step in milliseconds. A negative step is a rollback.
-        ms: i64,
-    },
+    Skew { name: String, ms: i64 },
     /// Advances time by this many milliseconds.
     Tick(i64),
     /// Generates IDs.
-    Next {
-        /// The process that generates them.
-        name: String,
-        /// The number of IDs.
-        count: u32,
-    },
+    Next { name: String, count: u32 },
     /// Injects random faults until this many IDs are generated.
-    Storm(u32),
+    Chaos(u32),
     /// Checks the layout against requirements.
     Need(Requirements),
     /// Compares layouts.
@@ -81,11 +67,17 @@ pub enum Command {
     /// Shows an ID in every text encoding.
     Text(i64),
     /// Shows statistics of the IDs generated so far.
-    Sum,
+    Stats,
     /// Shows the settings, the time and the processes.
     Show,
     /// Lists the commands.
     Help(Help),
+    /// Resets the world, whose processes then allocate IDs in segments.
+    Segments(Settings),
+    /// Replaces the primary database with its replica.
+    Failover,
+    /// Inserts this many rows into two indexes.
+    Index(u32),
 }
 
 /// The minimum requirements of a layout.
@@ -137,7 +129,7 @@ pub(super) fn format_source(source: Source) -> String {
     }
 }
 
-impl FromStr for Command {
+impl FromStr for Op {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Self, ParseError> {
@@ -145,7 +137,7 @@ impl FromStr for Command {
     }
 }
 
-fn parse(text: &str) -> Result<Command, ParseError> {
+fn parse(text: &str) -> Result<Op, ParseError> {
     let mut line = Line::new(text);
     let renamed = RENAMED_VERBS.iter().find(|(former, _)| line.takes(former));
     let verb = renamed.map_or_else(|| line.verb(VERBS), |(_, current)| Ok(*current))?;
@@ -158,38 +150,38 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             let step_bits = line.number(["a number of sequence bits", "序列号的位数"], 0, 22)?;
             let options = line.options(&["epoch"])?;
             let epoch_ms = options.get("epoch").map(date).transpose()?;
-            Command::Layout {
+            Op::Layout {
                 node_bits,
                 step_bits,
                 epoch_ms,
             }
         }
-        "policy" => Command::Policy(line.choice(["a policy", "策略"], &policies())?),
+        "policy" => Op::Policy(line.choice(["a policy", "策略"], &policies())?),
         "source" => source(&mut line)?,
         "start" => {
             let name = name(&mut line)?;
             let options = line.options(&["config", "policy"])?;
             let config = options.number("config", 0, (1 << 22) - 1)?;
             let policy = options.choice("policy", &policies())?;
-            Command::Start {
+            Op::Start {
                 name,
                 config,
                 policy,
             }
         }
-        "clone" => Command::Clone {
+        "clone" => Op::Clone {
             name: name(&mut line)?,
             new: name(&mut line)?,
         },
-        "restart" => Command::Restart(name(&mut line)?),
-        "crash" => Command::Crash(name(&mut line)?),
-        "skew" => Command::Skew {
+        "restart" => Op::Restart(name(&mut line)?),
+        "crash" => Op::Crash(name(&mut line)?),
+        "skew" => Op::Skew {
             name: name(&mut line)?,
             ms: signed(&mut line, ["milliseconds", "毫秒数"], 1_000_000_000_000)?,
         },
-        "tick" => Command::Tick(
-            next_steps(&mut line, ["milliseconds", "毫秒数"], 1, 1_000_000_000)? as i64,
-        ),
+        "tick" => {
+            Op::Tick(next_steps(&mut line, ["milliseconds", "毫秒数"], 1, 1_000_000_000)? as i64)
+        }
         "next" => {
             let name = name(&mut line)?;
             let count = if line.is_at_end() {
@@ -197,26 +189,26 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             } else {
                 line.number(["a number of IDs", "ID 的个数"], 1, NEXT_MAX)?
             };
-            Command::Next { name, count }
+            Op::Next { name, count }
         }
-        "chaos" => Command::Storm(line.number(["a number of IDs", "ID 的个数"], 1, CHAOS_MAX)?),
+        "chaos" => Op::Chaos(line.number(["a number of IDs", "ID 的个数"], 1, CHAOS_MAX)?),
         "need" => {
             let options = line.options(&["years", "ids", "nodes"])?;
-            Command::Need(Requirements {
+            Op::Need(Requirements {
                 years: options.number("years", 1, 1_000_000)?,
                 ids: options.number("ids", 1, 1 << 22)?,
                 nodes: options.number("nodes", 1, 1 << 22)?,
             })
         }
-        "compare" => Command::Compare,
-        "decode" => Command::Decode(signed(&mut line, ["an ID", "ID"], i64::MAX)?),
-        "text" => Command::Text(signed(&mut line, ["an ID", "ID"], i64::MAX)?),
-        "segments" => extension::parse_segments(&mut line)?,
-        "failover" => extension::failover(),
-        "index" => extension::parse_index(&mut line)?,
-        "stats" => Command::Sum,
-        "show" => Command::Show,
-        "help" => Command::Help(Help {
+        "compare" => Op::Compare,
+        "decode" => Op::Decode(signed(&mut line, ["an ID", "ID"], i64::MAX)?),
+        "text" => Op::Text(signed(&mut line, ["an ID", "ID"], i64::MAX)?),
+        "segments" => segments(&mut line)?,
+        "failover" => Op::Failover,
+        "index" => Op::Index(line.number(["a number of rows", "行数"], 1, ROWS_MAX)?),
+        "stats" => Op::Stats,
+        "show" => Op::Show,
+        "help" => Op::Help(Help {
             offers: super::offers::OFFERS,
             ..Help::parse(&mut line, VERBS)?
         }),
@@ -227,7 +219,7 @@ fn parse(text: &str) -> Result<Command, ParseError> {
 }
 
 /// Parses `layout timestamp=41 sequence=12`, in which each number moves only one border.
-fn layout_by_outer_fields(line: &mut Line) -> Result<Command, ParseError> {
+fn layout_by_outer_fields(line: &mut Line) -> Result<Op, ParseError> {
     const BITS: u8 = 63;
     const TIME_BITS_MIN: u8 = 41;
     let options = line.options(&["timestamp", "sequence", "epoch"])?;
@@ -237,7 +229,7 @@ fn layout_by_outer_fields(line: &mut Line) -> Result<Command, ParseError> {
     let step_bits = options
         .number("sequence", 0, BITS - time_bits)?
         .ok_or_else(|| line.missing(["`sequence=<bits>`", "`sequence=<位数>`"]))?;
-    Ok(Command::Layout {
+    Ok(Op::Layout {
         node_bits: BITS - time_bits - step_bits,
         step_bits,
         epoch_ms: options.get("epoch").map(date).transpose()?,
@@ -248,9 +240,9 @@ fn policies() -> [(&'static str, RollbackPolicy); 5] {
     RollbackPolicy::ALL.map(|policy| (policy.name(), policy))
 }
 
-fn source(line: &mut Line) -> Result<Command, ParseError> {
+fn source(line: &mut Line) -> Result<Op, ParseError> {
     const YES: [(&str, bool); 2] = [("yes", true), ("no", false)];
-    Ok(Command::Source(
+    Ok(Op::Source(
         match line.choice(["a source", "来源"], &SOURCES)? {
             SourceName::Config => Source::Configuration,
             SourceName::Row => Source::Row,
@@ -264,6 +256,17 @@ fn source(line: &mut Line) -> Result<Command, ParseError> {
             }
         },
     ))
+}
+
+fn segments(line: &mut Line) -> Result<Op, ParseError> {
+    let options = line.options(&["step", "prefetch", "replication"])?;
+    let prefetches = options.choice("prefetch", &[("yes", true), ("no", false)])?;
+    let is_synchronous = options.choice("replication", &[("async", false), ("sync", true)])?;
+    Ok(Op::Segments(Settings {
+        step: options.number("step", STEP_MIN, STEP_MAX)?.unwrap_or(100),
+        prefetches: prefetches.unwrap_or(false),
+        is_synchronous: is_synchronous.unwrap_or(false),
+    }))
 }
 
 fn name(line: &mut Line) -> Result<String, ParseError> {
@@ -325,13 +328,10 @@ fn date(word: &Word) -> Result<i64, ParseError> {
 }
 
 /// Formats the canonical line, which parses back to the same command.
-impl fmt::Display for Command {
+impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(extension) = Extension::of(self) {
-            return write!(f, "{extension}");
-        }
         match self {
-            Command::Layout {
+            Op::Layout {
                 node_bits,
                 step_bits,
                 epoch_ms,
@@ -342,9 +342,9 @@ impl fmt::Display for Command {
                     None => Ok(()),
                 }
             }
-            Command::Policy(policy) => write!(f, "policy {}", policy.name()),
-            Command::Source(source) => write!(f, "source {}", format_source(*source)),
-            Command::Start {
+            Op::Policy(policy) => write!(f, "policy {}", policy.name()),
+            Op::Source(source) => write!(f, "source {}", format_source(*source)),
+            Op::Start {
                 name,
                 config,
                 policy,
@@ -358,15 +358,15 @@ impl fmt::Display for Command {
                     None => Ok(()),
                 }
             }
-            Command::Clone { name, new } => write!(f, "clone {name} {new}"),
-            Command::Restart(name) => write!(f, "restart {name}"),
-            Command::Crash(name) => write!(f, "crash {name}"),
-            Command::Skew { name, ms } => write!(f, "skew {name} {ms}"),
-            Command::Tick(ms) => write!(f, "tick {ms}"),
-            Command::Next { name, count: 1 } => write!(f, "next {name}"),
-            Command::Next { name, count } => write!(f, "next {name} {count}"),
-            Command::Storm(ids) => write!(f, "chaos {ids}"),
-            Command::Need(Requirements { years, ids, nodes }) => {
+            Op::Clone { name, new } => write!(f, "clone {name} {new}"),
+            Op::Restart(name) => write!(f, "restart {name}"),
+            Op::Crash(name) => write!(f, "crash {name}"),
+            Op::Skew { name, ms } => write!(f, "skew {name} {ms}"),
+            Op::Tick(ms) => write!(f, "tick {ms}"),
+            Op::Next { name, count: 1 } => write!(f, "next {name}"),
+            Op::Next { name, count } => write!(f, "next {name} {count}"),
+            Op::Chaos(ids) => write!(f, "chaos {ids}"),
+            Op::Need(Requirements { years, ids, nodes }) => {
                 f.write_str("need")?;
                 let parts = [
                     ("years", years.map(u64::from)),
@@ -380,12 +380,26 @@ impl fmt::Display for Command {
                 }
                 Ok(())
             }
-            Command::Compare => f.write_str("compare"),
-            Command::Decode(id) => write!(f, "decode {id}"),
-            Command::Text(id) => write!(f, "text {id}"),
-            Command::Sum => f.write_str("stats"),
-            Command::Show => f.write_str("show"),
-            Command::Help(help) => write!(f, "{help}"),
+            Op::Compare => f.write_str("compare"),
+            Op::Decode(id) => write!(f, "decode {id}"),
+            Op::Text(id) => write!(f, "text {id}"),
+            Op::Stats => f.write_str("stats"),
+            Op::Show => f.write_str("show"),
+            Op::Help(help) => write!(f, "{help}"),
+            Op::Segments(Settings {
+                step,
+                prefetches,
+                is_synchronous,
+            }) => {
+                let prefetch = if *prefetches { "yes" } else { "no" };
+                let replication = if *is_synchronous { "sync" } else { "async" };
+                write!(
+                    f,
+                    "segments step={step} prefetch={prefetch} replication={replication}"
+                )
+            }
+            Op::Failover => f.write_str("failover"),
+            Op::Index(rows) => write!(f, "index {rows}"),
         }
     }
 }

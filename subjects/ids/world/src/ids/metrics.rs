@@ -37,7 +37,7 @@ use ids::calendar;
 use ids::generator::{NextError, RollbackPolicy};
 use lesson::{Entry, JudgedRun, Measurement, Value};
 
-use super::{Command, DuplicateCause, Event, Extension, IdWorld, Inversion};
+use super::{DuplicateCause, Event, IdWorld, Inversion, Op};
 
 /// Measures a metric of the table above.
 pub(super) fn measure(metric: &str, run: &JudgedRun<'_, IdWorld>) -> Option<Measurement> {
@@ -153,9 +153,9 @@ pub(super) fn measure(metric: &str, run: &JudgedRun<'_, IdWorld>) -> Option<Meas
         ),
         "chaos.ids" => {
             let mut entries = run.log.iter().rev();
-            let last = entries.find_map(|entry| match (&entry.command, entry.events()) {
+            let last = entries.find_map(|entry| match (Op::from(&entry.command), entry.events()) {
                 (_, [Event::Storm(storm)]) => Some(storm.ids),
-                (Command::Storm(_), _) => Some(0),
+                (Op::Chaos(_), _) => Some(0),
                 _ => None,
             });
             (
@@ -306,8 +306,8 @@ fn of_segments(world: &IdWorld, metric: &str) -> Option<Measurement> {
 }
 
 fn rollbacks(entry: &Entry<IdWorld>) -> u64 {
-    match (&entry.command, entry.events()) {
-        (Command::Skew { ms: ..0, .. }, [_, ..]) => 1,
+    match (Op::from(&entry.command), entry.events()) {
+        (Op::Skew { ms: ..0, .. }, [_, ..]) => 1,
         (_, [Event::Storm(storm)]) => storm.set_back.into(),
         _ => 0,
     }
@@ -315,8 +315,7 @@ fn rollbacks(entry: &Entry<IdWorld>) -> u64 {
 
 /// For a `next`, the calls that did not return an ID immediately. A call that sleeps has its ID but has not returned it.
 fn unserved(entry: &Entry<IdWorld>) -> Option<usize> {
-    let (&Command::Next { count, .. }, None) = (&entry.command, Extension::of(&entry.command))
-    else {
+    let Op::Next { count, .. } = Op::from(&entry.command) else {
         return None;
     };
     let sleeps = |event: &Event| {

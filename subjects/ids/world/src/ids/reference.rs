@@ -2,8 +2,7 @@
 
 use lesson::Reference;
 
-use super::command::{CHAOS_MAX, NEXT_MAX};
-use super::extension::ROWS_MAX;
+use super::command::{CHAOS_MAX, NEXT_MAX, ROWS_MAX};
 use super::segments::SEGMENTS_MAX;
 use super::{IDS_MAX, PROCESSES_MAX};
 

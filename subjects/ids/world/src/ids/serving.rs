@@ -2,25 +2,21 @@
 
 use lesson::{Film, Refusal, Sentence, plural};
 
-use super::extension::Extension;
 use super::segments::Segments;
-use super::{Command, Event, IdWorld, PROCESSES_MAX};
+use super::{Event, IdWorld, Op, PROCESSES_MAX};
 
 /// The name by which `crash` and `restart` know the primary database.
 const DATABASE: &str = "db";
 
 impl IdWorld {
     /// Applies a command to the segments. `None` if there are none, or if the command does not concern them.
-    pub(super) fn apply_to_segments(
-        &mut self,
-        command: &Command,
-    ) -> Option<Result<Vec<Event>, Refusal>> {
+    pub(super) fn apply_to_segments(&mut self, op: &Op) -> Option<Result<Vec<Event>, Refusal>> {
         let mut segments = self.segments.clone()?;
-        let lines = segments.apply(command, &mut |_| ())?;
+        let lines = segments.apply(op, &mut |_| ())?;
         Some(lines.map(|lines| {
             self.segments = Some(segments);
-            let mut events = match command {
-                Command::Tick(ms) => self.advance(*ms),
+            let mut events = match op {
+                Op::Tick(ms) => self.advance(*ms),
                 _ => Vec::new(),
             };
             events.extend(lines.into_iter().map(Event::Help));
@@ -29,11 +25,11 @@ impl IdWorld {
     }
 
     /// Offers a frame for each segment that a command reserves.
-    pub(super) fn film_reservations(&self, command: &Command, film: &mut Film<Self>) {
+    pub(super) fn film_reservations(&self, op: &Op, film: &mut Film<Self>) {
         let Some(mut segments) = self.segments.clone() else {
             return;
         };
-        segments.apply(command, &mut |reserved| {
+        segments.apply(op, &mut |reserved| {
             film.offer("reserved", 0, || IdWorld {
                 segments: Some(reserved.clone()),
                 ..self.clone()
@@ -45,17 +41,16 @@ impl IdWorld {
 impl Segments {
     fn apply(
         &mut self,
-        command: &Command,
+        op: &Op,
         observe: &mut dyn FnMut(&Segments),
     ) -> Option<Result<Vec<Sentence>, Refusal>> {
-        let line = match (Extension::of(command), command) {
-            (Some(Extension::Failover), _) => Ok(self.fail_over()),
-            (Some(_), _) => return None,
-            (_, Command::Crash(name)) if name == DATABASE => {
+        let line = match op {
+            Op::Failover => Ok(self.fail_over()),
+            Op::Crash(name) if name == DATABASE => {
                 self.is_up = false;
                 Ok(["the database is down", "数据库已宕机"].into())
             }
-            (_, Command::Restart(name)) if name == DATABASE => {
+            Op::Restart(name) if name == DATABASE => {
                 self.is_up = true;
                 Ok([
                     "the database is up, with its data",
@@ -63,7 +58,7 @@ impl Segments {
                 ]
                 .into())
             }
-            (_, Command::Crash(name) | Command::Restart(name) | Command::Next { name, .. })
+            Op::Crash(name) | Op::Restart(name) | Op::Next { name, .. }
                 if !self.servers.contains_key(name) =>
             {
                 Err(Refusal::new(Sentence::new(
@@ -71,39 +66,32 @@ impl Segments {
                     format!("没有发号器 {name}"),
                 )))
             }
-            (_, Command::Next { name, count }) => {
+            Op::Next { name, count } => {
                 return Some(self.next(name, i64::from(*count), observe));
             }
-            (_, Command::Crash(name)) => Ok(self.lose(name, ["crashes", "宕机"])),
-            (_, Command::Restart(name)) => {
+            Op::Crash(name) => Ok(self.lose(name, ["crashes", "宕机"])),
+            Op::Restart(name) => {
                 let line = self.lose(name, ["restarts", "重启"]);
                 self.servers.insert(name.clone(), Vec::new());
                 Ok(line)
             }
-            (
-                _,
-                Command::Start {
-                    name,
-                    config: None,
-                    policy: None,
-                },
-            ) => self.start(name),
-            (_, Command::Tick(_)) => return Some(Ok(self.replicate().into_iter().collect())),
-            (_, Command::Sum | Command::Show) => return Some(Ok(self.stats().into())),
-            (
-                _,
-                Command::Start { .. }
-                | Command::Clone { .. }
-                | Command::Skew { .. }
-                | Command::Storm(_),
-            ) => Err(Refusal::new(Sentence::new(
-                format!("`{command}` needs Snowflake generators"),
-                format!("`{command}` 只适用于 Snowflake 生成器"),
-            ))
-            .why([
-                "after `segments`, servers have no clock and no worker ID; `layout` goes back",
-                "`segments` 之后，发号器没有时钟和机器 ID；用 `layout` 可以切换回去",
-            ])),
+            Op::Start {
+                name,
+                config: None,
+                policy: None,
+            } => self.start(name),
+            Op::Tick(_) => return Some(Ok(self.replicate().into_iter().collect())),
+            Op::Stats | Op::Show => return Some(Ok(self.stats().into())),
+            Op::Start { .. } | Op::Clone { .. } | Op::Skew { .. } | Op::Chaos(_) => {
+                Err(Refusal::new(Sentence::new(
+                    format!("`{op}` needs Snowflake generators"),
+                    format!("`{op}` 只适用于 Snowflake 生成器"),
+                ))
+                .why([
+                    "after `segments`, servers have no clock and no worker ID; `layout` goes back",
+                    "`segments` 之后，发号器没有时钟和机器 ID；用 `layout` 可以切换回去",
+                ]))
+            }
             _ => return None,
         };
         Some(line.map(|line| vec![line]))

@@ -2,7 +2,8 @@
 //! waits or keeps its last timestamp.
 
 use ids::generator::NextError;
-use ids_world::ids::{Command, Event, IdWorld, Process};
+use ids_world::ids::internal::Op;
+use ids_world::ids::{Event, IdWorld, Process};
 use lesson::say;
 use small_sort::SmallSort;
 use stage_kit::shapes::{
@@ -129,7 +130,7 @@ fn outcome(frame: &Frame<IdWorld>, lane: &Lane) -> Option<Outcome> {
 /// What a rollback costs each process, once all of them have had one and been called.
 fn comparison(frame: &Frame<IdWorld>, lanes: &[Lane]) -> Option<String> {
     let lang = frame.lang;
-    let is_call = matches!(frame.command(), Some(Command::Next { .. }));
+    let is_call = matches!(frame.command().map(Op::from), Some(Op::Next { .. }));
     if lanes.len() < 2 || !is_call || frame.refusal().is_some() {
         return None;
     }
@@ -162,13 +163,11 @@ fn rollback(frame: &Frame<IdWorld>, process: &str) -> Option<(i64, i64)> {
         .map(|it| (&it.command, it.events()));
     let latest = frame.command().map(|it| (it, frame.last));
     for (command, events) in latest.into_iter().chain(earlier).take(LOOK_BACK) {
-        match (command, events.first()) {
-            (Command::Skew { name, ms }, Some(Event::Clock { shows, .. })) if name == process => {
+        match (&Op::from(command), events.first()) {
+            (Op::Skew { name, ms }, Some(Event::Clock { shows, .. })) if name == process => {
                 return (*ms < 0).then_some((shows.saturating_sub(*ms), *shows));
             }
-            (Command::Start { name, .. } | Command::Clone { new: name, .. }, Some(_))
-                if name == process =>
-            {
+            (Op::Start { name, .. } | Op::Clone { new: name, .. }, Some(_)) if name == process => {
                 break;
             }
             _ => {}

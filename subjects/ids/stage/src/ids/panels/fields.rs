@@ -1,7 +1,8 @@
 //! A worker builds each ID locally from its clock, its worker ID and a counter that restarts every millisecond.
 
 use ids::Parts;
-use ids_world::ids::{Command, Event, IdWorld, Process};
+use ids_world::ids::internal::Op;
+use ids_world::ids::{Event, IdWorld, Process};
 use stage_kit::shapes::{Point, fitted, group, keyed, pill, text};
 use stage_kit::{Frame, Picture};
 use yew::prelude::*;
@@ -85,8 +86,8 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
 
 /// A new worker has no IDs to show yet, so its caption says what the sequence allows.
 fn caption(frame: &Frame<IdWorld>) -> String {
-    let (Some(Command::Start { .. }), [Event::Started { name, node, .. }]) =
-        (frame.command(), frame.last)
+    let (Some(Op::Start { .. }), [Event::Started { name, node, .. }]) =
+        (frame.command().map(Op::from), frame.last)
     else {
         return pieces::caption(frame);
     };

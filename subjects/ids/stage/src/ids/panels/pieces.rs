@@ -2,7 +2,8 @@
 
 use ids::Parts;
 use ids::generator::NextError;
-use ids_world::ids::{Command, Event, IdWorld};
+use ids_world::ids::internal::Op;
+use ids_world::ids::{Event, IdWorld};
 use lesson::{Lang, Localized, plural};
 use stage_kit::internal::{refusal_caption, touchable};
 use stage_kit::shapes::{
@@ -186,7 +187,7 @@ pub(super) fn sentence(lang: Lang, words: &str) -> String {
 /// What the last command did.
 pub(super) fn caption(frame: &Frame<IdWorld>) -> String {
     let lang = frame.lang;
-    let words = match (frame.command(), frame.last.last()) {
+    let words = match (&frame.command().map(Op::from), frame.last.last()) {
         _ if frame.refusal().is_some() => return refusal_caption(lang).into(),
         (_, None) | (_, Some(Event::Help(_))) => {
             let count = frame.world.issued().len();
@@ -196,7 +197,7 @@ pub(super) fn caption(frame: &Frame<IdWorld>) -> String {
             )
         }
         (_, Some(Event::Issued(issued))) => captions::generated(frame, issued),
-        (Some(Command::Clone { name, new }), Some(Event::Started { node, .. })) => {
+        (Some(Op::Clone { name, new }), Some(Event::Started { node, .. })) => {
             captions::cloned(frame, name, new, *node)
         }
         (_, Some(Event::Held { name, clock, .. }))
@@ -204,7 +205,7 @@ pub(super) fn caption(frame: &Frame<IdWorld>) -> String {
         {
             words
         }
-        (Some(Command::Skew { name, ms }), Some(Event::Clock { shows, .. })) => {
+        (Some(Op::Skew { name, ms }), Some(Event::Clock { shows, .. })) => {
             let ((en, zh), ms) = (
                 if *ms < 0 {
                     ("back", "回拨")
@@ -218,7 +219,7 @@ pub(super) fn caption(frame: &Frame<IdWorld>) -> String {
                 format!("{name} 的时钟{zh} {ms} 毫秒，读数变为 {shows}"),
             )
         }
-        (Some(Command::Restart(name)), Some(Event::Started { node, .. })) => lang.say(
+        (Some(Op::Restart(name)), Some(Event::Started { node, .. })) => lang.say(
             format!("{name} restarts with worker ID {node}, and its generator's memory is gone"),
             format!("{name} 重启，机器 ID 是 {node}，生成器的内存状态已丢失"),
         ),

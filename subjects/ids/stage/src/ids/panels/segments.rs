@@ -1,8 +1,8 @@
 //! Each server counts through a segment that the database has given only to it. A crash leaves a gap, and a database
 //! that forgets a reservation gives the same segment to two servers.
 
-use ids_world::ids::internal::{Segment, Segments};
-use ids_world::ids::{Command, Event, IdWorld};
+use ids_world::ids::internal::{Op, Segment, Segments};
+use ids_world::ids::{Event, IdWorld};
 use lesson::{Lang, Localized, noun, plural, say};
 use stage_kit::internal::refusal_caption;
 use stage_kit::shapes::{
@@ -33,8 +33,8 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
     shapes.extend(totals(frame, segments));
     let picture = Picture::new(caption(frame, segments), vec![group("steady", shapes)]);
     // The listing has one segment per server.
-    let (Some(Command::Next { name, .. }), false) = (frame.command(), segments.settings.prefetches)
-    else {
+    let op = frame.command().map(Op::from);
+    let (Some(Op::Next { name, .. }), false) = (&op, segments.settings.prefetches) else {
         return picture;
     };
     let step = segments.settings.step;
@@ -277,12 +277,14 @@ fn caption(frame: &Frame<IdWorld>, segments: &Segments) -> String {
             )
         }
         _ if frame.refusal().is_some() => return refusal_caption(lang).into(),
-        _ if let Some(Command::Next { name, .. }) = frame.command()
+        _ if let Some(Op::Next { name, .. }) = &frame.command().map(Op::from)
             && let Some(words) = finding(lang, segments, name) =>
         {
             words
         }
-        (_, Some(Event::Help(line))) if !matches!(frame.command(), Some(Command::Help(_))) => {
+        (_, Some(Event::Help(line)))
+            if !matches!(frame.command().map(Op::from), Some(Op::Help(_))) =>
+        {
             line.told(lang)
         }
         _ => segments.stats()[0].told(lang),
