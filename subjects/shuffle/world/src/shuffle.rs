@@ -25,7 +25,11 @@ use balance::{Shuffle, Square, Trial};
 use lesson::{Film, JudgedRun, Measurement, Refusal, Sentence, Verb, World};
 
 mod command;
-pub use command::{Command, ExactQuery, Seeds, Test};
+use command::Op;
+pub use command::{ExactQuery, Seeds, Test};
+
+mod released;
+pub use released::Command;
 
 mod event;
 pub use event::{Event, Move};
@@ -52,6 +56,8 @@ use stream::command::StreamCommand;
 /// What only the stage and this crate's tests need. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use super::command::Op;
+    pub use super::stream::command::StreamCommand;
     pub use super::stream::{Fraction, ITEMS, Step, Stream};
 
     #[must_use]
@@ -176,24 +182,22 @@ impl World for ShuffleWorld {
     }
 
     fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        if let Some(command) = StreamCommand::unpack(command) {
-            return self.apply_to_stream(command, &mut Film::off());
-        }
-        match *command {
-            Command::New(n) => self.new_list(n),
-            Command::Shuffle { name, swaps } => self.choose_shuffle(name, swaps),
-            Command::Generator { kind, seed } => Ok(self.choose_generator(kind, seed)),
-            Command::Draw => self.advance(|_| true, &mut Film::off()),
-            Command::Step => self.advance(is_move, &mut Film::off()),
-            Command::Trial => self.advance(|_| false, &mut Film::off()),
-            Command::Swap(a, b) => self.swap(a, b),
-            Command::Reset => {
+        match Op::from(command) {
+            Op::Stream(command) => self.apply_to_stream(command, &mut Film::off()),
+            Op::New(n) => self.new_list(n),
+            Op::Shuffle { name, swaps } => self.choose_shuffle(name, swaps),
+            Op::Generator { kind, seed } => Ok(self.choose_generator(kind, seed)),
+            Op::Draw => self.advance(|_| true, &mut Film::off()),
+            Op::Step => self.advance(is_move, &mut Film::off()),
+            Op::Trial => self.advance(|_| false, &mut Film::off()),
+            Op::Swap(a, b) => self.swap(a, b),
+            Op::Reset => {
                 self.reset();
                 Ok(vec![Event::Row(self.order.clone())])
             }
-            Command::Show => Ok(self.show()),
-            Command::Help(help) => Ok(vec![Event::Help(help.answer())]),
-            Command::Run(trials) => {
+            Op::Show => Ok(self.show()),
+            Op::Help(help) => Ok(vec![Event::Help(help.answer())]),
+            Op::Run(trials) => {
                 let run = || {
                     queries::check_run(self.settings, trials)
                         .map(|()| Reply::run(self.settings, trials))
@@ -202,7 +206,7 @@ impl World for ShuffleWorld {
                 self.counts = Some(counted.clone());
                 Ok(self.respond(counted))
             }
-            Command::Exact(exact) => {
+            Op::Exact(exact) => {
                 let find = || match exact {
                     ExactQuery::Permutations => queries::check_orders(self.settings)
                         .map(|()| Reply::permutations(self.settings)),
@@ -211,16 +215,16 @@ impl World for ShuffleWorld {
                 let reply = self.known.reply(self.settings, command, find)?;
                 Ok(self.respond(reply))
             }
-            Command::ChiSquared(test) => {
+            Op::ChiSquared(test) => {
                 let reply = Reply::test(self.counted_before(command)?, test);
                 Ok(self.respond(Rc::new(reply)))
             }
-            Command::Servers { dead, retries } => {
+            Op::Servers { dead, retries } => {
                 let counted = self.counted_before(command)?;
                 queries::check_server(self.settings, dead)?;
                 Ok(self.respond(Rc::new(Reply::servers(counted, dead, retries))))
             }
-            Command::Clients { count, seeds, dead } => {
+            Op::Clients { count, seeds, dead } => {
                 queries::check_server(self.settings, dead)?;
                 let answer = queries::clients(self.settings, count, seeds, dead)?;
                 Ok(self.respond(Rc::new(Reply::now(answer))))
@@ -244,14 +248,12 @@ impl World for ShuffleWorld {
     }
 
     fn cost(command: &Command) -> u64 {
-        if let Some(StreamCommand::Reservoir { trials, .. }) = StreamCommand::unpack(command) {
-            return 1 + u64::from(trials) / 2;
-        }
-        match command {
+        match Op::from(command) {
+            Op::Stream(StreamCommand::Reservoir { trials, .. }) => 1 + u64::from(trials) / 2,
             // A random-comparator sort handles 100 elements twice in the time of a cheap command, or 7 elements a
             // hundred times.
-            Command::Run(trials) => 1 + trials / 2,
-            Command::Exact(_) | Command::Servers { .. } => 100,
+            Op::Run(trials) => 1 + trials / 2,
+            Op::Exact(_) | Op::Servers { .. } => 100,
             _ => 1,
         }
     }

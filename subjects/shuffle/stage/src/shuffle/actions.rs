@@ -1,7 +1,8 @@
 //! What a learner can do to a server of the list.
 
 use lesson::{Lang, say};
-use shuffle_world::shuffle::{Answer, Command, ShuffleWorld};
+use shuffle_world::shuffle::internal::Op;
+use shuffle_world::shuffle::{Answer, ShuffleWorld};
 use stage_kit::Action;
 
 /// The actions of the server at `position`. While clients run, it can fail; otherwise it can move.
@@ -25,7 +26,7 @@ pub(super) fn of(world: &ShuffleWorld, position: usize, lang: Lang) -> Vec<Actio
                 Some(server),
             ),
         };
-        let command = Command::Clients {
+        let command = Op::Clients {
             count: clients.orders.len(),
             seeds: clients.seeds,
             dead,
@@ -39,11 +40,11 @@ pub(super) fn of(world: &ShuffleWorld, position: usize, lang: Lang) -> Vec<Actio
             "Swap s{server} to the front",
             "把 s{server} 换到第一位"
         );
-        actions.push(Action::new(label, Command::Swap(0, position)));
+        actions.push(Action::new(label, Op::Swap(0, position)));
     }
     actions.push(Action::new(
         lang.say("Shuffle the list", "洗一次牌"),
-        Command::Trial,
+        Op::Trial,
     ));
     actions
 }

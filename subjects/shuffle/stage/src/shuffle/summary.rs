@@ -2,8 +2,9 @@
 
 use charts::percent;
 use lesson::{Entry, Lang, Localized};
+use shuffle_world::shuffle::internal::Op;
 use shuffle_world::shuffle::{
-    Answer, Clients, Command, Counts, Event, Move, PermutationStats, ServerLoad, ShuffleWorld, row,
+    Answer, Clients, Counts, Event, Move, PermutationStats, ServerLoad, ShuffleWorld, row,
 };
 
 use super::strings::{moved, shuffle_name};
@@ -15,7 +16,7 @@ pub(super) fn summarize(entry: &Entry<ShuffleWorld>, lang: Lang) -> String {
         return String::new();
     };
     match last {
-        Event::Help(_) if matches!(entry.command, Command::Help(_)) => String::new(),
+        Event::Help(_) if matches!(Op::from(&entry.command), Op::Help(_)) => String::new(),
         Event::Help(result) => result.in_lang(lang).to_owned(),
         Event::Row(order) if order.is_sorted() => lang.say(
             format!("{} servers in their original order", order.len()),

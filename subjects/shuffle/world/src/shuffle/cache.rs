@@ -9,7 +9,7 @@ use std::rc::Rc;
 use balance::run::Settings;
 use lesson::Refusal;
 
-use super::command::Command;
+use super::Command;
 use super::reply::Reply;
 
 /// The most cached replies. One for seven elements takes 40 KB.

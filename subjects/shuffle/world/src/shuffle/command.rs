@@ -18,28 +18,19 @@ pub(crate) const TRIALS_MAX: u64 = 100_000_000;
 /// The most clients that `clients` starts.
 pub(super) const CLIENTS_MAX: usize = 12;
 
-/// A command of the shuffle world.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+/// A command as the world and its stage see it. Unlike [`Command`](super::Command), which carries
+/// it and documents the fields, it can gain variants.
+#[doc(hidden)]
+pub enum Op {
     /// Starts a new list with this many elements.
     New(usize),
     /// Chooses the shuffle algorithm.
-    ///
-    /// With a `name` that is no shuffle's, it carries `reservoir`, `weights` or `replace` in a
-    /// private form. Parse a line to get one of those.
     Shuffle {
-        /// One of [`NAMES`].
         name: &'static str,
-        /// The number of swaps of `two_random_n_swaps`. Defaults to one per element.
         swaps: Option<u32>,
     },
     /// Chooses the random number generator.
-    Generator {
-        /// The generator's algorithm.
-        kind: Kind,
-        /// Defaults to the world's seed, or for Go 1.19 to 1, as in a program that forgets to seed.
-        seed: Option<u64>,
-    },
+    Generator { kind: Kind, seed: Option<u64> },
     /// Makes the trial's next draw.
     Draw,
     /// Advances the trial to its next move.
@@ -55,19 +46,11 @@ pub enum Command {
     /// Runs a chi-squared test on the counted trials.
     ChiSquared(Test),
     /// Shows the server load if each counted trial is a request.
-    Servers {
-        /// A server that is down.
-        dead: Option<usize>,
-        /// How many times a request is retried on the next server in its list.
-        retries: usize,
-    },
+    Servers { dead: Option<usize>, retries: usize },
     /// Starts clients together; each shuffles its server list once.
     Clients {
-        /// The number of clients.
         count: usize,
-        /// Whether they all start from the same seed.
         seeds: Seeds,
-        /// A server that is down.
         dead: Option<usize>,
     },
     /// Restores the list and clears the counts, keeping the settings.
@@ -76,6 +59,8 @@ pub enum Command {
     Show,
     /// Shows help.
     Help(Help),
+    /// Changes or samples the stream.
+    Stream(StreamCommand),
 }
 
 /// The queries that `exact` supports.
@@ -114,7 +99,7 @@ pub enum Seeds {
 const SEEDS: [(&str, Seeds); 2] = [("same", Seeds::Same), ("own", Seeds::Own)];
 const TESTS: [(&str, Test); 2] = [("matrix", Test::Matrix), ("first", Test::First)];
 
-impl FromStr for Command {
+impl FromStr for Op {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Self, ParseError> {
@@ -122,14 +107,12 @@ impl FromStr for Command {
     }
 }
 
-fn parse(text: &str) -> Result<Command, ParseError> {
+fn parse(text: &str) -> Result<Op, ParseError> {
     let mut line = Line::new(text);
     let command = match line.verb(VERBS)? {
-        "new" => Command::New(line.number(
-            ["a number of elements", "元素个数"],
-            balance::MIN_N,
-            N_MAX,
-        )?),
+        "new" => {
+            Op::New(line.number(["a number of elements", "元素个数"], balance::MIN_N, N_MAX)?)
+        }
         "shuffle" => shuffle(&mut line)?,
         "generator" => {
             let kind = line.choice(
@@ -137,16 +120,16 @@ fn parse(text: &str) -> Result<Command, ParseError> {
                 &Kind::ALL.map(|kind| (kind.name(), kind)),
             )?;
             let seed = line.options(&["seed"])?.number("seed", 0, u64::MAX)?;
-            Command::Generator { kind, seed }
+            Op::Generator { kind, seed }
         }
-        "draw" => Command::Draw,
-        "step" => Command::Step,
-        "trial" => Command::Trial,
+        "draw" => Op::Draw,
+        "step" => Op::Step,
+        "trial" => Op::Trial,
         "swap" => {
             let position = |line: &mut Line| line.number(["a position", "位置"], 0, N_MAX - 1);
-            Command::Swap(position(&mut line)?, position(&mut line)?)
+            Op::Swap(position(&mut line)?, position(&mut line)?)
         }
-        "run" => Command::Run(line.number(["a number of trials", "试验次数"], 1, TRIALS_MAX)?),
+        "run" => Op::Run(line.number(["a number of trials", "试验次数"], 1, TRIALS_MAX)?),
         "exact" => exact(&mut line)?,
         "chi2" => {
             let test = if line.is_at_end() {
@@ -154,11 +137,11 @@ fn parse(text: &str) -> Result<Command, ParseError> {
             } else {
                 line.choice(["a test", "检验"], &TESTS)?
             };
-            Command::ChiSquared(test)
+            Op::ChiSquared(test)
         }
         "servers" => {
             let options = line.options(&["dead", "retries"])?;
-            Command::Servers {
+            Op::Servers {
                 dead: options.number("dead", 0, N_MAX - 1)?,
                 retries: options.number("retries", 0, 1)?.unwrap_or(1),
             }
@@ -166,18 +149,18 @@ fn parse(text: &str) -> Result<Command, ParseError> {
         "clients" => {
             let count = line.number(["a number of clients", "客户端个数"], 1, CLIENTS_MAX)?;
             let options = line.options(&["seeds", "dead"])?;
-            Command::Clients {
+            Op::Clients {
                 count,
                 seeds: options.choice("seeds", &SEEDS)?.unwrap_or(Seeds::Same),
                 dead: options.number("dead", 0, N_MAX - 1)?,
             }
         }
         verb @ ("reservoir" | "weights" | "replace") => {
-            StreamCommand::parse(verb, &mut line)?.pack()
+            Op::Stream(StreamCommand::parse(verb, &mut line)?)
         }
-        "reset" => Command::Reset,
-        "show" => Command::Show,
-        "help" => Command::Help(Help {
+        "reset" => Op::Reset,
+        "show" => Op::Show,
+        "help" => Op::Help(Help {
             offers: super::offers::OFFERS,
             ..Help::parse(&mut line, VERBS)?
         }),
@@ -187,14 +170,14 @@ fn parse(text: &str) -> Result<Command, ParseError> {
     Ok(command)
 }
 
-fn shuffle(line: &mut Line) -> Result<Command, ParseError> {
+fn shuffle(line: &mut Line) -> Result<Op, ParseError> {
     let name = line.choice(["a shuffle", "洗牌算法"], &NAMES.map(|name| (name, name)))?;
     let known: &[&str] = if name == NAMES[0] { &["k"] } else { &[] };
     let swaps = line.options(known)?.number("k", 0, MAX_SWAPS)?;
-    Ok(Command::Shuffle { name, swaps })
+    Ok(Op::Shuffle { name, swaps })
 }
 
-fn exact(line: &mut Line) -> Result<Command, ParseError> {
+fn exact(line: &mut Line) -> Result<Op, ParseError> {
     const KINDS: [(&str, ExactQuery); 5] = [
         ("p0", ExactQuery::P0),
         ("first", ExactQuery::First),
@@ -202,7 +185,7 @@ fn exact(line: &mut Line) -> Result<Command, ParseError> {
         ("permutations", ExactQuery::Permutations),
         ("failover", ExactQuery::FailOver(0)),
     ];
-    Ok(Command::Exact(
+    Ok(Op::Exact(
         match line.choice(["a question", "问题"], &KINDS)? {
             ExactQuery::FailOver(_) => ExactQuery::FailOver(line.number(
                 ["the server that is down", "宕机的服务器"],
@@ -215,44 +198,41 @@ fn exact(line: &mut Line) -> Result<Command, ParseError> {
 }
 
 /// Formats the canonical line, which parses back to the same command.
-impl fmt::Display for Command {
+impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(command) = StreamCommand::unpack(self) {
-            return write!(f, "{command}");
-        }
         match self {
-            Command::New(n) => write!(f, "new {n}"),
-            Command::Shuffle { name, swaps: None } => write!(f, "shuffle {name}"),
-            Command::Shuffle {
+            Op::New(n) => write!(f, "new {n}"),
+            Op::Shuffle { name, swaps: None } => write!(f, "shuffle {name}"),
+            Op::Shuffle {
                 name,
                 swaps: Some(swaps),
             } => write!(f, "shuffle {name} k={swaps}"),
-            Command::Generator { kind, seed: None } => write!(f, "generator {}", kind.name()),
-            Command::Generator {
+            Op::Generator { kind, seed: None } => write!(f, "generator {}", kind.name()),
+            Op::Generator {
                 kind,
                 seed: Some(seed),
             } => write!(f, "generator {} seed={seed}", kind.name()),
-            Command::Draw => f.write_str("draw"),
-            Command::Step => f.write_str("step"),
-            Command::Trial => f.write_str("trial"),
-            Command::Swap(a, b) => write!(f, "swap {a} {b}"),
-            Command::Run(trials) => write!(f, "run {trials}"),
-            Command::Exact(ExactQuery::P0) => f.write_str("exact p0"),
-            Command::Exact(ExactQuery::First) => f.write_str("exact first"),
-            Command::Exact(ExactQuery::Matrix) => f.write_str("exact matrix"),
-            Command::Exact(ExactQuery::Permutations) => f.write_str("exact permutations"),
-            Command::Exact(ExactQuery::FailOver(dead)) => write!(f, "exact failover {dead}"),
-            Command::ChiSquared(Test::Matrix) => f.write_str("chi2 matrix"),
-            Command::ChiSquared(Test::First) => f.write_str("chi2 first"),
-            Command::Servers {
+            Op::Draw => f.write_str("draw"),
+            Op::Step => f.write_str("step"),
+            Op::Trial => f.write_str("trial"),
+            Op::Swap(a, b) => write!(f, "swap {a} {b}"),
+            Op::Run(trials) => write!(f, "run {trials}"),
+            Op::Exact(ExactQuery::P0) => f.write_str("exact p0"),
+            Op::Exact(ExactQuery::First) => f.write_str("exact first"),
+            Op::Exact(ExactQuery::Matrix) => f.write_str("exact matrix"),
+            Op::Exact(ExactQuery::Permutations) => f.write_str("exact permutations"),
+            Op::Exact(ExactQuery::FailOver(dead)) => write!(f, "exact failover {dead}"),
+            Op::ChiSquared(Test::Matrix) => f.write_str("chi2 matrix"),
+            Op::ChiSquared(Test::First) => f.write_str("chi2 first"),
+            Op::Servers {
                 dead: None,
                 retries,
             } => write!(f, "servers retries={retries}"),
-            Command::Servers {
+            Op::Servers {
                 dead: Some(dead),
                 retries,
             } => write!(f, "servers dead={dead} retries={retries}"),
-            Command::Clients { count, seeds, dead } => {
+            Op::Clients { count, seeds, dead } => {
                 let seeds = match seeds {
                     Seeds::Same => "same",
                     Seeds::Own => "own",
@@ -260,9 +240,10 @@ impl fmt::Display for Command {
                 write!(f, "clients {count} seeds={seeds}")?;
                 dead.map_or(Ok(()), |dead| write!(f, " dead={dead}"))
             }
-            Command::Reset => f.write_str("reset"),
-            Command::Show => f.write_str("show"),
-            Command::Help(help) => write!(f, "{help}"),
+            Op::Reset => f.write_str("reset"),
+            Op::Show => f.write_str("show"),
+            Op::Help(help) => write!(f, "{help}"),
+            Op::Stream(command) => write!(f, "{command}"),
         }
     }
 }

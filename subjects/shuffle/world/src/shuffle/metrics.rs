@@ -23,7 +23,7 @@ use balance::{Shuffle, exact};
 use lesson::{JudgedRun, Measurement, Value};
 
 use super::stream::{ITEMS, Stream};
-use super::{Answer, Clients, Command, Event, Settings, ShuffleWorld, row};
+use super::{Answer, Clients, Event, Op, Settings, ShuffleWorld, row};
 
 pub(super) fn measure(metric: &str, run: &JudgedRun<'_, ShuffleWorld>) -> Option<Measurement> {
     let world = run.world;
@@ -153,7 +153,8 @@ fn percent(probability: Option<f64>) -> Value {
 /// The result of the run's last `clients` command. Other replies are skipped, since reading one would compute it.
 fn last_clients<'a>(run: &JudgedRun<'a, ShuffleWorld>) -> Option<(Settings, &'a Clients)> {
     let entries = run.log.iter().rev();
-    let mut entries = entries.filter(|entry| matches!(entry.command, Command::Clients { .. }));
+    let mut entries =
+        entries.filter(|entry| matches!(Op::from(&entry.command), Op::Clients { .. }));
     entries.find_map(|entry| match entry.events() {
         [Event::Answer(reply)] => match reply.answer() {
             Answer::Clients(settings, clients) => Some((*settings, clients)),

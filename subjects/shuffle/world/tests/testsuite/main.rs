@@ -14,6 +14,7 @@ mod pasted;
 mod program;
 #[cfg(feature = "script")]
 mod program_trials;
+mod released;
 mod reply;
 mod reservoir;
 mod sandbox;

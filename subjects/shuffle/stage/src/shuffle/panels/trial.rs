@@ -2,7 +2,8 @@
 
 use balance::Shuffle;
 use balance::trial::Operation;
-use shuffle_world::shuffle::{Command, Move};
+use shuffle_world::shuffle::Move;
+use shuffle_world::shuffle::internal::Op;
 use stage_kit::Picture;
 use stage_kit::internal::{TARGET_MIN, touchable};
 use stage_kit::shapes::*;
@@ -210,7 +211,7 @@ fn caption(frame: &Frame, moves: &[Move]) -> String {
         );
         return words.to_owned();
     };
-    let is_by_hand = matches!(frame.command(), Some(Command::Swap(..)));
+    let is_by_hand = matches!(frame.command().map(Op::from), Some(Op::Swap(..)));
     if frame.beat().is_some() {
         // Only the number changes, so a film does not wait at each move.
         return lesson::say!(

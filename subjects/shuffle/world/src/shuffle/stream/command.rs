@@ -1,8 +1,4 @@
-//! The commands on the stream: parsing, formatting, and their form as a [`Command`].
-//!
-//! [`Command`] is exhaustive, so it cannot gain variants. These commands travel in
-//! [`Command::Shuffle`], with their verb as its name and their arguments as the decimal digits of
-//! its number. Only this module knows that form.
+//! The commands on the stream: parsing and formatting.
 
 use std::fmt;
 
@@ -10,7 +6,6 @@ use lesson::ParseError;
 use world_kit::line::Line;
 
 use super::{Fraction, ITEMS};
-use crate::shuffle::Command;
 
 /// The largest weight, which has one digit.
 pub(crate) const WEIGHT_MAX: u32 = 9;
@@ -19,11 +14,11 @@ pub(crate) const SIZE_MAX: usize = 5;
 /// The most trials of one `reservoir`, which counts them without a pause.
 pub(crate) const PASSES_MAX: u32 = 100_000;
 /// The numbers of a fraction are below this.
-const TERMS: u32 = 10_000;
+pub(crate) const TERMS: u32 = 10_000;
 
 /// A command on the stream.
-#[derive(Debug)]
-pub(crate) enum StreamCommand {
+#[doc(hidden)]
+pub enum StreamCommand {
     /// Starts a new stream.
     Weights(Vec<u32>),
     /// Sets the probability with which an item enters; with `None`, every item after the first.
@@ -64,56 +59,9 @@ impl StreamCommand {
             }
         })
     }
-
-    pub(crate) fn pack(self) -> Command {
-        let (name, digits) = match self {
-            Self::Weights(weights) => {
-                let digits = weights.iter().fold(0, |digits, next| digits * 10 + next);
-                ("weights", digits)
-            }
-            Self::Replace { item, probability } => {
-                let item = item.unwrap_or(ITEMS.len()) as u32;
-                let Fraction { hits, of } = probability;
-                ("replace", (item * TERMS + hits) * TERMS + of)
-            }
-            Self::Reservoir { size, trials } => ("reservoir", trials * 10 + size as u32),
-        };
-        let swaps = Some(digits);
-        Command::Shuffle { name, swaps }
-    }
-
-    /// The inverse of [`Self::pack`]; `None` for any command that it cannot have made.
-    pub(crate) fn unpack(command: &Command) -> Option<Self> {
-        let Command::Shuffle { name, swaps } = *command else {
-            return None;
-        };
-        let digits = swaps?;
-        match name {
-            "weights" => {
-                let text = digits.to_string();
-                let weights: Vec<u32> = text.chars().filter_map(|c| c.to_digit(10)).collect();
-                let is_valid = (2..=ITEMS.len()).contains(&weights.len()) && !weights.contains(&0);
-                is_valid.then_some(Self::Weights(weights))
-            }
-            "replace" => {
-                let item = (digits / TERMS / TERMS) as usize;
-                Some(Self::Replace {
-                    item: (item < ITEMS.len()).then_some(item),
-                    probability: probability(digits / TERMS % TERMS, digits % TERMS)?,
-                })
-            }
-            "reservoir" => {
-                let size = (digits % 10) as usize;
-                let trials = digits / 10;
-                let is_valid = (1..=SIZE_MAX).contains(&size) && (1..=PASSES_MAX).contains(&trials);
-                is_valid.then_some(Self::Reservoir { size, trials })
-            }
-            _ => None,
-        }
-    }
 }
 
-fn probability(hits: u32, of: u32) -> Option<Fraction> {
+pub(crate) fn probability(hits: u32, of: u32) -> Option<Fraction> {
     (hits <= of && (1..TERMS).contains(&of)).then_some(Fraction { hits, of })
 }
 
