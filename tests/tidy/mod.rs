@@ -14,6 +14,7 @@ mod pages;
 mod panels;
 mod profiles;
 mod readme;
+mod released;
 mod source;
 mod styles;
 mod subjects;
