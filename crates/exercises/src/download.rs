@@ -10,56 +10,36 @@ mod zip;
 use crate::exercise::Exercise;
 use crate::sandbox::{skip_comments, split_word};
 
-/// A Go test file, as its name and its text.
-type TestFile = (&'static str, &'static str);
-
-/// The exercises of a package, each of which continues the one before.
-struct Series {
-    package: &'static str,
-    /// Each exercise's name, and the files that it adds.
-    exercises: &'static [(&'static str, &'static [TestFile])],
+/// The Go tests of an exercise. The macro `tests!` writes one.
+#[derive(Debug)]
+pub(crate) struct Tests {
+    /// The package's name in the lesson, and its folder in `download/`.
+    pub package: &'static str,
+    pub files: &'static [TestFile],
 }
 
-macro_rules! series {
-    ($package:literal: $($name:literal => [$($file:literal),+]),+) => {
-        Series {
-            package: $package,
-            exercises: &[$(($name, &[$((
-                concat!($file, "_test.go"),
-                include_str!(concat!("download/", $package, "/", $file, "_test.go")),
-            )),+])),+],
-        }
-    };
+#[derive(Debug)]
+pub(crate) struct TestFile {
+    pub name: &'static str,
+    pub text: &'static str,
+    /// The file is left out unless the program contains this. A right program may have dropped an
+    /// earlier declaration that this judge does not call, and its test would then not compile.
+    pub needs: &'static str,
 }
 
-#[rustfmt::skip]
-static SERIES: [Series; 11] = [
-    series!("timers": "timers-heap" => ["heap"]),
-    series!("timers": "timers-hashed" => ["checker", "hashed"]),
-    series!("timers": "timers-place" => ["place"], "timers-cascade" => ["checker", "cascade"], "timers-cancel" => ["cancel"]),
-    series!("timers": "timers-remove" => ["remove"]),
-    series!("search": "search-build" => ["index"], "search-merge" => ["intersect"], "search-gallop" => ["seek"], "search-phrase" => ["phrase"]),
-    series!("snowflake": "ids-pack" => ["pack"], "ids-sequence" => ["machine", "sequence"], "ids-rollback" => ["rollback"], "ids-restart" => ["restart"]),
-    series!("snowflake": "ids-concurrent" => ["pack", "machine", "sequence", "rollback", "concurrent"]),
-    series!("balancer": "shuffle-intn" => ["fair", "intn"], "shuffle-fisher-yates" => ["shuffle"], "shuffle-first-k" => ["sample"], "shuffle-two-choices" => ["pick"]),
-    series!("balancer": "shuffle-smooth" => ["smooth"]),
-    series!("mvcc": "mvcc-get" => ["checker", "get"], "mvcc-delete" => ["delete"], "mvcc-compact" => ["compact"], "mvcc-changes" => ["changes"]),
-    series!("raft": "raft-up-to-date" => ["uptodate"], "raft-vote" => ["vote"], "raft-append" => ["append"], "raft-commit" => ["commit"]),
-];
-
-/// Test files of a declaration that a later judge does not call. A right program may have dropped
-/// it, and the file is then left out.
-const DISPENSABLE: [(&str, &str); 2] = [
-    ("place_test.go", "func Place("),
-    ("index_test.go", "func NewIndex("),
-];
+/// Every module has it: it shortens the timeout, so that an endless loop ends soon.
+const MAIN: TestFile = TestFile {
+    name: "main_test.go",
+    text: include_str!("download/main_test.go"),
+    needs: "",
+};
 
 impl Exercise {
     /// The files of a Go module with this program and the exercise's tests, as names and texts. The
     /// program comes first.
     #[must_use]
     pub fn module(&self, program: &str) -> Vec<(String, String)> {
-        let (usual, tests) = self.tests();
+        let usual = self.tests.package;
         let (package, source) = as_package(program, usual);
         let file = format!("{usual}.go");
         let readme = include_str!("download/README.md")
@@ -70,14 +50,14 @@ impl Exercise {
             ("go.mod".into(), "module exercise\n\ngo 1.23\n".into()),
             ("README.md".into(), readme),
         ];
-        for (name, text) in tests {
-            let is_dropped = DISPENSABLE.iter().any(|&(file, declaration)| {
-                let is_called = self.api.iter().any(|line| line.starts_with(declaration));
-                file == name && !is_called && !program.contains(declaration)
-            });
-            if !is_dropped {
-                let (_, rest) = text.split_once("_test").expect("it has a package clause");
-                files.push((name.into(), format!("package {package}_test{rest}")));
+        for test in std::iter::once(&MAIN).chain(self.tests.files) {
+            if program.contains(test.needs) {
+                // Go requires an external test package to be named after the learner's.
+                let (_, rest) = test
+                    .text
+                    .split_once("_test")
+                    .expect("it has a package clause");
+                files.push((test.name.into(), format!("package {package}_test{rest}")));
             }
         }
         files
@@ -87,21 +67,6 @@ impl Exercise {
     #[must_use]
     pub fn module_zip(&self, program: &str) -> Vec<u8> {
         zip::archive(self.name, &self.module(program))
-    }
-
-    /// The package's name in the lesson, and the tests of this exercise and of those that it
-    /// continues.
-    fn tests(&self) -> (&'static str, Vec<TestFile>) {
-        for series in &SERIES {
-            let mut tests = vec![("main_test.go", include_str!("download/main_test.go"))];
-            for (name, added) in series.exercises {
-                tests.extend_from_slice(added);
-                if *name == self.name {
-                    return (series.package, tests);
-                }
-            }
-        }
-        panic!("{} is in no series", self.name)
     }
 }
 

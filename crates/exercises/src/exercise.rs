@@ -4,7 +4,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use lesson::exercise::{Outcome, Report};
+use workbench::internal::Subject;
+use workbench::internal::contract::Contract;
 
+use crate::download::Tests;
 use crate::run::{Run, Shared};
 use crate::sandbox::Sandbox;
 use crate::trial::{Rejected, Trial};
@@ -21,7 +24,14 @@ pub struct Exercise {
     pub api: &'static [&'static str],
     /// The Go files that call them; see [`Sandbox::compile`].
     pub(crate) driver: &'static [&'static str],
+    /// The judge.
     pub(crate) check: fn(&mut Trial) -> Result<(), Rejected>,
+    /// Which results the workbench compares with our solution's. Each run gets a fresh one.
+    pub(crate) contract: fn() -> Contract,
+    /// The tests of its download, including those of the exercises that it continues.
+    pub(crate) tests: Tests,
+    /// Whose shapes the workbench draws.
+    pub(crate) subject: Subject,
     /// The calls that a learner sees first. Like a report's case, they are Go statements in the
     /// learner's package, and may use the library and `fake` without importing them.
     pub(crate) example: &'static str,
@@ -89,6 +99,8 @@ impl Exercise {
         let (mut report, work) = match Sandbox::compile(program, &self.driver()) {
             Ok(sandbox) => {
                 let (mut report, work) = self.try_out(&sandbox, shared);
+                // A skipped print may have had an effect, so a failure must happen again without
+                // skipping.
                 if shared.has_skipped.get() {
                     let in_full = Shared {
                         runs_every_print: true,

@@ -9,7 +9,7 @@
 //! The judge looks only at behaviour. It calls the learner's functions, and compares their results with an engine's, or with a
 //! property where several results are right. Every case starts from a fresh process, so a case that fails does so by itself.
 //!
-//! Read `subjects/timers.rs` first. docs/exercises.md says how to add an exercise.
+//! Read `subjects/timers.rs` first. docs/adding-exercises.md says how to add an exercise.
 
 /// A `Sentence` from two format strings, English first.
 macro_rules! text {
@@ -22,6 +22,22 @@ macro_rules! text {
 macro_rules! go {
     ($first:literal $(, $line:literal)* $(,)?) => {
         concat!($first $(, "\n", $line)*)
+    };
+}
+
+/// `tests!("timers": "heap")` is download/timers/heap_test.go. With `"place" if "func Place("`,
+/// only a program that has that text gets the file.
+macro_rules! tests {
+    ($package:literal: $($file:literal $(if $needs:literal)?),+) => {
+        crate::download::Tests {
+            package: $package,
+            files: &[$(crate::download::TestFile {
+                name: concat!($file, "_test.go"),
+                // The path is relative to the caller's file, which is in `subjects/`.
+                text: include_str!(concat!("../download/", $package, "/", $file, "_test.go")),
+                needs: concat!($($needs)?),
+            }),+],
+        }
     };
 }
 

@@ -5,11 +5,9 @@ use goroutines::internal::{compile_errors, read_traced};
 use goroutines::{CompileError, CompileErrorKind, ModuleError, Program, SourceFile};
 use lesson::Lang;
 use lesson::exercise::Place;
-use workbench::internal::{
-    CALLS_FILE, Calls, Job, Move, Request, Response, Run, Session, Sources, Subject,
-};
+use workbench::internal::{CALLS_FILE, Calls, Job, Move, Request, Response, Run, Session, Sources};
 
-use crate::exercise::{Exercise, find};
+use crate::exercise::find;
 use crate::sandbox::{ERRORS_MAX, PROGRAM_MAX, Package};
 use crate::statements::FAKE;
 
@@ -25,6 +23,7 @@ impl Workbench {
         match request {
             Request::Run(job, screen) => {
                 let (run, session) = start(&job, screen.lang);
+                // The finale is played from its start. Other runs stay where `record` left them.
                 let opening = match job.calls {
                     Calls::Finale => Move::To(0),
                     _ => Move::By(0),
@@ -42,6 +41,12 @@ impl Workbench {
                 Response::Archive(archive.unwrap_or_default())
             }
         }
+    }
+
+    /// See [`Session::unknown_function`]. The tests find an incomplete contract with it.
+    #[must_use]
+    pub fn unknown_function(&self) -> Option<&str> {
+        self.session.as_ref()?.unknown_function.as_deref()
     }
 }
 
@@ -83,11 +88,13 @@ fn start(job: &Job, lang: Lang) -> (Run, Option<Session>) {
     let runs_main = job.calls == Calls::Main;
     let sources = Sources {
         yours,
+        // `main` is the learner's own, so ours has nothing to compare with it.
         ours: (!runs_main)
             .then(|| compile(&job.solution, calls).ok())
             .flatten(),
         text: job.program.clone(),
-        subject: exercise.subject(),
+        contract: (exercise.contract)(),
+        subject: exercise.subject,
         runs_main,
     };
     let (session, run) = Session::record(sources, lang);
@@ -110,6 +117,7 @@ fn compile(program: &str, calls: &str) -> Result<Program, ModuleError> {
 /// A run with the program's compile errors, or else with the first one of the calls.
 fn not_compiled(job: &Job, calls: &str, first: ModuleError, lang: Lang) -> Run {
     let worded = |error: CompileError, lines: usize| {
+        // The brace that `compile` adds is on a line that the editor lacks.
         let line = error.place.line.clamp(1, lines.max(1) as u32);
         let message = error
             .chinese
@@ -151,17 +159,4 @@ fn not_compiled(job: &Job, calls: &str, first: ModuleError, lang: Lang) -> Run {
     };
     run.problem = Some(problem.in_lang(lang).to_owned());
     run
-}
-
-impl Exercise {
-    fn subject(&self) -> Subject {
-        match self.name.split('-').next() {
-            Some("mvcc") => Subject::Mvcc,
-            Some("raft") => Subject::Raft,
-            Some("ids") => Subject::Ids,
-            Some("timers") => Subject::Timers,
-            Some("search") => Subject::Search,
-            _ => Subject::Shuffle,
-        }
-    }
 }

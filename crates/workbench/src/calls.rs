@@ -7,7 +7,8 @@ use goroutines::internal::trace::{Event, Form, Observer, Scene, Spot, Step, Step
 
 use crate::data::Data;
 
-/// The most calls that are remembered, and the most different results of one line.
+/// The most calls that are remembered, and the most different results of one line. A loop can
+/// make any number of calls, and each holds copies of its values. Later calls are not compared.
 const INVOCATIONS_MAX: usize = 5_000;
 const RESULTS_MAX: usize = 6;
 /// The lines and the characters of output that are kept, and the characters of it beside a call.
@@ -17,7 +18,8 @@ const BESIDE_MAX: usize = 60;
 
 /// A call from the calls to a function of the program.
 #[derive(Clone, Debug)]
-pub(crate) struct Invocation {
+pub struct Invocation {
+    /// Its name, without the receiver's type.
     pub function: Rc<str>,
     /// The line of the calls in the module. Once a held call has returned, it is the line that let it.
     pub line: u32,
@@ -33,6 +35,20 @@ pub(crate) struct Invocation {
     pub after: Vec<(String, Data)>,
     /// The step in which it returned, if that is recorded.
     pub end: Option<usize>,
+}
+
+impl Invocation {
+    /// An argument as it was passed. A method's receiver is at 0.
+    #[must_use]
+    pub fn argument(&self, at: usize) -> Option<&Data> {
+        self.arguments.get(at).map(|(_, value)| value)
+    }
+
+    /// The first result, if it has returned.
+    #[must_use]
+    pub fn result(&self) -> Option<&Data> {
+        self.results.as_ref()?.first()
+    }
 }
 
 /// What a line of the calls has done.
@@ -145,6 +161,7 @@ impl CallLog {
             _ => None,
         });
         let outermost = calls.next_back();
+        // The output stands beside a print, in place of its byte count and its error.
         let is_print = outermost.is_some_and(|call| call.starts_with("fmt.Print"));
         let mut texts = Vec::new();
         for event in &step.events {
@@ -184,6 +201,7 @@ impl CallLog {
     pub(crate) fn flush_output(&mut self) {
         if !self.pending_output.is_empty() {
             let printed = &mut self.lines.entry(self.line).or_default().printed;
+            // One character beyond the limit tells `shortened` that there was more.
             let room = (BESIDE_MAX + 1).saturating_sub(printed.chars().count());
             printed.extend(self.pending_output.drain(..).take(room));
         }
@@ -238,6 +256,7 @@ impl Observer for CallLog {
     }
 
     fn printed(&mut self, text: &str) {
+        // A character has at most four bytes.
         if self.pending_output.len() < 4 * BESIDE_MAX {
             self.pending_output
                 .extend(text.chars().take(BESIDE_MAX + 1));

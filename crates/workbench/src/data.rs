@@ -4,7 +4,8 @@ use std::fmt;
 
 use goroutines::internal::trace::{Form, Item};
 
-/// The most values in a copy, and the most levels.
+/// The most values in a copy, and the most levels. Every call copies its arguments, and their
+/// pointers may form a cycle.
 const VALUES_MAX: usize = 2_000;
 const DEPTH_MAX: usize = 4;
 /// The elements of a list and the characters of a string that are displayed.
@@ -12,14 +13,20 @@ const SHOWN_MAX: usize = 12;
 
 /// Pointers are replaced by what they point to, and a nil slice is an empty one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Data {
+pub enum Data {
+    /// Wide enough for both `int64` and `uint64`.
     Int(i128),
+    /// A `bool`.
     Bool(bool),
+    /// A string.
     Text(String),
+    /// `nil`, as a pointer or an error.
     Nil,
     /// The package-level variable that an error is or wraps, or else its message.
     Error(String),
+    /// A slice or an array.
     List(Vec<Data>),
+    /// The fields with their names.
     Struct(Vec<(String, Data)>),
     /// Something too large, or of another kind. Nothing is concluded from it.
     Unknown,
@@ -75,7 +82,9 @@ impl Data {
         }
     }
 
-    pub(crate) fn field(&self, name: &str) -> Option<&Data> {
+    /// A struct's field.
+    #[must_use]
+    pub fn field(&self, name: &str) -> Option<&Data> {
         match self {
             Data::Struct(fields) => fields.iter().find(|it| it.0 == name).map(|it| &it.1),
             _ => None,

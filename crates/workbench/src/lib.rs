@@ -36,4 +36,9 @@ pub mod internal {
     pub use crate::drawing::*;
     pub use crate::messages::*;
     pub use crate::session::{CALLS_FILE, Session, Sources, Subject};
+
+    /// The terms in which an exercise says which results are compared.
+    pub mod contract {
+        pub use crate::contract::*;
+    }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lesson::Lang;
 
 use crate::calls::{CallLog, Invocation, LineLog, shortened};
-use crate::contract::{Contract, Rule, Void};
+use crate::contract::{Checked, Rule, Void};
 use crate::data::Data;
 
 /// The characters of a line's results.
@@ -23,8 +23,12 @@ pub(crate) struct Finding {
 
 /// Compares the calls on the learner's program with those on ours, until one differs or the task
 /// no longer says what is right.
-pub(crate) fn compare(yours: &CallLog, ours: &CallLog, lang: Lang) -> Option<Finding> {
-    let mut contract = Contract::default();
+pub(crate) fn compare(
+    yours: &CallLog,
+    ours: &CallLog,
+    mut contract: impl FnMut(&Invocation) -> Checked,
+    lang: Lang,
+) -> Option<Finding> {
     for (invocation, (own, our)) in yours.invocations.iter().zip(&ours.invocations).enumerate() {
         let finding = |is_wrong, words| {
             Some(Finding {
@@ -36,18 +40,20 @@ pub(crate) fn compare(yours: &CallLog, ours: &CallLog, lang: Lang) -> Option<Fin
         if own.function != our.function || has_other_arguments(own, our) {
             return None;
         }
-        let rule = match contract.rule(our) {
+        let rule = match contract(our) {
             Ok(rule) => rule,
             Err(Void::Unknown) => return None,
-            Err(Void::Breaks([en, zh])) => {
+            Err(Void::Breaks(precondition)) => {
+                let rule = precondition.in_lang(lang);
                 return finding(
                     false,
-                    say!(lang, "outside the task: {en}", "超出题目范围：{zh}"),
+                    say!(lang, "outside the task: {rule}", "超出题目范围：{rule}"),
                 );
             }
         };
         let (results, expected) = own.results.as_ref().zip(our.results.as_ref())?;
         if differ(rule, results, expected) {
+            // The two programs are now in different states, and both may be right.
             if rule == Rule::Tie {
                 return None;
             }
@@ -55,6 +61,7 @@ pub(crate) fn compare(yours: &CallLog, ours: &CallLog, lang: Lang) -> Option<Fin
                 let texts: Vec<String> = values.iter().map(Data::to_string).collect();
                 texts.join(", ")
             });
+            // Only the start of a long list or string is displayed.
             if results == expected {
                 return finding(
                     true,
@@ -75,7 +82,8 @@ pub(crate) fn compare(yours: &CallLog, ours: &CallLog, lang: Lang) -> Option<Fin
         if matches!(rule, Rule::SameState | Rule::CommitAtMost)
             && let Some((name, left, expected)) = state_difference(own, our)
         {
-            let before = own.arguments.first().and_then(|it| it.1.field("Commit"));
+            // `Count` may stop at any index on the way, if repeating the call gets there.
+            let before = own.argument(0).and_then(|node| node.field("Commit"));
             let is_on_the_way =
                 name.ends_with(".Commit") && before <= Some(left) && left < expected;
             if rule == Rule::CommitAtMost && is_on_the_way {
@@ -124,6 +132,7 @@ fn has_other_arguments(own: &Invocation, our: &Invocation) -> bool {
     let mut pairs = own.arguments.iter().zip(&our.arguments);
     // Named results come after the parameters, and start at zero.
     own.arguments.len() == our.arguments.len()
+        // Its only argument is the receiver, whose private fields are the learner's to choose.
         && &*own.function != "Next"
         && pairs.any(|(own, our)| own.1.differs_from(&our.1))
 }

@@ -6,7 +6,8 @@ use goroutines::internal::trace::{End, Event, Limits, Spot, Step, Trace};
 use goroutines::{Cause, Limit, Program};
 use lesson::Lang;
 
-use crate::calls::{CallLog, calls_line, shortened};
+use crate::calls::{CallLog, Invocation, calls_line, shortened};
+use crate::contract::{Contract, Void};
 use crate::messages::{LineResult, Move, Run, Screen, View};
 use crate::picture::{self, Drawn, Moment, Origin};
 use crate::results::{Finding, compare, line_text, repeated_id};
@@ -15,6 +16,7 @@ use crate::{lanes, words};
 /// The path of the calls in a program's module.
 pub const CALLS_FILE: &str = "code/calls.go";
 
+/// Every step is kept in memory, and calls that are being edited may never end.
 const LIMITS: Limits = Limits {
     steps: 100_000,
     work: 8_000_000,
@@ -52,6 +54,8 @@ pub struct Sources {
     pub ours: Option<Program>,
     /// The text of the learner's file.
     pub text: String,
+    /// Says which results must be ours.
+    pub contract: Contract,
     /// The exercise's subject.
     pub subject: Subject,
     /// Whether the calls are just `main()`, so that moving by call means those of `main`.
@@ -60,6 +64,8 @@ pub struct Sources {
 
 /// A recorded run.
 pub struct Session {
+    /// The function at which the comparison ended, because the contract does not know its call.
+    pub unknown_function: Option<String>,
     trace: Trace,
     log: CallLog,
     text: String,
@@ -73,23 +79,37 @@ pub struct Session {
 impl Session {
     /// Records a run, and goes to the step that went wrong, or else to the end of the last call.
     #[must_use]
-    pub fn record(sources: Sources, lang: Lang) -> (Session, Run) {
+    pub fn record(mut sources: Sources, lang: Lang) -> (Session, Run) {
         let record = |program, steps| {
+            // A Raft node is compared by its fields, and an ID is drawn by its generator's layout.
             let mut log = CallLog::new(matches!(sources.subject, Subject::Raft | Subject::Ids));
             let trace = Trace::record(program, Limits { steps, ..LIMITS }, &mut log);
             log.flush_output();
             (trace, log)
         };
         let (trace, mut log) = record(sources.yours, LIMITS.steps);
+        // Roles are compared as numbers, so another numbering would be marked as wrong.
         if !has_lesson_roles(&sources.text) {
             let calls = log.invocations.iter_mut();
             let values = calls.flat_map(|call| call.arguments.iter_mut().chain(&mut call.after));
             values.for_each(|value| value.1.forget("Role"));
         }
+        // Our solution is never stepped through: only its calls and its work are needed.
         let ours = sources.ours.map(|program| record(program, 1));
-        let finding = ours.as_ref().and_then(|ours| compare(&log, &ours.1, lang));
+        let mut unknown_function = None;
+        let contract = |call: &Invocation| {
+            let rule = (sources.contract)(call);
+            if matches!(rule, Err(Void::Unknown)) {
+                unknown_function = Some(call.function.to_string());
+            }
+            rule
+        };
+        let finding = ours
+            .as_ref()
+            .and_then(|ours| compare(&log, &ours.1, contract, lang));
         let finding = finding.or_else(|| repeated_id(&log, lang));
         let mut session = Session {
+            unknown_function,
             trace,
             log,
             text: sources.text,
@@ -262,6 +282,7 @@ impl Session {
     }
 
     fn is_change(&self, step: &Step) -> bool {
+        // The name of a field, an element or a pointer's target, not of a plain variable.
         let stores = |event: &Event| {
             matches!(event, Event::Sets { name, old, new, .. }
                 if name.contains(['.', '[', '*']) && old.as_ref() != Some(new))
@@ -331,6 +352,7 @@ impl Session {
             Move::Writer(shape) => {
                 let is_after_gap = self.trace.is_truncated && self.trace.end != End::Returned;
                 let writer = match self.shown.origins.get(shape) {
+                    // A step that was not recorded may have written it since.
                     _ if is_after_gap && self.index == last => None,
                     Some(Origin::Stored(spots)) => self.trace.last_write(spots, self.index),
                     Some(Origin::Step(index)) => Some(*index),

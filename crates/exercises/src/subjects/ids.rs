@@ -2,12 +2,14 @@
 
 use ids::{Layout, Parts};
 use lesson::exercise::{Cell, Chip, Source};
+use workbench::internal::Subject;
 
 use super::errors;
 use crate::exercise::Exercise;
 
 mod advice;
 mod calls;
+mod contract;
 mod driver;
 mod long;
 mod mistakes;
@@ -49,6 +51,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "func call(op int, a []int) []int { return convert(op, a) }",
         ],
         check: pack::check,
+        contract: contract::generator,
+        tests: tests!("snowflake": "pack"),
+        subject: Subject::Ids,
         example: go![
             "l := Layout{WorkerBits: 3, SeqBits: 4}",
             "l.Pack(1, 0, 0)",
@@ -69,6 +74,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[LAYOUT, PACK, UNPACK, CONFIG, NEW, NEXT],
         driver: WITHOUT_STORE,
         check: scripts::check_sequence,
+        contract: contract::generator,
+        tests: tests!("snowflake": "pack", "machine", "sequence"),
+        subject: Subject::Ids,
         example: go![
             "clock := fake.NewClock(1000)",
             "l := Layout{WorkerBits: 2, SeqBits: 1}",
@@ -85,6 +93,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[LAYOUT, PACK, UNPACK, CONFIG, NEW, NEXT],
         driver: WITHOUT_STORE,
         check: scripts::check_rollback,
+        contract: contract::generator,
+        tests: tests!("snowflake": "pack", "machine", "sequence", "rollback"),
+        subject: Subject::Ids,
         example: go![
             "clock := fake.NewClock(1000)",
             "l := Layout{WorkerBits: 2, SeqBits: 1}",
@@ -106,6 +117,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "func open(c code.Config, s disk) *code.Generator { return code.Open(c, s) }",
         ],
         check: scripts::check_restart,
+        contract: contract::generator,
+        tests: tests!("snowflake": "pack", "machine", "sequence", "rollback", "restart"),
+        subject: Subject::Ids,
         example: go![
             "clock, store := fake.NewClock(1000), &fake.Store{}",
             "l := Layout{WorkerBits: 2, SeqBits: 1}",
@@ -137,6 +151,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             overlap::DRIVER,
         ],
         check: overlap::check,
+        contract: contract::generator,
+        tests: tests!("snowflake": "pack", "machine", "sequence", "rollback", "concurrent"),
+        subject: Subject::Ids,
         example: go![
             "clock := fake.NewClock(1000)",
             "l := Layout{WorkerBits: 2, SeqBits: 1}",

@@ -1,10 +1,13 @@
 //! An MVCC store with etcd's rules: reads at a revision, tombstones, compaction, and the changes since a revision.
 
+use workbench::internal::Subject;
+
 use super::errors;
 use crate::exercise::Exercise;
 
 mod calls;
 mod cases;
+mod contract;
 mod long;
 mod memory;
 mod mistakes;
@@ -40,6 +43,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[RECORD, FUTURE, COMPACTED, NEW, PUT, GET],
         driver: &[WORDS_DRIVER, errors::DRIVER, DRIVER],
         check: cases::check_get,
+        contract: contract::store,
+        tests: tests!("mvcc": "checker", "get"),
+        subject: Subject::Mvcc,
         example: go![
             "s := NewStore()",
             r#"s.Put("a", "x")"#,
@@ -63,6 +69,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[RECORD, FUTURE, COMPACTED, NEW, PUT, GET, DELETE],
         driver: &[WORDS_DRIVER, errors::DRIVER, DRIVER, WITH_DELETE],
         check: cases::check_delete,
+        contract: contract::store,
+        tests: tests!("mvcc": "checker", "get", "delete"),
+        subject: Subject::Mvcc,
         example: go![
             "s := NewStore()",
             r#"s.Put("a", "x")"#,
@@ -93,6 +102,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             WITH_COMPACT,
         ],
         check: cases::check_compact,
+        contract: contract::store,
+        tests: tests!("mvcc": "checker", "get", "delete", "compact"),
+        subject: Subject::Mvcc,
         example: go![
             "s := NewStore()",
             r#"s.Put("a", "x")"#,
@@ -126,6 +138,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             WITH_CHANGES,
         ],
         check: cases::check_changes,
+        contract: contract::store,
+        tests: tests!("mvcc": "checker", "get", "delete", "compact", "changes"),
+        subject: Subject::Mvcc,
         example: go![
             "s := NewStore()",
             r#"s.Put("a", "x")"#,

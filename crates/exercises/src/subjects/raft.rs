@@ -4,10 +4,13 @@
 //! paper, not the engine, which like etcd takes shortcuts that the figure lacks. The tests compare
 //! the lesson's solution with both.
 
+use workbench::internal::Subject;
+
 use crate::exercise::Exercise;
 
 mod append;
 mod commit;
+mod contract;
 mod in_turn;
 mod long;
 mod node;
@@ -35,6 +38,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "func call(op int, a []int) []int { return upToDate(a) }",
         ],
         check: up_to_date::check,
+        contract: contract::node,
+        tests: tests!("raft": "uptodate"),
+        subject: Subject::Raft,
         example: go![
             "log := []int{0, 1, 2}",
             "UpToDate(log, 2, 2)",
@@ -60,6 +66,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var methods = []method{grant}",
         ],
         check: vote::check,
+        contract: contract::node,
+        tests: tests!("raft": "uptodate", "vote"),
+        subject: Subject::Raft,
         example: go![
             "n := &Node{Term: 1, VotedFor: 3, Log: []int{0, 1}}",
             "b := Ballot{Term: 2, From: 2, LastTerm: 1, LastIndex: 1}",
@@ -88,6 +97,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var methods = []method{grant, accept}",
         ],
         check: append::check,
+        contract: contract::node,
+        tests: tests!("raft": "uptodate", "vote", "append"),
+        subject: Subject::Raft,
         example: go![
             "n := &Node{Term: 1, Log: []int{0, 1, 1, 1}}",
             "b := Batch{Term: 2, Prev: 1, PrevTerm: 1, Commit: 2}",
@@ -121,6 +133,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var methods = []method{grant, accept, count}",
         ],
         check: commit::check,
+        contract: contract::node,
+        tests: tests!("raft": "uptodate", "vote", "append", "commit"),
+        subject: Subject::Raft,
         example: go![
             "n := &Node{Term: 3, VotedFor: 1, Role: Leader}",
             "n.Log = []int{0, 1, 3}",

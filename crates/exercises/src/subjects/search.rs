@@ -1,7 +1,10 @@
 //! A search index: posting lists, their intersection, a seek that skips, and phrases.
 
+use workbench::internal::Subject;
+
 use crate::exercise::Exercise;
 
+mod contract;
 mod edges;
 mod index;
 mod intersect;
@@ -12,9 +15,9 @@ mod seek;
 mod session;
 mod terms;
 
-/// The largest document ID.
+/// The largest document ID. It rules out a slice indexed by ID.
 const ID_MAX: i64 = 1_000_000_000;
-/// The most terms of a document.
+/// The most terms of a document, as the task states.
 const LENGTH_MAX: usize = 2_000;
 
 const NEW_INDEX: &str = "func NewIndex() *Index";
@@ -47,6 +50,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[NEW_INDEX, ADD, POSTINGS],
         driver: &[session::DRIVER, CALL_INDEX, NO_PHRASE],
         check: index::check_postings,
+        contract: contract::index,
+        tests: tests!("search": "index"),
+        subject: Subject::Search,
         example: go![
             "x := NewIndex()",
             r#"x.Add(1, []string{"good", "tea"})"#,
@@ -71,6 +77,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[INTERSECT],
         driver: &[intersect::DRIVER, CALL_LISTS, NO_SEEK],
         check: intersect::check,
+        contract: contract::index,
+        tests: tests!("search": "index" if "func NewIndex(", "intersect"),
+        subject: Subject::Search,
         example: go![
             "a := []int{1, 3, 4, 8, 9}",
             "b := []int{2, 3, 8, 10}",
@@ -84,6 +93,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[INTERSECT, SEEK],
         driver: &[intersect::DRIVER, CALL_LISTS, CALL_SEEK],
         check: seek::check,
+        contract: contract::index,
+        tests: tests!("search": "index" if "func NewIndex(", "intersect", "seek"),
+        subject: Subject::Search,
         example: go![
             "list := []int{1, 3, 4, 8, 9, 12, 15, 20, 22, 27, 31}",
             "Seek(list, 0, 21)",
@@ -100,10 +112,14 @@ pub(super) const EXERCISES: &[Exercise] = &[
             session::DRIVER,
             intersect::DRIVER,
             CALL_SEEK,
+            // The operations of `session` start at 10, so that both drivers fit in one program.
             "func call(op int, a []int) []int { if op < 10 { return callLists(op, a) }; return callIndex(op, a) }",
             "func phrase(terms []string) []int { return index.Phrase(terms) }",
         ],
         check: index::check_phrases,
+        contract: contract::index,
+        tests: tests!("search": "index", "intersect", "seek", "phrase"),
+        subject: Subject::Search,
         example: go![
             "x := NewIndex()",
             r#"x.Add(1, []string{"tea", "good", "tea"})"#,

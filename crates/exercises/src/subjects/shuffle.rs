@@ -3,11 +3,14 @@
 //! Each of the random functions gets its source of randomness as an argument, so the judge chooses every draw. On small inputs it walks the
 //! tree of all draws (`tree`), and adds up exact probabilities. Larger inputs get seeded and extreme draws (`large`).
 
+use workbench::internal::Subject;
+
 use crate::exercise::Exercise;
 
 mod call;
 mod cases;
 mod charts;
+mod contract;
 mod large;
 mod mistakes;
 mod smooth;
@@ -100,6 +103,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &[INTN],
         driver: &[CALL_INTN, "var calls = []func([]int) []int{callIntn}"],
         check: cases::check_intn,
+        contract: contract::draws,
+        tests: tests!("balancer": "fair", "intn"),
+        subject: Subject::Shuffle,
         example: go![
             "next := fake.Bits(7, 15, 4, 15)",
             "Intn(next, 3)",
@@ -126,6 +132,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var calls = []func([]int) []int{callIntn, callShuffle}",
         ],
         check: cases::check_shuffle,
+        contract: contract::draws,
+        tests: tests!("balancer": "fair", "intn", "shuffle"),
+        subject: Subject::Shuffle,
         example: go![
             r#"servers := []string{"s0", "s1", "s2", "s3"}"#,
             "intn := fake.Draws(1, 2, 0)",
@@ -153,6 +162,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var calls = []func([]int) []int{callIntn, callShuffle, callSample}",
         ],
         check: cases::check_sample,
+        contract: contract::draws,
+        tests: tests!("balancer": "fair", "intn", "shuffle", "sample"),
+        subject: Subject::Shuffle,
         example: go![
             "intn := fake.Draws(2, 1, 0)",
             "Sample(intn, 5, 3)",
@@ -180,6 +192,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "var calls = []func([]int) []int{callIntn, callShuffle, callSample, callPick, pickKept}",
         ],
         check: cases::check_pick,
+        contract: contract::draws,
+        tests: tests!("balancer": "fair", "intn", "shuffle", "sample", "pick"),
+        subject: Subject::Shuffle,
         example: go![
             "load := []int{30, 10, 40, 20}",
             "intn := fake.Draws(0, 1, 2, 2)",
@@ -204,6 +219,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         ],
         driver: &[smooth::DRIVER],
         check: smooth::check,
+        contract: contract::weighted,
+        tests: tests!("balancer": "smooth"),
+        subject: Subject::Shuffle,
         example: go![
             "b := NewWeighted([]int{4, 2, 1})",
             "b.Next()",

@@ -1,8 +1,11 @@
 //! Timers: a heap, a hashed wheel, the placement rule of a hierarchical wheel, its cascades, and cancellation in a wheel
 //! and in a heap.
 
+use workbench::internal::Subject;
+
 use crate::exercise::Exercise;
 
+mod contract;
 mod driver;
 mod heap;
 mod memory;
@@ -14,8 +17,8 @@ mod wheels;
 /// The slots of a level, and the levels of the hierarchical wheel.
 const SLOTS: i64 = 8;
 const LEVELS: i64 = 3;
-/// The longest delay that it covers.
-const DELAY_MAX: i64 = 511;
+/// The longest delay that it covers: one tick less than a rotation of its top level.
+const DELAY_MAX: i64 = SLOTS.pow(LEVELS as u32) - 1;
 
 /// Makes the world's wheels the exercises'.
 const NEW_WORLD: &str = "new slots=8 bits=3,3,3";
@@ -36,6 +39,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         ],
         driver: &[heap::DRIVER],
         check: heap::check,
+        contract: contract::heap,
+        tests: tests!("timers": "heap"),
+        subject: Subject::Timers,
         example: go![
             "h := NewHeap()",
             "h.Push(8); h.Push(3); h.Push(5); h.Push(1)",
@@ -67,6 +73,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             driver::WITHOUT_CANCEL,
         ],
         check: wheels::check_hashed,
+        contract: contract::hashed,
+        tests: tests!("timers": "checker", "hashed"),
+        subject: Subject::Timers,
         example: go![
             "w := NewHashed(4)",
             "w.Add(1, 2); w.Add(2, 6); w.Add(3, 1)",
@@ -90,6 +99,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         api: &["func Place(now, due int) (level, slot int)"],
         driver: &[place::DRIVER],
         check: place::check,
+        contract: contract::place,
+        tests: tests!("timers": "place"),
+        subject: Subject::Timers,
         example: go![
             "Place(0, 7)",
             "Place(0, 8)",
@@ -115,6 +127,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             driver::WITHOUT_CANCEL,
         ],
         check: wheels::check_levels,
+        contract: contract::hierarchical,
+        tests: tests!("timers": "place" if "func Place(", "checker", "cascade"),
+        subject: Subject::Timers,
         example: go![
             "w := NewWheel()",
             "w.Add(1, 3); w.Add(2, 9); w.Add(3, 100)",
@@ -142,6 +157,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
             "func cancel(id int) bool { return w.(*code.Wheel).Cancel(id) }",
         ],
         check: wheels::check_cancel,
+        contract: contract::hierarchical,
+        tests: tests!("timers": "place" if "func Place(", "checker", "cascade", "cancel"),
+        subject: Subject::Timers,
         example: go![
             "w := NewWheel()",
             "w.Add(1, 1); w.Add(2, 1); w.Add(3, 20)",
@@ -170,6 +188,9 @@ pub(super) const EXERCISES: &[Exercise] = &[
         ],
         driver: &[remove::DRIVER, driver::HOLD_BALLAST],
         check: remove::check,
+        contract: contract::queue,
+        tests: tests!("timers": "remove"),
+        subject: Subject::Timers,
         example: go![
             "q := NewQueue()",
             "q.Add(1, 10); q.Add(2, 50); q.Add(3, 20)",

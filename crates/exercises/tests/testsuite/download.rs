@@ -2,11 +2,12 @@
 //! Go.
 
 use exercises::internal::{all, find};
+use lesson::exercise;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
-use crate::judges::programs;
+use crate::judges::{lesson_of, programs, shared_lesson};
 
 /// The bugs that `go test` does not catch, as the exercise, a part of the bug's code, and the
 /// reason.
@@ -52,12 +53,7 @@ pub(crate) fn exported<'a>(
             fs::write(module.join(file), text).unwrap();
         }
     };
-    let lesson = match name.split('-').next().unwrap() {
-        "ids" => "snowflake",
-        "shuffle" => "balancer",
-        subject => subject,
-    };
-    let [start, solution] = programs(&format!("build-{lesson}"), name);
+    let [start, solution] = programs(lesson_of(name), name);
     save("solution", &solution, "the solution");
     save("start", &start, "the starting code");
     for program in right {
@@ -117,6 +113,24 @@ fn every_exercise_has_a_module_with_tests_of_each_function() {
             let call = format!(".{}(", before.rsplit(' ').next().unwrap());
             let is_called = tests.iter().any(|text| text.contains(&call));
             assert!(is_called, "no test of {} calls {call}", exercise.name);
+        }
+    }
+}
+
+#[test]
+fn every_exercise_keeps_the_tests_of_the_one_that_it_continues() {
+    for earlier in all() {
+        let id = lesson_of(earlier.name);
+        let lesson = shared_lesson(id);
+        let [_, solution] = programs(id, earlier.name);
+        let own = exercise::all(lesson).find(|own| exercise::name_of(own) == Some(earlier.name));
+        for (later, _) in exercise::continuations(lesson, own.unwrap()) {
+            let name = exercise::name_of(later).unwrap();
+            let files = find(name).unwrap().module(&solution);
+            for (file, _) in earlier.module(&solution) {
+                let is_kept = files.iter().any(|(kept, _)| *kept == file);
+                assert!(is_kept, "`tests` of {name} lacks {file}");
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Every exercise passes its lesson's solution and other right programs, and names each known bug.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{LazyLock, Mutex, PoisonError};
 
 use exercises::internal::{all, find};
 use lesson::exercise::{self, Diagram, Outcome, Report, Row};
@@ -38,6 +38,26 @@ pub(crate) fn shared_lesson(id: &str) -> &'static Lesson {
     parsed.entry(id.to_owned()).or_insert_with(parse)
 }
 
+/// The ID of the lesson that has this exercise.
+pub(crate) fn lesson_of(name: &str) -> &'static str {
+    static LESSONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
+        let mut lessons = BTreeMap::new();
+        let folders = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons"));
+        for folder in folders.unwrap().flatten() {
+            let source = std::fs::read_to_string(folder.path().join("en.md")).unwrap_or_default();
+            for name in source
+                .lines()
+                .filter_map(|line| line.strip_prefix("exercise: "))
+            {
+                lessons.insert(name.to_owned(), folder.file_name().into_string().unwrap());
+            }
+        }
+        lessons
+    });
+    let id = LESSONS.get(name);
+    id.unwrap_or_else(|| panic!("no lesson has a challenge with `exercise: {name}`"))
+}
+
 /// The initial text and the solution of an exercise in a lesson.
 pub(crate) fn programs(lesson_id: &str, name: &str) -> [String; 2] {
     let lesson = shared_lesson(lesson_id);
@@ -60,11 +80,12 @@ fn check_exercise(lesson_id: &str, name: &str, others: &[&str], bugs: &[Bug]) ->
     if crate::download::exported(name, others, bugs.iter().map(|bug| (bug.0, bug.1))) {
         return Vec::new();
     }
-    let exercise = find(name).expect("it is listed");
+    let exercise = find(name)
+        .unwrap_or_else(|| panic!("{name} is in no `EXERCISES` that src/subjects.rs lists"));
     let [start, solution] = programs(lesson_id, name);
     assert!(
         others.len() >= 2 && bugs.len() >= 3,
-        "{name} needs more programs"
+        "{name} needs two more right programs and three bugs"
     );
     for declaration in exercise.api {
         assert!(
@@ -196,7 +217,7 @@ fn every_exercise_has_a_name_of_its_own_and_a_test() {
         );
         assert!(
             tests.contains(&format!("\"{name}\"")),
-            "no test names {name}"
+            "no test in tests/testsuite/judges/ calls `check_exercise` for {name}"
         );
     }
 }

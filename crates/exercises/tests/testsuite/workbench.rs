@@ -7,7 +7,7 @@ use workbench::internal::{
     Calls, Job, Move, Outline, Request, Response, Run, Screen, Shape, Value, View,
 };
 
-use crate::judges::programs;
+use crate::judges::{lesson_of, programs};
 
 mod goroutines;
 mod limits;
@@ -24,13 +24,18 @@ const PHONE: Screen = Screen {
     width: 350,
 };
 
+/// The exercises in which a wrong program's case may have no marked call.
+#[rustfmt::skip]
+const UNMARKED: &[&str] = &[
+    // Several results are right.
+    "ids-sequence", "ids-rollback", "ids-restart", "ids-concurrent", "raft-commit", "timers-place",
+    "shuffle-intn", "shuffle-fisher-yates", "shuffle-first-k", "shuffle-two-choices",
+    // A call can return the right result, but overwrite an argument or an earlier result.
+    "mvcc-changes", "search-build", "search-merge", "shuffle-smooth",
+];
+
 fn solution(name: &str) -> String {
-    let lesson = match name.split('-').next().unwrap() {
-        "ids" => "snowflake",
-        "shuffle" => "balancer",
-        subject => subject,
-    };
-    let [_, solution] = programs(&format!("build-{lesson}"), name);
+    let [_, solution] = programs(lesson_of(name), name);
     solution
 }
 
@@ -82,6 +87,16 @@ impl Bench {
         check_picture(&view);
         self.view = view;
         &self.view
+    }
+
+    /// A call that the contract does not know would silently end the comparison.
+    fn check_contract(&self, name: &str) {
+        if let Some(function) = self.worker.unknown_function() {
+            panic!(
+                "`contract` of {name} has no rule for {function} in:\n{}",
+                self.run.calls
+            );
+        }
     }
 
     /// Moves, and returns the caption.
@@ -173,19 +188,15 @@ pub(crate) fn check_case(report: &Report, program: &str, solution: &str) {
     let what = format!("{name}, {}:\n{}\n{:?}", report.rule, report.case, bench.run);
     assert!(bench.run.steps > 0, "{what}");
     assert!(!what.contains("outside the task"), "{what}");
+    bench.check_contract(name);
     if report.rule == "panic" {
         assert_eq!(bench.view.line, report.place.map(|it| it.line), "{what}");
     }
-    let has_one_result = [
-        "timers-heap",
-        "timers-remove",
-        "mvcc-get",
-        "mvcc-delete",
-        "raft-append",
-        "ids-pack",
-    ];
-    if report.outcome == Outcome::Wrong && has_one_result.contains(&&**name) {
-        assert!(bench.run.results.iter().any(|it| it.is_wrong), "{what}");
+    if report.outcome == Outcome::Wrong && !UNMARKED.contains(&&**name) {
+        assert!(
+            bench.run.results.iter().any(|result| result.is_wrong),
+            "no call is marked, so tighten the contract or add {name} to `UNMARKED`: {what}"
+        );
     }
     if report.case.contains("fake.Go") {
         check_interleaving(report, &bench);
@@ -229,7 +240,7 @@ pub(crate) fn check_right_program(name: &str, program: &str, solution: &str) {
 }
 
 #[test]
-fn our_solutions_play_each_example_and_finale_within_the_task() {
+fn every_exercise_plays_its_example_and_finale_within_its_contract() {
     for exercise in all() {
         let name = exercise.name;
         let solution = solution(name);
@@ -240,6 +251,7 @@ fn our_solutions_play_each_example_and_finale_within_the_task() {
                 bench.run.problem.is_none() && !what.contains("outside the task"),
                 "{what}"
             );
+            bench.check_contract(name);
             assert!((5..1_500).contains(&bench.run.steps), "{what}");
             let [yours, ours] = bench.run.work.unwrap();
             assert!(yours == ours && ours > 0, "{what}");

@@ -1,5 +1,6 @@
 //! Packing three fields into an ID, and unpacking them. The engine's layout gives the only right result.
 
+use ids::layout::SHARED_BITS;
 use ids::{Layout, Parts};
 use lesson::Sentence;
 use lesson::exercise::{Cell, Diagram, Row};
@@ -41,14 +42,15 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
 /// Later exercises repeat this with a few IDs.
 pub(super) fn check_wide(trial: &mut Trial, count: usize) -> Result<(), Rejected> {
     let mut random = fastrand::Rng::with_seed(1);
+    // Twitter's layout, and the extremes of each width, with every bit set.
     let largest = [(10, 12), (1, 21), (21, 1), (1, 1)].map(|(worker, seq)| Id {
         layout: layout(worker, seq),
         id: i64::MAX,
     });
     let others = (0..count).map(|_| {
-        let worker_bits = random.u8(1..22);
+        let worker_bits = random.u8(1..SHARED_BITS);
         Id {
-            layout: layout(worker_bits, random.u8(1..=22 - worker_bits)),
+            layout: layout(worker_bits, random.u8(1..=SHARED_BITS - worker_bits)),
             id: random.i64(0..),
         }
     });

@@ -37,6 +37,8 @@ const NEXT: i64 = 1;
 const SECOND: i64 = 2;
 const WEIGHTS: i64 = 3;
 
+/// The highest weight that the task allows.
+pub(super) const WEIGHT_MAX: i64 = 1_000_000_000;
 /// The most requests of a short case, and the most that are written one to a line.
 const REQUESTS_MAX: i64 = 620;
 const LISTED_MAX: usize = 7;
@@ -77,6 +79,7 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         ),
         input: text!("units of weight", "权重之和"),
         sizes: [20, 200, 4_000],
+        // The weights grow 200 times, and the task says that the work must not grow with them.
         growth_max: 5,
         advice: text!(
             "One number per server is enough. Do you list a whole cycle in advance, or count through a weight?",
@@ -89,11 +92,17 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         run.note(|| repeat("range 10", &["b.Next()"]));
         Ok(run.work_of(NEW, &weights)? + run.work_of(NEXT, &[10])?)
     })?;
-    let billion = 1_000_000_000;
+    let heaviest = vec![
+        WEIGHT_MAX - 2,
+        WEIGHT_MAX - 1,
+        WEIGHT_MAX,
+        WEIGHT_MAX / 3,
+        1,
+    ];
     let edges = [
         case(vec![200, 101, 1]),
         Requests::new((0..100).map(|at| 1 + at / 33).collect(), 120),
-        Requests::new(vec![billion - 2, billion - 1, billion, billion / 3, 1], 40),
+        Requests::new(heaviest, 40),
         Requests {
             has_second: true,
             ..case(vec![3, 2])

@@ -78,6 +78,38 @@ fn a_call_outside_the_task_ends_the_comparison_and_says_why() {
 }
 
 #[test]
+fn each_limit_of_a_task_is_the_last_value_that_is_compared() {
+    #[rustfmt::skip]
+    let limits = [
+        ("timers-heap", "NewHeap().Push(?)", [0, -1], "ticks and IDs start at 0"),
+        ("timers-hashed", "NewHashed(?).Add(1, 9999)", [1, 0], "at least one slot"),
+        ("timers-cancel", "Place(0, 1); w := NewWheel(); w.Tick(); w.Add(1, 1+?)", [511, 512], "at most 511 ticks"),
+        ("timers-remove", "q := NewQueue(); q.Add(1, 5); q.Add(?, 5)", [2, 1], "different IDs"),
+        ("ids-restart", "Layout{10, ?}.Pack(1, 1, 1)", [12, 13], "both at most 22"),
+        ("ids-pack", "Layout{2, 1}.Pack(1, ?, 1)", [3, 4], "fits its field"),
+        ("search-merge", "NewIndex().Add(1e9+?, nil)", [0, 1], "to a billion"),
+        ("search-gallop", "Seek([]int{4}, ?, 9)", [1, 2], "from <= len(list)"),
+        ("shuffle-smooth", "NewWeighted([]int{1e9+?})", [0, 1], "to a billion"),
+        ("mvcc-get", "NewStore().Get(`a`, ?)", [0, -1], "never negative"),
+        ("mvcc-changes", "NewStore().Changes(?)", [1, 0], "at least 1"),
+        ("raft-vote", "n := &Node{Log: []int{0}}; n.Grant(Ballot{From: ?})", [1, 0], "IDs start at 1"),
+    ];
+    for (name, calls, values, precondition) in limits {
+        let [inside, outside] = values.map(|value| {
+            let bench = Bench::open(
+                name,
+                &solution(name),
+                &calls.replace('?', &value.to_string()),
+            );
+            bench.check_contract(name);
+            bench.results().concat()
+        });
+        assert!(!inside.contains("outside the task"), "{calls}: {inside}");
+        assert!(outside.contains(precondition), "{calls}: {outside}");
+    }
+}
+
+#[test]
 fn a_node_is_compared_by_what_a_call_leaves() {
     let node = "n := &Node{Term: 2, Role: Leader, Log: []int{0, 1, 2, 2}}\n";
     let count = format!("{node}n.Count([]int{{3, 0, 0}}, Ack{{Term: 2, Index: 1, From: 1}})");
