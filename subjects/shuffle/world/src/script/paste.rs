@@ -169,8 +169,11 @@ const SIGNS: &[(Language, &[&str])] = &[
 
 impl Paste {
     pub(super) fn of(text: &str) -> Result<Paste, ScriptError> {
-        let last = text.lines().last().unwrap_or_default();
-        let end = (text.lines().count().max(1), last.chars().count().max(1));
+        // The laboratory appends the line with the choice, so the user's own file lacks it.
+        let mut lines: Vec<&str> = text.lines().collect();
+        lines.pop_if(|line| line.starts_with(CHOICE));
+        let last = lines.last().unwrap_or(&"");
+        let end = (lines.len().max(1), last.chars().count().max(1));
         if text.len() > LENGTH {
             return Err(ScriptError::too_long(end, text.len()));
         }

@@ -42,6 +42,11 @@ const UNFAIR: &[&str] = &[
 /// Programs that fail or are refused, with the line and a part of the message.
 const STOPPED: &[(&str, usize, &str)] = &[
     (
+        "type Deck []int\nfunc (d Deck) Shuffle() { d[0] = d[rand.Intn(len(d))] }\n// judge: Deck.Shuffle\n",
+        2,
+        "is missing",
+    ),
+    (
         "for i := range a {\n j := rand.Intn(i)\n a[i], a[j] = a[j], a[i]\n}",
         2,
         "panic: invalid argument to Intn",
