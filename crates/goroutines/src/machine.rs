@@ -65,7 +65,7 @@ pub struct Machine<'p> {
 
 /// All state that determines future behaviour.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct State {
+pub(crate) struct State {
     memory: memory::Memory,
     channels: Vec<channel::Channel>,
     /// Goroutine 0 runs `main`.
@@ -256,6 +256,14 @@ impl<'p> Machine<'p> {
         }
         machine.settle();
         machine
+    }
+
+    pub(crate) fn into_state(self) -> State {
+        self.state
+    }
+
+    pub(crate) fn from_state(program: &'p Program, state: State) -> Machine<'p> {
+        Machine { program, state }
     }
 
     /// The outcome, once the program has ended.

@@ -7,8 +7,8 @@ use balance::generator::Kind;
 use balance::{Refusal, Shuffle};
 use lesson::{Job, Progress, Sentence};
 use shuffle_world::script::internal::{
-    Findings, Opened, Sandbox, findings, is_sandboxed, judging, needs_laboratory, needs_length,
-    open, open_go,
+    Findings, Opened, Sandbox, advance_within, findings, is_sandboxed, judging, needs_laboratory,
+    needs_length, open, open_go,
 };
 use shuffle_world::script::{Judging, Program, ScriptError};
 use shuffle_world::trials::{ProgramJob, Proof, SeedSweep};
@@ -178,6 +178,10 @@ impl Task for Opening {
     }
 }
 
+/// Memoised runs take almost no time, so the budget that they earn is far too large for the judge's
+/// next length. This keeps such a slice short enough for `Stop` and for the page's watchdog.
+const SLICE_OPERATIONS: u64 = 500_000;
+
 /// The judging job.
 struct JudgeTask {
     judging: Judging,
@@ -187,7 +191,7 @@ struct JudgeTask {
 
 impl Task for JudgeTask {
     fn advance(&mut self, budget: u64) -> Progress {
-        let progress = self.judging.advance(budget);
+        let progress = advance_within(&mut self.judging, budget, SLICE_OPERATIONS);
         if let Some((n, k, proof)) = self.counted.as_ref().filter(|_| progress.is_complete()) {
             proof.set(Proof::for_run(&self.judging.partial().lines, *n, *k));
         }

@@ -17,6 +17,8 @@ pub struct Work {
     opening: Vec<Update>,
     /// The estimated units of work that fill a slice.
     budget: u64,
+    /// The largest budget with which a task starts.
+    first_budget: u64,
     /// When the last update was sent, in milliseconds.
     told: Option<f64>,
     /// They are sent before the updates of the same slice.
@@ -69,6 +71,7 @@ impl Work {
             tasks: tasks.into(),
             opening,
             budget,
+            first_budget: budget.min(FIRST_BUDGET),
             told: None,
             notices: Vec::new(),
             remote: None,
@@ -108,7 +111,7 @@ impl Work {
             }
             self.tasks.pop_front();
             // A unit of the next task may be much more work.
-            self.budget = self.budget.min(FIRST_BUDGET);
+            self.budget = self.budget.min(self.first_budget);
             if self.tasks.is_empty() {
                 update.push(Update::Over);
             }

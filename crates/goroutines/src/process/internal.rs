@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Process, Request};
+use crate::machine::State;
 use crate::module::constraint;
 pub use crate::module::errors::compile_errors;
 use crate::{Datum, Machine, Module, ModuleError, Program, SourceFile, compile, library};
@@ -172,6 +173,26 @@ pub struct Footprint {
 /// Makes the cost of cloning a process independent of the length of the arrays and slices that it has now.
 pub fn prepare_clones(process: &mut Process<'_>) -> Footprint {
     process.machine.prepare_clones()
+}
+
+/// A process that does not borrow its program, so that one struct can own both.
+#[derive(Debug)]
+pub struct Checkpoint(State);
+
+impl Checkpoint {
+    /// Keeps a process as it is now.
+    #[must_use]
+    pub fn of(process: Process<'_>) -> Checkpoint {
+        Checkpoint(process.machine.into_state())
+    }
+
+    /// A clone of that process. The program must be the one that it ran.
+    #[must_use]
+    pub fn restore<'p>(&self, program: &'p Program) -> Process<'p> {
+        Process {
+            machine: Machine::from_state(program, self.0.clone()),
+        }
+    }
 }
 
 /// Makes a process record the [`callers`] of each request, and watch for a [`spinner`], which then takes longer naps.

@@ -72,9 +72,16 @@ pub mod internal {
     #[cfg(feature = "script")]
     pub use super::{
         javascript::{SANDBOX_TIMEOUT, Sandbox, SandboxReply, SandboxRequest, SandboxStatus},
-        judge::{findings, judging},
+        judge::{advance_within, findings, judging},
         opening::{Opened, is_sandboxed, needs_laboratory, needs_length, open, open_go},
     };
+
+    /// The operations of a program's last run.
+    #[cfg(feature = "script")]
+    #[must_use]
+    pub fn operations(program: &super::Program) -> u64 {
+        program.steps()
+    }
 
     /// Counts operations against the judge's limit without running them.
     #[cfg(feature = "script")]

@@ -8,11 +8,13 @@
 //!   result       finds the list that was shuffled
 //!   candidate    does all this for each function; `rank` orders them
 //!   randomness   checks the seeds of the chosen one
+//!   draw_tree    spares the trials that repeat the draws of an earlier one
 //! ```
 
 mod arguments;
 mod candidate;
 mod demo;
+mod draw_tree;
 mod excerpt;
 mod harness;
 mod library;
@@ -37,12 +39,13 @@ use super::program::{Code, Failure};
 use super::strings::too_many_elements;
 use super::tokens::{Position, Tokens};
 use candidate::{Candidate, candidates};
+use draw_tree::DrawTree;
 use harness::{Harness, Options, Role};
 use outline::Outline;
 use problem::Problem;
 use randomness::Randomness;
 use result::{Key, Location};
-use trial::{Conditions, Trial};
+use trial::{Conditions, Start, Trial};
 
 /// A shuffle in Go.
 pub(super) struct GoShuffle {
@@ -51,7 +54,16 @@ pub(super) struct GoShuffle {
     randomness: Randomness,
     /// For each length, the elements in ascending order. An element's number is its place there.
     elements: RefCell<BTreeMap<usize, Vec<Key>>>,
+    series: RefCell<Option<Series>>,
     end: Position,
+}
+
+/// What consecutive trials with the same n and k share.
+struct Series {
+    n: usize,
+    k: u32,
+    start: Start,
+    known: DrawTree,
 }
 
 impl GoShuffle {
@@ -142,8 +154,61 @@ impl GoShuffle {
             location,
             randomness,
             elements: RefCell::default(),
+            series: RefCell::default(),
             end: paste.end,
         })
+    }
+
+    fn conditions(&self, n: usize, k: u32) -> Conditions {
+        Conditions {
+            k,
+            follows_seeds: self.randomness.follows_seeds,
+            ..Conditions::of_length(n)
+        }
+    }
+
+    /// Runs a trial from its first instruction.
+    fn run_alone(
+        &self,
+        n: usize,
+        k: u32,
+        supply: &mut DrawSource,
+    ) -> (Result<Vec<u8>, Failure>, u64) {
+        let mut conditions = self.conditions(n, k);
+        if self.randomness.needs_entropy {
+            conditions =
+                conditions.varied(trial::bits(supply, 64).expect("these are the first draws"));
+        }
+        let trial = self.harness.run(conditions, supply);
+        let operations = trial.operations;
+        (self.order(trial, n, supply), operations)
+    }
+
+    /// Has the same result, but reuses the work of earlier trials.
+    fn run_in_series(
+        &self,
+        n: usize,
+        k: u32,
+        supply: &mut DrawSource,
+    ) -> (Result<Vec<u8>, Failure>, u64) {
+        let mut series = self.series.borrow_mut();
+        series.take_if(|series| series.n != n || series.k != k);
+        let Series { start, known, .. } = series.get_or_insert_with(|| Series {
+            n,
+            k,
+            start: self.harness.start(self.conditions(n, k)),
+            known: DrawTree::new(),
+        });
+        if let Some((order, operations)) = known.recall(supply) {
+            return (Ok(order), operations);
+        }
+        let trial = self.harness.resume(start, supply);
+        let operations = trial.operations;
+        let order = self.order(trial, n, supply);
+        if let Ok(order) = &order {
+            known.remember(supply.path(), order, operations);
+        }
+        (order, operations)
     }
 
     fn order(&self, trial: Trial, n: usize, supply: &mut DrawSource) -> Result<Vec<u8>, Failure> {
@@ -198,18 +263,12 @@ impl Code for GoShuffle {
         supply: &RefCell<DrawSource>,
     ) -> (Result<Vec<u8>, Failure>, u64) {
         let supply = &mut *supply.borrow_mut();
-        let mut conditions = Conditions {
-            k,
-            follows_seeds: self.randomness.follows_seeds,
-            ..Conditions::of_length(n)
-        };
-        if self.randomness.needs_entropy {
-            conditions =
-                conditions.varied(trial::bits(supply, 64).expect("these are the first draws"));
+        // Trials at different times have no common start, and the tree has no swaps to watch.
+        if self.randomness.needs_entropy || supply.watched {
+            self.run_alone(n, k, supply)
+        } else {
+            self.run_in_series(n, k, supply)
         }
-        let trial = self.harness.run(conditions, supply);
-        let operations = trial.operations;
-        (self.order(trial, n, supply), operations)
     }
 }
 

@@ -337,21 +337,7 @@ impl Job for Judging {
     type Partial = Ruling;
 
     fn advance(&mut self, budget: u64) -> Progress {
-        for _ in 0..budget {
-            if self.is_over() || !self.is_ready() {
-                break;
-            }
-            self.run_once();
-            self.done += 1;
-        }
-        Progress {
-            done: self.done,
-            total: if self.is_over() {
-                self.done
-            } else {
-                self.done.max(2 * LEAVES - 1) + 1
-            },
-        }
+        advance_within(self, budget, u64::MAX)
     }
 
     fn partial(&self) -> Ruling {
@@ -359,6 +345,26 @@ impl Job for Judging {
             lines: self.lines.clone(),
             mistake: self.mistake.clone(),
         }
+    }
+}
+
+/// Like [`Job::advance`], but it also returns once its runs have taken so many operations.
+pub fn advance_within(judging: &mut Judging, budget: u64, mut operations: u64) -> Progress {
+    for _ in 0..budget {
+        if operations == 0 || judging.is_over() || !judging.is_ready() {
+            break;
+        }
+        judging.run_once();
+        judging.done += 1;
+        operations = operations.saturating_sub(judging.program.steps());
+    }
+    Progress {
+        done: judging.done,
+        total: if judging.is_over() {
+            judging.done
+        } else {
+            judging.done.max(2 * LEAVES - 1) + 1
+        },
     }
 }
 

@@ -16,8 +16,9 @@ pub(crate) struct DrawSource {
     /// Predetermined values, used if there is no generator. Later draws return 0.
     answers: Vec<u32>,
     drawn: Vec<(u32, u32)>,
+    /// The place of the next draw. It is within `drawn` only after [`DrawSource::rewind`].
     count: usize,
-    /// Whether to record swaps, and draws even when they come from a generator.
+    /// Whether to record swaps, and to show draws even when they come from a generator.
     pub watched: bool,
     pub swaps: Vec<(usize, usize)>,
 }
@@ -38,8 +39,22 @@ impl DrawSource {
     }
 
     /// The draws of this run, as `(bound, value)`.
+    pub(super) fn path(&self) -> &[(u32, u32)] {
+        &self.drawn
+    }
+
+    /// The draws that a report shows.
     pub(crate) fn drawn(&self) -> Vec<(u32, u32)> {
-        self.drawn.clone()
+        if self.generator.is_none() || self.watched {
+            self.drawn.clone()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Starts the run again. The draws so far are repeated before any new one is made.
+    pub(super) fn rewind(&mut self) {
+        self.count = 0;
     }
 
     fn begin(&mut self) {
@@ -52,14 +67,17 @@ impl DrawSource {
         if self.count == DRAWS {
             return Err(BuiltinError::Draws);
         }
+        if let Some(&(earlier, value)) = self.drawn.get(self.count) {
+            assert_eq!(bound, earlier, "a run depends only on its draws");
+            self.count += 1;
+            return Ok(value);
+        }
         let value = match &mut self.generator {
             Some(generator) => generator.below(bound),
             None => self.answers.get(self.count).copied().unwrap_or(0),
         };
         self.count += 1;
-        if self.generator.is_none() || self.watched {
-            self.drawn.push((bound, value));
-        }
+        self.drawn.push((bound, value));
         Ok(value)
     }
 }

@@ -47,7 +47,7 @@ pub(crate) trait Code {
 }
 
 /// Why a run has no result.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Failure {
     /// It ran for too long, which a loop that draws until it succeeds does if every draw is 0.
     Limit(ScriptError),

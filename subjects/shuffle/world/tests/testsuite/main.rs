@@ -5,6 +5,8 @@ mod examples;
 mod film;
 #[cfg(feature = "script")]
 mod go;
+#[cfg(feature = "script")]
+mod go_series;
 mod input;
 #[cfg(feature = "script")]
 mod judge;

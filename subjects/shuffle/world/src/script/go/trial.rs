@@ -1,10 +1,10 @@
 //! Runs a harness once, and answers its requests for draws, seeds and the time.
 //!
-//! Each trial is a new process. Otherwise a list in a global variable would be shuffled again and
+//! Each trial has its own process. Otherwise a list in a global variable would be shuffled again and
 //! again, which makes any shuffle look fair.
 
 use balance::generator::{Kind, seed_for_chunk};
-use goroutines::internal::{activities, inspect_lists};
+use goroutines::internal::{Checkpoint, activities, inspect_lists};
 use goroutines::{Cause, Datum, Process, ProcessOptions, Request, Stop};
 
 use super::harness::Harness;
@@ -86,7 +86,7 @@ pub(super) struct Stream {
 }
 
 /// What a trial did.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Trial {
     /// The watched variables at its end.
     pub watched: Vec<Datum>,
@@ -98,6 +98,17 @@ pub(super) struct Trial {
     pub operations: u64,
     pub failure: Option<Failure>,
     has_begun: bool,
+    conditions: Conditions,
+    /// The process's clock.
+    now: i64,
+    /// The draw that it waits for. `None` once it has ended.
+    pending: Option<Request>,
+}
+
+/// A trial before its first draw. Up to there, all trials with equal conditions are the same.
+pub(super) struct Start {
+    process: Checkpoint,
+    trial: Trial,
 }
 
 impl Harness {
@@ -109,43 +120,74 @@ impl Harness {
     }
 
     pub(super) fn run(&self, conditions: Conditions, supply: &mut DrawSource) -> Trial {
+        let (process, trial) = self.begin(conditions);
+        self.finish(process, trial, supply)
+    }
+
+    pub(super) fn start(&self, conditions: Conditions) -> Start {
+        let (process, trial) = self.begin(conditions);
+        let process = Checkpoint::of(process);
+        Start { process, trial }
+    }
+
+    /// Like [`Harness::run`], without initialising the packages and filling the list again.
+    pub(super) fn resume(&self, start: &Start, supply: &mut DrawSource) -> Trial {
+        let process = start.process.restore(&self.compiled.program);
+        self.finish(process, start.trial.clone(), supply)
+    }
+
+    fn begin(&self, conditions: Conditions) -> (Process<'_>, Trial) {
         let options = ProcessOptions::new(conditions.schedule).detecting_races(false);
         let mut process = Process::new(&self.compiled.program, options);
-        let mut trial = Trial::default();
-        trial.failure = self
-            .drive(&mut process, &mut trial, conditions, supply)
-            .err();
+        let mut trial = Trial {
+            conditions,
+            ..Trial::default()
+        };
+        trial.failure = self.run_to_draw(&mut process, &mut trial).err();
+        (process, trial)
+    }
+
+    fn finish(&self, mut process: Process, mut trial: Trial, supply: &mut DrawSource) -> Trial {
+        while let Some(request) = trial.pending.take() {
+            if supply.watched {
+                trial.history.push(watched(&process));
+            }
+            trial.failure = match trial.draw(&request, supply) {
+                Ok(number) => {
+                    process.answer(request.task, number as i64, &[]);
+                    self.run_to_draw(&mut process, &mut trial).err()
+                }
+                Err(error) => {
+                    let position = (self.line_among(&[request.line]), 1);
+                    Some(Failure::Limit(ScriptError::at(
+                        position,
+                        builtin_message(error),
+                    )))
+                }
+            };
+        }
         trial.operations = process.work() / INSTRUCTIONS_PER_OPERATION;
         trial
     }
 
-    fn drive(
-        &self,
-        process: &mut Process,
-        trial: &mut Trial,
-        conditions: Conditions,
-        supply: &mut DrawSource,
-    ) -> Result<(), Failure> {
-        let mut now = 0;
+    /// Runs until a draw is pending, or the trial has ended.
+    fn run_to_draw(&self, process: &mut Process, trial: &mut Trial) -> Result<(), Failure> {
         while process.work() <= OPERATIONS * INSTRUCTIONS_PER_OPERATION {
-            match process.run(now) {
+            match process.run(trial.now) {
+                Stop::Request(request) if request.kind <= BITS => {
+                    trial.pending = Some(request);
+                    return Ok(());
+                }
                 Stop::Request(request) if request.kind > SETTING => {
                     trial.watched = watched(process);
                     return Ok(());
                 }
                 Stop::Request(request) => {
-                    if supply.watched && request.kind <= BITS {
-                        trial.history.push(watched(process));
-                    }
-                    let line = || self.line_among(&[request.line]);
-                    let answer = trial.answer(&request, line, conditions, supply);
-                    let stopped = |error| {
-                        Failure::Limit(ScriptError::at((line(), 1), builtin_message(error)))
-                    };
-                    process.answer(request.task, answer.map_err(stopped)?, &[]);
+                    let answer = trial.answer(&request, || self.line_among(&[request.line]));
+                    process.answer(request.task, answer, &[]);
                 }
-                Stop::Idle(Some(alarm)) => now = alarm,
-                Stop::Busy(time) => now = now.saturating_add(time),
+                Stop::Idle(Some(alarm)) => trial.now = alarm,
+                Stop::Busy(time) => trial.now = trial.now.saturating_add(time),
                 Stop::Idle(None) => {
                     return Err(Problem::Deadlock.at((self.current_line(process), 1)).into());
                 }
@@ -191,15 +233,11 @@ fn watched(process: &Process) -> Vec<Datum> {
 }
 
 impl Trial {
-    fn answer(
-        &mut self,
-        request: &Request,
-        line: impl Fn() -> usize,
-        conditions: Conditions,
-        supply: &mut DrawSource,
-    ) -> Result<i64, BuiltinError> {
+    /// Answers a request that is not a draw.
+    fn answer(&mut self, request: &Request, line: impl Fn() -> usize) -> i64 {
+        let conditions = self.conditions;
         let [first, second, _] = request.numbers;
-        Ok(match (request.kind, first) {
+        match (request.kind, first) {
             (SEED, seed) => {
                 self.streams.push(Stream {
                     seed,
@@ -221,27 +259,28 @@ impl Trial {
                 self.has_begun = true;
                 0
             }
-            (SETTING, _) => conditions.argument as i64,
-            (kind, stream) => {
-                self.has_drawn |= self.has_begun;
-                let size = second as u64;
-                let word = self.next_word(stream as usize, conditions);
-                (match (kind, word) {
-                    (BITS, None) => bits(supply, size as u32)?,
-                    (_, None) => below(supply, size)?,
-                    (BELOW, Some(word)) => word % size,
-                    (SCALED, Some(word)) => ((u128::from(word) * u128::from(size)) >> 64) as u64,
-                    (_, Some(word)) => word >> (64 - size),
-                }) as i64
-            }
+            _ => conditions.argument as i64,
+        }
+    }
+
+    fn draw(&mut self, request: &Request, supply: &mut DrawSource) -> Result<u64, BuiltinError> {
+        let [stream, size, _] = request.numbers;
+        let size = size as u64;
+        self.has_drawn |= self.has_begun;
+        Ok(match (request.kind, self.next_word(stream as usize)) {
+            (BITS, None) => bits(supply, size as u32)?,
+            (_, None) => below(supply, size)?,
+            (BELOW, Some(word)) => word % size,
+            (SCALED, Some(word)) => ((u128::from(word) * u128::from(size)) >> 64) as u64,
+            (_, Some(word)) => word >> (64 - size),
         })
     }
 
     /// Counts a draw from a stream. Returns its 64 bits, if the stream's seed decides them.
-    fn next_word(&mut self, stream: usize, conditions: Conditions) -> Option<u64> {
+    fn next_word(&mut self, stream: usize) -> Option<u64> {
         let stream = &mut self.streams[stream.checked_sub(1)?];
         stream.draws += 1;
-        conditions
+        self.conditions
             .follows_seeds
             .then(|| seed_for_chunk(stream.seed as u64, stream.draws))
     }
