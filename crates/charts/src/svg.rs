@@ -45,6 +45,8 @@ pub struct SvgBackend<'a> {
     paint: Paint,
     /// The attributes and data of the open path. Both are empty if no path is open.
     open: (String, String),
+    /// The colour and opacity of the open path, if it consists of filled rectangles.
+    open_fill: Option<((u8, u8, u8), f64)>,
 }
 
 impl<'a> SvgBackend<'a> {
@@ -107,6 +109,7 @@ impl<'a> SvgBackend<'a> {
             size,
             paint,
             open: Default::default(),
+            open_fill: None,
         }
     }
 
@@ -145,6 +148,7 @@ impl<'a> SvgBackend<'a> {
     }
 
     fn close(&mut self) {
+        self.open_fill = None;
         let (attributes, data) = std::mem::take(&mut self.open);
         if !data.is_empty() {
             put(
@@ -196,19 +200,32 @@ impl DrawingBackend for SvgBackend<'_> {
         style: &S,
         fill: bool,
     ) -> DrawResult {
-        // `crispEdges` keeps edges sharp and avoids seams between adjacent cells.
-        let paint = if fill {
-            self.filled(style.color())
-        } else {
-            self.stroked(style)
-        };
-        let (width, height) = (pixels(right - left), pixels(bottom - top));
-        let (left, top) = (pixels(left), pixels(top));
-        let data = self.path(format!("{paint} shape-rendering=\"crispEdges\""));
-        put(
-            data,
-            format_args!("M{left} {top}h{width}v{height}h-{width}z"),
-        );
+        let color = style.color();
+        let wanted = fill.then_some((color.rgb, color.alpha));
+        // A matrix has thousands of cells in a few colours, so their attributes are formatted once.
+        if !fill || self.open_fill != wanted {
+            let paint = if fill {
+                self.filled(color)
+            } else {
+                self.stroked(style)
+            };
+            // `crispEdges` keeps edges sharp and avoids seams between adjacent cells.
+            self.path(format!("{paint} shape-rendering=\"crispEdges\""));
+            self.open_fill = wanted;
+        }
+        let data = &mut self.open.1;
+        let width = right - left;
+        for (before, tenths) in [
+            ("M", left),
+            (" ", top),
+            ("h", width),
+            ("v", bottom - top),
+            ("h-", width),
+        ] {
+            data.push_str(before);
+            push_pixels(data, tenths);
+        }
+        data.push('z');
         Ok(())
     }
 
@@ -326,21 +343,37 @@ impl DrawingBackend for SvgBackend<'_> {
 fn trace(data: &mut String, points: impl IntoIterator<Item = BackendCoord>) {
     for (at, (x, y)) in points.into_iter().enumerate() {
         data.push(if at == 0 { 'M' } else { 'L' });
-        put(data, format_args!("{} {}", pixels(x), pixels(y)));
+        push_pixels(data, x);
+        data.push(' ');
+        push_pixels(data, y);
     }
 }
 
 /// Tenths as pixels: `125` is `12.5`.
 fn pixels(tenths: i32) -> String {
-    let (sign, whole, rest) = (
-        if tenths < 0 { "-" } else { "" },
-        tenths.abs() / 10,
-        tenths.abs() % 10,
-    );
-    match rest {
-        0 => format!("{sign}{whole}"),
-        _ => format!("{sign}{whole}.{rest}"),
+    let mut text = String::new();
+    push_pixels(&mut text, tenths);
+    text
+}
+
+/// Appends [`pixels`]. With `format!`, the numbers take most of the time of a large chart.
+fn push_pixels(out: &mut String, tenths: i32) {
+    if tenths < 0 {
+        out.push('-');
     }
+    let tenths = tenths.unsigned_abs();
+    push_digits(out, tenths / 10);
+    if !tenths.is_multiple_of(10) {
+        out.push('.');
+        push_digits(out, tenths % 10);
+    }
+}
+
+fn push_digits(out: &mut String, number: u32) {
+    if number >= 10 {
+        push_digits(out, number / 10);
+    }
+    out.push(char::from(b'0' + (number % 10) as u8));
 }
 
 fn escaped(text: &str) -> String {
