@@ -23,6 +23,11 @@ const ROOMY: f64 = 48.0;
 /// The shares of a column that its bar and its exact mark fill.
 const BAR: f64 = 0.82;
 const MARK: f64 = 0.94;
+/// More bars than this are merged into paths. Each update restyles every `rect`, as does each frame
+/// of its transition, and hundreds of them block the page.
+const MAX_ANIMATED_BARS: usize = 30;
+/// The height of an exact mark.
+const MARK_HEIGHT: f64 = 3.0;
 /// The space that an element's bare number needs.
 const NUMBER_WIDTH: f64 = 26.0;
 /// Half the width of the 99.9% band, in standard errors. The other charts use the same band.
@@ -180,19 +185,20 @@ impl Bars<'_> {
             } else {
                 "plain solid"
             };
-            bars.push(rect(
+            bars.push(Rectangle {
                 class,
-                (x - BAR * pitch / 2.0, y(share)),
-                (BAR * pitch, GROUND_Y - y(share)),
-                0.0,
-            ));
+                corner: (x - BAR * pitch / 2.0, y(share)),
+                size: (BAR * pitch, GROUND_Y - y(share)),
+            });
             if let Some(exact) = exact {
-                marks.push(pill(
-                    "c2 solid",
-                    (x, y(exact[element])),
-                    (MARK * pitch, 3.0),
-                    0.0,
-                ));
+                marks.push(Rectangle {
+                    class: "c2 solid",
+                    corner: (
+                        x - MARK * pitch / 2.0,
+                        y(exact[element]) - MARK_HEIGHT / 2.0,
+                    ),
+                    size: (MARK * pitch, MARK_HEIGHT),
+                });
             }
             if pitch >= ROOMY {
                 labels.push(node("ink", (x, GROUND_Y + 20.0), 30.0, element.to_string()));
@@ -200,20 +206,20 @@ impl Bars<'_> {
                 let at = (x.clamp(5.0, SIZE.0 - 9.0), GROUND_Y + 14.0);
                 labels.push(text("quiet", at, element.to_string()));
             }
-            if !self.view.is_known() {
+            if !self.view.is_known() || (pitch < ROOMY && outlier != Some(element)) {
                 continue;
             }
             let words = charts::percent(share, lang);
             let top = y(share.max(exact.map_or(0.0, |exact| exact[element])));
-            if (is_excess && pitch >= ROOMY) || (pitch < ROOMY && outlier == Some(element)) {
+            if is_excess || pitch < ROOMY {
                 labels.push(text(
                     "bad coloured b halo",
                     (x.clamp(26.0, SIZE.0 - 26.0), top.min(band.0) - 11.0),
                     words,
                 ));
-            } else if pitch >= ROOMY && GROUND_Y - y(share) >= 30.0 {
+            } else if GROUND_Y - y(share) >= 30.0 {
                 labels.push(text("on small", (x, GROUND_Y - 12.0), words));
-            } else if pitch >= ROOMY {
+            } else {
                 labels.push(text("small halo", (x, top - 10.0), words));
             }
         }
@@ -230,11 +236,44 @@ impl Bars<'_> {
                 (SIZE.0, band.1 - band.0),
                 0.0,
             ),
-            group("", bars),
+            group("", shapes_of(&bars)),
             level("plain line thin", 0.0, SIZE.0, GROUND_Y),
-            group("", marks),
+            group("", shapes_of(&marks)),
             level("ink line dashed", 0.0, SIZE.0, y(self.fair())),
             group("", labels),
         ]
     }
+}
+
+/// A bar, or an exact mark.
+struct Rectangle {
+    class: &'static str,
+    corner: Point,
+    size: Point,
+}
+
+/// One shape for each rectangle or, if there are many, for each class.
+fn shapes_of(rectangles: &[Rectangle]) -> Vec<Html> {
+    if rectangles.len() <= MAX_ANIMATED_BARS {
+        let shape = |one: &Rectangle| rect(one.class, one.corner, one.size, 0.0);
+        return rectangles.iter().map(shape).collect();
+    }
+    let mut paths: Vec<(&str, String)> = Vec::new();
+    for rectangle in rectangles {
+        let (left, top) = rectangle.corner;
+        let right = left + rectangle.size.0;
+        let bottom = top + rectangle.size.1;
+        let outline = through(&[(left, top), (right, top), (right, bottom), (left, bottom)]);
+        match paths
+            .iter_mut()
+            .find(|(class, _)| *class == rectangle.class)
+        {
+            Some((_, data)) => data.push_str(&outline),
+            None => paths.push((rectangle.class, outline)),
+        }
+    }
+    paths
+        .into_iter()
+        .map(|(class, data)| path(class, data))
+        .collect()
 }
