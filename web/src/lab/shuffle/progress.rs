@@ -289,9 +289,10 @@ fn undecided_text(open: Inconclusive, lang: Lang) -> &'static str {
             "biased or bad luck? More trials will tell",
             "有偏，还是运气差？多试才知道",
         ),
-        Inconclusive::Hidden => {
-            lang.say("the trials do not show the bias yet", "试验尚未显示出偏差")
-        }
+        Inconclusive::Hidden => lang.say(
+            "unfair; measuring how much at this n",
+            "不公平，正在测量当前 n 下的偏差大小",
+        ),
         Inconclusive::Unproved => lang.say(
             "continuing: no proof, and no bias found yet",
             "继续：无法证明，也还未发现偏差",
