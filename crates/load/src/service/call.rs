@@ -70,6 +70,7 @@ impl Simulation {
     }
 
     /// Hands a request to a server. The caller waits until `gives_up`.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn deliver(&mut self, server: usize, request: &Request, gives_up: u64) -> Delivery {
         let now = self.now;
         self.tally.routed(server);
@@ -112,13 +113,11 @@ impl Simulation {
     }
 
     /// Enqueues a request, and returns when its work begins and ends. `None` if the queue rejects it.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn join(&mut self, server: usize, request: &Request, too_late: u64) -> Option<(u64, u64)> {
         let (now, guard) = (self.now, &self.settings.guard);
         let queue = &mut self.queues[server];
         let mut work = request.work;
-        if self.is_plain {
-            return queue.join(now, work, too_late);
-        }
         if let Some(speed) = self.settings.speeds.get(server) {
             work = (work as f64 / speed) as u64;
         }
@@ -136,12 +135,18 @@ impl Simulation {
         queue.join(now, work, too_late)
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn choose(&mut self, request: &mut Request) -> Option<usize> {
         if self.is_plain {
             let (choice, now) = (self.settings.choice, self.now);
             let chooser = &mut self.choosers[0];
             return Some(chooser.choose(choice, now, &mut self.queues, &mut self.random));
         }
+        self.choose_guarded(request)
+    }
+
+    /// Chooses with a custom balancer, a pool or outlier detection, where there is one.
+    fn choose_guarded(&mut self, request: &mut Request) -> Option<usize> {
         if let Some(balancer) = &mut self.balancer {
             self.sequence += 1;
             let call = Call {

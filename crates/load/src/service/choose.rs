@@ -70,10 +70,8 @@ impl Chooser {
                 let other = below(random, all - 1);
                 let other = other + usize::from(other >= one);
                 self.pair = [one, other];
-                match queues[other].len(now) < queues[one].len(now) {
-                    true => other,
-                    false => one,
-                }
+                let is_shorter = queues[other].len(now) < queues[one].len(now);
+                std::hint::select_unpredictable(is_shorter, other, one)
             }
             BalancingPolicy::Best(of) => {
                 // Floyd's algorithm for sampling without replacement: a duplicate is replaced by the newest index.

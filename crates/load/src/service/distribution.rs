@@ -36,6 +36,15 @@ pub enum Distribution {
 impl Distribution {
     /// Draws a sample.
     pub fn draw(&self, random: &mut Rng) -> u64 {
+        // The usual case skips the jump table, and the registers that the others must save.
+        match *self {
+            Distribution::Exponential(mean) => (mean * exponential(random)) as u64,
+            _ => self.draw_any(random),
+        }
+    }
+
+    #[inline(never)]
+    fn draw_any(&self, random: &mut Rng) -> u64 {
         let duration = match *self {
             Distribution::Constant(mean) => mean,
             Distribution::Exponential(mean) => mean * exponential(random),

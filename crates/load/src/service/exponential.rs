@@ -32,24 +32,31 @@ pub(super) fn unit(bits: u64) -> f64 {
 }
 
 /// An exponential sample with mean 1.
+#[inline]
 pub(super) fn exponential(random: &mut Rng) -> f64 {
     let edges = &*EDGES;
-    loop {
-        let bits = random.u64(..);
-        let layer = (bits % LAYERS as u64) as usize;
-        let ((edge, low), (next, high)) = (edges[layer], edges[layer + 1]);
-        let time = unit(bits) * edge;
-        if time < next {
-            return time;
-        }
-        let draw = unit(random.u64(..));
-        if layer == 0 {
-            return TAIL - log(1.0 - draw);
-        }
-        if low + (high - low) * draw < exp(-time) {
-            return time;
-        }
+    let bits = random.u64(..);
+    let layer = (bits % LAYERS as u64) as usize;
+    let time = unit(bits) * edges[layer].0;
+    if time < edges[layer + 1].0 {
+        return time;
     }
+    beyond_next_layer(random, layer, time)
+}
+
+/// Finishes a draw that the next layer does not cover, so that it may be above the curve.
+#[cold]
+fn beyond_next_layer(random: &mut Rng, layer: usize, time: f64) -> f64 {
+    let draw = unit(random.u64(..));
+    if layer == 0 {
+        return TAIL - log(1.0 - draw);
+    }
+    let (_, low) = EDGES[layer];
+    let (_, high) = EDGES[layer + 1];
+    if low + (high - low) * draw < exp(-time) {
+        return time;
+    }
+    exponential(random)
 }
 
 #[cfg(test)]

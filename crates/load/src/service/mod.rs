@@ -9,7 +9,9 @@
 //!
 //! A request's completion time is known when it joins a queue: the work ahead of it is known, and slowdowns are
 //! scheduled in advance. So a response needs no event. Only failed attempts are scheduled for later, which is why a
-//! service without faults costs some ten nanoseconds per request.
+//! request to a service without faults is cheap. It takes so few instructions that calls between
+//! its steps would add much to them, so those steps are inlined. In WebAssembly the compiler
+//! decides, because the copies would add to the download.
 //!
 //! nginx can run in front of the servers, with its own limits and retries: [`Simulation::set_proxy`].
 //!
@@ -19,6 +21,7 @@
 mod balancer;
 mod call;
 mod choose;
+mod completions;
 mod distribution;
 mod exponential;
 mod guard;

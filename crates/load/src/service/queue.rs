@@ -1,7 +1,9 @@
 //! A server's workers and its queue. A request's start and end times are computed when it joins.
 
 use std::cmp::Reverse;
-use std::collections::{BinaryHeap, VecDeque};
+use std::collections::BinaryHeap;
+
+use super::completions::Completions;
 
 /// A server's queue.
 #[derive(Clone, Debug)]
@@ -18,7 +20,7 @@ pub(super) struct Queue {
 #[derive(Clone, Debug)]
 enum Workers {
     /// One worker: requests complete in order, and the worker is free after the last.
-    One(VecDeque<u64>),
+    One(Completions),
     /// When each worker is free, and when each request completes.
     Many(BinaryHeap<Reverse<u64>>, BinaryHeap<Reverse<u64>>),
 }
@@ -26,7 +28,7 @@ enum Workers {
 impl Queue {
     pub(super) fn new(workers: usize, room: usize, speeds: Vec<(u64, u64, f64)>) -> Queue {
         let workers = match workers {
-            1 => Workers::One(VecDeque::new()),
+            1 => Workers::One(Completions::new()),
             many => Workers::Many(vec![Reverse(0); many].into(), BinaryHeap::new()),
         };
         Queue {
@@ -38,39 +40,34 @@ impl Queue {
     }
 
     /// The number of requests queued or in service.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn len(&mut self, now: u64) -> usize {
         match &mut self.workers {
-            Workers::One(ends) => {
-                while ends.front().is_some_and(|&end| end <= now) {
-                    ends.pop_front();
-                }
-                ends.len()
-            }
-            Workers::Many(_, ends) => {
-                while ends.peek().is_some_and(|end| end.0 <= now) {
-                    ends.pop();
-                }
-                ends.len()
-            }
+            Workers::One(ends) => ends.remove_until(now),
+            Workers::Many(_, ends) => remove_until(ends, now),
         }
     }
 
     /// Like [`Self::len`], but does not remove completed requests.
     pub(super) fn count(&self, now: u64) -> usize {
         match &self.workers {
-            Workers::One(ends) => ends.len() - ends.partition_point(|&end| end <= now),
+            Workers::One(ends) => {
+                let ends = ends.pending();
+                ends.len() - ends.partition_point(|&end| end <= now)
+            }
             Workers::Many(_, ends) => ends.iter().filter(|end| end.0 > now).count(),
         }
     }
 
     /// Enqueues a request, and returns when its work begins and ends. `None` if the queue is full. A request that would
     /// start at `too_late` or later is skipped.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn join(&mut self, now: u64, work: u64, too_late: u64) -> Option<(u64, u64)> {
         if self.len(now) >= self.room {
             return None;
         }
         let free = match &mut self.workers {
-            Workers::One(ends) => ends.back().copied().unwrap_or(0),
+            Workers::One(ends) => ends.last(),
             Workers::Many(free, _) => free.pop().map_or(0, |free| free.0),
         };
         let start = free.max(now);
@@ -80,7 +77,7 @@ impl Queue {
         };
         self.busy += end - start;
         match &mut self.workers {
-            Workers::One(ends) => ends.push_back(end),
+            Workers::One(ends) => ends.push(end),
             Workers::Many(free, ends) => {
                 free.push(Reverse(end));
                 ends.push(Reverse(end));
@@ -91,6 +88,10 @@ impl Queue {
 
     /// The completion time of `work` that begins at `start`.
     fn finish(&self, start: u64, work: u64) -> u64 {
+        // Most servers never slow down, and need no conversion to floating point and back.
+        if self.speeds.is_empty() {
+            return start + work;
+        }
         let (mut now, mut left) = (start, work as f64);
         for &(from, to, speed) in &self.speeds {
             if to <= now {
@@ -110,6 +111,16 @@ impl Queue {
         }
         now + left as u64
     }
+}
+
+/// Removes the times up to `now`, and returns how many are left. It is not inlined, which keeps
+/// [`Queue::len`] short.
+#[inline(never)]
+fn remove_until(ends: &mut BinaryHeap<Reverse<u64>>, now: u64) -> usize {
+    while ends.peek().is_some_and(|end| end.0 <= now) {
+        ends.pop();
+    }
+    ends.len()
 }
 
 #[cfg(test)]

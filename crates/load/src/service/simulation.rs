@@ -304,6 +304,7 @@ impl Simulation {
         }
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn request(&mut self) -> Request {
         let settings = &self.settings;
         let mut work = settings.work.draw(&mut self.load);
@@ -334,11 +335,18 @@ impl Simulation {
     }
 
     /// Starts an attempt, which must first pass the guards.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn attempt(&mut self, request: &mut Request) -> Option<RequestResult> {
-        let now = self.now;
-        if !self.guards.has_limiter_or_breaker() {
-            return self.call(request, now);
+        if self.guards.has_limiter_or_breaker() {
+            self.attempt_guarded(request)
+        } else {
+            self.call(request, self.now)
         }
+    }
+
+    /// Asks the limiter and the breaker, and calls the servers if both agree.
+    fn attempt_guarded(&mut self, request: &mut Request) -> Option<RequestResult> {
+        let now = self.now;
         match self.guards.admit(now) {
             Admission::After(wait, promised) => {
                 request.promised = promised;
@@ -401,6 +409,7 @@ impl Simulation {
         None
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn end(
         &mut self,
         request: &Request,

@@ -203,6 +203,7 @@ impl Tally {
         arrived.saturating_sub(ended + self.hung[class])
     }
 
+    #[inline]
     pub(super) fn came(&mut self, at: u64, is_special: bool) {
         self.requests += 1;
         self.special_requests += u64::from(is_special);
@@ -211,6 +212,7 @@ impl Tally {
         }
     }
 
+    #[inline]
     pub(super) fn called(&mut self, at: u64) {
         self.calls += 1;
         if let Some(moment) = self.moment(at) {
@@ -218,6 +220,7 @@ impl Tally {
         }
     }
 
+    #[inline]
     pub(super) fn routed(&mut self, server: usize) {
         if self.slice == 0 {
             return;
@@ -235,6 +238,7 @@ impl Tally {
         }
     }
 
+    #[inline]
     pub(super) fn ended(&mut self, ended: &RequestResult, is_special: bool) {
         let kind = &mut self.kinds[usize::from(is_special)];
         if ended.server.is_none() {

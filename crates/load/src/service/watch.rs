@@ -72,6 +72,7 @@ impl Simulation {
     }
 
     /// Remembers an attempt that arrives now. `taken` is the start and end of its work, if the server accepted it.
+    #[inline]
     pub(super) fn remember(
         &mut self,
         server: usize,
