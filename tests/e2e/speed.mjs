@@ -340,12 +340,15 @@ for (const [language, program] of Object.entries({
   Go: 'for i := n - 1; i > 0; i-- { j := rand.Intn(i + 1); a[i], a[j] = a[j], a[i] }',
   JavaScript: 'for (let i = n - 1; i > 0; i--) { const j = Math.floor(Math.random() * (i + 1)); [a[i], a[j]] = [a[j], a[i]]; }',
 })) {
-  test(`the trials of a pasted shuffle in ${language}`, (t) =>
-    visit('lab/shuffle/#trials=20000000', { patience: 120_000, following: true }, async (page) => {
-      await page.locator('.first-program textarea').fill(program);
-      await page.locator('.act-run').click();
-      await page.getByRole('button', { name: /^Run all/ }).click();
-      await page.waitForTimeout(5000);
-      t.diagnostic(await page.locator('.prog .rate').innerText());
-    }));
+  // Go memoises trials that repeat, which they do with 7 elements and not with 52.
+  for (const n of [7, 52]) {
+    test(`the trials of a pasted shuffle of ${n} elements in ${language}`, (t) =>
+      visit(`lab/shuffle/#n=${n}&trials=200000000`, { patience: 120_000, following: true }, async (page) => {
+        await page.locator('.first-program textarea').fill(program);
+        await page.locator('.act-run').click();
+        await page.getByRole('button', { name: /^Run all/ }).click();
+        await page.waitForTimeout(5000);
+        t.diagnostic(await page.locator('.prog .rate').innerText());
+      }));
+  }
 }
