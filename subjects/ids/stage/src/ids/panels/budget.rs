@@ -246,7 +246,7 @@ fn compared(frame: &Frame<IdWorld>, rows: &[LayoutRow]) -> Picture {
                 size,
             ));
             let bits = lang.say(
-                format!("{} bits", row.bits[index]),
+                plural(row.bits[index] as usize, "bit"),
                 format!("{} 位", row.bits[index]),
             );
             shapes.extend((size.0 > 44.0).then(|| {

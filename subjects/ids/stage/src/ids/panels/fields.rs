@@ -31,7 +31,7 @@ fn headings(frame: &Frame<IdWorld>, id: Option<i64>, columns: [Point; 3]) -> Vec
     for (index, name) in pieces::field_names(lang).into_iter().enumerate() {
         shapes.push(text("b", (columns[index].0, y), name));
         let words = lang.say(
-            format!("{} bits", bits[index]),
+            lesson::plural(bits[index] as usize, "bit"),
             format!("{} 位", bits[index]),
         );
         shapes.extend(
