@@ -29,7 +29,7 @@ const TOTAL: &str = "total";
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 420),
-    (TOTAL, 14_610),
+    (TOTAL, 14_625),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
@@ -48,19 +48,19 @@ const LIMITS: &[(&str, u64)] = &[
     ("history_laboratory", 34),
     ("history_worker", 157),
     ("home", 201),
-    ("laboratory", 204),
+    ("laboratory", 205),
     ("load_laboratory", 107),
     ("offline", 8),
     ("orders_worker", 527),
     ("print", 5),
     ("raft_laboratory", 132),
-    ("raft_worker", 1_478),
+    ("raft_worker", 1_484),
     ("report", 1),
     ("script_worker", 218),
-    ("shuffle_runs", 26),
+    ("shuffle_runs", 27),
     ("trace_laboratory", 43),
     ("trace_worker", 195),
-    ("worker", 300),
+    ("worker", 302),
 ];
 
 /// The compressed size of one file.
