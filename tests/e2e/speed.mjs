@@ -346,7 +346,9 @@ for (const [language, program] of Object.entries({
       visit(`lab/shuffle/#n=${n}&trials=200000000`, { patience: 120_000, following: true }, async (page) => {
         await page.locator('.first-program textarea').fill(program);
         await page.locator('.act-run').click();
-        await page.getByRole('button', { name: /^Run all/ }).click();
+        // With 7 elements the verdict is soon clear, and the run ends early.
+        if (n === 7) await page.getByRole('button', { name: /^Run all/ }).click();
+        await page.locator('.prog .rate').waitFor();
         await page.waitForTimeout(5000);
         t.diagnostic(await page.locator('.prog .rate').innerText());
       }));
