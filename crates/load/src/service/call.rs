@@ -31,10 +31,11 @@ fn outage(outages: &[Fault], now: u64) -> Option<FaultKind> {
 }
 
 impl Simulation {
-    /// When the client gives up on an attempt that began at `since`.
+    /// When the client gives up on an attempt that began at `since`. That is never in the past, even if the timeout was
+    /// shortened while the attempt waited in a limiter.
     pub(super) fn client_deadline(&self, since: u64) -> u64 {
         let timeout = self.settings.client.timeout;
-        timeout.map_or(u64::MAX, |timeout| since + timeout)
+        timeout.map_or(u64::MAX, |timeout| (since + timeout).max(self.now))
     }
 
     /// Sends a call that began at `since` to the servers, or to the proxy in front of them.

@@ -257,7 +257,7 @@ impl Simulation {
             None => self.reject(flight, status),
             Some(0) => self.admit(flight),
             Some(wait) => {
-                let at = self.client_deadline(since).clamp(self.now, self.now + wait);
+                let at = self.client_deadline(since).min(self.now + wait);
                 self.schedule(at, Event::Proxied(flight));
                 None
             }
@@ -318,8 +318,7 @@ impl Simulation {
     /// Tries servers until one takes the request, or nginx gives up.
     fn forward(&mut self, mut flight: Box<ProxiedRequest>) -> Option<RequestResult> {
         let now = self.now;
-        // The client's timeout may have been shortened while the request waited.
-        let gives_up = self.client_deadline(flight.since).max(now);
+        let gives_up = self.client_deadline(flight.since);
         let times_out = now + self.proxy.as_ref()?.settings.read_timeout;
         loop {
             let Some(server) = self.pick(&mut flight) else {

@@ -393,3 +393,19 @@ fn a_rolling_restart_leaves_the_last_server_without_clients() {
     assert_eq!(shares[7], 0, "{shares:?}");
     assert!(shares[0] > 2 * shares[5], "{shares:?}");
 }
+
+#[test]
+fn the_clock_does_not_step_back_when_a_timeout_is_shortened_while_the_limiter_holds_calls() {
+    let mut settings = service(0.5);
+    settings.guard.limit = Some(RateLimit::Queue(100, 20));
+    let mut simulation = Simulation::new(&settings).unwrap();
+    simulation.run_until(SECOND);
+    // The queue is full, so each call in it waits for about 200 ms.
+    settings.client.timeout = Some(10 * MS);
+    simulation.change(&settings).unwrap();
+    while simulation.now() < 2 * SECOND {
+        let before = simulation.now();
+        simulation.step();
+        assert!(simulation.now() >= before, "after {before} ns");
+    }
+}
