@@ -29,7 +29,7 @@ pub fn run(report: &mut Report) {
                 ("odem-rs", Box::new(move || odem::run(gap, choice))),
             ];
             let workload = format!("a request, {:.0} % load, {choice:?}", load * 100.0);
-            report.compare(&workload, REQUESTS, Some(1.0), &mut contestants);
+            report.compare(&workload, REQUESTS, Some(1.2), &mut contestants);
         }
     }
 }
