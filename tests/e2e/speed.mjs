@@ -189,31 +189,38 @@ for (const [lesson, lines] of Object.entries(LONG)) {
   }
 }
 
-// The main thread's longest task during three seconds of a run, in wall-clock time and in CPU time.
-async function longestTask(page) {
+// The main thread's longest task during `act` and the three seconds after it, in wall-clock time and in CPU time.
+async function longestTask(page, act) {
   const browser = page.context().browser();
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'] });
-  const button = page.locator('.act-run');
-  await button.click();
-  await page.locator('.prog .rate').waitFor();
+  await act();
   await page.waitForTimeout(3000);
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
-  await button.click();
-  await page.locator('.prog .state').filter({ hasText: /stopped/ }).waitFor();
   const thread = ({ pid, tid }) => `${pid}/${tid}`;
   const mains = new Set(traceEvents.filter((event) => event.name === 'thread_name' && event.args.name === 'CrRendererMain').map(thread));
   const tasks = traceEvents.filter((event) => event.name === 'RunTask' && mains.has(thread(event)));
-  assert.ok(tasks.length > 100, `${tasks.length} tasks were traced`);
+  assert.ok(tasks.length > 10, `${tasks.length} tasks were traced`);
   const longest = (time) => Math.max(...tasks.map((task) => task[time] ?? 0)) / 1000;
   assert.ok(longest('tdur') > 0, 'the trace has the thread’s CPU time');
   return { wall: longest('dur'), cpu: longest('tdur') };
 }
 
 for (const n of [7, 100]) {
-  test(`the longest task while the shuffle laboratory runs with ${n} elements`, (t) =>
-    visit(`lab/shuffle/#n=${n}&trials=1000000000`, { following: true }, async (page) => {
-      const { wall, cpu } = await longestTask(page);
-      t.diagnostic(`n = ${n}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
+  test(`the longest task while the shuffle laboratory changes to ${n} elements, and while it runs`, (t) =>
+    visit('lab/shuffle/#n=6', { following: true }, async (page) => {
+      const button = page.locator('.act-run');
+      const acts = {
+        change: () => page.evaluate((n) => { location.hash = `n=${n}&trials=1000000000`; }, n),
+        run: () => button.click().then(() => page.locator('.prog .rate').waitFor()),
+      };
+      // The page draws its charts a few tasks after it is ready, and those belong to neither measurement.
+      await page.waitForTimeout(1000);
+      for (const [name, act] of Object.entries(acts)) {
+        const { wall, cpu } = await longestTask(page, act);
+        t.diagnostic(`n = ${n}, ${name}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
+      }
+      await button.click();
+      await page.locator('.prog .state').filter({ hasText: /stopped/ }).waitFor();
     }));
 }
 
