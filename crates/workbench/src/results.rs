@@ -8,7 +8,7 @@ use crate::calls::{CallLog, Invocation, LineLog, shortened};
 use crate::contract::{Checked, Rule, Void};
 use crate::data::Data;
 
-/// The characters of a line's results.
+/// The most characters of a line's results. They stand beside the line, and a program can return a value of any length.
 const RESULTS_WIDTH: usize = 90;
 
 /// Where a comparison ends.

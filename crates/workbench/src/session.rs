@@ -25,8 +25,9 @@ const LIMITS: Limits = Limits {
 const TRAIL_MAX: usize = 2_000;
 /// How many lookups may lie between that of a row and that of its element.
 const LOOKAHEAD: usize = 8;
+/// How many calls are listed. The others are only counted, so that a deep recursion leaves room for the picture.
 const STACK_MAX: usize = 7;
-/// A line is hot if it has at least this share of the work.
+/// A line is hot if it has at least this share of the work. Marking every line that ran would hide the slow loop.
 const HOT_PERCENT: u64 = 2;
 
 /// Decides which shape is tried before the general picture.
