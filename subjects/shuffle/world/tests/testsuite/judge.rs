@@ -4,6 +4,7 @@ use balance::Shuffle;
 use lesson::Job;
 use lesson::Sentence;
 
+use shuffle_world::script::internal::advance_within;
 use shuffle_world::script::{JUDGED_OPERATIONS, Judging, judge, of_shuffle};
 
 #[test]
@@ -109,6 +110,13 @@ fn a_program_that_has_used_up_its_operations_gets_a_small_sample() {
     let lines = judging.partial().lines;
     assert!(lines[0].en().contains(" 2000 trials"), "{lines:?}");
     assert_eq!(lines[2].en(), "verdict: unfair");
+}
+
+#[test]
+fn a_slice_ends_with_the_run_that_uses_up_its_operations() {
+    let mut judging = Judging::new(of_shuffle(Shuffle::SwapWithAny)).unwrap();
+    assert_eq!(advance_within(&mut judging, 5, 1).done, 1);
+    assert_eq!(advance_within(&mut judging, 5, u64::MAX).done, 6);
 }
 
 #[test]
