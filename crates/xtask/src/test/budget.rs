@@ -8,26 +8,26 @@ use crate::tools;
 use std::time::Duration;
 
 /// The CPU seconds that the tools took in the run of docs/performance.md.
-const TOOLS: f64 = 142.0;
+const TOOLS: f64 = 159.0;
 
 /// Below this part of [`TOOLS`], they were already compiled, so the run is not from scratch.
 const FROM_SCRATCH: f64 = 0.25;
 
 /// The CPU seconds that a row may take at that speed: about a tenth more than it took in that run.
 const BUDGETS: &[(&str, f64)] = &[
-    ("site", 1_610.0),
-    (binaries::ACCOUNT, 1_550.0),
-    ("native", 1_090.0),
-    ("clippy", 175.0),
-    ("docs", 145.0),
-    ("wasm", 135.0),
-    ("conform", 80.0),
-    ("e2e", 1_220.0),
-    ("compat", 175.0),
-    ("lighthouse", 35.0),
-    ("package", 75.0),
-    ("firefox", 45.0),
-    ("clippy-wasm", 65.0),
+    ("site", 1_865.0),
+    (binaries::ACCOUNT, 1_490.0),
+    ("native", 990.0),
+    ("clippy", 195.0),
+    ("docs", 175.0),
+    ("wasm", 140.0),
+    ("conform", 82.0),
+    ("e2e", 1_680.0),
+    ("compat", 200.0),
+    ("lighthouse", 46.0),
+    ("package", 82.0),
+    ("firefox", 70.0),
+    ("clippy-wasm", 75.0),
 ];
 
 /// A warning if the row is over its budget.
