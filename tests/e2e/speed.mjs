@@ -190,7 +190,7 @@ for (const [lesson, lines] of Object.entries(LONG)) {
 }
 
 // The main thread's longest task during `act` and the three seconds after it, in wall-clock time and in CPU time.
-async function longestTask(page, act) {
+async function longestTask(page, { act, minTasks }) {
   const browser = page.context().browser();
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'] });
   await act();
@@ -199,7 +199,7 @@ async function longestTask(page, act) {
   const thread = ({ pid, tid }) => `${pid}/${tid}`;
   const mains = new Set(traceEvents.filter((event) => event.name === 'thread_name' && event.args.name === 'CrRendererMain').map(thread));
   const tasks = traceEvents.filter((event) => event.name === 'RunTask' && mains.has(thread(event)));
-  assert.ok(tasks.length > 10, `${tasks.length} tasks were traced`);
+  assert.ok(tasks.length > minTasks, `${tasks.length} tasks were traced`);
   const longest = (time) => Math.max(...tasks.map((task) => task[time] ?? 0)) / 1000;
   assert.ok(longest('tdur') > 0, 'the trace has the thread’s CPU time');
   return { wall: longest('dur'), cpu: longest('tdur') };
@@ -209,14 +209,14 @@ for (const n of [7, 100]) {
   test(`the longest task while the shuffle laboratory changes to ${n} elements, and while it runs`, (t) =>
     visit('lab/shuffle/#n=6', { following: true }, async (page) => {
       const button = page.locator('.act-run');
-      const acts = {
-        change: () => page.evaluate((n) => { location.hash = `n=${n}&trials=1000000000`; }, n),
-        run: () => button.click().then(() => page.locator('.prog .rate').waitFor()),
+      const phases = {
+        change: { minTasks: 10, act: () => page.evaluate((n) => { location.hash = `n=${n}&trials=1000000000`; }, n) },
+        run: { minTasks: 100, act: () => button.click().then(() => page.locator('.prog .rate').waitFor()) },
       };
       // The page draws its charts a few tasks after it is ready, and those belong to neither measurement.
       await page.waitForTimeout(1000);
-      for (const [name, act] of Object.entries(acts)) {
-        const { wall, cpu } = await longestTask(page, act);
+      for (const [name, phase] of Object.entries(phases)) {
+        const { wall, cpu } = await longestTask(page, phase);
         t.diagnostic(`n = ${n}, ${name}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
       }
       await button.click();
