@@ -95,6 +95,10 @@ pub(super) fn pair_with(
 }
 
 /// Appends the entries of `short` that are in `long` to `hits`. `long` is many times longer, and has this skip data.
+#[cfg_attr(
+    not(any(target_arch = "x86_64", target_arch = "wasm32")),
+    expect(unused_variables, reason = "only the SIMD code reads skip data")
+)]
 pub(super) fn seek_with(
     machine: InstructionSet,
     short: &[u32],

@@ -20,6 +20,10 @@ use super::scalar::BLOCK;
 /// Sixteen entries in one cache line.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(64))]
+#[cfg_attr(
+    not(any(test, target_arch = "x86_64", target_arch = "wasm32")),
+    expect(dead_code, reason = "only the SIMD code reads skip data")
+)]
 pub(super) struct CacheLine(pub(super) [u32; BLOCK]);
 
 /// The skip data of one list.
