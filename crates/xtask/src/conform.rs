@@ -56,7 +56,8 @@ mod tests {
         // Tests run in the folder of their crate.
         for dir in ["src", "./src", "src/build/.."] {
             let path = resolve_dir(dir);
-            assert!(path.ends_with("/crates/xtask/src"), "{dir}: {path}");
+            let is_ours = std::path::Path::new(&path).ends_with("crates/xtask/src");
+            assert!(is_ours, "{dir}: {path}");
         }
         for other in ["--live", "nosuch", "Cargo.toml"] {
             assert_eq!(resolve_dir(other), other);

@@ -10,7 +10,6 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Stdio};
 
 use redis::{Network, Reply, Style, print};
@@ -341,7 +340,10 @@ struct RealServer {
 
 /// The command that runs `redis-server`. Debian's package of that name starts a server on installation; its tools
 /// package has the same program under another name, and does not.
+#[cfg(unix)]
 fn program() -> Command {
+    use std::os::unix::process::CommandExt;
+
     let is_there = |name: &str| {
         let path = std::env::var_os("PATH").unwrap_or_default();
         std::env::split_paths(&path).any(|folder| folder.join(name).is_file())
@@ -352,6 +354,11 @@ fn program() -> Command {
     };
     command.arg0("redis-server");
     command
+}
+
+#[cfg(not(unix))]
+fn program() -> Command {
+    Command::new("redis-server")
 }
 
 impl RealServer {

@@ -65,7 +65,9 @@ fn assert_has(text: &str, part: &str) {
 #[test]
 fn a_new_course_passes_the_check_in_every_language() {
     let shell = Shell::new();
-    for (name, lang) in [("a\"b", "en"), ("课程", "zh"), ("nested/both", "zh,en")] {
+    // The title needs escaping, but Windows allows no double quote in a file's name.
+    let quote = if cfg!(windows) { "a'b" } else { "a\"b" };
+    for (name, lang) in [(quote, "en"), ("课程", "zh"), ("nested/both", "zh,en")] {
         shell.expect(0, &format!("new {name} --lang {lang}"));
         assert_eq!(
             shell.expect(0, &format!("check {name}")),
