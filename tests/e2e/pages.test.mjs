@@ -58,7 +58,7 @@ const namedLessons = (code) => [...code.matchAll(/(?:lessons\/|lockstep\.\w+\.)(
 test('no browser test names a retired lesson', () => {
   const retired = retiredLessons();
   const files = ['./', '../lighthouse/', '../package/'].map((path) => new URL(path, import.meta.url))
-    .flatMap((folder) => readdirSync(folder).filter((name) => name.endsWith('.mjs')).map((name) => new URL(name, folder)));
+    .flatMap((folder) => readdirSync(folder).filter((name) => /^\w.*\.mjs$/.test(name)).map((name) => new URL(name, folder)));
   const named = files.flatMap((file) => namedLessons(readFileSync(file, 'utf8')).map((id) => ({ file: file.pathname, id })));
   assert.ok(retired.length > 0 && named.length > 40, `${retired.length} retired lessons, and ${named.length} names in the tests`);
   assert.deepEqual(named.filter(({ id }) => retired.includes(id)), []);

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import vm from 'node:vm';
 
 const directory = new URL('../../web/sandbox/worker/', import.meta.url);
-const source = readdirSync(directory).sort()
+const source = readdirSync(directory).filter((file) => /^\w.*\.js$/.test(file)).sort()
   .flatMap((file) => readFileSync(new URL(file, directory), 'utf8').split('\n'))
   .map((line) => line.trim().replace(/^export /, ''))
   .filter((line) => !/^(import |\/\/)/.test(line))

@@ -41,7 +41,7 @@ export function pages() {
 let paths;
 export function files() {
   paths ??= readdirSync(DIST, { recursive: true })
-    .filter((file) => statSync(join(DIST, file)).isFile())
+    .filter((file) => !/(^|[/\\])\./.test(file) && statSync(join(DIST, file)).isFile())
     .map((file) => file.split(sep).join('/').replace(/(^|\/)index\.html$/, '$1'))
     .sort();
   return paths;
