@@ -19,20 +19,11 @@ fn read_files() -> BTreeMap<String, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"))
         .parent()
         .expect("tests/ lies in the workspace");
-    let mut folders = vec![(root.join("lessons"), String::new())];
-    while let Some((folder, prefix)) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("the folder can be listed") {
-            let entry = entry.expect("the folder can be listed");
-            let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-            if entry.path().is_dir() {
-                folders.push((entry.path(), format!("{name}/")));
-            } else {
-                files.insert(
-                    name,
-                    fs::read_to_string(entry.path()).expect("lessons are text"),
-                );
-            }
-        }
+    let lessons = root.join("lessons");
+    for file in folders::internal::files(&lessons).expect("the folder can be listed") {
+        let name = folders::internal::relative(&lessons, &file);
+        let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{name}: {error}"));
+        files.insert(name, text);
     }
     files
 }

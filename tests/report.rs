@@ -83,9 +83,9 @@ impl Report {
     /// Reports every JSON file in the directory that the suite did not request as not run, so that misnamed cases are
     /// not silently skipped. `left_alone` lists files that hold no cases.
     pub fn others(&mut self, dir: &Path, left_alone: &[&str]) {
-        let entries = std::fs::read_dir(dir).into_iter().flatten().flatten();
+        let entries = folders::internal::list(dir).into_iter().flatten();
         let names: BTreeSet<String> = entries
-            .filter_map(|entry| entry.file_name().into_string().ok())
+            .filter_map(|entry| entry.file_name().to_str().map(str::to_owned))
             .filter(|name| name.ends_with(".json") || name.ends_with(".jsonl"))
             .collect();
         for name in &names - &self.asked {
@@ -98,14 +98,14 @@ impl Report {
     /// The sorted names of the files with this extension. If the directory is unreadable or has none, reports that and
     /// returns an empty list.
     pub fn files(&mut self, dir: &Path, extension: &str) -> Vec<String> {
-        let entries = match std::fs::read_dir(dir) {
+        let entries = match folders::internal::list(dir) {
             Ok(entries) => entries,
             Err(error) => {
                 self.not_run(&dir.display().to_string(), error);
                 return Vec::new();
             }
         };
-        let paths = entries.flatten().map(|entry| entry.path());
+        let paths = entries.iter().map(|entry| entry.path());
         let mut names: Vec<String> = paths
             .filter(|path| path.extension().is_some_and(|found| found == extension))
             .filter_map(|path| Some(path.file_name()?.to_str()?.to_string()))

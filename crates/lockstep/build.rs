@@ -74,9 +74,8 @@ fn watch(path: &Path) {
 /// A Rust expression that lists the path and the content of each file under `folder`.
 fn table(folder: &Path) -> Result<String> {
     let mut rows = String::new();
-    for file in sources::visible_files(folder)? {
-        let path = file.strip_prefix(folder)?.to_string_lossy();
-        let path = path.replace(std::path::MAIN_SEPARATOR, "/");
+    for file in folders::internal::files(folder)? {
+        let path = folders::internal::relative(folder, &file);
         let file = file.to_str().ok_or("a path is not valid Unicode")?;
         rows.push_str(&format!("({path:?}, include_bytes!({file:?})),\n"));
     }

@@ -109,8 +109,8 @@ fn releases() -> PathBuf {
 }
 
 fn children(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).unwrap();
-    entries.map(|entry| entry.unwrap().path()).collect()
+    let entries = folders::internal::list(folder).unwrap();
+    entries.into_iter().map(|entry| entry.into_path()).collect()
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn first_segments(text: &str) -> Vec<&str> {
 fn imports(folder: &str, prefix: &str) -> Imports {
     let mut imports = Imports::new();
     for file in files(folder, ".rs") {
-        let path = shown(&file).replace('\\', "/");
+        let path = shown(&file);
         let path = path[folder.len() + 1..].trim_end_matches(".rs");
         let segments: Vec<&str> = path.trim_end_matches("/mod").split('/').collect();
         if segments.contains(&"tests") || matches!(path, "lib" | "mod") {

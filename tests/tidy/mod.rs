@@ -12,6 +12,7 @@ mod exports;
 mod imports;
 mod pages;
 mod panels;
+mod portable;
 mod profiles;
 mod readme;
 mod released;
@@ -38,30 +39,15 @@ fn read(path: impl AsRef<Path>) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", shown(&path)))
 }
 
+/// A path from the root, with slashes on every system.
 fn shown(path: &Path) -> String {
-    path.strip_prefix(root())
-        .unwrap_or(path)
-        .display()
-        .to_string()
+    folders::internal::relative(root(), path)
 }
 
 /// Every file under a folder whose name ends with `ending`.
 fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    let mut folders = vec![root().join(folder)];
-    while let Some(folder) = folders.pop() {
-        for entry in
-            fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", shown(&folder)))
-        {
-            let path = entry.expect("a folder can be listed").path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if path.to_string_lossy().ends_with(ending) {
-                found.push(path);
-            }
-        }
-    }
-    found.sort();
+    let mut found = folders::internal::files(root().join(folder)).expect("a folder can be listed");
+    found.retain(|path| path.to_string_lossy().ends_with(ending));
     found
 }
 
@@ -103,7 +89,8 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 29] = [
+const NON_ENGINES: [&str; 30] = [
+    "folders",
     "shell",
     "deadlock-report",
     "exercises",
@@ -233,14 +220,15 @@ fn dependencies_point_one_way() {
     for (name, needed) in &needs {
         let allowed: BTreeSet<&str> = match name.as_str() {
             "lesson" | "wasm-bind" | "wasm-split" | "compression" | "wasm-test" => BTreeSet::new(),
-            "preview" => BTreeSet::new(),
+            "preview" => BTreeSet::from(["folders"]),
             // It links no engine, so that it compiles quickly.
-            "xtask" => BTreeSet::from(["compression", "preview"]),
-            "course" => BTreeSet::from(["charts", "labs", "lesson", "shell", "web"]),
+            "xtask" => BTreeSet::from(["compression", "folders", "preview"]),
+            "course" => BTreeSet::from(["charts", "folders", "labs", "lesson", "shell", "web"]),
             "lockstep" => BTreeSet::from([
                 "client-lab",
                 "course",
                 "exercises",
+                "folders",
                 "history-worker",
                 "labs",
                 "lesson",
@@ -262,11 +250,11 @@ fn dependencies_point_one_way() {
             "world-kit" => BTreeSet::from(["lesson"]),
             "stage-kit" => BTreeSet::from(["charts", "lesson"]),
             // It knows no subject and no engine, so that `serve` can show one subject before the others compile.
-            "shell" => BTreeSet::from(["charts", "lesson", "stage-kit", "world-kit"]),
+            "shell" => BTreeSet::from(["charts", "folders", "lesson", "stage-kit", "world-kit"]),
             "subject-site" => ending("-stage")
                 .chain(["lesson", "shell", "stage-kit"])
                 .collect(),
-            "test-kit" => BTreeSet::from(["lesson", "stage-kit", "world-kit"]),
+            "test-kit" => BTreeSet::from(["folders", "lesson", "stage-kit", "world-kit"]),
             // Its worlds accept etcdctl commands too.
             "operations-world" => engines
                 .iter()
@@ -341,6 +329,7 @@ fn dependencies_point_one_way() {
                     "lesson",
                     "labs",
                     "charts",
+                    "folders",
                     "shell",
                     "stage-kit",
                     "trace-worker",
@@ -538,17 +527,15 @@ fn is_declared(file: &Path) -> bool {
         folder.pop();
     }
     let declared = [format!("mod {name};"), format!("path = \"{name}.rs\"")];
+    // Listed only if no usual parent declares the file.
+    let siblings = std::iter::once(&folder)
+        .flat_map(folders::internal::list)
+        .flatten();
     ["mod.rs", "lib.rs", "main.rs"]
         .iter()
         .map(|parent| folder.join(parent))
         .chain([folder.with_extension("rs")])
-        .chain(
-            fs::read_dir(&folder)
-                .into_iter()
-                .flatten()
-                .flatten()
-                .map(|entry| entry.path()),
-        )
+        .chain(siblings.map(|entry| entry.into_path()))
         .filter(|parent| {
             parent != file
                 && parent
@@ -611,7 +598,7 @@ fn no_picture_helper_or_golden_file_is_dead() {
     let current = book.lessons.len();
     let lessons = [&book.lessons[..], &book.retired].concat();
     let mut golden = files("subjects", "");
-    golden.retain(|file| shown(file).replace('\\', "/").contains("/stage/golden/"));
+    golden.retain(|file| shown(file).contains("/stage/golden/"));
     assert!(
         golden.len() >= 3 * current,
         "only {} golden files",
@@ -653,7 +640,7 @@ fn unreferenced(
 #[test]
 fn a_remainder_is_taken_before_casting_to_usize() {
     for path in [files("crates", ".rs"), files("subjects", ".rs")].concat() {
-        if !path.components().any(|part| part.as_os_str() == "src") {
+        if !shown(&path).contains("/src/") {
             continue;
         }
         let text = read(&path);

@@ -17,7 +17,7 @@ pub(super) static SOURCES: LazyLock<Sources> = LazyLock::new(|| {
         .flat_map(|folder| files(folder, ".rs"))
         // Some npm packages ship Rust.
         .filter(|file| !file.iter().any(|name| name == "node_modules"))
-        .map(|file| (shown(&file).replace('\\', "/"), Source::new(read(&file))))
+        .map(|file| (shown(&file), Source::new(read(&file))))
         .collect()
 });
 

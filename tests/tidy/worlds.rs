@@ -9,11 +9,8 @@ use super::{files, read, read_if_there, root, shown};
 
 /// The folder of the subject that has this world's samples.
 pub(super) fn subject_of(world: &str) -> PathBuf {
-    let subjects = root()
-        .join("subjects")
-        .read_dir()
-        .expect("there are subjects");
-    let mut subjects = subjects.flatten().map(|entry| entry.path());
+    let subjects = folders::internal::list(root().join("subjects")).expect("there are subjects");
+    let mut subjects = subjects.into_iter().map(|entry| entry.into_path());
     let subject = subjects.find(|it| it.join(format!("world/samples/{world}.txt")).is_file());
     subject.unwrap_or_else(|| panic!("no subject has samples of `{world}`"))
 }

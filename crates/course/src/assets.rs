@@ -13,7 +13,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::{fs, io};
 
-use walkdir::WalkDir;
 use web::prerender::Manifest;
 
 /// A file's content, which is borrowed if it is embedded in the program.
@@ -56,12 +55,10 @@ impl Assets {
     /// If a file cannot be read, or as for [`Assets::new`].
     pub fn read(folder: &Path) -> io::Result<Assets> {
         let mut files = Vec::new();
-        for entry in WalkDir::new(folder).follow_links(true) {
-            let entry = entry?;
-            if entry.file_type().is_file() {
-                let below = entry.path().strip_prefix(folder).unwrap_or(entry.path());
-                let path = below.to_string_lossy().replace('\\', "/");
-                files.push((path, fs::read(entry.path())?.into()));
+        for file in folders::internal::files(folder)? {
+            if file.is_file() {
+                let path = folders::internal::relative(folder, &file);
+                files.push((path, fs::read(file)?.into()));
             }
         }
         Assets::new(files)

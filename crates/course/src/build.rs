@@ -143,7 +143,7 @@ fn previous_files(out: &Path) -> io::Result<BTreeSet<String>> {
         let is_inside = |path: &&str| !path.is_empty() && Path::new(path).components().all(is_name);
         return Ok(text.lines().filter(is_inside).map(str::to_owned).collect());
     }
-    if out.exists() && fs::read_dir(out).map_err(about(out))?.next().is_some() {
+    if out.exists() && !folders::internal::is_empty(out).map_err(about(out))? {
         return Err(io::Error::other(format!(
             "{} is not empty, and `lockstep build` did not create it: choose another folder, or empty it",
             out.display()

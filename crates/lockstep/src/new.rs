@@ -4,6 +4,7 @@ use crate::folder::shell_word;
 use crate::terminal::say;
 use anyhow::{Context, Result, ensure};
 use course::{CONFIG_FILE, LESSONS_FOLDER};
+use folders::internal::{is_from_file_manager, list_without};
 use std::fs;
 use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
@@ -78,10 +79,9 @@ fn is_empty(dir: &Path) -> Result<bool> {
     if !dir.is_dir() {
         return Ok(false);
     }
-    let entries =
-        fs::read_dir(dir).with_context(|| format!("could not read `{}`", dir.display()))?;
-    let mut names = entries.flatten().map(|entry| entry.file_name());
-    Ok(names.all(|name| name == ".git" || name == ".DS_Store"))
+    let entries = list_without(dir, |name| name == ".git" || is_from_file_manager(name))
+        .with_context(|| format!("could not read `{}`", dir.display()))?;
+    Ok(entries.is_empty())
 }
 
 /// The name as an id, with a random suffix: two folders named `course` must not share their learners' saved work.

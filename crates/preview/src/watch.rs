@@ -1,17 +1,19 @@
 //! A file watcher that polls. That takes a millisecond for a few hundred files, and works the same on every platform.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::{Duration, SystemTime};
 
+use folders::internal::{Walk, is_clutter};
+
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
 
-/// How deep folders are searched, which also ends a cycle of symbolic links.
+/// How deep folders are searched.
 const DEPTH_MAX: usize = 12;
 
-/// Watches files, and folders with everything in them but hidden files and `node_modules`. They need not exist yet.
+/// Watches files, and folders with everything in them but hidden files, editors' backups and
+/// `node_modules`. They need not exist yet.
 pub struct Watcher {
     paths: Vec<PathBuf>,
     seen: Snapshot,
@@ -73,30 +75,30 @@ impl Watcher {
 fn snapshot(paths: &[PathBuf]) -> Snapshot {
     let mut files = Snapshot::new();
     for path in paths {
-        scan(path, 0, &mut files);
+        scan(path, &mut files);
     }
     files
 }
 
 /// Errors are ignored: if a file disappears during the scan, the next one catches up.
-fn scan(path: &Path, depth: usize, files: &mut Snapshot) {
-    let Ok(metadata) = path.metadata() else {
-        return;
-    };
-    if metadata.is_file() && !is_temporary(path) {
-        files.insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
-    } else if metadata.is_dir() && depth < DEPTH_MAX {
-        for entry in fs::read_dir(path).into_iter().flatten().flatten() {
-            let name = entry.file_name();
-            if !name.to_string_lossy().starts_with('.') && name != "node_modules" {
-                scan(&entry.path(), depth + 1, files);
-            }
+fn scan(path: &Path, files: &mut Snapshot) {
+    let walk = Walk::new(path).follow_links().max_depth(DEPTH_MAX);
+    let entries = walk.without(|name| is_clutter(name) || name == "node_modules");
+    for entry in entries.flatten() {
+        if entry.file_type().is_file()
+            && !is_temporary(entry.path())
+            && let Ok(metadata) = entry.metadata()
+        {
+            files.insert(
+                entry.into_path(),
+                (metadata.modified().ok(), metadata.len()),
+            );
         }
     }
 }
 
-/// Whether this is an editor's temporary file: `en.md~`, `4913`.
+/// Whether this is an editor's temporary file, such as Vim's `4913`.
 fn is_temporary(file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    name.ends_with('~') || !name.contains('.')
+    !name.contains('.')
 }

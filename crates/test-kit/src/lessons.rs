@@ -11,9 +11,9 @@ use lesson::Lesson;
 /// If one does not parse, or the world has none.
 #[must_use]
 pub fn lessons(world: &str) -> Vec<Lesson> {
-    let folders = fs::read_dir(folder()).expect("there are lessons").flatten();
+    let folders = folders::internal::list(folder()).expect("there are lessons");
     let mut found = Vec::new();
-    for folder in folders.filter(|entry| entry.path().is_dir()) {
+    for folder in folders.iter().filter(|entry| entry.path().is_dir()) {
         let file = format!("{}/en.md", folder.file_name().display());
         let source = fs::read_to_string(folder.path().join("en.md"));
         let source = source.unwrap_or_else(|error| panic!("{file}: {error}"));

@@ -1,8 +1,7 @@
 //! The subjects: the folders of `subjects/`, each with a `world` and a `stage` package.
 //!
-//! The build script of `lockstep` includes this file, so it uses only the standard library.
+//! The build script of `lockstep` includes this file, so it uses only the standard library and `folders`.
 
-use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -32,11 +31,10 @@ pub(crate) fn all(root: &Path) -> io::Result<Vec<Subject>> {
 fn entries(folder: &Path, is_wanted: fn(&Path) -> bool) -> io::Result<Vec<PathBuf>> {
     let error = |why: String| io::Error::other(format!("{}: {why}", folder.display()));
     let mut paths = Vec::new();
-    for entry in fs::read_dir(folder).map_err(|it| error(it.to_string()))? {
-        paths.push(entry?.path());
+    for entry in folders::internal::list(folder).map_err(|it| error(it.to_string()))? {
+        paths.push(entry.into_path());
     }
-    paths.retain(|path| is_wanted(path) && !stem(path).starts_with('.'));
-    paths.sort();
+    paths.retain(|path| is_wanted(path));
     match paths.is_empty() {
         true => Err(error("the folder must not be empty".to_owned())),
         false => Ok(paths),

@@ -124,16 +124,11 @@ impl Options {
 
     /// Every file of the site but the service worker, by its path from the root.
     fn written(&self) -> io::Result<BTreeMap<String, Vec<u8>>> {
-        let (mut files, mut folders) = (BTreeMap::new(), vec![String::new()]);
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(self.out.join(&folder))? {
-                let entry = entry?;
-                let path = format!("{folder}{}", entry.file_name().to_string_lossy());
-                if entry.file_type()?.is_dir() {
-                    folders.push(format!("{path}/"));
-                } else if path != "sw.js" {
-                    files.insert(path, fs::read(entry.path())?);
-                }
+        let mut files = BTreeMap::new();
+        for file in folders::internal::files(&self.out)? {
+            let path = folders::internal::relative(&self.out, &file);
+            if path != "sw.js" {
+                files.insert(path, fs::read(file)?);
             }
         }
         Ok(files)

@@ -87,9 +87,8 @@ fn check(name: &str, source: &str) {
 #[test]
 fn each_bug_is_found_and_no_correct_program_is_accused() {
     on_large_stack(|| {
-        let entries =
-            std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/programs")).unwrap();
-        for path in entries.map(|entry| entry.unwrap().path()) {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/programs");
+        for path in folders::internal::files(folder).unwrap() {
             check(
                 &path.display().to_string(),
                 &std::fs::read_to_string(&path).unwrap(),

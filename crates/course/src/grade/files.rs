@@ -4,9 +4,9 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use folders::internal::{Walk, is_hidden, list, relative};
 use lesson::Notebook;
 use lesson::internal::Journal;
-use walkdir::{DirEntry, WalkDir};
 use web::site::notebook::{ImportError, WholeNotebook};
 
 use super::report::shortened;
@@ -39,19 +39,13 @@ pub(super) fn find(folder: &Path, skip: Option<&Path>) -> io::Result<Vec<Submiss
     // Walking reports an unreadable root like any other entry, but without it there is nothing to grade.
     let folder = fs::canonicalize(folder)?;
     let root = match folder.is_dir() {
-        true => fs::read_dir(&folder).map(|_| folder.as_path())?,
+        true => list(&folder).map(|_| folder.as_path())?,
         false => folder.parent().unwrap_or(&folder),
     };
-    let name = |path: &Path| {
-        let parts = path.strip_prefix(root).unwrap_or(path).iter();
-        parts
-            .map(|it| it.to_string_lossy())
-            .collect::<Vec<_>>()
-            .join("/")
-    };
+    let name = |path: &Path| relative(root, path);
     let skip = skip.and_then(|path| fs::canonicalize(path).ok());
-    let entries = WalkDir::new(&folder).sort_by_file_name().into_iter();
-    let entries = entries.filter_entry(|entry| entry.depth() == 0 || !is_clutter(entry));
+    // A backup may be all that a student handed in.
+    let entries = Walk::new(&folder).without(is_hidden);
     let submissions = entries.filter_map(|entry| match entry {
         Ok(entry) if entry.file_type().is_dir() || Some(entry.path()) == skip.as_deref() => None,
         Ok(entry) => Some(Submission {
@@ -68,12 +62,6 @@ pub(super) fn find(folder: &Path, skip: Option<&Path>) -> io::Result<Vec<Submiss
         }),
     });
     Ok(submissions.collect())
-}
-
-/// What file managers, archivers and version control leave in a folder.
-fn is_clutter(entry: &DirEntry) -> bool {
-    let name = entry.file_name().to_string_lossy();
-    name.starts_with('.') || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&&*name)
 }
 
 fn unreadable(error: &io::Error) -> String {

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use folders::internal::{Walk, is_clutter, relative};
 use lesson::Diagnostic;
-use walkdir::WalkDir;
 
 use crate::source::{self, at};
 use crate::{CONFIG_FILE, LESSONS_FOLDER};
@@ -37,21 +37,13 @@ impl Folder {
         }
         let mut errors = Vec::new();
         let mut markdown = Vec::new();
-        for entry in WalkDir::new(&root)
-            .follow_links(true)
-            .max_depth(2)
-            .sort_by_file_name()
-        {
+        let walk = Walk::new(&root).follow_links().max_depth(2);
+        for entry in walk.without(is_clutter) {
             let path = match &entry {
                 Ok(entry) => entry.path(),
                 Err(error) => error.path().unwrap_or(&root),
             };
-            let below = path.strip_prefix(&root).unwrap_or(path);
-            let name = below.to_string_lossy().replace('\\', "/");
-            // An editor's lock file may be a dangling link.
-            if name.split('/').any(|part| part.starts_with('.')) {
-                continue;
-            }
+            let name = relative(&root, path);
             let file = format!("{LESSONS_FOLDER}/{name}");
             if let Some((id, _)) = name.split_once('/').filter(|_| name.ends_with(".md")) {
                 markdown.push((id.to_owned(), file.clone()));

@@ -23,10 +23,9 @@ fn root() -> &'static Path {
 static BOOK: LazyLock<Book> = LazyLock::new(|| {
     let folder = root().join("lessons");
     let mut files = BTreeMap::new();
-    for entry in walkdir::WalkDir::new(&folder).into_iter().flatten() {
-        if let Ok(text) = fs::read_to_string(entry.path()) {
-            let path = entry.path().strip_prefix(&folder).unwrap();
-            files.insert(path.to_string_lossy().replace('\\', "/"), text);
+    for file in folders::internal::files(&folder).unwrap() {
+        if let Ok(text) = fs::read_to_string(&file) {
+            files.insert(folders::internal::relative(&folder, &file), text);
         }
     }
     Book::read(&files).expect("our lessons parse")

@@ -37,12 +37,9 @@ fn explained(text: &str) -> Report {
 
 /// The names of a server's reports.
 fn names(server: &str) -> Vec<String> {
-    let files = fs::read_dir(folder().join("reports").join(server)).unwrap();
-    let mut names = Vec::from_iter(
-        files.map(|file| format!("{server}/{}", file.unwrap().file_name().display())),
-    );
-    names.sort();
-    names
+    let files = folders::internal::list(folder().join("reports").join(server)).unwrap();
+    let names = files.iter().map(|file| file.file_name().display());
+    names.map(|name| format!("{server}/{name}")).collect()
 }
 
 fn all_names() -> Vec<String> {

@@ -42,14 +42,15 @@ pub(crate) fn shared_lesson(id: &str) -> &'static Lesson {
 pub(crate) fn lesson_of(name: &str) -> &'static str {
     static LESSONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
         let mut lessons = BTreeMap::new();
-        let folders = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons"));
-        for folder in folders.unwrap().flatten() {
+        let folders =
+            folders::internal::list(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons"));
+        for folder in folders.unwrap() {
             let source = std::fs::read_to_string(folder.path().join("en.md")).unwrap_or_default();
             for name in source
                 .lines()
                 .filter_map(|line| line.strip_prefix("exercise: "))
             {
-                lessons.insert(name.to_owned(), folder.file_name().into_string().unwrap());
+                lessons.insert(name.to_owned(), folder.file_name().display().to_string());
             }
         }
         lessons

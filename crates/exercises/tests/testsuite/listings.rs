@@ -38,7 +38,7 @@ pub(crate) fn sources(folder: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/testsuite")
         .join(folder);
-    let files = fs::read_dir(folder).unwrap().flatten();
+    let files = folders::internal::list(folder).unwrap().into_iter();
     let text: String = files
         .filter_map(|file| fs::read_to_string(file.path()).ok())
         .collect();
@@ -49,8 +49,8 @@ pub(crate) fn sources(folder: &str) -> String {
 fn every_listing_is_short_and_has_a_test() {
     let tests = sources("listings");
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    for folder in fs::read_dir(lessons).unwrap().flatten() {
-        let id = folder.file_name().into_string().unwrap();
+    for folder in folders::internal::list(lessons).unwrap() {
+        let id = folder.file_name().display().to_string();
         if !fs::read_to_string(folder.path().join("en.md"))
             .is_ok_and(|source| source.contains("```listing"))
         {

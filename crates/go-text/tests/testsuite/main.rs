@@ -24,7 +24,7 @@ fn stripped(program: &str) -> String {
 /// The sample, and the starting code and the solution of every exercise.
 fn programs() -> Vec<String> {
     let mut programs = vec![SAMPLE.to_owned()];
-    for lesson in std::fs::read_dir("../../lessons").unwrap().flatten() {
+    for lesson in folders::internal::list("../../lessons").unwrap() {
         if lesson.file_name().to_string_lossy().starts_with("build-") {
             let text = std::fs::read_to_string(lesson.path().join("en.md")).unwrap();
             let mut lines = text.lines().peekable();

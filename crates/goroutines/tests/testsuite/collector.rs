@@ -31,12 +31,12 @@ pub(crate) fn check_eager_collection(program: &Program, steps: usize) {
 
 /// The name and the source of each program in a folder of tests.
 fn sources(folder: &str) -> Vec<(String, String)> {
-    let files = fs::read_dir(
+    let files = folders::internal::list(
         Path::new(env!("CARGO_MANIFEST_DIR"))
             .join("tests")
             .join(folder),
     );
-    let paths = files.unwrap().map(|it| it.unwrap().path());
+    let paths = files.unwrap().into_iter().map(|it| it.into_path());
     let programs = paths.filter(|it| it.extension().is_some_and(|it| it == "go"));
     programs
         .map(|it| (it.display().to_string(), fs::read_to_string(it).unwrap()))

@@ -27,8 +27,8 @@ impl Task for Respelled {
 fn the_commands_of_stored_links_are_spelled_as_they_were() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/fa12af9");
     let mut links = 0;
-    for file in fs::read_dir(folder).unwrap() {
-        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+    for file in folders::internal::list(folder).unwrap() {
+        let text = fs::read_to_string(file.path()).unwrap();
         let Some((_, rest)) = text.split_once("\"link\": \"#v1.") else {
             continue;
         };

@@ -2,11 +2,11 @@
 
 use anyhow::{Context, Result, ensure};
 use client_lab::internal::{SourceFile, wants};
+use folders::internal::Walk;
 use raft_worker::files::{Allowance, BYTES_MAX, FILES_MAX, decode, skips_folder};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use walkdir::{DirEntry, WalkDir};
 
 /// The most files and folders that are looked at in one folder.
 const ENTRIES_MAX: usize = 20_000;
@@ -102,16 +102,9 @@ impl Reader {
     }
 
     fn folder(&mut self, folder: &Path, depth: usize) -> Result<()> {
-        let is_skipped = |entry: &DirEntry| {
-            entry.depth() > 0
-                && (skips_folder(&entry.file_name().to_string_lossy())
-                    || entry.file_name() == "vendor")
-        };
-        let walk = WalkDir::new(folder)
-            .max_depth(depth)
-            .sort_by_file_name()
-            .into_iter();
-        for (count, entry) in walk.filter_entry(|entry| !is_skipped(entry)).enumerate() {
+        let walk = Walk::new(folder).max_depth(depth);
+        let entries = walk.without(|name| skips_folder(name) || name == "vendor");
+        for (count, entry) in entries.enumerate() {
             ensure!(
                 count < ENTRIES_MAX,
                 "{}: the limit is {ENTRIES_MAX} files and folders; name only those that you need",

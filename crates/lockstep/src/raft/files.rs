@@ -1,11 +1,11 @@
 //! Reads a learner's program from disk.
 
 use anyhow::{Context, Result, anyhow, ensure};
+use folders::internal::{Walk, relative};
 use raft_lab::{Lab, SourceFile};
 use raft_worker::files::{Allowance, decode, skips_folder};
 use std::fs;
 use std::path::Path;
-use walkdir::{DirEntry, WalkDir};
 
 /// The most files and folders that are looked at.
 const ENTRIES_MAX: usize = 20_000;
@@ -42,11 +42,8 @@ pub(crate) fn read(given: &Path) -> Result<Vec<SourceFile>> {
 }
 
 fn read_all(root: &Path) -> Result<Vec<SourceFile>> {
-    let is_skipped =
-        |it: &DirEntry| it.depth() > 0 && skips_folder(&it.file_name().to_string_lossy());
-    let walk = WalkDir::new(root).sort_by_file_name().into_iter();
     let (mut wanted, mut allowance) = (Vec::new(), Allowance::default());
-    for (count, entry) in walk.filter_entry(|it| !is_skipped(it)).enumerate() {
+    for (count, entry) in Walk::new(root).without(skips_folder).enumerate() {
         ensure!(
             count < ENTRIES_MAX,
             "the limit is {ENTRIES_MAX} files and folders; copy your Raft to a folder of its own"
@@ -63,10 +60,4 @@ fn read_all(root: &Path) -> Result<Vec<SourceFile>> {
         Ok(SourceFile::new(relative(root, path), decode(&bytes)))
     };
     wanted.iter().map(|path| read(path)).collect()
-}
-
-/// A path below `root`, with slashes on every system.
-fn relative(root: &Path, path: &Path) -> String {
-    let names = path.strip_prefix(root).unwrap_or(path).iter();
-    Vec::from_iter(names.map(|it| it.to_string_lossy())).join("/")
 }

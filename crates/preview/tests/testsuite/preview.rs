@@ -86,7 +86,9 @@ fn a_path_never_leaves_the_site() {
     #[cfg(unix)]
     std::os::unix::fs::symlink(&private, files.path().join("site/link.txt")).unwrap();
     let server = serve(site(&files));
-    let absolute = format!("/{}", private.display());
+    let absolute = format!("/{}", private.display())
+        .replace('\\', "/")
+        .replace(' ', "%20");
     for path in [
         "/../private.txt",
         "/%2e%2e/private.txt",
@@ -168,6 +170,7 @@ fn the_watcher_tells_edits_from_new_and_removed_files() {
         "private.txt",
         "site/.index.html.swp",
         "site/index.html~",
+        "site/#index.html#",
         "site/4913",
     ] {
         fs::write(at(ignored), "ignored").unwrap();

@@ -21,19 +21,10 @@ pub fn read_book(sources: &BTreeMap<String, String>) -> io::Result<Book> {
 /// If a file or directory cannot be read.
 pub fn markdown(lessons: &Path) -> io::Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
-    let mut folders = vec![lessons.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).map_err(with_path(&folder))? {
-            let path = entry?.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "md") {
-                let below = path
-                    .strip_prefix(lessons)
-                    .expect("the path begins with its folder");
-                let name = below.to_string_lossy().replace('\\', "/");
-                files.insert(name, read_text(&path)?);
-            }
+    for path in folders::internal::files(lessons)? {
+        if path.extension().is_some_and(|extension| extension == "md") {
+            let name = folders::internal::relative(lessons, &path);
+            files.insert(name, read_text(&path)?);
         }
     }
     Ok(files)

@@ -41,10 +41,9 @@ pub(super) fn panels_folder(golden: &Path, world: &str) -> PathBuf {
 
 /// Reports each file of a folder that no check reads. `UPDATE=1` removes it instead.
 pub(super) fn check_for_stale(folder: &Path, read: &[String], problems: &mut Vec<String>) {
-    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+    for entry in folders::internal::list(folder).unwrap_or_default() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        // Editors and file managers leave hidden files.
-        if name.starts_with('.') || read.contains(&name) {
+        if read.contains(&name) {
             continue;
         }
         let path = entry.path();

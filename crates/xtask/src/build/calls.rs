@@ -70,8 +70,8 @@ pub(crate) fn recorded() -> Result<Vec<Call>> {
         return Ok(Vec::new());
     };
     let mut calls = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let mut record: Value = serde_json::from_slice(&fs::read(entry?.path())?)?;
+    for entry in folders::internal::list(folder)? {
+        let mut record: Value = serde_json::from_slice(&fs::read(entry.path())?)?;
         calls.push(Call {
             args: serde_json::from_value(record["args"].take())?,
             env: serde_json::from_value(record["env"].take())?,

@@ -306,24 +306,9 @@ fn ensure_no_machine_path(name: &str, wasm: &[u8], profile: Profile) -> Result<(
     Ok(())
 }
 
-/// All files under a folder, recursively, sorted by path.
+/// The files under a folder, sorted by path, without hidden ones and editors' backups.
 pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    let mut folders = vec![folder.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        for entry in
-            fs::read_dir(&folder).with_context(|| format!("could not read {}", folder.display()))?
-        {
-            let entry = entry?;
-            if entry.file_type()?.is_dir() {
-                folders.push(entry.path())
-            } else {
-                found.push(entry.path())
-            }
-        }
-    }
-    found.sort();
-    Ok(found)
+    Ok(folders::internal::files(folder)?)
 }
 
 #[cfg(test)]

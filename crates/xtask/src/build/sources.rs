@@ -2,7 +2,7 @@
 //!
 //! A page's data is positional, so it can be read only by a program compiled from the same sources as its renderer.
 //! The assets record this hash, and the build script of `lockstep`, which includes this file, refuses assets with
-//! another one. It therefore uses only the standard library.
+//! another one. It therefore uses only the standard library and `folders`.
 
 use crate::subjects;
 use std::fs;
@@ -10,13 +10,13 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 /// The folders in `crates/` whose code never reaches a browser.
-const NATIVE_ONLY: [&str; 5] = ["course", "lockstep", "preview", "tools", "xtask"];
+const NATIVE_ONLY: [&str; 6] = ["course", "folders", "lockstep", "preview", "tools", "xtask"];
 
 /// The files and folders that the assets depend on.
 pub(crate) fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::from(["Cargo.lock", "index.html", "web"].map(|path| root.join(path)));
-    for entry in fs::read_dir(root.join("crates"))? {
-        let package = entry?.path();
+    for entry in folders::internal::list(root.join("crates"))? {
+        let package = entry.into_path();
         let is_native_only = NATIVE_ONLY.iter().any(|name| package.ends_with(name));
         if !is_native_only && package.join("src").is_dir() {
             paths.push(package.join("src"));
@@ -34,7 +34,7 @@ pub(crate) fn paths(root: &Path) -> io::Result<Vec<PathBuf>> {
 pub(crate) fn hash(root: &Path) -> io::Result<String> {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64;
     for path in paths(root)? {
-        for file in visible_files(&path)? {
+        for file in folders::internal::files(&path)? {
             for byte in fs::read(file)? {
                 if byte != b'\r' {
                     hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
@@ -43,23 +43,6 @@ pub(crate) fn hash(root: &Path) -> io::Result<String> {
         }
     }
     Ok(format!("{hash:016x}"))
-}
-
-/// The files at or under `path` in order, without hidden ones and editors' backups.
-pub(crate) fn visible_files(path: &Path) -> io::Result<Vec<PathBuf>> {
-    if !path.is_dir() {
-        return Ok(vec![path.to_path_buf()]);
-    }
-    let mut files = Vec::new();
-    for entry in fs::read_dir(path)? {
-        let entry = entry?;
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if !name.starts_with('.') && !name.ends_with('~') {
-            files.extend(visible_files(&entry.path())?);
-        }
-    }
-    files.sort();
-    Ok(files)
 }
 
 #[cfg(test)]

@@ -95,8 +95,8 @@ fn bundle(index: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<String> {
         }
         bundle += "\n";
     }
-    for entry in fs::read_dir(folder)? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
+    for entry in folders::internal::list(folder)? {
+        let name = entry.file_name().to_string_lossy().into_owned();
         ensure!(
             name == "index.css" || !name.ends_with(".css") || listed.contains(&name),
             "web/css/{name} is not listed in index.css"

@@ -32,9 +32,9 @@ pub(super) fn docs(options: Options) -> Result<Outcome> {
     // `--doc` also selects the libraries with `doctest = false`.
     doc.args(["test", "--quiet", "--doc", "--no-fail-fast"]);
     let passed = run(doc.env("RUSTDOC", xtask).env(DOCS_FOLDER, &folder)).is_ok();
-    let libraries = fs::read_dir(&folder)
+    let libraries = folders::internal::list(&folder)
         .context("rustdoc wrote nothing")?
-        .count();
+        .len();
     Ok(Outcome::of(passed).with_note(format!("{libraries} libraries")))
 }
 

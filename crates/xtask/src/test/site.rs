@@ -68,8 +68,8 @@ pub(crate) fn e2e(_: Options) -> Result<Outcome> {
     let folder = root().join("tests/e2e");
     let mut names = Vec::new();
     let mut groups = String::new();
-    for entry in fs::read_dir(&folder)? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
+    for entry in folders::internal::list(&folder)? {
+        let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with(GROUP) {
             groups += &fs::read_to_string(folder.join(&name))?;
         }

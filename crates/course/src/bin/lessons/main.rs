@@ -177,23 +177,10 @@ fn folder() -> io::Result<PathBuf> {
 /// Reads all files under `folder` recursively, keyed by relative path.
 fn read_files(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
-    let mut folders = vec![(folder.to_owned(), String::new())];
-    while let Some((folder, prefix)) = folders.pop() {
-        for entry in fs::read_dir(folder)? {
-            let entry = entry?;
-            let name = entry.file_name().to_string_lossy().into_owned();
-            // Skip files of the OS or an editor: `.DS_Store`, `.en.md.swp`.
-            if name.starts_with('.') {
-                continue;
-            }
-            let name = format!("{prefix}{name}");
-            if entry.file_type()?.is_dir() {
-                folders.push((entry.path(), format!("{name}/")));
-            } else {
-                let text = decode(&fs::read(entry.path())?, &name)?;
-                files.insert(name, text);
-            }
-        }
+    for file in folders::internal::files(folder)? {
+        let name = folders::internal::relative(folder, &file);
+        let text = decode(&fs::read(file)?, &name)?;
+        files.insert(name, text);
     }
     Ok(files)
 }

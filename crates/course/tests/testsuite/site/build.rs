@@ -1,12 +1,12 @@
 //! The built folder: its links, its service worker, and the files that the build must not touch.
 
+use folders::internal::{Walk, list_without};
+
 use super::*;
 
 /// Every file below a folder, by its path.
 fn files_in(folder: &Path) -> BTreeMap<String, String> {
-    let entries = walkdir::WalkDir::new(folder)
-        .into_iter()
-        .map(Result::unwrap);
+    let entries = Walk::new(folder).without(|_| false).map(Result::unwrap);
     let files = entries.filter(|entry| entry.file_type().is_file());
     let files = files.map(|file| {
         let path = file.path().strip_prefix(folder).unwrap().to_string_lossy();
@@ -115,6 +115,7 @@ fn included_lessons_do_not_link_to_pages_that_the_course_lacks() {
 fn a_rebuild_removes_its_old_files_and_keeps_everybody_elses() {
     let parent = TempDir::new().unwrap();
     let out = parent.path().join("site");
+    write(&out.join(".DS_Store"), "");
     site(&[("lessons/old/en.md", LESSON)]).build(&out).unwrap();
     let added = [".git/HEAD", "CNAME", "lessons/slides.pdf"];
     for path in added {
@@ -125,7 +126,7 @@ fn a_rebuild_removes_its_old_files_and_keeps_everybody_elses() {
     assert!(added.iter().all(|path| files[*path] == "mine"));
     assert!(!out.join("lessons/old").exists());
     assert_eq!(
-        fs::read_dir(parent.path()).unwrap().count(),
+        list_without(parent.path(), |_| false).unwrap().len(),
         1,
         "the stage is gone"
     );

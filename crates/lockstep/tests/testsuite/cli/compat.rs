@@ -24,9 +24,8 @@ fn copy(from: &Path, to: &Path) {
         return;
     }
     fs::create_dir(to).unwrap();
-    for entry in fs::read_dir(from).unwrap() {
-        let name = entry.unwrap().file_name();
-        copy(&from.join(&name), &to.join(&name));
+    for entry in folders::internal::list(from).unwrap() {
+        copy(entry.path(), &to.join(entry.file_name()));
     }
 }
 

@@ -84,8 +84,8 @@ fn init_writes_nothing_if_one_of_its_files_exists() {
             &shell.expect(2, &format!("exercise timers-heap --init {dir}")),
             &format!("`{dir}/heap_test.go` already exists"),
         );
-        let entries = std::fs::read_dir(shell.0.path().join(dir)).unwrap();
-        assert_eq!(entries.count(), 1);
+        let entries = folders::internal::list_without(shell.0.path().join(dir), |_| false);
+        assert_eq!(entries.unwrap().len(), 1);
     };
     shell.write("mine/heap_test.go", "mine");
     refuses("mine");

@@ -35,13 +35,8 @@ fn paste(world: &mut ClusterWorld, text: &str) -> Vec<(String, String, bool)> {
 #[test]
 fn every_line_works_or_says_what_to_do() {
     let (mut problems, mut lines, mut advised) = (Vec::new(), 0, 0);
-    for file in std::fs::read_dir(concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/testsuite/guides"
-    ))
-    .unwrap()
-    {
-        let path = file.unwrap().path();
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/testsuite/guides");
+    for path in folders::internal::files(folder).unwrap() {
         if path.ends_with("README.md") {
             continue;
         }

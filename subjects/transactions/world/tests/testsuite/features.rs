@@ -7,12 +7,7 @@ use transactions_world::internal::in_chinese;
 
 /// The names in a folder's source code, with `7` for what is filled in, and in its lists of refused statements.
 fn names_in(folder: &Path, names: &mut Vec<String>) {
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            names_in(&path, names);
-            continue;
-        }
+    for path in folders::internal::files(folder).unwrap() {
         let text = fs::read_to_string(&path).unwrap();
         if path.to_string_lossy().ends_with("-refused.txt") {
             let refusals = text.lines().filter_map(|line| line.strip_prefix("    "));

@@ -136,8 +136,8 @@ impl labs::worlds::Task for ReportedChanges {
 fn work_stored_with_fa12af9_opens_without_a_question_or_a_notice() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let (mut opened, mut wrong) = (0, Vec::new());
-    for file in fs::read_dir(root.join("tests/compat/fa12af9")).unwrap() {
-        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+    for file in folders::internal::list(root.join("tests/compat/fa12af9")).unwrap() {
+        let text = fs::read_to_string(file.path()).unwrap();
         let browser: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
         for (key, value) in browser["stored"].as_object().into_iter().flatten() {
             let Some(id) = key.strip_prefix("lockstep.work.") else {
