@@ -295,15 +295,33 @@ fn ensure_no_machine_path(name: &str, wasm: &[u8], profile: Profile) -> Result<(
     }
     for (path, remapped) in programs::machine_paths() {
         let path = path.to_string_lossy();
-        let found = wasm
-            .windows(path.len())
-            .any(|window| window == path.as_bytes());
         anyhow::ensure!(
-            !found || remapped.starts_with(&*path),
+            path == remapped || !names_source_in(wasm, &path),
             "{name}.wasm holds the path {path}, which should have been remapped"
         );
     }
     Ok(())
+}
+
+/// Whether the program has the path of a source in `folder`, which is the checkout or cargo's home.
+/// The folder's name alone proves nothing: `raft/src/log/append.rs` contains `/src` and `/app`. Nor
+/// does the byte before it, because a program's strings have nothing between them.
+fn names_source_in(wasm: &[u8], folder: &str) -> bool {
+    const SOURCES: [&str; 7] = [
+        "crates/",
+        "subjects/",
+        "web/src/",
+        "target/wasm32",
+        "vendor/",
+        "registry/src/",
+        "git/checkouts/",
+    ];
+    let text = String::from_utf8_lossy(wasm).replace('\\', "/");
+    let folder = folder.replace('\\', "/");
+    let folder = folder.trim_end_matches('/');
+    SOURCES
+        .iter()
+        .any(|source| text.contains(&format!("{folder}/{source}")))
 }
 
 /// The files under a folder, sorted by path, without hidden ones and editors' backups.
@@ -314,6 +332,19 @@ pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_leaked_path_is_told_from_text_that_contains_the_checkout_s_name() {
+        let clean = "crates/raft/src/log/append.rs\0web/src/app/mod.rs\0put /app/config 1\
+                     /cargo/registry/src/yew/src/lib.rs\0/lockstep/crates/raft/src/lib.rs";
+        for folder in ["/src", "/app", "/src/app", "/my 课程", r"C:\src"] {
+            assert!(!names_source_in(clean.as_bytes(), folder), "{folder}");
+            for source in ["/crates/raft", r"\web\src\lib.rs", "/registry/src/yew"] {
+                let leaky = format!("{clean}{folder}{source}");
+                assert!(names_source_in(leaky.as_bytes(), folder), "{leaky}");
+            }
+        }
+    }
 
     #[test]
     fn a_finished_site_takes_the_place_of_the_one_before() {
