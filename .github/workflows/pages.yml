@@ -30,7 +30,7 @@ jobs:
         run: rustup toolchain install
       - run: cargo xtask lessons check
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Build the site
         env:
           SITE_URL: ${{ vars.SITE_URL || steps.pages.outputs.base_url }}

@@ -38,6 +38,11 @@ pub(crate) fn prefetch() {
 ///
 /// rust-toolchain.toml lists them, but rustup's automatic installation may be disabled.
 pub(crate) fn rust(components: &[&str]) -> Result<()> {
+    rust_for(WASM, components)
+}
+
+/// Installs a target's standard library and the given toolchain components.
+pub(crate) fn rust_for(target: &str, components: &[&str]) -> Result<()> {
     if process::which("rustup").is_none() {
         // Without rustup (a distribution's compiler), let cargo report what is missing.
         return Ok(());
@@ -48,10 +53,10 @@ pub(crate) fn rust(components: &[&str]) -> Result<()> {
     let mut rustup = Command::new("rustup");
     rustup.current_dir(process::root());
     let targets = process::output(rustup.args(["target", "list", "--installed"]))?;
-    if !targets.lines().any(|line| line == WASM) {
+    if !targets.lines().any(|line| line == target) {
         run(Command::new("rustup")
             .current_dir(process::root())
-            .args(["target", "add", WASM]))?;
+            .args(["target", "add", target]))?;
     }
     for component in components {
         let listed = process::output(Command::new("rustup").current_dir(process::root()).args([

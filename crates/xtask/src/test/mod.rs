@@ -17,6 +17,7 @@ mod isolation;
 mod mariadb;
 mod native;
 mod outcome;
+mod platforms;
 mod production;
 mod program;
 mod real_go;
@@ -225,6 +226,11 @@ const SUITES: &[Suite] = &[
         run: isolation::isolation,
     },
     Suite {
+        name: "platforms",
+        about: "the programs and tests type-check for Windows and Apple silicon (only when named)",
+        run: platforms::platforms,
+    },
+    Suite {
         name: "fuzz",
         about: "the fuzzers and random tests, at length and with fresh seeds (only when named)",
         run: fuzz::fuzz,
@@ -237,7 +243,7 @@ const SUITES: &[Suite] = &[
 ];
 
 /// Slow or redundant suites, which run only when they are named.
-const OPTIONAL: [&str; 9] = [
+const OPTIONAL: [&str; 10] = [
     "quick",
     "lessons",
     "matrix",
@@ -245,6 +251,7 @@ const OPTIONAL: [&str; 9] = [
     "mariadb",
     "real-go",
     "isolation",
+    "platforms",
     "fuzz",
     "install",
 ];
