@@ -1,5 +1,7 @@
 //! Seeded interleavings of two or three transactions, on tables with all kinds of keys.
 
+// Only `live` uses it.
+#[cfg(unix)]
 pub(crate) mod indexes;
 
 use fastrand::Rng;
