@@ -307,21 +307,16 @@ fn ensure_no_machine_path(name: &str, wasm: &[u8], profile: Profile) -> Result<(
 /// The folder's name alone proves nothing: `raft/src/log/append.rs` contains `/src` and `/app`. Nor
 /// does the byte before it, because a program's strings have nothing between them.
 fn names_source_in(wasm: &[u8], folder: &str) -> bool {
-    const SOURCES: [&str; 7] = [
-        "crates/",
-        "subjects/",
-        "web/src/",
-        "target/wasm32",
-        "vendor/",
-        "registry/src/",
-        "git/checkouts/",
-    ];
+    const SOURCES: &str = "^(crates/|subjects/[a-z0-9-]+/(world|stage)|web/src/|target/wasm32\
+                           |registry/src/|git/checkouts/)";
+    let sources = regex_lite::Regex::new(SOURCES).expect("the pattern is valid");
     let text = String::from_utf8_lossy(wasm).replace('\\', "/");
     let folder = folder.replace('\\', "/");
-    let folder = folder.trim_end_matches('/');
-    SOURCES
-        .iter()
-        .any(|source| text.contains(&format!("{folder}/{source}")))
+    let folder = format!("{}/", folder.trim_end_matches('/'));
+    text.match_indices(&folder).any(|(at, _)| {
+        let rest = &text[at + folder.len()..];
+        sources.is_match(&rest[..rest.floor_char_boundary(64)])
+    })
 }
 
 /// The files under a folder, sorted by path, without hidden ones and editors' backups.
@@ -335,12 +330,21 @@ mod tests {
 
     #[test]
     fn a_leaked_path_is_told_from_text_that_contains_the_checkout_s_name() {
-        let clean = "crates/raft/src/log/append.rs\0web/src/app/mod.rs\0put /app/config 1\
-                     /cargo/registry/src/yew/src/lib.rs\0/lockstep/crates/raft/src/lib.rs";
+        let mut clean = "put /app/config 1/cargo/registry/src/yew/src/lib.rs".to_owned();
+        for folder in ["crates", "subjects", "web"] {
+            for file in files(&root().join(folder)).unwrap() {
+                clean += &folders::internal::relative(root(), &file);
+            }
+        }
         for folder in ["/src", "/app", "/src/app", "/my 课程", r"C:\src"] {
             assert!(!names_source_in(clean.as_bytes(), folder), "{folder}");
-            for source in ["/crates/raft", r"\web\src\lib.rs", "/registry/src/yew"] {
-                let leaky = format!("{clean}{folder}{source}");
+            for source in [
+                "/crates/raft",
+                "/subjects/go/world",
+                r"\web\src\lib.rs",
+                "/registry/src/yew",
+            ] {
+                let leaky = format!("text{folder}{source}");
                 assert!(names_source_in(leaky.as_bytes(), folder), "{leaky}");
             }
         }
