@@ -55,7 +55,7 @@ pub(crate) fn visit_all(visitor: &mut impl Visitor) {
     visitor.visit::<queues_stage::StreamStage>();
     #[cfg(feature = "raft-stage")]
     visitor.visit::<raft_stage::RaftStage>();
-    #[cfg(feature = "simulation")]
+    #[cfg(feature = "raft-stage")]
     visitor.visit::<raft_stage::SimulationStage>();
     #[cfg(feature = "redis-stage")]
     visitor.visit::<redis_stage::CacheStage>();

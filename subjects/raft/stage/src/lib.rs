@@ -3,12 +3,9 @@
 mod raft;
 pub use self::raft::RaftStage;
 
-#[cfg(feature = "simulation")]
 pub mod replay;
 
-#[cfg(feature = "simulation")]
 mod simulation;
-#[cfg(feature = "simulation")]
 pub use simulation::SimulationStage;
 
 mod ring;

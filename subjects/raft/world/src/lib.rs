@@ -1,13 +1,10 @@
 //! The worlds of Raft.
 
-#[cfg(feature = "simulation")]
 pub mod moments;
 pub mod raft;
-#[cfg(feature = "simulation")]
 pub mod simulation;
 pub mod trials;
 
-#[cfg(feature = "simulation")]
 world_kit::declare! {
     raft::RaftWorld, digest 0xc3bb_0b1b_aff2_5db2;
     simulation::SimulationWorld, digest 0xc6ce_4d76_1e03_2785;
