@@ -24,6 +24,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             render::Site::open,
             |site, path| Ok(site.render(path)),
         ),
-        _ => Err("usage, in the repository's root: subject_site --on-demand assets.json".into()),
+        [manifest, out] => Ok(render::write_site(manifest.as_ref(), out.as_ref())?),
+        _ => Err("usage, in the repository's root: subject_site (assets.json OUT | --on-demand assets.json)".into()),
     }
 }

@@ -1,15 +1,15 @@
 //! Pre-renders the subject's lessons and playgrounds, in both languages.
 
 use std::collections::BTreeMap;
-use std::io;
 use std::path::Path;
 use std::rc::Rc;
+use std::{fs, io};
 
 use lesson::{Block, Book, Lang, Lesson, Staging, Summary};
 use shell::internal::{
     Crumb, Manifest, Page, Route, StageRenderer, Succession, Template, blank_lesson, example_path,
-    lesson_entries, markdown, no_workshop, path_of, playground_path, read_book, read_text,
-    search_path, starters, without_descriptions,
+    language_folder, lesson_entries, markdown, no_workshop, offline, path_of, playground_path,
+    read_book, read_text, search_path, starters, without_descriptions,
 };
 use shell::lesson_page::is_program;
 use shell::page_data;
@@ -17,6 +17,32 @@ use shell::site::search::index::Index;
 use stage_kit::Stage;
 
 use crate::stages::{Visitor, visit_all};
+
+/// Writes all pages into `out`. `manifest` lists the assets that they load.
+pub(crate) fn write_site(manifest: &Path, out: &Path) -> io::Result<()> {
+    let site = Site::open(serde_json::from_str(&read_text(manifest)?)?)?;
+    let lessons = site.book.lessons.iter().chain(&site.book.retired);
+    let mut paths: Vec<String> = lessons
+        .map(|[lesson, _]| path_of(lesson) + "index.html")
+        .collect();
+    for StageRenderer { world, .. } in &site.stages {
+        paths.extend([playground_path(world) + "index.html", example_path(world)]);
+    }
+    let translated =
+        |path: &String| Lang::ALL.map(|lang| [language_folder(&site.summary, lang), path].concat());
+    for path in paths
+        .iter()
+        .flat_map(translated)
+        .chain([site.template.assets.search.to_string()])
+    {
+        if let Some(text) = site.render(&path) {
+            let file = out.join(path);
+            fs::create_dir_all(file.parent().expect("a file is in a folder"))?;
+            fs::write(file, text)?;
+        }
+    }
+    fs::write(out.join("sw.js"), offline::NO_CACHE_WORKER)
+}
 
 pub(crate) struct Site {
     template: Template,

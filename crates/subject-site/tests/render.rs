@@ -50,3 +50,27 @@ fn a_subject_s_site_has_its_own_pages_in_both_languages_and_no_others() {
     assert!(example.unwrap().contains("<svg"));
     assert_eq!(of_another, None);
 }
+
+#[test]
+fn given_a_folder_it_writes_the_subject_s_pages_there() {
+    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("subject-site");
+    if out.exists() {
+        fs::remove_dir_all(&out).unwrap();
+    }
+    let manifest = out.with_extension("assets.json");
+    fs::write(&manifest, r#"{"page": "assets/page.js"}"#).unwrap();
+    let status = Command::new(env!("CARGO_BIN_EXE_subject_site"))
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
+        .args([&manifest, &out])
+        .status();
+    assert!(status.unwrap().success());
+    for path in [
+        "zh/lessons/timeouts/index.html",
+        "play/clocks/index.html",
+        "zh/play/clocks/example.svg",
+        "sw.js",
+    ] {
+        assert!(out.join(path).is_file(), "{path}");
+    }
+    assert!(!out.join("lessons/revisions").exists());
+}
