@@ -15,10 +15,10 @@ const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const isPlayground = (path) => /^(zh\/)?play\//.test(path);
 
 // Whether a recorded page has facts that only a browser shows: home and the laboratories, which have no cells; the timeline's axis;
-// the tabs of forks; "Try every order"; the editors in a playground's picture; exercises and notes, which load optional parts; and
-// the workbench's calls and earlier versions.
+// the tabs of forks; "Try every order"; the editors in a playground's picture; exercises and notes, which load optional parts;
+// the workbench's calls and earlier versions; and "Follow the text".
 const needsBrowser = ([path, was]) =>
-  !was.cells || was.byTime || was.runs || was.orders || was.exercises || was.notes || was.calls || was.earlier
+  !was.cells || was.byTime || was.runs || was.orders || was.exercises || was.notes || was.calls || was.earlier || was.still
   || (isPlayground(path) && was.cells.length > 0);
 
 // What an entry is an example of: each form of stored work, on its kind of page. An embedded run looks the same on every kind.

@@ -1,5 +1,6 @@
 // The packaged program, as a learner and a teacher use it: the notebook, and a course from `new` to `grade`.
 
+import { createHash } from 'node:crypto';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -257,4 +258,18 @@ test('a course of 80e7429 is recorded and built with its addresses', () => {
   assert.ok(page.includes(`<link rel="canonical" href="${address}"`));
   assert.match(page, /href="mailto:/);
   assert.ok(!existsSync(join(WORK, 'stored/dist/robots.txt')));
+});
+
+test('a course of 64cab4c is built with a catalog that its saved pages can read', () => {
+  cpSync(new URL('../compat/64cab4c/course', import.meta.url), join(WORK, 'by-use'), { recursive: true });
+  lockstep('record by-use');
+  lockstep('build by-use');
+  const { files, tracks } = JSON.parse(read('by-use/dist/offline.json'));
+  assert.match(JSON.stringify(Object.values(tracks)), /^\[\["[^"]*bits/);
+  assert.ok(['offline/', 'lessons/bits/'].every((page) => files.some(({ path, needs }) => path === page && needs.length > 0)));
+  for (const { path, hash, bytes, needs = [], extras = [] } of files) {
+    assert.ok(bytes > 0 && [...needs, ...extras].every((index) => files[index]), path);
+    if (/(^|\/)$/.test(path)) assert.match(read(`by-use/dist/${path}index.html`), new RegExp(`${hash}[^]*</html>`), path);
+    else assert.equal(createHash('sha256').update(readFileSync(join(WORK, 'by-use/dist', path))).digest('hex').slice(0, 16), hash, path);
+  }
 });
