@@ -16,6 +16,7 @@ import './study.test.mjs';
 import './targets.test.mjs';
 import './tracks.test.mjs';
 import './unsaved.test.mjs';
+import './updated.test.mjs';
 import './verdict.test.mjs';
 import './versions.test.mjs';
 import './walkthrough.test.mjs';

@@ -62,12 +62,8 @@ pub fn without_descriptions(mut summary: Summary) -> Summary {
 /// The path of the search index. `fingerprint` must change when the index does.
 #[must_use]
 pub fn search_path(fingerprint: &str) -> String {
-    format!("assets/search-{:016x}.json", digest(fingerprint))
-}
-
-/// A content hash for file names (64-bit FNV-1a). It need not be cryptographically strong.
-fn digest(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
-        (digest ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
-    })
+    format!(
+        "assets/search-{:016x}.json",
+        crate::strings::digest(fingerprint)
+    )
 }

@@ -26,6 +26,7 @@
 //! | `former-notes.<lesson>` | hashes of the notes that were edited or deleted, as one string of lines | `site::journal` |
 //! | `unread-notes.<lesson>` | an entry of notes that could not be read when a note was saved | `site::journal` |
 //! | `followed.<lesson>` | what the lesson has inherited from one that was split, as one string of lines | `site::succession` |
+//! | `rechecked.<lesson>` | which accepted answers pass the current judge | lesson page, through `site::work::rechecked` |
 //! | `before.<lesson>` | replaced work, which the lesson page moves into the earlier versions | earlier releases |
 //! | `unread-work.<lesson>` | an entry of work that could not be read when it was overwritten | `site::work` |
 //! | `replaying.<lesson>` | set while the saved run is replayed | lesson page |

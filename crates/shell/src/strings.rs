@@ -4,6 +4,13 @@
 use lesson::Sentence;
 pub use lesson::{Lang, plural};
 
+/// A hash of a text (64-bit FNV-1a). It is not cryptographically strong.
+pub(crate) fn digest(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
+        (digest ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
+    })
+}
+
 /// The current document's language, for code without access to the `Page`.
 #[must_use]
 pub fn of_document() -> Lang {

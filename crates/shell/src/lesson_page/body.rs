@@ -23,7 +23,7 @@ use super::player::keys;
 use super::running::use_background_run;
 use super::saving::autosave::{Autosave, use_autosave, use_autosaver, use_saved_view};
 use super::saving::tab::Tab;
-use super::saving::{answers, embed, export, save_alert};
+use super::saving::{answers, embed, export, recheck, save_alert};
 use super::session::SharedSession;
 use super::shared_session::Change;
 use super::stage::film::{use_frames, use_projection, use_projector};
@@ -94,6 +94,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     embed::use_embedding(notebook_state.is_embedded, send.clone());
     review::use_review(&context);
     answers::use_answer_log(&context);
+    recheck::use_recheck(&context);
     notes::use_notes(&context);
     use_scroll_to_cell(notebook_state.moves, run.step.map(str::to_string));
     let has_own_stage = notebook_state.is_embedded || notebook_state.reviewing.is_some();

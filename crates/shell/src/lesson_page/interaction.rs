@@ -14,7 +14,7 @@ use super::article::{attempt, verdict};
 use super::context::Context;
 use super::interface::PopupKind;
 use super::player::{keys, menu};
-use super::saving::earlier;
+use super::saving::{earlier, recheck};
 use super::stage::{comparison, drawer, runs_bar, touch};
 use super::state::{self, Attempt, Outcome};
 use crate::optional;
@@ -32,6 +32,7 @@ pub(super) struct Views {
     pub verdict_note: fn(&Attempt, Lang) -> Html,
     pub block_versions: fn(&Context, &str) -> Html,
     pub page_versions: fn(&Context) -> Html,
+    pub recheck: fn(recheck::Step),
 }
 
 const FUNCTIONS: Views = Views {
@@ -43,6 +44,7 @@ const FUNCTIONS: Views = Views {
     verdict_note: attempt::verdict_note,
     block_versions: earlier::list::of_block,
     page_versions: earlier::list::of_page,
+    recheck: recheck::Step::start,
 };
 
 static VIEWS: Deferred<Views> = Deferred::new(FUNCTIONS);

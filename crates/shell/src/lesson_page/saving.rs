@@ -8,6 +8,7 @@
 //! | `earlier` | shows and restores earlier versions |
 //! | `save_alert` | says that a save has failed |
 //! | `saved_work`, `notice` | read stored work, and say what became of it |
+//! | `recheck` | judges accepted answers again after an update |
 //! | `export`, `result_csv`, `embed` | notebooks, links, pictures, tables and frames |
 //! | `handoff` | takes a lesson's run to its playground |
 
@@ -21,6 +22,7 @@ pub(super) mod files;
 pub(super) mod handoff;
 pub(super) mod notice;
 pub(super) mod opening;
+pub(super) mod recheck;
 pub(super) mod result_csv;
 pub(super) mod save_alert;
 pub(super) mod saved_work;

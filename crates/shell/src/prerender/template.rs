@@ -7,6 +7,7 @@ use lesson::{Lang, Staging};
 use super::Manifest;
 use crate::page::{Assets, Page, Route};
 use crate::site::succession::{self, Succession};
+use crate::site::work::place;
 use crate::{optional, page_data};
 
 /// People open the repository's index.html in a browser, so it keeps the template in a comment.
@@ -183,6 +184,22 @@ impl Template {
                 "<script type=\"application/json\" id=\"{}\">{}</script>\n",
                 succession::DATA_BLOCK,
                 page_data::write(&document.successions)
+            );
+        }
+        if let Route::Lesson { lesson } = &page.place {
+            head += &format!(
+                "<meta name=\"lesson\" content=\"{}\">\n",
+                escape(&lesson.id)
+            );
+        }
+        if let Route::Lesson { lesson } | Route::Playground { lesson, .. } = &page.place
+            && let counts = place::former_counts(&lesson.id)
+            && !counts.is_empty()
+        {
+            head += &format!(
+                "<script type=\"application/json\" id=\"{}\">{}</script>\n",
+                place::DATA_BLOCK,
+                page_data::write(&counts)
             );
         }
         head += &format!("<link rel=\"manifest\" href=\"{root}manifest.webmanifest\">");

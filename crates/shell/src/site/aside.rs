@@ -17,16 +17,6 @@ fn aside_key(lesson: &str) -> String {
     work::slot_key("aside", lesson)
 }
 
-/// The lesson ID in a URL path: `shuffle` for `/zh/lessons/shuffle/`.
-#[must_use]
-pub(crate) fn lesson_of(path: &str) -> Option<&str> {
-    path.split_once("lessons/")?
-        .1
-        .split('/')
-        .next()
-        .filter(|id| !id.is_empty())
-}
-
 /// Whether a lesson has saved work.
 #[must_use]
 pub(crate) fn has_work(lesson: &str) -> bool {
@@ -99,17 +89,5 @@ async fn restore(lesson: String) {
             )
         }),
         None => {}
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_lesson_stands_in_the_address() {
-        assert_eq!(lesson_of("/some/path/zh/lessons/shuffle/"), Some("shuffle"));
-        assert_eq!(lesson_of("/lessons/"), None);
-        assert_eq!(lesson_of("/glossary/"), None);
     }
 }

@@ -19,13 +19,12 @@ pub fn install_panic_hook(version: impl Fn() -> String + Send + Sync + 'static) 
     std::panic::set_hook(Box::new(report));
 
     let root = gloo_utils::document_element();
-    let path = gloo_utils::window()
-        .location()
-        .pathname()
-        .unwrap_or_default();
+    // The panel must work even if the page's data blocks cannot be read.
+    let tag = root.query_selector("meta[name=lesson]").ok().flatten();
+    let lesson = tag.and_then(|tag| tag.get_attribute("content"));
     // Without these attributes the panel still works, with fewer options.
-    if let Some(lesson) = aside::lesson_of(&path).filter(|lesson| aside::has_work(lesson)) {
-        let _ = root.set_attribute("data-saved-lesson", lesson);
+    if let Some(lesson) = lesson.filter(|lesson| aside::has_work(lesson)) {
+        let _ = root.set_attribute("data-saved-lesson", &lesson);
     }
     let _ = root.set_attribute("data-version", &version());
 }

@@ -29,6 +29,7 @@ use crate::storage;
 mod identity;
 pub(crate) use identity::other_course;
 
+mod marks;
 pub(crate) mod section;
 mod summary;
 

@@ -17,6 +17,8 @@ use serde::Deserialize;
 use crate::storage;
 
 pub(crate) mod merge;
+pub(crate) mod place;
+pub(crate) mod rechecked;
 pub(crate) mod removal;
 pub(crate) mod versions;
 

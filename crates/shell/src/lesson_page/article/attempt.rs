@@ -12,7 +12,7 @@ use crate::lesson_page::context::Context;
 use crate::lesson_page::editor::{EditTarget, Editor};
 use crate::lesson_page::interaction;
 use crate::lesson_page::running::RunningChip;
-use crate::lesson_page::saving::earlier;
+use crate::lesson_page::saving::{earlier, recheck};
 use crate::lesson_page::state::{Attempt, Message, VerdictSubject};
 use crate::page::Page;
 use crate::strings::{Lang, in_lines, plural};
@@ -24,6 +24,7 @@ pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
     html! {
         <div class="callout challenge" id={challenge.id.clone()} role="group" aria-label={lang.say("Challenge", "挑战")}>
             <div class="tag"><span>{ lang.say("Challenge", "挑战") }</span>{ progress_chip(attempt, challenge.hints.len(), lang) }</div>
+            if let Some(warning) = recheck::warning(context, Some(&challenge.id)) { { warning } }
             { prose::blocks(&challenge.goal, page) }
             { task(challenge, context) }
             { hints(challenge, attempt, context) }

@@ -14,7 +14,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use lesson::exercise::{Report, name_of};
+use lesson::exercise::{Outcome, Report, name_of};
 use lesson::{Block, Challenge, Deferred, Lang, Lesson};
 use yew::prelude::*;
 
@@ -24,6 +24,7 @@ use crate::lesson_page::context::Context;
 use crate::lesson_page::session::SharedSession;
 use crate::lesson_page::state::Message;
 use crate::page::Page;
+use crate::site::work::rechecked::Recheck;
 
 mod bench;
 mod check;
@@ -95,6 +96,23 @@ pub(in crate::lesson_page) fn calls_ids(exercise: &str) -> [String; 2] {
 
 pub(in crate::lesson_page) fn view(challenge: &Challenge, context: &Context) -> Html {
     (part().view)(challenge, context)
+}
+
+/// Judges an accepted program again, without showing anything. `None` if this page has no judge.
+pub(in crate::lesson_page) fn recheck(
+    name: &str,
+    program: &str,
+    lang: Lang,
+    done: Callback<Recheck>,
+) -> Option<RunningJudge> {
+    let done = done.reform(
+        |report: Result<Report, String>| match report.map(|it| it.outcome) {
+            Ok(Outcome::Passed) => Recheck::Passes,
+            Ok(Outcome::NotJudged) | Err(_) => Recheck::NotJudged,
+            Ok(_) => Recheck::Fails,
+        },
+    );
+    Some((TOOLS.get()?.start_judge)(lang, name, program, done))
 }
 
 /// The checks of this visit. Clones share them.

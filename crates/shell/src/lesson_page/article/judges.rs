@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt::Debug;
 use std::rc::Rc;
 
-use lesson::{Block, ChallengeKind, Lang, Lesson, Sentence};
+use lesson::{Block, Challenge, ChallengeKind, Lang, Lesson, Sentence};
 use yew::prelude::*;
 
 use crate::by_id::ById;
@@ -14,6 +14,7 @@ use crate::components;
 use crate::lesson_page::session::{Session, SharedSession};
 use crate::lesson_page::state::{Message, PrivateMessage};
 use crate::page::{Assets, Page};
+use crate::site::work::rechecked::Recheck;
 
 /// What a judge tells the page.
 pub enum JudgeReport {
@@ -106,6 +107,27 @@ impl Judges {
     pub(crate) fn dismiss(&self, id: &str) {
         self.0.borrow_mut().remove(id);
     }
+}
+
+/// Judges an accepted program again, without showing anything. `None` if this page has no judge.
+pub(crate) fn recheck(
+    challenge: Challenge,
+    program: &str,
+    page: &Page,
+    assets: &Assets,
+    done: Callback<Recheck>,
+) -> Option<RunningJudge> {
+    let solves = move |lines: &[Sentence]| {
+        let english: Vec<String> = lines.iter().map(Sentence::to_string).collect();
+        challenge.judged(&english).solved
+    };
+    let tell = move |report| match report {
+        JudgeReport::Going(_) => {}
+        JudgeReport::Verdict(lines) if solves(&lines) => done.emit(Recheck::Passes),
+        JudgeReport::Verdict(_) | JudgeReport::Wrong { .. } => done.emit(Recheck::Fails),
+        JudgeReport::Failed(_) => done.emit(Recheck::NotJudged),
+    };
+    Some(START.get()?(page, assets, program, Box::new(tell)))
 }
 
 /// Wraps `send`, so that the stage does not go on showing a wrong program beside a right answer.

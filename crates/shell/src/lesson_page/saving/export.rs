@@ -173,6 +173,7 @@ pub(crate) fn view(context: &Context) -> Html {
     };
     html! {
         <section class="take no-print" aria-labelledby="take-name">
+            if let Some(warning) = super::recheck::warning(context, None) { { warning } }
             <button type="button" id="take-name" class="btn small export-button" aria-expanded={menu.is_some().to_string()} onclick={toggle}>
                 { lang.say("Save and export", "保存与导出") }{ icon(Icon::Next) }
             </button>

@@ -40,6 +40,7 @@ pub(crate) fn view(context: &Context) -> Html {
                 None if is_waiting(state) => html! { <PendingNotice {lang} on_load={context.send.reform(|()| Message::Reparse)} /> },
                 _ => html! {},
             } }
+            if let Some(warning) = super::recheck::warning(context, None) { <div role="status">{ warning }</div> }
         </>
     }
 }
@@ -52,7 +53,8 @@ pub(crate) fn is_waiting(state: &NotebookState) -> bool {
 }
 
 fn has_changed_results(state: &NotebookState) -> bool {
-    !(state.seen || state.changed.is_empty() && state.homeless.is_empty())
+    !(state.seen
+        || state.changed.is_empty() && state.homeless.is_empty() && state.update_notes.is_empty())
 }
 
 fn info_notice(about: &About, context: &Context) -> Html {

@@ -8,6 +8,7 @@ use super::cells::{CommandOutput, ParseFailure};
 use super::common_prefix;
 use super::{NotebookState, StateMut, StateRef};
 use crate::site::work::merge::same_text;
+use crate::site::work::rechecked::Recheck;
 use crate::site::work::versions::Version;
 
 /// The message for an attempt that exceeds [`lesson::MAX_ATTEMPT_COST`], in English and Chinese.
@@ -34,7 +35,7 @@ pub struct Attempt {
     pub start: String,
     /// How many hints were shown.
     pub hints: usize,
-    /// The number of attempts.
+    /// The number of attempts that were judged.
     pub tries: usize,
     /// The parse error, if any.
     pub failure: Option<ParseFailure>,
@@ -50,6 +51,8 @@ pub struct Attempt {
     pub solved: bool,
     /// The latest answer that solved it; see [`lesson::SavedAttempt::accepted`].
     pub accepted: String,
+    /// Whether that answer still passes, once this page knows.
+    pub(crate) recheck: Option<Recheck>,
     /// The text that was last sent to the judge. The learner can go on typing while it is judged.
     /// `None` for a saved verdict whose text is not known.
     submitted: Option<String>,
@@ -120,6 +123,7 @@ impl Attempt {
             compared: false,
             solved: false,
             accepted: String::new(),
+            recheck: None,
             submitted: None,
         }
     }
@@ -167,6 +171,9 @@ impl Attempt {
     /// Takes over what is never saved from the attempt that this one replaces.
     pub(super) fn continue_from(&mut self, old: &Attempt) {
         self.compared = old.compared;
+        self.recheck = old
+            .recheck
+            .filter(|_| same_text(&self.accepted, &old.accepted));
         if same_text(&self.text, &old.text) {
             self.text.clone_from(&old.text);
             self.failure.clone_from(&old.failure);
@@ -192,6 +199,20 @@ impl NotebookState {
         match self.lesson.block(id) {
             Some(Block::Challenge(challenge)) => Some(challenge),
             _ => None,
+        }
+    }
+
+    /// The solved challenges that the page judges again. The exercises of a laboratory's guide are
+    /// judged on its terminal's run, so they are left out.
+    pub(crate) fn marks(&self) -> impl Iterator<Item = (&str, &Attempt)> {
+        let is_rechecked = !self.lesson.laboratory && !self.is_embedded;
+        let attempts = self.attempts.iter();
+        attempts.filter(move |(_, it)| is_rechecked && (it.solved || !it.accepted.is_empty()))
+    }
+
+    pub(super) fn rechecked(&mut self, id: &str, recheck: Recheck) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            attempt.recheck.get_or_insert(recheck);
         }
     }
 
@@ -229,6 +250,9 @@ impl NotebookState {
 
     /// Records the judge's final output and the verdict.
     pub(super) fn judged_program(&mut self, id: &str, lines: &[Sentence]) {
+        if let Some(attempt) = self.attempts.get_mut(id) {
+            attempt.tries += 1;
+        }
         let english: Vec<String> = lines.iter().map(Sentence::to_string).collect();
         let verdict = self
             .challenge(id)
@@ -250,6 +274,8 @@ impl NotebookState {
     pub(super) fn program_error(&mut self, id: &str, line: usize, column: usize, message: String) {
         if let Some(attempt) = self.attempts.get_mut(id) {
             let start = byte_at(&attempt.text, line, column);
+            self.work += 1;
+            attempt.tries += 1;
             attempt.judging = None;
             attempt.failure = Some(ParseFailure {
                 span: start..start,
@@ -269,6 +295,7 @@ impl NotebookState {
             attempt.solved |= solves;
             if solves {
                 attempt.accepted.clone_from(&submitted);
+                attempt.recheck = Some(Recheck::Passes);
             }
             attempt.outcome = Some(outcome);
             self.keep_checked(id, &submitted, solves, fingerprint);
@@ -311,7 +338,6 @@ impl StateMut<'_> {
                 challenge.clone()
             }
             _ => {
-                attempt.tries += 1;
                 attempt.judging = Some(Vec::new());
                 return;
             }

@@ -10,6 +10,7 @@ use super::{
     Clock, Conflict, Drawer, GuideMessage, Input, NotebookState, Notice, SPEEDS, Spot, StateMut,
 };
 use crate::lesson_page::timeline::axis::AxisMode;
+use crate::site::work::rechecked::Recheck;
 use crate::site::work::versions::Versions;
 use crate::workshop::{RunScript, Variation};
 
@@ -191,6 +192,8 @@ pub(in crate::lesson_page) enum PrivateMessage {
     Importing(Rc<Notebook>, Rc<Notebook>),
     /// Delete all earlier versions.
     ClearVersions,
+    /// The accepted answer of this challenge was judged again.
+    Rechecked(String, Recheck),
 }
 
 impl Message {
@@ -538,6 +541,7 @@ impl StateMut<'_> {
             PrivateMessage::Early(block, text) => return state.keep_early(&block, &text),
             PrivateMessage::Importing(file, merged) => return state.keep_imported(&file, &merged),
             PrivateMessage::ClearVersions => return state.clear_versions(),
+            PrivateMessage::Rechecked(id, recheck) => return state.rechecked(&id, recheck),
             PrivateMessage::Drag(cell, text) => self.drag(cell, text),
             PrivateMessage::ShowCell(cell) => {
                 let end = self.read().end_of(&cell);

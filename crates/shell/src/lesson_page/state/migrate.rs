@@ -9,6 +9,8 @@
 //!                                              fork 1          └ e
 //! ```
 //!
+//! Work without forks has no script, and opens at its [`Place`] in the current one.
+//!
 //! Commands are compared after parsing, so a changed spelling does not count as a difference.
 //!
 //! The page asks which to keep only if both the learner and the lesson changed the commands of one cell. A solved challenge
@@ -20,6 +22,9 @@ use lesson::internal::{AnyCommand, WorldType};
 use lesson::{Fork, Notebook, SavedBranch, SavedStep};
 
 use super::StateMut;
+use crate::site::work::place::Place;
+
+mod notes;
 
 /// The name prefix of a branch that holds an earlier script. A number follows.
 pub const EARLIER: &str = "earlier ";
@@ -93,12 +98,39 @@ impl StateMut<'_> {
         let script = self.saved_script();
         let (was, is) = (lines(world_type, saved), lines(world_type, &script));
         let cells = work.cells.iter().filter(|cell| {
-            let was = was.iter().filter(|line| line.step == cell.id);
+            let is_own = |line: &&Line| line.step == cell.id;
+            let was = was.iter().filter(is_own);
+            let has_grown = is.iter().filter(is_own).count() > was.clone().count();
             // The cell may have been split since, in which case its commands continue in the next one.
-            let is = is.iter().skip_while(|line| line.step != cell.id);
-            cell.added_after.is_none() && was.zip(is).any(|(was, is)| was.command != is.command)
+            let mut pairs = was.zip(is.iter().skip_while(|line| !is_own(line)));
+            cell.added_after.is_none()
+                && (has_grown || pairs.any(|(was, is)| was.command != is.command))
         });
         cells.map(|cell| &*cell.id).collect()
+    }
+
+    /// The position in the current script at which work without forks stopped. `None` if the work
+    /// does not say, or the lesson no longer has that place.
+    fn saved_position(&self, work: &Notebook) -> Option<usize> {
+        if work.position == 0 || work.version == self.notebook_state.lesson.version {
+            return Some(work.position);
+        }
+        let Place { cell, done, of } = Place::of(work)?;
+        let script = self.script.run().branch();
+        let range = script.step_range(script.step_named(&cell)?);
+        match done >= of {
+            true => Some(range.end),
+            false => (range.len() == of).then(|| range.start + done),
+        }
+    }
+
+    /// The end of the furthest cell that the work has reached. A page opens after the first.
+    fn furthest_position(&self, work: &Notebook) -> usize {
+        let script = self.script.run().branch();
+        let is_reached =
+            |&step: &usize| step == 0 || work.reached.contains(&script.steps()[step].name);
+        let furthest = (0..script.steps().len()).rfind(is_reached);
+        furthest.map_or(0, |step| script.step_range(step).end)
     }
 
     /// Migrates saved work to the current version of the lesson.
@@ -110,6 +142,10 @@ impl StateMut<'_> {
         // Drop the verdicts, which refer to the old conditions. Whether a challenge was ever solved is kept.
         for attempt in &mut migrated.attempts {
             attempt.last = None;
+        }
+        if work.branches.is_empty() {
+            let position = self.saved_position(work);
+            migrated.position = position.unwrap_or_else(|| self.furthest_position(work));
         }
         let Some(saved) = work.branches.first().filter(|main| main.from.is_none()) else {
             return migrated;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Block, Cell, Challenge, Lesson, Notebook, Predict, SavedAnswer};
+use lesson::{Block, Cell, Challenge, Lesson, Notebook, Predict, SavedAnswer, Sentence};
 
 use super::{
     Attempt, CellState, ChangedResult, Clock, Conflict, Echo, Guide, History, Input, Notice,
@@ -52,6 +52,8 @@ pub struct NotebookState {
     pub(crate) history: History,
     /// The commands of opened work or a shared run whose results have changed since.
     pub changed: Vec<ChangedResult>,
+    /// How an update of the lesson has affected the place and the cells of opened work.
+    pub(crate) update_notes: Vec<Sentence>,
     /// Whether the notice about them was dismissed. The timeline's marks remain.
     pub seen: bool,
     /// The number of commands before the saved position that were skipped when the work was opened.
@@ -139,6 +141,7 @@ impl NotebookState {
             before: None,
             history: History::default(),
             changed: Vec::new(),
+            update_notes: Vec::new(),
             seen: false,
             missing: 0,
             homeless: Vec::new(),

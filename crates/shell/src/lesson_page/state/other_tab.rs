@@ -10,6 +10,7 @@ use lesson::{Compatibility, Notebook};
 use super::cells::CellState;
 use super::{NotebookState, PrefixCache, StateMut};
 use crate::site::work::merge::{continues, merge, same_run, same_text, text_of, texts};
+use crate::site::work::place::reached_blocks;
 use crate::site::work::versions::Reason;
 
 impl StateMut<'_> {
@@ -126,7 +127,7 @@ impl NotebookState {
         self.attempts = fresh.attempts;
         self.predictions = fresh.predictions;
         self.homeless = fresh.homeless;
-        let reached = work.reached.iter().filter(|id| !self.ever.contains(id));
+        let reached = reached_blocks(work).filter(|id| !self.ever.contains(id));
         let reached: Vec<String> = reached.cloned().collect();
         self.ever.extend(reached);
     }

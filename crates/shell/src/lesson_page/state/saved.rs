@@ -10,6 +10,7 @@ use super::cells::as_error;
 use super::changed::ChangedResult;
 use super::{StateMut, StateRef, Task};
 use crate::lesson_page::script::AnyScript;
+use crate::site::work::place::Place;
 use crate::site::work::versions::Reason;
 
 /// A notice about the learner's work as a whole.
@@ -63,8 +64,26 @@ pub enum Conflict {
 impl StateRef<'_> {
     pub(crate) fn notebook(&self) -> Notebook {
         let printed = |cell| self.saved_output(cell);
-        self.notebook_state
-            .notebook(self.saved_run(), self.unplayed(), &printed)
+        let state = self.notebook_state;
+        let mut work = state.notebook(self.saved_run(), self.unplayed(), &printed);
+        if work.branches.is_empty() {
+            let place = self.place_at(work.position);
+            work.reached
+                .extend(place.map(|it| it.to_item(work.position)));
+        }
+        work
+    }
+
+    /// The place of a position in the lesson's own run; `None` at its start.
+    fn place_at(&self, position: usize) -> Option<Place> {
+        let script = self.script.run().branch();
+        let step = script.steps_begun(position).checked_sub(1)?;
+        let range = script.step_range(step);
+        Some(Place {
+            cell: script.steps()[step].name.clone(),
+            done: position - range.start,
+            of: range.len(),
+        })
     }
 
     /// A cell's output in English. It is formatted at every save, and may have thousands of lines.
@@ -131,6 +150,7 @@ impl StateMut<'_> {
             }
             Compatibility::Updated => {
                 self.open(&Rc::new(self.migrated(notebook)));
+                self.explain_update(notebook);
                 if !self.conflicts(notebook).is_empty() {
                     self.notebook_state.question = Some(Conflict::Updated(notebook.clone()));
                 }
@@ -208,12 +228,15 @@ impl StateMut<'_> {
     }
 
     /// Migrates saved work to the current lesson and opens it, together with its run.
-    pub(super) fn open_migrated(&mut self, notebook: &Rc<Notebook>) {
-        let notebook = &Rc::new(self.migrated(notebook));
+    pub(super) fn open_migrated(&mut self, saved: &Rc<Notebook>) {
+        let notebook = &Rc::new(self.migrated(saved));
         self.set_work_aside(Some(notebook));
         self.notebook_state.drop_question();
         self.load_texts(notebook);
         self.replay_saved_run(notebook);
+        if saved.version != notebook.version {
+            self.explain_update(saved);
+        }
         self.notebook_state.work += 1;
     }
 

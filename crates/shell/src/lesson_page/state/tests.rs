@@ -17,6 +17,7 @@ mod judged_run;
 mod migrated;
 mod no_loss;
 mod playground;
+mod released;
 mod saved_work;
 mod typed_text;
 mod versions;

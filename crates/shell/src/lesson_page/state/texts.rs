@@ -10,6 +10,7 @@ use super::attempts::Outcome;
 use super::cells::{CellState, CommandOutput, Origin};
 use super::{Conflict, NotebookState, Notice};
 use crate::site::work::merge::accepted;
+use crate::site::work::place::reached_blocks;
 use crate::site::work::versions::Reason;
 
 impl NotebookState {
@@ -27,7 +28,7 @@ impl NotebookState {
                 attempt.accepted.clone_from(&earlier.accepted);
             }
         }
-        self.ever.clone_from(&notebook.reached);
+        self.ever = reached_blocks(notebook).cloned().collect();
         // Keep the progress already made on this page.
         let here = old.ever.iter();
         let more: Vec<_> = here.filter(|id| !notebook.reached.contains(id)).collect();

@@ -5,6 +5,7 @@ use lesson::internal::Note;
 
 use crate::site::work::slot_key;
 use crate::storage;
+use crate::strings::digest;
 
 const SLOT: &str = "former-notes";
 
@@ -23,12 +24,6 @@ pub(super) fn has(lesson: &str, note: &Note) -> bool {
 
 /// The FNV-1a hash of a note's block and text. An import may have changed its id.
 fn line(note: &Note) -> String {
-    let mut hash: u64 = 0xcbf2_9ce4_8422_2325;
-    for byte in [&note.place.anchor, "\n", note.text.trim()]
-        .concat()
-        .bytes()
-    {
-        hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    }
+    let hash = digest(&[&note.place.anchor, "\n", note.text.trim()].concat());
     format!("{hash}\n")
 }

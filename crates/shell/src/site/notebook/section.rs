@@ -6,6 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::marks::Doubtful;
 use super::{ImportError, ImportReport, VERSION, WholeNotebook, identity, summary, text_of};
 use crate::components::{button, download};
 use crate::site::retention::{Retention, use_retention};
@@ -48,6 +49,12 @@ pub fn NotebookSection(
     let status = use_state_eq(|| StatusMessage::Nothing);
     let name = use_node_ref();
     let keeps_nothing = use_retention() == Retention::Never;
+    let doubtful = use_state_eq(Doubtful::default);
+    // An import changes the status.
+    use_effect_with((*status).clone(), {
+        let (doubtful, pages) = (doubtful.setter(), pages.clone());
+        move |_| doubtful.set(Doubtful::read(&pages))
+    });
     let export = {
         let (status, pages, name) = (status.clone(), pages.clone(), name.clone());
         Callback::from(move |()| {
@@ -114,6 +121,7 @@ pub fn NotebookSection(
                         "你的进度、笔记和复习计划都只存在这个浏览器里。可以存成一个文件带走，在任何浏览器的这一页都能再打开。",
                     ) }</p>
                 }
+                { doubtful.view(lang) }
                 <label class="owner">
                     { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }
                     <input ref={name} type="text" autocomplete="name" maxlength="80" {onkeydown} />

@@ -9,9 +9,10 @@ use lesson::internal::{Journal, Note};
 use lesson::{Lesson, Notebook, SavedAttempt, SavedCell};
 
 use super::Succession;
+use crate::components::show_notice;
 use crate::site::journal::notes;
 use crate::site::progress::{self, Progress};
-use crate::site::work::versions::Versions;
+use crate::site::work::versions::{Reason, Version, Versions};
 use crate::site::work::{self, Browser, Disk, Stored, slot_key};
 
 /// Whether this page's lesson has a predecessor, and the learner has worked on any retired lesson.
@@ -30,6 +31,14 @@ pub(crate) fn follow(lesson: &Lesson) {
     for succession in Succession::of_this_page() {
         succession.follow_answers();
         succession.follow(&Browser, lesson);
+        for cell in succession.take_changed_cells(&Browser, lesson) {
+            show_notice(|lang| {
+                lang.say(
+                    format!("You edited the cell “{cell}” before this lesson was split off, and its commands have changed since. Your text is under that cell’s “Earlier versions”, and your run is on the former lesson’s page."),
+                    format!("这一课拆分出来之前，你编辑过单元格“{cell}”，后来它的命令变了。你的内容在该单元格的“历史版本”里，当时的运行仍在原课程的页面上。"),
+                )
+            });
+        }
     }
 }
 
@@ -69,31 +78,60 @@ struct Followed<'a> {
 }
 
 impl Followed<'_> {
+    fn has(&self, kind: &str, id: &str) -> bool {
+        let line = format!("{} {kind} {id}", self.from);
+        self.lines.lines().any(|known| known == line)
+    }
+
     /// Notes a thing. Returns whether it is new.
     fn add(&mut self, kind: &str, id: &str) -> bool {
-        let line = format!("{} {kind} {id}", self.from);
-        let is_new = self.lines.lines().all(|known| known != line);
+        let is_new = !self.has(kind, id);
         if is_new {
-            self.lines += &line;
-            self.lines.push('\n');
+            self.lines += &format!("{} {kind} {id}\n", self.from);
         }
         is_new
     }
 }
 
 impl Succession {
+    fn followed(&self, disk: &dyn Disk) -> Followed<'_> {
+        let known = disk.read(&slot_key("followed", &self.to));
+        let known = known.and_then(|text| serde_json::from_str(&text).ok());
+        Followed {
+            from: &self.from,
+            lines: known.unwrap_or_default(),
+        }
+    }
+
+    /// The edits of cells that the successor has with other commands. They become earlier versions.
+    fn changed_cells(&self, old: &Notebook, successor: &Lesson) -> Vec<SavedCell> {
+        let is_changed = |cell: &&SavedCell| {
+            !self.has(&cell.id) && successor.cells().any(|own| own.id == cell.id)
+        };
+        old.cells.iter().filter(is_changed).cloned().collect()
+    }
+
+    /// The ids of those that have been copied, and that the learner has not been told about.
+    fn take_changed_cells(&self, disk: &dyn Disk, successor: &Lesson) -> Vec<String> {
+        let mut followed = self.followed(disk);
+        let old = Stored::read(disk, &self.from).unwrap_or_default();
+        let mut cells = self.changed_cells(&old.work, successor);
+        cells.retain(|cell| followed.has("version", &cell.id) && followed.add("told", &cell.id));
+        if !cells.is_empty() {
+            disk.write(
+                &slot_key("followed", &self.to),
+                &json(followed.lines.as_str()),
+            );
+        }
+        cells.into_iter().map(|cell| cell.id).collect()
+    }
+
     fn follow(&self, disk: &dyn Disk, successor: &Lesson) {
         let key = slot_key("followed", &self.to);
         type Part = fn(&Succession, &dyn Disk, &Lesson, &mut Followed) -> Option<(String, String)>;
         let parts: [Part; 3] = [Self::with_work, Self::with_notes, Self::with_mark];
         for part in parts {
-            let known = disk
-                .read(&key)
-                .and_then(|text| serde_json::from_str(&text).ok());
-            let mut followed = Followed {
-                from: &self.from,
-                lines: known.unwrap_or_default(),
-            };
+            let mut followed = self.followed(disk);
             let length = followed.lines.len();
             // If the storage refuses the copy, the next visit tries again.
             if let Some((target, text)) = part(self, disk, successor, &mut followed)
@@ -126,6 +164,11 @@ impl Succession {
         self.copy_blocks(&old.work, &mut merged, followed);
         let mut texts = old.versions.unwrap_or_default().texts;
         texts.retain(|version| self.has(&version.block));
+        for cell in self.changed_cells(&old.work, successor) {
+            if !followed.has("cell", &cell.id) && followed.add("version", &cell.id) {
+                texts.push(Version::new(&cell.id, &cell.text, Reason::Replaced));
+            }
+        }
         let mut versions = own.versions.unwrap_or_default();
         versions.add_older(&Versions {
             texts,
@@ -311,6 +354,32 @@ mod tests {
         store(&disk, "new", &[]);
         follow(&disk);
         assert!(answers(&disk).is_empty(), "starting over lasts");
+    }
+
+    #[test]
+    fn an_edit_of_a_cell_whose_commands_have_changed_becomes_a_version_and_is_reported_once() {
+        let source = include_str!("../../../../../lessons/clock-back/en.md");
+        let lesson = Lesson::parse(source, "en.md").unwrap();
+        let succession = Succession {
+            from: "clocks".to_owned(),
+            to: lesson.id.clone(),
+            blocks: Vec::new(),
+        };
+        let mut old = Notebook::default();
+        old.cells.push(SavedCell {
+            id: "back".to_owned(),
+            text: "next a 3\n".to_owned(),
+            ..SavedCell::default()
+        });
+        let disk = Memory::default();
+        disk.write(&work::key("clocks"), &work::entry(&old, "{}"));
+        for reported in [&["back"][..], &[]] {
+            succession.follow(&disk, &lesson);
+            assert_eq!(succession.take_changed_cells(&disk, &lesson), reported);
+            let own = Stored::read(&disk, &lesson.id).unwrap();
+            assert_eq!(own.work.cells, []);
+            assert_eq!(own.versions.unwrap().texts[0].text, "next a 3");
+        }
     }
 
     #[test]

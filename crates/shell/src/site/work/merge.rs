@@ -84,7 +84,8 @@ pub(crate) fn merge(
         false => (winner, loser),
     };
     let mut merged = leader.clone();
-    if leader.branches.is_empty() && follower.branches.is_empty() {
+    // A position counts the commands of its own version of the lesson.
+    if leader.branches.is_empty() && same_run(leader, follower) {
         merged.position = winner.position;
     }
     merged.cells = cells(base, winner, loser, leader);

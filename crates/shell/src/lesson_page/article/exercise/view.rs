@@ -14,7 +14,7 @@ use crate::components::{self, Icon, Tone, button, chip, coloured_go, download, i
 use crate::lesson_page::article::{attempt, prose};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::interaction;
-use crate::lesson_page::saving::{earlier, save_alert};
+use crate::lesson_page::saving::{earlier, recheck, save_alert};
 use crate::lesson_page::state::{Attempt, Message};
 use crate::strings::Lang;
 
@@ -86,6 +86,7 @@ pub(super) fn view(challenge: &Challenge, context: &Context) -> Html {
     html! {
         <div class="callout challenge exercise" id={id.clone()} role="group" aria-label={name.clone()}>
             <div class="tag"><span>{ &name }</span>{ progress(attempt, lang) }</div>
+            if let Some(warning) = recheck::warning(context, Some(id)) { { warning } }
             <Bench id={id.clone()} {name} {pane} {goal} {skipping} {is_report_current} {explanation} is_tried={attempt.tries > 0}
                 tabs={tabs(&exercises, id, context)} rules={html! { <Rules id={id.clone()} page={context.page.clone()} /> }}
                 help={help(challenge, solution, attempt, context)} hints={(attempt.hints, hint_button(challenge, attempt, context))}

@@ -7,7 +7,7 @@ use lesson::{LinkError, Localized, Notebook, RestoreError};
 use yew::prelude::*;
 
 use super::{closable, save_button};
-use crate::components::{Icon, button, icon};
+use crate::components::{Icon, button, icon, with_code};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::saving::save_alert::SaveFailure;
 use crate::lesson_page::stage::drawer::shortened;
@@ -41,7 +41,8 @@ pub(crate) fn changed_results(context: &Context) -> Html {
                 "The site has been updated since this was saved. Everything has been restored, with these differences:",
                 "保存之后，网站更新过。内容已全部恢复，只有以下几处和当时不同：",
             ) }</p>
-            <ul>
+            { for notebook_state.update_notes.iter().map(|note| html! { <p class="update-note">{ with_code(note.in_lang(lang)) }</p> }) }
+            <ul hidden={changed.is_empty() && homeless.is_empty()}>
                 { for commands }
                 if more > 0 { <li>{ lang.say(format!("and {more} more, marked on the slider under the picture"), format!("另有 {more} 处，已在图下方的进度条上标出")) }</li> }
                 { for answers }

@@ -111,6 +111,62 @@ fn only_a_cell_that_both_sides_changed_is_a_question_and_the_axis_survives_it() 
     );
 }
 
+#[test]
+fn a_place_stays_in_its_cell_or_the_page_says_that_it_is_lost() {
+    let new_first = (
+        "```shuffle #a",
+        "```shuffle #z\nnew 3\n```\n\n```shuffle #a",
+    );
+    let longer = ("swap 1 2\n", "swap 1 2\nshow\n");
+    for ((from, to), saved, expected, is_lost) in [
+        (new_first, 0, 0, false),
+        (new_first, 3, 4, false),
+        (new_first, 5, 6, false),
+        (longer, 4, 5, false),
+        (longer, 3, 2, true),
+        (("#c", "#d"), 5, 4, true),
+    ] {
+        let markdown = after([Message::Seek(saved)]).markdown();
+        let work = Rc::new(Notebook::parse(&markdown, "notebook.md").unwrap());
+        let state = opened_after(from, to, &work);
+        let found = (
+            state.player.position(),
+            !state.sheet.update_notes.is_empty(),
+        );
+        assert_eq!(found, (expected, is_lost), "{to}, at {saved}");
+    }
+}
+
+#[test]
+fn a_bare_count_of_an_unknown_version_keeps_the_work_and_says_so() {
+    let mut work = after([Message::Run(1), Message::Answer("p".into(), "1".into())]).notebook();
+    work.reached.pop();
+    let state = opened_after("new 4\n", "new 4\nshow\n", &Rc::new(work.clone()));
+    assert_eq!(state.notebook().answers, work.answers);
+    assert_eq!(state.player.position(), 5);
+    assert!(
+        state.sheet.update_notes[0]
+            .en()
+            .contains("where you stopped")
+    );
+}
+
+#[test]
+fn a_command_that_moves_to_the_end_of_the_cell_above_is_named_for_an_edit_of_either() {
+    let border = "```\n\n```shuffle #b\n";
+    let (from, to) = (format!("{border}swap 1 2\n"), format!("swap 1 2\n{border}"));
+    for (cell, expected) in [
+        (0, "has gained `swap 1 2`"),
+        (1, "now also runs `swap 1 2`"),
+    ] {
+        let edited = after([Message::Edit(cell, "new 5".into()), Message::Run(cell)]);
+        let state = opened_after(&from, &to, &Rc::new(edited.notebook()));
+        assert!(matches!(state.sheet.question, Some(Conflict::Updated(_))));
+        let note = state.sheet.update_notes[0].en();
+        assert!(note.contains(expected), "{note}");
+    }
+}
+
 /// Opens stored work and returns the commands that the page reports as changed, or `None` if it asks which version to
 /// keep.
 struct ReportedChanges(Lesson, Notebook);

@@ -1,0 +1,222 @@
+//! A place and an edit in every cell of every release, opened with today's lessons.
+//!
+//! tests/compat/README.md describes the record of those cells.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use lesson::internal::{AnyCommand, WorldType, world_type};
+use lesson::{Fork, Notebook, SavedBranch, SavedCell, SavedStep};
+use serde::{Deserialize, Serialize};
+
+use super::*;
+use crate::site::work::place::{Place, former_counts};
+
+/// The cells that some versions of a lesson share, as ids and texts.
+#[derive(Deserialize, Serialize)]
+struct Released {
+    lesson: String,
+    world: String,
+    seed: u64,
+    versions: Vec<String>,
+    cells: Vec<(String, String)>,
+}
+
+/// Today's page of a lesson, without its world's type.
+struct Today {
+    lesson: Rc<Lesson>,
+    world_type: &'static dyn WorldType,
+    open: Box<dyn Fn(Notebook) -> Opened>,
+}
+
+/// The page's state, and the work as the page would save it.
+struct Opened(NotebookState, Notebook);
+
+struct Load(Rc<Lesson>);
+
+impl labs::worlds::Task for Load {
+    type Output = Today;
+
+    fn run<W: World>(self) -> Today {
+        let page = State::new(self.0.clone(), Script::<W>::of(&self.0));
+        Today {
+            lesson: self.0,
+            world_type: world_type::<W>(),
+            open: Box::new(move |work| {
+                let mut page = page.clone();
+                page.update(Message::Open(Rc::new(work)));
+                let saved = page.notebook();
+                Opened(page.sheet, saved)
+            }),
+        }
+    }
+}
+
+impl Today {
+    fn commands(&self, text: &str) -> Vec<AnyCommand> {
+        let commands = self.world_type.parse_script(text);
+        commands.unwrap_or_else(|error| panic!("a released command must still parse: {error}"))
+    }
+
+    /// The lesson's commands before a cell, and those of the cell.
+    fn around(&self, id: &str) -> Option<[Vec<AnyCommand>; 2]> {
+        let own = self.lesson.cells().find(|cell| cell.id == id)?;
+        let above = self.lesson.cells().take_while(|cell| cell.id != id);
+        let above = above.flat_map(|cell| self.commands(&cell.input));
+        Some([above.collect(), self.commands(&own.input)])
+    }
+
+    /// Returns how many of the places were stored as a bare count.
+    fn check(&self, released: &Released) -> usize {
+        let Released {
+            lesson,
+            world,
+            seed,
+            ..
+        } = released;
+        let is_same_world = (world, *seed) == (&self.lesson.world, self.lesson.seed);
+        assert!(
+            is_same_world,
+            "stored runs of {lesson} replay on its world and seed"
+        );
+        let (mut above, mut counts) = (Vec::new(), 0);
+        for (id, text) in &released.cells {
+            let (own, today) = (self.commands(text), self.around(id));
+            let mut work = Notebook {
+                lesson: lesson.clone(),
+                position: above.len() + own.len(),
+                ..Notebook::default()
+            };
+            for version in &released.versions {
+                work.version.clone_from(version);
+                let mut work = work.clone();
+                if former_counts(lesson).contains(version) {
+                    counts += 1;
+                } else {
+                    let (cell, done, of) = (id.clone(), own.len(), own.len());
+                    work.reached = vec![Place { cell, done, of }.to_item(work.position)];
+                }
+                let Opened(page, saved) = (self.open)(work);
+                assert_eq!(
+                    page.update_notes.is_empty().then_some(saved.position),
+                    today.as_ref().map(|[above, own]| above.len() + own.len()),
+                    "the place at {lesson}#{id} of {version}"
+                );
+            }
+            // Work of the current version is not migrated, and `saved_work` tests that it opens.
+            let mut versions = released.versions.iter();
+            if let Some(version) = versions.find(|it| **it != self.lesson.version) {
+                work.version.clone_from(version);
+                let is_unchanged = today == Some([above.clone(), own.clone()]);
+                self.check_edit(with_edit(work, released, id, self.world_type), is_unchanged);
+            }
+            above.extend(own);
+        }
+        counts
+    }
+
+    /// The edit keeps its text and its run. It has the same effect on the lesson, or the page says why not.
+    fn check_edit(&self, work: Notebook, is_unchanged: bool) {
+        let SavedCell { id, text, .. } = &work.cells[0];
+        let name = format!("the edit of {}#{id} of {}", work.lesson, work.version);
+        let Opened(page, saved) = (self.open)(work.clone());
+        assert_eq!(page.text_of(id), Some(text.trim_end()), "{name}");
+        assert_eq!(saved.position, work.position, "{name}");
+        assert_eq!(self.run(&saved, saved.branch), self.run(&work, 1), "{name}");
+        assert_eq!(page.update_notes.is_empty(), is_unchanged, "{name}");
+        assert!(page.question.is_none() || !is_unchanged, "{name}");
+    }
+
+    fn run(&self, work: &Notebook, branch: usize) -> Vec<AnyCommand> {
+        let SavedBranch { from, steps, .. } = &work.branches[branch];
+        let mut run = from.map_or(Vec::new(), |fork| self.run(work, fork.branch));
+        run.truncate(from.map_or(0, |fork| fork.position));
+        run.extend(steps.iter().flat_map(|step| self.commands(&step.script)));
+        run
+    }
+}
+
+/// Takes work at the end of a cell, repeats the cell's last command there, and runs it.
+fn with_edit(mut work: Notebook, released: &Released, id: &str, world: &dyn WorldType) -> Notebook {
+    let step = |name: &str, script: &str, continues| SavedStep {
+        name: name.to_owned(),
+        continues,
+        script: script.to_owned(),
+    };
+    let (_, text) = released.cells.iter().find(|(own, _)| own == id).unwrap();
+    let last = format!("{}\n", text[world.commands(text).pop().unwrap()].trim_end());
+    let script = released
+        .cells
+        .iter()
+        .map(|(id, text)| step(id, text, false));
+    let fork = Fork {
+        branch: 0,
+        position: work.position,
+    };
+    work.branches = [
+        ("main", None, script.collect()),
+        ("fork 1", Some(fork), vec![step(id, &last, true)]),
+    ]
+    .map(|(name, from, steps)| SavedBranch {
+        name: name.to_owned(),
+        from,
+        steps,
+    })
+    .into();
+    work.cells = vec![SavedCell {
+        id: id.to_owned(),
+        text: format!("{text}{last}"),
+        ..SavedCell::default()
+    }];
+    (work.branch, work.position) = (1, work.position + 1);
+    work
+}
+
+/// Adds the lessons whose current version the record lacks.
+fn record_release(file: &Path) {
+    let mut record = fs::read_to_string(file).unwrap();
+    for lesson in labs::worlds::NAMES.into_iter().flat_map(test_kit::lessons) {
+        if !record.contains(&lesson.version) {
+            let released = Released {
+                cells: lesson
+                    .cells()
+                    .map(|it| (it.id.clone(), it.input.clone()))
+                    .collect(),
+                lesson: lesson.id,
+                world: lesson.world,
+                seed: lesson.seed,
+                versions: vec![lesson.version],
+            };
+            record += &(serde_json::to_string(&released).unwrap() + "\n");
+        }
+    }
+    fs::write(file, record).unwrap();
+}
+
+#[test]
+fn a_place_and_an_edit_in_every_released_cell_open_with_the_current_lesson() {
+    /// The cells of all versions that stored a bare count.
+    const COUNTS: usize = 2507;
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let file = root.join("tests/compat/cells.jsonl");
+    if std::env::var_os("RECORD_RELEASE").is_some() {
+        record_release(&file);
+    }
+    let mut by_lesson = BTreeMap::<String, Vec<Released>>::new();
+    for line in fs::read_to_string(file).unwrap().lines() {
+        let released: Released = serde_json::from_str(line).unwrap();
+        by_lesson
+            .entry(released.lesson.clone())
+            .or_default()
+            .push(released);
+    }
+    let mut counts = 0;
+    for (id, releases) in by_lesson {
+        let source = fs::read_to_string(root.join(format!("lessons/{id}/en.md"))).expect(&id);
+        let lesson = Rc::new(Lesson::parse(&source, &id).unwrap());
+        let today = labs::worlds::visit(&lesson.world, Load(lesson.clone())).unwrap();
+        counts += releases.iter().map(|it| today.check(it)).sum::<usize>();
+    }
+    assert_eq!(counts, COUNTS);
+}
