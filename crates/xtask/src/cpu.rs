@@ -3,6 +3,7 @@
 //! Each thread charges one account at a time, both for its own work and for the child processes that it waits for. A
 //! child's time includes the descendants that it has waited for; [`crate::reap`] adds the others.
 
+use crate::process::{self, Group};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::io;
@@ -27,12 +28,13 @@ pub(crate) fn charge_to<R>(account: &'static str, work: impl FnOnce() -> R) -> R
     result
 }
 
-/// Starts a thread that charges this thread's account.
+/// Starts a thread that charges this thread's account, and shares its [`Group`].
 pub(crate) fn spawn<'scope, R: Send + 'scope>(
     scope: &'scope Scope<'scope, '_>,
     work: impl FnOnce() -> R + Send + 'scope,
 ) -> ScopedJoinHandle<'scope, R> {
     let account = ACCOUNT.get();
+    let work = process::inheriting(work);
     scope.spawn(move || match account {
         Some(account) => charge_to(account, work),
         None => work(),
@@ -40,8 +42,9 @@ pub(crate) fn spawn<'scope, R: Send + 'scope>(
 }
 
 /// Waits for a child process, and charges its time to this thread's account.
-pub(crate) fn wait(child: Child) -> io::Result<ExitStatus> {
-    let (status, time) = system::wait(child)?;
+pub(crate) fn wait(mut child: Child) -> io::Result<ExitStatus> {
+    let (status, time) = system::wait(&mut child)?;
+    Group::current().forget(&child);
     charge(time);
     Ok(status)
 }
@@ -76,9 +79,9 @@ mod system {
     use super::{Child, Duration, ExitStatus, io};
     use std::os::unix::process::ExitStatusExt;
 
-    pub(crate) fn wait(child: Child) -> io::Result<(ExitStatus, Duration)> {
+    pub(crate) fn wait(child: &mut Child) -> io::Result<(ExitStatus, Duration)> {
         let (mut status, mut usage) = (0, no_usage());
-        // SAFETY: both pointers are valid, and the child is consumed, so its ID is not used again.
+        // SAFETY: both pointers are valid, and the caller drops the child, so its ID is not used again.
         while unsafe { libc::wait4(child.id().cast_signed(), &mut status, 0, &mut usage) } < 0 {
             let error = io::Error::last_os_error();
             if error.kind() != io::ErrorKind::Interrupted {
@@ -120,15 +123,15 @@ mod system {
 mod system {
     use super::{Child, Duration, ExitStatus, io};
 
-    pub fn wait(mut child: Child) -> io::Result<(ExitStatus, Duration)> {
+    pub(crate) fn wait(child: &mut Child) -> io::Result<(ExitStatus, Duration)> {
         Ok((child.wait()?, Duration::ZERO))
     }
 
-    pub fn total() -> Option<Duration> {
+    pub(crate) fn total() -> Option<Duration> {
         None
     }
 
-    pub fn of_thread() -> Duration {
+    pub(crate) fn of_thread() -> Duration {
         Duration::ZERO
     }
 }

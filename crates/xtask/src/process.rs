@@ -1,7 +1,11 @@
 //! Helpers for running subprocesses, mainly cargo, and the project's paths.
 
+mod group;
+mod tree;
+
 use crate::{cpu, reap};
 use anyhow::{Context, Result, bail};
+pub(crate) use group::Group;
 use std::cell::Cell;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
@@ -144,9 +148,9 @@ pub(crate) fn in_background(build: &mut Command) {
     let _ = all_output(build);
 }
 
-/// Starts a command. Wait for it with [`cpu::wait`].
+/// Starts a command in this thread's [`Group`]. Wait for it with [`cpu::wait`].
 pub(crate) fn start(command: &mut Command) -> Result<Child> {
-    let child = command.spawn();
+    let child = Group::current().spawn(command);
     child.with_context(|| format!("could not start {}", command_line(command)))
 }
 
@@ -159,6 +163,15 @@ fn read_all(mut pipe: impl Read) -> Result<String> {
 thread_local! {
     /// Whether other threads print concurrently with this one.
     static IS_PARALLEL: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Prepares `work` for a new thread, which takes over this one's [`Group`] and way of printing.
+pub(crate) fn inheriting<R>(work: impl FnOnce() -> R) -> impl FnOnce() -> R {
+    let (group, is_parallel) = (Group::current(), IS_PARALLEL.get());
+    move || {
+        IS_PARALLEL.set(is_parallel);
+        group.enter(work)
+    }
 }
 
 /// Runs a command to completion, echoing its standard output. Returns that output and whether the command succeeded.

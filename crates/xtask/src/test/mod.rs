@@ -8,6 +8,7 @@ mod binaries;
 mod budget;
 mod clippy_wasm;
 mod conformance;
+mod deadline;
 mod deny;
 pub(crate) mod docs;
 mod eslint;
@@ -35,11 +36,11 @@ use anyhow::{Result, ensure};
 use outcome::Outcome;
 use std::process::ExitCode;
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use summary::Row;
 
 pub(crate) const HELP: &str = "\
-Usage: cargo xtask test [suite..] [--strict] [--no-build] [--after-cargo-test]
+Usage: cargo xtask test [suite..] [--strict] [--no-build] [--no-deadline] [--after-cargo-test]
        cargo xtask test <subject> [e2e]
        cargo xtask test --list
 
@@ -60,6 +61,7 @@ is over its budget.
   --list              list the suites and what they check, and the subjects
   --strict            exit with 1 if a suite could not run, except `external`, `deny` and `webkit` (always on if CI is set)
   --no-build          test the existing dist/
+  --no-deadline       let a suite take any time; otherwise one that hangs is stopped, and fails
   --after-cargo-test  leave out `native`, whose tests `cargo test` runs";
 
 /// A test suite: its name, its description, and its entry point.
@@ -278,6 +280,7 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
         quick: false,
     };
     let mut after_cargo_test = false;
+    let mut has_deadlines = true;
     let mut names = Vec::new();
     let mut subjects = subjects::all(root())?;
     let mut parser = lexopt::Parser::from_args(args);
@@ -296,6 +299,7 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
             }
             Long("strict") => strict = true,
             Long("after-cargo-test") => after_cargo_test = true,
+            Long("no-deadline") => has_deadlines = false,
             Long("no-build") => options.build = false,
             // The former name of the suite.
             Value(name) if name == "traces" => names.push("external".to_owned()),
@@ -328,6 +332,10 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
         calls::start_recording()?;
     }
     let worlds: Vec<String> = subjects.iter().flat_map(|it| it.worlds.clone()).collect();
+    let deadline = |name| match has_deadlines {
+        true => deadline::of(name, after_cargo_test && names.is_empty()),
+        false => Duration::MAX,
+    };
     let start = Instant::now();
     let mut results = Vec::new();
     let chosen: Vec<_> = SUITES.iter().filter(|it| is_chosen(it.name)).collect();
@@ -336,23 +344,34 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     {
         results.extend(thread::scope(|scope| {
             if names.is_empty() && neighbours[0].name == "site" {
-                scope.spawn(install::prefetch);
+                // The suites install what is still missing, and report any error.
+                let prefetch = || {
+                    install::prefetch();
+                    Outcome::default()
+                };
+                scope
+                    .spawn(move || deadline::enforce("downloads", deadline("downloads"), prefetch));
             }
             parallel_map(neighbours.to_vec(), |suite| {
-                let run = || match suite.name == "e2e" && !worlds.is_empty() {
+                let worlds = worlds.clone();
+                let run = move || match suite.name == "e2e" && !worlds.is_empty() {
                     true => site::pages_of(&worlds, options),
                     false => (suite.run)(options),
                 };
-                Ok(timed(suite.name, suite.about, run))
+                Ok(timed(suite.name, suite.about, deadline(suite.name), run))
             })
         })?);
     }
     results.sort_by_key(|row| suite_index(row.name));
-    for subject in &subjects {
-        let name = subject.name.clone().leak();
-        results.push(timed(name, "its worlds, stages and lessons", || {
-            subject::tests(subject)
-        }));
+    for subject in subjects {
+        let name = &*subject.name.clone().leak();
+        let run = move || subject::tests(&subject);
+        results.push(timed(
+            name,
+            "its worlds, stages and lessons",
+            deadline(name),
+            run,
+        ));
     }
     Ok(summary::print(&results, strict, start.elapsed()))
 }
@@ -371,12 +390,18 @@ fn parallel_group(suite: &Suite) -> Option<usize> {
     PARALLEL_GROUPS.iter().position(holds)
 }
 
-fn timed(name: &'static str, about: &str, run: impl FnOnce() -> Result<Outcome>) -> Row {
+fn timed(
+    name: &'static str,
+    about: &str,
+    deadline: Duration,
+    run: impl FnOnce() -> Result<Outcome> + Send + 'static,
+) -> Row {
     println!("\n== {name}: {about}");
     let start = Instant::now();
     // An error means that the suite failed before it could report counts.
-    let outcome =
-        cpu::charge_to(name, run).unwrap_or_else(|error| Outcome::broken(format!("{error:#}")));
+    let outcome = deadline::enforce(name, deadline, move || {
+        cpu::charge_to(name, run).unwrap_or_else(|error| Outcome::broken(format!("{error:#}")))
+    });
     Row {
         name,
         outcome,

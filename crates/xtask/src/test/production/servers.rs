@@ -56,7 +56,7 @@ impl Servers {
                 .current_dir(folder)
                 .stdout(Stdio::null())
                 .stderr(Stdio::null());
-            servers.children.push(command.spawn()?);
+            servers.children.push(crate::process::start(&mut command)?);
         }
         let listens = |port: &u16| TcpStream::connect(("127.0.0.1", *port)).is_ok();
         for _ in 0..300 {
