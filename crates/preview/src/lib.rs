@@ -26,3 +26,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
+
+/// For this workspace only. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::watch::changed_files;
+}

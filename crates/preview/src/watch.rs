@@ -70,6 +70,17 @@ impl Watcher {
     }
 }
 
+/// Like [`Watcher::poll`], but names every file that was edited, added or removed.
+pub fn changed_files(watcher: &mut Watcher) -> BTreeSet<PathBuf> {
+    let before = std::mem::replace(&mut watcher.seen, snapshot(&watcher.paths));
+    if before == watcher.seen {
+        return BTreeSet::new();
+    }
+    let files = before.keys().chain(watcher.seen.keys());
+    let changed = files.filter(|file| before.get(*file) != watcher.seen.get(*file));
+    changed.cloned().collect()
+}
+
 fn snapshot(paths: &[PathBuf]) -> Snapshot {
     let mut files = Snapshot::new();
     for path in paths {

@@ -86,7 +86,7 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
             .find(|it| is_built(*it));
         if built.is_none() {
             ensure!(
-                crate::serve::was_built(),
+                crate::serve::was_started(),
                 "there is no site; run `cargo xtask build`"
             );
             // `serve` stores no pages.

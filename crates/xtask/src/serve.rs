@@ -17,6 +17,7 @@ mod plan;
 mod progress_page;
 mod queue;
 mod renderer;
+mod status;
 #[cfg(test)]
 mod tests;
 mod watch;
@@ -25,7 +26,7 @@ use crate::build::{self, Profile};
 use crate::install;
 use crate::process::root;
 use anyhow::{Result, ensure};
-pub(crate) use builder::was_built;
+pub(crate) use builder::was_started;
 use live::{Live, LiveFiles};
 use output::Output;
 use preview::{Folder, Server, Site};
@@ -45,8 +46,8 @@ The first run builds the named subject, then the six core algorithms, then the r
 soon as it is ready, and a lesson that you open moves to the front. The laboratories, the workshops and the exercises'
 judge need every subject, so they come last.
 
-When you edit a file, the open page is rebuilt and reloaded, or shows the error. Other pages are rebuilt when you open
-them. Restart after you add a world, or change xtask.
+When you edit a file, the open page is rebuilt and reloaded, or shows the error. An edit of code interrupts the rest of
+the build until then. Other pages are rebuilt when you open them. Restart after you add a world, or change xtask.
 
   --port N      the port (default: 8017, or a free one if that is taken; 0: any free one)
   --release     serve the optimised release build, compressed; it takes about twice as long and is not watched
@@ -112,7 +113,7 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     );
     // `serve` leaves programs and no pages, so only a live server can show what it has built.
     let is_only_live =
-        profile.is_quick() && folder.is_none() && was_built() && !build::folder(profile).is_dir();
+        profile.is_quick() && folder.is_none() && was_started() && !build::folder(profile).is_dir();
     if watches || is_only_live {
         return serve_live(subject.as_deref(), port, prefix);
     }
@@ -147,7 +148,11 @@ fn serve_live(subject: Option<&str>, port: Option<u16>, prefix: String) -> Resul
     install::rust(&[])?;
     let (server, url) = listen(port, &prefix)?;
     println!("Open that address to see the progress, and the lessons that are ready.");
-    let queue = Queue::new(plan::jobs(&units, subject, was_built()));
+    let queue = Queue::new(plan::jobs(
+        &units,
+        subject,
+        builder::was_built(&builder::folder(0)),
+    ));
     let (folder, _lock) = builder::claim_folder()?;
     let output = Output::new(root(), &folder)?;
     let live = Arc::new(Live::new(units, queue, output, prefix.clone()));

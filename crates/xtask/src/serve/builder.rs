@@ -1,8 +1,9 @@
 //! The threads that run the queue's jobs, and what they print.
 
-use super::compiler::{self, Progress};
+use super::compiler;
 use super::live::Live;
 use super::plan::{CORE, Job, Needs, Target};
+use super::status;
 use crate::build::Profile;
 use crate::build::assets::short_hash;
 use crate::build::programs::{self, BoundProgram};
@@ -15,9 +16,9 @@ use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, Once};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-fn folder(number: u32) -> PathBuf {
+pub(super) fn folder(number: u32) -> PathBuf {
     target_dir().join(format!("site-live/{number}"))
 }
 
@@ -36,9 +37,18 @@ pub(super) fn claim_folder() -> Result<(PathBuf, File)> {
     }
 }
 
-/// Whether an earlier run got as far as the whole site.
-pub(crate) fn was_built() -> bool {
-    folder(0).join(Job::Program(None).name()).is_dir()
+/// Whether `serve` has run in this checkout.
+pub(crate) fn was_started() -> bool {
+    folder(0).is_dir()
+}
+
+/// Whether an earlier run in this folder got as far as the whole site.
+pub(super) fn was_built(folder: &Path) -> bool {
+    bound_folder(folder, &Job::Program(None)).is_dir()
+}
+
+fn bound_folder(folder: &Path, job: &Job) -> PathBuf {
+    folder.join("bound").join(job.name())
 }
 
 /// Runs jobs until the process ends. `url` is the site's address.
@@ -47,7 +57,6 @@ pub(super) fn run_forever(live: &Live, folder: &Path, url: &str) {
         live,
         folder,
         url,
-        start: Instant::now(),
         printed: Mutex::default(),
     };
     let binder = Once::new();
@@ -71,7 +80,6 @@ struct Builder<'a> {
     live: &'a Live,
     folder: &'a Path,
     url: &'a str,
-    start: Instant,
     /// Many jobs repeat a crate's warnings, and each milestone stays true.
     printed: Mutex<BTreeSet<String>>,
 }
@@ -85,9 +93,12 @@ impl Builder<'_> {
                 None => queue = self.live.changed.wait(queue).expect("no thread panicked"),
             }
         };
+        let processes = queue.processes(&job);
         drop(queue);
-        let result = self.build(&job).map_err(|error| format!("{error:#}"));
+        let result = processes.enter(|| self.build(&job));
+        let result = result.map_err(|error| format!("{error:#}"));
         if let Err(error) = &result
+            && !processes.is_ended()
             && !self.live.queue().errors().contains(error)
         {
             self.print(error);
@@ -111,10 +122,10 @@ impl Builder<'_> {
                 Target::Wasm => programs.push((binary, fs::read(file)?)),
             }
         }
-        report(Progress::binding());
+        self.live.queue().report_compiled(job);
         self.live.changed.notify_all();
         for (binary, wasm) in programs {
-            let bound = bind(&wasm, &self.folder.join(job.name()).join(binary))?;
+            let bound = bind(&wasm, &bound_folder(self.folder, job).join(binary))?;
             self.live.output().add_program(job, binary, bound)?;
         }
         Ok(())
@@ -156,19 +167,13 @@ impl Builder<'_> {
         let is_terminal = io::stdout().is_terminal();
         loop {
             thread::sleep(Duration::from_secs(if is_terminal { 1 } else { 10 }));
-            let activity = self.live.queue().activity();
-            let (done, steps) = self.live.queue().steps();
-            let line = match (done < steps, activity.is_empty()) {
-                (true, false) => format!("{done} of {steps} steps done; compiling {activity}"),
-                (true, true) => format!("{done} of {steps} steps done"),
-                (false, false) => format!("compiling {activity}"),
-                (false, true) => {
-                    print!("{}", clear_line());
-                    let _ = io::stdout().flush();
-                    continue;
-                }
-            };
-            if is_terminal {
+            let phrases = status::phrases(&self.live.queue());
+            let english = phrases.into_iter().map(|[english, _]| english);
+            let line = Vec::from_iter(english).join("; ").to_lowercase();
+            if line.is_empty() {
+                print!("{}", clear_line());
+                let _ = io::stdout().flush();
+            } else if is_terminal {
                 // A line that wraps could not be cleared.
                 print!("{}{} {line:.70}", clear_line(), self.clock());
                 let _ = io::stdout().flush();
@@ -193,8 +198,7 @@ impl Builder<'_> {
     }
 
     fn clock(&self) -> String {
-        let seconds = self.start.elapsed().as_secs();
-        format!("[{:2}:{:02}]", seconds / 60, seconds % 60)
+        format!("[{:>5}]", self.live.clock())
     }
 }
 

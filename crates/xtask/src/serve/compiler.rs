@@ -6,40 +6,56 @@ use crate::build::programs::{self, PROGRAMS};
 use crate::cpu;
 use crate::process::{self, WASM, cargo};
 use anyhow::{Result, bail};
-use std::io::{self, BufRead, BufReader};
+use std::io::{self, BufReader, Read};
 use std::process::{Command, Stdio};
 
 /// How far a job is.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Progress {
-    /// The share of its crates that are compiled, from 0 to 1.
-    pub share: f64,
-    /// The crates in the compiler.
-    pub crates: Vec<String>,
-    /// Whether cargo has ended, so that another job may use its target.
-    pub is_compiled: bool,
+    /// How many of its crates are compiled. Cargo counts their build scripts too.
+    pub done: usize,
+    pub total: usize,
+    pub phase: Phase,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) enum Phase {
+    #[default]
+    Starting,
+    /// Another cargo holds a lock.
+    Blocked,
+    Downloading,
+    /// These crates are in the compiler.
+    Compiling(Vec<String>),
+    /// Cargo has ended, so another job may use its target.
+    Binding,
 }
 
 impl Progress {
-    pub(super) fn binding() -> Progress {
-        Progress {
-            share: 1.0,
-            crates: Vec::new(),
-            is_compiled: true,
+    /// From 0 to 1.
+    pub(super) fn share(&self) -> f64 {
+        match self.phase {
+            Phase::Binding => 1.0,
+            _ => self.done as f64 / self.total.max(1) as f64,
         }
     }
 
     /// Reads `Building [=>  ] 12/140: yew, shell(bin)`. Cargo's JSON messages have no total.
-    fn parse(line: &str) -> Option<Progress> {
-        let (_, rest) = line.trim().strip_prefix("Building [")?.split_once("] ")?;
-        let (counts, crates) = rest.split_once(": ")?;
-        let (done, total) = counts.split_once('/')?;
-        let crates = crates.split(", ").filter_map(|name| name.split('(').next());
-        Some(Progress {
-            share: done.parse::<f64>().ok()? / total.parse::<f64>().ok()?,
-            crates: crates.map(str::to_owned).collect(),
-            is_compiled: false,
-        })
+    pub(super) fn parse(line: &str) -> Option<Progress> {
+        let mut progress = Progress::default();
+        progress.phase = match line.trim().split_once(' ')? {
+            ("Blocking", _) => Phase::Blocked,
+            ("Downloading" | "Downloaded", _) => Phase::Downloading,
+            ("Building", bar) => {
+                let (counts, crates) = bar.split_once("] ")?.1.split_once(": ")?;
+                let (done, total) = counts.split_once('/')?;
+                (progress.done, progress.total) = (done.parse().ok()?, total.parse().ok()?);
+                let crates = crates.split(", ").filter_map(|name| name.split('(').next());
+                Phase::Compiling(crates.map(str::to_owned).collect())
+            }
+            _ => return None,
+        };
+        Some(progress)
     }
 }
 
@@ -128,12 +144,16 @@ pub(super) fn run(cargo: &mut Command, mut report: impl FnMut(Progress)) -> Resu
     let stderr = child.stderr.take().expect("standard error is piped");
     let messages = std::thread::spawn(|| io::read_to_string(stdout));
     let mut log = Vec::new();
-    for chunk in BufReader::new(stderr).split(b'\r') {
-        for line in String::from_utf8_lossy(&chunk?).lines() {
-            match Progress::parse(line) {
+    let mut line = Vec::new();
+    for byte in BufReader::new(stderr).bytes() {
+        line.push(byte?);
+        // The progress bar ends with a carriage return.
+        if let Some(b'\r' | b'\n') = line.last() {
+            match Progress::parse(&String::from_utf8_lossy(&line)) {
                 Some(progress) => report(progress),
-                None => log.push(line.to_owned()),
+                None => log.append(&mut line),
             }
+            line.clear();
         }
     }
     let messages = messages.join().expect("reading a pipe does not panic")?;
@@ -143,7 +163,7 @@ pub(super) fn run(cargo: &mut Command, mut report: impl FnMut(Progress)) -> Resu
     let errors = diagnostics(&messages, "error").concat();
     // Cargo's own errors, such as a broken manifest or a failed download, are not JSON.
     bail!(if errors.is_empty() {
-        log.join("\n")
+        String::from_utf8_lossy(&log).into_owned()
     } else {
         errors
     })
@@ -163,10 +183,12 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
     use std::fs;
+    use std::net::TcpListener;
+    use std::time::Duration;
 
     #[test]
-    fn the_real_cargo_s_progress_and_errors_are_read() {
-        let folder = std::env::temp_dir().join(format!("lockstep-compiler-{}", std::process::id()));
+    fn the_real_cargo_s_progress_and_errors_are_read_and_it_can_be_interrupted() {
+        let folder = std::env::temp_dir().join(format!("lockstep 编译-{}", std::process::id()));
         fs::create_dir_all(folder.join("src")).unwrap();
         let write = |file: &str, text: &str| fs::write(folder.join(file), text).unwrap();
         let mut build = cargo();
@@ -179,24 +201,43 @@ mod tests {
         assert!(error.contains("Cargo.toml:1"), "{error}");
 
         write("Cargo.toml", "[package]\nname = 'sample'\nedition = '2024'");
-        // Cargo shows no progress in its first half second.
+        // The build script stands for a slow compiler. Its connection closes when it dies.
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        build.env("TEST_ADDRESS", listener.local_addr().unwrap().to_string());
         write(
             "build.rs",
-            "fn main() { std::thread::sleep(std::time::Duration::from_secs(2)) }",
+            r#"fn main() {
+                let test = std::net::TcpStream::connect(env!("TEST_ADDRESS")).unwrap();
+                test.set_read_timeout(Some(std::time::Duration::from_secs(120))).unwrap();
+                let _ = std::io::read_to_string(test);
+            }"#,
         );
         write("src/lib.rs", "pub const ON_PURPOSE: u8 = false;");
-        let mut seen = Vec::new();
-        let error = run(&mut build, |progress| seen.push(progress))
-            .unwrap_err()
-            .to_string();
+        let group = process::Group::default();
+        let mut script = None;
+        let interrupt = |progress: Progress| {
+            if progress.done > 0 && script.is_none() {
+                assert_eq!(progress.phase, Phase::Compiling(vec!["sample".to_owned()]));
+                script = Some(listener.accept().unwrap().0);
+                group.end();
+            }
+        };
+        let error = group.enter(|| run(&mut build, interrupt)).unwrap_err();
+        let mut script = script.ok_or(error).unwrap();
+        script
+            .set_read_timeout(Some(Duration::from_mins(1)))
+            .unwrap();
+        let end = script.read(&mut [0]).map_err(|error| error.kind());
+        assert!(
+            matches!(end, Ok(0) | Err(io::ErrorKind::ConnectionReset)),
+            "{end:?}"
+        );
+
+        fs::remove_file(folder.join("build.rs")).unwrap();
+        let error = run(&mut build, drop).unwrap_err().to_string();
         assert!(
             error.starts_with("error[E0308]") && error.contains("ON_PURPOSE"),
             "{error}"
-        );
-        assert!(
-            seen.iter()
-                .any(|progress| progress.share > 0.0 && progress.crates == ["sample"]),
-            "{seen:?}"
         );
         fs::remove_dir_all(folder).unwrap();
     }

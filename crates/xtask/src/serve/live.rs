@@ -4,10 +4,12 @@ use super::output::Output;
 use super::plan::{self, Needs, Unit};
 use super::progress_page::{self, ProgressPage};
 use super::queue::Queue;
+use crate::process::Group;
 use anyhow::Result;
 use preview::{Content, Files, Folder};
 use std::io;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
+use std::time::Instant;
 
 /// Followed by a page's path, this is that page's progress. Open pages poll it.
 const PROGRESS: &str = "-/progress/";
@@ -21,6 +23,7 @@ pub(super) struct Live {
     pub changed: Condvar,
     /// The URL path of the site's root.
     prefix: String,
+    start: Instant,
     folder: Folder,
     queue: Mutex<Queue>,
     output: Mutex<Output>,
@@ -35,6 +38,7 @@ impl Live {
             units,
             changed: Condvar::new(),
             prefix,
+            start: Instant::now(),
             folder: Folder(output.site()),
             queue: Mutex::new(queue),
             output: Mutex::new(output),
@@ -50,6 +54,25 @@ impl Live {
         self.output.lock().expect("no thread panicked")
     }
 
+    /// The minutes and seconds since the start. They move even while one large crate compiles.
+    pub(super) fn clock(&self) -> String {
+        let seconds = self.start.elapsed().as_secs();
+        format!("{}:{:02}", seconds / 60, seconds % 60)
+    }
+
+    /// Follows an edit of code, and says whether a page is being rebuilt for it.
+    pub(super) fn code_edited(&self) -> bool {
+        let shown = self.shown.lock().expect("no thread panicked").clone();
+        let mut queue = self.queue();
+        queue.code_edited();
+        if let Some(unit) = &shown {
+            let needs = queue.needs(unit.as_ref());
+            queue.interrupt_for(&needs).iter().for_each(Group::end);
+        }
+        self.changed.notify_all();
+        shown.is_some()
+    }
+
     /// Has a page of this unit built, and returns what it comes from. Opening a page moves it to
     /// the front, but polling does not: two waiting tabs would take turns, and both wait longer.
     fn request(&self, unit: Option<&Unit>, is_opened: bool) -> Needs {
@@ -61,6 +84,9 @@ impl Live {
                 queue.want(needs);
             }
         }
+        if is_opened {
+            queue.interrupt_for(&needs).iter().for_each(Group::end);
+        }
         self.changed.notify_all();
         needs
     }
@@ -70,8 +96,7 @@ impl Live {
         let shown = self.shown.lock().expect("no thread panicked").clone();
         shown.is_none_or(|unit| {
             let needs = self.request(unit.as_ref(), false);
-            let queue = self.queue();
-            queue.is_playable(&needs) || queue.has_failed(&needs)
+            self.queue().has_ended(&needs)
         })
     }
 

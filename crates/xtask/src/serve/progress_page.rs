@@ -3,6 +3,7 @@
 use super::live::Live;
 use super::plan::{self, Algorithm, CORE, Needs, Unit};
 use super::queue::Queue;
+use super::status;
 use crate::build::assets::Assets;
 
 pub(super) const SCRIPT_PATH: &str = "-/progress.js";
@@ -120,30 +121,20 @@ impl ProgressPage<'_> {
         }
     }
 
-    /// The progress of this page's own jobs, if they have started, or else of the whole build.
+    /// The bar is for this page's own jobs, if they have started, or else for the current step.
+    /// This changes all the time, so it must stay out of the regions that screen readers announce.
     fn overall(&self, own_share: Option<f64>) -> String {
-        let (done, steps) = self.queue.steps();
-        let mut html = match own_share {
-            Some(share) => self.bar(share),
-            None if done == steps => String::new(),
-            None => {
-                let count = self.say(
-                    format!("{done} of {steps} steps done"),
-                    format!("已完成 {done} 步，共 {steps} 步"),
-                );
-                format!(
-                    "{}<span>{count}</span>",
-                    self.bar(done as f64 / steps as f64)
-                )
-            }
-        };
-        let activity = self.queue.activity();
-        if !activity.is_empty() {
-            html += &format!(
-                "<span>{} {}</span>",
-                self.say("Compiling", "正在编译"),
-                escape(&activity)
-            );
+        let phrases = status::phrases(self.queue);
+        if phrases.is_empty() {
+            return String::new();
+        }
+        let (done, total) = self.queue.crates();
+        let mut html = self.bar(own_share.unwrap_or(done as f64 / total.max(1) as f64));
+        if !self.queue.has_libraries() {
+            html += &format!("<span>{}</span>", self.live.clock());
+        }
+        for [english, chinese] in phrases {
+            html += &format!("<span>{}</span>", escape(&self.say(english, chinese)));
         }
         html
     }

@@ -1,7 +1,8 @@
 //! The state of the build: what is done, what is running, and what comes next. It does no I/O.
 
-use super::compiler::Progress;
+use super::compiler::{Phase, Progress};
 use super::plan::{Job, Needs, Unit};
+use crate::process::Group;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many jobs a builder may look ahead for one whose target is free. With more, the cheaper
@@ -13,6 +14,8 @@ pub(super) struct Queue {
     plan: Vec<Job>,
     /// The jobs of the pages that were opened, latest first. They precede the plan.
     wanted: Vec<Job>,
+    /// The page that last had to catch up with an edit.
+    urgent: Option<Needs>,
     running: BTreeMap<Job, Running>,
     /// The jobs that have ever succeeded. After an edit, they run again only if a page wants them.
     built: BTreeSet<Job>,
@@ -23,7 +26,8 @@ pub(super) struct Queue {
 #[derive(Default)]
 struct Running {
     progress: Progress,
-    /// Whether code was edited after it started.
+    processes: Group,
+    /// Whether code was edited after it started, or it was interrupted. Its result does not count.
     is_outdated: bool,
 }
 
@@ -41,8 +45,9 @@ impl Queue {
         let Some(early) = unit.map(Needs::early) else {
             return complete;
         };
-        let is_planned = self.plan.contains(&early.program) && !self.is_built(&early);
-        let is_in_reach = self.has_libraries() && !self.is_playable(&early) && !is_planned;
+        // After an edit, an early stage is far quicker to rebuild than the site is to finish.
+        let has_early = self.plan.contains(&early.program) || self.is_built(&early);
+        let is_in_reach = self.has_libraries() && !has_early;
         if self.is_built(&complete) || is_in_reach {
             complete
         } else {
@@ -79,6 +84,10 @@ impl Queue {
             .any(|job| matches!(self.results.get(job), Some(Err(_))))
     }
 
+    pub(super) fn has_ended(&self, needs: &Needs) -> bool {
+        self.is_playable(needs) || self.has_failed(needs)
+    }
+
     /// The errors since the last edit of code. Jobs that share a broken crate report it once.
     pub(super) fn errors(&self) -> Vec<String> {
         let errors = self
@@ -103,6 +112,28 @@ impl Queue {
         self.wanted.contains(&needs.program)
     }
 
+    /// If an edit has outdated these jobs, runs nothing else until they have ended. The caller must
+    /// end the returned processes, whose jobs stay in the queue.
+    #[must_use]
+    pub(super) fn interrupt_for(&mut self, needs: &Needs) -> Vec<Group> {
+        if !self.is_built(needs) || self.has_ended(needs) {
+            return Vec::new();
+        }
+        self.want(needs);
+        self.urgent = Some(needs.clone());
+        let mut interrupted = Vec::new();
+        for (job, running) in &mut self.running {
+            running.is_outdated |= !needs.jobs().contains(job);
+            interrupted.extend(running.is_outdated.then(|| running.processes.clone()));
+        }
+        interrupted
+    }
+
+    /// The jobs that an edit is waiting for.
+    pub(super) fn urgent(&self) -> Option<&Needs> {
+        self.urgent.as_ref().filter(|needs| !self.has_ended(needs))
+    }
+
     /// Starts the next job, if one can start.
     pub(super) fn take(&mut self) -> Option<Job> {
         let planned = self
@@ -110,16 +141,23 @@ impl Queue {
             .iter()
             .filter(|job| !self.built.contains(job) && !self.wanted.contains(job));
         let jobs = self.wanted.iter().chain(planned);
+        let urgent = self.urgent().map(Needs::jobs);
+        let jobs = jobs.filter(|job| urgent.as_ref().is_none_or(|urgent| urgent.contains(job)));
         let due =
             jobs.filter(|job| !self.results.contains_key(job) && !self.running.contains_key(job));
         let is_free = |job: &&Job| {
             let mut running = self.running.iter();
-            running
-                .all(|(other, state)| other.target() != job.target() || state.progress.is_compiled)
+            running.all(|(other, state)| {
+                other.target() != job.target() || state.progress.phase == Phase::Binding
+            })
         };
         let job = due.take(LOOKAHEAD).find(is_free)?.clone();
         self.running.insert(job.clone(), Running::default());
         Some(job)
+    }
+
+    pub(super) fn processes(&self, job: &Job) -> Group {
+        self.running[job].processes.clone()
     }
 
     pub(super) fn report(&mut self, job: &Job, progress: Progress) {
@@ -127,6 +165,12 @@ impl Queue {
             .get_mut(job)
             .expect("the job is running")
             .progress = progress;
+    }
+
+    pub(super) fn report_compiled(&mut self, job: &Job) {
+        let running = self.running.get_mut(job).expect("the job is running");
+        running.progress.done = running.progress.total;
+        running.progress.phase = Phase::Binding;
     }
 
     pub(super) fn finish(&mut self, job: Job, result: Result<(), String>) {
@@ -154,6 +198,7 @@ impl Queue {
     pub(super) fn code_edited(&mut self) {
         self.results.clear();
         self.wanted.clear();
+        self.urgent = None;
         for running in self.running.values_mut() {
             running.is_outdated = true;
         }
@@ -169,20 +214,22 @@ impl Queue {
     pub(super) fn share_done(&self, needs: &Needs) -> Option<f64> {
         let jobs = needs.jobs();
         let shares = jobs.iter().filter_map(|job| match self.running.get(job) {
-            Some(running) => Some(running.progress.share),
+            Some(running) => Some(running.progress.share()),
             None => self.results.contains_key(job).then_some(1.0),
         });
         Some(shares.reduce(|a, b| a + b)? / jobs.len() as f64)
     }
 
-    /// What is being compiled or bound, as a list for people.
-    pub(super) fn activity(&self) -> String {
-        let names = self
-            .running
-            .values()
-            .flat_map(|running| &running.progress.crates);
-        let names: BTreeSet<&str> = names.map(String::as_str).collect();
-        names.into_iter().collect::<Vec<_>>().join(", ")
+    /// The progress of each running job.
+    pub(super) fn progress(&self) -> impl Iterator<Item = &Progress> {
+        self.running.values().map(|running| &running.progress)
+    }
+
+    /// The compiled crates of the running jobs, and all of them.
+    pub(super) fn crates(&self) -> (usize, usize) {
+        self.progress().fold((0, 0), |(done, total), job| {
+            (done + job.done, total + job.total)
+        })
     }
 }
 
@@ -246,7 +293,7 @@ mod tests {
         let [Some(_), Some(program), None] = jobs else {
             panic!("{jobs:?}");
         };
-        queue.report(&program, Progress::binding());
+        queue.report_compiled(&program);
         assert_eq!(queue.take(), Some(Needs::early(&unit("shuffle")).program));
     }
 
@@ -264,6 +311,38 @@ mod tests {
         queue.finish(overtaken, Ok(()));
         assert_eq!(run(&mut queue, usize::MAX), etcd.jobs());
         assert!(queue.is_playable(&etcd));
+    }
+
+    #[test]
+    fn an_edit_rebuilds_the_early_stage_alone_and_then_the_interrupted_jobs_run_again() {
+        for was_built in [false, true] {
+            let mut queue = Queue::new(plan::jobs(
+                &plan::units().unwrap(),
+                Some("timers"),
+                was_built,
+            ));
+            let early = run(&mut queue, 2);
+            let background = [(); 2].map(|()| queue.take().unwrap());
+            queue.code_edited();
+            let timers = queue.needs(Some(&unit("timers")));
+            assert_eq!(queue.interrupt_for(&timers).len(), 2);
+            for job in background.clone() {
+                queue.finish(job, Err("killed".to_owned()));
+            }
+            assert!(queue.errors().is_empty());
+            // Another tab waits for the home page.
+            queue.want(&queue.needs(None));
+            assert_eq!(run(&mut queue, 1), early[..1]);
+            let program = queue.take().unwrap();
+            assert_eq!(queue.take(), None, "the free core stays free");
+            assert!(
+                queue.interrupt_for(&timers).is_empty(),
+                "a reload loses nothing"
+            );
+            queue.finish(program, Ok(()));
+            assert!(queue.is_playable(&timers));
+            assert_eq!(run(&mut queue, 2), background);
+        }
     }
 
     #[test]

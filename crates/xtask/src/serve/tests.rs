@@ -1,6 +1,8 @@
 //! `serve` without its compiler, on the files of a built site and with the real pre-renderer.
 //! `cargo xtask test serve` provides both, and is part of the default run.
 
+use super::builder;
+use super::compiler::Progress;
 use super::live::{Live, LiveFiles};
 use super::output::{Output, with_program};
 use super::plan::{self, Job, Target};
@@ -81,7 +83,8 @@ struct Checkout {
 
 impl Checkout {
     fn new(name: &str) -> Checkout {
-        let folder = std::env::temp_dir().join(format!("lockstep-{name}-{}", std::process::id()));
+        let folder =
+            std::env::temp_dir().join(format!("lockstep 课-{name}-{}", std::process::id()));
         for path in ["lessons", "subjects", "web", "crates/mvcc"] {
             copy_folder(&root().join(path), &folder.join(path)).unwrap();
         }
@@ -191,6 +194,60 @@ fn the_progress_page_offers_what_is_ready_in_its_language_and_shows_errors_as_te
 }
 
 #[test]
+fn a_first_build_shows_its_crates_and_is_interrupted_only_for_edited_code() {
+    const PAGE: &str = "lessons/new-leader/index.html";
+    let mut checkout = Checkout::new("interrupt");
+    let live = checkout.site.0.clone();
+    checkout.compile(2, Ok(""));
+    let target = checkout.folder.join("target");
+    assert!(!builder::was_built(&target), "it may be stopped here");
+
+    let lines = [
+        "  Building [=>  ] 12/140: yew, shell(bin)",
+        "  Blocking waiting for file lock",
+    ];
+    let jobs = lines.map(|line| {
+        let job = live.queue().take().unwrap();
+        live.queue().report(&job, Progress::parse(line).unwrap());
+        live.queue().processes(&job)
+    });
+    for (page, phrases) in [
+        (
+            "index.html",
+            ["12/140 crates", "Compiling shell, yew", "Waiting"],
+        ),
+        (
+            "zh/index.html",
+            ["12/140 个", "正在编译 shell、yew", "正在等待"],
+        ),
+    ] {
+        let page = checkout.get(page);
+        let status = between(&page, r#"<p id="overall" class="state" data-live>"#, "</p>");
+        assert!(phrases.iter().all(|it| status.contains(it)), "{status}");
+    }
+
+    for file in [
+        "lessons/new.md",
+        "subjects/README.md",
+        "subjects/raft/stage/css/new.css",
+        "subjects/raft/stage/golden/new.txt",
+    ] {
+        fs::write(checkout.folder.join(file), "").unwrap();
+    }
+    assert!(checkout.reloads().is_some());
+    assert!(
+        checkout
+            .get(&format!("-/progress/{PAGE}"))
+            .contains("data-opens=\"true\"")
+    );
+    checkout.get("lessons/heap/index.html");
+    checkout.edit("subjects/raft/stage/src/lib.rs", "", "// edited\n");
+    assert!(!jobs.iter().any(|job| job.is_ended()), "no page waits yet");
+    assert!(checkout.get(PAGE).contains("Your edit"));
+    assert!(jobs.iter().all(|job| job.is_ended()));
+}
+
+#[test]
 #[ignore = "needs the pre-renderer: cargo xtask test serve"]
 fn edits_and_their_errors_reach_the_open_page_and_nothing_else_reloads_it() {
     const PAGE: &str = "lessons/revisions/index.html";
@@ -230,7 +287,12 @@ fn edits_and_their_errors_reach_the_open_page_and_nothing_else_reloads_it() {
         assert!(checkout.asset(PAGE, "etcd").starts_with(file));
     }
 
+    checkout.edit(stage, "", "// overtaken\n");
+    let live = checkout.site.0.clone();
+    let job = live.queue().take().unwrap();
     checkout.edit(stage, "", "broken");
+    assert!(live.queue().processes(&job).is_ended());
+    live.queue().finish(job, Err("killed".to_owned()));
     checkout.compile(1, Err("expected an item"));
     assert_eq!(checkout.reloads(), no_errors);
     assert!(checkout.get(PAGE).contains(">expected an item</pre>"));

@@ -3,8 +3,8 @@
 use super::builder::clear_line;
 use super::live::Live;
 use crate::process::root;
-use preview::{Change, Site, Watcher};
-use std::path::Path;
+use preview::{Site, Watcher};
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 /// The sources of the programs. A change to xtask itself, or a new world, needs a restart.
@@ -29,6 +29,7 @@ pub(super) fn run_forever(live: &Live, site: &Site) {
 
 /// The edits of a checkout.
 pub(super) struct Edits {
+    sources: PathBuf,
     code: Watcher,
     text: Watcher,
     /// While the open pages do not show an edit yet: its errors.
@@ -39,6 +40,7 @@ pub(super) struct Edits {
 impl Edits {
     pub(super) fn new(sources: &Path) -> Edits {
         Edits {
+            sources: sources.to_owned(),
             code: Watcher::new(CODE.map(|path| sources.join(path))),
             text: Watcher::new(TEXT.map(|path| sources.join(path))),
             pending: None,
@@ -47,24 +49,32 @@ impl Edits {
 
     /// Applies new edits. Once the open pages should reload, it returns the errors that they show.
     pub(super) fn poll(&mut self, live: &Live) -> Option<Vec<String>> {
-        let change = self.code.poll();
-        if self.text.poll().is_some() || change.is_some() {
+        let files = preview::internal::changed_files(&mut self.code);
+        let mut paths = files
+            .iter()
+            .flat_map(|file| file.strip_prefix(&self.sources));
+        if paths.any(needs_compiler) {
+            let news = match live.code_edited() {
+                true => "compiling your edit",
+                false => "your edit will be compiled for the page that you open",
+            };
+            println!("{}{news}", clear_line());
+        }
+        if self.text.poll().is_some() || !files.is_empty() {
             let error = live.output().reread_sources().err();
             self.pending = Some(error.iter().map(|error| format!("{error:#}")).collect());
-        }
-        if change.is_some_and(needs_compiler) {
-            live.queue().code_edited();
-            live.changed.notify_all();
         }
         self.pending.take_if(|_| live.update_shown_page())
     }
 }
 
-fn needs_compiler(change: Change) -> bool {
-    let is_style = |file: &Path| file.extension().is_some_and(|extension| extension == "css");
-    change
-        .edited()
-        .is_none_or(|files| !files.iter().all(|file| is_style(file)))
+/// Whether a program may contain this file, given by its path in the checkout.
+fn needs_compiler(file: &Path) -> bool {
+    let is_in = |folder: &str| file.iter().any(|name| name == folder);
+    let is = |kind: &str| file.extension().is_some_and(|extension| extension == kind);
+    let is_asset = is("css") || file.starts_with("web/static") || file.starts_with("web/offline");
+    let is_for_developers = !is_in("src") && (is("md") || is_in("tests") || is_in("golden"));
+    !is_asset && !is_for_developers
 }
 
 #[cfg(test)]
