@@ -1,8 +1,12 @@
 // Stands at the end of every program, before the call that starts it.
 
+// Hydration finds the components and the lesson's text by comments, which a host's minifier may remove.
+const lacksComments = self.document && !document.createTreeWalker(document.getElementById('app'), NodeFilter.SHOW_COMMENT).nextNode();
+
 // WebAssembly from its address. Hosts that do not know the type send another, which browsers refuse to compile as it comes:
 // then the bytes are compiled. What broke on the way is fetched again, past the browser's own cache.
 const fetched = async (url, integrity) => {
+  if (lacksComments) throw Object.assign(new Error('the HTML comments were removed'), { name: 'Minified' });
   for (let wait = 1000; ; wait *= 3) {
     try {
       const response = await fetch(url, { integrity, cache: wait > 1000 ? 'reload' : 'default' });
