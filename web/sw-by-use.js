@@ -1,16 +1,7 @@
 // The service worker of a site that is offline by use. It only answers from the cache: the pages
 // fill it (web/offline/), because a browser may stop a worker in the middle of a download.
 
-const serviceWorker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
-const { scope } = serviceWorker.registration;
-
-// How long a page that has a saved copy waits for the network.
-const NETWORK_TIMEOUT_MS = 4000;
-
-/** The pages whose next load tries the network first. */
-const bypassed = new Set();
-
-const ownCaches = async () => (await caches.keys()).filter((name) => name.startsWith(`lockstep ${scope} `));
+/* global chooseFile, choosePage, dropWrongFiles, hasMark, ownCaches, savedCopy, scope, serviceWorker */
 
 async function ownWindows() {
   const all = await serviceWorker.clients.matchAll({ includeUncontrolled: true });
@@ -18,10 +9,12 @@ async function ownWindows() {
 }
 
 // It replaces an earlier worker as web/sw.js does, so a site can switch between the two.
-serviceWorker.addEventListener('install', (event) => event.waitUntil(announce()));
+serviceWorker.addEventListener('install', (event) => event.waitUntil(install()));
 serviceWorker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
 
-async function announce() {
+async function install() {
+  // A broken page cannot offer the update, and pages that were saved by use work with any worker.
+  if (await dropWrongFiles() || await hasMark('catalog')) return void serviceWorker.skipWaiting();
   if (!serviceWorker.registration.active) return;
   for (const page of await ownWindows()) page.postMessage({ type: 'lockstep-update' });
 }
@@ -36,10 +29,6 @@ serviceWorker.addEventListener('message', (event) => {
   const { data, ports: [reply] } = event;
   if (data?.type === 'lockstep-activate') serviceWorker.skipWaiting();
   if (data?.type === 'lockstep-count-tabs') event.waitUntil(ownWindows().then((all) => reply.postMessage(all.length)));
-  if (data?.type === 'lockstep-bypass') {
-    bypassed.add(scope + data.page);
-    reply.postMessage(true);
-  }
 });
 
 serviceWorker.addEventListener('fetch', (event) => {
@@ -49,39 +38,29 @@ serviceWorker.addEventListener('fetch', (event) => {
   if (request.method === 'GET' && request.url.startsWith(scope)) event.respondWith(respond(request));
 });
 
-/** @param {string} url */
-async function savedCopy(url) {
-  try {
-    const [cacheName] = await ownCaches();
-    return cacheName ? await caches.match(url, { cacheName }) : undefined;
-  } catch {
-    // Broken storage must not break the site online.
-    return undefined;
-  }
-}
-
 /** @param {Request} request */
 async function respond(request) {
   const { origin, pathname, search } = new URL(request.url);
   const url = origin + pathname.replace(/\/index\.html$/, '/');
   const saved = await savedCopy(url);
-  if (url.startsWith(`${scope}assets/`)) return saved ?? fetchAsset(request);
+  if (url.startsWith(`${scope}assets/`) && /-[0-9a-f]{16}\./.test(url)) return saved ?? fetchAsset(request);
   if (request.mode !== 'navigate') {
-    // With this mode, our scripts ask what the host has now.
-    const asksHost = request.cache === 'no-cache' && !request.destination;
-    return saved && !asksHost ? saved : fetch(request);
+    // With these modes, our scripts ask what the host has now.
+    const asksHost = ['no-cache', 'reload'].includes(request.cache) && !request.destination;
+    return saved && !asksHost ? chooseFile(request, saved) : fetch(request);
   }
   if (!saved) return fetch(request).catch(() => notSaved(url, search));
   // A page that web/sw.js saved has no hash, and no script that could update it.
-  if (!bypassed.delete(url) && saved.headers.has('lockstep-hash')) return saved;
-  const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, saved));
-  return Promise.race([fetch(request).then((latest) => (latest.ok ? latest : saved), () => saved), timeout]);
+  return choosePage(request, url.slice(scope.length), saved, !saved.headers.has('lockstep-hash'));
 }
 
 /** An asset never changes, so any copy will do, whatever the host's headers say. @param {Request} request */
 async function fetchAsset(request) {
-  const response = request.cache === 'default' && await fetch(request, { cache: 'force-cache' });
-  return response && response.ok ? response : fetch(request);
+  if (request.cache !== 'default') return fetch(request);
+  // But the HTTP cache may have kept a refusal or a sign-in page.
+  const response = await fetch(request, { cache: 'force-cache' }).catch(() => {});
+  const isRight = response?.ok && (request.url.endsWith('.html') || !response.headers.get('content-type')?.includes('html'));
+  return isRight ? response : fetch(request, { cache: 'reload' });
 }
 
 /** @type {(url: string, search: string) => Promise<Response>} */

@@ -13,6 +13,8 @@ export default [
   { ignores: ['target/', 'dist/', ...UNLINTED] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
+  // The build joins these into one classic script.
+  { files: ['web/sw-*.js'], languageOptions: { sourceType: 'script' } },
   // Tests and the docs' scripts run in Node, and pass functions to the page.
   { files: ['tests/**', 'docs/**', '**/*.cjs'], languageOptions: { globals: globals.node }, rules: { 'no-unused-vars': ['error', { ignoreRestSiblings: true }] } },
 ];

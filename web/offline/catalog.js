@@ -15,6 +15,8 @@ const AROUND_LESSONS = ['', 'lessons/', 'review/', 'glossary/', 'offline/'];
 /** @param {string} url */
 export const pathOf = (url) => url.split(/[?#]/)[0].slice(ROOT.length).replace(/index\.html$/, '');
 
+export const PAGE = pathOf(location.href);
+
 /** @param {string} path */
 export const isPage = (path) => path === '' || path.endsWith('/');
 

@@ -68,6 +68,8 @@ function showRow(row, store) {
 async function saveChoice(row, choice) {
   const stop = new AbortController();
   running.set(choice, stop);
+  // Firefox asks the learner, and the download does not wait for the answer.
+  navigator.storage.persist().catch(() => {});
   Object.assign(find('.save', row), { textContent: say('Stop', '停止'), onclick: () => stop.abort() });
   find('.remove', row).hidden = true;
   find('[role=status]', row).textContent = say('Keep this page open while it downloads.', '下载期间请不要关闭本页。');

@@ -23,12 +23,12 @@ const CONCURRENT_FETCHES = 3;
 
 export const cacheName = async () => (await caches.keys()).find((name) => name.startsWith(CACHE_PREFIX));
 
-/** Gives `undefined` if no worker answers. @param {{ type: string, page?: string }} message */
-export const askWorker = (message) => new Promise((resolve) => {
+/** Gives `undefined` if no worker answers. @param {{ type: string, page?: string, givesWay?: boolean }} message */
+export const askWorker = (message, timeout = 2000) => new Promise((resolve) => {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = ({ data }) => resolve(data);
   navigator.serviceWorker.ready.then(({ active }) => active?.postMessage(message, [port2]));
-  setTimeout(resolve, 2000);
+  setTimeout(resolve, timeout);
 });
 
 export class Store {
@@ -180,7 +180,8 @@ export class Store {
       await this.read();
       const { catalog, marks } = this;
       const used = catalog.paths.filter((path) => marks.used.has(nameOf(path))).map((path) => catalog.group(path));
-      const wanted = new Set([...used, ...[...marks.begun].flatMap((choice) => catalog.chosen(choice))].flat());
+      // A page that the site has withdrawn stays, because it alone can open its work.
+      const wanted = new Set([...used, ...[...marks.used].filter(isPage), ...[...marks.begun].flatMap((choice) => catalog.chosen(choice))].flat());
       const spare = new Set([...this.hashes.keys()].filter((path) => !wanted.has(path)));
       const outdated = new Set([...wanted].filter((path) => isPage(path) && !this.has(path)));
       // The set grows while it is read: a page names a script, which names its program.

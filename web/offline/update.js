@@ -1,18 +1,19 @@
 // Brings the saved files up to date, and offers a reload if this page is among them.
 
-import { pathOf } from './catalog.js';
+import { PAGE } from './catalog.js';
+import { reportWithdrawn } from './host.js';
 import { explain, megabytes, notify, progressText, say } from './interface.js';
+import { saveOpenLesson } from './notebook.js';
 import { askWorker, Store } from './store.js';
 
 const UNASKED_MAX_BYTES = 2_000_000;
 const POSTPONED = 'lockstep.update-postponed';
 
-export const PAGE = pathOf(location.href);
 export const PAGE_HASH = document.querySelector('meta[name=page-hash]')?.getAttribute('content');
 export const SAVES_DATA = Boolean(/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData);
 
 /** Whether the host has another version of this page. @param {Store} store */
-export const isOutdated = (store) => store.catalog.files.get(PAGE)?.hash !== PAGE_HASH;
+export const isOutdated = (store) => store.catalog.files.has(PAGE) && store.catalog.files.get(PAGE)?.hash !== PAGE_HASH;
 
 const postpone = () => sessionStorage.setItem(POSTPONED, '');
 const bypassSavedCopy = () => askWorker({ type: 'lockstep-bypass', page: PAGE });
@@ -20,6 +21,7 @@ const reloadFromHost = () => bypassSavedCopy().then(() => location.reload());
 
 /** @param {Store} store */
 export async function updateOrAsk(store) {
+  if (store.hashes.has(PAGE) && !store.catalog.files.has(PAGE)) return reportWithdrawn();
   const bytes = store.missingBytes(store.update());
   if (bytes > (SAVES_DATA ? 0 : UNASKED_MAX_BYTES)) return ask(store, '');
   try {
@@ -70,8 +72,8 @@ function offerReload(reason = say('A new version is available.', '有新版本�
 
 /** For a page that needs a file which a deployment has removed. */
 export function offerReplacement() {
-  // This makes the lesson save now. If it cannot, web/unsaved.js asks before the reload.
-  dispatchEvent(new Event('lockstep-leaving', { cancelable: true }));
+  // If that fails, web/unsaved.js asks before the reload.
+  saveOpenLesson();
   // The browser's own Reload button should work too.
   bypassSavedCopy();
   offerReload(say('The site has been updated, and this feature needs the new version.', '网站已经更新，这项功能需要新版本。'));

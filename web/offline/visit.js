@@ -1,10 +1,12 @@
 // Saves the page that you have opened, and each file that it goes on to load.
 
-import { isPage, languageOf, nameOf, pathOf, ROOT } from './catalog.js';
+import { isPage, languageOf, nameOf, PAGE, pathOf, ROOT } from './catalog.js';
 import { showChoices, showMissingPage, showUnavailable } from './choices.js';
-import { requested } from './download.js';
+import { isMinified, requested } from './download.js';
+import { reportHost, reportWithdrawn } from './host.js';
+import { exportButton } from './notebook.js';
 import { cacheName, Store } from './store.js';
-import { isOutdated, offerReplacement, PAGE, PAGE_HASH, SAVES_DATA, updateOrAsk } from './update.js';
+import { isOutdated, offerReplacement, PAGE_HASH, SAVES_DATA, updateOrAsk } from './update.js';
 
 const hasChoices = document.getElementById('choices') !== null;
 
@@ -38,41 +40,48 @@ async function onLoaded(store, path) {
 
 /** @param {Store} store */
 function keepLoadedFiles(store) {
-  const seen = new Set();
   let queue = Promise.resolve();
   new PerformanceObserver((entries) => {
-    for (const { name } of entries.getEntries()) {
+    for (const { name, startTime } of entries.getEntries()) {
       const path = pathOf(name);
-      if (!name.startsWith(ROOT) || isPage(path) || requested.has(path) || seen.has(path)) continue;
-      seen.add(path);
+      if (!name.startsWith(ROOT) || isPage(path) || startTime <= (requested.get(path) ?? -1)) continue;
       queue = queue.then(() => onLoaded(store, path)).catch(() => {});
     }
   }).observe({ type: 'resource', buffered: true });
-  // What failed without a connection can be saved when it is used again.
-  addEventListener('online', () => [seen, requested].forEach((paths) => paths.clear()));
 }
 
-async function visit() {
+/** @param {Promise<boolean>} isHostLost */
+async function visit(isHostLost) {
   if (hasChoices) showMissingPage();
   await pageLoaded();
   if (SAVES_DATA && !hasChoices && !(await cacheName())) return;
   const { serviceWorker } = navigator;
   if (!serviceWorker.controller && !(await serviceWorker.register(`${ROOT}sw.js`))) throw new Error('service workers are blocked');
   const store = await Store.open();
+  // An earlier release saved such pages. Without its hash, the update replaces it.
+  if (isMinified(await store.text(PAGE))) store.hashes.set(PAGE, null);
   // Without space or a connection, the page still works now.
   if (!SAVES_DATA || hasChoices) await keep(store, [PAGE, `${languageOf(PAGE)}offline/`]).catch(() => {});
   if (hasChoices) await showChoices(store);
-  if (store.isOnline) await updateOrAsk(store);
+  if (store.isOnline && !(await isHostLost)) await updateOrAsk(store);
   if (hasChoices) await showChoices(store);
   else keepLoadedFiles(store);
 }
 
 async function start() {
   const { dataset } = document.documentElement;
+  const list = document.querySelector('.offline-page');
+  list?.append(exportButton());
+  // web/sw.js redirects here.
+  if (list && location.search === '?withdrawn') reportWithdrawn();
   // An embedded run stores nothing.
-  if (PAGE_HASH && !('embed' in dataset)) await visit().catch(() => hasChoices && showUnavailable());
+  if (!('embed' in dataset)) {
+    const isHostLost = reportHost();
+    if (PAGE_HASH) await visit(isHostLost).catch(() => hasChoices && showUnavailable());
+    await isHostLost;
+  }
   dataset.offlineSettled = '';
-  if (document.querySelector('.offline-page')) dispatchEvent(new Event('lockstep-answers'));
+  if (list) dispatchEvent(new Event('lockstep-answers'));
 }
 
 start();

@@ -1,5 +1,6 @@
 //! The site's browser storage: JSON values by key. No other Rust module accesses the storage; of the scripts,
 //! `web/start.js` sets work aside after a crash, and `web/static/theme.js` and `language.js` read preferences.
+//! `web/offline/notebook.js` exports the work when the site is gone, so it knows the keys too.
 //!
 //! Storage may be unavailable: if the user blocks site data, even accessing it throws. Reads then find nothing, writes
 //! fail, and everything else works. Call these only in effects and click handlers: the pre-renderer has no storage.

@@ -21,7 +21,11 @@ use crate::site::footer::OFFLINE_PATH;
 pub const CATALOG: &str = "offline.json";
 
 /// The service worker that goes with a catalog.
-pub const BY_USE_WORKER: &str = include_str!("../../sw-by-use.js");
+pub const BY_USE_WORKER: &str = concat!(
+    include_str!("../../sw-cache.js"),
+    include_str!("../../sw-host.js"),
+    include_str!("../../sw-by-use.js"),
+);
 
 /// The optional parts that are saved with a page before it has used them.
 const ESSENTIAL_PARTS: [&str; 7] = [

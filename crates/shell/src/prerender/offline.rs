@@ -12,7 +12,11 @@ use super::crawler_files::{LESSON_PREVIEWS, PREVIEW_IMAGE, ROBOTS, SITEMAP};
 /// The worker for previews, where nothing may be cached. It removes what an earlier build left in the browser.
 pub const NO_CACHE_WORKER: &str = include_str!("../../../../web/sw-dev.js");
 
-const CODE: &str = include_str!("../../../../web/sw.js");
+const CODE: &str = concat!(
+    include_str!("../../../../web/sw-cache.js"),
+    include_str!("../../../../web/sw-host.js"),
+    include_str!("../../../../web/sw.js"),
+);
 
 /// `sw.js` for a site with these other files, keyed by their path from the root.
 #[must_use]
@@ -32,8 +36,12 @@ pub fn worker(files: &BTreeMap<String, impl AsRef<[u8]>>) -> String {
     };
     let urls: Vec<String> = files.keys().filter(is_loaded).map(url).collect();
     let list = serde_json::to_string_pretty(&urls).expect("a list of strings serialises");
+    let loaded = files.iter().filter(|(path, _)| is_loaded(path));
+    let hashes: Vec<String> = loaded.map(|(_, file)| short_hash(file.as_ref())).collect();
     let version = short_hash(&all);
-    format!("const VERSION = '{version}';\nconst FILES = {list};\n\n{CODE}")
+    format!(
+        "const VERSION = '{version}';\nconst FILES = {list};\nconst HASHES = {hashes:?};\n\n{CODE}"
+    )
 }
 
 /// The first 16 hex digits of the SHA-256, for versions and the names of assets.

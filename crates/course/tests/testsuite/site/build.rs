@@ -76,6 +76,11 @@ fn assert_no_dead_link(site: &Site) {
     let cached = files["sw.js"].split(['[', ']']).nth(1).unwrap();
     let cached: Vec<String> = serde_json::from_str(&format!("[{cached}]")).unwrap();
     assert_eq!(cached.len(), built.files - 1, "all but the worker itself");
+    let hashes = files["sw.js"].split(['[', ']']).nth(3).unwrap();
+    let hashes: Vec<String> = serde_json::from_str(&format!("[{hashes}]")).unwrap();
+    let home = cached.iter().position(|url| url == "./").unwrap();
+    let hash = web::prerender::offline::short_hash(files["index.html"].as_bytes());
+    assert_eq!((hashes.len(), &hashes[home]), (cached.len(), &hash));
     for url in cached {
         assert_leads_somewhere("sw.js", &url);
     }
