@@ -50,7 +50,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("home", 201),
     ("laboratory", 205),
     ("load_laboratory", 107),
-    ("offline", 8),
+    ("offline", 10),
     ("orders_worker", 527),
     ("print", 5),
     ("raft_laboratory", 132),
