@@ -209,7 +209,7 @@ for (const [what, init] of [
 
 test('a browser that deletes storage after a week gets a warning and an offer to export', () =>
   visit('', { init: () => Object.defineProperty(Navigator.prototype, 'vendor', { get: () => 'Apple Computer, Inc.' }) }, async (page) => {
-    const foot = page.locator('.foot', { hasText: 'deletes your work after seven days without a visit' });
+    const foot = page.locator('.foot', { hasText: 'deletes your work after seven days without a click' });
     await foot.getByRole('link', { name: 'save it as a file' }).click();
     assert.ok(await page.locator('#mine').isVisible());
   }));

@@ -92,8 +92,8 @@ fn choices(page: &Page) -> Html {
                 { for of_tracks }
                 { choice(folder, "*", whole, contents, lang) }
                 <p class="quiet">{ lang.say(
-                    "Saved files take about three times their download size. A browser may delete them when it runs short of space, so check here before you travel.",
-                    "保存后占用的空间约为下载量的三倍。空间不足时浏览器可能会删除它们，出行前请回到这里确认。",
+                    "Saved files take about three times their download size. A browser may delete them when it runs short of space. Safari, and every browser on an iPhone, also deletes them after seven days without a click, tap or key press on this site. Check here before you travel.",
+                    "保存后占用的空间约为下载量的三倍。空间不足时浏览器可能会删除它们；七天没有在本站点击或按键，Safari 和 iPhone 上的所有浏览器也会删除。出行前请回到这里确认。",
                 ) }</p>
             </div>
             <section id="saved-pages" hidden=true>

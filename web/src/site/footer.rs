@@ -76,7 +76,7 @@ fn StorageNote(StorageNoteProps { lang, notebook }: &StorageNoteProps) -> Html {
         ).into(),
         Retention::AWeek => html! {
             <>
-                { lang.say("No account, no tracking. This browser deletes your work after seven days without a visit: ", "没有账号，没有跟踪。七天没有访问，这个浏览器就会删除你的进度：") }
+                { lang.say("No account, no tracking. This browser deletes your work after seven days without a click, tap or key press on this site: ", "没有账号，没有跟踪。七天没有在本站点击或按键，这个浏览器就会删除你的进度：") }
                 <a href={notebook.clone()}>{ lang.say("save it as a file", "请存成文件") }</a>
             </>
         },
