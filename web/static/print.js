@@ -44,11 +44,13 @@ function make(tag, className, ...children) {
 /** @param {string} html */
 const parse = (html) => new DOMParser().parseFromString(html, 'text/html');
 
+class DownloadError extends Error {}
+
 /** @param {string} url */
 async function download(url) {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
-  return response.text();
+  const text = await fetch(url).then((response) => (response.ok ? response.text() : '')).catch(() => '');
+  if (!text) throw new DownloadError(url);
+  return text;
 }
 
 /**
@@ -88,9 +90,9 @@ function makeStatic(article) {
  * @param {Element} article
  */
 function dropInvitations(article) {
-  for (const link of all(article, ':scope > p > a[href^="#"]:has(> strong)')) {
+  for (const link of all(article, ':scope > p > a[href^="#"]')) {
     const { previousSibling: lead, parentElement: paragraph } = link;
-    if (!(lead instanceof Text) || !paragraph) continue;
+    if (!(lead instanceof Text) || !paragraph || !link.querySelector(':scope > strong')) continue;
     const start = lead.data.search(INVITATION);
     if (start < 0) continue;
     const sentence = article.ownerDocument.createRange();
@@ -182,7 +184,8 @@ async function load(lesson, index, track) {
  */
 function addSheets(urls) {
   const loaded = [...document.styleSheets].map(({ href }) => href);
-  const add = (/** @type {string} */ href) => new Promise((onload, onerror) => {
+  const add = (/** @type {string} */ href) => new Promise((onload, reject) => {
+    const onerror = () => reject(new DownloadError(href));
     document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
   });
   return Promise.all([...new Set(urls)].filter((url) => !loaded.includes(url)).map(add));
@@ -250,8 +253,10 @@ async function start() {
   status.textContent = say('Loading the lessons…', '正在载入课程……');
   try {
     await assemble(contents);
-  } catch {
-    status.textContent = say('A lesson did not load. Check your connection, and reload this page.', '有课程未能载入。请检查网络，然后重新载入本页。');
+  } catch (error) {
+    status.textContent = error instanceof DownloadError
+      ? say('A lesson did not load. Check your connection, and reload this page.', '有课程未能载入。请检查网络，然后重新载入本页。')
+      : say(`The lessons could not be prepared for printing. ${error}`, `无法生成打印版。${error}`);
     return;
   }
   status.textContent = say('On paper, the answer to each prediction is upside down.', '打印时，“先猜一猜”的答案会倒着印。');

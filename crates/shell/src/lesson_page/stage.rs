@@ -144,8 +144,9 @@ fn picture(
     name: Option<String>,
     handles: Option<Html>,
 ) -> Html {
+    let class = classes!("pic", handles.is_some().then_some("has-handles"));
     html! {
-        <div class="pic">
+        <div {class}>
             if let Some(name) = name { <h3>{ name }</h3> }
             { drawing }
             if let Some((key, previous)) = previous { { travel::overlay(&key, previous) } }
