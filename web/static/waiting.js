@@ -177,8 +177,8 @@
       ? say(' Nothing that you type now is saved, so copy it before you reload. Work that you saved earlier is unchanged.',
         '现在输入的内容不会保存，重新载入前请先复制。之前保存的进度不受影响。') : '';
     if (!error || error instanceof SyntaxError || error instanceof WebAssembly.CompileError) {
-      tell(say('This browser is too old for the interactive parts, which need Chrome 97, Firefox 114, Safari 16.4 or later. You can still read everything.',
-        '这个浏览器太旧，页面上会动的部分无法运行：需要 Chrome 97、Firefox 114、Safari 16.4 或更新的版本。内容照常可读。'));
+      tell(say('This browser is too old for the interactive parts, which need Chrome 111, Firefox 121, Safari 16.4 or later. You can still read everything.',
+        '这个浏览器太旧，页面上会动的部分无法运行：需要 Chrome 111、Firefox 121、Safari 16.4 或更新的版本。内容照常可读。'));
     } else if (error.name === 'Minified') {
       tell(say('The interactive parts cannot start, because the server has removed this page’s HTML comments. Ask the site’s owner to turn off HTML minification.',
         '互动部分无法启动，因为服务器删除了本页的 HTML 注释。请联系网站管理员关闭 HTML 压缩（minify）。') + unsaved, true);

@@ -48,8 +48,8 @@ impl LoadFailure {
                 "本站的一个文件没有载入。请检查网络，然后重试。",
             ),
             LoadFailure::Broken => lang.say(
-                "The background worker stopped. Try again; if it fails every time, this browser is too old: you need Chrome 97, Firefox 114 or Safari 16.4.",
-                "后台程序中断了，请重试。如果每次都中断，就是这个浏览器太旧：需要 Chrome 97、Firefox 114 或 Safari 16.4。",
+                "The background worker stopped. Try again; if it fails every time, this browser is too old: you need Chrome 111, Firefox 121 or Safari 16.4.",
+                "后台程序中断了，请重试。如果每次都中断，就是这个浏览器太旧：需要 Chrome 111、Firefox 121 或 Safari 16.4。",
             ),
         }
     }

@@ -1,4 +1,5 @@
-//! The linter and type checker for JavaScript, and the formatter for style sheets.
+//! The linter and type checker for JavaScript, the formatter for style sheets, and the check of
+//! both against the oldest browsers that we support.
 
 use super::Options;
 use super::outcome::Outcome;
@@ -26,9 +27,13 @@ pub(crate) fn eslint(_: Options) -> Result<Outcome> {
     prettier.current_dir(root());
     prettier.arg("tests/eslint/node_modules/prettier/bin/prettier.cjs");
     prettier.args(["--check", "{crates,subjects,web}/**/*.css"]);
+    let mut browsers = Command::new("node");
+    browsers.current_dir(root());
+    browsers.arg("tests/eslint/browsers.mjs");
     let passes = |command: &mut Command| Outcome::of(run(command).is_ok());
     Ok(passes(&mut eslint)
         .and(passes(&mut types))
         .and(passes(&mut worker_types))
+        .and(passes(&mut browsers))
         .and(passes(&mut prettier)))
 }
