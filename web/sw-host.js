@@ -19,7 +19,7 @@ const IS_LOCAL = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(scope
 // How long a page that has a saved copy waits for the network.
 const NETWORK_TIMEOUT_MS = 4000;
 // Where it waits on every load.
-const LOCAL_TIMEOUT_MS = 1000;
+const LOCAL_TIMEOUT_MS = 2000;
 
 // A gateway and a single-page app both answer every path with 200, so this is a guess. Either way,
 // you can still reach both the host's page and your work.

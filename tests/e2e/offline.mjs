@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
-import { files, source } from './site.mjs';
+import { basename, join } from 'node:path';
+import { wholeSiteWorker } from './offline-workers.mjs';
+import { DIST, files, source } from './site.mjs';
 
 export const catalog = () => JSON.parse(source('offline.json'));
 const isPage = (path) => /(^|\/)$/.test(path);
@@ -51,10 +52,10 @@ export function deployment({ pages = /(?!)/, assets = /(?!)/ } = {}) {
 export function wholeSite(paths, version = 'first') {
   const page = (path) => source(path).replace(/<script[^>]*assets\/offline-.*\n<meta name="page-hash".*\n/, '');
   const assetsIn = (text) => files().filter((file) => /\.(wasm|js|css|webmanifest)$|^icon/.test(file) && text.includes(basename(file)));
-  const direct = assetsIn(paths.map(page).join());
+  const direct = assetsIn(paths.map(source).join());
   const indirect = assetsIn(direct.filter((file) => file.endsWith('.js')).map(source).join());
-  const list = JSON.stringify([...new Set([...paths, ...direct, ...indirect])].map((file) => `./${file}`));
-  const worker = `const VERSION = '${version}';\nconst FILES = ${list};\n${readFileSync(new URL('../../web/sw.js', import.meta.url))}`;
+  const content = (path) => (isPage(path) ? page(path) : readFileSync(join(DIST, path)));
+  const worker = wholeSiteWorker(version, Object.fromEntries([...paths, ...direct, ...indirect].map((path) => [path, content(path)])));
   return (path) => {
     if (path === 'offline.json') return { status: 404, body: '' };
     if (path === 'sw.js') return { body: worker };

@@ -2,11 +2,12 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { host } from './host.mjs';
 import { exportItem } from './menu.mjs';
 import { catalog, deployment, EXERCISES, kept, LESSON, open, savedFiles, saveTrack, solveExercise, studyOffline, TRACK, wholeSite } from './offline.mjs';
-import { assertAccessibleInBothThemes, assertFits, DIST, lessons, reloads, settled, visit } from './site.mjs';
+import { assertAccessibleInBothThemes, assertFits, DIST, lessons, reloads, settled, source, visit } from './site.mjs';
 import { devtools } from './windows.mjs';
 
 const FIRST_VISIT_MAX_BYTES = 2_000_000;
@@ -65,16 +66,15 @@ test('an opened page works offline with its work and export, and says what needs
     const online = site.override;
     site.override = () => ({ drop: true });
     await page.locator('#place textarea').fill('// mine');
-    await page.locator('#place textarea').press('Control+Enter');
-    await page.getByText(/connection/).first().waitFor();
     await open(page, `${site.url}${EXERCISES}index.html`);
     assert.equal(await page.locator('#place textarea').first().inputValue(), '// mine');
     await exportNotebook(page);
 
-    // The judge is kept once it has been used, and crosses the network once.
-    site.override = online;
-    await open(page, site.url + EXERCISES);
+    // The judge is kept once it has been used, even if it failed before, and crosses the network once.
+    await page.locator('#place textarea').first().press('Control+Enter');
+    await page.getByText(/connection/).first().waitFor();
     await traffic(site);
+    site.override = online;
     await solveExercise(page);
     const isJudge = (path) => /raft_worker.*wasm/.test(path);
     while (!(await savedFiles(page)).some(isJudge)) await page.waitForTimeout(100);
@@ -112,11 +112,13 @@ test('a download resumes after Stop, a dropped connection, a 429, a full disk an
   on('offline/', async (page, site) => {
     await kept(page);
     assert.match(await page.locator(`${TRACK} .size`).innerText(), /^\d\.\d MB to download$/);
+    await page.evaluate(() => { navigator.storage.persist = async () => { globalThis.asksToPersist = true; }; });
     const first = site.override;
     const atJudge = (fault) => { site.override = (path) => (/raft_worker.*wasm/.test(path) ? fault() : first(path)); };
     const stalled = new Promise((resume) => atJudge(() => resume() ?? { delay: 20_000 }));
     await page.locator(`${TRACK} .save`).click();
     await stalled;
+    assert.ok(await page.evaluate(() => globalThis.asksToPersist));
     assert.match(await page.locator(`${TRACK} .size`).innerText(), /MB of/);
     await saveTrack(page, 'Stopped');
     atJudge(() => ({ cut: true }));
@@ -222,6 +224,44 @@ test('someone who has the whole site from an earlier release keeps it', () =>
     await settled(page);
     await exportNotebook(page);
   }, { override: wholeSite(['', 'lab/', LESSON]) }));
+
+test('work can be exported after its lesson is withdrawn, another project takes the port, or the site moves', () =>
+  on(LESSON, async (page, site) => {
+    const exported = async () => {
+      const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export my notebook' }).last().click()]);
+      return readFileSync(await file.path());
+    };
+    await kept(page);
+    const without = JSON.stringify(catalog()).replaceAll(`"${LESSON}"`, '"lessons/other/"');
+    site.override = (path) => path === 'offline.json' && { body: without };
+    // This visit deletes the files that are no longer needed.
+    await open(page, `${site.url}offline/`);
+    await open(page, site.url + LESSON);
+    await notice(page, 'has been removed').waitFor();
+    await firstCell(page).fill('add 9 99');
+    assert.match(String(await exported()), /add 9 99/);
+
+    site.override = () => ({ type: 'text/html', body: '<title>Another project</title>' });
+    await page.reload();
+    assert.equal(await page.title(), 'Another project');
+
+    site.override = (path) => (path.startsWith('new/') ? { file: path.slice(4).replace(/(^|\/)$/, '$1index.html') } : { status: 301, location: `/new/${path}` });
+    await open(page, `${site.url}offline/`);
+    await notice(page, 'moved').waitFor();
+    const buffer = await exported();
+    await reloads(page, () => press(page, 'moved', 'Go to the new address'));
+    assert.equal(page.url(), `${site.url}new/offline/`);
+    await page.goto(`${site.url}new/`);
+    await settled(page);
+    assert.deepEqual(JSON.parse(buffer), JSON.parse(await exported()), 'the home page exports the same');
+  }, { stored: { 'lockstep.answers.revisions': '"7 first-wrong a b\\n8 first-right c d"', 'lockstep.course.other.answers.a': '"9 first-right e f"' } }));
+
+test('a page whose host removes HTML comments says so, and is not saved', () =>
+  on('lab/', async (page) => {
+    await notice(page, 'HTML minification').waitFor();
+    await kept(page);
+    assert.ok(!(await savedFiles(page)).includes('lab/'));
+  }, { override: (path) => path === 'lab/' && { body: source(path).replaceAll(/<!--.*?-->/g, '') } }));
 
 test('with Save-Data a visit saves nothing', () =>
   on('lab/', async (page) => {

@@ -28,12 +28,13 @@ test('the download starts when the browser is idle, with at most three requests 
     const { most, total, files } = await worker.evaluate(`(async () => {
       let inFlight = 0, most = 0, total = 0;
       await caches.delete(CACHE);
-      self.fetch = async () => {
+      const send = self.fetch;
+      self.fetch = async (...request) => {
         total += 1;
         most = Math.max(most, ++inFlight);
-        await new Promise((resume) => setTimeout(resume, 2));
+        const response = await send(...request);
         inFlight -= 1;
-        return new Response('');
+        return response;
       };
       await install();
       return { most, total, files: FILES.length };
@@ -56,10 +57,10 @@ test('with Save-Data nothing is downloaded in advance', () => {
   });
 });
 
-test('a newer version is offered, and a reload installs it and deletes the old one', async (t) => {
+test('a newer version is offered, and a reload installs it and deletes the old one; a removed site says so', async (t) => {
   const site = await host(wholeSite(['lab/']));
   t.after(site.stop);
-  await visit('lab/', { serviceWorkers: 'allow', url: site.url }, async (page) => {
+  await visit('lab/', { serviceWorkers: 'allow', url: site.url, expected: [/404/] }, async (page) => {
     await page.waitForFunction(() => navigator.serviceWorker.controller);
     const next = wholeSite(['lab/'], 'the-next');
     site.override = (path) => ({ body: next(path).body?.replace(/<title>.*?<.title>/, '<title>The next</title>') });
@@ -73,5 +74,8 @@ test('a newer version is offered, and a reload installs it and deletes the old o
     assert.equal(kept.length, 1, `the old cache is gone: ${kept}`);
     assert.match(kept[0], /the-next/);
     assert.equal(await page.locator('.notice').count(), 0);
+    site.override = () => ({ status: 404, body: '' });
+    await page.reload();
+    await page.locator('.notice', { hasText: 'no longer at this address' }).getByRole('button', { name: 'Export my notebook' }).waitFor();
   });
 });
