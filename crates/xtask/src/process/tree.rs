@@ -40,14 +40,17 @@ pub(super) fn kill(root: u32) {
 /// The ID of each process, with its parent's.
 #[cfg(unix)]
 fn parents_from_proc() -> Option<Vec<(u32, u32)>> {
-    let pairs = std::fs::read_dir("/proc").ok()?.filter_map(|entry| {
-        let id = entry.ok()?.file_name().to_str()?.parse().ok()?;
-        // `12 (any name) S 7 ..`
-        let stat = std::fs::read(format!("/proc/{id}/stat")).ok()?;
-        let stat = String::from_utf8_lossy(&stat);
-        let parent = stat.rsplit_once(") ")?.1.split(' ').nth(1)?;
-        Some((id, parent.parse().ok()?))
-    });
+    let pairs = folders::internal::Walk::new("/proc")
+        .max_depth(1)
+        .without(|_| false)
+        .filter_map(|entry| {
+            let id = entry.ok()?.file_name().to_str()?.parse().ok()?;
+            // `12 (any name) S 7 ..`
+            let stat = std::fs::read(format!("/proc/{id}/stat")).ok()?;
+            let stat = String::from_utf8_lossy(&stat);
+            let parent = stat.rsplit_once(") ")?.1.split(' ').nth(1)?;
+            Some((id, parent.parse().ok()?))
+        });
     Some(pairs.collect())
 }
 
