@@ -68,13 +68,8 @@ fn a_subject_s_own_site_has_each_of_its_stages() {
         let folder = subject_of(world);
         let subject = folder.file_name().expect("it has a name").display();
         let package = format!("{subject}-stage");
-        let feature = if world == "simulation" {
-            world
-        } else {
-            &package
-        };
         let entry =
-            format!("feature = \"{feature}\")]\n    visitor.visit::<{subject}_stage::{stage}>");
+            format!("feature = \"{package}\")]\n    visitor.visit::<{subject}_stage::{stage}>");
         assert!(list.contains(&entry), "subject-site does not list {stage}");
         assert!(
             manifest.contains(&format!("\n{package} = ")),

@@ -141,7 +141,7 @@ fn serve_live(subject: Option<&str>, port: Option<u16>, prefix: String) -> Resul
     let units = plan::units()?;
     if let Some(name) = subject {
         ensure!(
-            units.iter().any(|unit| unit.subject == name),
+            units.iter().any(|unit| unit.name == name),
             "there is no subject `{name}`; see `cargo xtask test --list`"
         );
     }

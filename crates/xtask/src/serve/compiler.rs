@@ -1,6 +1,6 @@
 //! Runs cargo for a job, and follows its progress.
 
-use super::plan::{Job, SIMULATION, Target, Unit};
+use super::plan::{Job, Target, Unit};
 use crate::build::Profile;
 use crate::build::programs::{self, PROGRAMS};
 use crate::cpu;
@@ -74,22 +74,16 @@ pub(super) fn binaries(job: &Job) -> Vec<&'static str> {
 /// every job selects all stages, although it compiles only what its binary needs.
 fn selection(job: &Job, units: &[Unit]) -> Vec<String> {
     let line = match job {
-        Job::Early(unit, _) if unit.name == SIMULATION => {
-            format!("-p *-stage -p subject-site -F subject-site/{SIMULATION}")
-        }
         Job::Early(unit, _) => format!(
             "-p *-stage -p subject-site -F subject-site/{}-stage",
-            unit.subject
+            unit.name
         ),
         Job::Libraries(unit, _) => {
             let all = units
                 .iter()
-                .map(|unit| format!(",subject-site/{}-stage", unit.subject));
-            let all: String = all.collect();
-            format!(
-                "-p {}-stage -p subject-site -F subject-site/{SIMULATION}{all}",
-                unit.subject
-            )
+                .map(|unit| format!("subject-site/{}-stage", unit.name));
+            let all = Vec::from_iter(all).join(",");
+            format!("-p {}-stage -p subject-site -F {all}", unit.name)
         }
         Job::Renderer => "-p web -F ssr".to_owned(),
         Job::Program(_) => "-p web -F csr".to_owned(),
@@ -267,7 +261,7 @@ mod tests {
                 .iter()
                 .filter_map(|line| Some(line.split_once(' ')?.0))
                 .collect();
-            assert_eq!(names, ["raft-stage", "raft-world", "subject-site"]);
+            assert_eq!(names, ["subject-site"]);
         }
     }
 }

@@ -11,28 +11,24 @@ pub(super) struct Algorithm {
     pub name: [&'static str; 2],
 }
 
-/// In the order of the build. The home page starts with Raft, and the others follow by their cost.
+/// In the order of the build, the cheapest first. Raft needs the Go interpreter.
 pub(super) const CORE: [Algorithm; 6] = [
-    algorithm("raft", "new-leader", ["Raft elections", "Raft 选举"]),
     algorithm("shuffle", "fair-shuffle", ["Shuffles", "洗牌"]),
     algorithm("ids", "snowflake-layout", ["Snowflake IDs", "Snowflake ID"]),
     algorithm("timers", "hashed-wheel", ["Timing wheels", "时间轮"]),
     algorithm("etcd", "revisions", ["MVCC revisions", "MVCC 版本号"]),
     algorithm("search", "inverted-index", ["Posting lists", "倒排列表"]),
+    algorithm("raft", "new-leader", ["Raft elections", "Raft 选举"]),
 ];
 
 const fn algorithm(unit: &'static str, lesson: &'static str, name: [&'static str; 2]) -> Algorithm {
     Algorithm { unit, lesson, name }
 }
 
-/// This world of Raft needs the Go interpreter, so it is a feature and a unit of its own.
-pub(super) const SIMULATION: &str = "simulation";
-
-/// The worlds that share a program: those of a subject, or [`SIMULATION`].
+/// A subject, whose worlds share a program.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Unit {
     pub name: String,
-    pub subject: String,
     pub worlds: Vec<String>,
 }
 
@@ -40,17 +36,10 @@ pub(super) struct Unit {
 pub(super) fn units() -> io::Result<Vec<Unit>> {
     let mut units = Vec::new();
     for subject in subjects::all(root())? {
-        let (apart, others): (Vec<_>, _) = subject
-            .worlds
-            .into_iter()
-            .partition(|world| world == SIMULATION);
-        for (name, worlds) in [(subject.name.as_str(), others), (SIMULATION, apart)] {
-            units.extend((!worlds.is_empty()).then(|| Unit {
-                name: name.to_owned(),
-                subject: subject.name.clone(),
-                worlds,
-            }));
-        }
+        units.push(Unit {
+            name: subject.name,
+            worlds: subject.worlds,
+        });
     }
     units.sort_by_key(|unit| {
         CORE.iter()
@@ -140,7 +129,7 @@ impl Needs {
 /// compiled, so the other subjects need no early stage.
 pub(super) fn jobs(units: &[Unit], first: Option<&str>, was_built: bool) -> Vec<Job> {
     let (named, others): (Vec<_>, Vec<_>) =
-        units.iter().partition(|unit| first == Some(&unit.subject));
+        units.iter().partition(|unit| first == Some(&unit.name));
     let mut jobs: Vec<Job> = named
         .iter()
         .flat_map(|unit| Needs::early(unit).jobs())
@@ -215,8 +204,8 @@ mod tests {
             names.collect()
         };
         assert_eq!(early(None, false), CORE.map(|core| core.unit));
-        assert_eq!(early(Some("queues"), false)[..2], ["queues", "raft"]);
-        assert_eq!(early(Some("raft"), true), ["raft", SIMULATION]);
+        assert_eq!(early(Some("queues"), false)[..2], ["queues", "shuffle"]);
+        assert_eq!(early(Some("raft"), true), ["raft"]);
         assert!(early(None, true).is_empty());
     }
 

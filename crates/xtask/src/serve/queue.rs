@@ -265,24 +265,24 @@ mod tests {
         queue.want(&queue.needs(None));
         assert_eq!(run(&mut queue, 2), queues.jobs());
         assert!(queue.is_playable(&queues));
-        assert_eq!(run(&mut queue, 2), Needs::early(&unit("raft")).jobs());
+        assert_eq!(run(&mut queue, 2), Needs::early(&unit("shuffle")).jobs());
     }
 
     #[test]
     fn a_playable_lesson_stays_playable_and_ends_with_its_complete_program() {
         let mut queue = first_run();
-        let raft = unit("raft");
+        let shuffle = unit("shuffle");
         run(&mut queue, 1);
         while !run(&mut queue, 1).is_empty() {
-            assert!(queue.is_playable(&queue.needs(Some(&raft))));
+            assert!(queue.is_playable(&queue.needs(Some(&shuffle))));
         }
-        assert_eq!(queue.needs(Some(&raft)), Needs::complete(Some(&raft)));
+        assert_eq!(queue.needs(Some(&shuffle)), Needs::complete(Some(&shuffle)));
     }
 
     #[test]
     fn a_second_run_has_an_early_stage_only_for_the_named_subject() {
         let queue = Queue::new(plan::jobs(&plan::units().unwrap(), Some("ids"), true));
-        assert!(queue.needs(Some(&unit("raft"))).is_complete());
+        assert!(queue.needs(Some(&unit("shuffle"))).is_complete());
         assert!(!queue.needs(Some(&unit("ids"))).is_complete());
     }
 
@@ -294,7 +294,7 @@ mod tests {
             panic!("{jobs:?}");
         };
         queue.report_compiled(&program);
-        assert_eq!(queue.take(), Some(Needs::early(&unit("shuffle")).program));
+        assert_eq!(queue.take(), Some(Needs::early(&unit("ids")).program));
     }
 
     #[test]
@@ -348,16 +348,16 @@ mod tests {
     #[test]
     fn a_failed_job_keeps_its_error_until_an_edit_and_then_runs_again() {
         let mut queue = first_run();
-        let raft = queue.needs(Some(&unit("raft")));
-        for _ in raft.jobs() {
+        let shuffle = queue.needs(Some(&unit("shuffle")));
+        for _ in shuffle.jobs() {
             let job = queue.take().unwrap();
             queue.finish(job, Err("mismatched types".to_owned()));
         }
         assert_eq!(queue.errors(), ["mismatched types"]);
-        assert!(!queue.is_playable(&raft));
-        assert_ne!(run(&mut queue, 2), raft.jobs());
+        assert!(!queue.is_playable(&shuffle));
+        assert_ne!(run(&mut queue, 2), shuffle.jobs());
         queue.code_edited();
-        assert_eq!(run(&mut queue, 2), raft.jobs());
+        assert_eq!(run(&mut queue, 2), shuffle.jobs());
         assert!(queue.errors().is_empty());
     }
 }

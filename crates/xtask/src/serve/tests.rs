@@ -195,7 +195,7 @@ fn the_progress_page_offers_what_is_ready_in_its_language_and_shows_errors_as_te
 
 #[test]
 fn a_first_build_shows_its_crates_and_is_interrupted_only_for_edited_code() {
-    const PAGE: &str = "lessons/new-leader/index.html";
+    const PAGE: &str = "lessons/fair-shuffle/index.html";
     let mut checkout = Checkout::new("interrupt");
     let live = checkout.site.0.clone();
     checkout.compile(2, Ok(""));
@@ -229,8 +229,8 @@ fn a_first_build_shows_its_crates_and_is_interrupted_only_for_edited_code() {
     for file in [
         "lessons/new.md",
         "subjects/README.md",
-        "subjects/raft/stage/css/new.css",
-        "subjects/raft/stage/golden/new.txt",
+        "subjects/shuffle/stage/css/new.css",
+        "subjects/shuffle/stage/golden/new.txt",
     ] {
         fs::write(checkout.folder.join(file), "").unwrap();
     }
@@ -241,7 +241,7 @@ fn a_first_build_shows_its_crates_and_is_interrupted_only_for_edited_code() {
             .contains("data-opens=\"true\"")
     );
     checkout.get("lessons/heap/index.html");
-    checkout.edit("subjects/raft/stage/src/lib.rs", "", "// edited\n");
+    checkout.edit("subjects/shuffle/stage/src/lib.rs", "", "// edited\n");
     assert!(!jobs.iter().any(|job| job.is_ended()), "no page waits yet");
     assert!(checkout.get(PAGE).contains("Your edit"));
     assert!(jobs.iter().all(|job| job.is_ended()));
