@@ -1,5 +1,6 @@
 //! The site's browser storage: JSON values by key. No other Rust module accesses the storage; of the scripts,
 //! `web/start.js` sets work aside after a crash, and `web/static/theme.js` and `language.js` read preferences.
+//! `web/offline/notebook.js` exports the work when the site is gone, so it knows the keys too.
 //!
 //! Storage may be unavailable: if the user blocks site data, even accessing it throws. Reads then find nothing, writes
 //! fail, and everything else works. Call these only in effects and click handlers: the pre-renderer has no storage.
@@ -26,6 +27,7 @@
 //! | `former-notes.<lesson>` | hashes of the notes that were edited or deleted, as one string of lines | `site::journal` |
 //! | `unread-notes.<lesson>` | an entry of notes that could not be read when a note was saved | `site::journal` |
 //! | `followed.<lesson>` | what the lesson has inherited from one that was split, as one string of lines | `site::succession` |
+//! | `rechecked.<lesson>` | which accepted answers pass the current judge | lesson page, through `site::work::rechecked` |
 //! | `before.<lesson>` | replaced work, which the lesson page moves into the earlier versions | earlier releases |
 //! | `unread-work.<lesson>` | an entry of work that could not be read when it was overwritten | `site::work` |
 //! | `replaying.<lesson>` | set while the saved run is replayed | lesson page |
