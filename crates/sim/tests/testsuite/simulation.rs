@@ -1,7 +1,7 @@
-//! Thousands of seeds: under any network, disk and clock faults Raft keeps its invariants, and it makes progress once
+//! Random schedules: under any network, disk and clock faults Raft keeps its invariants, and it makes progress once
 //! they are healed.
 //!
-//! `SIM_SEEDS=<count>` runs more of them, from `SIM_FROM=<seed>`.
+//! The suite `fuzz` runs 20,000 seeds. `SIM_SEEDS=<count>` runs any number, from `SIM_FROM=<seed>`.
 
 use raft::Rules;
 use sim::random::{Run, run};
@@ -83,7 +83,8 @@ fn number(name: &str, default: u64) -> u64 {
 
 #[test]
 fn no_seed_violates_an_invariant() {
-    let seeds = test_kit::seeds(2_000);
+    // The first 300 catch each bug of `random_schedules_miss_these_rules`.
+    let seeds = test_kit::seeds(500);
     let from = number("SIM_FROM", seeds.start);
     let count = number("SIM_SEEDS", seeds.end - seeds.start);
     let seen = simulate(from..from + count);
