@@ -21,9 +21,15 @@ pub(crate) fn pages() -> &'static [(String, String)] {
             (path, html.expect("the site has each of its paths"))
         };
         // No lint reads the pictures, and each of them plays a lesson.
-        let paths = site.paths().into_iter();
-        let paths = paths.filter(|path| path.ends_with(".html"));
-        paths.map(render).collect()
+        let all = site.paths();
+        let mut paths = all.clone();
+        paths.retain(|path| path.ends_with(".html"));
+        // A translation that follows its lesson shares that run.
+        paths.sort_by_cached_key(|path| {
+            let english = path.trim_start_matches("zh/");
+            all.iter().position(|it| it == english)
+        });
+        paths.into_iter().map(render).collect()
     });
     &PAGES
 }

@@ -190,23 +190,18 @@ impl Site {
     pub fn render_share(&self, share: usize, of: usize) -> impl Iterator<Item = (String, String)> {
         let search =
             (share == 0).then(|| (self.template.assets.search.clone(), self.search().clone()));
-        // Every language begins at the first thread, so that only one plays lessons for the home page's swatches.
-        let numbered = self.plan().scan(0, |number, planned| {
-            *number = if planned.1 == PlannedPage::Home {
-                0
-            } else {
-                *number + 1
-            };
-            Some((*number, planned))
+        // A page's languages and posters are drawn together, so that they share the lesson's run.
+        let mut posters = Vec::from_iter(self.posters());
+        let planned = self.planned_pages().into_iter().skip(share).step_by(of);
+        let files = planned.flat_map(move |page| {
+            let languages = self.languages().into_iter();
+            let pages = languages.map(move |lang| self.draw(lang, page, Swatches::All));
+            let own = posters.extract_if(.., |(_, poster)| self.is_poster_of(*poster, page));
+            let own = Vec::from_iter(own).into_iter();
+            pages.chain(own.filter_map(move |(path, it)| Some((path, self.draw_poster(it)?))))
         });
-        let pages =
-            numbered.filter_map(move |(number, planned)| (number % of == share).then_some(planned));
-        let pages = pages.map(|(lang, page)| self.draw(lang, page, Swatches::All));
-        let posters = self.posters().skip(share).step_by(of);
-        let posters =
-            posters.filter_map(|(path, planned)| Some((path, self.draw_poster(planned)?)));
         let crawler_files = (share == 0).then(|| self.crawler_files());
-        let files = pages.chain(posters).chain(search);
+        let files = files.chain(search);
         files.chain(crawler_files.into_iter().flatten())
     }
 

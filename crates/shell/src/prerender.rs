@@ -15,6 +15,7 @@ pub mod offline;
 mod on_demand;
 pub use on_demand::render_on_demand;
 
+mod last_run;
 mod pictures;
 
 mod poster;

@@ -37,6 +37,13 @@ pub(super) enum PlannedPage {
 impl Site {
     /// Every page, in each of the site's languages.
     pub(super) fn plan(&self) -> impl Iterator<Item = (Lang, PlannedPage)> + use<> {
+        let planned = self.planned_pages();
+        let in_language = move |lang| planned.clone().into_iter().map(move |page| (lang, page));
+        self.languages().into_iter().flat_map(in_language)
+    }
+
+    /// The pages of one language.
+    pub(super) fn planned_pages(&self) -> Vec<PlannedPage> {
         use PlannedPage::*;
         let course = self.summary.course.as_ref();
         let mut planned = vec![Home, Review];
@@ -58,8 +65,7 @@ impl Site {
         planned.extend((0..self.lessons().count()).map(Lesson));
         let worlds = reference::worlds_of(&self.book).into_iter();
         planned.extend(worlds.flat_map(|world| [Playground(world), Reference(world)]));
-        let in_language = move |lang| planned.clone().into_iter().map(move |page| (lang, page));
-        self.languages().into_iter().flat_map(in_language)
+        planned
     }
 
     pub(super) fn languages(&self) -> Vec<Lang> {

@@ -62,6 +62,21 @@ impl Site {
             .chain(printed)
     }
 
+    /// Whether a poster shows the lesson or the playground of this page.
+    pub(super) fn is_poster_of(&self, poster: PlannedPoster, page: PlannedPage) -> bool {
+        use PlannedPoster::*;
+        match poster {
+            Example(world, _) => page == PlannedPage::Playground(world),
+            Thumbnail(lesson) | Card(lesson, ..) | CardFilm(lesson, ..) | Cells(lesson) => {
+                let PlannedPage::Lesson(position) = page else {
+                    return false;
+                };
+                let shown = self.lessons().nth(position);
+                shown.is_some_and(|[shown, _]| shown.id == lesson.id)
+            }
+        }
+    }
+
     pub(super) fn draw_poster(&self, planned: PlannedPoster) -> Option<String> {
         Some(match planned {
             PlannedPoster::Thumbnail(lesson) => {

@@ -9,6 +9,7 @@ use lesson::{Lesson, Player, Staging, World, parse_script};
 use stage_kit::{COMPACT, Frame, Painter, ReelBuilder, Scene, Stage, View};
 use yew::prelude::*;
 
+use super::last_run;
 use super::template::escape;
 use crate::internal::CARD_FILM_MS;
 use crate::strings::Lang;
@@ -46,9 +47,10 @@ pub fn has_thumbnail(lesson: &Lesson, staging: &Staging) -> bool {
 /// Draws a lesson's thumbnail: the richest picture that one of its cells ends with, without the text, which would be too small.
 pub(super) fn thumbnail<R: Stage>(lesson: &Lesson, staging: &Staging) -> String {
     // `lessons check` reports parse errors, and the page shows them too.
-    let Ok(mut player) = lesson.player::<R::World>() else {
+    let Some(script) = last_run::try_script::<R::World>(lesson) else {
         return file("");
     };
+    let mut player = script.player();
     let pictures = lesson.cells().filter_map(|cell| {
         let panel = staging.of(&cell.id)?.panels.first()?;
         let step = player.branch().step_named(&cell.id)?;

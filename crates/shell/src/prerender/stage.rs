@@ -4,10 +4,10 @@ use lesson::{Block, Lang, Lesson, Reference, Staging, Test, World};
 use stage_kit::Stage;
 
 use super::pictures::{self, CellPictures};
-use super::{Document, poster, rendered};
+use super::{Document, last_run, poster, rendered};
 use crate::app::{LessonApp, LessonProps};
 use crate::lesson_page::stage::drawings;
-use crate::lesson_page::{Script, SharedSession, StaticHtml};
+use crate::lesson_page::{SharedSession, StaticHtml};
 use crate::optional;
 use crate::page::{Assets, Page};
 use crate::workshop::Workshop;
@@ -44,7 +44,7 @@ impl StageRenderer {
         StageRenderer {
             world: R::World::NAME,
             reference: R::World::reference,
-            with_chinese_output: |lesson| lesson.clone().printing::<R::World>(Lang::Zh),
+            with_chinese_output: last_run::with_chinese_output::<R::World>,
             thumbnail: poster::thumbnail::<R>,
             after_cell: poster::after_cell::<R>,
             film_of_cell: poster::film_of_cell::<R>,
@@ -122,7 +122,7 @@ fn body<R: Stage>(
     let session = || {
         SharedSession::new::<R>(
             lesson.clone(),
-            Script::of(lesson),
+            last_run::script(lesson),
             staging.clone(),
             workshop,
         )
