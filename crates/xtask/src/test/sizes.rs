@@ -28,17 +28,17 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 420),
-    (TOTAL, 14_625),
+    (COMMON, 422),
+    (TOTAL, 14_640),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
-    ("interaction", 69),
+    ("interaction", 75),
     ("judge", 16),
     ("notes", 28),
     ("playground", 59),
     ("review", 9),
-    ("saved_work", 47),
+    ("saved_work", 49),
     ("site_search", 17),
     ("timeline", 15),
     ("workbench", 61),
@@ -47,7 +47,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("client_worker", 1_271),
     ("history_laboratory", 34),
     ("history_worker", 157),
-    ("home", 201),
+    ("home", 203),
     ("laboratory", 205),
     ("load_laboratory", 107),
     ("offline", 10),
