@@ -157,7 +157,7 @@ pub(in crate::lesson_page) fn warning(context: &Context, challenge: Option<&str>
             .find(|(id, it)| *id == own && !it.rejects_accepted())
             .map(|_| Vec::new())?,
         None => {
-            let link = |(id, _)| html! { <a class="btn small" href={format!("#{id}")}>{ lang.say("Go to challenge ", "前往挑战 ") }{ id }</a> };
+            let link = |(id, _)| html! { <a class="btn small" href={format!("#{id}")}>{ lang.say(format!("Go to the challenge “{id}”"), format!("前往挑战“{id}”")) }</a> };
             Some(lost.map(link).collect::<Vec<_>>()).filter(|links| !links.is_empty())?
         }
     };

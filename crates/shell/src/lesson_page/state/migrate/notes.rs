@@ -56,34 +56,34 @@ fn about_cell(cell: &SavedCell, was: Option<&[Line]>, is: &[Line]) -> Option<Sen
     };
     let Some((was, then)) = was.and_then(|was| Some((was, extent(was)?))) else {
         return Some(say!(
-            "You wrote your text at `{id}` for an earlier version of the lesson. Check that it still fits the cells around it.",
-            "你在 `{id}` 处输入的内容是针对旧版课程写的。请确认它和前后的单元格仍然对得上。"
+            "You wrote your text at the cell `{id}` for an earlier version of the lesson. Check that it still fits the cells around it.",
+            "你在单元格 `{id}` 处输入的内容是针对旧版课程写的。请确认它和前后的单元格仍然对得上。"
         ));
     };
     let (before, after) = (&was[..then.start], &is[..now.start]);
     let mut parts = Vec::new();
     if let Some(added) = missing(after, before) {
         parts.push(say!(
-            "Before your text at `{id}`, the lesson now also runs {added}.",
-            "在 `{id}` 处你的内容之前，课程现在还会运行 {added}。"
+            "Before your text at the cell `{id}`, the lesson now also runs {added}.",
+            "在单元格 `{id}` 处你写的内容之前，课程现在还会运行 {added}。"
         ));
     }
     if let Some(removed) = missing(before, after) {
         parts.push(say!(
-            "Before your text at `{id}`, the lesson no longer runs {removed}.",
-            "在 `{id}` 处你的内容之前，课程不再运行 {removed}。"
+            "Before your text at the cell `{id}`, the lesson no longer runs {removed}.",
+            "在单元格 `{id}` 处你写的内容之前，课程不再运行 {removed}。"
         ));
     }
     if let Some(added) = missing(&is[now.clone()], &was[then.clone()]) {
         parts.push(say!(
-            "The lesson’s own text of `{id}` has gained {added}.",
-            "课程原文的 `{id}` 增加了 {added}。"
+            "The lesson’s own cell `{id}` has gained {added}.",
+            "课程原文的单元格 `{id}` 增加了 {added}。"
         ));
     }
     if let Some(removed) = missing(&was[then], &is[now]) {
         parts.push(say!(
-            "The lesson’s own text of `{id}` no longer has {removed}.",
-            "课程原文的 `{id}` 去掉了 {removed}。"
+            "The lesson’s own cell `{id}` no longer has {removed}.",
+            "课程原文的单元格 `{id}` 去掉了 {removed}。"
         ));
     }
     parts.first()?;

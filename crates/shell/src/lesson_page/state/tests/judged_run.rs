@@ -217,3 +217,17 @@ fn an_error_reply_of_the_system_is_marked_like_a_refusal() {
         "{measured}"
     );
 }
+
+#[test]
+fn a_program_s_attempt_counts_only_once_it_is_judged() {
+    let mut state = read(include_str!("../../../../../../lessons/fair-shuffle/en.md"));
+    let id = || "mend".to_owned();
+    for (report, tries) in [
+        (Message::Dismissed(id()), 0),
+        (Message::Judged(id(), Vec::new()), 1),
+    ] {
+        state.update(Message::Try(id()));
+        state.update(report);
+        assert_eq!(state.sheet.attempts["mend"].tries, tries);
+    }
+}
