@@ -51,7 +51,7 @@ export function deployment({ pages = /(?!)/, assets = /(?!)/ } = {}) {
 // `paths` and the assets that they name.
 export function wholeSite(paths, version = 'first') {
   const page = (path) => source(path).replace(/<script[^>]*assets\/offline-.*\n<meta name="page-hash".*\n/, '');
-  const assetsIn = (text) => files().filter((file) => /\.(wasm|js|css|webmanifest)$|^icon/.test(file) && text.includes(basename(file)));
+  const assetsIn = (text) => files().filter((file) => /\.(wasm|js|css|webmanifest)$|^icon/.test(file) && file !== 'sw.js' && text.includes(basename(file)));
   const direct = assetsIn(paths.map(source).join());
   const indirect = assetsIn(direct.filter((file) => file.endsWith('.js')).map(source).join());
   const content = (path) => (isPage(path) ? page(path) : readFileSync(join(DIST, path)));
