@@ -140,7 +140,7 @@ test("your scenario is back after a reload, and from a link", () =>
     assert.equal(await (await open()).inputValue(), scenario);
 
     const address = new URL(link, page.url()).href;
-    await page.goto(new URL("../../icon.svg", address).href);
+    await page.goto(new URL("../../404.html", address).href);
     await page.evaluate(() => localStorage.clear());
     await page.goto(address);
     await page.locator("#terminal-screen", { hasText: "FROM mine" }).waitFor();

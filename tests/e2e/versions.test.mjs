@@ -35,7 +35,7 @@ test('text typed while the page loads does not replace saved code, and a restore
     // The page has the only copy of an entry that another tab clears, and saves it again.
     await page.waitForFunction(() => JSON.parse(localStorage['lockstep.work.build-timers']).attempts[0].text.includes('// early'));
     const other = await page.context().newPage();
-    await other.goto(await address('icon.svg'));
+    await other.goto(await address('404.html'));
     await other.evaluate(() => localStorage.clear());
     await stored(other, '// saved');
     await other.close();
