@@ -45,8 +45,8 @@ function blockInFrames() {
 
 test('a lesson plays in a frame on another origin, without storage, and leaves focus and scrolling to the page around it', () =>
   visit('lessons/new-leader/', { init: blockInFrames, expected: [/^foreign request: http:\/\/127\.0\.0\.1:\d+\/$/] }, async (page) => {
-    const [shared, title] = [await position(page), await page.locator('h1').textContent()];
     const code = await embedCode(page);
+    const [shared, title] = [await position(page), await page.locator('h1').textContent()];
     assert.match(code, /^<iframe src="http:[^"]+\/lessons\/new-leader\/\?embed#v1\.raft\.[^"]+" title=".+" width="100%" height="600" loading="lazy"><\/iframe>$/);
     await assertAccessible(page, 'the embed code');
     await inBlog(page, code, async (frame) => {
@@ -59,7 +59,8 @@ test('a lesson plays in a frame on another origin, without storage, and leaves f
       // The lesson would pause at its questions, which the frame does not show.
       const slider = frame.locator('.scrubber');
       const end = Number(await slider.getAttribute('aria-valuemax'));
-      for (let at = shared; at < end; at += 1) await slider.press('ArrowRight');
+      await slider.press('Home');
+      for (let at = 0; at < end; at += 1) await slider.press('ArrowRight');
       assert.equal(await position(frame), end);
       assert.equal(await page.evaluate(() => scrollY), scrolled);
       assert.deepEqual(await frame.evaluate(() => globalThis.touched), []);

@@ -3,11 +3,12 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { fromMenu } from './menu.mjs';
+import { followed } from './reader.mjs';
 import { address, assertAccessibleInBothThemes, reloads, settled, visit } from './site.mjs';
 
 const LESSON = 'lessons/hierarchical-wheel/';
-const LAPTOP = { width: 1366, height: 657, following: true };
-const PHONE = { width: 390, height: 844, following: true };
+const LAPTOP = { width: 1366, height: 657 };
+const PHONE = { width: 390, height: 844 };
 
 // Puts the top of an element this far below the top of the visible text.
 const scrollTo = (page, selector, offset = 100) => page.locator(selector).first().evaluate((element, offset) => {
@@ -46,10 +47,10 @@ for (const [path, screen] of [[LESSON, LAPTOP], [`zh/${LESSON}`, PHONE]]) {
       assert.equal(await page.locator(':focus, .stage [role=status]:not([aria-live=off])').count(), 0);
       if (screen === PHONE) return assertAccessibleInBothThemes(page, 'a followed picture');
       assert.ok(new Set(seen.values()).size > 2);
-      for (const [cell, followed] of seen) {
+      for (const [cell, shown] of seen) {
         await page.locator(`#${cell} header button`).click();
         await page.locator(`#${cell}.fresh.staged`).waitFor();
-        assert.equal(await picture(page), followed, cell);
+        assert.equal(await picture(page), shown, cell);
       }
     }));
 }
@@ -60,7 +61,7 @@ test('an open question holds the stage until its choices have left the screen', 
     const answer = page.locator(`#${question} + .cell`);
     await scrollTo(page, `#${question}`);
     assert.ok((await answer.boundingBox()).y < 720, 'the answer is above the reading line');
-    await page.waitForTimeout(500);
+    await followed(page);
     assert.doesNotMatch(await answer.getAttribute('class'), /staged|read/);
     await scrollTo(page, `#${question} + .cell`, 0);
     await page.locator(`#${question}:not([data-open]) + .cell.read`).waitFor();
@@ -77,7 +78,7 @@ test('your run is as you left it after you read on, come back and reload', () =>
     await editor.press('Control+Enter');
     await page.locator('.whose').waitFor({ state: 'attached' });
     const mine = [await picture(page), await stored(page)];
-    await page.waitForTimeout(100);
+    await followed(page);
     await read(page, cells.at(-1));
     assert.deepEqual([await picture(page), await stored(page)], [original, mine[1]]);
     await reloads(page, () => page.reload());
@@ -89,14 +90,14 @@ test('your run is as you left it after you read on, come back and reload', () =>
     const answer = page.locator('.challenge textarea').first();
     await answer.fill('new');
     await answer.press('Control+Enter');
-    await page.waitForTimeout(300);
+    await followed(page);
     await read(page, cells[0]);
     assert.equal(await picture(page), mine[0]);
 
     await page.locator(`#${cells[0]} header button`).click();
     await fromMenu(page, 'Follow the text');
     await scrollTo(page, `#${cells.at(-1)}`);
-    await page.waitForTimeout(400);
+    await followed(page);
     assert.equal(await picture(page), mine[0]);
   }));
 
@@ -109,7 +110,7 @@ test('scrolling down plays a film that renders only the stage, and a step render
       return page.evaluate(() => globalThis.renders.filter((part) => part !== 'live').sort());
     };
     await scrollTo(page, `#${cells[1]}`, 300);
-    await page.waitForTimeout(400);
+    await followed(page);
     await read(page, cells[1]);
     await page.locator('.previous-frame').waitFor();
     const film = await counted(() => page.locator('#play-button[aria-label=Replay]').waitFor());
@@ -130,13 +131,13 @@ test('Run on a followed picture runs the lesson, and keeps the fork of an action
     await page.locator('[data-point="n2"]').click();
     await page.locator('.popup .item').first().click();
     await page.locator('.whose').waitFor({ state: 'attached' });
-    await page.waitForTimeout(100);
+    await followed(page);
     const last = (await cellsOf(page)).at(-1);
     await read(page, last);
-    const followed = await picture(page);
+    const shown = await picture(page);
     await page.locator(`#${last} header button`).click();
     await page.locator(`#${last}.fresh`).waitFor();
-    assert.equal(await picture(page), followed);
+    assert.equal(await picture(page), shown);
     assert.deepEqual([await page.locator('.after-action').count(), await page.locator('.runs [role=tab]').count()], [0, 2]);
   }));
 

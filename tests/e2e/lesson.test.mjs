@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { askWhy, exportItem, fromMenu } from './menu.mjs';
+import { reloadAtTop } from './reader.mjs';
 import { goOn, assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
@@ -335,7 +336,7 @@ test('work survives a reload, and round-trips through a file', () =>
     const file = await readFile(await download.path(), 'utf8');
     assert.match(file, /swap 0 4/);
 
-    await page.reload();
+    await reloadAtTop(page);
     await reaches(page, position);
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
     assert.match(await chip(cell).innerText(), /^done/);

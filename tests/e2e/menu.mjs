@@ -1,5 +1,6 @@
 // The player's menu and the export menu. These use no locator by role on the page, because such a search visits all its elements.
 
+import { readOnTo } from './reader.mjs';
 import { drawn } from './site.mjs';
 
 // Opens the menu, and returns its locator.
@@ -23,9 +24,12 @@ export async function askWhy(page, element) {
   await page.locator('.drawer').waitFor();
 }
 
-// Opens the export menu at the end of the page unless it is open, and returns one of its items.
+// Opens the export menu at the end of the page unless it is open, and returns one of its items. The stage follows on the way.
 export async function exportItem(page, name) {
   const menu = page.locator('.export-menu');
-  if (await menu.count() === 0) await page.locator('.export-button').click();
+  if (await menu.count() === 0) {
+    await readOnTo(page.locator('.export-button'));
+    await page.locator('.export-button').click();
+  }
   return menu.getByRole('button', { name, exact: true });
 }

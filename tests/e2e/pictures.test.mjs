@@ -57,10 +57,8 @@ async function assertExportsLabels(page) {
 for (const world of SAMPLED_WORLDS) {
   test(`${world}: the exported picture has the labels of the stage, for a panel and for the complete drawing`, () =>
     visit(lessonOf(world), { height: 4_000, painted: true }, async (page) => {
-      const slider = page.locator('.scrubber');
-      await slider.focus();
-      await page.keyboard.press('Home');
-      for (let step = 0; step < 3; step += 1) await page.keyboard.press('Shift+ArrowRight');
+      await page.locator('.scrubber').press('End');
+      await exportItem(page, 'SVG');
       await settled(page);
       await assertExportsLabels(page);
       if (await page.locator('.scene').count() === 0) return;

@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { fromMenu, openMenu } from './menu.mjs';
+import { followed } from './reader.mjs';
 import { assertAccessible, assertFits, drawn, visit } from './site.mjs';
 
 const LESSON = 'lessons/new-leader/';
@@ -105,10 +106,12 @@ test('a click answers a pointing question once you can see the question', () =>
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+    await followed(page);
     await node(page, 'n1').click();
     await page.locator('.popup .item:focus').press('Escape');
     assert.match(await question.locator('.tag').innerText(), /not answered/);
     await question.scrollIntoViewIfNeeded();
+    await followed(page);
     await node(page, 'n1').click();
     await question.locator('.tag', { hasText: 'answered, incorrect' }).waitFor();
   }));

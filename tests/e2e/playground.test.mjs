@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { readOnTo } from './reader.mjs';
 import { address, reloads, settled, visit } from './site.mjs';
 import { commands, partLoaded } from './terminal.mjs';
 import { ALL_WORLDS } from './worlds.mjs';
@@ -114,9 +115,11 @@ test('a paste beyond the limit is refused, and the line stays as it was', () =>
 
 test('a lesson hands its run to the playground', () =>
   visit('lessons/redis-lock/', {}, async (page) => {
+    const link = page.getByRole('link', { name: 'Continue in the playground' });
+    await readOnTo(link);
     const picture = page.locator('.printed-finding');
     const [before, position] = [await picture.textContent(), await page.locator('.scrubber').getAttribute('aria-valuenow')];
-    await page.getByRole('link', { name: 'Continue in the playground' }).click();
+    await link.click();
     await page.waitForURL(await address('play/redis/'));
     await page.locator('.terminal .command').first().waitFor();
     assert.equal((await commands(page)).length, Number(position));

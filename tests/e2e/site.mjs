@@ -122,7 +122,7 @@ export async function address(path = '') {
 // Opens a page of the site, runs `body`, and fails if the page reported any error.
 //
 // Options: theme 'light' or 'dark'; width and height in px; javascript false; language of the browser; touch true;
-// motion true; following true: the stage follows the text, as it does for a learner; stored: initial localStorage entries; init: a script to run before the page's own; serviceWorkers
+// motion true; stored: initial localStorage entries; init: a script to run before the page's own; serviceWorkers
 // 'allow', only to test them, since they keep files between pages; expected: patterns of errors that this test provokes;
 // url: the site's address on another server; patience: the timeout of `body`, in ms; fresh true: use a new browser
 // context, for a `body` that leaves state behind; withoutProgram true: see `settled`; details true: show the stage's complete

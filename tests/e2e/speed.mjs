@@ -68,7 +68,7 @@ async function interact(page, name) {
 
 for (const [name, path] of Object.entries(PAGES)) {
   test(`${name}: load time and input latency`, (t) =>
-    visit(path, { following: true }, async (page) => {
+    visit(path, { fresh: true }, async (page) => {
       await measured(page);
       const { lcp, downloaded, interactive } = await seen(page);
       await interact(page, name);
@@ -81,7 +81,7 @@ for (const [name, path] of Object.entries(PAGES)) {
 
 for (const name of ['home', 'lesson', 'laboratory']) {
   test(`${name}, on a slow phone: largest contentful paint and time to interactive`, (t) =>
-    visit(PAGES[name], { ...PHONE, following: true }, async (page) => {
+    visit(PAGES[name], { ...PHONE, fresh: true }, async (page) => {
       await measured(page, true);
       const { lcp, downloaded, interactive } = await seen(page);
       t.diagnostic(`${name}, slow 4G and a CPU 4 times slower: largest contentful paint ${lcp.toFixed(0)} ms (target 1800), interactive at ${interactive.toFixed(0)} ms ` +
@@ -165,7 +165,7 @@ async function traced(page, body) {
 for (const [lesson, lines] of Object.entries(LONG)) {
   for (const count of [2_000, 10_000]) {
     test(`${lesson}: a step and a jump in a cell of ${count} commands`, (t) =>
-      visit(lesson, { patience: 180_000, following: true }, async (page) => {
+      visit(lesson, { patience: 180_000, fresh: true }, async (page) => {
         const text = Array.from({ length: count }, (_, i) => lines[i % lines.length]);
         if (lesson === 'lessons/new-leader/') text.unshift('start 3 leader=1');
         const area = page.locator('.cell textarea').first();
@@ -207,7 +207,7 @@ async function longestTask(page, { act, minTasks }) {
 
 for (const n of [7, 100]) {
   test(`the longest task while the shuffle laboratory changes to ${n} elements, and while it runs`, (t) =>
-    visit('lab/shuffle/#n=6', { following: true }, async (page) => {
+    visit('lab/shuffle/#n=6', { fresh: true }, async (page) => {
       const button = page.locator('.act-run');
       const phases = {
         change: { minTasks: 10, act: () => page.evaluate((n) => { location.hash = `n=${n}&trials=1000000000`; }, n) },
@@ -237,7 +237,7 @@ async function frameTimes() {
 for (const [rate, target] of [[1, 60], [4, 30]]) {
   for (const lesson of ['lessons/new-leader/', 'lessons/load-balancing/']) {
     test(`${lesson}: the frame rate of a film, with the CPU slowed ${rate} times`, (t) =>
-      visit(lesson, { motion: true, following: true }, async (page) => {
+      visit(lesson, { motion: true, fresh: true }, async (page) => {
         await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate });
         const times = await page.evaluate(frameTimes);
         const perSecond = (1000 * times.length) / times.reduce((sum, time) => sum + time);
@@ -251,7 +251,7 @@ const shown = (page, selector, hasText) => page.locator(selector).filter({ hasTe
 const secondsSince = (start) => (performance.now() - start) / 1000;
 
 test('the speed of "Try every order"', (t) =>
-  visit('play/transactions/', { patience: 120_000, following: true }, async (page) => {
+  visit('play/transactions/', { patience: 120_000, fresh: true }, async (page) => {
     await press(page, 'Try every order of your own transactions');
     const program = (session, id) => `program ${session} {\nBEGIN;\nSELECT v FROM t WHERE id = ${id % 3};\nUPDATE t SET v = v + 1 WHERE id = ${(id + 1) % 3};\nCOMMIT;\n}`;
     const tables = 'CREATE TABLE t (id INT PRIMARY KEY, v INT);\nINSERT INTO t VALUES (0, 0), (1, 0), (2, 0);';
@@ -264,14 +264,14 @@ test('the speed of "Try every order"', (t) =>
   }));
 
 test('the speed of a search of a Raft', (t) =>
-  visit('lab/raft/', { patience: 120_000, following: true }, async (page) => {
+  visit('lab/raft/', { patience: 120_000, fresh: true }, async (page) => {
     await page.getByLabel('Choose files').setInputFiles(fileURLToPath(new URL('../../crates/raft-lab/src/go/example.go', import.meta.url)));
     await page.waitForTimeout(10_000);
     t.diagnostic(`after 10 s: ${await page.getByText('times real time').first().innerText()} (target 30 per worker)`);
   }));
 
 test('the speed of a search of a client', (t) =>
-  visit('lab/clients/', { patience: 120_000, following: true }, async (page) => {
+  visit('lab/clients/', { patience: 120_000, fresh: true }, async (page) => {
     const start = performance.now();
     await press(page, 'A write under an etcd mutex');
     await page.locator('.cl-finding').first().waitFor();
@@ -282,7 +282,7 @@ test('the speed of a search of a client', (t) =>
 
 for (const count of [10_000, 100_000]) {
   test(`the first row of a trace of ${count} spans`, (t) =>
-    visit('lab/trace/', { patience: 120_000, following: true }, async (page) => {
+    visit('lab/trace/', { patience: 120_000, fresh: true }, async (page) => {
       const span = (_, n) => ({
         traceId: 'a1', id: (n + 1).toString(16), parentId: n > 0 ? '1' : undefined, name: `op ${n}`,
         timestamp: 1e15 + n * 10, duration: n > 0 ? 5 : 2e6, localEndpoint: { serviceName: 'shop' },
@@ -298,7 +298,7 @@ for (const count of [10_000, 100_000]) {
 }
 
 test('the response of the workbench', (t) =>
-  visit('lessons/build-timers/', { width: 1366, height: 657, patience: 120_000, following: true }, async (page) => {
+  visit('lessons/build-timers/', { width: 1366, height: 657, patience: 120_000, fresh: true }, async (page) => {
     const code = page.locator('#heap .bench-code textarea');
     await code.click();
     const filler = Array.from({ length: 280 }, (_, n) => `func f${n}(a int) int { return a + ${n} }`);
@@ -350,7 +350,7 @@ for (const [language, program] of Object.entries({
   // Go memoises trials that repeat, which they do with 7 elements and not with 52.
   for (const n of [7, 52]) {
     test(`the trials of a pasted shuffle of ${n} elements in ${language}`, (t) =>
-      visit(`lab/shuffle/#n=${n}&trials=200000000`, { patience: 120_000, following: true }, async (page) => {
+      visit(`lab/shuffle/#n=${n}&trials=200000000`, { patience: 120_000, fresh: true }, async (page) => {
         await page.locator('.first-program textarea').fill(program);
         await page.locator('.act-run').click();
         // With 7 elements the verdict is soon clear, and the run ends early.

@@ -16,7 +16,7 @@ export async function openWindow(browser, origin, options, complain) {
   const { theme = 'light', width = 1280, height = 900, javascript = true, language, touch = false, motion = false } = options;
   // The compositor turns touches into gestures, so it needs the whole page.
   const settings = { javascript, language, touch, painted: touch || Boolean(options.painted) };
-  const leavesState = options.stored || options.serviceWorkers === 'allow' || options.fresh || options.following;
+  const leavesState = options.stored || options.serviceWorkers === 'allow' || options.fresh;
   const kind = leavesState ? null : JSON.stringify(settings);
   const window = [...idle].find((window) => window.kind === kind) ?? await newWindow(browser, origin, { ...options, ...settings });
   idle.delete(window);
@@ -28,7 +28,7 @@ export async function openWindow(browser, origin, options, complain) {
   return window;
 }
 
-async function newWindow(browser, origin, { javascript, language, touch, painted, following, serviceWorkers = 'block', stored = {} }) {
+async function newWindow(browser, origin, { javascript, language, touch, painted, serviceWorkers = 'block', stored = {} }) {
   const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
   const context = await browser.newContext({
     // For the other tabs that a test opens.
@@ -51,10 +51,6 @@ async function newWindow(browser, origin, { javascript, language, touch, painted
       event('lockstep-failed').then(() => resolve());
     });
   });
-  // Playwright scrolls to whatever it clicks, and the stage would follow at a moment that no test controls.
-  if (!following) {
-    await context.addInitScript(() => new MutationObserver(() => document.documentElement?.setAttribute('data-still', '')).observe(document, { childList: true }));
-  }
   window.page = await context.newPage();
   windows.set(window.page, window);
   if (!painted) await window.page.setViewportSize(UNPAINTED);

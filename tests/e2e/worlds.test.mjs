@@ -2,6 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { reloadAtTop } from './reader.mjs';
 import { goOn, reloads, visit } from './site.mjs';
 import { commands, partLoaded } from './terminal.mjs';
 import { answer } from './walkthrough.mjs';
@@ -12,6 +13,10 @@ const reaches = (page, step) => page.locator(`.scrubber[aria-valuenow="${step}"]
 for (const world of SAMPLED_WORLDS) {
   test(`${world}: a reload in the middle of a lesson loses nothing`, () =>
     visit(lessonOf(world), {}, async (page) => {
+      // An answer may bring the run to its question, so it comes before the steps.
+      const question = page.locator('.predict').first();
+      await answer(question);
+      assert.ok(await question.evaluate((it) => it.contains(document.activeElement)), 'the question keeps the focus');
       const slider = page.locator('.scrubber');
       await slider.press('Home');
       await reaches(page, 0);
@@ -23,12 +28,9 @@ for (const world of SAMPLED_WORLDS) {
       const cell = page.locator('.prose > .cell textarea').last();
       const edited = `${await cell.inputValue()}\n# mine`;
       await cell.fill(edited);
-      const question = page.locator('.predict').first();
-      await answer(question);
-      assert.ok(await question.evaluate((it) => it.contains(document.activeElement)), 'the question keeps the focus');
       const graded = await question.textContent();
       // Reload at once: the latest change is not saved yet, and must be saved when the page unloads.
-      await reloads(page, () => page.reload());
+      await reloadAtTop(page);
       await reaches(page, steps - 1);
       assert.equal(await cell.inputValue(), edited);
       assert.equal(await question.textContent(), graded);
