@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { exportItem, fromMenu } from './menu.mjs';
+import { reloadAtTop } from './reader.mjs';
 import { address, assertAccessible, assertFits, drawn, reloads, settled, visit } from './site.mjs';
 import { answer } from './walkthrough.mjs';
 
@@ -39,11 +40,11 @@ test('the text after a question is veiled in place, until you answer, skip, foll
     await page.locator(`#${target}:not([data-veiled])`).waitFor();
 
     await page.evaluate(() => history.replaceState(null, '', location.pathname));
-    await reload(page);
+    await reloadAtTop(page);
     await answer(questions.first());
     assert.ok(!await isBlurred(after(0)));
     await page.locator('.predict[data-open]:not([data-veiled])').first().getByRole('button', { name: 'Just let me read' }).click();
-    await reload(page);
+    await reloadAtTop(page);
     assert.ok(!await isBlurred(page.locator('[data-veiled]').first()));
   }));
 

@@ -24,11 +24,11 @@ for (const world of SAMPLED_WORLDS) {
       for (let step = 0; step < steps; step += 1) await goOn(page);
       await slider.press('ArrowLeft');
       await reaches(page, steps - 1);
+      const graded = await question.textContent();
       // The edit is not run, so only the cell's text holds it.
       const cell = page.locator('.prose > .cell textarea').last();
       const edited = `${await cell.inputValue()}\n# mine`;
       await cell.fill(edited);
-      const graded = await question.textContent();
       // Reload at once: the latest change is not saved yet, and must be saved when the page unloads.
       await reloadAtTop(page);
       await reaches(page, steps - 1);
