@@ -2,13 +2,15 @@
 //
 // Half of a run would be spent on the contrast of text that earlier pages had too. So the contrast rule skips a text if one with the
 // same appearance has passed in this process: the same colour and font, in elements of the same classes and backgrounds. The suite
-// `matrix` skips nothing.
+// `matrix` skips nothing, and takes none of the shortcuts.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { takeShortcuts } from './axe-shortcuts.mjs';
 import { devtools } from './windows.mjs';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const SCRIPT = `${AXE};${process.env.MATRIX ? 0 : `(${takeShortcuts})()`}`;
 
 // The hashes of the appearances that have passed.
 const proved = new Set();
@@ -16,7 +18,7 @@ const proved = new Set();
 // Describes each violation of `rules`, or of any rule.
 export async function violationsOf(page, rules) {
   // DevTools is exempt from the page's content security policy. Unlike `page.evaluate`, it lets V8 reuse the compiled script.
-  if (!(await page.evaluate(() => 'axe' in window))) await (await devtools(page)).send('Runtime.evaluate', { expression: `${AXE};0` });
+  if (!(await page.evaluate(() => 'axe' in window))) await (await devtools(page)).send('Runtime.evaluate', { expression: SCRIPT });
   // As JSON, because Playwright is slow to serialise a long array.
   const { violations, passed } = await page.evaluate(runAxe, { rules, provedJson: JSON.stringify([...proved]) });
   if (!process.env.MATRIX) for (const appearance of passed) proved.add(appearance);

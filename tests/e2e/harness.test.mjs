@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { assertPrints } from './all-pages.mjs';
+import { violationsOf } from './axe.mjs';
 import { assertReadable, assertWasReadable, beforeProgram, LOOK_BEFORE_PROGRAM } from './no-script.mjs';
 import { assertAccessible, assertAccessibleInBothThemes, assertFits, COLOUR_RULES, visit } from './site.mjs';
 import { walkThrough } from './walkthrough.mjs';
@@ -32,6 +33,24 @@ test('axe detects an image without alternative text', () =>
     await page.evaluate(() => document.querySelector('main').append(document.createElement('img')));
     await assertAccessible(page, 'with the image');
   }), /image-alt/));
+
+test('axe detects a fault of each rule that has a shortcut, unless it is hidden', () =>
+  visit(PAGE, {}, async (page) => {
+    const faults = {
+      'link-in-text-block': '<p>Only a faint colour marks the <a href="#main">link</a> in this sentence.</p>',
+      'label-content-name-mismatch': '<button aria-label="Stop">Continue</button>',
+      'nested-interactive': '<div role="button" tabindex="0"><button>Inner</button></div>',
+      'scrollable-region-focusable': `<pre>${'<span>line</span>\n'.repeat(20)}</pre>`,
+      'aria-valid-attr': '<p aria-lable="Misspelt">Text</p>',
+      region: '<p>Outside every landmark</p>',
+    };
+    await addStyle(page, '#planted { p { color: #000; } a { color: #003; text-decoration: none; } pre { height: 40px; overflow: auto; } }');
+    await page.evaluate((html) => document.body.insertAdjacentHTML('beforeend', `<div id="planted" hidden>${html}</div>`), Object.values(faults).join(''));
+    await assertAccessible(page, 'with hidden faults');
+    await page.evaluate(() => { document.getElementById('planted').hidden = false; });
+    const found = (await violationsOf(page)).map((violation) => violation.split(':')[0]);
+    assert.deepEqual(Object.keys(faults).filter((rule) => !found.includes(rule)), []);
+  }));
 
 test('content wider than the window is detected', () =>
   assert.rejects(visit(PAGE, { width: 320, mustFail: true }, async (page) => {

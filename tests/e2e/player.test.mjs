@@ -105,6 +105,7 @@ test('a click answers a pointing question once you can see the question', () =>
   visit(LESSON, LAPTOP, async (page) => {
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
+    await followed(page);
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
     await followed(page);
     await node(page, 'n1').click();
@@ -120,6 +121,7 @@ test('the keyboard points at an answer, and the focus returns to the question', 
   visit(LESSON, LAPTOP, async (page) => {
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
+    await followed(page);
     const before = await position(page);
     await question.locator('button[aria-pressed]').press('Enter');
     await page.locator('[data-point="n1"]:focus').press('ArrowDown');
