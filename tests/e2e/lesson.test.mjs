@@ -373,11 +373,11 @@ test('work on a cell that the lesson has changed since is open and saved while t
     await page.goto(`${lesson}#v1.shuffle.42.new+4.1`);
     const notice = page.locator('.about-work').filter({ hasText: 'This lesson was updated' });
     await notice.waitFor();
-    await page.locator('.about-work').getByRole('button', { name: 'Close' }).click();
+    await page.locator('.about-work', { hasText: 'shared with you' }).getByRole('button', { name: 'Close' }).click();
     await cells(page).first().locator('textarea').fill('new 6 # meanwhile');
     await page.waitForFunction(() => /meanwhile[^]*swap 0 4/.test(localStorage['lockstep.work.same-order']));
     await notice.getByRole('button', { name: 'Compare' }).click();
-    const compared = page.locator('.about-work');
+    const compared = page.locator('.about-work', { hasText: 'Keep mine' });
     assert.match(await compared.innerText(), /swap 0 4/);
     await compared.getByRole('button', { name: 'Keep mine' }).click();
     assert.equal(await cells(page).first().locator('textarea').inputValue(), 'new 6 # meanwhile');
