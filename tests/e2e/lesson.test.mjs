@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { askWhy, exportItem, fromMenu } from './menu.mjs';
-import { reloadAtTop } from './reader.mjs';
+import { followed, reloadAtTop } from './reader.mjs';
 import { goOn, assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
@@ -557,7 +557,11 @@ test('a wide table keeps its lines on a phone, and scrolls by keyboard', () =>
 
 test('the menu of runs fits a phone, and works by keyboard', () =>
   visit(LESSON.en, { width: 390, height: 844 }, async (page) => {
-    await run(cells(page).nth(1), 'new 5\nswap 1 2');
+    await run(cells(page).first(), 'new 5\nswap 1 2');
+    // Further down, giving the stage the focus scrolls a phone's page, and the stage leaves your run.
+    await followed(page);
+    await page.evaluate(() => scrollTo(0, 0));
+    await followed(page);
     const button = page.locator('.runs summary');
     await button.press('Enter');
     await assertFits(page, 'the menu of runs');
