@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { askWhy, exportItem, fromMenu } from './menu.mjs';
+import { followed, reloadAtTop } from './reader.mjs';
 import { goOn, assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
@@ -335,7 +336,7 @@ test('work survives a reload, and round-trips through a file', () =>
     const file = await readFile(await download.path(), 'utf8');
     assert.match(file, /swap 0 4/);
 
-    await page.reload();
+    await reloadAtTop(page);
     await reaches(page, position);
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
     assert.match(await chip(cell).innerText(), /^done/);
@@ -372,11 +373,11 @@ test('work on a cell that the lesson has changed since is open and saved while t
     await page.goto(`${lesson}#v1.shuffle.42.new+4.1`);
     const notice = page.locator('.about-work').filter({ hasText: 'This lesson was updated' });
     await notice.waitFor();
-    await page.locator('.about-work').getByRole('button', { name: 'Close' }).click();
+    await page.locator('.about-work', { hasText: 'shared with you' }).getByRole('button', { name: 'Close' }).click();
     await cells(page).first().locator('textarea').fill('new 6 # meanwhile');
     await page.waitForFunction(() => /meanwhile[^]*swap 0 4/.test(localStorage['lockstep.work.same-order']));
     await notice.getByRole('button', { name: 'Compare' }).click();
-    const compared = page.locator('.about-work');
+    const compared = page.locator('.about-work', { hasText: 'Keep mine' });
     assert.match(await compared.innerText(), /swap 0 4/);
     await compared.getByRole('button', { name: 'Keep mine' }).click();
     assert.equal(await cells(page).first().locator('textarea').inputValue(), 'new 6 # meanwhile');
@@ -556,7 +557,11 @@ test('a wide table keeps its lines on a phone, and scrolls by keyboard', () =>
 
 test('the menu of runs fits a phone, and works by keyboard', () =>
   visit(LESSON.en, { width: 390, height: 844 }, async (page) => {
-    await run(cells(page).nth(1), 'new 5\nswap 1 2');
+    await run(cells(page).first(), 'new 5\nswap 1 2');
+    // Further down, giving the stage the focus scrolls a phone's page, and the stage leaves your run.
+    await followed(page);
+    await page.evaluate(() => scrollTo(0, 0));
+    await followed(page);
     const button = page.locator('.runs summary');
     await button.press('Enter');
     await assertFits(page, 'the menu of runs');

@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { fromMenu, openMenu } from './menu.mjs';
+import { followed } from './reader.mjs';
 import { assertAccessible, assertFits, drawn, visit } from './site.mjs';
 
 const LESSON = 'lessons/new-leader/';
@@ -104,11 +105,14 @@ test('a click answers a pointing question once you can see the question', () =>
   visit(LESSON, LAPTOP, async (page) => {
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
+    await followed(page);
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+    await followed(page);
     await node(page, 'n1').click();
     await page.locator('.popup .item:focus').press('Escape');
     assert.match(await question.locator('.tag').innerText(), /not answered/);
     await question.scrollIntoViewIfNeeded();
+    await followed(page);
     await node(page, 'n1').click();
     await question.locator('.tag', { hasText: 'answered, incorrect' }).waitFor();
   }));
@@ -117,6 +121,7 @@ test('the keyboard points at an answer, and the focus returns to the question', 
   visit(LESSON, LAPTOP, async (page) => {
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
+    await followed(page);
     const before = await position(page);
     await question.locator('button[aria-pressed]').press('Enter');
     await page.locator('[data-point="n1"]:focus').press('ArrowDown');
