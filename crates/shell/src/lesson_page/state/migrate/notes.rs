@@ -22,17 +22,24 @@ impl StateMut<'_> {
                 "课程有改动，无法确定你上次停下的确切位置，所以从你运行到的最远的单元格之后继续。",
             ));
         }
+        notes.extend(self.about_cells(work));
+        self.notebook_state.update_notes = notes;
+    }
+
+    fn about_cells(&self, work: &Notebook) -> Vec<Sentence> {
+        // Programs and calls are saved as cells too.
+        let is_cell = |cell: &&SavedCell| self.notebook_state.attempts.get(&cell.id).is_none();
+        let mut cells = work.cells.iter().filter(is_cell).peekable();
+        if cells.peek().is_none() {
+            return Vec::new();
+        }
         let (world_type, script) = (self.world_type(), self.saved_script());
         let was = work.branches.first().map(|main| lines(world_type, main));
         let is = lines(world_type, &script);
-        for cell in &work.cells {
-            // Programs and calls are saved as cells too.
-            if self.notebook_state.attempts.get(&cell.id).is_none() {
-                notes.extend(about_cell(cell, was.as_deref(), &is));
-            }
-        }
+        let mut notes =
+            Vec::from_iter(cells.filter_map(|cell| about_cell(cell, was.as_deref(), &is)));
         notes.dedup();
-        self.notebook_state.update_notes = notes;
+        notes
     }
 }
 

@@ -1,12 +1,13 @@
 //! A place and an edit in every cell of every release, opened with today's lessons.
 //!
-//! tests/compat/README.md describes the record of those cells.
+//! tests/compat/README.md describes the record of those cells. The work is migrated and its texts
+//! are loaded, but no run is replayed: the engines are deterministic, so equal commands suffice.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use lesson::internal::{AnyCommand, WorldType, world_type};
+use lesson::internal::{AnyCommand, WorldType};
 use lesson::{Fork, Notebook, SavedBranch, SavedCell, SavedStep};
 use serde::{Deserialize, Serialize};
 
@@ -23,59 +24,65 @@ struct Released {
     cells: Vec<(String, String)>,
 }
 
-/// Today's page of a lesson, without its world's type.
-struct Today {
-    lesson: Rc<Lesson>,
-    world_type: &'static dyn WorldType,
-    open: Box<dyn Fn(Notebook) -> Opened>,
-}
+/// Today's page of a lesson.
+struct Today<'a, 'b>(&'a mut StateMut<'b>);
 
-/// The page's state, and the work as the page would save it.
-struct Opened(NotebookState, Notebook);
+/// Checks a lesson's releases. Returns how many of their places were stored as a bare count.
+struct Check(Rc<Lesson>, Vec<Released>);
 
-struct Load(Rc<Lesson>);
+impl labs::worlds::Task for Check {
+    type Output = usize;
 
-impl labs::worlds::Task for Load {
-    type Output = Today;
-
-    fn run<W: World>(self) -> Today {
-        let page = State::new(self.0.clone(), Script::<W>::of(&self.0));
-        Today {
-            lesson: self.0,
-            world_type: world_type::<W>(),
-            open: Box::new(move |work| {
-                let mut page = page.clone();
-                page.update(Message::Open(Rc::new(work)));
-                let saved = page.notebook();
-                Opened(page.sheet, saved)
-            }),
-        }
+    fn run<W: World>(self) -> usize {
+        let mut counts = 0;
+        State::new(self.0.clone(), Script::<W>::of(&self.0)).change(|page| {
+            for released in &self.1 {
+                counts += Today(page).check(released);
+            }
+        });
+        counts
     }
 }
 
-impl Today {
+impl Today<'_, '_> {
+    /// The migrated work, and whether the page has a notice about it.
+    fn migrate(&mut self, work: &Notebook) -> (Notebook, bool) {
+        self.0.explain_update(work);
+        (
+            self.0.migrated(work),
+            !self.0.notebook_state.update_notes.is_empty(),
+        )
+    }
+
     fn commands(&self, text: &str) -> Vec<AnyCommand> {
-        let commands = self.world_type.parse_script(text);
+        let commands = self.0.world_type().parse_script(text);
         commands.unwrap_or_else(|error| panic!("a released command must still parse: {error}"))
     }
 
     /// The lesson's commands before a cell, and those of the cell.
     fn around(&self, id: &str) -> Option<[Vec<AnyCommand>; 2]> {
-        let own = self.lesson.cells().find(|cell| cell.id == id)?;
-        let above = self.lesson.cells().take_while(|cell| cell.id != id);
-        let above = above.flat_map(|cell| self.commands(&cell.input));
-        Some([above.collect(), self.commands(&own.input)])
+        let script = self.0.script.run().branch();
+        let own = script.step_range(script.step_named(id)?);
+        let commands = |range| {
+            script
+                .log()
+                .range(range)
+                .map(|it| it.command().boxed())
+                .collect()
+        };
+        Some([0..own.start, own].map(commands))
     }
 
-    /// Returns how many of the places were stored as a bare count.
-    fn check(&self, released: &Released) -> usize {
+    fn check(&mut self, released: &Released) -> usize {
+        let current = self.0.notebook_state.lesson.clone();
+        let counted = former_counts(&current.id);
         let Released {
             lesson,
             world,
             seed,
             ..
         } = released;
-        let is_same_world = (world, *seed) == (&self.lesson.world, self.lesson.seed);
+        let is_same_world = (world, *seed) == (&current.world, current.seed);
         assert!(
             is_same_world,
             "stored runs of {lesson} replay on its world and seed"
@@ -91,25 +98,28 @@ impl Today {
             for version in &released.versions {
                 work.version.clone_from(version);
                 let mut work = work.clone();
-                if former_counts(lesson).contains(version) {
+                if counted.contains(version) {
                     counts += 1;
                 } else {
                     let (cell, done, of) = (id.clone(), own.len(), own.len());
                     work.reached = vec![Place { cell, done, of }.to_item(work.position)];
                 }
-                let Opened(page, saved) = (self.open)(work);
+                let (saved, has_notice) = self.migrate(&work);
                 assert_eq!(
-                    page.update_notes.is_empty().then_some(saved.position),
+                    (!has_notice).then_some(saved.position),
                     today.as_ref().map(|[above, own]| above.len() + own.len()),
                     "the place at {lesson}#{id} of {version}"
                 );
             }
             // Work of the current version is not migrated, and `saved_work` tests that it opens.
             let mut versions = released.versions.iter();
-            if let Some(version) = versions.find(|it| **it != self.lesson.version) {
+            if let Some(version) = versions.find(|it| **it != current.version) {
                 work.version.clone_from(version);
                 let is_unchanged = today == Some([above.clone(), own.clone()]);
-                self.check_edit(with_edit(work, released, id, self.world_type), is_unchanged);
+                self.check_edit(
+                    with_edit(work, released, id, self.0.world_type()),
+                    is_unchanged,
+                );
             }
             above.extend(own);
         }
@@ -117,15 +127,17 @@ impl Today {
     }
 
     /// The edit keeps its text and its run. It has the same effect on the lesson, or the page says why not.
-    fn check_edit(&self, work: Notebook, is_unchanged: bool) {
+    fn check_edit(&mut self, work: Notebook, is_unchanged: bool) {
         let SavedCell { id, text, .. } = &work.cells[0];
         let name = format!("the edit of {}#{id} of {}", work.lesson, work.version);
-        let Opened(page, saved) = (self.open)(work.clone());
+        let (saved, has_notice) = self.migrate(&work);
+        let mut page = NotebookState::new(self.0.notebook_state.lesson.clone());
+        page.put_texts(&saved);
         assert_eq!(page.text_of(id), Some(text.trim_end()), "{name}");
         assert_eq!(saved.position, work.position, "{name}");
         assert_eq!(self.run(&saved, saved.branch), self.run(&work, 1), "{name}");
-        assert_eq!(page.update_notes.is_empty(), is_unchanged, "{name}");
-        assert!(page.question.is_none() || !is_unchanged, "{name}");
+        assert_eq!(has_notice, !is_unchanged, "{name}");
+        assert!(has_notice || self.0.conflicts(&work).is_empty(), "{name}");
     }
 
     fn run(&self, work: &Notebook, branch: usize) -> Vec<AnyCommand> {
@@ -215,8 +227,7 @@ fn a_place_and_an_edit_in_every_released_cell_open_with_the_current_lesson() {
     for (id, releases) in by_lesson {
         let source = fs::read_to_string(root.join(format!("lessons/{id}/en.md"))).expect(&id);
         let lesson = Rc::new(Lesson::parse(&source, &id).unwrap());
-        let today = labs::worlds::visit(&lesson.world, Load(lesson.clone())).unwrap();
-        counts += releases.iter().map(|it| today.check(it)).sum::<usize>();
+        counts += labs::worlds::visit(&lesson.world, Check(lesson.clone(), releases)).unwrap();
     }
     assert_eq!(counts, COUNTS);
 }
