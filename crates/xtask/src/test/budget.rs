@@ -7,7 +7,7 @@ use super::binaries;
 use crate::tools;
 use std::time::Duration;
 
-/// The CPU seconds that the tools took in the run of docs/performance.md.
+/// The CPU seconds that the tools took in the run that set the budgets.
 const TOOLS: f64 = 159.0;
 
 /// Below this part of [`TOOLS`], they were already compiled, so the run is not from scratch.
