@@ -89,8 +89,9 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 30] = [
+const NON_ENGINES: [&str; 31] = [
     "folders",
+    "gloo",
     "shell",
     "deadlock-report",
     "exercises",
@@ -219,7 +220,9 @@ fn dependencies_point_one_way() {
     let ending = |end: &'static str| ours.iter().copied().filter(move |name| name.ends_with(end));
     for (name, needed) in &needs {
         let allowed: BTreeSet<&str> = match name.as_str() {
-            "lesson" | "wasm-bind" | "wasm-split" | "compression" | "wasm-test" => BTreeSet::new(),
+            "gloo" | "lesson" | "wasm-bind" | "wasm-split" | "compression" | "wasm-test" => {
+                BTreeSet::new()
+            }
             "preview" => BTreeSet::from(["folders"]),
             // It links no engine, so that it compiles quickly.
             "xtask" => BTreeSet::from(["compression", "folders", "preview"]),
