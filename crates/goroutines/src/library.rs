@@ -3,7 +3,7 @@
 //! Only the functions that a program uses are compiled. A function without a body is built into the machine. Steps and races inside the
 //! library count as the user's line that called it. Its packages need no imports.
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -81,9 +81,9 @@ pub(crate) fn public_paths() -> impl Iterator<Item = &'static str> {
     public.map(|it| it.path)
 }
 
-/// The packages that have been parsed.
+/// The packages that a program has asked for.
 pub(crate) struct Library {
-    files: Vec<OnceCell<File>>,
+    files: Vec<OnceCell<Rc<File>>>,
     /// See [`frozen`].
     is_frozen: bool,
     /// Whether `rand` has the members of both versions, as when no import says which is meant.
@@ -118,10 +118,26 @@ impl Library {
             if let Some(amend) = self.amend {
                 source = amend(path, source);
             }
-            let file = parse::file(&source, false);
-            without_replaced(file.unwrap_or_else(|error| panic!("{path}: {error}")))
+            parsed(path, &source)
         }))
     }
+}
+
+/// A package's syntax tree. Parsing the library takes longer than compiling a small program, so
+/// programs share the trees. A package has only a few variants, which bounds their number.
+fn parsed(path: &str, source: &str) -> Rc<File> {
+    thread_local! {
+        static FILES: RefCell<Vec<Rc<File>>> = const { RefCell::new(Vec::new()) };
+    }
+    FILES.with_borrow_mut(|files| {
+        if let Some(file) = files.iter().find(|file| file.source == source) {
+            return file.clone();
+        }
+        let file = parse::file(source, false).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let file = Rc::new(without_replaced(file));
+        files.push(file.clone());
+        file
+    })
 }
 
 /// Keeps the last of the declarations that have the same name and receiver.
