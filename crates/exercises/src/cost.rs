@@ -53,7 +53,7 @@ impl Trial<'_> {
                 Ok(work) => works.push(work.max(1)),
                 // It has finished every smaller case, so it is probably not in an endless loop.
                 Err(Failure::Fault(Fault::Endless(_))) if !works.is_empty() => {
-                    return Err(self.blame(cost, &works, works.len(), measure));
+                    return Err(self.blame(cost, &works, works.len(), &measure));
                 }
                 Err(Failure::Fault(fault @ Fault::Printing(_))) => {
                     return Err(Box::new(fault.report(&[])));
@@ -69,13 +69,13 @@ impl Trial<'_> {
                 && cost.is_exceeded(&works)
                 && (self.work - before) * step * step > HOPELESS_WORK
             {
-                return Err(self.blame(cost, &works, 1, measure));
+                return Err(self.blame(cost, &works, 1, &measure));
             }
         }
         if cost.is_exceeded(&works) {
             // The middle size is cheaper to repeat, and will do if the growth already dominates there.
             let at = if works[1] > 2 * works[0] { 1 } else { 2 };
-            return Err(self.blame(cost, &works, at, measure));
+            return Err(self.blame(cost, &works, at, &measure));
         }
         self.tried.push(cost.figures(&works));
         Ok(())
@@ -88,7 +88,7 @@ impl Trial<'_> {
         cost: Cost,
         works: &[u64],
         at: usize,
-        measure: impl Fn(&mut Run, i64) -> Result<u64, Failure>,
+        measure: &dyn Fn(&mut Run, i64) -> Result<u64, Failure>,
     ) -> Rejected {
         let mut lines = self.in_fresh_run(|run| {
             run.start_profile();

@@ -165,6 +165,11 @@ impl<'p> Trial<'p> {
 
     /// Runs a failing check again, and records what it does.
     pub(crate) fn explain(&mut self, check: impl Fn(&mut Run) -> Result<(), Failure>) -> Rejected {
+        self.record_failure(&check)
+    }
+
+    /// Not generic, so that it is compiled once, and not for each of a hundred checks.
+    fn record_failure(&mut self, check: &dyn Fn(&mut Run) -> Result<(), Failure>) -> Rejected {
         let mut replay = |prints_more: bool| {
             self.in_fresh_run(|run| {
                 run.record = Some(Record::default());
