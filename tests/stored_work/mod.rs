@@ -84,6 +84,10 @@ fn import(file: &Path, lesson: &str) -> Notebook {
     Notebook::parse(&text, "notebook.md").expect("the notebook parses")
 }
 
+/// Since this release, nearly every sentence and many commands were reworded, but no result has
+/// changed. So its saved work must open without a question or a notice.
+const ONLY_REWORDED: &str = "fa12af9";
+
 /// Opens each item of an entry. Returns their number, and how they differ from what the release showed.
 fn open(folder: &Path, json: &str) -> (usize, Vec<String>) {
     let entry: Entry = serde_json::from_str(json).expect("the entry parses");
@@ -97,7 +101,12 @@ fn open(folder: &Path, json: &str) -> (usize, Vec<String>) {
         let items = entry.items(folder, path, &lesson);
         for (form, now) in page::open(lesson, lang, items) {
             opened += 1;
-            let found = differences(&was, &now, form).into_iter();
+            let mut found = differences(&was, &now, form);
+            let is_quiet = !now.has_asked && now.sheet.changed.is_empty();
+            if folder.ends_with(ONLY_REWORDED) && form == Form::Storage && !is_quiet {
+                found.push("asks which version to keep, or reports a changed result".to_owned());
+            }
+            let found = found.into_iter();
             wrong.extend(found.map(|difference| format!("{form:?}, {path}: {difference}")));
         }
     }
@@ -139,6 +148,7 @@ fn all_work_that_a_release_stored_opens_as_it_was() {
 fn a_changed_fact_is_reported() {
     const ETCD: &str = "0c8c20c/etcd.en.json";
     const OLDEST: &str = "9d9359a/elections.en.json";
+    const REWORDED: &str = "fa12af9/revisions.en.json";
     const FORKED: &str = "6cf24de/elections.en.json";
     const BUILD: &str = "9bbcf18/build-timers.en.json";
     // In this file, replace a text with another, and expect a difference that says this.
@@ -153,6 +163,7 @@ fn a_changed_fact_is_reported() {
         [OLDEST, "\"text\": \"", "\"text\": \"x", "a text is gone"],
         [OLDEST, "\"n2\"", "\"n4\"", "the answer `n4` is gone"],
         [OLDEST, r#"solved\":true"#, r#"solved\":false"#, "solved"],
+        [REWORDED, "revision 4", "revision 9", "a changed result"],
         [BUILD, r"sift(down)\\n", r"sift\\n", "the code of heap"],
         [FORKED, "\"cut 3\"", "\"cut 4\"", "no branch has"],
         [FORKED, "\"name\": \"n2", "\"name\": \"n9", "no branch has"],

@@ -25,6 +25,8 @@ pub(super) struct Page {
     points: Vec<String>,
     /// The output under each cell.
     pub outputs: Vec<String>,
+    /// Whether it asked which version of an edited cell to keep.
+    pub has_asked: bool,
 }
 
 impl Page {
@@ -103,6 +105,7 @@ impl Visitor for Open {
             for message in messages {
                 state.update(message);
             }
+            let has_asked = state.sheet.question.is_some();
             // "Keep mine", if the lesson has changed a cell that the learner edited.
             if let Some(Conflict::Updated(work)) = state.sheet.question.clone() {
                 state.update(Message::Keep(work));
@@ -111,13 +114,13 @@ impl Visitor for Open {
                 while background.advance() == Progress::More {}
                 state.update(Message::Ran(0.0));
             }
-            pages.push((form, read::<R>(&state, self.lang)));
+            pages.push((form, read::<R>(&state, self.lang, has_asked)));
         }
         pages
     }
 }
 
-fn read<R: Stage>(state: &State<R::World>, lang: Lang) -> Page {
+fn read<R: Stage>(state: &State<R::World>, lang: Lang, has_asked: bool) -> Page {
     let world = state.player.world();
     let last = state.player.events();
     let log = &state.player.branch().log()[..state.player.position()];
@@ -157,6 +160,7 @@ fn read<R: Stage>(state: &State<R::World>, lang: Lang) -> Page {
         description: R::description(world, last, lang),
         points,
         outputs,
+        has_asked,
     }
 }
 

@@ -1,8 +1,5 @@
 //! Work that was saved with an earlier version of its lesson.
 
-use std::fs;
-use std::path::Path;
-
 use lesson::Notebook;
 
 use super::*;
@@ -165,53 +162,4 @@ fn a_command_that_moves_to_the_end_of_the_cell_above_is_named_for_an_edit_of_eit
         let note = state.sheet.update_notes[0].en();
         assert!(note.contains(expected), "{note}");
     }
-}
-
-/// Opens stored work and returns the commands that the page reports as changed, or `None` if it asks which version to
-/// keep.
-struct ReportedChanges(Lesson, Notebook);
-
-impl labs::worlds::Task for ReportedChanges {
-    type Output = Option<Vec<String>>;
-
-    fn run<W: World>(self) -> Self::Output {
-        let script = Script::<W>::of(&self.0);
-        let mut state = State::new(Rc::new(self.0), script);
-        state.update(Message::Open(Rc::new(self.1)));
-        if let Some(background) = state.errand.clone() {
-            while background.advance() == Progress::More {}
-            state.update(Message::Ran(0.0));
-        }
-        let changed = state.sheet.changed.iter().map(|it| it.command.clone());
-        state.sheet.question.is_none().then(|| changed.collect())
-    }
-}
-
-/// Since that release, nearly every sentence and many commands were reworded.
-#[test]
-fn work_stored_with_fa12af9_opens_without_a_question_or_a_notice() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let (mut opened, mut wrong) = (0, Vec::new());
-    for file in folders::internal::list(root.join("tests/compat/fa12af9")).unwrap() {
-        let text = fs::read_to_string(file.path()).unwrap();
-        let browser: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
-        for (key, value) in browser["stored"].as_object().into_iter().flatten() {
-            let Some(id) = key.strip_prefix("lockstep.work.") else {
-                continue;
-            };
-            let source = fs::read_to_string(root.join(format!("lessons/{id}/en.md"))).unwrap();
-            let lesson = Lesson::parse(&source, id).unwrap();
-            let work = serde_json::from_str(value.as_str().unwrap()).unwrap();
-            let reported =
-                labs::worlds::visit(&lesson.world.clone(), ReportedChanges(lesson, work)).unwrap();
-            if reported != Some(Vec::new()) {
-                wrong.push(format!("{id}: {reported:?}"));
-            }
-            opened += 1;
-        }
-    }
-    assert!(
-        opened >= 15 && wrong.is_empty(),
-        "{opened} opened: {wrong:#?}"
-    );
 }

@@ -5,10 +5,12 @@
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::marker::PhantomData;
+use std::ops::Range;
 use std::path::Path;
 
 use lesson::internal::{AnyCommand, WorldType};
-use lesson::{Fork, Notebook, SavedBranch, SavedCell, SavedStep};
+use lesson::{Fork, Notebook, Refusal, SavedBranch, SavedCell, SavedStep, Verb};
 use serde::{Deserialize, Serialize};
 
 use super::*;
@@ -24,6 +26,34 @@ struct Released {
     cells: Vec<(String, String)>,
 }
 
+/// The language of a world without its engine, so that opening a lesson does not play it.
+#[derive(Clone, Debug, PartialEq)]
+struct LanguageOf<W>(PhantomData<W>);
+
+impl<W: World> World for LanguageOf<W> {
+    type Command = W::Command;
+    type Event = W::Event;
+
+    const NAME: &'static str = W::NAME;
+    const LANGUAGE: &'static str = W::LANGUAGE;
+
+    fn new(_: u64) -> Self {
+        Self(PhantomData)
+    }
+
+    fn apply(&mut self, _: &W::Command) -> Result<Vec<W::Event>, Refusal> {
+        Ok(Vec::new())
+    }
+
+    fn verbs() -> &'static [Verb] {
+        W::verbs()
+    }
+
+    fn commands(text: &str) -> Vec<Range<usize>> {
+        W::commands(text)
+    }
+}
+
 /// Today's page of a lesson.
 struct Today<'a, 'b>(&'a mut StateMut<'b>);
 
@@ -35,7 +65,8 @@ impl labs::worlds::Task for Check {
 
     fn run<W: World>(self) -> usize {
         let mut counts = 0;
-        State::new(self.0.clone(), Script::<W>::of(&self.0)).change(|page| {
+        let script = Script::<LanguageOf<W>>::of(&self.0);
+        State::new(self.0.clone(), script).change(|page| {
             for released in &self.1 {
                 counts += Today(page).check(released);
             }
