@@ -284,9 +284,11 @@ mod tests {
         Book::read(&files).unwrap_or_else(|wrong| panic!("{wrong:?}"))
     });
 
+    static OUR_INDEX: LazyLock<Index> = LazyLock::new(|| gather(&OUR_BOOK));
+
     #[test]
     fn every_term_finds_its_lesson_first() {
-        let mut index = gather(&OUR_BOOK);
+        let mut index = OUR_INDEX.clone();
         // A match in a text ranks below every match of a name, and scanning the texts takes most of the time.
         for entry in &mut index.entries {
             entry.text = Default::default();
@@ -307,7 +309,7 @@ mod tests {
 
     #[test]
     fn the_words_that_people_type_find_the_right_page_first() {
-        let index = gather(&OUR_BOOK);
+        let index = &*OUR_INDEX;
         let mut wrong = Vec::new();
         for (question, wanted) in [
             ("选主", "lessons/new-leader/"),
@@ -350,7 +352,7 @@ mod tests {
 
     #[test]
     fn a_question_about_your_own_work_finds_its_tool() {
-        let index = gather(&OUR_BOOK);
+        let index = &*OUR_INDEX;
         for (question, wanted) in [
             ("test my raft", "lab/raft/"),
             ("测试我的raft", "lab/raft/"),
@@ -372,7 +374,7 @@ mod tests {
 
     #[test]
     fn a_command_finds_its_reference() {
-        let index = gather(&OUR_BOOK);
+        let index = &*OUR_INDEX;
         let found = index.find("move-leader", Lang::En);
         let mut paths = found.iter().map(|found| &found.entry.path);
         assert!(paths.any(|path| path == "play/cluster/reference/"));
@@ -380,7 +382,7 @@ mod tests {
 
     #[test]
     fn an_english_search_shows_english_excerpts() {
-        let index = gather(&OUR_BOOK);
+        let index = &*OUR_INDEX;
         let found = index.find("WAL", Lang::En);
         assert!(found.len() > 2 && found.iter().all(|it| it.lang == Lang::En));
     }

@@ -15,8 +15,10 @@ fn find(text: &[u8], word: &str, mut at: usize) -> Option<usize> {
     const CASE: u8 = 0x20;
     let first = word.as_bytes().first()? | CASE;
     let last = word.as_bytes().last()? | CASE;
-    while at + word.len() <= text.len() {
-        let may_match = text[at] | CASE == first && text[at + word.len() - 1] | CASE == last;
+    // Outside the loop, because an unoptimised build calls a function for each length.
+    let (length, end) = (word.len(), text.len());
+    while at + length <= end {
+        let may_match = text[at] | CASE == first && text[at + length - 1] | CASE == last;
         if may_match && begins_with(&text[at..], word) {
             return Some(at);
         }
