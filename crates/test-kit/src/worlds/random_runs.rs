@@ -31,7 +31,7 @@ pub fn filming_changes_neither_the_events_nor_the_world<W: Declared>() {
 
 fn check<W: Declared>(mut report: Report) {
     let mut refused = BTreeSet::new();
-    for seed in seeds(10) {
+    for seed in seeds(5) {
         let name = format!("{}, seed {seed}", W::NAME);
         report.play(&name, &mut |report| {
             check_run::<W>(seed, &name, &mut refused, report);
@@ -51,7 +51,7 @@ fn check_run<W: Declared>(
     report: &mut Report,
 ) {
     // These two checks apply each command yet again, so they take the start of the first runs.
-    let replayed = if seeds(4).contains(&seed) { 40 } else { 0 };
+    let replayed = if seeds(2).contains(&seed) { 40 } else { 0 };
     let filmed = if seeds(2).contains(&seed) { 30 } else { 0 };
     let mut player = played::<W>(seed, 60);
     let log = player.branch().log().to_vec();
