@@ -71,8 +71,11 @@ test('the menu leads to the export section', () =>
 
 test('the keyboard crashes the leader through its menu, on a fork that one Undo removes', () =>
   visit(LESSON, LAPTOP, async (page) => {
-    const before = [await position(page), await caption(page)];
     assert.equal(await page.locator('.stage-head').count(), 0);
+    // The scroll to this button would otherwise close the menu, if the stage follows it late.
+    await page.locator('.cell .btn.solid').focus();
+    await followed(page);
+    const before = [await position(page), await caption(page)];
     await page.locator('.cell .btn.solid').press('F6');
     await page.locator('[data-point="n1"]:focus').press('F6');
     await page.locator('.cell .btn.solid:focus').waitFor();
