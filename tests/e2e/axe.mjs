@@ -1,8 +1,8 @@
 // Runs axe-core on a page.
 //
 // Half of a run would be spent on the contrast of text that earlier pages had too. So the contrast rule skips a text if one with the
-// same appearance has passed in this process: the same colour and font, in elements of the same classes and backgrounds. The suite
-// `matrix` skips nothing, and takes none of the shortcuts.
+// same appearance has passed in this process: the same classes, colour and font, inside the same painted or positioned elements. The
+// suite `matrix` skips nothing, and takes none of the shortcuts.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -37,16 +37,19 @@ async function runAxe({ rules, provedJson }) {
     return sum;
   };
   const styles = (node, names) => names.map((name) => node.getComputedStylePropertyValue(name)).join(';');
+  const nameOf = (node) => `<${node.props.nodeName} ${node.attr('class')}`;
   const backdrops = new Map();
   const backdropOf = (node) => {
     if (!node) return 0x811c9dc5;
     if (!backdrops.has(node)) {
       const own = styles(node, ['background-color', 'background-image', 'opacity', 'mix-blend-mode', 'position']);
-      backdrops.set(node, hash(backdropOf(node.parent), `<${node.props.nodeName} ${node.attr('class')} ${own}`));
+      const isPlain = own === 'rgba(0, 0, 0, 0);none;1;normal;static';
+      backdrops.set(node, hash(backdropOf(node.parent), isPlain ? '' : `${nameOf(node)} ${own}`));
     }
     return backdrops.get(node);
   };
-  const appearanceOf = (node) => hash(backdropOf(node), styles(node, ['color', '-webkit-text-fill-color', 'font-size', 'font-weight', 'text-shadow']));
+  const appearanceOf = (node) =>
+    hash(backdropOf(node), nameOf(node) + styles(node, ['color', '-webkit-text-fill-color', 'font-size', 'font-weight', 'text-shadow']));
   const hasText = (element) => element.matches('input, select, textarea')
     || [...element.childNodes].some((child) => child instanceof Text && /\S/.test(child.data));
   const isTransparent = (node) => node.getComputedStylePropertyValue('-webkit-text-fill-color') === 'rgba(0, 0, 0, 0)';
