@@ -276,6 +276,15 @@ impl dyn WorldType {
         commands
     }
 
+    /// Whether a challenge's `allow:` and `forbid:` admit these commands.
+    pub fn allows(&self, challenge: &Challenge, commands: &[AnyCommand]) -> bool {
+        challenge.conditions.iter().all(|it| match &it.test {
+            Test::Allow(verbs) => check_verbs(self, verbs, true, commands).passed,
+            Test::Forbid(verbs) => check_verbs(self, verbs, false, commands).passed,
+            _ => true,
+        })
+    }
+
     /// The current name of a verb.
     pub(crate) fn current_verb<'a>(&self, name: &'a str) -> &'a str {
         let renamed = self

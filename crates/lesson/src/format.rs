@@ -77,7 +77,7 @@ pub(crate) mod digression;
 mod english;
 pub(crate) use english::EXPECT_ERROR;
 mod predict;
-mod staging;
+pub(crate) mod staging;
 pub use staging::{Focus, Staging};
 mod translation;
 pub use translation::Translation;

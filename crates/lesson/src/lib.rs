@@ -110,7 +110,9 @@ pub mod internal {
         WorldType, erase_world, world_type,
     };
     pub use crate::format::digression::Digression;
+    pub use crate::format::staging::NamedOutcome;
     pub use crate::journal::{Journal, Note, Place, Record, RecordKind};
+    pub use crate::link::{decode_text, encode_text, without_trailing_punctuation};
     pub use crate::listing::{Listing, split_comment};
     pub use crate::player::{
         AnyBranch, AnyPartialRestore, AnyPlayer, AnyReplay, AnyStepInProgress, DynBranches,

@@ -367,9 +367,26 @@ impl Action {
     }
 }
 
+/// Writes a text as a link writes a command. The result has no `.`, `;`, `&` or space.
+#[must_use]
+pub fn encode_text(text: &str) -> String {
+    let (command, refused) = (text.to_owned(), false);
+    Action { command, refused }.encode()
+}
+
+/// The inverse of [`encode_text`].
+#[must_use]
+pub fn decode_text(text: &str) -> Option<String> {
+    match text {
+        "" => Some(String::new()),
+        text => Some(Action::decode(text).ok()?.command),
+    }
+}
+
 /// Strips trailing punctuation, even if the browser has percent-encoded it: `).`, `%E3%80%82`. A link always ends with
 /// a digit.
-fn without_trailing_punctuation(mut text: &str) -> &str {
+#[must_use]
+pub fn without_trailing_punctuation(mut text: &str) -> &str {
     loop {
         text = match text.as_bytes() {
             [.., b'%', high, low] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => {

@@ -1,6 +1,6 @@
 //! Checks that the panels, elements and handles that a lesson's attributes name are on its stage.
 
-use lesson::internal::{AnyPlayer, AnyReplay, Slider, WorldType, world_type};
+use lesson::internal::{AnyPlayer, AnyReplay, NamedOutcome, Slider, WorldType, world_type};
 use lesson::{Diagnostic, Focus, Lang, Lesson, Staging, World};
 use yew::Callback;
 
@@ -11,7 +11,7 @@ use crate::{Frame, Painter, Scene, Still, View};
 const LISTED_MAX: usize = 40;
 
 impl<W: World> Painter<W> {
-    /// Reports each unknown panel of a `show=`, and each `mark=` or `handle=` that is not in the
+    /// Reports each unknown name in a `show=` or an `outcome=`, and each `mark=` or `handle=` that is not in the
     /// picture at the end of its cell.
     #[must_use]
     pub fn check(&self, lesson: &Lesson, staging: &Staging) -> Vec<Diagnostic> {
@@ -53,7 +53,16 @@ impl Checker<'_> {
         for focus in staging.blocks() {
             let mut problems = Vec::new();
             if focus.panels != inherited {
-                problems = self.unknown_panels(focus);
+                problems = self.unknown_panels(&focus.panels);
+            }
+            match focus.outcome() {
+                Some(NamedOutcome::Panels(panels)) => problems.extend(self.unknown_panels(panels)),
+                Some(NamedOutcome::Cell(id)) if lesson.cells().all(|cell| cell.id != id) => {
+                    problems.push(format!(
+                        "`outcome=` names `#{id}`, which is no cell of this lesson"
+                    ));
+                }
+                _ => {}
             }
             inherited = &focus.panels;
             let has_handle = focus.sliders().any(|slider| slider.handle.is_some());
@@ -73,10 +82,10 @@ impl Checker<'_> {
         errors
     }
 
-    fn unknown_panels(&self, focus: &Focus) -> Vec<String> {
+    fn unknown_panels(&self, panels: &[String]) -> Vec<String> {
         let mut known = self.panels.clone();
         known.push("all");
-        let unknown = focus.panels.iter().filter(|it| !known.contains(&&***it));
+        let unknown = panels.iter().filter(|it| !known.contains(&&***it));
         let (world, names) = (self.world_type.name(), known.join(", "));
         unknown
             .map(|name| format!("the world `{world}` has no panel `{name}`; it has: {names}"))

@@ -12,6 +12,7 @@ pub use crate::scale::Scale;
 pub use crate::selection::{TARGET_MIN, touchable};
 pub use crate::sketch::{Sketch, empty_picture, refusal_caption};
 pub use crate::untouched::Untouched;
+pub use crate::view::paint_as;
 
 /// Drawings whose code is downloaded on demand.
 pub mod on_demand {

@@ -175,6 +175,24 @@ impl<W: World> Painter<W> {
     }
 }
 
+/// Renders a picture in a panel's box, although it shows more than its frame has.
+pub fn paint_as<W: World>(
+    panel: &Panel<W>,
+    is_compact: bool,
+    mut frame: Frame<W>,
+    draw: &dyn Fn(&Frame<W>) -> crate::Picture,
+) -> Still {
+    frame.is_compact = is_compact;
+    let only = PanelBox {
+        name: panel.name(),
+        title: panel.title(frame.lang),
+        class: frame.pick("wide-box", "compact-box"),
+        size: frame.size(),
+        picture: draw(&frame),
+    };
+    Still::of_panels(vec![only], &View::default())
+}
+
 /// The key or id by which `mark=` can name an element.
 fn id_of(tag: &VTag) -> Option<&str> {
     let mut attributes = tag.attributes.iter();

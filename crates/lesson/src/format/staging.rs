@@ -1,5 +1,5 @@
 //! What the page shows for each block: the attributes `show=`, `mark=`, `pace=`, `setup=`, `drag=`,
-//! `label=`, `handle=` and `expect-error` of a fence.
+//! `label=`, `handle=`, `outcome=` and `expect-error` of a fence.
 //!
 //! They affect no result. They are therefore kept apart from the [`Lesson`](crate::Lesson), and changing them
 //! never invalidates a learner's work.
@@ -51,6 +51,19 @@ pub struct Focus {
     pub slider: Option<Slider>,
     #[serde(default)]
     more_sliders: Vec<Slider>,
+    /// The names after a prediction's `outcome=`.
+    #[serde(default)]
+    outcome: Vec<String>,
+}
+
+/// What a prediction shows once it is answered, if its author has chosen that.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NamedOutcome<'a> {
+    /// The film of this cell, instead of the probes.
+    Cell(&'a str),
+    /// The probes, in these panels. None stands for the complete drawing.
+    Panels(&'a [String]),
 }
 
 impl Focus {
@@ -58,6 +71,19 @@ impl Focus {
     #[doc(hidden)]
     pub fn sliders(&self) -> impl Iterator<Item = &Slider> {
         self.slider.iter().chain(&self.more_sliders)
+    }
+
+    /// The value of `outcome=`. Its type may change in any release.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn outcome(&self) -> Option<NamedOutcome<'_>> {
+        Some(match self.outcome.first()?.as_str() {
+            ALL => NamedOutcome::Panels(&[]),
+            name => match name.strip_prefix('#') {
+                Some(cell) => NamedOutcome::Cell(cell),
+                None => NamedOutcome::Panels(&self.outcome),
+            },
+        })
     }
 }
 
@@ -98,10 +124,10 @@ fn has_focus(fence: &Fence) -> bool {
 
 /// The key and value of an attribute that belongs to this module.
 fn attribute(word: &str) -> Option<(&str, &str)> {
-    let pair = word.split_once('=');
-    pair.filter(|(key, _)| {
-        ["show", "mark", "pace", "setup", "drag", "label", "handle"].contains(key)
-    })
+    const KEYS: [&str; 8] = [
+        "show", "mark", "pace", "setup", "drag", "label", "handle", "outcome",
+    ];
+    word.split_once('=').filter(|(key, _)| KEYS.contains(key))
 }
 
 /// Checks a fence's staging attributes, and returns the fence without them.
@@ -129,10 +155,15 @@ fn focus(fence: &Fence, inherited: Vec<String>, diagnostics: &mut Diagnostics) -
         seen.push(key);
         let problem = match (key, value) {
             ("drag" | "label" | "handle", _) if is_cell(fence) => continue,
-            ("drag" | "label", _) if fence.kind == "challenge" => continue,
-            ("drag" | "label", _) => format!("`{key}=` belongs to a cell or a challenge"),
+            ("drag" | "label" | "handle", _) if fence.kind == "challenge" => continue,
+            ("drag" | "label" | "handle", _) => {
+                format!("`{key}=` belongs to a cell or a challenge")
+            }
+            ("outcome", _) if fence.kind != "predict" => {
+                "`outcome=` belongs to a prediction".to_owned()
+            }
             _ if is_repeated => format!("`{key}=` appears twice"),
-            ("mark" | "pace" | "setup" | "handle", _) if !is_cell(fence) => {
+            ("mark" | "pace" | "setup", _) if !is_cell(fence) => {
                 format!("`{key}=` belongs to a cell, and this is a {}", fence.kind)
             }
             ("setup", _) => {
@@ -161,6 +192,11 @@ fn focus(fence: &Fence, inherited: Vec<String>, diagnostics: &mut Diagnostics) -
                 focus.marks = names;
                 continue;
             }
+            ("outcome", _) if names.len() == 1 => {
+                focus.outcome = names;
+                continue;
+            }
+            ("outcome", _) => "`outcome=` takes one panel, or one cell as `#id`".to_owned(),
             (_, ALL) => {
                 focus.panels.clear();
                 continue;

@@ -91,6 +91,8 @@ fn a_wrong_attribute_is_reported_at_its_fence() {
             "6: `{1..3}` overlaps",
         ),
         ("", "handle=h", "10: `handle=` belongs to a cell"),
+        ("outcome=a", "", "6: `outcome=` belongs to a prediction"),
+        ("", "outcome=a,b", "10: `outcome=` takes one panel"),
         ("label=A", "", "6: `label=` names a slider"),
         ("", "drag={1..3}", "10: `drag=` belongs to a cell"),
         ("", "mark=k", "10: `mark=` belongs to a cell"),

@@ -25,7 +25,7 @@ pub(super) fn parse(fence: &Fence) -> Result<Vec<Slider>, String> {
                     label.ok_or("`drag=` needs a `label=` that says what the value means")?;
                 sliders.push(next_slider(fence, value, label, &sliders)?);
             }
-            "handle" if is_cell(fence) => add_handle(&mut sliders, value)?,
+            "handle" => add_handle(&mut sliders, value)?,
             _ => {}
         }
     }
