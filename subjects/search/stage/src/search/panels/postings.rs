@@ -1,5 +1,7 @@
 //! A text is split into terms, and each term leads to the sorted IDs of the documents that contain it.
 
+use std::collections::BTreeSet;
+
 use lesson::plural;
 use search_world::search::Event;
 use stage_kit::Picture;
@@ -43,16 +45,25 @@ pub(in crate::search) fn draw(frame: &Frame) -> Picture {
             text: sentence,
             tokens,
         }) => {
-            let caption = lang.say(
-                format!(
-                    "The analyzer makes {}, and each term leads to one posting list.",
-                    plural(tokens.len(), "token")
+            let terms = tokens.iter().map(|token| &token.term);
+            let (count, terms) = (tokens.len(), BTreeSet::from_iter(terms).len());
+            let made = plural(count, "token");
+            let caption = match terms < count {
+                true => lang.say(
+                    format!(
+                        "The {made} have only {}, and so need {}.",
+                        plural(terms, "different term"),
+                        plural(terms, "posting list")
+                    ),
+                    format!(
+                        "{count} 个词元里只有 {terms} 个不同的词项，所以需要 {terms} 个倒排列表。"
+                    ),
                 ),
-                format!(
-                    "分词器切出 {} 个词元，每个词项对应一个倒排列表。",
-                    tokens.len()
+                false => lang.say(
+                    format!("The analyzer makes {made}, and each term leads to one posting list."),
+                    format!("分词器切出 {count} 个词元，每个词项对应一个倒排列表。"),
                 ),
-            );
+            };
             let (font, width) = (frame.pick(16.0, 13.0), frame.size().0);
             let shown = fitted(sentence, font, width - 20.0);
             let (length, y) = (text_width(&shown, font), frame.pick(34.0, 18.0));
