@@ -104,6 +104,16 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
             format!("Timer {id} is armed at tick {now}, and due at {deadline}."),
             format!("{id} 号定时器在刻度 {now} 启动，在 {deadline} 到期。"),
         ),
+        (
+            Some(Event::Cancelled {
+                id,
+                was_pending: false,
+            }),
+            _,
+        ) => lang.say(
+            format!("The cancel fails, because timer {id} is not pending."),
+            format!("取消失败：{id} 号定时器不在等待中。"),
+        ),
         (_, Some(timer)) => {
             let (id, at) = (timer.id, timer.deadline);
             let periodic = ids.iter().find_map(|&id| Some((id, period(&events, id)?)));
