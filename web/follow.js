@@ -1,7 +1,7 @@
 // Tells the lesson page where you are reading, so that its stage can follow. The build appends this
 // file to the page's program, and `lesson_page::following` decides what to show.
 
-/* global skipQuestion -- from veil.js */
+/* global answersTo, skipQuestion -- from veil.js */
 
 /** The reading line, as a share of the visible text's height. */
 const READING_LINE = 0.4;
@@ -10,16 +10,29 @@ const DWELL_MS = 140;
 /** If a picture takes longer than this to compute, its printed still stands in for it. */
 const STILL_AFTER_MS = 150;
 
+/** A question keeps the stage while this much of it is on the screen, and a listing plays once it is this near the top. */
+const MARGIN_PX = 80;
+/** In the tab's session storage: the figure on the stage when you left this page, after the place that you were reading. */
+const LEFT_KEY = `lockstep.figure.${location.pathname}`;
+
 /**
  * @typedef {object} Place
- * @property {string} block The last cell above the reading line, or the question that holds it back.
+ * @property {string} block The block at the reading line, or the open question that holds it back.
+ * @property {boolean} isAhead Whether you have reached only the heading or the listing above that cell.
  * @property {string} visible The IDs of the blocks on the screen, one per line.
  */
 
-/** Gives false if it needs more time. @typedef {(block: string, visible: string, hasMoved: boolean, plays: boolean) => boolean} OnPlace */
+/**
+ * @typedef {object} Stage Its functions that show something give false if they need more time.
+ * @property {(block: string, isAhead: boolean, visible: string, hasMoved: boolean, plays: boolean) => boolean} follow
+ * @property {() => string} address That of its figure.
+ * @property {(address: string) => boolean} restore
+ */
 
-/** @type {OnPlace | undefined} */
-let onPlace;
+/** @type {Stage | undefined} */
+let followingStage;
+/** @type {{ place: string, address: string, isRestored?: boolean } | undefined} */
+let leftFigure;
 /** @type {Place | undefined} */
 let reportedPlace;
 /** @type {Place | undefined} */
@@ -45,47 +58,77 @@ function textBounds() {
 /** @param {Element} question */
 const choicesEnd = (question) => (question.querySelector('form > :is(.choices, .number, .by-name)') ?? question).getBoundingClientRect().bottom;
 
+/** @param {{ top: number, bottom: number }} bounds */
+const readingLine = ({ top, bottom }) => top + READING_LINE * (bottom - top);
+
+const BLOCKS = '.cell[id], .predict, .challenge:not(.exercise)';
+
 /** @returns {Place | undefined} */
 function readingPlace() {
   const bounds = textBounds();
   if (!bounds) return undefined;
   const { top, bottom } = bounds;
-  // The last cell of a short page never reaches the line.
+  // The last block of a short page never reaches the line.
   const isAtEnd = scrollY > 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
-  const line = isAtEnd ? bottom : top + READING_LINE * (bottom - top);
-  let block = document.querySelector('.prose > .cell')?.id ?? '';
-  let isHeld = false;
+  const line = isAtEnd ? bottom : readingLine(bounds);
+  const first = document.querySelector('.prose > .cell');
+  const place = { block: first?.id ?? '', isAhead: false };
   const visible = [];
-  for (const element of document.querySelectorAll('.lesson > .prose > :is(.cell, .callout)[id]')) {
+  let [cell, hasBegun] = [place.block, false];
+  /** Where the choices of the open question end that holds the stage back. */
+  let heldUntil = -Infinity;
+  /** The heading or the listing that you have reached since the last block. @type {Element | undefined} */
+  let opener;
+  for (const element of document.querySelectorAll(`.lesson > .prose > :is(h2, h3, .code.numbered, ${BLOCKS})`)) {
     const box = element.getBoundingClientRect();
-    if (box.bottom > top && box.top < bottom) visible.push(element.id);
-    if (isHeld || box.top > line) continue;
-    // A page opens on its first cell, so a question above that has no moment of its own.
-    isHeld = element.matches('.cell ~ .predict[data-open]') && choicesEnd(element) > top;
-    if (isHeld || element.matches('.cell')) block = element.id;
+    const isBlock = element.matches(BLOCKS);
+    if (isBlock && box.bottom > top && box.top < bottom) visible.push(element.id);
+    // A new section does not answer the question, so it takes over sooner.
+    if (element.matches('h2') && heldUntil <= top + MARGIN_PX) heldUntil = -Infinity;
+    // A page opens on its first cell, and at its top it stays there.
+    const isCounted = hasBegun && heldUntil <= top && scrollY > 0;
+    hasBegun ||= element === first;
+    if (!isCounted) continue;
+    if (!isBlock) {
+      if (box.top <= line) opener = element;
+      continue;
+    }
+    const isCell = element.matches('.cell');
+    const isListed = isCell && opener?.matches('.code') && opener.getBoundingClientRect().top <= top + MARGIN_PX;
+    const isReached = box.top <= line || isListed;
+    const isPassed = element.matches('.predict') && box.bottom <= top + MARGIN_PX;
+    if (isCell && isReached) cell = element.id;
+    if (isReached || opener) Object.assign(place, { block: isPassed ? cell : element.id, isAhead: isCell && !isReached });
+    if (isReached && element.matches('.predict[data-open]')) heldUntil = choicesEnd(element);
+    opener = undefined;
   }
-  return { block, visible: visible.join('\n') };
+  return { ...place, visible: visible.join('\n') };
 }
 
-/** Skips a question whose choices you have scrolled past, if you are now in the text that it blurs. */
+/** Skips a question whose answer has reached the reading line, while that answer is on the screen. */
 function skipPassedQuestions() {
-  const top = textBounds()?.top ?? -Infinity;
+  const bounds = textBounds() ?? { top: 0, bottom: innerHeight };
   for (const question of document.querySelectorAll('.lesson > .prose > .predict[data-open]')) {
-    let last = question;
-    while (last.nextElementSibling?.matches('[data-veiled], .my-notes')) last = last.nextElementSibling;
-    if (choicesEnd(question) <= top && last.getBoundingClientRect().bottom > top) skipQuestion(question);
+    const parts = answersTo(question).map((block) => block.querySelector('.printed, .preview') ?? block);
+    const boxes = [question, ...parts].map((part) => part.getBoundingClientRect());
+    const isReached = boxes[1]?.top <= readingLine(bounds) || choicesEnd(question) <= bounds.top;
+    if (isReached && boxes.some((box) => box.bottom > bounds.top)) skipQuestion(question);
   }
 }
+
+/** @type {(place?: Place) => string} */
+const nameOfPlace = (place) => `${place?.block} ${place?.isAhead}`;
 
 /** @type {(a?: Place, b?: Place) => boolean} */
-const isSamePlace = (a, b) => a?.block === b?.block && a?.visible === b?.visible;
+const isSamePlace = (a, b) => nameOfPlace(a) === nameOfPlace(b) && a?.visible === b?.visible;
 
 function notePlace() {
   hasJumped ||= Math.abs(scrollY - lastScrollY) > innerHeight;
   lastScrollY = scrollY;
+  if (scrollY > 0) skipPassedQuestions();
   const place = readingPlace();
   if (isSamePlace(place, awaitedPlace)) return;
-  const isSameBlock = place?.block === awaitedPlace?.block;
+  const isSameBlock = nameOfPlace(place) === nameOfPlace(awaitedPlace);
   awaitedPlace = place;
   if (isSameBlock && placeTimer) return;
   clearTimeout(placeTimer);
@@ -95,13 +138,22 @@ function notePlace() {
 /** @type {(since: number, hasStill?: boolean) => void} */
 function reportPlace(since, hasStill = false) {
   const place = awaitedPlace;
-  if (!hasStill) skipPassedQuestions();
-  if (!place || onPlace?.(place.block, place.visible, place.block !== reportedPlace?.block, !hasJumped && !hasStill)) return arriveAt(place);
+  if (!place || showPlace(place, !hasJumped && !hasStill)) return arriveAt(place);
   // Until the program has started, the stills are all that there is.
-  if (!onPlace) return void showPrintedStill(place.block);
+  if (!followingStage) return void showPrintedStill(place.block);
   const isSlow = performance.now() - since > STILL_AFTER_MS;
   if (isSlow && !hasStill) showPrintedStill(place.block);
   placeTimer = setTimeout(() => reportPlace(since, isSlow));
+}
+
+/** @type {(place: Place, plays: boolean) => boolean | undefined} */
+function showPlace(place, plays) {
+  if (followingStage && leftFigure?.place === nameOfPlace(place) && !hasHadInput) {
+    leftFigure.isRestored = true;
+    return followingStage.restore(leftFigure.address);
+  }
+  if (leftFigure?.isRestored) leftFigure = undefined;
+  return followingStage?.follow(place.block, place.isAhead, place.visible, nameOfPlace(place) !== nameOfPlace(reportedPlace), plays);
 }
 
 /** @param {Place | undefined} place */
@@ -115,10 +167,10 @@ function arriveAt(place) {
 
 /** @param {string} block */
 async function showPrintedStill(block) {
-  const blocks = [...document.querySelectorAll('.prose > :is(.cell, .predict)')].map(({ id }) => id);
+  const blocks = [...document.querySelectorAll(`.prose > :is(${BLOCKS})`)].map(({ id }) => id);
   const above = blocks.slice(0, blocks.indexOf(block) + 1);
   // The page has been rendered with its first picture.
-  if (!onPlace && !above.includes(document.querySelector('.prose > .cell ~ .cell')?.id ?? '')) return document.querySelector('.stand-in')?.remove();
+  if (!followingStage && !above.includes(document.querySelector('.prose > .cell ~ .cell')?.id ?? '')) return document.querySelector('.stand-in')?.remove();
   const url = document.querySelector('meta[name=stills]')?.getAttribute('content');
   printedStills ??= url ? fetch(url).then((response) => response.json()).catch(() => ({})) : Promise.resolve({});
   const stills = (await printedStills)[document.documentElement.lang] ?? {};
@@ -133,9 +185,30 @@ async function showPrintedStill(block) {
   document.body.append(still);
 }
 
-/** @param {OnPlace} callback */
-export function followReader(callback) {
-  onPlace = callback;
+/** The same place can have several figures, so a reload asks the tab which one it had. */
+function keepFigureOverReload() {
+  if (!textBounds()) return;
+  try {
+    const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    if (['reload', 'back_forward'].includes(visit?.type)) leftFigure = JSON.parse(sessionStorage.getItem(LEFT_KEY) ?? 'null') ?? undefined;
+    sessionStorage.removeItem(LEFT_KEY);
+  } catch {
+    // Without the storage, the place alone decides.
+  }
+  addEventListener('pagehide', () => {
+    if (!reportedPlace || !textBounds()) return;
+    try {
+      sessionStorage.setItem(LEFT_KEY, JSON.stringify({ place: nameOfPlace(reportedPlace), address: followingStage?.address() }));
+    } catch {
+      // As above.
+    }
+  });
+}
+
+/** @type {(follow: Stage['follow'], address: Stage['address'], restore: Stage['restore']) => void} */
+export function followReader(follow, address, restore) {
+  followingStage = { follow, address, restore };
+  if (!('embed' in document.documentElement.dataset)) keepFigureOverReload();
   addEventListener('hashchange', () => { hasJumped = true; });
   // Scrolling presses Skip, which is no input.
   const noteInput = (/** @type {Event} */ { target }) => { hasHadInput ||= !(target instanceof Element && target.matches('.skip-question')); };
@@ -156,7 +229,17 @@ export function holdStage() {
     lastScrollY = scrollY;
     if (hasHadInput) return arriveAt(readingPlace());
     // The page itself has opened saved work or a link. At the top, the stage keeps that until you scroll.
-    if (scrollY > 0) resumeFollowing();
+    if (scrollY > 0 || leftFigure?.place === nameOfPlace(readingPlace())) resumeFollowing();
+  });
+}
+
+/** @param {string} id */
+export function scrollToBlock(id) {
+  requestAnimationFrame(() => {
+    const block = document.getElementById(id);
+    if (!block || block === document.querySelector('.prose > .cell')) return;
+    const bounds = textBounds() ?? { top: 0, bottom: innerHeight };
+    scrollBy(0, block.getBoundingClientRect().top - bounds.top - MARGIN_PX);
   });
 }
 

@@ -21,6 +21,8 @@ const TURN = 360;
 
 /** @type {Gesture | null} */
 let gesture = null;
+/** The control of the article that had the focus last. @type {Element | undefined} */
+let lastInText;
 
 /** @param {PointerEvent} event */
 function takeHandle(event) {
@@ -98,4 +100,14 @@ addEventListener('mousedown', (event) => {
   // The browser would select text, and move the focus to the page.
   event.preventDefault();
   document.getElementById(gesture.input)?.focus({ preventScroll: true });
+});
+
+// Escape leads from a slider back to the text, usually to the link that has brought it up. Tab would pass the whole header.
+addEventListener('keydown', (event) => {
+  if (event.key !== 'Escape' || !(event.target instanceof Element && event.target.closest('.stage .drag'))) return;
+  const target = lastInText?.isConnected ? lastInText : document.querySelector('.prose > .cell.staged header button');
+  if (target instanceof HTMLElement) target.focus({ preventScroll: true });
+});
+addEventListener('focusin', ({ target }) => {
+  if (target instanceof Element && target.closest('.prose')) lastInText = target;
 });

@@ -24,8 +24,11 @@ export function observeSize(element, onResize) {
   };
 }
 
+/** The anchor of each menu that has been placed. @type {WeakMap<Element, Element>} */
+const placedMenus = new WeakMap();
+
 /**
- * Puts a fixed menu beside the element that it belongs to, inside the window. An animation holds it there, because the content
+ * Puts a fixed menu beside the element that it belongs to, inside the window, and again when it grows. An animation holds it there, because the content
  * security policy forbids a `style` attribute.
  * @param {Element} menu
  * @param {Element} anchor
@@ -38,6 +41,8 @@ export function placeBeside(menu, anchor) {
   const fitsBelow = around.bottom + height + 2 * MARGIN <= clientHeight;
   const left = Math.min(around.left + (around.width - width) / 2, clientWidth - width - MARGIN);
   const top = fitsBelow ? around.bottom + MARGIN / 2 : around.top - height - MARGIN / 2;
+  if (!placedMenus.has(menu)) new ResizeObserver(() => menu.isConnected && placeBeside(menu, placedMenus.get(menu) ?? anchor)).observe(menu);
+  placedMenus.set(menu, anchor);
   for (const earlier of menu.getAnimations()) earlier.cancel();
   menu.animate([{ left: `${Math.max(MARGIN, left)}px`, top: `${Math.max(MARGIN, top)}px` }], { fill: 'forwards' });
 }

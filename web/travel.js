@@ -2,10 +2,9 @@
 // from `crates/shell/src/travel.rs`.
 //
 // The page draws the new frame, and the previous one over it as an opaque overlay. `travel` moves the overlay's objects to their
-// new places and then fades the overlay out, so colours and verdicts change when the traveller arrives. No label may contradict
-// the drawing meanwhile:
+// new places and then fades the overlay out, so colours and verdicts change when the traveller arrives. Meanwhile:
 //
-// - A label that is about to change or vanish is hidden at the start, unless it counts along with the motion.
+// - A label stays until its replacement appears, or counts along with the motion. One that gets none goes at the start.
 // - A new container is there from the start, with its title.
 // - If the frames have little in common, the travel starts with a cut to the new one's background.
 //
@@ -129,7 +128,7 @@ function cutIfUnrelated(old, scene) {
 }
 
 /**
- * The labels of the previous frame that the new one lacks, except those that count, which it adds to `counters`.
+ * The labels of the previous frame for which the new one has no replacement. It adds those that count to `counters`.
  * @param {Element} old
  * @param {Element} scene
  */
@@ -137,12 +136,14 @@ function outdatedLabels(old, scene) {
   const placeOf = (/** @type {Element} */ label) => `${label.closest('[data-key]')?.getAttribute('data-key')} ${outlineOf(label)}`;
   const labels = [...scene.querySelectorAll('text')];
   const kept = new Set(labels.map((label) => placeOf(label) + label.textContent));
+  const places = new Set(labels.map(placeOf));
   const wordsOf = (/** @type {Element} */ label) => label.textContent?.replace(NUMBER, '#');
+  const wordings = new Set(labels.map(wordsOf));
   const counting = new Map(labels.filter((label) => label.matches('.count')).map((label) => [placeOf(label) + wordsOf(label), label]));
   return [...old.querySelectorAll('text')].filter((label) => {
     if (kept.has(placeOf(label) + label.textContent)) return false;
     const target = counting.get(placeOf(label) + wordsOf(label));
-    if (!target) return true;
+    if (!target) return !places.has(placeOf(label)) && !wordings.has(wordsOf(label));
     const ends = textNodesOf(target);
     counters.push(...textNodesOf(label).map((node, index) => ({ node, from: node.nodeValue ?? '', to: ends[index]?.nodeValue ?? '' })));
     return false;

@@ -1,7 +1,7 @@
-// Veils what follows an open prediction, up to the next heading. The build appends this file to the page's program.
+// Veils the output and the paragraph that answer an open prediction. The build appends this file to the page's program.
 //
 // The page marks an open question with `data-open`, and callout.css blurs the blocks that get `data-veiled` here. They keep their
-// space, stay in the accessibility tree, and can be found. Whatever leads into one skips the questions above it.
+// space, stay in the accessibility tree, and can be found. Whatever leads into one skips its questions.
 
 /**
  * The questions that were skipped before the program could be told; `null` once it can.
@@ -9,24 +9,38 @@
  */
 let earlySkips = new Set();
 
-const VEIL_ENDS = 'h2, h3, .finish';
+const VEIL_ENDS = 'h2, h3, .finish, .challenge';
 
 const blockWatcher = new MutationObserver(drawVeils);
 const questionWatcher = new MutationObserver(drawVeils);
 
 const lessonArticle = () => document.querySelector('.lesson:not(.playground) > article.prose');
 
+const openQuestions = () => [...lessonArticle()?.querySelectorAll(':scope > .predict[data-open]') ?? []];
+
+/**
+ * The blocks of its section that answer a question: the paragraph right after it, and a cell that comes next with its paragraph.
+ * @param {Element} question
+ */
+function answersTo(question) {
+  const section = [];
+  for (let block = question.nextElementSibling; block && !block.matches(VEIL_ENDS); block = block.nextElementSibling) {
+    if (block.matches('p, .cell')) section.push(block);
+  }
+  const cell = section.findIndex((block) => block.matches('.cell'));
+  if (cell < 0 || cell > 1) return section.slice(0, 1);
+  return section.slice(0, cell + 2).filter((block, index) => index <= cell || block.matches('p'));
+}
+
 function drawVeils() {
-  let isVeiled = false;
+  const answers = openQuestions().flatMap(answersTo);
   for (const block of lessonArticle()?.children ?? []) {
-    if (block.matches(VEIL_ENDS)) isVeiled = false;
     const wasVeiled = block.hasAttribute('data-veiled');
-    if (block.toggleAttribute('data-veiled', isVeiled && !block.matches('.my-notes')) !== wasVeiled && 'onbeforematch' in block) {
+    if (block.toggleAttribute('data-veiled', answers.includes(block)) !== wasVeiled && 'onbeforematch' in block) {
       // The style sheet still shows the block. The attribute only makes find-in-page fire `beforematch`.
       if (wasVeiled) block.removeAttribute('hidden');
       else block.setAttribute('hidden', 'until-found');
     }
-    if (block.matches('.predict[data-open]')) isVeiled = true;
   }
 }
 
@@ -42,9 +56,9 @@ function skipQuestion(question) {
 function liftVeilOver(target) {
   const element = target instanceof Text ? target.parentElement : target;
   if (!(element instanceof Element) || 'reading' in document.documentElement.dataset) return;
-  let above = element.closest('[data-veiled]')?.previousElementSibling;
-  for (; above && !above.matches(VEIL_ENDS); above = above.previousElementSibling) {
-    if (above.matches('.predict[data-open]')) skipQuestion(above);
+  const block = element.closest('[data-veiled]');
+  for (const question of block ? openQuestions() : []) {
+    if (block && answersTo(question).includes(block)) skipQuestion(question);
   }
 }
 

@@ -87,7 +87,8 @@ test('two tabs merge their work without a question, and each shows the run of th
     await text(other, 2).press('Control+Enter');
     for (const tab of [page, other]) {
       await tab.waitForFunction(() => ['put a 1', 'put b 2'].every((own, at) => document.querySelectorAll('.prose > .cell textarea')[at + 1].value === own));
-      await tab.locator('.runs summary').waitFor();
+      // A tab that shows a figure of the lesson keeps it, and offers the other run.
+      await tab.locator('.runs summary, .lesson-run').waitFor();
       assert.equal(await tab.locator('.about-work, #unsaved').count(), 0);
     }
   }));

@@ -3,11 +3,11 @@
 import { createServer } from 'node:http';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { exportItem } from './menu.mjs';
+import { pictureItem } from './menu.mjs';
 import { assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
 async function embedCode(page, button = 'Embed', label = 'Embed code') {
-  await (await exportItem(page, button)).click();
+  await (await pictureItem(page, button)).click();
   return page.getByLabel(label).inputValue();
 }
 
@@ -69,6 +69,17 @@ test('a lesson plays in a frame on another origin, without storage, and leaves f
     });
   }));
 
+test('a blogger embeds a turned wheel, which a reader turns further', () =>
+  visit('lessons/hashed-wheel/', { expected: [/^foreign request: http:\/\/127\.0\.0\.1:\d+\/$/] }, async (page) => {
+    await page.locator('#dragged-number').press('ArrowRight');
+    await inBlog(page, await embedCode(page), async (frame) => {
+      await frame.locator('.handle-knob').waitFor();
+      await frame.locator('.current-command', { hasText: 'advance 4' }).waitFor();
+      await frame.locator('#dragged-number').press('ArrowRight');
+      await frame.locator('.current-command', { hasText: 'advance 5' }).waitFor();
+    });
+  }));
+
 test('a playground run fits frames from a phone to a slide, and saved work stays untouched', () =>
   visit('zh/play/etcd/', { theme: 'dark' }, async (page) => {
     const type = async (line) => {
@@ -78,6 +89,7 @@ test('a playground run fits frames from a phone to a slide, and saved work stays
     await type('put greeting hello');
     await type('get greeting');
     const address = (await embedCode(page, '嵌入', '嵌入代码')).match(/src="([^"]+)"/)[1];
+    await page.keyboard.press('Escape');
     await type('put private 1');
     await page.goto(address);
     await page.locator('.current-command', { hasText: /get greeting\s*greeting\s*hello/ }).waitFor();

@@ -9,7 +9,7 @@ import { LANGUAGES, assertAccessibleInBothThemes, visit } from './site.mjs';
 const LESSON = { en: 'lessons/new-leader/', zh: 'zh/lessons/new-leader/' };
 const at = (page) => page.locator('.scrubber').getAttribute('aria-valuenow').then(Number);
 // The next cell's Run.
-const next = (page) => page.locator('.cell .btn.solid');
+const next = (page) => page.locator('.cell .btn.due');
 const moves = (page, from) =>
   page.waitForFunction((from) => Number(document.querySelector('.scrubber').getAttribute('aria-valuenow')) > from, from);
 

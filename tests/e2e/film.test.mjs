@@ -35,7 +35,7 @@ async function atRest(page) {
   await drawn(page);
   return page.evaluate(() => ({
     picture: [...document.querySelectorAll('#stage-panel *')].map((element) =>
-      [element.tagName, ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort(), element.children.length || element.textContent].join(' ')),
+      [element.tagName, ...[...element.attributes].filter(({ name }) => name !== 'data-hint').map(({ name, value }) => `${name}=${value}`).sort(), element.children.length || element.textContent].join(' ')),
     caption: document.querySelector('.description [role=status]').textContent,
     position: document.querySelector('.scrubber').ariaValueNow,
     animations: document.querySelector('.stage').getAnimations({ subtree: true }).filter((it) => !(it instanceof CSSTransition)).length,
@@ -108,12 +108,12 @@ test('a drag takes over a film that is still being built', () =>
     await page.locator('.scrubber[aria-valuetext^=frame][aria-valuenow="3"]').waitFor();
   }));
 
-test('while objects travel, no label says what is about to be false', () =>
+test('while objects travel, a label stays until its replacement appears', () =>
   visit(LESSON, MOVING, async (page) => {
     await run(page);
-    const stale = await page.evaluate(async () => {
-      const found = { travels: 0, labels: [] };
-      const words = (labels) => [...labels].map((label) => label.textContent);
+    const found = await page.evaluate(async () => {
+      const found = { travels: 0, hidden: [] };
+      const wording = (label) => label.textContent.replace(/\d+/g, '#');
       while (document.querySelector('#play-button').ariaLabel === 'Pause') {
         globalThis.clock += 130;
         await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -122,17 +122,33 @@ test('while objects travel, no label says what is about to be false', () =>
         const share = fade?.currentTime / fade?.effect.getTiming().delay;
         if (!(share > 0.35 && share < 1)) continue;
         found.travels += 1;
-        const coming = words(document.querySelectorAll('.pic > .scenes text'));
-        const place = (label) => `${label.getAttribute('x')} ${label.getAttribute('y')}`;
-        const counting = [...document.querySelectorAll('.pic > .scenes .count')].map(place);
-        const shown = [...overlay.querySelectorAll('text')]
-          .filter((label) => !counting.includes(place(label)) && label.checkVisibility({ opacityProperty: true }));
-        found.labels.push(...words(shown).filter((text) => !coming.includes(text)));
+        const coming = [...document.querySelectorAll('.pic > .scenes text')].map(wording);
+        const hidden = [...overlay.querySelectorAll('.scene:not([data-replaced]) text')].filter((label) => getComputedStyle(label).opacity === '0');
+        found.hidden.push(...hidden.map(wording).filter((words) => coming.includes(words) && !/n#/.test(words)));
       }
       return found;
     });
-    assert.ok(stale.travels > 3);
-    assert.deepEqual(stale.labels, []);
+    assert.ok(found.travels > 3);
+    assert.deepEqual(found.hidden, []);
+  }));
+
+test('a click writes the answer to a challenge, whose verdict arrives with the last frame', () =>
+  visit(LESSON, MOVING, async (page) => {
+    await page.locator('#fourth').evaluate((challenge) => scrollBy(0, challenge.getBoundingClientRect().top - 100));
+    await page.locator('.figure-name', { hasText: 'Starting state' }).waitFor();
+    await page.evaluate(() => { globalThis.clock = 0; });
+    await page.locator('[data-point="n2"]').click();
+    assert.doesNotMatch(await page.locator('.popup').innerText(), /campaign/, 'the rules forbid it');
+    await page.locator('.popup .item').first().click();
+    await page.locator('.figure-name', { hasText: 'Preview' }).waitFor();
+    assert.match(await page.locator('#fourth textarea').inputValue(), /^crash 2\n/);
+    await page.locator('#fourth .btn.solid').click();
+    await page.locator('#fourth button', { hasText: 'Skip' }).waitFor();
+    assert.match(await page.locator('#fourth .tag').first().innerText(), /not solved/);
+    await page.waitForFunction(() => {
+      globalThis.clock += 2_000;
+      return document.querySelector('#fourth .success');
+    });
   }));
 
 test('with reduced motion you step through the frames, and nothing travels', () =>

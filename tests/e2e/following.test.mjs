@@ -2,7 +2,8 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { fromMenu } from './menu.mjs';
+import { readFile } from 'node:fs/promises';
+import { fromMenu, pictureItem } from './menu.mjs';
 import { followed } from './reader.mjs';
 import { address, assertAccessibleInBothThemes, reloads, settled, visit } from './site.mjs';
 
@@ -55,17 +56,22 @@ for (const [path, screen] of [[LESSON, LAPTOP], [`zh/${LESSON}`, PHONE]]) {
     }));
 }
 
-test('an open question holds the stage until its choices have left the screen', () =>
-  visit('lessons/compaction/', { ...LAPTOP, height: 1800 }, async (page) => {
-    const question = await page.locator('.predict:has(+ .cell)').first().getAttribute('id');
-    const answer = page.locator(`#${question} + .cell`);
-    await scrollTo(page, `#${question}`);
-    assert.ok((await answer.boundingBox()).y < 720, 'the answer is above the reading line');
+test('a question holds the stage until its answer reaches the reading line, and Show me plays its outcome', () =>
+  visit('lessons/revisions/', LAPTOP, async (page) => {
+    await scrollTo(page, '#delete');
     await followed(page);
-    assert.doesNotMatch(await answer.getAttribute('class'), /staged|read/);
-    await scrollTo(page, `#${question} + .cell`, 0);
-    await page.locator(`#${question}:not([data-open]) + .cell.read`).waitFor();
-    assert.ok(await page.locator(`#${question} [type=submit]`).isVisible(), 'you can still answer');
+    const asked = await picture(page);
+    assert.ok(await page.locator('#deleted').evaluate((cell) => !cell.matches('.read')));
+    await page.locator('#delete .show-me').click();
+    await page.locator('#delete .why[role=status]').waitFor();
+    assert.notEqual(await picture(page), asked);
+    assert.deepEqual(await stored(page), {});
+    await assertAccessibleInBothThemes(page, 'an outcome');
+    await scrollTo(page, '#between', -2_000);
+    await followed(page);
+    await scrollTo(page, '#why-one-counter + p', 150);
+    await page.locator('#why-one-counter:not([data-open]) + p:not([data-veiled])').waitFor();
+    assert.ok(await page.locator('#why-one-counter [type=submit]').isVisible(), 'you can still answer');
   }));
 
 test('your run is as you left it after you read on, come back and reload', () =>
@@ -126,19 +132,55 @@ test('scrolling down plays a film that renders only the stage, and a step render
     assert.deepEqual(await counted(() => page.locator('.scrubber').press('ArrowRight')), ['body', 'cell', 'stage']);
   }));
 
-test('Run on a followed picture runs the lesson, and keeps the fork of an action above', () =>
-  visit('lessons/new-leader/', LAPTOP, async (page) => {
-    await page.locator('[data-point="n2"]').click();
-    await page.locator('.popup .item').first().click();
-    await page.locator('.whose').waitFor({ state: 'attached' });
+test('a reload, a link and an image have the dragged figure, and the next cell does not', () =>
+  visit('lessons/revisions/', LAPTOP, async (page) => {
+    await read(page, 'deleted');
+    await page.locator('#dragged-number').press('ArrowLeft');
+    await page.locator('.reset-figure').waitFor();
+    const [dragged, top] = [await picture(page), await page.evaluate(() => scrollY)];
+    // Playwright's own click would scroll the button clear of the window's edge.
+    await page.locator('.more-button').dispatchEvent('click');
+    const [download] = await Promise.all([page.waitForEvent('download'), (await pictureItem(page, 'SVG')).click()]);
+    const words = (await readFile(await download.path(), 'utf8')).replace(/<title>.*<\/title>|<[^>]*>/g, '');
+    assert.ok(words.includes(await page.locator('.description [role=status] b').textContent()), words);
+    const link = page.evaluate(() => new Promise((resolve) => { navigator.clipboard.writeText = async (text) => resolve(text); }));
+    await (await pictureItem(page, 'Copy link')).click();
+    assert.equal(await page.evaluate(() => scrollY), top);
+    const isShown = async () => {
+      await page.locator('#deleted.staged').waitFor();
+      await page.locator('.handle-knob').waitFor();
+      assert.deepEqual([await picture(page), (await page.locator('#deleted textarea').inputValue()).at(-1)], [dragged, '3']);
+    };
+    const copied = await link;
+    await reloads(page, () => page.reload());
+    await isShown();
+    await read(page, 'others');
+    assert.equal(await page.locator('.reset-figure, .stage-head, .lesson-run').count(), 0);
+    await page.goto(await address('icon.svg'));
+    await page.evaluate(() => localStorage.clear());
+    await page.goto(copied);
+    await settled(page);
     await followed(page);
-    const last = (await cellsOf(page)).at(-1);
-    await read(page, last);
-    const shown = await picture(page);
-    await page.locator(`#${last} header button`).click();
-    await page.locator(`#${last}.fresh`).waitFor();
-    assert.equal(await picture(page), shown);
-    assert.deepEqual([await page.locator('.after-action').count(), await page.locator('.runs [role=tab]').count()], [0, 2]);
+    await isShown();
+    assert.ok((await page.locator('#deleted').boundingBox()).y < LAPTOP.height / 2, 'the link has its place in the text');
+  }));
+
+test('a challenge draws the learner’s own shuffle, which a link carries and a broken program leaves', () =>
+  visit('lessons/fair-shuffle/', LAPTOP, async (page) => {
+    await scrollTo(page, '#mend');
+    await page.locator('#mend select').first().selectOption('next');
+    const caption = page.locator('.description [role=status]', { hasText: 's0 comes first 0.0%' });
+    await caption.waitFor();
+    const link = page.evaluate(() => new Promise((resolve) => { navigator.clipboard.writeText = async (text) => resolve(text); }));
+    await (await pictureItem(page, 'Copy link')).click();
+    const copied = await link;
+    await page.locator('#mend textarea').fill('for');
+    await followed(page);
+    assert.deepEqual([await caption.count(), await page.locator('#mend .printed').count()], [1, 0]);
+    await page.goto(await address('icon.svg'));
+    await page.goto(copied);
+    await caption.waitFor();
+    assert.match(await page.locator('#mend .shared-answer').innerText(), /let low = next;/);
   }));
 
 test('a printed picture stands in until the program has arrived', () =>
@@ -167,5 +209,6 @@ test('a drag on a followed picture keeps what another tab has typed', () =>
     await stored(other);
     await page.locator('#deleted .field', { hasText: '# mine' }).waitFor();
     await page.locator('#dragged-number').press('ArrowLeft');
+    await page.locator('.reset-figure').waitFor();
     assert.match(await page.locator('#deleted textarea').inputValue(), /--rev=3\n# mine$/);
   }));

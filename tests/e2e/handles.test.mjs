@@ -64,7 +64,7 @@ test('a finger turns the hand through a whole rotation', () =>
     assert.match(await page.locator('.description [role=status]').innerText(), /At tick 13, the wheel fires/);
   }));
 
-test('two numbers of a cell are one edit, and sliders write an answer that only the button judges', () =>
+test('two numbers of a cell are one change, and sliders write an answer that only the button judges', () =>
   visit('lessons/bm25/', PHONE, async (page) => {
     const slider = (place, name) => page.locator(place).getByRole('slider', { name, exact: true });
     await bringUp(page, 'normalised');
@@ -74,7 +74,7 @@ test('two numbers of a cell are one edit, and sliders write an answer that only 
     await drawn(page);
     assert.match(await cell.inputValue(), /^bm25 k1=0 b=1\n/);
     await page.keyboard.press('Control+z');
-    await page.locator('.drag .spent').waitFor({ state: 'attached' });
+    await page.locator('.reset-figure').waitFor({ state: 'detached' });
     assert.match(await cell.inputValue(), /^bm25 k1=1.2 b=0.75\n/);
 
     await slider('#tune', 'k1').fill('3');

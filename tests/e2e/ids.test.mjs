@@ -1,4 +1,4 @@
-// The ID world: field boundaries that are dragged, moved by key or typed, and action buttons. Each adds a command to the log.
+// The ID world: field boundaries that are dragged, moved by key or typed, and action buttons. Each adds a command to the figure.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -26,7 +26,7 @@ for (const language of LANGUAGES) {
       await stands(page, 0, 42);
       await page.keyboard.press('ArrowRight');
       await stands(page, 0, 43);
-      assert.equal(await page.locator('.stage [role=tab]').count(), 2, 'only the first move forks the run');
+      assert.equal(await page.locator('.stage [role=tab]').count(), 0, 'the moves stay in the figure');
       await page.locator('.scrubber').press('Control+z');
       await stands(page, 0, 42);
       await assertAccessible(page);
@@ -43,9 +43,9 @@ test('dragging a field boundary previews the layout until it is released', () =>
     await page.mouse.down();
     await page.mouse.move(x - 3 * cell, y, { steps: 4 });
     await stands(page, 1, 49);
-    assert.equal(await page.locator('.stage [role=tab]').count(), 0, 'nothing is done yet');
+    assert.equal(await page.locator('.reset-figure').count(), 0, 'nothing is done yet');
     await page.mouse.up();
-    await page.locator('.runs summary').waitFor();
+    await page.locator('.reset-figure').waitFor();
     await stands(page, 1, 49);
     assert.match(await page.locator('.stage .budget').innerText(), /128 workers/);
   }));

@@ -5,7 +5,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { askWhy, exportItem, fromMenu } from './menu.mjs';
+import { askWhy, exportItem, fromMenu, pictureItem } from './menu.mjs';
 import { followed, reloadAtTop } from './reader.mjs';
 import { goOn, assertAccessible, assertFits, drawn, resize, visit } from './site.mjs';
 
@@ -506,7 +506,7 @@ test('the exported picture includes the stage’s HTML labels', () =>
   visit(LESSON.en, { details: true }, async (page) => {
     await run(cells(page).nth(1), 'clients 3');
     await page.locator('.clients').waitFor();
-    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'SVG')).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), (await pictureItem(page, 'SVG')).click()]);
     const svg = (await readFile(await download.path())).toString();
     assert.equal([...svg.matchAll(/>client<\/text>/g)].length, 3);
     assert.ok([...svg.matchAll(/<rect [^>]*stroke-width="2"/g)].length >= 3, 'each client’s first server is outlined');

@@ -33,3 +33,9 @@ export async function exportItem(page, name) {
   }
   return menu.getByRole('button', { name, exact: true });
 }
+
+// Opens the player's menu unless it is open, and returns one of its commands for the picture: `Embed`, `PNG` or `SVG`.
+export async function pictureItem(page, name) {
+  if (await page.locator('.share-figure').count() === 0) await openMenu(page);
+  return page.locator('.share-figure button', { hasText: name });
+}

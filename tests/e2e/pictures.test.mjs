@@ -3,13 +3,13 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { exportItem } from './menu.mjs';
+import { pictureItem } from './menu.mjs';
 import { settled, showView, visit } from './site.mjs';
 import { lessonOf, SAMPLED_WORLDS } from './worlds.mjs';
 
 // Exports the current picture.
 async function saved(page, kind) {
-  const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, kind)).click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), (await pictureItem(page, kind)).click()]);
   return readFile(await download.path());
 }
 
@@ -46,6 +46,10 @@ const ink = (page, picture, boxes) => page.evaluate(async ([url, boxes]) => {
 async function assertExportsLabels(page) {
   const boxes = await labelBoxes(page);
   const svg = (await saved(page, 'SVG')).toString();
+  await page.keyboard.press('Escape');
+  await settled(page);
+  // An image leaves out the hint to click.
+  await page.evaluate(() => document.querySelector('[data-hint]')?.removeAttribute('data-hint'));
   const stage = await page.locator('#stage-panel').screenshot();
   const seen = await ink(page, `data:image/png;base64,${stage.toString('base64')}`, boxes);
   const kept = await ink(page, `data:image/svg+xml,${encodeURIComponent(svg)}`, boxes);
@@ -58,7 +62,6 @@ for (const world of SAMPLED_WORLDS) {
   test(`${world}: the exported picture has the labels of the stage, for a panel and for the complete drawing`, () =>
     visit(lessonOf(world), { height: 4_000, painted: true }, async (page) => {
       await page.locator('.scrubber').press('End');
-      await exportItem(page, 'SVG');
       await settled(page);
       await assertExportsLabels(page);
       if (await page.locator('.scene').count() === 0) return;
@@ -78,7 +81,7 @@ test('a value with `]]>` or a control character leaves the picture well-formed',
 
 test('a picture that is too large for a PNG says so', () =>
   visit('lessons/fair-shuffle/', { init: () => { HTMLCanvasElement.prototype.toBlob = (take) => setTimeout(() => take(null)); }, expected: [/the canvas gives no picture/] }, async (page) => {
-    await (await exportItem(page, 'PNG')).click();
+    await (await pictureItem(page, 'PNG')).click();
     const said = page.locator('.notice', { hasText: 'the picture is too large. Use the SVG' });
     await said.getByRole('button', { name: 'Close' }).click();
     assert.equal(await said.count(), 0);

@@ -15,15 +15,15 @@ const position = async (page) => Number(await page.locator('.scrubber').getAttri
 const caption = (page) => page.locator('.description [role=status]').innerText();
 const node = (page, name) => page.locator(`#stage-panel [data-point="${name}"]`);
 
-test('on a laptop the wide picture gets a third of the window, with three controls, and only Run is solid', () =>
+test('on a laptop the wide picture gets a third of the window, with three controls, and no solid button', () =>
   visit(LESSON, LAPTOP, async (page) => {
     const picture = await page.locator('.scene.wide-box').evaluate((scene) => 716 * 560 * scene.getScreenCTM().a ** 2);
     assert.ok(picture >= (LAPTOP.width * LAPTOP.height) / 3, `${picture} px²`);
     assert.equal(await page.locator('.stage :is(button, select, summary, a, [role=slider]):visible').count(), 3);
     const player = await box(page, '.player');
     assert.ok(player.y + player.height <= LAPTOP.height);
-    assert.deepEqual(await page.locator('.btn.solid').evaluateAll((all) => all.map((button) => button.closest('.cell')?.id)),
-      [await page.locator('.prose > .cell').nth(1).getAttribute('id')]);
+    assert.equal(await page.locator('.btn.solid:not(.challenge *, .finish *)').count(), 0);
+    assert.equal(await page.locator('[data-hint]').count(), 1);
   }));
 
 test('the scrubber, the caption, the numbers, the trace and the timeline show one moment, within the cells that have run', () =>
@@ -69,16 +69,13 @@ test('the menu leads to the export section', () =>
     await page.locator('.popup').waitFor({ state: 'detached' });
   }));
 
-test('the keyboard crashes the leader through its menu, on a fork that one Undo removes', () =>
+test('the keyboard crashes the leader through its menu, without a banner, and Reset takes that back', () =>
   visit(LESSON, LAPTOP, async (page) => {
-    assert.equal(await page.locator('.stage-head').count(), 0);
-    // The scroll to this button would otherwise close the menu, if the stage follows it late.
-    await page.locator('.cell .btn.solid').focus();
-    await followed(page);
+    await page.locator('.cell .btn.due').evaluate((button) => button.focus({ preventScroll: true }));
     const before = [await position(page), await caption(page)];
-    await page.locator('.cell .btn.solid').press('F6');
+    await page.keyboard.press('F6');
     await page.locator('[data-point="n1"]:focus').press('F6');
-    await page.locator('.cell .btn.solid:focus').waitFor();
+    await page.locator('.cell .btn.due:focus').waitFor();
     await node(page, 'n2').press('Enter');
     assert.match(await page.locator('.popup .item:focus').innerText(), /^Crash n2\s+crash 2\s+run \d+$/);
     await assertAccessible(page, 'the actions of a node');
@@ -86,11 +83,11 @@ test('the keyboard crashes the leader through its menu, on a fork that one Undo 
     await page.locator('[data-point="n2"]:focus').waitFor();
     await page.keyboard.press('Enter');
     await page.locator('.popup .item:focus').press('Enter');
-    await page.locator('.runs summary', { hasText: 'Fork 1' }).waitFor();
+    await page.locator('.reset-figure').waitFor();
     assert.match(await caption(page), /n[345]/, 'the consequence is a new leader');
-    assert.equal(await page.locator('.scene.wide-box').count(), 1, 'the row of runs leaves room for the wide picture');
-    await page.locator('.stage-head button', { hasText: 'Undo' }).click();
-    await page.locator('.stage-head').waitFor({ state: 'detached' });
+    assert.equal(await page.locator('.stage-head, [data-hint]').count(), 0);
+    await page.locator('.reset-figure').press('Enter');
+    await page.locator('#play-button:focus').waitFor();
     assert.deepEqual([await position(page), await caption(page)], before);
   }));
 
@@ -99,7 +96,7 @@ test('"Why?" selects an element until the next cell runs', () =>
     await node(page, 'n2').click();
     await page.locator('.popup .item', { hasText: 'Why' }).click();
     assert.match(await page.locator('.drawer h2').innerText(), /n2/);
-    await page.locator('.cell .btn.solid').click();
+    await page.locator('.cell .btn.due').click();
     await page.locator('.drawer').waitFor({ state: 'detached' });
     assert.equal(await page.locator('.pointed').count(), 0);
   }));
@@ -125,12 +122,10 @@ test('the keyboard points at an answer, and the focus returns to the question', 
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
     await followed(page);
-    const before = await position(page);
     await question.locator('button[aria-pressed]').press('Enter');
     await page.locator('[data-point="n1"]:focus').press('ArrowDown');
     await page.locator('[data-point="n2"]:focus').press('Enter');
     await page.locator('.predict:focus .tag', { hasText: 'answered,' }).waitFor();
-    assert.equal(await position(page), before);
   }));
 
 test('a phone keeps 380 px for the text, and folds the picture on request and while you type', () =>

@@ -116,9 +116,10 @@ test('a paste beyond the limit is refused, and the line stays as it was', () =>
 test('a lesson hands its run to the playground', () =>
   visit('lessons/redis-lock/', {}, async (page) => {
     const link = page.getByRole('link', { name: 'Continue in the playground' });
-    await readOnTo(link);
+    await readOnTo(page.locator('.prose > .cell').last());
     const picture = page.locator('.printed-finding');
     const [before, position] = [await picture.textContent(), await page.locator('.scrubber').getAttribute('aria-valuenow')];
+    await readOnTo(link);
     await link.click();
     await page.waitForURL(await address('play/redis/'));
     await page.locator('.terminal .command').first().waitFor();

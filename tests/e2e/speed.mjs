@@ -133,17 +133,17 @@ async function steps() {
 
 // Reads the marked moves from Chromium's trace. `work` is the main thread's CPU time (script, style, layout and paint). `frame` is
 // the wall-clock time until the next frame, which includes waiting for the display. Each is [median, maximum], in ms.
-async function traced(page, body) {
+async function traced(page, body, argument) {
   const session = await page.context().newCDPSession(page);
   const events = [];
   session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
   const categories = ['disabled-by-default-devtools.timeline', 'toplevel', 'blink.user_timing'];
   await session.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: categories } });
-  await page.evaluate(body);
+  await page.evaluate(body, argument);
   const complete = new Promise((done) => session.once('Tracing.tracingComplete', done));
   await session.send('Tracing.end');
   await complete;
-  const { pid, tid } = events.find(({ name }) => name === 'step begins');
+  const { pid, tid } = events.find(({ name }) => name.endsWith(' begins'));
   const own = events.filter((event) => event.pid === pid && event.tid === tid);
   const at = (name) => own.filter((event) => event.name === name).map(({ ts }) => ts);
   const tasks = own.filter(({ name, dur }) => name === 'RunTask' && dur);
@@ -187,6 +187,38 @@ for (const [lesson, lines] of Object.entries(LONG)) {
         }
       }));
   }
+}
+
+// Runs in the page: sweeps a range input. Trace marks span each value, until the picture has changed and its frame is drawn.
+async function sweep(id) {
+  const [input, stage] = [id, 'stage-panel'].map((it) => document.getElementById(it));
+  for (let turn = 1; turn <= 20; turn++) {
+    await new Promise((next) => setTimeout(next, 50));
+    const changed = new Promise((done) => {
+      new MutationObserver((_, observer) => done(observer.disconnect())).observe(stage, { subtree: true, childList: true, characterData: true, attributes: true });
+    });
+    performance.mark('value begins');
+    input.valueAsNumber = (input.valueAsNumber + 1) % (Number(input.max) + 1);
+    input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    await changed;
+    await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+    performance.mark('value ends');
+  }
+}
+
+for (const [name, lesson, id, target] of [
+  ['a drag', 'hashed-wheel', 'dragged-number', 16],
+  ['a drag', 'revisions', 'dragged-number', 16],
+  ['a preview', 'snowflake-layout', 'century-value', 100],
+  ['a preview', 'fair-shuffle', 'enough-value', 100],
+]) {
+  test(`${lesson}: ${name}`, (t) =>
+    visit(`lessons/${lesson}/`, { fresh: true }, async (page) => {
+      await page.locator(`#${id}`).focus();
+      await page.waitForTimeout(1000);
+      const { work, frame } = (await traced(page, sweep, id))('value');
+      t.diagnostic(`${lesson}: ${name} takes ${work[0].toFixed(1)} ms of CPU time (at most ${work[1].toFixed(1)}, target ${target}); its frame is drawn after ${frame[0].toFixed(1)} ms`);
+    }));
 }
 
 // The main thread's longest task during `act` and the three seconds after it, in wall-clock time and in CPU time.

@@ -19,9 +19,9 @@ async function follow(page, link) {
   await reloads(page, () => link.click());
 }
 
-test('the text after a question is veiled in place, until you answer, skip, follow a link into it or choose to read', () =>
+test('the answer to a question is veiled in place, until you answer, read on to it, follow a link into it or choose to read', () =>
   visit(LESSON, {}, async (page) => {
-    const questions = page.locator('.predict:has(+ :not(h2))');
+    const questions = page.locator('.predict:has(+ p)');
     const after = (index) => questions.nth(index).locator('+ *');
     const height = () => page.evaluate(() => document.scrollingElement.scrollHeight);
     const before = await height();
@@ -31,7 +31,7 @@ test('the text after a question is veiled in place, until you answer, skip, foll
     assert.ok(!await isBlurred(after(0)));
     await page.emulateMedia({ media: null });
 
-    await questions.first().getByRole('button', { name: 'Skip' }).press('Enter');
+    await after(0).evaluate((answer) => scrollBy(0, answer.getBoundingClientRect().top - innerHeight / 3));
     await drawn(page);
     assert.deepEqual([await isBlurred(after(0)), await height()], [false, before]);
 
@@ -43,9 +43,9 @@ test('the text after a question is veiled in place, until you answer, skip, foll
     await reloadAtTop(page);
     await answer(questions.first());
     assert.ok(!await isBlurred(after(0)));
-    await page.locator('.predict[data-open]:not([data-veiled])').first().getByRole('button', { name: 'Just let me read' }).click();
+    await page.locator('.predict[data-open]').first().getByRole('button', { name: 'Just let me read' }).click();
     await reloadAtTop(page);
-    assert.ok(!await isBlurred(page.locator('[data-veiled]').first()));
+    assert.ok(!await isBlurred(page.locator('p[data-veiled]').first()));
   }));
 
 test('a link brings up a slider, and the keyboard drags it: the cell and the picture follow, and one undo returns', () =>
@@ -64,8 +64,10 @@ test('a link brings up a slider, and the keyboard drags it: the cell and the pic
     await assertFits(page, 'with the slider');
     await assertAccessible(page, 'with the slider');
     await slider.press('Control+z');
-    await page.locator('.drag .spent').waitFor({ state: 'attached' });
+    await page.locator('.reset-figure').waitFor({ state: 'detached' });
     assert.equal(await cell.inputValue(), original);
+    await slider.press('Escape');
+    await page.locator('a[href="#deleted"]:focus').waitFor();
   }));
 
 test('a miss outlives "Answer again", and comes back a day later with its picture', () =>
@@ -95,6 +97,7 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await choose(question, right);
     await reload(page);
     await question.locator('.why[role=status]').waitFor();
+    await page.locator('.figure-name', { hasText: 'Outcome' }).waitFor();
     await assertAccessible(page, 'a question of a review, answered before a reload');
     await follow(page, page.getByRole('link', { name: 'See the results' }));
     await page.getByText('1 of 1 correct').waitFor();

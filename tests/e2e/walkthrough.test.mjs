@@ -1,4 +1,4 @@
-// A learner's progress through a lesson: finishing it, leaving its run, and starting over. walkthrough.mjs steps through every lesson.
+// A learner's progress through a lesson: finishing it, and starting over. walkthrough.mjs steps through every lesson.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -37,15 +37,6 @@ test('a finished lesson stays finished after a failed attempt, a rewind and a re
     await page.waitForFunction(() => localStorage.getItem('lockstep.progress.snowflake-layout')?.includes('"done":true'));
     await page.reload();
     await head.filter({ hasText: 'Done' }).waitFor();
-  }));
-
-test('leaving the run of the lesson shows a notice with a way back', () =>
-  visit('lessons/new-leader/', { details: true }, async (page) => {
-    await page.locator('button', { hasText: 'Advance one tick' }).first().click();
-    const strip = page.locator('.whose');
-    await strip.waitFor();
-    await page.locator('.stage-head button', { hasText: 'Back to the lesson' }).click();
-    await strip.waitFor({ state: 'detached' });
   }));
 
 test('work discarded by Start over can be restored, also after a reload', () =>

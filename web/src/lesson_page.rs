@@ -20,6 +20,9 @@ pub(crate) mod judge;
 #[doc(hidden)]
 pub use crate::workshops::transactions::link_pasted_sql;
 pub use judge::link_judge;
+mod own_shuffle;
+#[doc(hidden)]
+pub use own_shuffle::link_own_shuffle;
 
 pub mod prose;
 

@@ -240,7 +240,9 @@ impl Site {
 }
 
 /// The renderer of a world's stage, with its workshop.
-fn renderer(world: &str) -> Option<StageRenderer> {
+#[doc(hidden)]
+#[must_use]
+pub fn renderer(world: &str) -> Option<StageRenderer> {
     with_stage(world, Renderer)
 }
 

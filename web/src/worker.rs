@@ -126,7 +126,7 @@ impl WorkerHandle {
     }
 
     /// Spawns the worker with the script engine.
-    fn spawn_scripts(
+    pub(crate) fn spawn_scripts(
         page: &shell::internal::Page,
         assets: &Assets,
         tell: impl Fn(Response) + 'static,

@@ -11,7 +11,9 @@ pub use crate::lesson_page::article::exercise::pane::{PaneProps, SavedCalls};
 pub use crate::lesson_page::article::exercise::{
     ExerciseTools, StartJudge, is_exercise, link_exercise, set_exercise_tools,
 };
-pub use crate::lesson_page::article::judges::{JudgeReport, RunningJudge, set_judge};
+pub use crate::lesson_page::article::judges::{
+    JudgeReport, ProgramPicture, Purpose, RunningJudge, set_judge,
+};
 pub use crate::lesson_page::article::notes::link_notes;
 pub use crate::lesson_page::article::prose::{
     blocks as prose_blocks, inline as prose_inline, view as prose_view,
@@ -46,6 +48,9 @@ pub use crate::site::search::lessons::{lesson_entries, term_names};
 
 #[cfg(feature = "ssr")]
 pub use crate::lesson_page::playground::data::{blank_lesson, playground_title, starters, titled};
+
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub use crate::lesson_page::survey::SurveyedFigure;
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub use crate::prerender::{

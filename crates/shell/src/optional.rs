@@ -20,6 +20,7 @@
 //! | `shuffle_runs` | the page's side of the workers and of the sandbox; exports | the shuffle laboratory |
 //! | `more_sql` | joins, functions and types in a query to a node | `commit`, `saga` |
 //! | `nginx` | nginx configuration | `load`, `overload` |
+//! | `own_shuffle` | the bars of the program in a challenge's editor | `shuffle` |
 //! | `pasted_sql` | pasted layouts, real schemas, joins and deadlock reports; the playground's workshop, so that page always loads it | `transactions` |
 //! | `raft_trace` | the runner of etcd-raft's test scripts | `raft` |
 //! | `shell` | the shell interpreter | `cluster` |

@@ -36,10 +36,11 @@
 //! | `view.<lesson>` | `"time"` if the timeline's axis is time; absent if it is events | lesson page |
 //! | `typed.<lesson>` | the latest 40 KB of commands as they were typed, for the scrollback | a playground's terminal |
 //! | `aside.<lesson>` | work set aside after a lesson failed twice, or that an import replaced | `web/start.js`; earlier releases |
+//! | `figure.<path>` | the figure on the stage when this tab left the page (session storage) | `web/follow.js` |
 //! | `failed.<path>` | how often a page has failed in this tab (session storage) | `web/start.js` |
 //!
 //! A course's namespace is `lockstep.course.<id>.`; this module and `web/start.js` take the id from `<html data-course>`.
-//! The preferences `theme`, `lang`, `slash`, `reading` and `still` hold for the whole origin, and `failed.<path>` needs no namespace.
+//! The preferences `theme`, `lang`, `slash`, `reading` and `still` hold for the whole origin, and a key with a path needs no namespace.
 //! `web/static/theme.js` reads `theme`, `reading` and `still` before the first paint, and `language.js` does so for the language on `/`.
 
 use serde::Serialize;

@@ -12,7 +12,7 @@ use crate::shapes::{Point, disc, mix, number, pair, path, polar, through};
 
 const GRIP_RADIUS: f64 = 13.0;
 /// The arrowheads on a grip, which point left and right.
-const ARROWS: &str = "M-9 0l6-5v10zM9 0l-6-5v10z";
+const ARROWS: [&str; 2] = ["M-9 0l6-5v10z", "M9 0l-6-5v10z"];
 
 /// A number of a command, as a place in a panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -150,15 +150,30 @@ impl Handle {
         element("g", keys, &values, Some(shapes.into_iter().collect()))
     }
 
+    /// The arrowheads of the directions in which the slider has another value.
+    fn arrows(&self, slider: &Slider, here: Point) -> String {
+        if matches!(self.track, Track::Circle { .. }) {
+            return ARROWS.concat();
+        }
+        let values = slider.values.iter().filter_map(|it| Slider::number(it));
+        let places = values.filter_map(|value| self.place(value));
+        let is_upright = self.angle(self.value) != 0.0;
+        let along = |(x, y): Point| if is_upright { y } else { x };
+        let offsets: Vec<f64> = places.map(|place| along(place) - along(here)).collect();
+        let arrows = ARROWS.into_iter().zip([-1.0, 1.0]);
+        let open = arrows.filter(|(_, sign)| offsets.iter().any(|offset| offset * sign > 0.0));
+        open.map(|(arrow, _)| arrow).collect()
+    }
+
     /// The grip that belongs to [`Handle::track`].
-    pub fn grip(&self, input: &str) -> Html {
+    pub fn grip(&self, slider: &Slider, input: &str) -> Html {
         let Some(place) = self.place(self.value) else {
             return Html::default();
         };
         let shapes = [
             disc("handle-ring", (0.0, 0.0), GRIP_RADIUS + 4.0),
             disc("handle-knob", (0.0, 0.0), GRIP_RADIUS),
-            path("handle-arrows", ARROWS),
+            path("handle-arrows", self.arrows(slider, place)),
             path("handle-reach", "M-1 0H1"),
         ];
         let angle = number(self.angle(self.value));
@@ -185,5 +200,17 @@ mod tests {
         assert_eq!(places, [Some((5.0, 5.0)), Some((15.0, 5.0)), None]);
         assert!(handle.is_at("2") && !handle.is_at("1"));
         assert!(!Handle::line("a", 103.0, &marks).is_at("103"));
+    }
+
+    #[test]
+    fn a_grip_points_only_where_it_can_go() {
+        let staging = lesson::Staging::parse("```w #a drag=\"n {1..3}\" label=N\nn 1\n```");
+        let slider = staging.of("a").unwrap().sliders().next().unwrap();
+        let leftwards = [(0.0, (40.0, 0.0)), (4.0, (0.0, 0.0))];
+        let arrows = [1.0, 2.0, 3.0].map(|value| {
+            let handle = Handle::line("a", value, &leftwards);
+            handle.arrows(slider, handle.place(value).unwrap())
+        });
+        assert_eq!(arrows, [ARROWS[0], &ARROWS.concat(), ARROWS[1]]);
     }
 }

@@ -161,6 +161,7 @@ mod parts {
             site_search => web::site::search::link_site_search,
             more_sql => transactions::internal::link,
             nginx => labs::simulation::nginx::link,
+            own_shuffle => web::lesson_page::link_own_shuffle,
             pasted_sql => web::lesson_page::link_pasted_sql,
             raft_trace => labs::raft::link_trace,
             shell => labs::cluster::link_shell,

@@ -6,13 +6,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use lesson::Deferred;
-use shell::internal::{self as shell_page, JudgeReport, RunningJudge};
+use shell::internal::{self as shell_page, JudgeReport, Purpose, RunningJudge};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::page::Assets;
 use crate::worker::{Judge, JudgeUpdate, why_part_is_missing};
 
-type Start = fn(&shell_page::Page, &Assets, &str, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
+pub(super) type Start =
+    fn(&shell_page::Page, &Assets, &str, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
 
 static START: Deferred<Start> = Deferred::new(start);
 
@@ -24,22 +25,28 @@ pub fn link_judge() {
 /// Declares the judges of programs and of exercises.
 pub(crate) fn install() {
     super::exercise::install();
-    shell_page::set_judge(|page, assets, text, tell| {
+    shell_page::set_judge(|page, assets, text, purpose, tell| {
+        let (part, start) = match purpose {
+            // Only that world's page can draw a shuffle.
+            Purpose::Picture if page.lesson().world != "shuffle" => return Box::new(()),
+            Purpose::Picture => ("own_shuffle", &super::own_shuffle::START),
+            Purpose::Verdict => ("judge", &START),
+        };
         let running = Rc::new(RefCell::new(None));
         let slot = Rc::downgrade(&running);
         let page = page.clone();
         let assets = assets.clone();
         let text = text.to_owned();
         spawn_local(async move {
-            crate::optional::load("judge").await;
-            match (START.get(), slot.upgrade()) {
+            crate::optional::load(part).await;
+            match (start.get(), slot.upgrade()) {
                 // The learner has stopped it meanwhile.
                 (_, None) => {}
                 (Ok(start), Some(slot)) => {
                     *slot.borrow_mut() = Some(start(&page, &assets, &text, tell))
                 }
                 (Err(_), _) => tell(JudgeReport::Failed(
-                    why_part_is_missing("judge", page.lang).await,
+                    why_part_is_missing(part, page.lang).await,
                 )),
             }
         });

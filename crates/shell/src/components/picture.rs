@@ -3,6 +3,7 @@
 //! In the page a drawing takes its colours and fonts from style sheets. A file has none, so every element's computed
 //! style is written into it as presentation attributes.
 
+use stage_kit::shapes::text_width;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -46,6 +47,15 @@ const PROPERTIES: [&str; 23] = [
 /// # Errors
 /// If a browser API call fails.
 pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
+    captioned_svg_of(root, title, &[])
+}
+
+/// Like [`svg_of`], with paragraphs below the picture.
+pub(crate) fn captioned_svg_of(
+    root: &Element,
+    title: &str,
+    paragraphs: &[&str],
+) -> Result<Option<String>, JsValue> {
     let drawings = root.query_selector_all("svg")?;
     let frame = root.get_bounding_client_rect();
     let (mut width, mut height) = (0.0_f64, 0.0_f64);
@@ -59,7 +69,12 @@ pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
         let nested = drawing
             .parent_element()
             .is_some_and(|parent| parent.closest("svg").ok().flatten().is_some());
-        if nested || bounds.width() == 0.0 || drawing.closest("button")?.is_some() {
+        if nested
+            || bounds.width() == 0.0
+            || drawing
+                .closest("button, .handles, .previous-frame")?
+                .is_some()
+        {
             continue;
         }
         let (x, y) = (
@@ -95,6 +110,18 @@ pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
         height = height.max(root.scroll_height() as f64);
         parts = [boxes, parts, words].concat();
     }
+    let (ink, font) = (computed(root, "color")?, computed(root, "font-family")?);
+    let font = escaped(&font).replace('"', "'");
+    for line in paragraphs
+        .iter()
+        .flat_map(|text| wrapped(text, width - CAPTION_MARGIN))
+    {
+        height += CAPTION_SIZE * 1.5;
+        let line = escaped(&line);
+        parts += &format!(
+            "<text x=\"{CAPTION_MARGIN}\" y=\"{height:.0}\" font-family=\"{font}\" font-size=\"{CAPTION_SIZE}\" fill=\"{ink}\">{line}</text>"
+        );
+    }
     let ground = computed(
         &gloo_utils::document()
             .query_selector(".stage")?
@@ -110,6 +137,23 @@ pub fn svg_of(root: &Element, title: &str) -> Result<Option<String>, JsValue> {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">\
          <title>{title}</title><rect width=\"{width}\" height=\"{height}\" fill=\"{ground}\"/>{parts}</svg>\n"
     )))
+}
+
+const CAPTION_SIZE: f64 = 14.0;
+const CAPTION_MARGIN: f64 = 16.0;
+
+/// Breaks a text into lines of at most this width, at spaces and between Chinese characters.
+fn wrapped(text: &str, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_inclusive(|c: char| c == ' ' || c >= '\u{2e80}') {
+        match lines.last_mut() {
+            Some(line) if text_width(&format!("{line}{word}"), CAPTION_SIZE) <= width => {
+                *line += word
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
 }
 
 /// Escapes text as XML character data, in which `]]>` is forbidden too.

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `prose`, `static_html`, `listing` | text, and code whose running line follows the film |
 //! | `cell`, `output`, `preview` | a cell, and what its commands printed |
-//! | `predict`, `veil` | a prediction, and the veil over what follows it |
+//! | `predict`, `veil` | a prediction, and the veil over its answer |
 //! | `attempt`, `verdict` | a challenge that is answered with commands |
 //! | `judges`, `exercise` | a challenge that is answered with a program |
 //! | `notes` | the learner's notes |
@@ -141,25 +141,32 @@ pub(super) fn next_cell(session: &dyn Session) -> Option<usize> {
 }
 
 pub(super) fn cell(index: usize, context: &Context) -> Html {
-    let notebook_state = context.notebook_state;
-    let cell = &notebook_state.cells[index];
-    let is_playing = context.run.step == Some(&cell.id)
-        && context.shared.followed().is_none()
+    let (notebook_state, shared) = (context.notebook_state, context.shared);
+    let (shown, figure) = (shared.shown(), shared.figure());
+    // A dragged cell shows its figure's text and output.
+    let is_dragged = shared.dragged_cell().is_some_and(|(cell, _)| cell == index);
+    let session = if is_dragged { &*shown } else { context.session };
+    let cell = &session.notebook_state().cells[index];
+    let is_playing = session.outline().step == Some(&cell.id)
+        && (figure.is_none() || is_dragged)
         && context.projector.is_playing()
         && !notebook_state.playing;
     let follows_action = context.session.state().follows_action(index);
     let is_in_lesson = !notebook_state.lesson.laboratory;
     let is_staged = is_in_lesson
-        && context
-            .shared
-            .shown()
-            .steps_begun()
-            .find(|step| !step.is_empty())
-            == Some(&cell.id);
+        && match &shown.notebook_state().drawing {
+            Some(drawing) => drawing
+                .cell
+                .as_ref()
+                .is_some_and(|(cell, _)| *cell == index),
+            None => shown.steps_begun().find(|step| !step.is_empty()) == Some(&cell.id),
+        };
     let is_read =
-        index < context.shared.cells_read() && (is_staged || !answers_question(&cell.id, context));
-    let done = context.session.done(index);
-    let status = match context.session.status(index) {
+        index < shared.reader().cells_read && (is_staged || !answers_question(&cell.id, context));
+    let done = session.done(index);
+    let status = match session.status(index) {
+        // The figure's run may leave out an edit above.
+        status if is_dragged && status != Status::Failed => Status::Done,
         // An attempt leaves out the cells after its start, but you have changed none of them.
         Status::InputsChanged
             if done.is_empty() && matches!(context.session.whose(), RunOrigin::Try(_)) =>
@@ -170,7 +177,7 @@ pub(super) fn cell(index: usize, context: &Context) -> Html {
     };
     let preview = is_in_lesson.then(|| preview::html(context, index));
     html! {
-        <CellView key={cell.id.clone()} {index} {is_staged} {is_read} {preview} setup={context.session.setup(&cell.id)} {is_playing} {follows_action} is_next={context.next_cell == Some(index)} cell={cell.clone()} {status} {done}
+        <CellView key={cell.id.clone()} {index} {is_staged} {is_dragged} {is_read} {preview} setup={context.session.setup(&cell.id)} {is_playing} {follows_action} is_next={context.next_cell == Some(index)} cell={cell.clone()} {status} {done}
             language={context.session.language()} lang={context.lang()} send={context.send.clone()} versions={earlier::of_block(context, &cell.id)} />
     }
 }
@@ -233,16 +240,7 @@ fn edits_note(context: &Context) -> Html {
     if context.session.whose() == RunOrigin::Shared {
         return html! { <p class="changed small quiet">{ lang.say("The stage shows a run that was shared with you, not the lesson’s.", "舞台上是别人分享给你的运行，不是课程的。") }</p> };
     }
-    // This line would move the text during a drag, which is taken back anyway.
-    let dragged = context
-        .session
-        .state()
-        .text_before_drag()
-        .map(|(cell, _)| &cells[cell].id);
-    let changed: Vec<_> = cells
-        .iter()
-        .filter(|cell| !cell.is_original() && Some(&cell.id) != dragged)
-        .collect();
+    let changed: Vec<_> = cells.iter().filter(|cell| !cell.is_original()).collect();
     let Some(last) = changed.len().checked_sub(1) else {
         return html! {};
     };

@@ -26,10 +26,12 @@ use super::saving::tab::Tab;
 use super::saving::{answers, embed, export, recheck, save_alert};
 use super::session::SharedSession;
 use super::shared_session::Change;
-use super::stage::film::{use_frames, use_projection, use_projector};
+use super::stage::film::{Projector, use_frames, use_projection, use_projector};
 use super::stage::pointing;
-use super::state::{Message, Notice};
-use super::{article, following, panes, playground, region, review, stage, terminal, timeline};
+use super::state::{Notice, PageMessage};
+use super::{
+    article, following, panes, playground, previews, region, review, stage, terminal, timeline,
+};
 use crate::components::notice;
 use crate::page::{Assets, Page};
 use crate::site::{page_header, retention};
@@ -64,6 +66,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let send = use_sender(shared, page, assets, &checks, &autosave);
     let (projector, send) = use_projector(shared, page.lang, send);
     let (send, is_loading) = use_gate(shared, send);
+    let send = previews::use_typing(send);
     let (interface, send) = use_interface(shared, &projector, page, send);
     let sources = Rc::new(Sources {
         shared: shared.clone(),
@@ -76,7 +79,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         checks,
         autosave: autosave.clone(),
         unsaved,
-        revision: use_revision(shared),
+        revision: use_revision(shared, &projector),
         stills: Default::default(),
         description: Default::default(),
     });
@@ -86,9 +89,18 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let shown = shared.shown();
     let staged = Context::new(&sources, &*shown);
     let (notebook_state, run) = (context.notebook_state, &context.run);
-    use_playback(notebook_state.playing, notebook_state.speed, send.clone());
+    use_playback(
+        staged.notebook_state.playing,
+        notebook_state.speed,
+        send.clone(),
+    );
     playground::use_clock(notebook_state.clock.is_running(), send.clone());
-    use_background_run(session.background_run(), send.clone());
+    use_background_run(session.background_run(), send.reform(PageMessage::Ran));
+    let drawing = shown
+        .background_run()
+        .filter(|_| staged.notebook_state.drawing.is_some());
+    use_background_run(drawing, send.reform(|_| PageMessage::Drawn));
+    previews::use_program(&context);
     use_autosave(&autosave, send.clone());
     use_saved_view(notebook_state, send.clone());
     embed::use_embedding(notebook_state.is_embedded, send.clone());
@@ -138,7 +150,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
                 { alerts.clone().unwrap_or_default() }
             }
             if notebook_state.is_embedded {
-                { export::embedded_view(&context, onkeydown.clone()) }
+                { export::embedded_view(&staged, onkeydown.clone()) }
             } else if let Some((id, _)) = &notebook_state.reviewing {
                 { review::view(&context, id, onkeydown.clone()) }
             } else if notebook_state.lesson.laboratory {
@@ -163,18 +175,21 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
 
 /// A number that changes with every render, unless that is only for a step, a drag or following.
 #[hook]
-fn use_revision(shared: &SharedSession) -> u32 {
+fn use_revision(shared: &SharedSession, projector: &Projector) -> u32 {
     let revision = use_mut_ref(|| 0u32);
     let known = use_mut_ref(|| None);
     let session = shared.borrow();
     let state = session.notebook_state();
-    // A step can also reach a question, finish a cell, or stop a run.
+    // A step can also reach a question or a challenge, finish a cell, or stop a run. A film's end can bring a verdict.
     let effects = Some((
         state.asking.clone(),
         session.state().awaited_questions().len(),
         state.progress(),
         article::next_cell(&*session).is_none(),
         session.background_run().is_some(),
+        shared.staged_challenge(),
+        shared.linked_answer().is_some(),
+        projector.holds_verdict(),
     ));
     let has_effects = known.replace(effects.clone()) != effects;
     let is_frame = shared.take_change() == Change::Frame && !has_effects;
@@ -223,7 +238,7 @@ fn use_sender(
     assets: &Assets,
     checks: &Checks,
     autosave: &Autosave,
-) -> Callback<Message> {
+) -> Callback<PageMessage> {
     let judges = use_memo((), |()| Judges::default());
     let dispatch = {
         let (shared, drawing) = (shared.clone(), use_force_update());
@@ -235,26 +250,25 @@ fn use_sender(
     let (page, assets, shared) = (page.clone(), assets.clone(), shared.clone());
     let checks = checks.clone();
     let autosave = autosave.clone();
-    use_callback((), move |message: Message, ()| {
+    use_callback((), move |message: PageMessage, ()| {
         if !autosave.clone().admits(&message) {
             return;
         }
         let has_worked = shared.borrow().notebook_state().work >= REAL_WORK;
-        let is_running = matches!(message, Message::Run(_) | Message::Enter(_));
-        if matches!(message, Message::Try(_)) || has_worked && is_running {
+        let is_running = matches!(message, PageMessage::Run(_) | PageMessage::Enter(_));
+        if matches!(message, PageMessage::Try(_)) || has_worked && is_running {
             retention::request_persistence();
         }
         checks.follow(&message);
         match &message {
-            Message::Try(id) if exercise::is_exercise(page.lesson(), id) => {
+            PageMessage::Try(id) if exercise::is_exercise(page.lesson(), id) => {
                 return checks.start(id, &shared, &page, &dispatch);
             }
-            Message::Try(id) if judges::is_program(page.lesson(), id) => {
+            PageMessage::Try(id) if judges::is_program(page.lesson(), id) => {
                 let text = shared.borrow().notebook_state().attempts[id].text.clone();
-                let send = judges::showing_answer(&shared, dispatch.clone());
-                judges.call(id, &text, &page, &assets, send);
+                judges.call(id, &text, &page, &assets, dispatch.clone());
             }
-            Message::Dismissed(id) => judges.dismiss(id),
+            PageMessage::Dismissed(id) => judges.dismiss(id),
             _ => {}
         }
         dispatch_timed(message, &dispatch);
@@ -262,26 +276,26 @@ fn use_sender(
 }
 
 /// Dispatches a message. For `Run`, also reports how long the cell's synchronous run took.
-fn dispatch_timed(message: Message, dispatch: &Callback<Message>) {
-    let Message::Run(cell) = message else {
+fn dispatch_timed(message: PageMessage, dispatch: &Callback<PageMessage>) {
+    let PageMessage::Run(cell) = message else {
         return dispatch.emit(message);
     };
     let start = now();
     dispatch.emit(message);
-    dispatch.emit(Message::Took(cell, now() - start));
+    dispatch.emit(PageMessage::Took(cell, now() - start));
 }
 
 /// Sends one `Tick` per command during playback, and pauses when the page is hidden.
 #[hook]
-fn use_playback(playing: bool, speed: u32, send: Callback<Message>) {
+fn use_playback(playing: bool, speed: u32, send: Callback<PageMessage>) {
     use_effect_with((playing, speed), move |&(playing, speed)| {
         let timer = playing.then(|| {
             Interval::new(1000 / speed, move || {
                 let hidden = gloo_utils::document().hidden();
                 send.emit(if hidden {
-                    Message::Pause
+                    PageMessage::Pause
                 } else {
-                    Message::Tick
+                    PageMessage::Tick
                 });
             })
         });
@@ -314,7 +328,7 @@ fn steps_in_head(context: &Context, here: usize) -> Html {
     let (done, all) = context.notebook_state.progress();
     let (step, of) = (steps.iter().filter(|done| **done).count(), steps.len());
     // A reader who only scrolls gets further too, but finishes nothing.
-    let read = context.shared.cells_read().min(of);
+    let read = context.shared.reader().cells_read.min(of);
     let step = step.max(read);
     let passed = done.max(read.saturating_sub(1) * all / of.max(1));
     let minutes = context.notebook_state.lesson.minutes;

@@ -15,7 +15,7 @@ use super::saving::autosave::Autosave;
 use super::saving::save_alert::Unsaved;
 use super::session::{RunOutline, Session, SharedSession};
 use super::stage::film::{Projection, Projector};
-use super::state::{Message, NotebookState};
+use super::state::{NotebookState, PageMessage};
 use crate::page::{Assets, Page};
 use crate::strings::Lang;
 
@@ -44,7 +44,7 @@ pub(super) struct Context<'a> {
     /// Changes that.
     pub interface: &'a Interface,
     /// Sends a message to the state.
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     /// The page's data.
     pub page: &'a Page,
     /// The locations of the workers.
@@ -68,7 +68,7 @@ pub(super) struct Sources {
     pub shared: SharedSession,
     pub projector: Projector,
     pub interface: Interface,
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     pub page: Page,
     pub assets: Assets,
     pub static_html: StaticHtml,
@@ -150,7 +150,7 @@ impl<'a> Context<'a> {
     }
 
     /// A callback that sends a message.
-    pub(crate) fn on<E>(&self, message: Message) -> Callback<E> {
+    pub(crate) fn on<E>(&self, message: PageMessage) -> Callback<E> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(message.clone()))
     }

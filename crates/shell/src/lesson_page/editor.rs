@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lesson::{Offer, Verb};
 use yew::prelude::*;
 
-use super::state::{Message, ParseFailure};
+use super::state::{PageMessage, ParseFailure};
 use crate::strings::{Lang, plural};
 
 pub(super) mod caret;
@@ -41,7 +41,7 @@ pub(crate) struct EditorProps {
     /// re-render the editor.
     pub of: EditTarget,
     /// Sends a message to the state.
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     #[prop_or_default]
     pub placeholder: Option<String>,
     /// Whether it takes the focus when it appears.
@@ -63,17 +63,17 @@ pub(crate) enum EditTarget {
 }
 
 impl EditTarget {
-    fn edit(&self, text: String) -> Message {
+    fn edit(&self, text: String) -> PageMessage {
         match self {
-            EditTarget::Cell(index) => Message::Edit(*index, text),
-            EditTarget::Attempt(id) => Message::EditAttempt(id.clone(), text),
+            EditTarget::Cell(index) => PageMessage::Edit(*index, text),
+            EditTarget::Attempt(id) => PageMessage::EditAttempt(id.clone(), text),
         }
     }
 
-    fn run(&self) -> Message {
+    fn run(&self) -> PageMessage {
         match self {
-            EditTarget::Cell(index) => Message::Run(*index),
-            EditTarget::Attempt(id) => Message::Try(id.clone()),
+            EditTarget::Cell(index) => PageMessage::Run(*index),
+            EditTarget::Attempt(id) => PageMessage::Try(id.clone()),
         }
     }
 }
@@ -100,8 +100,11 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
     let onblur = on(Field::leave).reform(FocusEvent::into);
     let is_unfolded = use_state_eq(|| false);
     let folded = props.folded.filter(|_| !*is_unfolded).map(|(count, length)| {
-        let line = lang.say(format!("▸ set-up: {}", plural(count, "command")), format!("▸ 准备工作：{count} 条命令"));
-        let rest = &text[length..];
+        let (commands, rest) = (plural(count, "command"), &text[length..]);
+        let line = match rest {
+            "" => lang.say(format!("▸ {commands}"), format!("▸ {count} 条命令")),
+            _ => lang.say(format!("▸ set-up: {commands}"), format!("▸ 准备工作：{count} 条命令")),
+        };
         html! {
             <pre class="folded-setup" aria-hidden="true"><code>
                 <i class="comment">{ line }{ (!rest.is_empty()).then_some("\n") }</i>{ highlight(rest, props.verbs, None) }

@@ -1,5 +1,4 @@
-//! Makes the stage follow the reader. `web/follow.js` says where they are, `shared_session` decides
-//! what belongs there, and `state::following` derives it.
+//! Makes the stage follow the reader. `web/follow.js` says where they are, and `state::figure` decides what belongs there.
 
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -7,9 +6,9 @@ use yew::prelude::*;
 use super::clock::{SLICE_MS, now};
 use super::context::Context;
 use super::interface::PopupKind;
-use super::shared_session::{Place, SharedSession};
+use super::shared_session::SharedSession;
 use super::stage::film::Projector;
-use super::state::{Message, RunOrigin};
+use super::state::{Figure, Moment, PageMessage, ReadingPlace, RunOrigin};
 use crate::components::button;
 use crate::storage;
 
@@ -20,13 +19,16 @@ const ATTRIBUTE: &str = "data-still";
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = followReader)]
-    fn follow_reader(on_place: JsValue);
+    fn follow_reader(on_place: JsValue, address: JsValue, restore: JsValue);
     #[wasm_bindgen(js_name = resumeFollowing)]
     fn resume_following();
     #[wasm_bindgen(js_name = holdStage)]
     fn hold_stage();
     #[wasm_bindgen(js_name = recheckPlace)]
     fn recheck_place();
+    /// Scrolls a block to the reading line.
+    #[wasm_bindgen(js_name = scrollToBlock)]
+    pub(super) fn scroll_to_block(id: &str);
 }
 
 /// Listens to the reader's place, for the lifetime of the page.
@@ -36,9 +38,18 @@ pub(super) fn use_following(context: &Context<'_>) {
     let projector = context.projector.clone();
     let interface = context.interface.clone();
     use_effect_with((), move |()| {
-        let on_place = move |block: String, visible: String, has_moved: bool, plays: bool| {
-            let place = Place {
+        let address = {
+            let shared = shared.clone();
+            move || shared.address()
+        };
+        let restore = {
+            let (shared, projector) = (shared.clone(), projector.clone());
+            move |address: String| follow(&shared, &projector, shared.figure_at(&address), false)
+        };
+        let on_place = move |block: String, is_ahead, visible: String, has_moved, plays| {
+            let place = ReadingPlace {
                 block: &block,
+                is_ahead,
                 visible: &visible,
                 has_moved,
             };
@@ -46,60 +57,90 @@ pub(super) fn use_following(context: &Context<'_>) {
             if has_moved && matches!(interface.layout().popup, Some(PopupKind::Actions(_))) {
                 interface.change(|layout| layout.popup = None);
             }
-            follow(&shared, &projector, &place, plays)
+            follow(&shared, &projector, shared.choose(&place), plays)
         };
         follow_reader(
-            Closure::<dyn Fn(String, String, bool, bool) -> bool>::new(on_place).into_js_value(),
+            Closure::<dyn Fn(String, bool, String, bool, bool) -> bool>::new(on_place)
+                .into_js_value(),
+            Closure::<dyn Fn() -> String>::new(address).into_js_value(),
+            Closure::<dyn Fn(String) -> bool>::new(restore).into_js_value(),
         );
     });
-    use_effect_with(context.shared.touches(), |_| hold_stage());
+    use_effect_with(context.shared.reader().touches, |_| hold_stage());
     use_effect_with(context.awaited.len(), |_| recheck_place());
 }
 
 /// Returns false if the picture needs more time, of which it has had a slice.
-fn follow(shared: &SharedSession, projector: &Projector, place: &Place, plays: bool) -> bool {
+fn follow(
+    shared: &SharedSession,
+    projector: &Projector,
+    figure: Option<Figure>,
+    plays: bool,
+) -> bool {
     let session = shared.borrow();
     // What the learner has started keeps the stage.
     if session.notebook_state().playing || session.background_run().is_some() {
         return true;
     }
-    let spot = shared.spot_for(place);
     let start = now();
-    while spot
+    while figure
         .as_ref()
-        .is_some_and(|spot| session.state().prepare(spot))
+        .is_some_and(|it| session.state().prepare(it))
     {
         if now() - start > SLICE_MS {
             return false;
         }
     }
     drop(session);
-    if spot != shared.followed() {
-        let (before, _) = shared.shown().step();
-        let plays = plays && spot.as_ref().is_some_and(|spot| spot.question.is_none());
-        shared.follow(spot);
-        let (after, _) = shared.shown().step();
-        projector.cut(plays && after > before);
+    if figure != shared.figure() {
+        let before = cell_shown(shared);
+        shared.follow(figure);
+        projector.cut(plays && cell_shown(shared) > before && shows_result(shared));
     }
     true
 }
 
-/// The line above a followed picture that leaves out the learner's changes.
+/// The number of the last cell whose result is on the stage, or behind what is.
+fn cell_shown(shared: &SharedSession) -> usize {
+    let (own, figure) = (shared.borrow(), shared.figure());
+    let Some(figure) = figure else {
+        return own.step().0;
+    };
+    let blocks = own.notebook_state().lesson.blocks.iter();
+    let above = blocks.take_while(|block| block.id() != Some(&figure.block));
+    let cells = above.filter(|block| matches!(block, lesson::Block::Cell(_)));
+    cells.count() + usize::from(shows_result(shared))
+}
+
+/// Whether the stage shows the end of a cell, as the text describes it.
+fn shows_result(shared: &SharedSession) -> bool {
+    let own = shared.borrow();
+    let cells = &own.notebook_state().cells;
+    shared.staged().is_some_and(|figure| {
+        figure.moment == Moment::After && cells.iter().any(|cell| cell.id == figure.block)
+    })
+}
+
+/// The line above a figure that is not in the run that the learner may expect, or whose changes hide the row of runs.
 pub(super) fn note(context: &Context) -> Option<Html> {
-    context.shared.followed().filter(|spot| !spot.is_own)?;
-    let own = context.shared.borrow();
-    // A drag is an experiment on one cell, so only the next one mentions it.
-    let is_past_drag = own.state().has_drag() && context.session.step().0 != own.step().0 + 1;
-    if is_past_drag || matches!(own.whose(), RunOrigin::Lesson | RunOrigin::Start(_)) {
+    let figure = context.shared.figure()?;
+    let lang = context.lang();
+    if figure.branch.is_some() {
+        let words = lang.say("This is your own run.", "这是你自己的运行。");
+        return Some(html! { <div class="stage-head"><p class="whose">{ words }</p></div> });
+    }
+    let whose = context.shared.borrow().whose();
+    let has_left = matches!(
+        whose,
+        RunOrigin::Own(_) | RunOrigin::Shared | RunOrigin::Earlier
+    );
+    if !has_left || context.shared.staged_challenge().is_some() {
         return None;
     }
-    let lang = context.lang();
-    let shared = context.shared.clone();
     let show = context.send.reform(move |_: MouseEvent| {
         // The button goes with this line.
         super::player::focus();
-        shared.show_own();
-        Message::Pause
+        PageMessage::ShowOwn
     });
     Some(html! {
         <p class="lesson-run no-print">
@@ -112,18 +153,18 @@ pub(super) fn note(context: &Context) -> Option<Html> {
 /// The item of the player's menu that switches following on and off.
 pub(super) fn switch(context: &Context) -> Html {
     let is_on = !gloo_utils::document_element().has_attribute(ATTRIBUTE);
-    let shared = context.shared.clone();
-    let onclick = context.send.reform(move |_: MouseEvent| {
+    let (send, interface) = (context.send.clone(), context.interface.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
         // Without storage, the choice holds for this page.
         let _ = gloo_utils::document_element().toggle_attribute_with_force(ATTRIBUTE, is_on);
         if is_on {
             storage::set(KEY, &true);
-            shared.show_own();
+            send.emit(PageMessage::ShowOwn);
         } else {
             storage::remove(KEY);
             resume_following();
+            interface.change(|_| {});
         }
-        Message::Pause
     });
     let label = context.lang().say("Follow the text", "图跟随正文");
     html! { <button type="button" class="item" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }

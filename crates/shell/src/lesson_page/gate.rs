@@ -14,24 +14,27 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::session::SharedSession;
-use super::state::{Message, NotebookState};
+use super::state::{NotebookState, PageMessage};
 use crate::optional;
 
 /// The messages that wait for the download; `None` while nothing is downloaded.
-type Queue = Rc<RefCell<Option<VecDeque<Message>>>>;
+type Queue = Rc<RefCell<Option<VecDeque<PageMessage>>>>;
 
 /// Wraps `send`. The flag says whether a download is in progress.
 #[hook]
-pub fn use_gate(shared: &SharedSession, send: Callback<Message>) -> (Callback<Message>, bool) {
+pub fn use_gate(
+    shared: &SharedSession,
+    send: Callback<PageMessage>,
+) -> (Callback<PageMessage>, bool) {
     let queue: Queue = use_mut_ref(|| None);
     let redraw = use_force_update();
     let is_loading = queue.borrow().is_some();
     let shared = shared.clone();
-    let gated = use_callback((), move |message: Message, ()| {
+    let gated = use_callback((), move |message: PageMessage, ()| {
         if let Some(queue) = &mut *queue.borrow_mut()
             && !is_immediate(&message)
         {
-            if !matches!(message, Message::Tick | Message::Elapse(_)) {
+            if !matches!(message, PageMessage::Tick | PageMessage::Elapse(_)) {
                 queue.push_back(message);
             }
             return;
@@ -45,11 +48,11 @@ pub fn use_gate(shared: &SharedSession, send: Callback<Message>) -> (Callback<Me
         spawn_local(async move {
             load_parts(&queue, &shared).await;
             let messages = queue.take().unwrap_or_default();
-            send.emit(Message::Reparse);
+            send.emit(PageMessage::Reparse);
             for message in messages {
                 match (missing_parts(&shared, &message).first(), message) {
                     (None, message) => send.emit(message),
-                    (Some(_), Message::Enter(input)) => send.emit(Message::Return(input)),
+                    (Some(_), PageMessage::Enter(input)) => send.emit(PageMessage::Return(input)),
                     // Its text is still in its cell, file or address.
                     (Some(_), _) => {}
                 }
@@ -61,10 +64,13 @@ pub fn use_gate(shared: &SharedSession, send: Callback<Message>) -> (Callback<Me
 
 /// Typing must not wait, or a render would put the old text back in the editor. Nor must another tab's
 /// work, whose parts the autosaver has loaded, because a save may follow at once.
-fn is_immediate(message: &Message) -> bool {
+fn is_immediate(message: &PageMessage) -> bool {
     matches!(
         message,
-        Message::Edit(..) | Message::EditAttempt(..) | Message::Kept(_)
+        PageMessage::Edit(..)
+            | PageMessage::EditAttempt(..)
+            | PageMessage::DragAnswer(..)
+            | PageMessage::Kept(_)
     )
 }
 
@@ -85,7 +91,7 @@ async fn load_parts(queue: &Queue, shared: &SharedSession) {
 }
 
 /// The parts that must be loaded before the state may see a message.
-pub(super) fn missing_parts(shared: &SharedSession, message: &Message) -> Vec<&'static str> {
+pub(super) fn missing_parts(shared: &SharedSession, message: &PageMessage) -> Vec<&'static str> {
     let session = shared.borrow();
     let language = session.language();
     let mut parts = Vec::new();
@@ -105,7 +111,7 @@ pub(super) fn missing_parts(shared: &SharedSession, message: &Message) -> Vec<&'
 
 /// The texts that a message may run, apart from the lesson's own and those already in the log.
 pub(super) fn scripts<'a>(
-    message: &'a Message,
+    message: &'a PageMessage,
     notebook_state: Option<&'a NotebookState>,
 ) -> Vec<&'a str> {
     let cells = notebook_state
@@ -113,30 +119,32 @@ pub(super) fn scripts<'a>(
         .flat_map(|notebook_state| &notebook_state.cells);
     let cells = cells.map(|cell| cell.text.as_str());
     match message {
-        Message::Run(_) => cells.collect(),
-        Message::Fix(_, _, lines) => cells.chain([lines.as_str()]).collect(),
-        Message::Try(id) => {
+        PageMessage::Run(_) => cells.collect(),
+        PageMessage::Fix(_, _, lines) => cells.chain([lines.as_str()]).collect(),
+        PageMessage::Try(id) | PageMessage::Preview(id) => {
             let attempt = notebook_state.and_then(|notebook_state| notebook_state.attempts.get(id));
             cells.chain(attempt.map(|it| it.text.as_str())).collect()
         }
-        Message::Open(work)
-        | Message::Keep(work)
-        | Message::Kept(work)
-        | Message::TakeNew(work)
-        | Message::Replay(work)
-        | Message::Recover(work) => in_notebook(work),
-        Message::BringBack => {
+        PageMessage::Open(work)
+        | PageMessage::Keep(work)
+        | PageMessage::Kept(work)
+        | PageMessage::TakeNew(work)
+        | PageMessage::Replay(work)
+        | PageMessage::Recover(work) => in_notebook(work),
+        PageMessage::BringBack => {
             let before = notebook_state.and_then(|notebook_state| notebook_state.before.as_deref());
             before.map(in_notebook).unwrap_or_default()
         }
-        Message::OpenLink(link) => link.actions.iter().map(|it| it.command.as_str()).collect(),
-        Message::OpenRun(run) => {
+        PageMessage::OpenLink(link) | PageMessage::OpenFigure(link, _) => {
+            link.actions.iter().map(|it| it.command.as_str()).collect()
+        }
+        PageMessage::OpenRun(run) => {
             let lines = run.steps.iter().flat_map(|(_, lines)| lines);
             lines.map(String::as_str).collect()
         }
-        Message::Vary(variation) => vec![&variation.line],
-        Message::Act(line) => vec![line],
-        Message::Enter(input) => vec![&input.text],
+        PageMessage::Vary(variation) => vec![&variation.line],
+        PageMessage::Act(line) | PageMessage::Touch(line) => vec![line],
+        PageMessage::Enter(input) => vec![&input.text],
         _ => Vec::new(),
     }
 }

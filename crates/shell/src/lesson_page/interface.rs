@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::article::judges::ProgramPicture;
 use super::session::SharedSession;
 use super::shared_session::Change;
 use super::stage::film::Projector;
 use super::stage::touch::{self, Offer};
-use super::state::Message;
+use super::state::PageMessage;
 use crate::page::Page;
 use crate::site::{track, work};
 
@@ -37,6 +38,10 @@ pub(super) struct Layout {
     pub missed: Vec<String>,
     /// Whether the storage refused the answer of a review.
     pub is_answer_unsaved: bool,
+    /// Whether the learner has touched an object of the picture, and so needs no hint.
+    pub has_touched: bool,
+    /// The latest results of a program, after the ID of its challenge.
+    pub program: Option<(String, ProgramPicture)>,
 }
 
 /// The popups, of which one is open at a time.
@@ -91,12 +96,16 @@ impl Layout {
     }
 
     /// Follows a message that is about to reach the state.
-    fn follow(&mut self, message: &Message) {
+    fn follow(&mut self, message: &PageMessage) {
         match message {
-            Message::Point(_) | Message::Trace | Message::Close => self.has_numbers = false,
-            Message::TurnAxis => self.has_timeline = true,
-            Message::Pointing(Some(_)) => self.fold = None,
-            Message::Run(_) | Message::Fix(..) | Message::Try(_) => {
+            PageMessage::Point(_) | PageMessage::Trace | PageMessage::Close => {
+                self.has_numbers = false
+            }
+            PageMessage::TurnAxis => self.has_timeline = true,
+            PageMessage::Pointing(Some(_)) | PageMessage::Answer(..) | PageMessage::Reveal(_) => {
+                self.fold = None
+            }
+            PageMessage::Run(_) | PageMessage::Fix(..) | PageMessage::Try(_) => {
                 self.fold = self.fold.filter(|fold| *fold == Fold::Chosen);
             }
             _ => {}
@@ -110,8 +119,8 @@ pub(super) fn use_interface(
     session: &SharedSession,
     projector: &Projector,
     page: &Page,
-    send: Callback<Message>,
-) -> (Interface, Callback<Message>) {
+    send: Callback<PageMessage>,
+) -> (Interface, Callback<PageMessage>) {
     let lang = page.lang;
     let lesson = session.borrow().notebook_state().lesson.clone();
     let layout = use_mut_ref(|| Layout {
@@ -148,17 +157,16 @@ pub(super) fn use_interface(
     let this = interface.clone();
     let session = session.clone();
     let projector = projector.clone();
-    let dispatch = use_callback((), move |message: Message, ()| {
+    let dispatch = use_callback((), move |message: PageMessage, ()| {
         let has_actions = matches!(this.layout.borrow().popup, Some(PopupKind::Actions(_)));
         let message = match message {
             // The world holds still while you choose what to do to it.
-            Message::Elapse(_) | Message::Tick if has_actions => return,
+            PageMessage::Elapse(_) | PageMessage::Tick if has_actions => return,
             // While its menu is open, a point comes from the menu's "Why?".
-            Message::Point(id) if !has_actions => {
+            PageMessage::Point(id) if !has_actions => {
                 projector.settle();
-                session.catch_up();
-                let response = touch::respond(&*session.borrow(), id, lang);
-                match response {
+                this.layout.borrow_mut().has_touched = true;
+                match touch::respond(&session, id, lang) {
                     touch::Response::Send(message) => message,
                     touch::Response::Offer(offer) => {
                         let popup = PopupKind::Actions(Rc::new(offer));

@@ -17,12 +17,13 @@
 //! | `session`, `language`, `log_entry` | hide the world's type, so that the page is compiled once |
 //! | `root`, `body`, `context` | the page's components, and what every view is rendered from |
 //! | `region` | renders only what a frame changes |
-//! | `following`, `shared_session` | show the cell that you are reading, without running it |
+//! | `shared_session`, `following`, `previews` | put a figure on the stage: the one that you read, touch, or are writing |
 //! | `article`, `editor` | the left side, and the field in which you type commands |
 //! | `stage`, `player`, `timeline` | the picture, the controls under it, and the bar at the bottom |
 //! | `playground`, `terminal`, `review` | the page's other layouts |
 //! | `saving` | storage, files and links |
 //! | `interface`, `panes`, `early_input` | what is open, where the focus is, and what you typed before the program started |
+//! | `survey` | every question's and challenge's figure, for tests |
 //! | `gate`, `interaction`, `running`, `clock` | work that must wait for a download, or run in slices |
 //!
 //! After an attempt at a challenge, the stage shows the run that the verdict describes (`lesson::Evidence`). If that is another
@@ -41,6 +42,7 @@ pub(crate) mod shared_session;
 mod body;
 mod context;
 mod following;
+mod previews;
 mod region;
 pub(crate) mod root;
 
@@ -66,6 +68,9 @@ mod clock;
 mod gate;
 pub(crate) mod interaction;
 mod running;
+
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) mod survey;
 
 pub use article::judges::is_program;
 pub(crate) use article::static_html::StaticHtml;

@@ -1,4 +1,5 @@
 //! F6 moves the focus between the article and the stage. Tab would pass every later control of the lesson, and scroll it away.
+//! `web/handles.js` does the same for Escape on a slider.
 
 use web_sys::Element;
 use yew::prelude::*;

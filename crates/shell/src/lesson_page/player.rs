@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::interface::PopupKind;
-use super::state::Message;
+use super::state::PageMessage;
 use crate::components::button;
 
 pub(super) mod keys;
@@ -12,6 +12,7 @@ pub(crate) mod popup;
 pub(super) mod position_text;
 
 pub(crate) mod controls;
+mod figure_controls;
 pub(super) mod menu;
 mod scrubber;
 pub(super) mod track;
@@ -37,7 +38,8 @@ pub(super) fn view(context: &Context, has_undo: bool) -> Html {
     let middle = html! {
         <>
             { scrubber::view(context) }
-            if needs_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(Message::Undo)) } }
+            if !context.notebook_state.lesson.laboratory { { figure_controls::view(context) } }
+            if needs_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(PageMessage::Undo)) } }
         </>
     };
     row.view(lang, middle)

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::article::notes;
 use super::context::Context;
 use super::saving::{export, notice};
-use super::state::{Input, Message};
+use super::state::{Input, PageMessage};
 use super::{stage, terminal};
 use crate::components::{Icon, icon, with_code};
 use crate::page::{Route, example_path, playground_path, reference_path};
@@ -23,11 +23,11 @@ const TICK_MS: u32 = 200;
 
 /// Ticks while the clock runs and the page is visible.
 #[hook]
-pub fn use_clock(is_running: bool, send: Callback<Message>) {
+pub fn use_clock(is_running: bool, send: Callback<PageMessage>) {
     use_effect_with(is_running, move |&is_running| {
         let tick = move || {
             if !gloo_utils::document().hidden() {
-                send.emit(Message::Elapse(TICK_MS.into()));
+                send.emit(PageMessage::Elapse(TICK_MS.into()));
             }
         };
         let timer = is_running.then(|| Interval::new(TICK_MS, tick));
@@ -91,7 +91,7 @@ fn first_example(context: &Context) -> Option<(Html, String)> {
         && context.projector.is_automatic();
     let has_panels = !context.session.panels(lang).is_empty();
     let starter = starters.first().filter(|_| is_untouched && has_panels)?;
-    let run = context.on(Message::Enter(Rc::new(Input {
+    let run = context.on(PageMessage::Enter(Rc::new(Input {
         text: format!("{}\n", starter.script),
         client: None,
     })));

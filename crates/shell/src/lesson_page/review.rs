@@ -14,7 +14,7 @@ use super::context::Context;
 use super::interface::{Fold, Interface};
 use super::session::SharedSession;
 use super::stage;
-use super::state::{Message, Prediction, PrivateMessage};
+use super::state::{PageMessage, Prediction};
 use crate::components::button;
 use crate::frame;
 use crate::site::journal;
@@ -25,7 +25,7 @@ const ANSWER: &str = "&answer=";
 
 #[derive(Clone, Copy)]
 struct Code {
-    start: fn(&SharedSession, &Callback<Message>, &Interface),
+    start: fn(&SharedSession, &Callback<PageMessage>, &Interface),
     record: fn(&str, &str, &Prediction) -> bool,
     view: fn(&Context, &str, Callback<KeyboardEvent>) -> Html,
 }
@@ -73,15 +73,17 @@ pub(super) fn view(context: &Context, id: &str, onkeydown: Callback<KeyboardEven
     (code().view)(context, id, onkeydown)
 }
 
-fn start(shared: &SharedSession, send: &Callback<Message>, interface: &Interface) {
+fn start(shared: &SharedSession, send: &Callback<PageMessage>, interface: &Interface) {
     let lesson = shared.borrow().notebook_state().lesson.clone();
     let id = question(&lesson.id);
-    shared.update_private(PrivateMessage::Review(id.clone()));
+    send.emit(PageMessage::Review(id.clone()));
     if !is_about_its_picture(&lesson, &id) {
         // On a phone it would push the choices out of sight.
         interface.change(|layout| layout.fold = Some(Fold::Chosen));
     }
-    send.emit(given_answer().map_or(Message::Pause, |answer| Message::Answer(id, answer)));
+    if let Some(answer) = given_answer() {
+        send.emit(PageMessage::Answer(id, answer));
+    }
 }
 
 /// The answer that this page's address holds, after a reload or the Back button.
@@ -149,7 +151,7 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
                 <p class="no">{ heading }</p>
                 <h1>{ &lesson.title }</h1>
                 if !is_about_its_picture(lesson, id) {
-                    <p class="small quiet other-case">{ lang.say(
+                    <p class={classes!("small", "quiet", "other-case", context.shared.figure().map(|_| "spent"))}>{ lang.say(
                         "The picture shows the lesson’s previous step. This question goes on to a new case, so rely on its words.",
                         "图里是课程的上一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
                     ) }</p>
@@ -202,7 +204,7 @@ fn ways_on(context: &Context, id: &str, sitting: &Sitting) -> Html {
     html! {
         <p class="do review-next">
             <a {class} href={page.link(&next.path())}>{ label }</a>
-            if let Some(cell) = cell { { button("btn", lang.say("Run the next step", "运行下一步"), context.on(Message::Run(cell))) } }
+            if let Some(cell) = cell { { button("btn", lang.say("Run the next step", "运行下一步"), context.on(PageMessage::Run(cell))) } }
             if is_answered {
                 <a class="btn text" href={format!("./#{id}")} target="_blank">
                     { lang.say("Reread it in the lesson", "回到课文重读") }

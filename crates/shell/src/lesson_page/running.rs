@@ -6,25 +6,25 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::clock::{SLICE_MS, now};
-use super::state::{Message, Progress, RunDriver};
+use super::state::{Progress, RunDriver};
 use crate::components::{Icon, icon};
 use crate::strings::Lang;
 
 /// The initial delay, which lets the browser paint the status first. One step of the run may take longer than a slice.
 const PAINT_DELAY_MS: u32 = 40;
 
-/// Advances the background run in slices, yielding to the page's other tasks in between.
+/// Advances a background run in slices, yielding to the page's other tasks in between. `done` gets its duration in ms.
 #[hook]
-pub fn use_background_run(background: Option<RunDriver>, send: Callback<Message>) {
+pub fn use_background_run(background: Option<RunDriver>, done: Callback<f64>) {
     use_effect_with(background, move |background| {
         if let Some(background) = background.clone() {
-            spawn_local(run(background, send));
+            spawn_local(run(background, done));
         }
     });
 }
 
 /// Returns by itself if the background run is stopped.
-async fn run(background: RunDriver, send: Callback<Message>) {
+async fn run(background: RunDriver, done: Callback<f64>) {
     let start = now();
     TimeoutFuture::new(PAINT_DELAY_MS).await;
     let mut slice = now();
@@ -39,7 +39,7 @@ async fn run(background: RunDriver, send: Callback<Message>) {
             Progress::More => {}
         }
     }
-    send.emit(Message::Ran(now() - start));
+    done.emit(now() - start);
 }
 
 /// Properties of [`RunningChip`].

@@ -12,6 +12,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use charts::Description;
+use lesson::internal::AnyPlayer;
 use lesson::{Client, Entry, Fork, Lesson, Link, Notebook, ServerLog, Staging, World};
 use stage_kit::{Action, Frame, Painter, Reel, ReelBuilder, Still, View};
 use yew::prelude::*;
@@ -22,8 +23,7 @@ use super::log_entry::{ExecutedCommands, LogEntry};
 use super::script::Script;
 pub use super::shared_session::SharedSession;
 use super::state::{
-    Message, NotebookState, Origin, PrivateMessage, RunDriver, RunOrigin, Spot, State, StateRef,
-    Status,
+    Figure, NotebookState, Origin, PageMessage, RunDriver, RunOrigin, State, StateRef, Status,
 };
 use crate::strings::Lang;
 use crate::workshop::{Draft, RunScript, Workshop, WorkshopInput};
@@ -33,13 +33,12 @@ use stage_kit::{Explanation, QueryResult, Scene, Selectable, Stage, Timeline};
 /// current position.
 pub(super) trait Session {
     /// Applies a message. A long attempt is left to run in the background.
-    fn update(&mut self, message: Message);
-    fn update_private(&mut self, message: PrivateMessage);
+    fn update(&mut self, message: PageMessage);
     /// The state without its world's type, which the methods of `dyn Session` read.
     fn state(&self) -> StateRef<'_>;
 
-    /// A session that shows a spot, and leaves this one as it is.
-    fn showing(&self, spot: &Spot) -> Box<dyn Session>;
+    /// A session that draws a figure, and leaves this one as it is. See [`State::drawing`].
+    fn drawing(&self, figure: &Figure, interim: Option<&AnyPlayer>) -> Box<dyn Session>;
 
     /// What the lesson's blocks ask the stage to show.
     fn staging(&self) -> &Staging;
@@ -60,28 +59,30 @@ pub(super) trait Session {
     fn result(&self) -> Option<QueryResult>;
 
     /// Renders the stage for the current run, and for the run beside it, if any.
-    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>);
+    fn draw(&self, view: &View, lang: Lang, send: &Callback<PageMessage>)
+    -> (Still, Option<Still>);
     /// Prepares the film of a range of the current run.
     fn film(
         &self,
         range: Range<usize>,
         view: View,
         lang: Lang,
-        send: &Callback<Message>,
+        send: &Callback<PageMessage>,
     ) -> Box<dyn BuildReel>;
     /// The name and title of each panel.
     fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)>;
     fn playground_panel(&self) -> Option<&'static str>;
     fn description(&self, lang: Lang) -> Description;
     fn timeline(&self, lang: Lang) -> Timeline;
-    fn points(&self, lang: Lang) -> Vec<Selectable>;
+    /// What can be selected at a position of the current run.
+    fn points_at(&self, position: usize, lang: Lang) -> Vec<Selectable>;
     fn why(&self, point: &str, lang: Lang) -> Option<Explanation>;
     /// The actions of an element that the world would accept.
     fn actions(&self, point: &str, lang: Lang) -> Vec<Action>;
     /// `unsaved` is [`Draft::unsaved`].
     fn workshop(&self, context: &Context, unsaved: Option<Html>) -> Html;
     fn prompt(&self) -> &'static str;
-    fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html;
+    fn playground_tools(&self, lang: Lang, send: &Callback<PageMessage>) -> Html;
 }
 
 /// What needs neither the world's type nor the stage. An undocumented method is that of [`State`].
@@ -264,12 +265,12 @@ impl SharedSession {
         staging: Staging,
         workshop: Workshop<R::World>,
     ) -> SharedSession {
-        let session = InStage::<R>(State::new(lesson, script), staging, workshop);
+        let session = InStage::<R>(State::new(lesson, script), Rc::new(staging), workshop);
         SharedSession::of(Box::new(session))
     }
 }
 
-struct InStage<R: Stage>(State<R::World>, Staging, Workshop<R::World>);
+struct InStage<R: Stage>(State<R::World>, Rc<Staging>, Workshop<R::World>);
 
 impl<R: Stage> InStage<R> {
     fn painter() -> Painter<R::World> {
@@ -281,34 +282,31 @@ impl<R: Stage> InStage<R> {
         &self.0.player.branch().log()[..self.0.player.position()]
     }
 
-    fn scene(&self, lang: Lang, send: &Callback<Message>) -> Scene<'_, R::World> {
+    fn scene(&self, lang: Lang, send: &Callback<PageMessage>) -> Scene<'_, R::World> {
         Scene {
             world: self.0.player.world(),
             last: self.0.player.events(),
             lang,
             pointed: self.0.sheet.picked.as_deref().or(self.0.sheet.inspected()),
             on_point: send.reform(point),
-            on_act: Some(send.reform(Message::Act)),
+            on_act: Some(send.reform(PageMessage::Touch)),
             id: "a",
         }
     }
 }
 
 impl<R: Stage> Session for InStage<R> {
-    fn update(&mut self, message: Message) {
+    fn update(&mut self, message: PageMessage) {
         self.0.dispatch(message);
-    }
-
-    fn update_private(&mut self, message: PrivateMessage) {
-        self.0.dispatch_private(message);
     }
 
     fn state(&self) -> StateRef<'_> {
         self.0.read()
     }
 
-    fn showing(&self, spot: &Spot) -> Box<dyn Session> {
-        Box::new(InStage::<R>(self.0.showing(spot), self.1.clone(), self.2))
+    fn drawing(&self, figure: &Figure, interim: Option<&AnyPlayer>) -> Box<dyn Session> {
+        let state = self.0.drawing(figure, &self.1, interim);
+        Box::new(InStage::<R>(state, self.1.clone(), self.2))
     }
 
     fn staging(&self) -> &Staging {
@@ -344,7 +342,12 @@ impl<R: Stage> Session for InStage<R> {
         R::result(self.0.player.branch(), self.0.player.position())
     }
 
-    fn draw(&self, view: &View, lang: Lang, send: &Callback<Message>) -> (Still, Option<Still>) {
+    fn draw(
+        &self,
+        view: &View,
+        lang: Lang,
+        send: &Callback<PageMessage>,
+    ) -> (Still, Option<Still>) {
         let here = Frame::at_rest(self.scene(lang, send), self.log());
         let beside = self.0.neighbour().map(|(branch, position, world)| {
             let log = &self.0.player.branches()[branch].log()[..position];
@@ -366,7 +369,7 @@ impl<R: Stage> Session for InStage<R> {
         range: Range<usize>,
         view: View,
         lang: Lang,
-        send: &Callback<Message>,
+        send: &Callback<PageMessage>,
     ) -> Box<dyn BuildReel> {
         let (player, scene) = (&self.0.player, self.scene(lang, send));
         let builder = ReelBuilder::new(Self::painter(), view, player, range, &scene);
@@ -393,8 +396,12 @@ impl<R: Stage> Session for InStage<R> {
         R::timeline(self.0.player.branch(), lang)
     }
 
-    fn points(&self, lang: Lang) -> Vec<Selectable> {
-        R::selectables(self.0.player.world(), lang)
+    fn points_at(&self, position: usize, lang: Lang) -> Vec<Selectable> {
+        let player = &self.0.player;
+        R::selectables(
+            &player.world_at(player.current(), position.min(player.len())),
+            lang,
+        )
     }
 
     fn why(&self, point: &str, lang: Lang) -> Option<Explanation> {
@@ -415,8 +422,8 @@ impl<R: Stage> Session for InStage<R> {
             page: context.page,
             assets: context.assets,
             open: send.reform(open_run),
-            vary: send.reform(Message::Vary),
-            act: send.reform(Message::Act),
+            vary: send.reform(PageMessage::Vary),
+            act: send.reform(PageMessage::Act),
             draft: draft(context, unsaved),
         })
     }
@@ -425,15 +432,15 @@ impl<R: Stage> Session for InStage<R> {
         R::PROMPT
     }
 
-    fn playground_tools(&self, lang: Lang, send: &Callback<Message>) -> Html {
-        R::playground_tools(lang, send.reform(Message::Act))
+    fn playground_tools(&self, lang: Lang, send: &Callback<PageMessage>) -> Html {
+        R::playground_tools(lang, send.reform(PageMessage::Act))
     }
 }
 
 // Closures in generic code would have one type for each world, and so would the callbacks that hold them.
 
-fn point(thing: AttrValue) -> Message {
-    Message::Point(thing.to_string())
+fn point(thing: AttrValue) -> PageMessage {
+    PageMessage::Point(thing.to_string())
 }
 
 fn draft(context: &Context, unsaved: Option<Html>) -> Draft {
@@ -442,7 +449,7 @@ fn draft(context: &Context, unsaved: Option<Html>) -> Draft {
         saved.map(|saved| saved.text.clone()).unwrap_or_default()
     };
     let edit = |id: &'static str| {
-        let message = move |text| Message::EditAttempt(id.to_owned(), text);
+        let message = move |text| PageMessage::EditAttempt(id.to_owned(), text);
         context.send.reform(message)
     };
     Draft {
@@ -454,6 +461,6 @@ fn draft(context: &Context, unsaved: Option<Html>) -> Draft {
     }
 }
 
-fn open_run(run: RunScript) -> Message {
-    Message::OpenRun(Rc::new(run))
+fn open_run(run: RunScript) -> PageMessage {
+    PageMessage::OpenRun(Rc::new(run))
 }

@@ -1,15 +1,20 @@
-//! The learner's session, and the derived one that the stage shows while it follows the reader.
+//! The learner's session, and the figure on the stage.
 //!
-//! Every message goes to the learner's. One that is about the picture first brings their run to
-//! what they see.
+//! | A message that | Goes to |
+//! | --- | --- |
+//! | drags, acts or previews | `changes`, which makes a new figure |
+//! | moves within a figure's own commands, or opens its drawer | the session that draws the figure |
+//! | moves anywhere else | the learner's, after their run has caught up with the picture |
+//! | does anything else | the learner's, which then decides what the stage shows |
 
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::Rc;
 
-use lesson::{Answer, Block};
-
 use super::session::Session;
-use super::state::{CellState, Message, PrivateMessage, Spot};
+use super::state::{CellState, Drawer, Drawing, Figure, Moment, PageMessage, ReadingPlace, Task};
+
+mod changes;
+mod links;
 
 /// The page's session, shared by its components and callbacks. Messages mutate it in place: cloning
 /// a run of ten thousand commands takes longer than rendering it.
@@ -18,14 +23,25 @@ pub struct SharedSession(Rc<Sessions>);
 
 struct Sessions {
     own: RefCell<Box<dyn Session>>,
-    followed: RefCell<Option<(Spot, Box<dyn Session>)>>,
-    /// How many cells the reader has scrolled to.
-    cells_read: Cell<usize>,
-    /// Whether scrolling, and not the learner, has moved the stage last.
-    is_quiet: Cell<bool>,
-    /// How often the learner has moved the stage.
-    touches: Cell<u32>,
+    /// The session that draws the figure; `None` while the stage shows the learner's run.
+    drawn: RefCell<Option<Box<dyn Session>>>,
+    reader: Cell<Reader>,
+    /// A challenge's answer before and after each action that has added to it.
+    answers: RefCell<Vec<[String; 2]>>,
+    /// The figure of a link that has brought an answer to a challenge.
+    linked: RefCell<Option<Figure>>,
     change: Cell<Change>,
+}
+
+/// How the stage got to its figure.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Reader {
+    /// How many cells they have scrolled to.
+    pub cells_read: usize,
+    /// How often they have moved the stage themselves.
+    pub touches: u32,
+    /// Whether scrolling has moved it since.
+    pub is_followed: bool,
 }
 
 /// The most that has changed since the page last rendered.
@@ -33,29 +49,19 @@ struct Sessions {
 pub(super) enum Change {
     #[default]
     Unknown,
-    /// The position or a dragged number, which only the stage, the player and the cells show.
+    /// The position or the figure, which only the stage, the player and the cells show.
     Frame,
     Page,
-}
-
-/// Where the reader is.
-pub(super) struct Place<'a> {
-    /// The last cell above the reading line, or the open question that holds it back.
-    pub block: &'a str,
-    /// The IDs of the blocks on the screen, one per line.
-    pub visible: &'a str,
-    /// Whether `block` has changed since the stage last moved.
-    pub has_moved: bool,
 }
 
 impl SharedSession {
     pub(super) fn of(session: Box<dyn Session>) -> SharedSession {
         SharedSession(Rc::new(Sessions {
             own: RefCell::new(session),
-            followed: RefCell::default(),
-            cells_read: Cell::default(),
-            is_quiet: Cell::default(),
-            touches: Cell::default(),
+            drawn: RefCell::default(),
+            reader: Cell::default(),
+            answers: RefCell::default(),
+            linked: RefCell::default(),
             change: Cell::default(),
         }))
     }
@@ -67,26 +73,43 @@ impl SharedSession {
 
     /// The session on the stage.
     pub(super) fn shown(&self) -> Ref<'_, dyn Session> {
-        let followed = self.0.followed.borrow();
-        Ref::filter_map(followed, |followed| Some(followed.as_ref()?.1.as_ref()))
+        Ref::filter_map(self.0.drawn.borrow(), |drawn| drawn.as_deref())
             .unwrap_or_else(|_| self.borrow())
     }
 
-    /// The spot that the stage shows instead of the learner's position.
-    pub(super) fn followed(&self) -> Option<Spot> {
-        Some(self.0.followed.borrow().as_ref()?.0.clone())
+    fn drawing(&self) -> Option<Drawing> {
+        self.shown().notebook_state().drawing.clone()
     }
 
-    pub(super) fn cells_read(&self) -> usize {
-        self.0.cells_read.get()
+    /// The figure that the stage shows instead of the learner's position.
+    pub(super) fn figure(&self) -> Option<Figure> {
+        Some(
+            self.shown()
+                .notebook_state()
+                .drawing
+                .as_ref()?
+                .figure
+                .clone(),
+        )
     }
 
-    pub(super) fn is_quiet(&self) -> bool {
-        self.0.is_quiet.get()
+    /// The figure on the stage, even if the learner's own run draws it.
+    pub(super) fn staged(&self) -> Option<Figure> {
+        self.figure().or_else(|| self.borrow().state().own_figure())
     }
 
-    pub(super) fn touches(&self) -> u32 {
-        self.0.touches.get()
+    /// The ID of the challenge on the stage.
+    pub(super) fn staged_challenge(&self) -> Option<String> {
+        let own = self.borrow();
+        let block = self
+            .figure()
+            .map_or_else(|| own.state().home(), |it| it.block);
+        let state = own.notebook_state();
+        (state.challenge(&block).is_some() && !state.lesson.laboratory).then_some(block)
+    }
+
+    pub(super) fn reader(&self) -> Reader {
+        self.0.reader.get()
     }
 
     pub(super) fn note(&self, change: Change) {
@@ -97,154 +120,302 @@ impl SharedSession {
         self.0.change.take()
     }
 
-    pub(super) fn update(&self, message: Message) {
+    pub(super) fn update(&self, message: PageMessage) {
+        use PageMessage as M;
         self.note(match &message {
-            // This only asks for a render, after a private message.
-            Message::Pause => Change::Unknown,
+            M::Drag(_) | M::Drawn | M::Preview(_) | M::Pause => Change::Frame,
             message if message.is_move() => Change::Frame,
             _ => Change::Page,
         });
-        if self.is_about_picture(&message) {
-            self.catch_up();
+        match message {
+            M::Show(block) => self.touch(self.figure_of(&block)),
+            M::ShowOwn => self.touch(None),
+            M::Drag(text) => self.drag(&text),
+            M::Touch(script) => self.act(script),
+            M::Preview(id) => self.preview(&id),
+            M::DragAnswer(id, text) => self.answer(&id, text),
+            M::ResetFigure => self.reset(),
+            M::ContinueFigure => self.continue_figure(),
+            M::Undo if self.can_undo() => self.undo(),
+            M::Run(cell) if self.runs_figure(cell) => {}
+            M::OpenFigure(link, address) => self.open(link, &address),
+            M::Drawn => {
+                self.update_drawn(M::Ran(0.0));
+                self.seek_frame();
+            }
+            message if self.stays_in_figure(&message) => {
+                self.update_drawn(message);
+                self.note_touch();
+            }
+            message => self.update_own(message),
         }
-        let shows_own = shows_own_run(&message);
-        // Another tab's texts arrive without counting as this one's work.
-        let is_merge = matches!(message, Message::Kept(_));
-        let before = self.outline();
+    }
+
+    fn update_drawn(&self, message: PageMessage) {
+        if let Some(drawn) = &mut *self.0.drawn.borrow_mut() {
+            drawn.update(message);
+        }
+    }
+
+    fn tell_own(&self, message: PageMessage) {
         self.0.own.borrow_mut().update(message);
-        if shows_own || self.outline() != before {
-            self.show_own();
-        } else if is_merge || self.is_followed_outdated() {
-            self.show(self.followed());
+    }
+
+    /// Sends a message to the learner's session, and shows the picture that answers it.
+    fn update_own(&self, message: PageMessage) {
+        use PageMessage as M;
+        if self.starts_from_the_picture(&message) {
+            self.catch_up(&message);
+        }
+        let subject = self.subject_of(&message);
+        let (is_typing, is_merge) = (
+            matches!(message, M::EditAttempt(..)),
+            matches!(message, M::Kept(_)),
+        );
+        let is_opening = matches!(message, M::Open(_));
+        let is_replayed = matches!(
+            (&message, self.borrow().state().task),
+            (M::Ran(_), Some(Task::Work(_)))
+        );
+        let asks_for_own = asks_for_own_run(&message);
+        match &message {
+            M::Speed(_) | M::Axis(_) | M::TurnAxis | M::Pause | M::Embed | M::Whole(_) => {
+                self.update_drawn(message.clone());
+            }
+            M::Edit(cell, _) | M::Restore(cell) | M::Unrestore(cell) => self.forget_drag(*cell),
+            _ => {}
+        }
+        let before = self.outline();
+        self.tell_own(message);
+        let has_moved = self.outline() != before;
+        match subject {
+            // The last good picture stays until the next preview.
+            Some(id) if is_typing && self.figure().is_some_and(|it| it.block == id) => {
+                self.note_touch()
+            }
+            Some(id) => self.show_task(&id),
+            // Neither another tab's work nor the end of a replay takes the stage from a figure.
+            None if is_merge && self.figure().is_some() => self.refresh(),
+            None if is_replayed && self.figure().is_some() || is_merge && !has_moved => {}
+            None if is_merge || is_replayed || is_opening => self.touch(self.left_figure()),
+            None if asks_for_own || has_moved => self.touch(None),
+            None => {}
         }
     }
 
-    /// The caller must then send a [`Message`], so that the film and the page follow.
-    pub(super) fn update_private(&self, message: PrivateMessage) {
-        let is_drag = matches!(message, PrivateMessage::Drag(..));
-        self.note(if is_drag { Change::Frame } else { Change::Page });
-        if is_drag {
-            self.catch_up();
-        } else if matches!(message, PrivateMessage::ShowCell(_)) {
-            self.show_own();
-        }
-        self.0.own.borrow_mut().update_private(message);
-    }
-
-    /// What the stage should show at a place: a spot, or else the learner's own picture.
-    pub(super) fn spot_for(&self, place: &Place) -> Option<Spot> {
-        let session = self.borrow();
-        let state = session.state();
-        let home = state.home();
-        let mut spot = state.spot(place.block);
-        // Most questions have the panel of their cell, whose film and marks can then stay.
-        let panels = |id: &str| session.staging().of(id).map(|focus| &focus.panels);
-        spot.question.take_if(|id| panels(id) == panels(&spot.cell));
-        let is_at_home = spot.cell == home && spot.question.is_none();
-        let stays = if state.has_own_picture() {
-            is_at_home || place.visible.lines().any(|id| id == home)
-        } else if place.has_moved {
-            is_at_home
-                && state
-                    .range_of(&home)
-                    .is_some_and(|step| step.end == state.player.position())
-        } else {
-            return self.followed();
-        };
-        (!stays).then_some(spot)
-    }
-
-    /// Shows a spot because the reader has scrolled.
-    pub(super) fn follow(&self, spot: Option<Spot>) {
-        self.0.is_quiet.set(true);
-        self.note(Change::Frame);
-        self.show(spot);
-    }
-
-    fn show(&self, spot: Option<Spot>) {
+    /// The prediction or the challenge whose figure answers a message.
+    fn subject_of(&self, message: &PageMessage) -> Option<String> {
+        use PageMessage as M;
         let own = self.borrow();
-        self.0.followed.replace(spot.map(|spot| {
-            let mut cells = own.notebook_state().cells.iter();
-            let read = cells
-                .position(|cell| cell.id == spot.cell)
-                .map_or(0, |at| at + 1);
-            self.0.cells_read.set(self.cells_read().max(read));
-            let derived = own.showing(&spot);
-            (spot, derived)
-        }));
+        let running = own.background_run().map(|run| run.task);
+        let id = match (message, &running) {
+            (M::Answer(id, _) | M::Reveal(id) | M::Forget(id), _)
+            | (M::EditAttempt(id, _) | M::RestoreAttempt(id) | M::Try(id), _) => id,
+            (M::Ran(_) | M::Halt, Some(Task::Cell(id, _)))
+                if own.notebook_state().challenge(id).is_some() =>
+            {
+                id
+            }
+            _ => return None,
+        };
+        // An exercise has the workbench.
+        let is_exercise = super::article::exercise::is_exercise(&own.notebook_state().lesson, id);
+        (own.state().has_block(id) && !is_exercise).then(|| id.clone())
     }
 
-    /// Gives the stage back to the learner's run, where they left it.
-    pub(super) fn show_own(&self) {
-        self.0.followed.take();
-        self.0.is_quiet.set(false);
-        self.0.touches.set(self.touches().wrapping_add(1));
+    /// What the learner has left in the figure at which their run stands, if anything.
+    fn left_figure(&self) -> Option<Figure> {
+        let own = self.borrow();
+        let home = own
+            .state()
+            .own_figure()
+            .filter(|_| own.background_run().is_none())
+            // Work that stands at an attempt opens there, even without its verdict.
+            .filter(|it| {
+                it.branch.is_none() || own.notebook_state().challenge(&it.block).is_none()
+            })?;
+        self.figure_of(&home.block)
+            .filter(|it| !it.changes.is_empty())
     }
 
-    /// Makes the stage and the learner's run agree, before either is exported.
-    pub(super) fn reconcile(&self) {
-        let has_own_picture = self.borrow().state().has_own_picture();
-        if has_own_picture {
-            self.show_own()
-        } else {
-            self.catch_up()
+    fn figure_of(&self, block: &str) -> Option<Figure> {
+        self.borrow().state().figure_of(block, Moment::After)
+    }
+
+    /// Draws the figure again if the work has changed under it.
+    fn refresh(&self) {
+        let Some(figure) = self.figure() else {
+            return;
+        };
+        let fresh = self
+            .borrow()
+            .state()
+            .figure_of(&figure.block, figure.moment);
+        self.show(fresh);
+    }
+
+    /// What the stage should show at a place.
+    pub(super) fn choose(&self, place: &ReadingPlace) -> Option<Figure> {
+        let is_touched = !self.reader().is_followed;
+        self.borrow()
+            .state()
+            .choose(place, self.figure().as_ref(), is_touched)
+    }
+
+    /// Shows a figure because the reader has scrolled.
+    pub(super) fn follow(&self, figure: Option<Figure>) {
+        self.0.reader.update(|reader| Reader {
+            is_followed: true,
+            ..reader
+        });
+        self.note(Change::Frame);
+        self.show(figure);
+    }
+
+    /// Shows a figure because of something that the learner has done.
+    fn touch(&self, figure: Option<Figure>) {
+        if figure.is_some() {
+            self.tell_own(PageMessage::Pause);
+        }
+        self.note_touch();
+        self.show(figure);
+    }
+
+    fn note_touch(&self) {
+        self.0.reader.update(|reader| Reader {
+            touches: reader.touches.wrapping_add(1),
+            is_followed: false,
+            ..reader
+        });
+    }
+
+    fn show(&self, figure: Option<Figure>) {
+        let drawn = figure.map(|figure| {
+            let (own, shown) = (self.borrow(), self.shown());
+            let is_redrawn = self.staged().is_some_and(|it| it.is_same(&figure));
+            let mut drawn = own.drawing(&figure, is_redrawn.then(|| shown.state().player));
+            if is_redrawn && shown.notebook_state().drawer == Some(Drawer::Trace) {
+                drawn.update(PageMessage::Trace);
+            }
+            let drawing = drawn.notebook_state().drawing.as_ref();
+            let cell = drawing.and_then(|it| Some(it.cell.as_ref()?.0));
+            // You may have jumped to a challenge, past the cells above it.
+            let above = own
+                .notebook_state()
+                .challenge(&figure.block)
+                .and_then(|it| {
+                    let (cells, above) = (
+                        &own.notebook_state().cells,
+                        own.state().cell_above(&it.id).to_owned(),
+                    );
+                    cells.iter().position(|cell| cell.id == above)
+                });
+            let read = cell.or(above).map_or(0, |cell| cell + 1);
+            self.0.reader.update(|reader| Reader {
+                cells_read: reader.cells_read.max(read),
+                ..reader
+            });
+            drawn
+        });
+        // This ends the former figure's background run, if it has one.
+        if self.shown().background_run().is_some() {
+            self.update_drawn(PageMessage::Halt);
+        }
+        self.0.drawn.replace(drawn);
+        self.seek_frame();
+    }
+
+    fn seek_frame(&self) {
+        let position = self
+            .drawing()
+            .and_then(|it| Some(it.start.saturating_add(it.figure.frame?)));
+        if let Some(position) = position.filter(|_| self.shown().background_run().is_none()) {
+            self.update_drawn(PageMessage::Seek(position));
         }
     }
 
-    /// Brings the learner's run to what the stage shows.
-    pub(super) fn catch_up(&self) {
-        if let Some(spot) = self.followed() {
-            self.update_private(PrivateMessage::CatchUp(spot));
+    /// Brings the learner's run to the picture, from which a message goes on.
+    fn catch_up(&self, message: &PageMessage) {
+        let question = match message {
+            PageMessage::Pointing(Some(id)) if self.borrow().state().has_block(id) => {
+                let own = self.borrow();
+                Some(
+                    own.state()
+                        .drawing_of(&Figure::of(id, Moment::Before), own.staging()),
+                )
+            }
+            _ => None,
+        };
+        let is_pointing = question.is_some();
+        if let Some(Drawing {
+            figure,
+            origin,
+            start,
+            ..
+        }) = question.or_else(|| self.drawing())
+        {
+            let position = self.shown().outline().position;
+            let is_at_start = position <= start && !is_pointing;
+            let position = if is_at_start {
+                position.min(origin)
+            } else {
+                origin
+            };
+            self.tell_own(PageMessage::CatchUp(figure, position));
         }
-        self.show_own();
+        self.touch(None);
     }
 
-    /// What changes when a message moves the learner's run.
-    fn outline(&self) -> (usize, usize, Option<String>, bool) {
+    /// What changes when a message moves the learner's run, or the cells that a figure counts.
+    fn outline(&self) -> (usize, usize, Option<String>, bool, usize) {
         let session = self.borrow();
         let state = session.state();
-        let working = state.notebook_state.working.clone();
         (
             state.player.current(),
             state.player.position(),
-            working,
+            state.notebook_state.working.clone(),
             session.background_run().is_some(),
+            state.notebook_state.cells.len(),
         )
     }
 
-    /// Whether the derived state has an old copy of the texts or the settings.
-    fn is_followed_outdated(&self) -> bool {
-        let sessions = [self.borrow(), self.shown()];
-        let [own, shown] = sessions.each_ref().map(|session| session.notebook_state());
-        (own.work, own.speed, own.axis) != (shown.work, shown.speed, shown.axis)
+    fn stays_in_figure(&self, message: &PageMessage) -> bool {
+        use PageMessage as M;
+        let shown = self.shown();
+        let Some(drawing) = &shown.notebook_state().drawing else {
+            return false;
+        };
+        let run = shown.outline();
+        match message {
+            M::Point(_) | M::Trace | M::Close => true,
+            _ if drawing.is_plain => false,
+            M::Seek(position) => *position >= drawing.start,
+            M::Back | M::PreviousStep => run.position > drawing.start,
+            M::Next | M::NextStep | M::Last | M::PlayOrPause => run.position < run.len,
+            M::Tick => true,
+            _ => false,
+        }
     }
 
-    fn is_about_picture(&self, message: &Message) -> bool {
-        use Message::{Act, Beside, PlayOrPause, Point, Pointing, Trace, Vary};
+    fn starts_from_the_picture(&self, message: &PageMessage) -> bool {
+        use PageMessage::{Act, Beside, PlayOrPause, Pointing, Run, Vary};
         match message {
-            Act(_) | Beside(_) | PlayOrPause | Point(_) | Pointing(Some(_)) | Trace | Vary(_) => {
-                true
-            }
-            // An action far above must not change the result that you see. An edit is meant to.
-            Message::Run(cell) => {
+            Act(_) | Beside(_) | PlayOrPause | Pointing(Some(_)) | Vary(_) => true,
+            // An old action far above must not change the result that you see. An edit is meant to.
+            Run(cell) => {
                 let session = self.borrow();
                 let above = &session.notebook_state().cells[..=*cell];
                 above.iter().all(CellState::is_original)
             }
-            // The picture marks such an answer.
-            Message::Answer(id, _) => matches!(
-                self.borrow().notebook_state().lesson.block(id),
-                Some(Block::Predict(question)) if matches!(question.answer, Answer::Point { .. })
-            ),
             _ => message.is_move(),
         }
     }
 }
 
 /// Whether a message asks for the learner's run, even if it leaves that where it is.
-fn shows_own_run(message: &Message) -> bool {
-    use Message::{BackToLesson, Fix, Kept, Redo, Rename, Run, StartOver, Switch, Undo, WorkOn};
-    matches!(
+fn asks_for_own_run(message: &PageMessage) -> bool {
+    use PageMessage::{BackToLesson, Fix, Redo, Rename, Run, StartOver, Switch, Undo, WorkOn};
+    let asks = matches!(
         message,
         BackToLesson
             | Fix(..)
@@ -255,7 +426,8 @@ fn shows_own_run(message: &Message) -> bool {
             | Switch(_)
             | Undo
             | WorkOn(_)
-    ) || message.opens_run() && !matches!(message, Kept(_))
+    );
+    asks || message.opens_run()
 }
 
 /// Compares by identity.

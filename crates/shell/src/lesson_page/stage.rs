@@ -17,8 +17,8 @@ use super::article::scroll::use_scroll_to_subject;
 use super::context::{Context, Sources};
 use super::interaction;
 use super::interface::Fold;
-use super::state::{Message, RunOrigin};
-use super::{following, player, playground, region};
+use super::state::{Drawing, PageMessage, RunOrigin};
+use super::{following, player, playground, previews, region};
 use crate::components::{Icon, icon};
 use crate::travel;
 use point_marks::Marks;
@@ -70,18 +70,41 @@ fn StageView(StageViewProps { sources, onkeydown }: &StageViewProps) -> Html {
     use_effect(move || projector.pose());
     let is_drawn = drawings::use_download(&context, &view.panels);
     let marks = Marks::of(&context).filter(|_| is_drawn);
+    let invites = is_drawn && frame.is_none() && invites_touch(&context);
+    touch::use_hint(
+        &context,
+        invites.then(|| (context.run.position, view.clone())),
+    );
     point_marks::use_marks(marks, (context.notebook_state.beside, view, frame));
     let html = content(&context, onkeydown.clone());
     interaction::use_download(&context);
     html
 }
 
+/// Whether the picture is a cell's, in which nothing else asks for a click or a drag.
+fn invites_touch(context: &Context) -> bool {
+    let (state, layout) = (context.notebook_state, &context.layout);
+    let is_cell =
+        |it: &Drawing| it.is_plain && state.cells.iter().any(|cell| cell.id == it.figure.block);
+    let is_asking = state.pointing.is_some() || state.asking.is_some() || state.reviewing.is_some();
+    !layout.has_touched
+        && layout.popup.is_none()
+        && !state.lesson.laboratory
+        && !is_asking
+        && match &state.drawing {
+            Some(drawing) => is_cell(drawing),
+            None => context.session.whose() == RunOrigin::Lesson,
+        }
+        && slider::handles(context).is_none()
+}
+
 fn content(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
     let view = context.projector.view();
     let (mut here, beside) = context.stills().clone();
-    if let Some(example) = playground::example(context) {
-        (here.html, here.caption) = example;
+    let program = || previews::program_picture(context, view.is_compact);
+    if let Some(other) = playground::example(context).or_else(program) {
+        (here.html, here.caption) = other;
     }
     let untouched = context.projector.untouched(&view, &here);
     let (mut drawing, mut previous) = match &context.projection {
@@ -107,6 +130,7 @@ fn content(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     });
     let views = || interaction::views(context);
     let has_left = context.run.branches.len() > 1 || context.session.whose() != RunOrigin::Lesson;
+    let has_left = has_left && runs_bar::has_learners_runs(context);
     let runs_bar = has_left.then(|| (views()?.runs_bar)(context)).flatten();
     let has_runs_bar = runs_bar.is_some();
     let has_drawer = notebook_state.drawer.is_some() || context.layout.has_numbers;
@@ -164,7 +188,7 @@ fn banner(context: &Context) -> Html {
                 <span>{ lang.say("Click your answer in the picture.", "在图中点出你的答案。") }</span>
                 <a href={format!("#{id}")}>{ lang.say("The question", "看题目") }</a>
                 <button type="button" class="btn icon small text" aria-label={lang.say("Don’t answer now", "先不回答")}
-                    onclick={context.on(Message::Pointing(None))}>{ icon(Icon::Cross) }</button>
+                    onclick={context.on(PageMessage::Pointing(None))}>{ icon(Icon::Cross) }</button>
             </p>
         };
     }

@@ -17,7 +17,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lesson::internal::AnyPlayer;
-use lesson::{Challenge, Entry, Lesson, Notebook, Player, World};
+use lesson::{Challenge, Entry, Lesson, Notebook, Player, Staging, World};
 
 use super::script::Script;
 
@@ -81,11 +81,8 @@ pub use input::{Input, RejectedLine};
 mod deferred;
 pub(super) use deferred::{link_interaction_handlers, link_playground_handlers};
 
-mod drag;
-use drag::Drag;
-
-mod following;
-pub(super) use following::Spot;
+mod figure;
+pub(super) use figure::{Changes, Drawing, Figure, Moment, ReadingPlace, lines};
 
 mod losses;
 
@@ -98,7 +95,9 @@ pub use run_origin::RunOrigin;
 
 mod message;
 pub use message::Message;
-pub(super) use message::PrivateMessage;
+pub(super) use message::PageMessage;
+
+mod update;
 
 /// The state of a lesson page.
 #[derive(Clone, Debug)]
@@ -114,8 +113,6 @@ pub struct State<W: World> {
     /// The actions queued behind it, in order.
     queue: Vec<QueuedAction>,
     prefix_cache: PrefixCache,
-    /// The latest drag of a cell's slider.
-    drag: Option<Drag>,
 }
 
 impl<W: World> State<W> {
@@ -129,41 +126,40 @@ impl<W: World> State<W> {
             errand: None,
             queue: Vec::new(),
             prefix_cache: PrefixCache::default(),
-            drag: None,
         };
         fresh.change(|state| state.begin());
         fresh
     }
 
-    /// The state that the stage shows while you read a spot.
-    pub(super) fn showing(&self, spot: &Spot) -> Self {
-        let (sheet, player) = self.read().derive(spot);
+    /// The state that draws a figure. If its commands take long, it shows the `interim` run until they are done.
+    pub(super) fn drawing(
+        &self,
+        figure: &Figure,
+        staging: &Staging,
+        interim: Option<&AnyPlayer>,
+    ) -> Self {
+        let (sheet, plan) = self.read().derive(figure, staging);
         let mut derived = Self {
             sheet,
-            player: player.into_typed(),
+            player: plan.player.into_typed(),
             script: self.script.clone(),
             errand: None,
             queue: Vec::new(),
             prefix_cache: self.prefix_cache.clone(),
-            drag: None,
         };
-        derived.dispatch(Message::Pause);
+        derived.change(|state| state.play_figure(plan.steps, interim));
         derived
     }
 
     /// Applies a message. An attempt that consists of commands is judged before this returns.
     pub fn update(&mut self, message: Message) {
-        self.dispatch(message);
+        self.dispatch(message.into());
         self.change(|state| state.finish_attempt());
     }
 
     /// Like [`State::update`], but a long attempt is left to run in the background.
-    pub(super) fn dispatch(&mut self, message: Message) {
+    pub(super) fn dispatch(&mut self, message: PageMessage) {
         self.change(|state| state.dispatch(message));
-    }
-
-    pub(super) fn dispatch_private(&mut self, message: PrivateMessage) {
-        self.change(|state| state.dispatch_private(message));
     }
 
     /// The number of the lesson's cell that the run has reached, and the total: 'step 5 of 9'. On a fork, only the
@@ -280,7 +276,6 @@ impl<W: World> State<W> {
             task: self.errand.as_ref().map(|background| &background.task),
             queue: &self.queue,
             prefix_cache: &self.prefix_cache,
-            drag: self.drag.as_ref(),
         }
     }
 
@@ -294,7 +289,6 @@ impl<W: World> State<W> {
             background_run: &mut background_run,
             queue: &mut self.queue,
             prefix_cache: &mut self.prefix_cache,
-            drag: &mut self.drag,
         });
         self.errand = background_run.map(BackgroundRun::from_driver);
     }

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::running::RunningChip;
-use super::state::{Clock, Echo, Input, Message};
+use super::state::{Clock, Echo, Input, PageMessage};
 use crate::components::{Icon, button, icon};
 use crate::page::Route;
 use crate::strings::Lang;
@@ -150,9 +150,9 @@ pub(crate) fn view(context: &Context, view: &UseStateHandle<TerminalView>) -> Ht
 
 /// The message for Ctrl+C: it stops a long command, or else interrupts the tab's client. In the tab for all clients, it
 /// picks the busy client that ran a command last.
-fn interruption(context: &Context, clients: &[Client], tab: Option<&str>) -> Option<Message> {
+fn interruption(context: &Context, clients: &[Client], tab: Option<&str>) -> Option<PageMessage> {
     if context.session.background_run().is_some() {
-        return Some(Message::Halt);
+        return Some(PageMessage::Halt);
     }
     let is_shown = |client: &&Client| client.is_busy && tab.is_none_or(|tab| tab == client.name);
     let busy: Vec<&Client> = clients.iter().filter(is_shown).collect();
@@ -162,7 +162,7 @@ fn interruption(context: &Context, clients: &[Client], tab: Option<&str>) -> Opt
         let name = context.entry(position)?.client()?;
         busy.iter().find(|client| client.name == name)
     });
-    Some(Message::Enter(Rc::new(Input {
+    Some(PageMessage::Enter(Rc::new(Input {
         text: "^C".to_owned(),
         client: Some(latest.unwrap_or(first).name.clone()),
     })))
@@ -225,6 +225,6 @@ fn clock(context: &Context) -> Html {
         Clock::Held | Clock::Paused => (Icon::Play, lang.say("Resume time", "让时间流逝")),
     };
     html! {
-        <button type="button" class="btn text small clock" onclick={context.on(Message::ToggleClock)}>{ icon(sign) }{ words }</button>
+        <button type="button" class="btn text small clock" onclick={context.on(PageMessage::ToggleClock)}>{ icon(sign) }{ words }</button>
     }
 }

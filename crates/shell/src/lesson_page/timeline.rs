@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::context::Context;
 use super::player::position_text;
-use super::state::Message;
+use super::state::PageMessage;
 use crate::components::{Icon, icon};
 use crate::optional;
 use axis::{Axis, AxisMode};
@@ -124,7 +124,7 @@ fn bar(
         <section class="timeline-bar" aria-label={lang.say("Timeline", "时间线")} {onkeydown}>
             <TimelineBar {timeline} {axis} steps={Rc::new(context.session.step_ends())} position={context.shown} unseen={context.session.unseen()}
                 value_text={value_text.clone()} ribbons={ribbons.collect::<Vec<_>>()} difference={context.session.consequence().or(context.session.difference())}
-                changed={changed_positions(context)} on_seek={context.send.reform(Message::Seek)} {lang} />
+                changed={changed_positions(context)} on_seek={context.send.reform(PageMessage::Seek)} {lang} />
             <div class="timeline-foot no-print">
                 <span class="now">{ value_text }</span>
                 if has_clock { { axis_choice(context) } }
@@ -144,7 +144,7 @@ fn axis_choice(context: &Context) -> Html {
         <span class="seg" role="radiogroup" aria-label={lang.say("Timeline axis", "时间线的刻度")}>
             { for modes.map(|(by, name)| html! {
                 <button type="button" role="radio" aria-checked={(by == context.notebook_state.axis).to_string()}
-                    onclick={context.on(Message::Axis(by))}>{ name }</button>
+                    onclick={context.on(PageMessage::Axis(by))}>{ name }</button>
             }) }
         </span>
     }

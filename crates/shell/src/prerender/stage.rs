@@ -1,5 +1,7 @@
 //! What the pre-renderer needs of a stage, without its type.
 
+use std::rc::Rc;
+
 use lesson::{Block, Lang, Lesson, Reference, Staging, Test, World};
 use stage_kit::Stage;
 
@@ -7,12 +9,13 @@ use super::pictures::{self, CellPictures};
 use super::{Document, last_run, poster, rendered};
 use crate::app::{LessonApp, LessonProps};
 use crate::lesson_page::stage::drawings;
+use crate::lesson_page::survey::{SurveyedFigure, survey};
 use crate::lesson_page::{SharedSession, StaticHtml};
 use crate::optional;
 use crate::page::{Assets, Page};
 use crate::workshop::Workshop;
 
-type RenderBody = dyn Fn(&Page, &Assets, &Staging) -> String;
+type StartSession = dyn Fn(&Rc<Lesson>, &Staging) -> SharedSession;
 
 /// Renders the lessons, the playground and the posters of one stage.
 pub struct StageRenderer {
@@ -34,7 +37,8 @@ pub struct StageRenderer {
     needed_part: fn(&Lesson) -> Option<&'static str>,
     optional_part: Option<&'static str>,
     panels: Vec<String>,
-    body: Box<RenderBody>,
+    static_html: fn(&Page) -> StaticHtml,
+    session: Box<StartSession>,
 }
 
 impl StageRenderer {
@@ -56,7 +60,11 @@ impl StageRenderer {
                 .iter()
                 .map(|panel| panel.name().to_owned())
                 .collect(),
-            body: Box::new(move |page, assets, staging| body::<R>(page, assets, staging, workshop)),
+            static_html: StaticHtml::of::<R>,
+            session: Box::new(move |lesson, staging| {
+                let script = last_run::script(lesson);
+                SharedSession::new::<R>(lesson.clone(), script, staging.clone(), workshop)
+            }),
         }
     }
 
@@ -65,6 +73,12 @@ impl StageRenderer {
     pub fn cell_pictures(&self, lesson: &Lesson, staging: &Staging, languages: &[Lang]) -> String {
         let pictures = (self.cell_pictures)(lesson, staging, languages);
         serde_json::to_string(&pictures).expect("a map of strings serialises")
+    }
+
+    /// The figure of each prediction and challenge of a lesson, as its page draws it.
+    #[must_use]
+    pub fn figures(&self, lesson: &Rc<Lesson>, staging: &Staging) -> Vec<SurveyedFigure> {
+        survey(&(self.session)(lesson, staging))
     }
 
     /// Renders a lesson or a playground. One of another world becomes an error page.
@@ -105,34 +119,16 @@ impl StageRenderer {
             worker: None,
             stills: None,
             has_sandbox: false,
-            body: (self.body)(page, assets, &staging),
+            body: rendered::<LessonApp>(LessonProps {
+                page: page.clone(),
+                assets: assets.clone(),
+                shared: (lesson.world == self.world).then(|| (self.session)(lesson, &staging)),
+                stills: (self.static_html)(page),
+            }),
             staging,
             successions: Vec::new(),
         }
     }
-}
-
-fn body<R: Stage>(
-    page: &Page,
-    assets: &Assets,
-    staging: &Staging,
-    workshop: Workshop<R::World>,
-) -> String {
-    let lesson = page.lesson();
-    let session = || {
-        SharedSession::new::<R>(
-            lesson.clone(),
-            last_run::script(lesson),
-            staging.clone(),
-            workshop,
-        )
-    };
-    rendered::<LessonApp>(LessonProps {
-        page: page.clone(),
-        assets: assets.clone(),
-        shared: (lesson.world == R::World::NAME).then(session),
-        stills: StaticHtml::of::<R>(page),
-    })
 }
 
 /// The statements that metrics run, as in `serial.rows UPDATE t SET v=7`. Other arguments are short.

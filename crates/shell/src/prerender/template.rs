@@ -158,7 +158,10 @@ impl Template {
                         continue;
                     }
                     // A lesson with a program names the worker for Go.
-                    false if name == optional::JUDGE && document.worker != Some("raft_worker") => {
+                    false
+                        if [optional::JUDGE, "own_shuffle"].contains(&name)
+                            && document.worker != Some("raft_worker") =>
+                    {
                         continue;
                     }
                     false if [optional::PLAYGROUND, optional::EXERCISE].contains(&name) => {

@@ -16,6 +16,7 @@ use serde::Deserialize;
 
 use crate::storage;
 
+pub(crate) mod figures;
 pub(crate) mod merge;
 pub(crate) mod place;
 pub(crate) mod rechecked;

@@ -32,6 +32,7 @@ const OPTIONAL: &[(&str, Hosts)] = &[
     ("timeline", Hosts::Lessons),
     ("more_sql", Hosts::Worlds(&["commit", "saga"])),
     ("nginx", Hosts::Worlds(&["load", "overload"])),
+    ("own_shuffle", Hosts::Worlds(&["shuffle"])),
     ("pasted_sql", Hosts::Worlds(&["transactions"])),
     ("raft_trace", Hosts::Worlds(&["raft"])),
     ("shell", Hosts::Worlds(&["cluster"])),

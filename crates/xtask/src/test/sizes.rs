@@ -28,12 +28,12 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 422),
-    (TOTAL, 14_640),
+    (COMMON, 444),
+    (TOTAL, 14_680),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
-    ("interaction", 75),
+    ("interaction", 79),
     ("judge", 16),
     ("notes", 28),
     ("playground", 59),
@@ -49,7 +49,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("history_worker", 157),
     ("home", 203),
     ("laboratory", 205),
-    ("load_laboratory", 107),
+    ("load_laboratory", 108),
     ("offline", 10),
     ("orders_worker", 527),
     ("print", 5),

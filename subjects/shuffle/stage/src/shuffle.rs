@@ -8,7 +8,7 @@ use shuffle_world::shuffle::{Event, Move, ShuffleWorld, internal};
 use stage_kit::{Action, Explanation, Panel, Scene, Selectable, Stage, Timeline};
 use yew::prelude::*;
 
-mod panels;
+pub(crate) mod panels;
 mod row;
 mod stream;
 mod threads;

@@ -1,8 +1,9 @@
 //! A challenge: the goal, the hints (whose use is counted), the learner's commands and the verdict.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
-use lesson::{Challenge, ChallengeKind, Program, StartingPoint, Test};
+use lesson::{Block, Challenge, ChallengeKind, Program, StartingPoint, Test};
 use yew::prelude::*;
 
 use super::output;
@@ -13,20 +14,50 @@ use crate::lesson_page::editor::{EditTarget, Editor};
 use crate::lesson_page::interaction;
 use crate::lesson_page::running::RunningChip;
 use crate::lesson_page::saving::{earlier, recheck};
-use crate::lesson_page::state::{Attempt, Message, VerdictSubject};
+use crate::lesson_page::state::{Attempt, PageMessage, VerdictSubject};
 use crate::page::Page;
 use crate::strings::{Lang, in_lines, plural};
 
 /// Renders a challenge.
 pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
     let (notebook_state, lang, page) = (context.notebook_state, context.lang(), context.page);
-    let attempt = &notebook_state.attempts[&challenge.id];
+    let is_staged = context.shared.staged_challenge().as_ref() == Some(&challenge.id);
+    let mut attempt = Cow::Borrowed(&notebook_state.attempts[&challenge.id]);
+    if is_staged && context.projector.holds_verdict() {
+        attempt.to_mut().withhold_verdict();
+    }
+    let attempt = &*attempt;
+    // Where the stage does not follow the text, this is how a challenge gets it.
+    let onfocusin = {
+        let (shared, send, id) = (
+            context.shared.clone(),
+            context.send.clone(),
+            challenge.id.clone(),
+        );
+        Callback::from(move |event: FocusEvent| {
+            let target = event.target_dyn_into::<web_sys::Element>();
+            let is_field =
+                target.is_some_and(|it| it.matches("textarea, input, select") == Ok(true));
+            if is_field
+                && shared.staged_challenge().as_ref() != Some(&id)
+                && shared.borrow().state().has_block(&id)
+            {
+                send.emit(PageMessage::Show(id.clone()));
+            }
+        })
+    };
     html! {
-        <div class="callout challenge" id={challenge.id.clone()} role="group" aria-label={lang.say("Challenge", "挑战")}>
+        <div class={classes!("callout", "challenge", is_staged.then_some("staged"))} id={challenge.id.clone()} role="group" aria-label={lang.say("Challenge", "挑战")} {onfocusin}>
             <div class="tag"><span>{ lang.say("Challenge", "挑战") }</span>{ progress_chip(attempt, challenge.hints.len(), lang) }</div>
             if let Some(warning) = recheck::warning(context, Some(&challenge.id)) { { warning } }
             { prose::blocks(&challenge.goal, page) }
             { task(challenge, context) }
+            if let Some(answer) = context.shared.linked_answer().filter(|_| is_staged) {
+                <div class="why shared-answer">
+                    <p>{ lang.say("The picture shows this answer, which was shared with you:", "图中是别人分享给你的这份答案：") }</p>
+                    <pre class="code">{ answer }</pre>
+                </div>
+            }
             { hints(challenge, attempt, context) }
             if let Some(row) = crate::lesson_page::stage::slider::of_challenge(&challenge.id, context) { { row } }
             { editor(&challenge.id, Some(challenge), attempt, context) }
@@ -137,9 +168,7 @@ fn task(challenge: &Challenge, context: &Context) -> Html {
     html! {
         <dl class="task">
             <dt>{ lang.say("Start", "起点") }</dt>
-            <dd>{ given }
-                <span class="needs-script no-print">{ button("btn text small", lang.say("Show it in the picture", "在图中显示"), context.on(Message::WorkOn(challenge.id.clone()))) }</span>
-            </dd>
+            <dd>{ given }</dd>
             <dt>{ lang.say("Rules", "规则") }</dt>
             <dd>{ any }{ any.map(|_| lang.say(", ", "，")) }{ for rules.into_iter().map(|rule| html! { <>{ rule }{ " " }</> }) }{ most }</dd>
             { follow_up(challenge, lang) }
@@ -184,7 +213,7 @@ pub(crate) fn hints(challenge: &Challenge, attempt: &Attempt, context: &Context)
                 <li class="used"><b>{ lang.say(format!("Hint {} ", i + 1), format!("提示 {} ", i + 1)) }</b>{ prose::blocks(hint, context.page) }</li>
             }) }
             if attempt.hints < challenge.hints.len() {
-                <li>{ button("btn text small", lang.say(format!("Show hint {}", attempt.hints + 1), format!("显示提示 {}", attempt.hints + 1)), context.on(Message::Hint(challenge.id.clone()))) }</li>
+                <li>{ button("btn text small", lang.say(format!("Show hint {}", attempt.hints + 1), format!("显示提示 {}", attempt.hints + 1)), context.on(PageMessage::Hint(challenge.id.clone()))) }</li>
             }
         </ol>
     }
@@ -199,16 +228,16 @@ pub(crate) fn editor(
 ) -> Html {
     let lang = context.lang();
     let is_program = judges::is_program(&context.notebook_state.lesson, id);
-    let message = |message: fn(String) -> Message| {
+    let message = |message: fn(String) -> PageMessage| {
         let id = id.to_string();
         context.send.reform(move |()| message(id.clone()))
     };
-    let on_run = message(Message::Try);
+    let on_run = message(PageMessage::Try);
     let on_mend = {
         let (id, send) = (id.to_string(), context.send.clone());
         Callback::from(move |text: String| {
-            send.emit(Message::EditAttempt(id.clone(), text));
-            send.emit(Message::Try(id.clone()));
+            send.emit(PageMessage::EditAttempt(id.clone(), text));
+            send.emit(PageMessage::Try(id.clone()));
         })
     };
     let (verbs, placeholder) = match is_program {
@@ -238,9 +267,20 @@ pub(crate) fn editor(
         && attempt.failure.is_none()
         && attempt.judging.is_none()
         && attempt.verdict_subject() != Some(VerdictSubject::Earlier);
-    let on_stop = match is_program {
-        true => message(Message::Dismissed).reform(drop),
-        false => context.on(Message::Halt),
+    let (stop, on_stop) = match is_program {
+        true => (
+            lang.say("Stop", "停止"),
+            message(PageMessage::Dismissed).reform(drop),
+        ),
+        false if context.projector.holds_verdict() => {
+            (lang.say("Skip", "跳过"), context.on(PageMessage::Pause))
+        }
+        false => (lang.say("Stop", "停止"), context.on(PageMessage::Halt)),
+    };
+    let look = if is_due(id, attempt, context) {
+        "solid"
+    } else {
+        "text"
     };
     html! {
         <div class={classes!("cell", state)} role="group" aria-label={name}>
@@ -248,9 +288,9 @@ pub(crate) fn editor(
                 { chip }
                 <span class="grow"></span>
                 if attempt.judging.is_some() {
-                    { button("btn text small", lang.say("Stop", "停止"), on_stop) }
+                    { button("btn text small", stop, on_stop) }
                 } else {
-                    <button type="button" class="btn text small" onclick={on_run.reform(|_: MouseEvent| ())}>
+                    <button type="button" class={classes!("btn", look, "small")} onclick={on_run.reform(|_: MouseEvent| ())}>
                         { if challenge.is_some() { lang.say("Try it", "试一试") } else { lang.say("Run", "运行") } }<kbd class="wide-only">{ "ctrl ⏎" }</kbd>
                     </button>
                 }
@@ -262,22 +302,32 @@ pub(crate) fn editor(
                 <pre class="out">{ in_lines(lines, lang) }</pre>
             }
             if let Some(outcome) = &attempt.outcome {
+                if let Some(views) = interaction::views(context) { { (views.verdict_note)(attempt, lang) } }
                 <div class="printed" role="status">
                     if is_success {
                         <p class="success">{ icon(Icon::Check) }{ lang.say("You solved it!", "挑战成功！") }</p>
                     }
                     if let Some(views) = interaction::views(context) { { (views.verdict)(challenge, outcome, context) } }
                 </div>
-                if let Some(views) = interaction::views(context) { { (views.verdict_note)(attempt, lang) } }
             }
             if attempt.text != attempt.start && !attempt.start.is_empty() {
                 <footer><span class="grow"></span>
-                    { button("btn text small quiet", lang.say("Restore original", "恢复原文"), message(Message::RestoreAttempt).reform(|_: MouseEvent| ())) }
+                    { button("btn text small quiet", lang.say("Restore original", "恢复原文"), message(PageMessage::RestoreAttempt).reform(|_: MouseEvent| ())) }
                 </footer>
             }
             if let Some(versions) = earlier::of_block(context, id) { { versions } }
         </div>
     }
+}
+
+/// Whether trying a challenge is the thing to do next: it is unsolved, and on the stage or else the first such one.
+fn is_due(id: &str, attempt: &Attempt, context: &Context) -> bool {
+    let state = context.notebook_state;
+    let mut open = state
+        .tasks()
+        .filter(|(block, is_done)| !is_done && matches!(block, Block::Challenge(_)));
+    let first = open.next().and_then(|(block, _)| block.id());
+    !attempt.solved && context.shared.staged_challenge().as_deref().or(first) == Some(id)
 }
 
 /// Says which text a verdict is about, unless that is the one in the editor, and whether it takes
@@ -386,7 +436,7 @@ fn solution(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html
     html! {
         <div class="solution">
             <p class="do"><button type="button" class="btn text" aria-expanded={attempt.compared.to_string()}
-                onclick={context.on(Message::Compare(challenge.id.clone()))}>{ words }</button></p>
+                onclick={context.on(PageMessage::Compare(challenge.id.clone()))}>{ words }</button></p>
             if attempt.compared {
                 <div class="compare">
                     <div><p class="tag">{ lang.say("A solution", "参考答案") }</p><pre class="code">{ solution.trim_end() }</pre></div>

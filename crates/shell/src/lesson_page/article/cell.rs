@@ -10,7 +10,7 @@ use crate::lesson_page::editor::completion::read_only_verb;
 use crate::lesson_page::editor::{EditTarget, Editor};
 use crate::lesson_page::region::count_render;
 use crate::lesson_page::running::RunningChip;
-use crate::lesson_page::state::{CellState, Message, Origin, Status};
+use crate::lesson_page::state::{CellState, Origin, PageMessage, Status};
 use crate::strings::Lang;
 
 /// One cell.
@@ -22,6 +22,7 @@ pub(crate) fn CellView(props: &CellViewProps) -> Html {
         status,
         is_playing,
         is_staged,
+        is_dragged,
         is_read,
         preview,
         setup,
@@ -42,9 +43,9 @@ pub(crate) fn CellView(props: &CellViewProps) -> Html {
     let runs = matches!(status, Status::Running | Status::Queued);
     let skips = *is_playing && *status != Status::Edited;
     let onclick = send.reform(move |_: MouseEvent| match runs {
-        true => Message::Stop(index),
-        false if skips => Message::Pause,
-        false => Message::Run(index),
+        true => PageMessage::Stop(index),
+        false if skips => PageMessage::Pause,
+        false => PageMessage::Run(index),
     });
     let verb = match status {
         Status::Running | Status::Queued => lang.say("Stop", "停止"),
@@ -61,6 +62,7 @@ pub(crate) fn CellView(props: &CellViewProps) -> Html {
         (*setup, rest.unwrap_or(cell.text.len()))
     });
     let has_preview = done.is_empty() && cell.is_original();
+    let is_edited = !cell.is_original() && !is_dragged;
     let name = match &cell.origin {
         Origin::Lesson { .. } => {
             lang.say(format!("Cell {}", cell.id), format!("单元格 {}", cell.id))
@@ -71,11 +73,11 @@ pub(crate) fn CellView(props: &CellViewProps) -> Html {
         <div class={classes!("cell", class(*status), is_staged.then_some("staged"), (*is_read && has_preview).then_some("read"))} id={cell.id.clone()} role="group" aria-label={name.clone()}>
             <header>
                 <span aria-live={is_announced(*status, cell).then_some("polite")}>{ status_chip(*status, lang) }</span>
-                if !cell.is_original() && matches!(cell.origin, Origin::Lesson { .. }) && *status != Status::Edited {
+                if is_edited && matches!(cell.origin, Origin::Lesson { .. }) && *status != Status::Edited {
                     { chip(Tone::Plain, None, lang.say("edited", "已编辑")) }
                 }
                 <span class="grow"></span>
-                <button type="button" class={if is_due { "btn solid small" } else { "btn text small" }} {onclick}>
+                <button type="button" class={classes!("btn", "text", "small", is_due.then_some("due"))} {onclick}>
                     if is_due { { icon(Icon::Play) } }
                     { verb }
                     if !runs && !skips { <kbd class="wide-only">{ "ctrl ⏎" }</kbd> }
@@ -98,11 +100,11 @@ pub(crate) fn CellView(props: &CellViewProps) -> Html {
 }
 
 /// Warns that the lesson's text describes a run without the learner's action.
-fn action_note(lang: Lang, send: &Callback<Message>) -> Html {
+fn action_note(lang: Lang, send: &Callback<PageMessage>) -> Html {
     let back = send.reform(|_: MouseEvent| {
         // The button goes with this note.
         crate::lesson_page::player::focus();
-        Message::BackToLesson
+        PageMessage::BackToLesson
     });
     html! {
         <p class="why after-action">
@@ -171,8 +173,8 @@ fn input_errors(props: &CellViewProps, says_nothing: bool) -> Html {
     let run = {
         let send = send.clone();
         Callback::from(move |text: String| {
-            send.emit(Message::Edit(index, text));
-            send.emit(Message::Run(index));
+            send.emit(PageMessage::Edit(index, text));
+            send.emit(PageMessage::Run(index));
         })
     };
     if let Some(failure) = &cell.failure {
@@ -215,7 +217,7 @@ fn tools(props: &CellViewProps) -> Html {
         send,
         ..
     } = props;
-    let button = |message: Message, words: &'static str| {
+    let button = |message: PageMessage, words: &'static str| {
         button(
             "btn text small quiet",
             words,
@@ -223,20 +225,20 @@ fn tools(props: &CellViewProps) -> Html {
         )
     };
     let unrestore = button(
-        Message::Unrestore(*index),
+        PageMessage::Unrestore(*index),
         lang.say("Restore my text", "找回我的文字"),
     );
     html! {
         <>
-            { button(Message::Add(*index), lang.say("Add a cell", "加一个单元格")) }
+            { button(PageMessage::Add(*index), lang.say("Add a cell", "加一个单元格")) }
             <span class="grow"></span>
             // Undo can lead to an earlier edit.
             if cell.replaced.is_some() && !cell.is_original() { { unrestore.clone() } }
             if let Origin::Learner { .. } = cell.origin {
-                { button(Message::Remove(*index), lang.say("Remove", "删除")) }
-            } else if !cell.is_original() {
-                { button(Message::Restore(*index), lang.say("Restore original", "恢复原文")) }
-            } else if cell.replaced.is_some() {
+                { button(PageMessage::Remove(*index), lang.say("Remove", "删除")) }
+            } else if !cell.is_original() && !props.is_dragged {
+                { button(PageMessage::Restore(*index), lang.say("Restore original", "恢复原文")) }
+            } else if cell.replaced.is_some() && cell.is_original() {
                 { unrestore.clone() }
             }
         </>

@@ -22,7 +22,7 @@ use super::judges::RunningJudge;
 use crate::by_id::ById;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 use crate::page::Page;
 use crate::site::work::rechecked::Recheck;
 
@@ -63,7 +63,7 @@ pub fn set_exercise_tools(tools: ExerciseTools) {
 #[derive(Clone, Copy)]
 struct Functions {
     view: fn(&Challenge, &Context) -> Html,
-    start: fn(&Checks, &str, &SharedSession, &Page, &Callback<Message>),
+    start: fn(&Checks, &str, &SharedSession, &Page, &Callback<PageMessage>),
 }
 
 const FUNCTIONS: Functions = Functions {
@@ -144,20 +144,21 @@ impl Checks {
         id: &str,
         shared: &SharedSession,
         page: &Page,
-        dispatch: &Callback<Message>,
+        dispatch: &Callback<PageMessage>,
     ) {
         (part().start)(self, id, shared, page, dispatch);
     }
 
     /// Follows a message that is about to reach the state.
-    pub(crate) fn follow(&self, message: &Message) {
+    pub(crate) fn follow(&self, message: &PageMessage) {
         let mut state = self.0.borrow_mut();
         match message {
-            Message::Dismissed(id) => state.running.remove(id),
+            PageMessage::Dismissed(id) => state.running.remove(id),
             // Other work takes the place of the code that was checked.
-            Message::Open(_) | Message::Keep(_) | Message::StartOver | Message::BringBack => {
-                *state = State::default()
-            }
+            PageMessage::Open(_)
+            | PageMessage::Keep(_)
+            | PageMessage::StartOver
+            | PageMessage::BringBack => *state = State::default(),
             _ => {}
         }
     }

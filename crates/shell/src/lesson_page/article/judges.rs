@@ -7,12 +7,12 @@ use std::fmt::Debug;
 use std::rc::Rc;
 
 use lesson::{Block, Challenge, ChallengeKind, Lang, Lesson, Sentence};
+use stage_kit::Still;
 use yew::prelude::*;
 
 use crate::by_id::ById;
 use crate::components;
-use crate::lesson_page::session::{Session, SharedSession};
-use crate::lesson_page::state::{Message, PrivateMessage};
+use crate::lesson_page::state::PageMessage;
 use crate::page::{Assets, Page};
 use crate::site::work::rechecked::Recheck;
 
@@ -33,13 +33,27 @@ pub enum JudgeReport {
     },
     /// Why the program was not judged.
     Failed(String),
+    /// The results of a program that was run for their picture.
+    Picture(ProgramPicture),
+}
+
+/// Draws a program's results, in the compact layout or the wide one.
+pub type ProgramPicture = Rc<dyn Fn(bool) -> Still>;
+
+/// Why a program is run.
+#[derive(Clone, Copy)]
+pub enum Purpose {
+    /// To be judged.
+    Verdict,
+    /// To be drawn.
+    Picture,
 }
 
 /// A judge at work. Dropping it stops the judge.
 pub type RunningJudge = Box<dyn Debug>;
 
 /// Starts a judge on the text of a program.
-type Start = fn(&Page, &Assets, &str, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
+type Start = fn(&Page, &Assets, &str, Purpose, Box<dyn Fn(JudgeReport)>) -> RunningJudge;
 
 thread_local! {
     static START: Cell<Option<Start>> = const { Cell::new(None) };
@@ -76,30 +90,31 @@ impl Judges {
         text: &str,
         page: &Page,
         assets: &Assets,
-        send: Callback<Message>,
+        send: Callback<PageMessage>,
     ) {
         let lang = page.lang;
         let block = id.to_string();
         let tell = Box::new(move |judged| {
             let id = block.clone();
             send.emit(match judged {
-                JudgeReport::Going(lines) => Message::Judging(id, lines),
-                JudgeReport::Verdict(lines) => Message::Judged(id, lines),
+                JudgeReport::Picture(_) => return,
+                JudgeReport::Going(lines) => PageMessage::Judging(id, lines),
+                JudgeReport::Verdict(lines) => PageMessage::Judged(id, lines),
                 JudgeReport::Failed(why) => {
                     components::show_notice(|_| why.clone());
-                    Message::Dismissed(id)
+                    PageMessage::Dismissed(id)
                 }
                 JudgeReport::Wrong {
                     line,
                     column,
                     message,
-                } => Message::Wrong(id, line, column, message),
+                } => PageMessage::Wrong(id, line, column, message),
             });
         });
         let Some(start) = START.get() else {
             return tell(JudgeReport::Failed(still_compiling(lang).to_owned()));
         };
-        let judge = start(page, assets, text, tell);
+        let judge = start(page, assets, text, Purpose::Verdict, tell);
         self.0.borrow_mut().insert(id.to_string(), judge);
     }
 
@@ -122,45 +137,40 @@ pub(crate) fn recheck(
         challenge.judged(&english).solved
     };
     let tell = move |report| match report {
-        JudgeReport::Going(_) => {}
+        JudgeReport::Going(_) | JudgeReport::Picture(_) => {}
         JudgeReport::Verdict(lines) if solves(&lines) => done.emit(Recheck::Passes),
         JudgeReport::Verdict(_) | JudgeReport::Wrong { .. } => done.emit(Recheck::Fails),
         JudgeReport::Failed(_) => done.emit(Recheck::NotJudged),
     };
-    Some(START.get()?(page, assets, program, Box::new(tell)))
+    Some(START.get()?(
+        page,
+        assets,
+        program,
+        Purpose::Verdict,
+        Box::new(tell),
+    ))
 }
 
-/// Wraps `send`, so that the stage does not go on showing a wrong program beside a right answer.
-pub(crate) fn showing_answer(shared: &SharedSession, send: Callback<Message>) -> Callback<Message> {
-    let shared = shared.clone();
-    send.reform(move |message| {
-        if let Message::Judged(id, lines) = &message {
-            let cell = cell_of_answer(&*shared.borrow(), id, lines);
-            cell.into_iter()
-                .for_each(|it| shared.update_private(PrivateMessage::ShowCell(it)));
+/// Runs a program many times, for a picture of its results. Nothing is reported if it fails: the judge says why. `None` if this
+/// page has no workers.
+pub(crate) fn draw(
+    program: &str,
+    page: &Page,
+    assets: &Assets,
+    show: Callback<ProgramPicture>,
+) -> Option<RunningJudge> {
+    let tell = move |report| {
+        if let JudgeReport::Picture(picture) = report {
+            show.emit(picture);
         }
-        message
-    })
-}
-
-/// A program cannot run on the stage. So if it passes, and its challenge asks for another picture
-/// than the block before, the stage returns to the last cell with that picture.
-fn cell_of_answer(session: &dyn Session, id: &str, lines: &[Sentence]) -> Option<String> {
-    let lesson = &session.notebook_state().lesson;
-    let Block::Challenge(challenge) = lesson.block(id)? else {
-        return None;
     };
-    let english: Vec<String> = lines.iter().map(Sentence::to_string).collect();
-    let blocks = session.staging().blocks();
-    let (earlier, [own, ..]) = blocks.split_at(blocks.iter().position(|it| it.block == id)?) else {
-        return None;
-    };
-    let is_cell = |id: &str| matches!(lesson.block(id), Some(Block::Cell(_)));
-    let cell = earlier
-        .iter()
-        .rfind(|it| it.panels == own.panels && is_cell(&it.block))?;
-    let is_wanted = earlier.last()?.panels != own.panels && session.background_run().is_none();
-    (is_wanted && challenge.judged(&english).solved).then(|| cell.block.clone())
+    Some(START.get()?(
+        page,
+        assets,
+        program,
+        Purpose::Picture,
+        Box::new(tell),
+    ))
 }
 
 /// Whether a block is a program, which is judged in a worker instead of by its world.

@@ -10,7 +10,7 @@ use crate::lesson_page::editor::completion::suggested_verb;
 use crate::lesson_page::language::CommandLanguage;
 use crate::lesson_page::log_entry::{ExecutedCommands, LogEntry, STRETCH};
 use crate::lesson_page::state::{
-    CellState, CommandOutput, Message, ParseFailure, Status, as_error, is_expected,
+    CellState, CommandOutput, PageMessage, ParseFailure, Status, as_error, is_expected,
 };
 use crate::strings::{Lang, plural, without_direction_controls};
 
@@ -29,6 +29,8 @@ pub(crate) struct CellViewProps {
     pub is_playing: bool,
     /// Whether the stage shows it.
     pub is_staged: bool,
+    /// Whether it shows the values that were dragged in its figure, which are no edit.
+    pub is_dragged: bool,
     /// Whether the reader has scrolled to it, which reveals its preview.
     pub is_read: bool,
     /// The HTML of the lesson's own output.
@@ -46,7 +48,7 @@ pub(crate) struct CellViewProps {
     /// The language of the page.
     pub lang: Lang,
     /// Sends a message to the state.
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     /// Its earlier versions.
     pub versions: Option<Html>,
 }
@@ -134,7 +136,7 @@ fn full_output_button(props: &CellViewProps) -> Html {
         (false, false) => lang.say("Full output".to_string(), "完整输出".to_string()),
     };
     let index = *index;
-    let onclick = send.reform(move |_: MouseEvent| Message::Whole(index));
+    let onclick = send.reform(move |_: MouseEvent| PageMessage::Whole(index));
     html! { <p class="more-output no-print"><button type="button" class="btn text small" aria-expanded={cell.whole.to_string()} {onclick}>{ words }</button></p> }
 }
 
@@ -148,7 +150,7 @@ struct OutputChunkProps {
     /// The recorded output, if the cell is unedited.
     recorded: AttrValue,
     lang: Lang,
-    send: Callback<Message>,
+    send: Callback<PageMessage>,
 }
 
 /// The output of consecutive commands. A refusal shows the engine's message, then the reason, then a fix.
@@ -167,7 +169,7 @@ fn OutputChunk(props: &OutputChunkProps) -> Html {
     let entries = done.entries.iter().enumerate();
     let lines = entries.map(|(i, entry)| {
         let command = before + i;
-        let fix = send.reform(move |lines: String| Message::Fix(index, command, lines));
+        let fix = send.reform(move |lines: String| PageMessage::Fix(index, command, lines));
         // Format only the page's language: a step renders many entries.
         let output = match entry.refusal() {
             None if !whole && command < *setup => html! {},
@@ -191,7 +193,11 @@ pub(super) fn short_text(entry: &LogEntry, lang: Lang) -> String {
         output: entry.told(lang),
         summary: entry.moment(lang),
     };
-    shorten(&entry.line(), texts, lang)
+    match shorten(&entry.line(), texts, lang) {
+        // It says only that nothing went wrong, which the picture shows better.
+        text if text == "OK" => String::new(),
+        text => text,
+    }
 }
 
 pub(super) fn is_aligned(text: &str) -> bool {

@@ -4,10 +4,10 @@ use lesson::{Answer, Block, Grade, Predict, Prose};
 use yew::prelude::*;
 
 use super::{prose, veil};
-use crate::components::{Icon, Tone, chip};
+use crate::components::{Icon, Tone, button, chip};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::{Message, Prediction, Spot};
+use crate::lesson_page::state::{Figure, Moment, PageMessage, Prediction};
 use crate::page::Page;
 use crate::strings::Lang;
 use stage_kit::Selectable;
@@ -21,7 +21,7 @@ pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
     let waiting = notebook_state.pointing.as_deref() == Some(&predict.id);
     html! {
         <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={notebook_state.predictions.get(&predict.id).cloned()}
-            is_open={context.awaited.contains(&predict.id.as_str())} is_review={notebook_state.reviewing.is_some()}
+            is_revealed={notebook_state.revealed.contains(&predict.id)} is_open={context.awaited.contains(&predict.id.as_str())} is_review={notebook_state.reviewing.is_some()}
             shared={context.shared.clone()} {waiting} asked={notebook_state.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
     }
 }
@@ -33,11 +33,13 @@ struct PredictViewProps {
     shared: SharedSession,
     waiting: bool,
     asked: bool,
-    /// Whether it veils what follows it.
+    /// Whether the learner has asked for the answer without giving one.
+    is_revealed: bool,
+    /// Whether it veils its answer.
     is_open: bool,
     is_review: bool,
     page: Page,
-    send: Callback<Message>,
+    send: Callback<PageMessage>,
 }
 
 #[component]
@@ -57,13 +59,11 @@ fn PredictView(props: &PredictViewProps) -> Html {
     // Those of the question's own moment, so that the text keeps its height wherever the stage is.
     let points = use_memo((), |()| match predict.answer {
         Answer::Point { .. } => {
-            let session = props.shared.borrow();
-            let spot = Spot {
-                is_own: false,
-                fork: None,
-                ..session.state().spot(id)
-            };
-            session.showing(&spot).points(lang)
+            let asked = props
+                .shared
+                .borrow()
+                .drawing(&Figure::of(id, Moment::Before), None);
+            asked.points_at(asked.outline().position, lang)
         }
         _ => Vec::new(),
     });
@@ -89,14 +89,14 @@ fn PredictView(props: &PredictViewProps) -> Html {
             event.prevent_default();
             if gradable {
                 keep_focus();
-                send.emit(Message::Answer(id.clone(), (*draft).clone()));
+                send.emit(PageMessage::Answer(id.clone(), (*draft).clone()));
             }
         })
     };
     let heading = format!("{}-question", predict.id);
     let veil_controls = || {
         let (keep_focus, skipped) = (keep_focus.clone(), id.clone());
-        let skip = send.reform(move |()| Message::Hint(skipped.clone()));
+        let skip = send.reform(move |()| PageMessage::Hint(skipped.clone()));
         veil::controls(
             page.lesson(),
             id,
@@ -105,7 +105,18 @@ fn PredictView(props: &PredictViewProps) -> Html {
             &Callback::from(move |()| keep_focus()),
         )
     };
-    let has_veil = prediction.is_none() && !props.is_review && !page.lesson().laboratory;
+    let is_explained = prediction.is_some() || props.is_revealed;
+    let is_in_lesson = !props.is_review && !page.lesson().laboratory;
+    let has_veil = !is_explained && is_in_lesson;
+    // Both buttons go, so the question takes the focus.
+    let press = |message: fn(String) -> PageMessage| {
+        let (id, draft, keep_focus) = (id.clone(), draft.clone(), keep_focus.clone());
+        send.reform(move |_: MouseEvent| {
+            keep_focus();
+            draft.set(String::new());
+            message(id.clone())
+        })
+    };
     let veil_controls = has_veil.then(veil_controls);
     let name = if props.is_review {
         lang.say("Question", "问题")
@@ -118,10 +129,11 @@ fn PredictView(props: &PredictViewProps) -> Html {
             <div class="tag"><span>{ name }</span>{ status_chip(prediction.as_ref(), lang) }</div>
             <form {onsubmit}>
                 <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
-                { answer_input(predict, props, &points, &draft, &heading) }
-                if prediction.is_none() {
+                <fieldset disabled={props.is_revealed && prediction.is_none()} role="presentation">{ answer_input(predict, props, &points, &draft, &heading) }</fieldset>
+                if !is_explained {
                     <p class="do">
-                        <button type="submit" class="btn" aria-disabled={(!gradable).to_string()}>{ lang.say("Check my answer", "提交答案") }</button>
+                        <button type="submit" class={classes!("btn", gradable.then_some("solid"))} aria-disabled={(!gradable).to_string()}>{ lang.say("Check my answer", "提交答案") }</button>
+                        if is_in_lesson { { button("btn text show-me", lang.say("Show me", "直接看答案"), press(PageMessage::Reveal)) } }
                         if let Answer::Number { .. } = &predict.answer {
                             if !draft.trim().is_empty() && !gradable {
                                 <span class="fail" role="alert">{ lang.say("Enter a number, such as 0.25 or 1/4", "请输入一个数，例如 0.25 或 1/4") }</span>
@@ -133,10 +145,10 @@ fn PredictView(props: &PredictViewProps) -> Html {
             if let Some(controls) = veil_controls { { controls } }
             if let Some(prediction) = prediction {
                 <div class="why" role="status">{ feedback(predict, prediction, page) }{ prose::blocks(&predict.why, page) }</div>
-                if !props.is_review { <p class="do"><button type="button" class="btn text small" onclick={{
-                    let (send, id, draft) = (send.clone(), predict.id.clone(), draft.clone());
-                    Callback::from(move |_: MouseEvent| { keep_focus(); draft.set(String::new()); send.emit(Message::Forget(id.clone())) })
-                }}>{ lang.say("Answer again", "重新作答") }</button></p> }
+                if !props.is_review { <p class="do">{ button("btn text small", lang.say("Answer again", "重新作答"), press(PageMessage::Forget)) }</p> }
+            } else if props.is_revealed {
+                <div class="why" role="status">{ right_answer(predict, &points, page) }{ prose::blocks(&predict.why, page) }</div>
+                <p class="do">{ button("btn text small", lang.say("Answer it yourself", "自己作答"), press(PageMessage::Forget)) }</p>
             } else {
                 <div class="why scriptless">{ right_answer(predict, &points, page) }{ prose::blocks(&predict.why, page) }</div>
             }
@@ -256,25 +268,14 @@ fn answer_input(
                 lang,
             );
             let wait = {
-                let (send, id, waiting) = (send.clone(), predict.id.clone(), *waiting);
-                let shared = props.shared.clone();
-                let thing = thing.clone();
-                Callback::from(move |_: MouseEvent| {
-                    // The answer may be in the picture only at the question's own moment.
-                    let is_there = shared
-                        .shown()
-                        .points(lang)
-                        .iter()
-                        .any(|point| point.id == thing);
-                    if !is_there {
-                        send.emit(Message::WorkOn(id.clone()));
-                    }
-                    send.emit(Message::Pointing((!waiting).then(|| id.clone())))
+                let (id, waiting) = (predict.id.clone(), *waiting);
+                send.reform(move |_: MouseEvent| {
+                    PageMessage::Pointing((!waiting).then(|| id.clone()))
                 })
             };
             html! {
                 <>
-                    if prediction.is_none() {
+                    if prediction.is_none() && !props.is_revealed {
                         <p class="do">
                             <button type="button" class="btn" aria-pressed={waiting.to_string()} onclick={wait}>
                                 { if *waiting { lang.say("Click it in the picture", "请在图中点击") } else { lang.say("Point at it in the picture", "在图中指出") } }

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use crate::lesson_page::state::{Message, Notice};
+use crate::lesson_page::state::{Notice, PageMessage};
 
 /// Scrolls the current cell into view after the player moves.
 #[hook]
@@ -88,7 +88,7 @@ pub fn use_scroll_to_notice(kind: Option<std::mem::Discriminant<Notice>>) {
 }
 
 /// Scrolls to the stage, for a message whose effect shows there. On a phone a playground's tools are far below it.
-pub(crate) fn showing_stage(message: Message) -> Message {
+pub(crate) fn showing_stage(message: PageMessage) -> PageMessage {
     if let Ok(Some(stage)) = gloo_utils::document().query_selector(".stage") {
         scroll_to(&stage, ScrollLogicalPosition::Nearest);
     }

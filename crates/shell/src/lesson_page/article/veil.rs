@@ -1,5 +1,5 @@
-//! The buttons that lift the veil after an open prediction. `web/veil.js` draws it, over the blocks that follow a question with
-//! `data-open`, and presses "Skip" when a link, a search or the focus leads into it.
+//! The buttons that lift the veil over an open prediction's answer. `web/veil.js` draws it, after a question with `data-open`. It
+//! presses the hidden button when you read on to the answer, or a link, a search or the focus leads there.
 
 use lesson::{Block, Lesson, Prose};
 use yew::prelude::*;
@@ -31,25 +31,15 @@ pub(crate) fn controls(
     skip: &Callback<()>,
     leave: &Callback<()>,
 ) -> Html {
-    let on_skip = {
-        let (skip, leave) = (skip.clone(), leave.clone());
-        Callback::from(move |event: MouseEvent| {
-            // When the script presses it, the focus is where the learner wants it.
-            if event.is_trusted() {
-                leave.emit(());
-            }
-            skip.emit(());
-        })
-    };
     let read = |is_reading: bool| leave.reform(move |_: MouseEvent| set_reading(is_reading));
     html! {
         <p class="veil-controls needs-script no-print">
             <span class="veiling">
-                if covers_anything(lesson, id) { <span>{ lang.say("What follows is blurred until you answer.", "作答之前，后面的内容是模糊的。") }</span> }
-                { button("btn text small skip-question", lang.say("Skip", "跳过"), on_skip) }
+                if covers_anything(lesson, id) { <span>{ lang.say("The answer below is blurred until you reach it.", "读到下面的答案之前，它是模糊的。") }</span> }
+                <button type="button" class="skip-question" hidden=true onclick={skip.reform(drop)}></button>
                 { button("btn text small", lang.say("Just let me read", "我只想阅读"), read(true)) }
             </span>
-            <span class="reading">{ button("btn text small quiet", lang.say("Blur what follows a question", "模糊问题后面的内容"), read(false)) }</span>
+            <span class="reading">{ button("btn text small quiet", lang.say("Blur the answers to questions", "模糊问题的答案"), read(false)) }</span>
         </p>
     }
 }

@@ -8,12 +8,12 @@ use crate::components::button;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::player;
 use crate::lesson_page::stage::slider;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 
 /// A keyboard shortcut.
 pub(crate) enum Shortcut {
     /// Sends a message.
-    Send(Message),
+    Send(PageMessage),
     /// Presses the player's button.
     Toggle,
     /// Moves by one frame of the film, forwards if true.
@@ -45,19 +45,19 @@ pub(crate) fn message(event: &KeyboardEvent) -> Option<Shortcut> {
 
 fn shortcut_for(key: &str, shift: bool, command: bool, on_button: bool) -> Option<Shortcut> {
     let message = match (key, shift, command) {
-        ("z" | "Z", false, true) => Message::Undo,
-        ("z" | "Z", true, true) | ("y", _, true) => Message::Redo,
+        ("z" | "Z", false, true) => PageMessage::Undo,
+        ("z" | "Z", true, true) | ("y", _, true) => PageMessage::Redo,
         (_, _, true) => return None,
-        ("ArrowRight" | "ArrowUp", false, _) => Message::Next,
-        ("ArrowLeft" | "ArrowDown", false, _) => Message::Back,
-        ("ArrowRight" | "ArrowUp", true, _) | ("PageUp", ..) => Message::NextStep,
-        ("ArrowLeft" | "ArrowDown", true, _) | ("PageDown", ..) => Message::PreviousStep,
-        ("Home", ..) => Message::First,
-        ("End", ..) => Message::Last,
+        ("ArrowRight" | "ArrowUp", false, _) => PageMessage::Next,
+        ("ArrowLeft" | "ArrowDown", false, _) => PageMessage::Back,
+        ("ArrowRight" | "ArrowUp", true, _) | ("PageUp", ..) => PageMessage::NextStep,
+        ("ArrowLeft" | "ArrowDown", true, _) | ("PageDown", ..) => PageMessage::PreviousStep,
+        ("Home", ..) => PageMessage::First,
+        ("End", ..) => PageMessage::Last,
         (" ", ..) if !on_button => return Some(Shortcut::Toggle),
         ("." | ",", ..) => return Some(Shortcut::Frame(key == ".")),
-        ("t" | "T", ..) => Message::TurnAxis,
-        ("Escape", ..) => Message::Close,
+        ("t" | "T", ..) => PageMessage::TurnAxis,
+        ("Escape", ..) => PageMessage::Close,
         ("?", ..) => return Some(Shortcut::Help),
         _ => return None,
     };
@@ -135,7 +135,7 @@ pub(crate) fn help(context: &Context, timed: bool) -> Html {
 mod tests {
     use super::*;
 
-    fn sends(key: &str, shift: bool, command: bool, on_button: bool) -> Option<Message> {
+    fn sends(key: &str, shift: bool, command: bool, on_button: bool) -> Option<PageMessage> {
         match shortcut_for(key, shift, command, on_button) {
             Some(Shortcut::Send(message)) => Some(message),
             _ => None,
@@ -146,15 +146,15 @@ mod tests {
     fn shift_moves_by_steps_and_plain_arrows_by_commands() {
         assert_eq!(
             sends("ArrowRight", false, false, false),
-            Some(Message::Next)
+            Some(PageMessage::Next)
         );
         assert_eq!(
             sends("ArrowRight", true, false, false),
-            Some(Message::NextStep)
+            Some(PageMessage::NextStep)
         );
         assert_eq!(
             sends("ArrowLeft", true, false, true),
-            Some(Message::PreviousStep)
+            Some(PageMessage::PreviousStep)
         );
     }
 
@@ -166,6 +166,6 @@ mod tests {
             Some(Shortcut::Toggle)
         ));
         assert_eq!(sends("ArrowLeft", false, true, false), None);
-        assert_eq!(sends("z", false, true, false), Some(Message::Undo));
+        assert_eq!(sends("z", false, true, false), Some(PageMessage::Undo));
     }
 }

@@ -6,28 +6,29 @@ use yew::prelude::*;
 use super::controls::icon_button;
 use super::popup::Popup;
 use super::position_text;
-use crate::components::Icon;
+use crate::components::{Icon, button};
 use crate::lesson_page::article::notes;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::following;
 use crate::lesson_page::interface::{Layout, PopupKind};
-use crate::lesson_page::saving::export::{self, CopyLink};
+use crate::lesson_page::saving::embed::EmbedButton;
+use crate::lesson_page::saving::export::{self, CopyLink, Format};
 use crate::lesson_page::stage::focus::Choice;
 use crate::lesson_page::stage::runs_bar;
-use crate::lesson_page::state::{Drawer, Message, SPEEDS};
+use crate::lesson_page::state::{Drawer, PageMessage, SPEEDS};
 
 pub(in crate::lesson_page) fn view(context: &Context) -> Html {
     let lang = context.lang();
     let state = context.notebook_state;
     let item = |label: &'static str,
                 is_on: Option<bool>,
-                message: Option<Message>,
+                message: Option<PageMessage>,
                 change: fn(&mut Layout)| {
         let send = context.send.clone();
         let interface = context.interface.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             // Playback may stop at a question, and the player's button then continues it.
-            if message == Some(Message::PlayOrPause) {
+            if message == Some(PageMessage::PlayOrPause) {
                 super::focus();
             }
             message
@@ -48,13 +49,14 @@ pub(in crate::lesson_page) fn view(context: &Context) -> Html {
         false => lang.say("Play from the start", "从头播放"),
     };
     let beside = runs_bar::beside(context).filter(|_| !state.is_embedded);
+    let can_undo = context.shared.can_undo() || runs_bar::can_undo_run(context);
     // The focus leaves the menu, which closes it.
     let reveal_export = export::on_reveal(context);
     html! {
         <Popup key="menu" label={lang.say("More", "更多")} anchor={super::more_button()} close={context.interface.on(|layout| layout.popup = None)}>
             { item(lang.say("Timeline", "时间线"), Some(context.layout.has_timeline), None, |layout| layout.has_timeline = !layout.has_timeline) }
-            { item(lang.say("The numbers", "数字"), Some(has_numbers), Some(Message::Close), show_numbers) }
-            { item(lang.say("Trace", "运行记录"), Some(state.drawer == Some(Drawer::Trace)), Some(Message::Trace), |_| ()) }
+            { item(lang.say("The numbers", "数字"), Some(has_numbers), Some(PageMessage::Close), show_numbers) }
+            { item(lang.say("Trace", "运行记录"), Some(state.drawer == Some(Drawer::Trace)), Some(PageMessage::Trace), |_| ()) }
             if let Some((label, message)) = beside { { item(label, None, Some(message), |_| ()) } }
             if !state.lesson.laboratory && !state.is_embedded && state.reviewing.is_none() { { following::switch(context) } }
             { views(context) }
@@ -62,16 +64,36 @@ pub(in crate::lesson_page) fn view(context: &Context) -> Html {
             { steps(context) }
             { frames(context) }
             { speeds(context) }
-            if context.run.len > 0 && !state.playing { { item(play, None, Some(Message::PlayOrPause), |_| ()) } }
-            if context.run.can_undo { { item(lang.say("Undo", "撤销"), None, Some(Message::Undo), |_| ()) } }
+            if context.run.len > 0 && !state.playing { { item(play, None, Some(PageMessage::PlayOrPause), |_| ()) } }
+            if can_undo { { item(lang.say("Undo", "撤销"), None, Some(PageMessage::Undo), |_| ()) } }
+            if context.shared.can_continue() {
+                { item(lang.say("Continue the lesson from here", "从这里继续本课"), None, Some(PageMessage::ContinueFigure), |_| ()) }
+            }
             <hr />
             if !state.is_embedded && state.reviewing.is_none() {
+                { share(context) }
                 { notes::add_button(context, "item") }
-                <CopyLink shared={context.shared.clone()} {lang} send={context.send.clone()} />
                 <button type="button" class="item" onclick={reveal_export}>{ lang.say("Save and export", "保存与导出") }</button>
             }
             { item(lang.say("Keyboard shortcuts", "播放器快捷键"), None, None, |layout| layout.popup = Some(PopupKind::Shortcuts)) }
         </Popup>
+    }
+}
+
+/// The commands that take the picture elsewhere, exactly as it is.
+fn share(context: &Context) -> Html {
+    let (lang, shared) = (context.lang(), context.shared);
+    let save = |label, format| button("btn text small", label, export::on_save(context, format));
+    html! {
+        <div class="share-figure">
+            <CopyLink shared={shared.clone()} {lang} send={context.send.clone()} />
+            <EmbedButton shared={shared.clone()} {lang} />
+            <div class="setting">
+                <span>{ lang.say("Save the picture", "保存图片") }</span>
+                { save("PNG", Format::Png) }
+                { save("SVG", Format::Svg) }
+            </div>
+        </div>
     }
 }
 
@@ -118,10 +140,10 @@ fn steps(context: &Context) -> Html {
     html! {
         <div class="setting">
             <span class="now">{ position_text::short(context) }</span>
-            { icon_button(Icon::First, lang.say("To the start of the step", "回到这一步开头"), at_start, context.on(Message::PreviousStep)) }
-            { icon_button(Icon::Back, lang.say("Previous command", "后退一条命令"), at_start, context.on(Message::Back)) }
-            { icon_button(Icon::Next, lang.say("Next command", "前进一条命令"), at_end, context.on(Message::Next)) }
-            { icon_button(Icon::Last, lang.say("To the end of the step", "走到这一步结尾"), at_end, context.on(Message::NextStep)) }
+            { icon_button(Icon::First, lang.say("To the start of the step", "回到这一步开头"), at_start, context.on(PageMessage::PreviousStep)) }
+            { icon_button(Icon::Back, lang.say("Previous command", "后退一条命令"), at_start, context.on(PageMessage::Back)) }
+            { icon_button(Icon::Next, lang.say("Next command", "前进一条命令"), at_end, context.on(PageMessage::Next)) }
+            { icon_button(Icon::Last, lang.say("To the end of the step", "走到这一步结尾"), at_end, context.on(PageMessage::NextStep)) }
         </div>
     }
 }
@@ -156,7 +178,7 @@ fn speeds(context: &Context) -> Html {
         let projector = context.projector.clone();
         let onclick = context.send.reform(move |_: MouseEvent| {
             projector.slow_down(is_slowed);
-            Message::Speed(speed)
+            PageMessage::Speed(speed)
         });
         html! { <button type="button" role="radio" aria-checked={((speed, is_slowed) == chosen).to_string()} {onclick}>{ label }</button> }
     };

@@ -12,7 +12,7 @@ use crate::lesson_page::article;
 use crate::lesson_page::article::static_html::{Segment, segments};
 use crate::lesson_page::article::{attempt, prose};
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::{GuideMessage, Message, Section, Tab, button_of};
+use crate::lesson_page::state::{GuideMessage, PageMessage, Section, Tab, button_of};
 use crate::strings::plural;
 
 mod effects;
@@ -56,7 +56,7 @@ pub(crate) fn view(context: &Context) -> Html {
             </div>
             { earlier_work(context) }
             <effects::GuideEffects chosen={guide.chosen} position={(context.run.current, context.run.position)} playing={guide.playing.clone()}
-                answers={context.notebook_state.predictions.iter().count()} send={context.send.reform(Message::Guide)} />
+                answers={context.notebook_state.predictions.iter().count()} send={context.send.reform(PageMessage::Guide)} />
         </div>
     }
 }
@@ -117,7 +117,7 @@ fn step_button(target: &str, label: &[Inline], section: usize, context: &Context
     };
     html! {
         <p class="do onward needs-script no-print">
-            <button type="button" {class} aria-disabled={is_playing.then_some("true")} onclick={context.on(Message::Guide(message))}>
+            <button type="button" {class} aria-disabled={is_playing.then_some("true")} onclick={context.on(PageMessage::Guide(message))}>
                 { prose::inline(label, context.page) }
             </button>
             <span>{ note }</span>

@@ -28,7 +28,7 @@ use super::{opening, saved_work};
 use crate::components::{confirm, show_notice};
 use crate::lesson_page::gate::missing_parts;
 use crate::lesson_page::session::{Session, SharedSession};
-use crate::lesson_page::state::{Message, NotebookState, PrivateMessage, StateRef};
+use crate::lesson_page::state::{NotebookState, PageMessage, StateRef};
 use crate::lesson_page::timeline::axis::AxisMode;
 use crate::site::progress::{self, Progress};
 use crate::site::work::{self, Browser, Stored};
@@ -55,7 +55,7 @@ const BY_TIME: &str = "time";
 
 /// Persists a lesson's view preference. It is stored in this browser only, not in the notebook, which holds work.
 #[hook]
-pub fn use_saved_view(notebook_state: &NotebookState, send: Callback<Message>) {
+pub fn use_saved_view(notebook_state: &NotebookState, send: Callback<PageMessage>) {
     // Set after hydration. A ref, because state would render the whole page again.
     let opened = use_mut_ref(|| false);
     let lesson = notebook_state.lesson.id.clone();
@@ -67,7 +67,7 @@ pub fn use_saved_view(notebook_state: &NotebookState, send: Callback<Message>) {
         AxisMode::Events if opened.replace(true) => storage::remove(&view_key(&lesson)),
         AxisMode::Events => {
             if storage::string(&view_key(&lesson)).is_some_and(|saved| saved == BY_TIME) {
-                send.emit(Message::Axis(AxisMode::Time));
+                send.emit(PageMessage::Axis(AxisMode::Time));
             }
         }
     });
@@ -103,7 +103,7 @@ pub(in crate::lesson_page) struct Autosave {
 struct Saver {
     entry: Entry,
     /// The page's callback for messages.
-    send: Callback<Message>,
+    send: Callback<PageMessage>,
     /// The state saved last; `None` until the saved work has been loaded.
     saved: Option<SavePoint>,
     /// Whether the next change comes from loading saved work.
@@ -145,7 +145,7 @@ pub(in crate::lesson_page) fn use_autosaver(
 /// Loads the saved work, then the run in the URL. From then on it saves changes after a short delay and when the page
 /// is left.
 #[hook]
-pub(in crate::lesson_page) fn use_autosave(autosave: &Autosave, send: Callback<Message>) {
+pub(in crate::lesson_page) fn use_autosave(autosave: &Autosave, send: Callback<PageMessage>) {
     let point = SavePoint::of(&*autosave.shared.borrow());
     let is_replaying = opening::is_replaying(&*autosave.shared.borrow());
     let this = autosave.clone();
@@ -170,12 +170,12 @@ impl Autosave {
         self.shared.borrow().notebook_state().lesson.id.clone()
     }
 
-    fn send(&self, message: Message) {
+    fn send(&self, message: PageMessage) {
         let send = self.saver.borrow().send.clone();
         send.emit(message);
     }
 
-    fn start(&self, send: Callback<Message>) {
+    fn start(&self, send: Callback<PageMessage>) {
         {
             let mut saver = self.saver.borrow_mut();
             saver.saved = Some(SavePoint::of(&*self.shared.borrow()));
@@ -185,7 +185,7 @@ impl Autosave {
             return;
         }
         let visit = js_sys::Date::now() as u64;
-        self.shared.update_private(PrivateMessage::Visit(visit));
+        self.shared.update(PageMessage::Visit(visit));
         if let Some(code) = saved_work::code() {
             (code.adopt_before)(&Browser, &self.lesson(), journal::now());
         }
@@ -229,7 +229,8 @@ impl Autosave {
                 let world = this.shared.borrow().language().world;
                 if let Some(message) = opening::message_from_url(world) {
                     this.flush();
-                    this.send(message);
+                    let send = this.saver.borrow().send.clone();
+                    opening::open_from_url(message, &this.shared, &send);
                 }
             }),
             // A hidden page may never come back, and on a phone this is the last event that fires.
@@ -279,9 +280,8 @@ impl Autosave {
             return;
         }
         event.prevent_default();
-        self.shared
-            .update_private(PrivateMessage::Early(block, text));
-        self.send(Message::Reparse);
+        self.shared.update(PageMessage::Early(block, text));
+        self.send(PageMessage::Reparse);
         show_notice(|lang| {
             lang.say(
                 "You typed before your saved text had loaded. The editor now has your saved text, and what you typed is under “Earlier versions”.",
@@ -331,7 +331,7 @@ impl Autosave {
         let message = news
             .stored
             .as_ref()
-            .map(|it| Message::Kept(it.work.clone()));
+            .map(|it| PageMessage::Kept(it.work.clone()));
         let parts = message.map(|message| missing_parts(&self.shared, &message));
         match parts.unwrap_or_default().first() {
             Some(part) => Err(part),
@@ -356,7 +356,7 @@ impl Autosave {
             .is_none()
             && self.saver.borrow_mut().entry.take_vanished(&Browser);
         if has_vanished {
-            self.shared.update_private(PrivateMessage::Vanished);
+            self.shared.update(PageMessage::Vanished);
         }
         has_vanished
     }
@@ -384,10 +384,9 @@ impl Autosave {
             }
         };
         if let Some(versions) = versions {
-            self.shared
-                .update_private(PrivateMessage::Versions(versions));
+            self.shared.update(PageMessage::Versions(versions));
         }
-        self.send(Message::Kept(work));
+        self.send(PageMessage::Kept(work));
         let session = self.shared.borrow();
         let state = session.notebook_state();
         if !had_changes && !state.has_changes() {
@@ -470,11 +469,9 @@ impl Autosave {
         let Some(stored) = written else {
             return false;
         };
-        self.shared.update_private(stored);
+        self.shared.update(stored);
         let session = self.shared.borrow();
-        if session.notebook_state().lesson.laboratory {
-            opening::forget_link();
-        }
+        opening::forget_link(&session.notebook_state().lesson);
         save_progress(session.notebook_state());
         has_answers
     }
@@ -495,8 +492,8 @@ impl Tab for Autosave {
         read(self.shared.borrow().state())
     }
 
-    fn update(&mut self, message: PrivateMessage) {
-        self.shared.update_private(message);
+    fn update(&mut self, message: PageMessage) {
+        self.shared.update(message);
     }
 
     fn save_now(&mut self) {

@@ -9,7 +9,7 @@ use super::tab::Tab;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::interaction;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 use crate::strings::Lang;
 
 pub(in crate::lesson_page) mod list;
@@ -49,7 +49,7 @@ pub(in crate::lesson_page) fn on_replace(
 struct Editor {
     shared: SharedSession,
     autosave: Autosave,
-    send: Callback<Message>,
+    send: Callback<PageMessage>,
     lang: Lang,
 }
 

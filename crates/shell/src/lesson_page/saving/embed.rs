@@ -1,6 +1,6 @@
 //! A run in a blog post or on a slide: the "Embed" button, and what its `iframe` shows. See also [`crate::frame`].
 //!
-//! [`view`] and [`EmbedButton`] belong to the optional part `export`, so use them only through [`super::export`].
+//! [`view`] belongs to the optional part `export`, so use it only through [`super::export`].
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -11,15 +11,15 @@ use crate::frame;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::session::SharedSession;
 use crate::lesson_page::stage;
-use crate::lesson_page::state::{Message, Notice};
+use crate::lesson_page::state::{Notice, PageMessage};
 use crate::strings::Lang;
 
 /// Switches an embedded page to its own layout after hydration, and again whenever the state is reset.
 #[hook]
-pub fn use_embedding(is_embedded: bool, send: Callback<Message>) {
+pub fn use_embedding(is_embedded: bool, send: Callback<PageMessage>) {
     use_effect(move || {
         if !is_embedded && frame::is_embedded() {
-            send.emit(Message::Embed);
+            send.emit(PageMessage::Embed);
         }
     });
 }
@@ -29,7 +29,7 @@ pub(crate) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Htm
     let (state, lang) = (context.notebook_state, context.lang());
     let location = gloo_utils::window().location();
     let full_page = [location.pathname(), location.hash()].map(Result::unwrap_or_default);
-    let has_notice = context.session.background_run().is_some()
+    let has_notice = state.drawing.is_none() && context.session.background_run().is_some()
         || !matches!(state.notice, None | Some(Notice::Opened));
     html! {
         <main id="main" class="embedded" tabindex="-1">
@@ -62,7 +62,7 @@ pub(crate) struct EmbedButtonProps {
     pub lang: Lang,
 }
 
-/// Copies an `iframe` of the current run, and shows its code.
+/// Copies an `iframe` of what the stage shows, and shows its code.
 #[component]
 pub(crate) fn EmbedButton(props: &EmbedButtonProps) -> Html {
     let offer = use_state(Html::default);
@@ -80,12 +80,13 @@ pub(crate) fn EmbedButton(props: &EmbedButtonProps) -> Html {
 
 /// Copies the snippet, and puts it into `offer` with a sentence on what to do with it.
 fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
-    let (lang, link) = (props.lang, props.shared.borrow().link());
+    let (lang, (link, figure)) = (props.lang, props.shared.link());
     let may_fit = !super::files::overflows_link(&link, props.shared.borrow().language());
     // Encoding fails only on a link's limits.
     let Some(Ok(hash)) = may_fit.then(|| link.encode()) else {
         return offer.set(html! { <p>{ lang.say("This run is too long to embed. Start over and make a shorter one.", "这次运行太长，无法嵌入。请从头开始，做一次较短的运行。") }</p> });
     };
+    let hash = super::opening::with_figure(hash, figure);
     let location = gloo_utils::window().location();
     let [origin, path, host] = [location.origin(), location.pathname(), location.hostname()]
         .map(Result::unwrap_or_default);

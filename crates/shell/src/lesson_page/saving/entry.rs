@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::files::FileBudget;
-use crate::lesson_page::state::{PrivateMessage, StateRef};
+use crate::lesson_page::state::{PageMessage, StateRef};
 use crate::site::work::versions::Versions;
 use crate::site::work::{self, Disk, Stored};
 
@@ -92,7 +92,7 @@ impl Entry {
         disk: &dyn Disk,
         state: &StateRef<'_>,
         now: u64,
-    ) -> Option<PrivateMessage> {
+    ) -> Option<PageMessage> {
         let unreadable = self.seen.as_ref().filter(|_| self.is_unreadable);
         if self.has_news(disk)
             || unreadable.is_some_and(|text| !work::keep_unread(disk, &self.lesson, text))
@@ -132,6 +132,6 @@ impl Entry {
         self.seen = seen;
         self.is_unreadable = false;
         self.written = Some((versions.clone(), all));
-        Some(PrivateMessage::Stored(Rc::new(work), Some(versions)))
+        Some(PageMessage::Stored(Rc::new(work), Some(versions)))
     }
 }

@@ -9,12 +9,13 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::autosave::Autosave;
+use super::opening::with_figure;
 use super::tab::Tab;
 use super::{earlier, embed};
 use crate::components::{Icon, button, download, icon, picture, show_notice};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::{Message, Notice};
+use crate::lesson_page::state::{Notice, PageMessage};
 use crate::site::journal;
 use crate::site::notebook::{ImportError, WholeNotebook, other_course, text_of};
 use crate::site::retention::ExpiryWarning;
@@ -39,7 +40,7 @@ pub(crate) enum Format {
 #[derive(Clone, Copy)]
 struct Files {
     save: fn(Format, &SharedSession, Lang) -> Result<(), JsValue>,
-    open: fn(web_sys::File, Autosave, Callback<Message>),
+    open: fn(web_sys::File, Autosave, Callback<PageMessage>),
     menu: fn(&Context) -> Html,
     embedded_view: fn(&Context, Callback<KeyboardEvent>) -> Html,
 }
@@ -108,11 +109,11 @@ fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValu
             download::save(&format!("{id}.notebook.md"), "text/markdown", &markdown)
         }
         Format::Csv => {
-            let csv = session.description(lang).table.csv();
+            let csv = shared.shown().description(lang).table.csv();
             download::save(&format!("{id}.csv"), "text/csv", &csv)
         }
         Format::Result => {
-            super::result_csv::save(format!("{id}.result.csv"), session.result());
+            super::result_csv::save(format!("{id}.result.csv"), shared.shown().result());
             Ok(())
         }
         Format::Svg => stage_svg(shared, lang, |svg| {
@@ -124,7 +125,7 @@ fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValu
     }
 }
 
-fn open(file: web_sys::File, mut tab: Autosave, send: Callback<Message>) {
+fn open(file: web_sys::File, mut tab: Autosave, send: Callback<PageMessage>) {
     spawn_local(async move {
         let name = file.name();
         match text_of(&file).await {
@@ -133,7 +134,9 @@ fn open(file: web_sys::File, mut tab: Autosave, send: Callback<Message>) {
                 None => {
                     let lesson = tab.with_state(|state| state.notebook_state.lesson.clone());
                     send.emit(match import(&text, &name, &lesson) {
-                        Message::Open(file) if file.lesson == lesson.id => tab.prepare_import(file),
+                        PageMessage::Open(file) if file.lesson == lesson.id => {
+                            tab.prepare_import(file)
+                        }
                         message => message,
                     });
                 }
@@ -183,7 +186,7 @@ pub(crate) fn view(context: &Context) -> Html {
             if context.notebook_state.before.is_some() {
                 <p class="do" role="status">
                     <span>{ lang.say("You can still restore your earlier work on this page.", "你之前在本页的进度还可以找回。") }</span>
-                    { button("btn small", lang.say("Restore my work", "找回我的进度"), context.on(Message::BringBack)) }
+                    { button("btn small", lang.say("Restore my work", "找回我的进度"), context.on(PageMessage::BringBack)) }
                 </p>
             }
             if let Some(versions) = earlier::of_page(context) { { versions } }
@@ -209,13 +212,13 @@ fn reveal() {
     }
 }
 
-fn bad_file(name: &str, why: Sentence) -> Message {
+fn bad_file(name: &str, why: Sentence) -> PageMessage {
     let error = Diagnostic {
         file: name.to_string(),
         line: 1,
         message: why,
     };
-    Message::Notice(Some(Notice::BadFile(vec![error])))
+    PageMessage::Notice(Some(Notice::BadFile(vec![error])))
 }
 
 /// Merges an imported journal into the lesson's own, and says if the storage refuses it.
@@ -232,11 +235,11 @@ fn import_journal(lesson: &str, imported: &Journal) {
 
 /// Imports the journal in a file, and returns the message that opens its work. The file is one lesson's Markdown, or a whole
 /// notebook. If it has no work on this lesson, it may have some on a lesson that was split.
-fn import(text: &str, name: &str, page: &Lesson) -> Message {
+fn import(text: &str, name: &str, page: &Lesson) -> PageMessage {
     let lesson = &*page.id;
     let open = |(work, journal): (Notebook, Journal)| {
         import_journal(lesson, &journal);
-        Message::Open(Rc::new(work))
+        PageMessage::Open(Rc::new(work))
     };
     let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
     if text.trim_start().starts_with('{') {
@@ -244,7 +247,7 @@ fn import(text: &str, name: &str, page: &Lesson) -> Message {
             Ok(whole) => match (whole.of_lesson(lesson), whole.journal(lesson)) {
                 (Some(notebook), journal) => {
                     journal.inspect(|journal| import_journal(lesson, journal));
-                    Message::Open(Rc::new(notebook.clone()))
+                    PageMessage::Open(Rc::new(notebook.clone()))
                 }
                 (None, journal)
                     if let Some(moved) =
@@ -255,7 +258,7 @@ fn import(text: &str, name: &str, page: &Lesson) -> Message {
                 }
                 (None, Some(journal)) => {
                     import_journal(lesson, journal);
-                    Message::Notice(None)
+                    PageMessage::Notice(None)
                 }
                 (None, None) => bad(
                     format!("it contains no work for this page, `{lesson}`"),
@@ -285,9 +288,9 @@ fn import(text: &str, name: &str, page: &Lesson) -> Message {
                     .then_some((&notebook, &journal))
                     .unzip()
             };
-            inherited(page, &in_file).map_or_else(|| Message::Open(Rc::new(notebook)), open)
+            inherited(page, &in_file).map_or_else(|| PageMessage::Open(Rc::new(notebook)), open)
         }
-        Err(errors) => Message::Notice(Some(Notice::BadFile(errors))),
+        Err(errors) => PageMessage::Notice(Some(Notice::BadFile(errors))),
     }
 }
 
@@ -299,8 +302,14 @@ fn stage_svg(
     let Some(stage) = gloo_utils::document().get_element_by_id("stage-panel") else {
         return Ok(());
     };
-    let title = shared.borrow().description(lang).sentence();
-    match picture::svg_of(&stage, &title)? {
+    let title = shared.shown().description(lang).sentence();
+    let caption = gloo_utils::document().query_selector("#in-words [role=status] > b")?;
+    let caption = caption.and_then(|it| it.text_content()).unwrap_or_default();
+    let source = format!(
+        "{} · Lockstep",
+        shared.borrow().notebook_state().lesson.title
+    );
+    match picture::captioned_svg_of(&stage, &title, &[&caption, &source])? {
         Some(svg) => save(&svg),
         None => Ok(()),
     }
@@ -323,13 +332,13 @@ pub(crate) struct CopyLinkProps {
     /// The language.
     pub lang: Lang,
     /// Sends a message to the state.
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     /// Gives the end of a link that carries the notes of a lesson. Without it, the link has only the run.
     #[prop_or_default]
     pub notes: Option<Callback<String, String>>,
 }
 
-/// Copies a link to the current run.
+/// Copies a link to what the stage shows.
 #[component]
 pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
     let lang = props.lang;
@@ -339,15 +348,15 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
         let (shared, send, status) = (props.shared.clone(), props.send.clone(), status.clone());
         let notes = props.notes.clone();
         Callback::from(move |_: MouseEvent| {
-            let link = shared.borrow().link();
+            let (link, figure) = shared.link();
             let lesson = shared.borrow().notebook_state().lesson.id.clone();
             let notes = notes.as_ref().map(|notes| notes.emit(lesson));
             if super::files::overflows_link(&link, shared.borrow().language()) {
-                return send.emit(Message::Notice(Some(Notice::FileInLink)));
+                return send.emit(PageMessage::Notice(Some(Notice::FileInLink)));
             }
             match link
                 .encode()
-                .map(|hash| hash + notes.as_deref().unwrap_or_default())
+                .map(|hash| with_figure(hash, figure) + notes.as_deref().unwrap_or_default())
             {
                 Ok(hash) if hash.len() > LINK_MAX => show_notice(|lang| {
                     lang.say(
@@ -356,9 +365,9 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
                     )
                 }),
                 Err(LinkError::TooLong(bytes)) => {
-                    send.emit(Message::Notice(Some(Notice::TooLong(bytes))))
+                    send.emit(PageMessage::Notice(Some(Notice::TooLong(bytes))))
                 }
-                Err(error) => send.emit(Message::Notice(Some(Notice::BadLink(error)))),
+                Err(error) => send.emit(PageMessage::Notice(Some(Notice::BadLink(error)))),
                 Ok(hash) => {
                     let address = gloo_utils::window().location();
                     let here = address.href().unwrap_or_default();
@@ -367,7 +376,7 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
                     spawn_local(async move {
                         let copied = download::copy(&link).await;
                         if copied && link.len() > MAX_SAFE_LINK {
-                            send.emit(Message::Notice(Some(Notice::LongLink(link.len()))));
+                            send.emit(PageMessage::Notice(Some(Notice::LongLink(link.len()))));
                         }
                         status.set(Some(if copied { Ok(()) } else { Err(link) }));
                     });

@@ -1,4 +1,4 @@
-//! "Continue in the playground": takes a lesson's run, as far as the current position, to its world's playground.
+//! "Continue in the playground": takes your own run, or else the last cell that you have read, to the world's playground.
 //!
 //! The run is passed through the browser's storage, since it may be too long for a link. Without storage, a link is
 //! used.
@@ -9,7 +9,7 @@ use lesson::{Lesson, Notebook};
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::{Moment, PageMessage};
 use crate::page::playground_path;
 use crate::storage;
 
@@ -23,8 +23,17 @@ pub(crate) fn link(context: &Context) -> Html {
     let onclick = {
         let (shared, href) = (context.shared.clone(), href.clone());
         Callback::from(move |event: MouseEvent| {
-            shared.reconcile();
-            let session = shared.borrow();
+            let own = shared.borrow();
+            // The end of the page shows a challenge's start, which says little about the lesson.
+            let mut cells = own
+                .notebook_state()
+                .cells
+                .iter()
+                .take(shared.reader().cells_read);
+            let last = cells.next_back().filter(|_| !own.state().has_own_picture());
+            let last = last.and_then(|cell| own.state().figure_of(&cell.id, Moment::After));
+            let drawn = last.map(|figure| own.drawing(&figure, None));
+            let session = drawn.as_deref().unwrap_or(&*own);
             if !storage::set(KEY, &session.handoff())
                 && let Ok(hash) = session.link().encode()
             {
@@ -54,8 +63,8 @@ pub(crate) fn peek(playground: &Lesson) -> Option<Notebook> {
 }
 
 /// Takes the run that a lesson has left for this playground.
-pub(crate) fn take(playground: &Lesson) -> Option<Message> {
+pub(crate) fn take(playground: &Lesson) -> Option<PageMessage> {
     let run = peek(playground)?;
     storage::remove(KEY);
-    Some(Message::Open(Rc::new(run)))
+    Some(PageMessage::Open(Rc::new(run)))
 }

@@ -16,7 +16,7 @@ use super::saved_work;
 use crate::components::{Icon, button, icon};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::running::RunningChip;
-use crate::lesson_page::state::{Message, NotebookState, Notice as About, Task};
+use crate::lesson_page::state::{NotebookState, Notice as About, PageMessage, Task};
 use crate::optional;
 use crate::strings::Lang;
 
@@ -31,13 +31,13 @@ pub(crate) fn view(context: &Context) -> Html {
         <>
             if let Some((question, code)) = question.zip(code) { { (code.question_notice)(question, context) } }
             if let Some(words) = played {
-                <ReplayNotice {lang} {words} stop={context.on(Message::Halt)} />
+                <ReplayNotice {lang} {words} stop={context.on(PageMessage::Halt)} />
             } else if let Some(about) = &state.notice {
                 { info_notice(about, context) }
             }
             { match code {
                 Some(code) if has_changed_results(state) => (code.changed_results)(context),
-                None if is_waiting(state) => html! { <PendingNotice {lang} on_load={context.send.reform(|()| Message::Reparse)} /> },
+                None if is_waiting(state) => html! { <PendingNotice {lang} on_load={context.send.reform(|()| PageMessage::Reparse)} /> },
                 _ => html! {},
             } }
             if let Some(warning) = super::recheck::warning(context, None) { <div role="status">{ warning }</div> }
@@ -70,8 +70,8 @@ fn started_over(work: &Rc<Notebook>, context: &Context) -> Html {
     let lang = context.lang();
     // If the lesson has changed since, the run belongs to its earlier version.
     let restore = match work.version == context.notebook_state.lesson.version {
-        true => Message::Open(work.clone()),
-        false => Message::Keep(work.clone()),
+        true => PageMessage::Open(work.clone()),
+        false => PageMessage::Keep(work.clone()),
     };
     let label = lang.say("Restore my work", "找回我的进度");
     closable(
@@ -79,7 +79,7 @@ fn started_over(work: &Rc<Notebook>, context: &Context) -> Html {
             .into(),
         button("btn small", label, context.on(restore)),
         lang,
-        context.on(Message::Notice(None)),
+        context.on(PageMessage::Notice(None)),
     )
 }
 

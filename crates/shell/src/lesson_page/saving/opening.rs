@@ -5,21 +5,48 @@
 
 use std::rc::Rc;
 
-use lesson::{Compatibility, Lesson, Link, Notebook};
+use lesson::{Compatibility, LINK_MAX, Lesson, Link, Notebook};
 use yew::prelude::*;
 
 use super::{handoff, saved_work};
+use crate::lesson_page::following;
 use crate::lesson_page::session::{Session, SharedSession};
-use crate::lesson_page::state::{Conflict, Message, Notice, PrivateMessage};
+use crate::lesson_page::state::{Conflict, Notice, PageMessage};
+use crate::site::journal::notes;
 use crate::site::progress;
 use crate::site::work::{Stored, slot_key};
 use crate::storage;
+
+/// Separates a figure's address from the run in a share link. A run has no `&`.
+const FIGURE: &str = "&figure=";
+
+/// A share link's hash, followed by its figure's address if that fits.
+pub(super) fn with_figure(hash: String, figure: Option<String>) -> String {
+    let figure = figure.filter(|it| hash.len() + FIGURE.len() + it.len() <= LINK_MAX);
+    figure.map_or(hash.clone(), |figure| format!("{hash}{FIGURE}{figure}"))
+}
+
+/// Sends a message that came with the address, and takes the reader to its figure.
+pub(super) fn open_from_url(
+    message: PageMessage,
+    shared: &SharedSession,
+    send: &Callback<PageMessage>,
+) {
+    let has_figure = matches!(message, PageMessage::OpenFigure(..));
+    send.emit(message);
+    if let Some(figure) = shared
+        .figure()
+        .filter(|_| has_figure && !crate::frame::is_embedded())
+    {
+        following::scroll_to_block(&figure.block);
+    }
+}
 
 /// Opens the stored work, if any, and the run in the URL. Returns whether the page then matches what is stored.
 pub(super) fn open(
     stored: Option<Stored>,
     shared: &SharedSession,
-    send: &Callback<Message>,
+    send: &Callback<PageMessage>,
 ) -> bool {
     let lesson = shared.borrow().notebook_state().lesson.clone();
     let world = shared.borrow().language().world;
@@ -31,34 +58,34 @@ pub(super) fn open(
         let versions = versions.unwrap_or_default();
         let latest = versions.pages.last().map(|page| page.work.clone());
         before = before.or(latest.filter(|latest| !latest.is_same_work(&work)));
-        shared.update_private(PrivateMessage::Versions(versions));
+        shared.update(PageMessage::Versions(versions));
         send.emit(opening(&lesson, work.clone()));
-        shared.update_private(PrivateMessage::Stored(work, None));
+        shared.update(PageMessage::Stored(work, None));
     }
     let came = message_from_url(world).or_else(|| handoff::take(&lesson));
     let progress = saved_work::progress(&progress::key(&lesson.id));
     if progress.is_some_and(|progress| progress.done) {
-        send.emit(Message::WasDone);
+        send.emit(PageMessage::WasDone);
     }
     if let Some(before) = before {
-        send.emit(Message::Before(before));
+        send.emit(PageMessage::Before(before));
     }
     let matches = fits && came.is_none();
     if let Some(message) = came {
-        send.emit(message);
+        open_from_url(message, shared, send);
     }
     matches
 }
 
 /// The message that opens stored work. Marks its replay as begun.
-fn opening(lesson: &Lesson, work: Rc<Notebook>) -> Message {
+fn opening(lesson: &Lesson, work: Rc<Notebook>) -> PageMessage {
     let replaying = slot_key("replaying", &lesson.id);
     let has_crashed = storage::has(&replaying) && !work.branches.is_empty();
     storage::set(&replaying, &true);
     if has_crashed {
-        Message::Recover(work)
+        PageMessage::Recover(work)
     } else {
-        Message::Open(work)
+        PageMessage::Open(work)
     }
 }
 
@@ -89,19 +116,23 @@ pub(crate) fn opens_anything(lesson: &Lesson, world: &str) -> bool {
 
 /// What [`open`] will open, without side effects.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn opened_at_start(lesson: &Lesson, world: &str) -> Vec<Message> {
+pub(crate) fn opened_at_start(lesson: &Lesson, world: &str) -> Vec<PageMessage> {
     let saved = saved_work::notebook(&crate::site::work::key(&lesson.id));
     let notebooks = saved.into_iter().chain(handoff::peek(lesson));
-    let notebooks = notebooks.map(|notebook| Message::Open(Rc::new(notebook)));
+    let notebooks = notebooks.map(|notebook| PageMessage::Open(Rc::new(notebook)));
     notebooks.chain(message_from_url(world)).collect()
 }
 
-/// Removes a share link from the URL once its run is saved as the learner's own, so that a reload does not rewind to
-/// it.
-pub(super) fn forget_link() {
+/// Removes a share link from the URL once the learner's work has gone on from it, so that a reload does not rewind to it.
+/// A lesson keeps a shared run, which has a branch of its own, and shared notes.
+pub(super) fn forget_link(lesson: &Lesson) {
     let window = gloo_utils::window();
     let location = window.location();
-    if location.hash().is_ok_and(|hash| hash.starts_with("#v1."))
+    let is_outdated =
+        |hash: &str| lesson.laboratory || hash.contains(FIGURE) && !hash.contains(notes::IN_LINK);
+    if location
+        .hash()
+        .is_ok_and(|hash| hash.starts_with("#v1.") && is_outdated(&hash))
         && let (Ok(history), Ok(path)) = (window.history(), location.pathname())
     {
         // If the link stays in the URL, a reload only moves the position.
@@ -109,9 +140,12 @@ pub(super) fn forget_link() {
     }
 }
 
-/// The message for the URL's hash, if that is a share link. Notes may follow the run.
-pub(super) fn message_from_url(world: &str) -> Option<Message> {
+/// The message for the URL's hash, if that is a share link. A figure and notes may follow the run.
+pub(super) fn message_from_url(world: &str) -> Option<PageMessage> {
     let hash = gloo_utils::window().location().hash().ok()?;
+    let figure = hash
+        .split_once(FIGURE)
+        .and_then(|(_, rest)| rest.split('&').next());
     let hash = hash.split('&').next().unwrap_or_default();
     // Anything else is an anchor. For one that the page lacks, the browser shows its top.
     let version = hash.strip_prefix("#v")?.split('.').next()?;
@@ -122,7 +156,10 @@ pub(super) fn message_from_url(world: &str) -> Option<Message> {
         return None;
     }
     Some(match Link::decode(hash, &[world]) {
-        Ok(link) => Message::OpenLink(Rc::new(link)),
-        Err(error) => Message::Notice(Some(Notice::BadLink(error))),
+        Ok(link) => match figure {
+            Some(figure) => PageMessage::OpenFigure(Rc::new(link), figure.to_owned()),
+            None => PageMessage::OpenLink(Rc::new(link)),
+        },
+        Err(error) => PageMessage::Notice(Some(Notice::BadLink(error))),
     })
 }

@@ -17,7 +17,7 @@ use crate::lesson_page::article::{exercise, judges};
 use crate::lesson_page::clock::{SLICE_MS, now};
 use crate::lesson_page::context::{Context, Sources};
 use crate::lesson_page::interaction;
-use crate::lesson_page::state::PrivateMessage;
+use crate::lesson_page::state::PageMessage;
 use crate::optional;
 use crate::site::work::rechecked::{Recheck, Rechecked, answer_hash};
 
@@ -74,8 +74,8 @@ impl Step {
                 _ => known,
             };
             if !self.is_outdated.get() {
-                let message = PrivateMessage::Rechecked(id, recheck.unwrap_or(Recheck::NotJudged));
-                self.sources.shared.update_private(message);
+                let message = PageMessage::Rechecked(id, recheck.unwrap_or(Recheck::NotJudged));
+                self.sources.shared.update(message);
                 self.sources.interface.change(|_| {});
             }
         });

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::drawer;
 use crate::components::button;
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 
 /// The first command at which two side-by-side runs differ, with a button that seeks to it.
 pub(crate) fn difference(context: &Context) -> Html {
@@ -21,7 +21,7 @@ pub(crate) fn difference(context: &Context) -> Html {
         line(context.run.current),
         line(notebook_state.beside.unwrap_or(0)),
     );
-    let go = Message::Seek((at + 1).min(context.run.len));
+    let go = PageMessage::Seek((at + 1).min(context.run.len));
     html! {
         <p class="differs">
             { button("btn text small", lang.say(format!("First difference: command {}", at + 1), format!("第一处不同：命令 {}", at + 1)), context.on(go)) }
@@ -50,7 +50,7 @@ fn result_difference(context: &Context) -> Html {
     html! {
         <>
             <br />
-            { button("btn text small", lang.say(format!("First different result: command {}", at + 1), format!("第一处结果不同：命令 {}", at + 1)), context.on(Message::Seek(at + 1))) }
+            { button("btn text small", lang.say(format!("First different result: command {}", at + 1), format!("第一处结果不同：命令 {}", at + 1)), context.on(PageMessage::Seek(at + 1))) }
             { line(&a) }{ lang.say(" vs ", " 对 ") }{ line(&b) }
         </>
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::description;
 use crate::components::{Icon, icon};
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::{Drawer, Message};
+use crate::lesson_page::state::{Drawer, PageMessage};
 use crate::strings::Lang;
 use stage_kit::{Explanation, Reason};
 
@@ -33,7 +33,7 @@ pub(crate) fn view(context: &Context) -> Html {
             <div class="drawer-head">
                 <h2 id="drawer-name">{ heading }</h2>
                 <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")}
-                    onclick={context.on(Message::Close)}>{ icon(Icon::Cross) }</button>
+                    onclick={context.on(PageMessage::Close)}>{ icon(Icon::Cross) }</button>
             </div>
             { content }
         </section>
@@ -50,7 +50,7 @@ fn chain(context: &Context, why: &Explanation) -> Html {
             <ol class="chain">
                 { for why.chain.iter().enumerate().map(|(i, reason)| html! {
                     <li class={(i == last).then_some("now")}>
-                        <button type="button" onclick={context.on(Message::Seek(reason.position))}>
+                        <button type="button" onclick={context.on(PageMessage::Seek(reason.position))}>
                             <b>{ &reason.what }</b>
                             { reason_text(reason, lang) }
                         </button>
@@ -117,7 +117,7 @@ fn trace(context: &Context) -> Html {
                     let more = lines.count();
                     html! {
                         <li {class}>
-                            <button type="button" aria-current={(i + 1 == position).then_some("step")} onclick={context.on(Message::Seek(i + 1))}>
+                            <button type="button" aria-current={(i + 1 == position).then_some("step")} onclick={context.on(PageMessage::Seek(i + 1))}>
                                 <code>{ shortened(entry.line()) }</code>
                                 <span>{ first }{ if more > 0 { lang.say(format!(" (+{more} lines)"), format!("（另 {more} 行）")) } else { String::new() } }</span>
                             </button>

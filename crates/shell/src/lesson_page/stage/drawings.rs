@@ -41,11 +41,17 @@ pub(crate) fn initial_parts(
     if staging.blocks().is_empty() {
         return parts(world, &[]);
     }
-    let of_block = |focus: &lesson::Focus| {
+    let shown = |panels_shown: &[String]| {
         // As the painter does, for the preview of a course with a misspelt name.
-        let mut known = focus.panels.clone();
+        let mut known = panels_shown.to_vec();
         known.retain(|name| panels.contains(name));
         parts(world, &known)
+    };
+    let of_block = |focus: &lesson::Focus| match focus.outcome() {
+        Some(lesson::internal::NamedOutcome::Panels(named)) => {
+            [shown(&focus.panels), shown(named)].concat()
+        }
+        _ => shown(&focus.panels),
     };
     staging.blocks().iter().flat_map(of_block).collect()
 }

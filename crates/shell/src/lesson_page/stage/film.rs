@@ -1,6 +1,6 @@
 //! Plays on the stage how the run got to its position.
 //!
-//! The state moves at once, so output, verdicts and saved work never wait for a film. The [`Projector`] then shows earlier
+//! The state moves at once, so output and saved work never wait for a film. The [`Projector`] then shows earlier
 //! frames instead of the present one, until the film ends or the learner does anything else.
 //!
 //! ```text
@@ -23,7 +23,7 @@ use crate::lesson_page::clock::{SLICE_MS, now};
 use crate::lesson_page::log_entry::LogEntry;
 use crate::lesson_page::session::{BuildReel, SharedSession};
 use crate::lesson_page::shared_session::Change;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 use crate::strings::Lang;
 use crate::travel;
 
@@ -60,7 +60,7 @@ struct Shared {
     /// The components that render for each frame.
     viewers: RefCell<Vec<Rc<UseForceUpdateHandle>>>,
     /// Sends a message straight to the state.
-    update: Callback<Message>,
+    update: Callback<PageMessage>,
     played: [NodeRef; 2],
     state: RefCell<State>,
 }
@@ -68,10 +68,14 @@ struct Shared {
 #[derive(Default)]
 struct State {
     /// Where the controls in a still send their messages; `None` until the page has been hydrated.
-    send: Option<Callback<Message>>,
+    send: Option<Callback<PageMessage>>,
     choice: Choice,
     is_compact: bool,
     film: Option<Film>,
+    /// Whether that is the first showing of a judged run.
+    is_judged: bool,
+    /// The film to play once the figure's background run has finished.
+    awaited: Option<Cue>,
     baseline: Option<Baseline>,
     is_slowed: bool,
     /// The position at which playback ends, if that is before the end of the run.
@@ -130,8 +134,8 @@ pub(crate) struct Projection {
 pub(crate) fn use_projector(
     session: &SharedSession,
     lang: Lang,
-    send: Callback<Message>,
-) -> (Projector, Callback<Message>) {
+    send: Callback<PageMessage>,
+) -> (Projector, Callback<PageMessage>) {
     let redraw = use_force_update();
     let projector = use_memo((), |()| {
         Projector(Rc::new(Shared {
@@ -151,7 +155,11 @@ pub(crate) fn use_projector(
 
 /// Connects the projector to the rendered page. `send` is the callback of the page's controls.
 #[hook]
-pub(crate) fn use_projection(projector: &Projector, send: Callback<Message>, has_own_stage: bool) {
+pub(crate) fn use_projection(
+    projector: &Projector,
+    send: Callback<PageMessage>,
+    has_own_stage: bool,
+) {
     let this = projector.clone();
     // An embedded page and a review replace the stage's element, whose size is watched.
     use_effect_with(has_own_stage, move |_| {
@@ -259,7 +267,9 @@ impl Projector {
 
     /// Shows another session's picture, with or without the film of its step.
     pub(crate) fn cut(&self, plays: bool) {
-        self.0.state.borrow_mut().film = None;
+        let mut state = self.0.state.borrow_mut();
+        (state.film, state.awaited, state.is_judged) = (None, None, false);
+        drop(state);
         let step = cue::current_step(&*self.0.session.shown());
         match step.filter(|step| plays && !step.is_empty() && travel::allows_motion()) {
             Some(step) => self.load(step, Action::Play, PATIENCE_MS),
@@ -282,17 +292,17 @@ impl Projector {
         self.redraw();
     }
 
-    fn dispatch(&self, message: Message) {
+    fn dispatch(&self, message: PageMessage) {
         // Playback and the playground's clock wait for the film. The learner's input never does.
         let waits = match message {
-            Message::Tick => {
+            PageMessage::Tick => {
                 let is_on = self.0.session.shown().notebook_state().playing;
                 !is_on
                     || self.is_playing()
                     || now() < self.0.state.borrow().next_command_at
                     || self.stops()
             }
-            Message::Elapse(_) => self
+            PageMessage::Elapse(_) => self
                 .0
                 .state
                 .borrow()
@@ -307,22 +317,47 @@ impl Projector {
         if cue::starts_from_the_picture(&message) {
             self.settle();
         }
-        if message == Message::PlayOrPause {
+        if message == PageMessage::PlayOrPause {
             self.0.state.borrow_mut().stop = None;
         }
-        let cue = Cue::of(&message, &*self.0.session.shown());
+        let shared = &self.0.session;
+        let cue = match message {
+            PageMessage::Drawn => self.0.state.borrow_mut().awaited.take(),
+            _ => Cue::of(&message, shared),
+        };
+        let is_judging = matches!(message, PageMessage::Try(_) | PageMessage::Ran(_));
+        let previewed = matches!(message, PageMessage::Preview(_)).then(|| shared.figure());
         self.0.update.emit(message);
         self.drop_outdated_film();
-        let Some(cue) = cue else {
+        let Some(cue) = cue.filter(|_| previewed != Some(shared.figure())) else {
             return;
         };
         self.skip();
-        let has_panel = !self.view().panels.is_empty();
-        let range = cue.range(&*self.0.session.shown(), has_panel);
+        // A program's verdict has no run, and neither has a long attempt yet.
+        let is_judged = shared.figure().is_none() && shared.staged_challenge().is_some();
+        self.0.state.borrow_mut().is_judged = is_judging && is_judged;
+        if !is_judging || shared.figure().is_none() {
+            self.start(cue);
+        }
+        self.stops();
+    }
+
+    /// Plays the film of a cue, at once or when the figure has been drawn.
+    fn start(&self, cue: Cue) {
+        let session = self.0.session.shown();
+        if session.notebook_state().drawing.is_some() && session.background_run().is_some() {
+            self.0.state.borrow_mut().awaited = Some(cue);
+            return;
+        }
+        let range = cue.range(&*session, !self.view().panels.is_empty());
         if let Some(range) = range.filter(|_| travel::allows_motion()) {
             self.load(range, Action::Play, PATIENCE_MS);
         }
-        self.stops();
+    }
+
+    /// Whether the film of an attempt is playing, whose verdict arrives with its last frame.
+    pub(crate) fn holds_verdict(&self) -> bool {
+        self.0.state.borrow().is_judged && self.is_playing()
     }
 
     fn subject(&self) -> Subject {
@@ -378,6 +413,7 @@ impl Projector {
 
     /// Applies an action to the film, which is that of `range` if there is none yet.
     fn act_on(&self, range: Option<Range<usize>>, action: Action) {
+        self.0.state.borrow_mut().is_judged = false;
         let is_built = (self.0.state.borrow().film.as_ref()).map(|film| film.pending.is_none());
         match (is_built, range) {
             (Some(true), _) => self.perform(action),

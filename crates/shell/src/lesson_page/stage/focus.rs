@@ -4,7 +4,7 @@ use lesson::Focus;
 use stage_kit::View;
 
 use crate::lesson_page::session::Session;
-use crate::lesson_page::state::RunOrigin;
+use crate::lesson_page::state::{Moment, RunOrigin};
 
 /// The learner's choice in the list of views. It is not part of their work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,8 +40,13 @@ fn lesson_view(session: &dyn Session) -> View {
         return View::default();
     };
     let mut view = View::of(focus);
+    let drawing = session.notebook_state().drawing.as_ref();
+    if let Some(panels) = drawing.and_then(|it| it.panels.as_ref()) {
+        view.panels.clone_from(panels);
+    }
     // A mark describes what the lesson's own commands did.
     let is_marked = !view.marks.is_empty()
+        && drawing.is_none_or(|it| it.figure.moment == Moment::After)
         && session.outline().step == Some(&focus.block)
         && session.whose() == RunOrigin::Lesson;
     if !is_marked {
@@ -50,7 +55,7 @@ fn lesson_view(session: &dyn Session) -> View {
     view
 }
 
-/// The focus of the question being asked, the challenge being worked on, or else the latest cell. A run from elsewhere has none.
+/// The focus of the figure, the question being asked, the challenge being worked on, or else the latest cell. A run from elsewhere has none.
 fn focus(session: &dyn Session) -> Option<&Focus> {
     let (state, staging, run) = (
         session.notebook_state(),
@@ -58,6 +63,13 @@ fn focus(session: &dyn Session) -> Option<&Focus> {
         session.outline(),
     );
     let first = staging.blocks().first()?;
+    if let Some(focus) = state
+        .drawing
+        .as_ref()
+        .and_then(|it| staging.of(&it.figure.block))
+    {
+        return Some(focus);
+    }
     let answered = state.marked.as_ref();
     let answered = answered.filter(|(_, place)| *place == (run.current, run.position));
     let reviewed = state.reviewing.as_ref();

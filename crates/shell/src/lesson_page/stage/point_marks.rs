@@ -1,4 +1,4 @@
-//! After a prediction was answered by pointing, marks the chosen and the right item on the stage until the run moves.
+//! After a prediction was answered by pointing, marks the chosen and the right item in its outcome.
 //!
 //! The marks are attributes that an effect sets on the drawing, so no stage has to know about them.
 
@@ -9,10 +9,13 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
+use crate::lesson_page::state::Moment;
 
 /// The items to mark.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Marks {
+    /// The position at which the question was asked.
+    asked: usize,
     right: String,
     /// The learner's answer, unless it was right.
     wrong: Option<String>,
@@ -20,25 +23,31 @@ pub(crate) struct Marks {
 
 impl Marks {
     pub(crate) fn of(context: &Context) -> Option<Marks> {
-        let state = context.notebook_state;
-        let (id, position) = state.marked.as_ref()?;
-        let prediction = state.predictions.get(id)?;
-        let Block::Predict(predict) = state.lesson.block(id)? else {
+        let figure = context
+            .shared
+            .figure()
+            .filter(|it| it.moment == Moment::After)?;
+        let own = context.shared.borrow();
+        let state = own.notebook_state();
+        let Block::Predict(predict) = state.lesson.block(&figure.block)? else {
             return None;
         };
         let Answer::Point { thing } = &predict.answer else {
             return None;
         };
-        (*position == (context.run.current, context.run.position)).then(|| Marks {
+        let wrong = state.predictions.get(&predict.id).filter(|it| !it.right);
+        Some(Marks {
+            asked: context.notebook_state.drawing.as_ref()?.start,
             right: thing.clone(),
-            wrong: (!prediction.right).then(|| prediction.answer.clone()),
+            wrong: wrong.map(|it| it.answer.clone()),
         })
     }
 
     /// The key to the marks, which also names both items.
     pub(crate) fn banner(&self, context: &Context) -> Html {
         let lang = context.lang();
-        let points = context.session.points(lang);
+        // The outcome may have removed them, or changed their labels.
+        let points = context.session.points_at(self.asked, lang);
         let label = |id: &String| {
             let point = points.iter().find(|it| it.id == *id);
             point.map_or(id, |it| &it.label).clone()

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::rename::Rename;
 use crate::components::button;
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::{EARLIER, Message, RunOrigin};
+use crate::lesson_page::state::{EARLIER, PageMessage, RunOrigin};
 use menu::Menu;
 
 pub(super) mod menu;
@@ -17,14 +17,11 @@ pub(super) mod menu;
 pub(crate) fn view(context: &Context) -> Option<Html> {
     let lang = context.lang();
     let origin = origin(context);
-    if context.notebook_state.is_embedded
-        || shows_only_drag(context)
-        || origin.is_none() && !has_tabs(context)
-    {
+    if context.notebook_state.is_embedded || origin.is_none() && !has_tabs(context) {
         return None;
     }
     // Both buttons may remove the row, and the focus with it.
-    let leaving = |message: Message| {
+    let leaving = |message: PageMessage| {
         context.send.reform(move |_: MouseEvent| {
             crate::lesson_page::player::focus();
             message.clone()
@@ -45,25 +42,30 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
             if let Some((label, message)) = beside(context).filter(|_| context.notebook_state.beside.is_some()) {
                 { button("btn text small wide-only", label, context.on(message)) }
             }
-            if context.run.can_undo { { button("btn text small", lang.say("Undo", "撤销"), leaving(Message::Undo)) } }
-            if has_left { { button("btn text small", lang.say("Back to the lesson", "回到课程"), leaving(Message::BackToLesson)) } }
+            if can_undo_run(context) { { button("btn text small", lang.say("Undo", "撤销"), leaving(PageMessage::Undo)) } }
+            if has_left { { button("btn text small", lang.say("Back to the lesson", "回到课程"), leaving(PageMessage::BackToLesson)) } }
         </div>
     })
 }
 
-/// Whether the only fork is that of a slider. It has its own Undo, and a new row would move the picture under the learner's hand.
-fn shows_only_drag(context: &Context) -> bool {
-    (context.run.current, context.run.branches.len()) == (1, 2)
-        && context.notebook_state.beside.is_none()
-        && context.session.state().has_drag()
-        && super::slider::is_shown(context)
+/// Whether to offer Undo for the run. In a challenge, Undo means the last action of the answer.
+pub(crate) fn can_undo_run(context: &Context) -> bool {
+    context.run.can_undo
+        && has_learners_runs(context)
+        && context.shared.staged_challenge().is_none()
+}
+
+/// Whether the stage's branches are the learner's. A figure's own commands are on a branch that only the picture has.
+pub(crate) fn has_learners_runs(context: &Context) -> bool {
+    let drawing = context.notebook_state.drawing.as_ref();
+    drawing.is_none_or(|it| it.is_plain && it.figure.branch.is_some())
 }
 
 /// Whether there are runs to choose from. A guide's script is the first branch and your own run the second, so it takes a third.
 pub(crate) fn has_tabs(context: &Context) -> bool {
     let count = context.run.branches.len();
     let is_on_own_run = is_guided(context) && count == 2 && context.run.current == 1;
-    count > 1 && !is_on_own_run && !shows_only_drag(context) && !context.notebook_state.is_embedded
+    count > 1 && !is_on_own_run && has_learners_runs(context) && !context.notebook_state.is_embedded
 }
 
 fn is_guided(context: &Context) -> bool {
@@ -71,15 +73,18 @@ fn is_guided(context: &Context) -> bool {
 }
 
 /// The label and the message of the control that compares two runs.
-pub(crate) fn beside(context: &Context) -> Option<(&'static str, Message)> {
+pub(crate) fn beside(context: &Context) -> Option<(&'static str, PageMessage)> {
     let lang = context.lang();
     if context.notebook_state.beside.is_some() {
-        return Some((lang.say("Show one run", "单独显示"), Message::Beside(None)));
+        return Some((
+            lang.say("Show one run", "单独显示"),
+            PageMessage::Beside(None),
+        ));
     }
     let current = context.run.current;
     let parent = context.run.branches[current].from.map(|fork| fork.branch);
     let other = parent.unwrap_or(usize::from(current == 0));
-    let message = Message::Beside(Some(other));
+    let message = PageMessage::Beside(Some(other));
     has_tabs(context).then_some((lang.say("Side by side", "并排同步"), message))
 }
 
@@ -118,7 +123,7 @@ pub(crate) fn name(context: &Context, branch: usize) -> String {
 }
 
 /// The click handler of an item of the menu.
-fn choosing(message: Message, context: &Context) -> Callback<MouseEvent> {
+fn choosing(message: PageMessage, context: &Context) -> Callback<MouseEvent> {
     context.send.reform(move |_| {
         menu::close();
         message.clone()
@@ -144,7 +149,7 @@ fn tabs(context: &Context) -> Html {
         let is_chosen = branch == context.run.current;
         html! {
             <button type="button" class="item" role="tab" aria-selected={is_chosen.to_string()} aria-controls="stage-panel"
-                tabindex={if is_chosen { "0" } else { "-1" }} onclick={choosing(Message::Switch(branch), context)}>{ name(context, branch) }</button>
+                tabindex={if is_chosen { "0" } else { "-1" }} onclick={choosing(PageMessage::Switch(branch), context)}>{ name(context, branch) }</button>
         }
     };
     html! {
@@ -172,7 +177,7 @@ fn rename(context: &Context) -> Html {
         .collect();
     let on_name = context
         .send
-        .reform(move |name| Message::Rename(current, name));
+        .reform(move |name| PageMessage::Rename(current, name));
     html! { <Rename key={current} name={name(context, current)} {taken} lang={context.lang()} {on_name} /> }
 }
 

@@ -5,10 +5,9 @@ use lesson::internal::Slider;
 use lesson::{Block, Focus, Inline, Prose, Target};
 use yew::prelude::*;
 
-use crate::components::button;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::player::popup;
-use crate::lesson_page::state::{Message, Origin, PrivateMessage, Status};
+use crate::lesson_page::state::{Attempt, PageMessage, Status};
 use crate::strings::Lang;
 use controls::Controls;
 
@@ -19,27 +18,37 @@ pub(crate) use handles::view as handles;
 /// The id of a cell's first control, with which those of the others begin.
 pub(crate) const ID: &str = "dragged-number";
 
-/// The index and the focus of the cell whose end the stage shows, if it has a slider.
-fn current<'a>(context: &'a Context) -> Option<(usize, &'a Focus)> {
-    let state = context.notebook_state;
-    let id = context
-        .run
-        .step
-        .filter(|_| !state.is_embedded && state.reviewing.is_none())?;
-    let focus = context.session.staging().of(id)?;
-    focus.slider.as_ref()?;
-    let index = state.cells.iter().position(|cell| cell.id == id)?;
-    let has_run = match context.session.status(index) {
-        Status::Done | Status::Failed | Status::Running => true,
-        // A followed picture is the lesson's, even if you have edited a cell above.
-        Status::InputsChanged => context.shared.followed().is_some(),
-        _ => false,
-    };
-    has_run.then_some((index, focus))
+/// The cell whose end the stage shows, if it has a slider.
+struct Current<'a> {
+    focus: &'a Focus,
+    /// Its text, with the dragged values.
+    text: String,
 }
 
-pub(crate) fn is_shown(context: &Context) -> bool {
-    current(context).is_some()
+fn current<'a>(context: &'a Context) -> Option<Current<'a>> {
+    let state = context.notebook_state;
+    let (cell, text) = match &state.drawing {
+        _ if state.reviewing.is_some() => return None,
+        Some(drawing) => {
+            let cell = &state.cells[drawing.cell.as_ref()?.0];
+            (&*cell.id, &cell.text)
+        }
+        None => {
+            let index = state
+                .cells
+                .iter()
+                .position(|it| Some(&*it.id) == context.run.step)?;
+            let cell = &state.cells[index];
+            let has_run = context.session.status(index) == Status::Done
+                || context.session.status(index) == Status::Failed && cell.failure.is_none();
+            has_run.then_some((&*cell.id, &cell.text))?
+        }
+    };
+    let focus = context.session.staging().of(cell)?;
+    focus.sliders().find_map(|slider| slider.value_in(text))?;
+    context.shared.staged()?;
+    let text = text.clone();
+    Some(Current { focus, text })
 }
 
 /// The article's click handler. A bold link to a cell with a slider brings up that slider, so the text can invite a drag wherever
@@ -58,15 +67,12 @@ pub(crate) fn on_link(context: &Context) -> Callback<MouseEvent> {
             let href = link.get_attribute("href")?;
             let (session, id) = (shared.borrow(), href.strip_prefix('#')?);
             session.staging().of(id)?.slider.as_ref()?;
-            session
-                .notebook_state()
-                .cells
-                .iter()
-                .position(|cell| cell.id == id)
+            let mut cells = session.notebook_state().cells.iter();
+            cells.any(|cell| cell.id == id).then(|| id.to_owned())
         };
         if let Some(cell) = cell() {
             event.prevent_default();
-            send.emit(Message::Run(cell));
+            send.emit(PageMessage::Show(cell));
             interface.change(|layout| (layout.wants_slider, layout.fold) = (true, None));
         }
     })
@@ -74,62 +80,49 @@ pub(crate) fn on_link(context: &Context) -> Callback<MouseEvent> {
 
 /// The row under the picture.
 pub(crate) fn view(context: &Context) -> Option<Html> {
-    let (index, focus) = current(context)?;
-    let cell = &context.notebook_state.cells[index];
-    let Origin::Lesson { input, .. } = &cell.origin else {
-        return None;
-    };
-    focus
-        .sliders()
-        .find_map(|slider| slider.value_in(&cell.text))?;
+    let Current { focus, text } = current(context)?;
     let sliders: Vec<Slider> = focus.sliders().cloned().collect();
-    let has_handle = |index: &usize| handles::of(context, &sliders[*index], &cell.text).is_some();
+    let has_handle = |index: &usize| handles::of(context, &sliders[*index], &text).is_some();
     let handled: Vec<usize> = (0..sliders.len()).filter(has_handle).collect();
-    let original = sliders.iter().try_fold(cell.text.clone(), |text, slider| {
-        Some(slider.with_value(&text, slider.value_in(input)?))
-    })?;
-    let undo = context
-        .session
-        .state()
-        .has_drag()
-        .then(|| context.on(Message::Undo));
     let focused = context
         .layout
         .wants_slider
         .then(|| context.interface.on(|layout| layout.wants_slider = false));
-    let set = {
-        let shared = context.shared.clone();
-        context.send.reform(move |text: String| {
-            shared.update_private(PrivateMessage::Drag(index, text));
-            Message::Pause
-        })
-    };
+    let set = context.send.reform(PageMessage::Drag);
     Some(html! {
-        <CellRow key={cell.id.clone()} {sliders} {handled} text={cell.text.clone()} {original} {set} {undo} {focused} lang={context.lang()}
-            is_busy={context.session.background_run().is_some()} is_held_back={would_answer(context, &cell.id)} />
+        <CellRow key={focus.block.clone()} {sliders} {handled} {text} {set} {focused} lang={context.lang()}
+            is_busy={context.session.background_run().is_some()} is_held_back={would_answer(context, &focus.block)} />
     })
 }
 
-/// The row that writes a challenge's answer. It only edits the text, as typing does.
+/// The id of a challenge's first control.
+fn id_in_challenge(challenge: &str) -> String {
+    format!("{challenge}-value")
+}
+
+/// The text in which a challenge's controls find their values. An emptied editor starts again from the draft.
+fn answer(attempt: &Attempt) -> &str {
+    match attempt.text.trim() {
+        "" => &attempt.start,
+        _ => &attempt.text,
+    }
+}
+
+/// The row that writes a challenge's answer. It edits the text, as typing does.
 pub(crate) fn of_challenge(id: &str, context: &Context) -> Option<Html> {
     let focus = context.session.staging().of(id)?;
     focus.slider.as_ref()?;
     let sliders: Vec<Slider> = focus.sliders().cloned().collect();
     let attempt = context.notebook_state.attempts.get(id)?;
-    let is_blank = attempt.text.trim().is_empty();
     let block = id.to_owned();
     let controls = Controls {
-        id: &format!("{id}-value"),
+        id: &id_in_challenge(id),
         sliders: &sliders,
         handled: &[],
-        text: if is_blank {
-            &attempt.start
-        } else {
-            &attempt.text
-        },
+        text: answer(attempt),
         set: context
             .send
-            .reform(move |text| Message::EditAttempt(block.clone(), text)),
+            .reform(move |text| PageMessage::DragAnswer(block.clone(), text)),
         lang: context.lang(),
     };
     Some(html! { <div class="drag-answer needs-script no-print">{ controls.view() }</div> })
@@ -157,12 +150,8 @@ struct CellRowProps {
     handled: Vec<usize>,
     /// The cell's text.
     text: String,
-    /// That text with the lesson's own values.
-    original: String,
-    /// Runs the cell with a text.
+    /// Shows the cell with a text.
     set: Callback<String>,
-    /// Undoes the drag, while that is the latest edit. Afterwards the button only drags back.
-    undo: Option<Callback<()>>,
     /// Asks for the focus, and is called once the slider has it.
     focused: Option<Callback<()>>,
     is_busy: bool,
@@ -205,34 +194,12 @@ fn CellRow(props: &CellRowProps) -> Html {
         sliders: &props.sliders,
         handled: &props.handled,
         text: wanted.as_ref().unwrap_or(&props.text),
-        set: set.clone(),
+        set,
         lang,
-    };
-    let original = props.original.clone();
-    let undo = props.undo.clone();
-    let label = if undo.is_some() {
-        lang.say("Undo", "撤销")
-    } else {
-        lang.say("Reset", "复原")
-    };
-    let reset = Callback::from(move |_: MouseEvent| {
-        match &undo {
-            Some(undo) => undo.emit(()),
-            None => set.emit(original.clone()),
-        }
-        // The button goes.
-        focus();
-    });
-    // A hidden button keeps its space, so the track never moves under the hand.
-    let class = if controls.text == props.original {
-        "btn text small spent"
-    } else {
-        "btn text small"
     };
     html! {
         <div class={classes!("drag", "needs-script", "no-print", props.is_held_back.then_some("held-back"))}>
             { controls.view() }
-            { button(class, label, reset) }
         </div>
     }
 }

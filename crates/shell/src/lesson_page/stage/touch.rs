@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::{Answer, Block};
-use stage_kit::Action;
+use stage_kit::{Action, View};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -11,8 +11,8 @@ use super::pointing;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::player;
 use crate::lesson_page::player::popup::Popup;
-use crate::lesson_page::session::Session;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::session::SharedSession;
+use crate::lesson_page::state::PageMessage;
 use crate::strings::Lang;
 
 /// The menu of an element.
@@ -28,22 +28,18 @@ pub(crate) struct Offer {
 }
 
 pub(crate) enum Response {
-    Send(Message),
+    Send(PageMessage),
     Offer(Offer),
 }
 
 /// The response to touching the element `id`. Without actions, the drawer explains it at once.
-pub(crate) fn respond(session: &dyn Session, id: String, lang: Lang) -> Response {
-    if let Some(question) = open_question(session) {
-        return Response::Send(Message::Answer(question, id));
+pub(crate) fn respond(shared: &SharedSession, id: String, lang: Lang) -> Response {
+    if let Some(question) = open_question(shared) {
+        return Response::Send(PageMessage::Answer(question, id));
     }
-    // An action would be ambiguous between two runs.
-    let actions = match session.notebook_state().beside {
-        Some(_) => Vec::new(),
-        None => session.actions(&id, lang),
-    };
+    let (session, actions) = (shared.shown(), actions(shared, &id, lang));
     let Some(anchor) = element(&id).filter(|_| !actions.is_empty()) else {
-        return Response::Send(Message::Point(id));
+        return Response::Send(PageMessage::Point(id));
     };
     Response::Offer(Offer {
         label: anchor.get_attribute("aria-label").unwrap_or_default(),
@@ -54,14 +50,57 @@ pub(crate) fn respond(session: &dyn Session, id: String, lang: Lang) -> Response
     })
 }
 
+/// What the picture offers to do to an element.
+fn actions(shared: &SharedSession, id: &str, lang: Lang) -> Vec<Action> {
+    let session = shared.shown();
+    // An action would be ambiguous between two runs.
+    if session.notebook_state().beside.is_some() {
+        return Vec::new();
+    }
+    let mut actions = session.actions(id, lang);
+    actions.retain(|action| shared.allows(&action.commands.join("\n")));
+    actions
+}
+
+/// Until the learner has touched an object of a cell's picture, highlights the one that the lead invites them to click, or
+/// else the one with the most actions. `occasion` changes with the picture, and is `None` while that should have no hint.
+#[hook]
+pub(crate) fn use_hint(context: &Context<'_>, occasion: Option<(usize, View)>) {
+    /// Each action is tried on a copy of the world, so only the first objects compete.
+    const CANDIDATES: usize = 8;
+    let (shared, lang) = (context.shared.clone(), context.lang());
+    use_effect_with(occasion, move |occasion| {
+        let candidates = occasion
+            .iter()
+            .flat_map(|_| pointing::elements())
+            .take(CANDIDATES);
+        let bold = gloo_utils::document().query_selector(".prose > p strong");
+        let invitation = bold.ok().flatten().and_then(|it| it.text_content());
+        let counted = candidates.filter_map(|element| {
+            let id = element.get_attribute("data-point")?;
+            let is_named = invitation.as_ref().is_some_and(|it| it.contains(&id));
+            let count = actions(&shared, &id, lang).len();
+            (count > 0).then_some((std::cmp::Reverse((is_named, count)), element))
+        });
+        let hinted = counted
+            .min_by_key(|(count, _)| *count)
+            .map(|(_, element)| element);
+        // These calls fail only for an invalid name.
+        let _ = hinted.as_ref().map(|it| it.set_attribute("data-hint", ""));
+        move || drop(hinted.map(|it| it.remove_attribute("data-hint")))
+    });
+}
+
 /// The pointing question that a click answers: the one that the learner chose to point at, or else the next one of the
 /// lesson, once they can see it and the picture shows its answer.
-fn open_question(session: &dyn Session) -> Option<String> {
-    let state = session.notebook_state();
-    if state.pointing.is_some() {
-        return state.pointing.clone();
+fn open_question(shared: &SharedSession) -> Option<String> {
+    let (own, session) = (shared.borrow(), shared.shown());
+    let state = own.notebook_state();
+    if let Some(pointing) = &session.notebook_state().pointing {
+        return Some(pointing.clone());
     }
     let is_open = |id: &String| match state.lesson.block(id) {
+        _ if own.state().is_explained(id) || shared.staged_challenge().is_some() => false,
         Some(Block::Predict(predict)) => {
             matches!(&predict.answer, Answer::Point { thing } if element(thing).is_some() && is_on_screen(id))
         }
@@ -98,12 +137,12 @@ fn element(id: &str) -> Option<Element> {
 /// The menu: each action with its commands, and the question.
 pub(crate) fn menu(context: &Context, offer: &Rc<Offer>) -> Html {
     let close = context.interface.on(|layout| layout.popup = None);
-    let item = |label: &str, commands: &[String], message: Message| {
+    let item = |label: &str, commands: &[String], message: PageMessage| {
         let send = context.send.clone();
         let close = close.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             // The element may not survive its action, and Space should pause what follows.
-            if matches!(message, Message::Act(_)) {
+            if matches!(message, PageMessage::Touch(_)) {
                 player::focus();
             }
             send.emit(message.clone());
@@ -118,12 +157,12 @@ pub(crate) fn menu(context: &Context, offer: &Rc<Offer>) -> Html {
     };
     let actions = offer.actions.iter().map(|action| {
         let script = action.commands.join("\n");
-        item(&action.label, &action.commands, Message::Act(script))
+        item(&action.label, &action.commands, PageMessage::Touch(script))
     });
     html! {
         <Popup key={offer.id.clone()} label={offer.label.clone()} anchor={Some(offer.anchor.clone())} close={close.clone()}>
             { for actions }
-            if let Some(why) = &offer.why { <hr />{ item(why, &[], Message::Point(offer.id.clone())) } }
+            if let Some(why) = &offer.why { <hr />{ item(why, &[], PageMessage::Point(offer.id.clone())) } }
         </Popup>
     }
 }

@@ -128,6 +128,17 @@ impl Attempt {
         }
     }
 
+    /// Makes a copy look as it did while it was judged.
+    pub(crate) fn withhold_verdict(&mut self) {
+        if let Some(outcome) = self.outcome.take() {
+            self.solved &= !outcome.solves();
+            self.compared &= !outcome.solves();
+            self.accepted.clear();
+            self.tries = self.tries.saturating_sub(1);
+            self.judging = Some(Vec::new());
+        }
+    }
+
     /// The text that its outcome is about, if it has one.
     pub(crate) fn verdict_subject(&self) -> Option<VerdictSubject> {
         self.outcome.as_ref()?;
@@ -195,7 +206,7 @@ impl Attempt {
 }
 
 impl NotebookState {
-    pub(super) fn challenge(&self, id: &str) -> Option<&Challenge> {
+    pub(crate) fn challenge(&self, id: &str) -> Option<&Challenge> {
         match self.lesson.block(id) {
             Some(Block::Challenge(challenge)) => Some(challenge),
             _ => None,

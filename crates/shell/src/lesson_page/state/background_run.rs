@@ -20,8 +20,8 @@ use lesson::{Link, Notebook, Sentence, World};
 use super::attempt_run::AttemptRun;
 use super::cells::RunPlan;
 use super::deferred::{interaction, playground};
-use super::{CellState, Conflict, Input, Message, Notice, StateMut, StateRef};
-use crate::lesson_page::clock::now;
+use super::{CellState, Conflict, Input, Notice, PageMessage, StateMut, StateRef};
+use crate::lesson_page::clock::{SLICE_MS, now};
 use crate::workshop::RunScript;
 
 /// The total cost above which commands run in the background. They would take a large part of a frame, or several
@@ -377,6 +377,23 @@ impl StateMut<'_> {
         }
     }
 
+    /// Gives the background run its first slice at once. A cost is only an estimate, and a dragged value
+    /// that is done by then needs neither a wait nor a second render.
+    pub(super) fn finish_if_quick(&mut self) {
+        // Only a browser has a clock to end the slice.
+        let has_clock = cfg!(target_arch = "wasm32");
+        let Some(run) = self.background_run.clone().filter(|_| has_clock) else {
+            return;
+        };
+        let start = now();
+        while run.advance() == Progress::More {
+            if now() - start > SLICE_MS {
+                return;
+            }
+        }
+        self.finish_run(true);
+    }
+
     /// Queues a cell behind the background run, unless it is already queued or running.
     fn enqueue_cell(&mut self, cell: usize) {
         let CellState { id, text, .. } = &self.notebook_state.cells[cell];
@@ -402,7 +419,7 @@ impl StateMut<'_> {
         }
         while self.background_run.is_none() && !self.queue.is_empty() {
             match self.queue.remove(0) {
-                QueuedAction::Link(link) => (interaction().open)(self, Message::OpenLink(link)),
+                QueuedAction::Link(link) => (interaction().open)(self, PageMessage::OpenLink(link)),
                 QueuedAction::Input(input) => (playground().enter)(self, &input),
                 QueuedAction::Cell(id) => {
                     if let Some(cell) = self

@@ -7,7 +7,7 @@ use lesson::Deferred;
 
 use super::attempt_run::AttemptRun;
 use super::background_run::PendingWork;
-use super::{GuideMessage, Input, Message, StateMut, Task};
+use super::{GuideMessage, Input, PageMessage, StateMut, Task};
 
 #[derive(Clone, Copy)]
 pub(super) struct PlaygroundHandlers {
@@ -37,8 +37,8 @@ pub(super) fn playground() -> PlaygroundHandlers {
 
 #[derive(Clone, Copy)]
 pub(super) struct InteractionHandlers {
-    /// Applies a message that [opens a run](Message::opens_run).
-    pub(super) open: fn(&mut StateMut<'_>, Message),
+    /// Applies a message that [opens a run](PageMessage::opens_run).
+    pub(super) open: fn(&mut StateMut<'_>, PageMessage),
     pub(super) advance_attempt: fn(&mut AttemptRun) -> bool,
     /// Adopts the work that such a message has started. The flag says whether it is complete.
     pub(super) adopt: fn(&mut StateMut<'_>, Task, PendingWork, bool),
@@ -63,12 +63,13 @@ pub(super) fn interaction() -> InteractionHandlers {
         .expect("the gate holds a message back until its part is loaded")
 }
 
-impl Message {
+impl PageMessage {
     /// Whether it opens a run other than the lesson's: an attempt, saved work, a link, or a run
     /// that the page generates. Such a message needs the part `interaction`.
     pub(in crate::lesson_page) fn opens_run(&self) -> bool {
-        use Message::{
-            BringBack, Keep, Kept, Open, OpenLink, OpenRun, Recover, Replay, TakeNew, Try, Vary,
+        use PageMessage::{
+            BringBack, Keep, Kept, Open, OpenFigure, OpenLink, OpenRun, Recover, Replay, TakeNew,
+            Try, Vary,
         };
         matches!(
             self,
@@ -81,32 +82,33 @@ impl Message {
                 | Recover(_)
                 | BringBack
                 | OpenLink(_)
+                | OpenFigure(..)
                 | OpenRun(_)
                 | Vary(_)
         )
     }
 }
 
-fn open(state: &mut StateMut<'_>, message: Message) {
+fn open(state: &mut StateMut<'_>, message: PageMessage) {
     match message {
-        Message::Try(id) => {
+        PageMessage::Try(id) => {
             state.notebook_state.work += 1;
             state.notebook_state.clear_selection();
             state.try_challenge(&id);
         }
-        Message::Open(notebook) => state.open(&notebook),
-        Message::Keep(notebook) => state.open_migrated(&notebook),
-        Message::TakeNew(notebook) => state.take_new(&notebook),
-        Message::Kept(notebook) => state.on_saved_elsewhere(&notebook),
-        Message::Replay(notebook) => {
+        PageMessage::Open(notebook) => state.open(&notebook),
+        PageMessage::Keep(notebook) => state.open_migrated(&notebook),
+        PageMessage::TakeNew(notebook) => state.take_new(&notebook),
+        PageMessage::Kept(notebook) => state.on_saved_elsewhere(&notebook),
+        PageMessage::Replay(notebook) => {
             state.notebook_state.question = None;
             state.replay_saved_run(&notebook);
         }
-        Message::Recover(notebook) => state.recover(&notebook),
-        Message::BringBack => state.restore_previous_work(),
-        Message::OpenLink(link) => state.open_link(&link),
-        Message::OpenRun(run) => state.open_run(&run),
-        Message::Vary(variation) => state.open_run(&Rc::new(state.varied(variation))),
+        PageMessage::Recover(notebook) => state.recover(&notebook),
+        PageMessage::BringBack => state.restore_previous_work(),
+        PageMessage::OpenLink(link) => state.open_link(&link),
+        PageMessage::OpenRun(run) => state.open_run(&run),
+        PageMessage::Vary(variation) => state.open_run(&Rc::new(state.varied(variation))),
         _ => unreachable!("this message opens no run"),
     }
 }

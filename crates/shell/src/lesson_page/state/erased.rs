@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lesson::Lesson;
 use lesson::internal::{AnyPlayer, AnyWorld, WorldType};
 
-use super::{Clock, Drag, NotebookState, PrefixCache, QueuedAction, RunDriver, Task};
+use super::{Clock, NotebookState, PrefixCache, QueuedAction, RunDriver, Task};
 use crate::lesson_page::script::AnyScript;
 
 /// The fields of a state, for reading.
@@ -16,10 +16,9 @@ pub(crate) struct StateRef<'a> {
     pub(crate) player: &'a AnyPlayer,
     pub(super) script: &'a AnyScript,
     /// The task of the background run.
-    pub(super) task: Option<&'a Task>,
+    pub(crate) task: Option<&'a Task>,
     pub(super) queue: &'a [QueuedAction],
     pub(super) prefix_cache: &'a PrefixCache,
-    pub(super) drag: Option<&'a Drag>,
 }
 
 /// The fields of a state, for changing.
@@ -30,7 +29,6 @@ pub(super) struct StateMut<'a> {
     pub background_run: &'a mut Option<RunDriver>,
     pub queue: &'a mut Vec<QueuedAction>,
     pub prefix_cache: &'a mut PrefixCache,
-    pub drag: &'a mut Option<Drag>,
 }
 
 impl StateMut<'_> {
@@ -45,7 +43,6 @@ impl StateMut<'_> {
                 .map(|background| &background.task),
             queue: self.queue,
             prefix_cache: self.prefix_cache,
-            drag: self.drag.as_ref(),
         }
     }
 
@@ -70,7 +67,6 @@ impl StateMut<'_> {
         self.notebook_state.history = std::mem::take(&mut old.history);
         *self.player = self.script.run().clone();
         *self.background_run = None;
-        *self.drag = None;
         self.queue.clear();
         *self.prefix_cache = PrefixCache::default();
         self.begin();

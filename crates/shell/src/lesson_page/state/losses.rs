@@ -2,13 +2,15 @@
 
 use lesson::Sentence;
 
-use super::{Message, NotebookState, StateRef};
+use super::{NotebookState, PageMessage, StateRef};
 
 impl StateRef<'_> {
     /// The question to ask before a message, if it would discard typed text for good.
-    pub(crate) fn loss(&self, message: &Message) -> Option<Sentence> {
+    pub(crate) fn loss(&self, message: &PageMessage) -> Option<Sentence> {
         match message {
-            Message::Remove(cell) if !self.notebook_state.cells[*cell].text.trim().is_empty() => {
+            PageMessage::Remove(cell)
+                if !self.notebook_state.cells[*cell].text.trim().is_empty() =>
+            {
                 Some(["Remove this cell and its text?", "删除这个单元格及其内容？"].into())
             }
             _ if self.notebook_state.is_replaced_by(message) => self.loss_by_replacing(),
@@ -28,14 +30,14 @@ impl StateRef<'_> {
 
 impl NotebookState {
     /// Whether a message may replace typed text, which must therefore be saved first.
-    pub(crate) fn is_replaced_by(&self, message: &Message) -> bool {
+    pub(crate) fn is_replaced_by(&self, message: &PageMessage) -> bool {
         match message {
-            Message::StartOver
-            | Message::BringBack
-            | Message::Restore(_)
-            | Message::RestoreAttempt(_) => true,
-            Message::Open(coming) => coming.lesson == self.lesson.id,
-            Message::OpenLink(link) => self.lesson.is_blank() && link.seed != self.lesson.seed,
+            PageMessage::StartOver
+            | PageMessage::BringBack
+            | PageMessage::Restore(_)
+            | PageMessage::RestoreAttempt(_) => true,
+            PageMessage::Open(coming) => coming.lesson == self.lesson.id,
+            PageMessage::OpenLink(link) => self.lesson.is_blank() && link.seed != self.lesson.seed,
             _ => false,
         }
     }

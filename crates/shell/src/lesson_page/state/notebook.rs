@@ -5,8 +5,8 @@ use std::rc::Rc;
 use lesson::{Block, Cell, Challenge, Lesson, Notebook, Predict, SavedAnswer, Sentence};
 
 use super::{
-    Attempt, CellState, ChangedResult, Clock, Conflict, Echo, Guide, History, Input, Notice,
-    Prediction, RejectedLine,
+    Attempt, CellState, ChangedResult, Clock, Conflict, Drawing, Echo, Figure, Guide, History,
+    Input, Notice, Prediction, RejectedLine,
 };
 use crate::by_id::ById;
 use crate::lesson_page::article::exercise::calls_ids;
@@ -32,7 +32,7 @@ pub struct NotebookState {
     pub pointing: Option<String>,
     /// The picked item, until the learner submits it.
     pub picked: Option<String>,
-    /// The prediction that was just answered, with the branch and position at which the stage marks its answer.
+    /// The prediction whose panel the stage keeps, with the branch and the position at which it does.
     pub(crate) marked: Option<(String, (usize, usize))>,
     /// The unanswered prediction at which playback has just paused.
     pub asking: Option<String>,
@@ -40,6 +40,12 @@ pub struct NotebookState {
     pub(super) asked: Vec<String>,
     /// The predictions that the learner has skipped since the page was opened.
     pub(super) skipped: Vec<String>,
+    /// Those that they have had explained without answering.
+    pub(crate) revealed: Vec<String>,
+    /// The figures in which they have dragged or done something.
+    pub(super) changed_figures: Vec<Figure>,
+    /// What this state draws, if it is not the learner's but derived from that.
+    pub(crate) drawing: Option<Drawing>,
     /// The prediction that a review asks, and its position in the lesson's run. The page then shows nothing else, and saves no work.
     pub(crate) reviewing: Option<(String, usize)>,
     /// The challenge that the learner is working on. The stage shows its starting state.
@@ -135,6 +141,9 @@ impl NotebookState {
             asking: None,
             asked: Vec::new(),
             skipped: Vec::new(),
+            revealed: Vec::new(),
+            changed_figures: Vec::new(),
+            drawing: None,
             reviewing: None,
             working: None,
             ever: Vec::new(),

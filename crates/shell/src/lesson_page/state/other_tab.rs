@@ -36,7 +36,6 @@ impl StateMut<'_> {
         let keeps_run = same_run(&merged, &mine) || same_run(theirs, &base);
         state.adopt_texts(&merged);
         if keeps_run {
-            *self.drag = None;
             *self.prefix_cache = PrefixCache::default();
         } else {
             self.adopt_run(&merged);
@@ -127,6 +126,7 @@ impl NotebookState {
         self.attempts = fresh.attempts;
         self.predictions = fresh.predictions;
         self.homeless = fresh.homeless;
+        self.changed_figures = fresh.changed_figures;
         let reached = reached_blocks(work).filter(|id| !self.ever.contains(id));
         let reached: Vec<String> = reached.cloned().collect();
         self.ever.extend(reached);

@@ -94,7 +94,7 @@ impl StateRef<'_> {
     }
 
     /// The last of the lesson's cells above a block; empty if there is none.
-    pub(super) fn cell_above(&self, id: &str) -> &str {
+    pub(crate) fn cell_above(&self, id: &str) -> &str {
         let blocks = self.notebook_state.lesson.blocks.iter();
         let above = blocks.take_while(|block| block.id() != Some(id));
         let cells = above.filter_map(|block| match block {
@@ -116,9 +116,6 @@ impl StateRef<'_> {
 impl StateMut<'_> {
     /// Returns to the lesson's run, at the position where it was left.
     pub(super) fn back_to_lesson(&mut self) {
-        if self.undo_drag() && self.player.current() == 0 {
-            return;
-        }
         let at = match self.read().whose() {
             RunOrigin::Start(id) | RunOrigin::Try(id) => self.end_before(&id),
             RunOrigin::Lesson | RunOrigin::Shared | RunOrigin::Own(_) => {

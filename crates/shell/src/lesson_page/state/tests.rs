@@ -9,8 +9,8 @@ use super::*;
 use crate::workshop::{RunScript, Variation};
 
 mod background_runs;
-mod drag;
 mod earlier_release;
+mod figures;
 mod guidance;
 mod guide;
 mod judged_run;

@@ -8,7 +8,8 @@ use lesson::{
 
 use super::attempts::Outcome;
 use super::cells::{CellState, CommandOutput, Origin};
-use super::{Conflict, NotebookState, Notice};
+use super::{Conflict, Figure, NotebookState, Notice};
+use crate::site::work::figures;
 use crate::site::work::merge::accepted;
 use crate::site::work::place::reached_blocks;
 use crate::site::work::versions::Reason;
@@ -43,6 +44,8 @@ impl NotebookState {
 
     /// Fills a fresh state with the texts and answers of a notebook.
     pub(super) fn put_texts(&mut self, notebook: &Notebook) {
+        let addresses = figures::addresses(notebook);
+        self.changed_figures = addresses.filter_map(Figure::parse).collect();
         for saved in &notebook.cells {
             let text = saved.text.trim_end_matches('\n').to_string();
             match &saved.added_after {
@@ -104,6 +107,8 @@ impl NotebookState {
         unplayed: Option<&Rc<Notebook>>,
         printed: &dyn Fn(usize) -> String,
     ) -> Notebook {
+        let figures = self.changed_figures.iter();
+        let figures = figures.map(|figure| figures::item(&figure.address()));
         Notebook {
             lesson: self.lesson.id.clone(),
             version: self.lesson.version.clone(),
@@ -137,7 +142,7 @@ impl NotebookState {
             branches,
             branch,
             position,
-            reached: self.ever.clone(),
+            reached: self.ever.iter().cloned().chain(figures).collect(),
         }
     }
 

@@ -5,9 +5,6 @@ use super::{NotebookState, StateMut, common_prefix};
 
 impl StateMut<'_> {
     pub(super) fn undo(&mut self) {
-        if self.undo_drag() {
-            return;
-        }
         // Undoing a command also removes the idle time after it.
         while self.read().is_idle(self.player.position()) && self.player.retract() {}
         if !self.undo_attempt() {

@@ -12,7 +12,7 @@ use crate::lesson_page::editor::limit::use_limit;
 use crate::lesson_page::editor::{cursor_offset, is_composing};
 use crate::lesson_page::language::CommandLanguage;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::{Input, Message};
+use crate::lesson_page::state::{Input, PageMessage};
 use crate::page::Starter;
 use crate::strings::Lang;
 
@@ -31,11 +31,11 @@ pub(super) struct PromptProps {
     pub client: Option<String>,
     pub starters: Rc<Vec<Starter>>,
     /// The message that Ctrl+C sends, if anything is running.
-    pub interrupt: Option<Message>,
+    pub interrupt: Option<PageMessage>,
     /// Input that did not run, returned to the field for correction.
     pub returned: Option<Rc<Input>>,
     pub shared: SharedSession,
-    pub send: Callback<Message>,
+    pub send: Callback<PageMessage>,
     pub on_clear: Callback<()>,
     pub on_enter: Callback<()>,
 }
@@ -119,7 +119,7 @@ impl Field {
                 self.props.on_enter.emit(());
                 self.remember(text);
                 let (text, client) = (format!("{text}\n"), client.clone());
-                send.emit(Message::Enter(Rc::new(Input { text, client })));
+                send.emit(PageMessage::Enter(Rc::new(Input { text, client })));
             }
         }
         // The screen is laid out from the bottom, so a scroll position of 0 is its end.

@@ -12,7 +12,7 @@ use crate::lesson_page::context::Context;
 use crate::lesson_page::editor::caret::caret;
 use crate::lesson_page::editor::completion::suggested_verb;
 use crate::lesson_page::log_entry::LogEntry;
-use crate::lesson_page::state::{CommandOutput, Echo, Input, Message, RejectedLine};
+use crate::lesson_page::state::{CommandOutput, Echo, Input, PageMessage, RejectedLine};
 use crate::strings::Lang;
 
 /// Commands shown at first, and added by each "Show earlier commands".
@@ -51,7 +51,7 @@ pub(super) fn commands(
         let client = client.map(str::to_owned);
         context.send.reform(move |text| {
             let client = client.clone();
-            Message::Enter(Rc::new(Input { text, client }))
+            PageMessage::Enter(Rc::new(Input { text, client }))
         })
     };
     let mut rows = Vec::new();
@@ -197,7 +197,7 @@ struct RowProps {
     /// Whether the clock ran it.
     is_idle: bool,
     lang: Lang,
-    send: Callback<Message>,
+    send: Callback<PageMessage>,
 }
 
 /// One command and its output.
@@ -212,7 +212,7 @@ fn Row(props: &RowProps) -> Html {
         Some(refusal) => {
             let fix = props
                 .send
-                .reform(|text| Message::Enter(Rc::new(Input { text, client: None })));
+                .reform(|text| PageMessage::Enter(Rc::new(Input { text, client: None })));
             output::line(&CommandOutput::Refused(refusal.clone()), lang, Some(fix))
         }
         None => {
@@ -220,7 +220,7 @@ fn Row(props: &RowProps) -> Html {
             let shown = if *is_whole { &text } else { tail(&text) };
             let unfold = Callback::from(move |_| is_whole.set(true));
             let suggestion = entry.suggestion().filter(|_| props.is_echoed).map(|lines| {
-                let run = |text| Message::Enter(Rc::new(Input { text, client: None }));
+                let run = |text| PageMessage::Enter(Rc::new(Input { text, client: None }));
                 output::fix_button(lang.say("Run", "运行"), lines, props.send.reform(run))
             });
             html! {

@@ -6,6 +6,7 @@
 
 use lesson::{Notebook, SavedAttempt, SavedBranch, SavedCell};
 
+use super::figures;
 use super::versions::Versions;
 
 /// Whether a text is the one that a block starts with. Only a lesson's own page knows that.
@@ -113,6 +114,14 @@ pub(crate) fn merge(
     let reached = follower.reached.iter();
     let reached = reached.filter(|id| !leader.reached.contains(id));
     merged.reached.extend(reached.cloned());
+    merged.reached.retain(|item| !figures::is_item(item));
+    let keyed = [base, winner, loser].map(figures::keyed);
+    let figures = blocks(
+        keyed.each_ref().map(Vec::as_slice),
+        |(key, _)| key,
+        |_, winner, _| winner.clone(),
+    );
+    merged.reached.extend(figures.into_iter().map(|it| it.1));
     merged
 }
 

@@ -72,7 +72,8 @@ impl Place {
 
 /// The IDs of the blocks that the learner has completed.
 pub(crate) fn reached_blocks(work: &Notebook) -> impl Iterator<Item = &String> {
-    work.reached.iter().filter(|id| !id.starts_with(PREFIX))
+    let is_block = |id: &&String| !id.starts_with(PREFIX) && !super::figures::is_item(id);
+    work.reached.iter().filter(is_block)
 }
 
 /// A lesson's former cells, as lines of `version,version cell:length cell:length`.

@@ -9,13 +9,17 @@ mod first_place;
 mod reservoir;
 mod trial;
 
+pub(crate) mod own_shuffle;
 mod shares;
 
 type Frame<'a> = stage_kit::Frame<'a, ShuffleWorld>;
 
+const FIRST_PLACE: Panel<ShuffleWorld> =
+    Panel::new("first-place", "First place", "谁排第一", first_place::draw);
+
 pub(super) const ALL: &[Panel<ShuffleWorld>] = &[
     Panel::new("trial", "One shuffle", "一次洗牌", trial::draw),
-    Panel::new("first-place", "First place", "谁排第一", first_place::draw),
+    FIRST_PLACE,
     Panel::new("comparison", "Comparison", "对比", comparison::draw),
     Panel::new("clients", "Clients", "客户端", clients::draw),
     Panel::new("reservoir", "Reservoir", "蓄水池", reservoir::draw),

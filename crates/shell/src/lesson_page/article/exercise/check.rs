@@ -10,7 +10,7 @@ use super::{Checked, Checks, TOOLS, calls_ids};
 use crate::components;
 use crate::lesson_page::article::judges::still_compiling;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::{Message, NotebookState, PrivateMessage};
+use crate::lesson_page::state::{NotebookState, PageMessage};
 use crate::page::Page;
 
 pub(super) fn start(
@@ -18,7 +18,7 @@ pub(super) fn start(
     id: &str,
     shared: &SharedSession,
     page: &Page,
-    dispatch: &Callback<Message>,
+    dispatch: &Callback<PageMessage>,
 ) {
     let Some(Block::Challenge(challenge)) = page.lesson().block(id) else {
         return;
@@ -31,7 +31,7 @@ pub(super) fn start(
         .as_str()
         .into();
     checks.0.borrow_mut().checked.remove(id);
-    dispatch.emit(Message::Try(id.to_owned()));
+    dispatch.emit(PageMessage::Try(id.to_owned()));
     let on_report = {
         let (checks, challenge, program) = (checks.clone(), challenge.clone(), program.clone());
         let (shared, dispatch) = (shared.clone(), dispatch.clone());
@@ -42,10 +42,10 @@ pub(super) fn start(
                 Ok(report) => Rc::new(report),
                 Err(why) => {
                     components::show_notice(|_| why.clone());
-                    return dispatch.emit(Message::Dismissed(id));
+                    return dispatch.emit(PageMessage::Dismissed(id));
                 }
             };
-            let mut messages = vec![Message::Judged(id.clone(), report.lines())];
+            let mut messages = vec![PageMessage::Judged(id.clone(), report.lines())];
             if report.outcome == Outcome::Passed {
                 messages.extend(carried_over(
                     shared.borrow().notebook_state(),
@@ -63,12 +63,12 @@ pub(super) fn start(
             if !case.is_empty() && !is_case_waiting {
                 // Only a case that the learner may have edited is worth an earlier version.
                 if saved != case && state.cases.get(&id) != Some(&saved) {
-                    shared.update_private(PrivateMessage::Replacing(block.clone()));
+                    shared.update(PageMessage::Replacing(block.clone()));
                 } else {
-                    shared.update_private(PrivateMessage::Discard(block.clone()));
+                    shared.update(PageMessage::Discard(block.clone()));
                 }
                 state.cases.insert(id.clone(), case.clone());
-                messages.insert(0, Message::EditAttempt(block, case));
+                messages.insert(0, PageMessage::EditAttempt(block, case));
             }
             state.checked.insert(
                 id,
@@ -101,7 +101,7 @@ pub(super) fn continued(program: &str, added: &str) -> String {
 }
 
 /// Puts a program that has just passed into the exercises that continue it, unless the learner has typed there.
-fn carried_over(state: &NotebookState, solved: &Challenge, program: &str) -> Vec<Message> {
+fn carried_over(state: &NotebookState, solved: &Challenge, program: &str) -> Vec<PageMessage> {
     let before = &state.attempts[&solved.id].accepted;
     let is_untouched = |(later, added): &(&Challenge, &str)| {
         let attempt = &state.attempts[&later.id];
@@ -109,6 +109,6 @@ fn carried_over(state: &NotebookState, solved: &Challenge, program: &str) -> Vec
     };
     let later = continuations(&state.lesson, solved).filter(is_untouched);
     later
-        .map(|(later, added)| Message::EditAttempt(later.id.clone(), continued(program, added)))
+        .map(|(later, added)| PageMessage::EditAttempt(later.id.clone(), continued(program, added)))
         .collect()
 }

@@ -15,7 +15,7 @@ use crate::lesson_page::article::{attempt, prose};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::interaction;
 use crate::lesson_page::saving::{earlier, recheck, save_alert};
-use crate::lesson_page::state::{Attempt, Message};
+use crate::lesson_page::state::{Attempt, PageMessage};
 use crate::strings::Lang;
 
 pub(super) fn view(challenge: &Challenge, context: &Context) -> Html {
@@ -72,7 +72,7 @@ pub(super) fn view(challenge: &Challenge, context: &Context) -> Html {
         case,
         asked_line: (None, 0),
         on_marks: Callback::noop(),
-        on_check: context.on(Message::Try(id.clone())),
+        on_check: context.on(PageMessage::Try(id.clone())),
     };
     let is_report_current = checked
         .as_ref()
@@ -100,7 +100,7 @@ fn on_edit(id: &str, context: &Context) -> Callback<String> {
     let id = id.to_owned();
     context
         .send
-        .reform(move |text| Message::EditAttempt(id.clone(), text))
+        .reform(move |text| PageMessage::EditAttempt(id.clone(), text))
 }
 
 fn saved_calls(id: String, context: &Context) -> SavedCalls {
@@ -185,7 +185,7 @@ fn buttons(
                 { lang.say("Start again", "重新开始") }
             </button>
             if attempt.judging.is_some() {
-                { button("btn text small", lang.say("Stop", "停止"), context.on(Message::Dismissed(id.clone()))) }
+                { button("btn text small", lang.say("Stop", "停止"), context.on(PageMessage::Dismissed(id.clone()))) }
             }
         </>
     };
@@ -202,7 +202,7 @@ fn hint_button(challenge: &Challenge, attempt: &Attempt, context: &Context) -> H
         .say(format!("Hint {number}"), format!("提示 {number}"));
     html! {
         if number <= challenge.hints.len() {
-            { button("btn text small", label, context.on(Message::Hint(challenge.id.clone()))) }
+            { button("btn text small", label, context.on(PageMessage::Hint(challenge.id.clone()))) }
         }
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::components::{Icon, icon};
 use crate::lesson_page::context::Context;
-use crate::lesson_page::state::{GuideMessage, Message, Tab};
+use crate::lesson_page::state::{GuideMessage, PageMessage, Tab};
 use crate::strings::Lang;
 
 const TABS: [Tab; 3] = [Tab::Tour, Tab::Exercises, Tab::Production];
@@ -64,7 +64,7 @@ pub(super) fn view(current: usize, context: &Context) -> Html {
         context.notebook_state.guide.sections[current].tab,
     );
     let show =
-        |section: usize| context.on::<MouseEvent>(Message::Guide(GuideMessage::Show(section)));
+        |section: usize| context.on::<MouseEvent>(PageMessage::Guide(GuideMessage::Show(section)));
     let tabs = TABS.into_iter().filter_map(|one| {
         let section = if one == tab { current } else { initial_section(one, context)? };
         Some(html! {

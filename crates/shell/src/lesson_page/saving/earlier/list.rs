@@ -9,7 +9,7 @@ use super::Editor;
 use crate::components::{Icon, Tone, button, chip, confirm};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::player::popup::focus;
-use crate::lesson_page::state::{Message, NotebookState, PrivateMessage};
+use crate::lesson_page::state::{NotebookState, PageMessage};
 use crate::site::work::merge::{same_text, texts};
 use crate::site::work::versions::{PAGES_MAX, PageVersion, Reason, TEXTS_MAX, Version};
 use crate::strings::{Lang, plural};
@@ -144,8 +144,8 @@ fn page_row(page: &PageVersion, editor: &Editor) -> Html {
     let restore = {
         let (send, work) = (editor.send.clone(), page.work.clone());
         Callback::from(move |_| {
-            send.emit(Message::Before(work.clone()));
-            send.emit(Message::BringBack);
+            send.emit(PageMessage::Before(work.clone()));
+            send.emit(PageMessage::BringBack);
         })
     };
     html! {
@@ -202,8 +202,8 @@ fn limits(editor: &Editor) -> Html {
             "删除本页及其中各处的全部历史版本？当前进度和已通过的答案会保留。",
         );
         if confirm(question) {
-            editor.shared.update_private(PrivateMessage::ClearVersions);
-            editor.send.emit(Message::Notice(None));
+            editor.shared.update(PageMessage::ClearVersions);
+            editor.send.emit(PageMessage::Notice(None));
             let heading = gloo_utils::document().get_element_by_id("take-name");
             heading.inspect(focus);
         }

@@ -8,9 +8,8 @@ use yew::prelude::*;
 use super::{CopyLink, FILE_FIELD, Format, on_save};
 use crate::components::{button, download};
 use crate::lesson_page::context::Context;
-use crate::lesson_page::saving::embed::EmbedButton;
 use crate::lesson_page::session::SharedSession;
-use crate::lesson_page::state::Message;
+use crate::lesson_page::state::PageMessage;
 use crate::site::journal::notes::link_suffix;
 use crate::strings::Lang;
 
@@ -37,21 +36,17 @@ pub(super) fn view(context: &Context) -> Html {
     };
     let start_over = send.reform(move |_| {
         close.emit(());
-        Message::StartOver
+        PageMessage::StartOver
     });
     html! {
         <Frame {onkeydown}>
             <p>{ lang.say("This run", "这次运行") }</p>
             <CopyLink shared={shared.clone()} {lang} send={send.clone()} />
             if context.layout.has_notes { <CopyLink shared={shared.clone()} {lang} send={send.clone()} {notes} /> }
-            <EmbedButton shared={shared.clone()} {lang} />
             <p>{ lang.say("Your work and notes: this browser saves them, and the page tells you if it cannot", "你的进度和笔记：自动存在这个浏览器里，存不了时会提醒你") }</p>
             { item(lang.say("Notebook (Markdown)", "笔记本（Markdown）"), Format::Notebook) }
             { button("item", lang.say("Open a notebook, and merge it", "打开笔记本并合并"), choose_file) }
-            <p>{ lang.say("The picture", "图") }</p>
-            { item("SVG", Format::Svg) }
-            { item("PNG", Format::Png) }
-            <p>{ lang.say("Its numbers", "图里的数字") }</p>
+            <p>{ lang.say("The picture’s numbers. To save or embed the picture, use the ⋯ under it.", "图里的数字。要保存或嵌入图本身，请用图下方的 ⋯。") }</p>
             if context.session.has_results() {
                 { item(lang.say("Query result (CSV)", "查询结果（CSV）"), Format::Result) }
                 { item(lang.say("Stage data (CSV)", "舞台数据（CSV）"), Format::Csv) }
@@ -108,7 +103,7 @@ fn CopyTable(CopyTableProps { shared, lang }: &CopyTableProps) -> Html {
     let onclick = {
         let (shared, copied) = (shared.clone(), copied.clone());
         Callback::from(move |_: MouseEvent| {
-            let description = shared.borrow().description(lang);
+            let description = shared.shown().description(lang);
             let (text, copied) = (description.table.tabbed(), copied.clone());
             spawn_local(async move { copied.set(Some(download::copy(&text).await)) });
         })

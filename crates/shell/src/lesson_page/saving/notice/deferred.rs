@@ -11,7 +11,7 @@ use crate::components::{Icon, button, icon, with_code};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::saving::save_alert::SaveFailure;
 use crate::lesson_page::stage::drawer::shortened;
-use crate::lesson_page::state::{Conflict, Message, Notice as About, Origin, Task};
+use crate::lesson_page::state::{Conflict, Notice as About, Origin, PageMessage, Task};
 use crate::strings::Lang;
 
 /// Lists the commands whose output has changed since the work was saved or shared, each with a button that seeks to it.
@@ -24,8 +24,8 @@ pub(crate) fn changed_results(context: &Context) -> Html {
         let on_go = {
             let (send, branch, position) = (context.send.clone(), changed.branch, changed.position);
             Callback::from(move |_: MouseEvent| {
-                send.emit(Message::Switch(branch));
-                send.emit(Message::Seek(position));
+                send.emit(PageMessage::Switch(branch));
+                send.emit(PageMessage::Seek(position));
             })
         };
         let location = lang.say(format!("Command {}", changed.position), format!("命令 {}", changed.position));
@@ -47,7 +47,7 @@ pub(crate) fn changed_results(context: &Context) -> Html {
                 if more > 0 { <li>{ lang.say(format!("and {more} more, marked on the slider under the picture"), format!("另有 {more} 处，已在图下方的进度条上标出")) }</li> }
                 { for answers }
             </ul>
-            <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")} onclick={context.on(Message::Seen)}>{ icon(Icon::Cross) }</button>
+            <button type="button" class="btn icon small text" aria-label={lang.say("Close", "关闭")} onclick={context.on(PageMessage::Seen)}>{ icon(Icon::Cross) }</button>
         </div>
     }
 }
@@ -56,22 +56,22 @@ pub(crate) fn changed_results(context: &Context) -> Html {
 pub(crate) fn question_notice(question: &Conflict, context: &Context) -> Html {
     let lang = context.lang();
     let button =
-        |words: &'static str, message: Message| button("btn small", words, context.on(message));
+        |words: &'static str, message: PageMessage| button("btn small", words, context.on(message));
     let (words, buttons) = match question {
         Conflict::Updated(work) => (
             lang.say("This lesson was updated, including a cell that you had edited. That cell still has your text, and your choice affects no other work.", "这一课更新过，其中有你编辑过的单元格。那里仍是你写的内容，无论怎么选，都不影响其他进度。"),
             html! { <>
-                { button(lang.say("Keep mine", "保留我的"), Message::Stay) }
-                { button(lang.say("Use the lesson’s new text", "改用课程的新内容"), Message::TakeNew(work.clone())) }
-                { button(lang.say("Compare", "对比"), Message::Ask(Conflict::Compare(work.clone()))) }
+                { button(lang.say("Keep mine", "保留我的"), PageMessage::Stay) }
+                { button(lang.say("Use the lesson’s new text", "改用课程的新内容"), PageMessage::TakeNew(work.clone())) }
+                { button(lang.say("Compare", "对比"), PageMessage::Ask(Conflict::Compare(work.clone()))) }
             </> },
         ),
         Conflict::Compare(work) | Conflict::Elsewhere(work) => return compare(work, context),
         Conflict::Unplayed(work) => (
             lang.say("The replay of your run was stopped. The run stays saved until you choose.", "你的运行还没有全部重放就停止了。作出选择之前，它一直保存着。"),
             html! { <>
-                { button(lang.say("Replay it", "重新播放"), Message::Replay(work.clone())) }
-                { button(lang.say("Go on without it", "不重放，继续"), Message::Stay) }
+                { button(lang.say("Replay it", "重新播放"), PageMessage::Replay(work.clone())) }
+                { button(lang.say("Go on without it", "不重放，继续"), PageMessage::Stay) }
             </> },
         ),
         Conflict::Crashed(work) => (
@@ -80,8 +80,8 @@ pub(crate) fn question_notice(question: &Conflict, context: &Context) -> Html {
                 "上次重放你的运行时，页面崩溃或卡住了，所以这次只打开了文字和答案。作出选择之前，这次运行一直保存着。",
             ),
             html! { <>
-                { button(lang.say("Discard the run", "丢弃这次运行"), Message::Stay) }
-                { button(lang.say("Replay it", "重新播放"), Message::Replay(work.clone())) }
+                { button(lang.say("Discard the run", "丢弃这次运行"), PageMessage::Stay) }
+                { button(lang.say("Replay it", "重新播放"), PageMessage::Replay(work.clone())) }
             </> },
         ),
     };
@@ -97,11 +97,11 @@ pub(crate) fn question_notice(question: &Conflict, context: &Context) -> Html {
 pub(crate) fn info_notice(about: &About, context: &Context) -> Html {
     let lang = context.lang();
     let button =
-        |words: &'static str, message: Message| button("btn small", words, context.on(message));
+        |words: &'static str, message: PageMessage| button("btn small", words, context.on(message));
     let bring_back = |work: &Rc<Notebook>| {
         button(
             lang.say("Restore my previous work", "找回原来的"),
-            Message::Open(work.clone()),
+            PageMessage::Open(work.clone()),
         )
     };
     let (words, buttons) = match about {
@@ -140,8 +140,8 @@ pub(crate) fn info_notice(about: &About, context: &Context) -> Html {
         About::Interrupted(task) => (
             lang.say("The replay was stopped, so the run was not opened.".into(), "运行没有放完就停止了，所以没有打开。".into()),
             match task {
-                Task::Link(link) => button(lang.say("Replay it", "重新播放"), Message::OpenLink(link.clone())),
-                Task::Run(run) => button(lang.say("Replay it", "重新播放"), Message::OpenRun(run.clone())),
+                Task::Link(link) => button(lang.say("Replay it", "重新播放"), PageMessage::OpenLink(link.clone())),
+                Task::Run(run) => button(lang.say("Replay it", "重新播放"), PageMessage::OpenRun(run.clone())),
                 Task::Work(_) | Task::Cell(..) | Task::Input => html! {},
             },
         ),
@@ -170,7 +170,7 @@ pub(crate) fn info_notice(about: &About, context: &Context) -> Html {
         About::FileNotKept => (SaveFailure::File.words(lang).into(), save_button(context)),
         About::StartedOver(work) => return super::started_over(work, context),
     };
-    closable(words, buttons, lang, context.on(Message::Notice(None)))
+    closable(words, buttons, lang, context.on(PageMessage::Notice(None)))
 }
 
 /// The texts that differ, side by side.
@@ -198,8 +198,8 @@ fn compare(work: &Rc<Notebook>, context: &Context) -> Html {
             }) }
             if work.cells.is_empty() { <p>{ lang.say("You had not edited any cells.", "你没有改过任何单元格。") }</p> }
             <p class="do">
-                { button("btn small", lang.say("Keep mine", "保留我的"), context.on(Message::Stay)) }
-                { button("btn small", lang.say("Use the lesson’s new text", "改用课程的新内容"), context.on(Message::TakeNew(work.clone()))) }
+                { button("btn small", lang.say("Keep mine", "保留我的"), context.on(PageMessage::Stay)) }
+                { button("btn small", lang.say("Use the lesson’s new text", "改用课程的新内容"), context.on(PageMessage::TakeNew(work.clone()))) }
             </p>
         </div>
     }

@@ -6,6 +6,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event, KeyboardEvent};
 
 use super::Projector;
+use crate::lesson_page::state::PageMessage;
 
 /// The wide box shrinks to this share of its size before the compact one replaces it.
 const SCALE_MIN: f64 = 0.8;
@@ -14,7 +15,7 @@ const SCALE_MIN: f64 = 0.8;
 const ENDINGS: [&str; 3] = ["keydown", "click", "beforeprint"];
 
 /// The controls that export the run or its picture, which must then be the same.
-const EXPORTS: &str = ".export-menu, .copy-link";
+const EXPORTS: &str = ".export-menu, .share-figure";
 
 #[wasm_bindgen]
 extern "C" {
@@ -39,8 +40,13 @@ pub(super) fn watch(projector: &Projector) -> Option<Watch> {
     let this = projector.clone();
     let on_event = Closure::<dyn Fn(Event)>::new(move |event: Event| {
         if event.type_() == "click" && is_in(&event, EXPORTS) {
-            this.0.session.reconcile();
-            this.cut(false);
+            // The menu at the end of the page is about your work, wherever you have scrolled since.
+            let has_own_picture = this.0.session.borrow().state().has_own_picture();
+            if has_own_picture && this.0.session.figure().is_some() && is_in(&event, ".export-menu")
+            {
+                this.dispatch(PageMessage::ShowOwn);
+            }
+            this.settle();
         } else if ends_film(&event) {
             this.skip();
         }

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::lesson_page::session::Session;
-use crate::lesson_page::state::{Clock, GuideMessage, Message, Task};
+use crate::lesson_page::session::{Session, SharedSession};
+use crate::lesson_page::state::{Clock, Drawing, GuideMessage, PageMessage, Task};
 
 /// A message that ends the film in progress, and what follows it.
 pub(super) enum Cue {
@@ -15,37 +15,45 @@ pub(super) enum Cue {
     Since(usize),
     /// The film of the step with this name, if the run has reached it.
     Step(String),
+    /// The film of this many commands, the last before the position.
+    Last(usize),
 }
 
 impl Cue {
     /// The cue of a message that is about to be applied; `None` if a film goes on playing.
-    pub(super) fn of(message: &Message, session: &dyn Session) -> Option<Cue> {
+    pub(super) fn of(message: &PageMessage, shared: &SharedSession) -> Option<Cue> {
+        let (own, session) = (shared.borrow(), shared.shown());
         let position = session.outline().position;
         Some(match message {
-            Message::Took(..)
-            | Message::Speed(_)
-            | Message::Edit(..)
-            | Message::Whole(_)
-            | Message::Hint(_)
-            | Message::Judging(..)
-            | Message::Judged(..)
-            | Message::Kept(_)
-            | Message::Trace
-            | Message::Close
-            | Message::Axis(_)
-            | Message::TurnAxis
-            | Message::Notice(_)
-            | Message::Reparse
-            | Message::Elapse(_)
-            | Message::Guide(GuideMessage::Judge) => return None,
-            Message::Next | Message::Tick => Cue::Command(position),
-            Message::NextStep | Message::Act(_) | Message::Enter(_) => Cue::Since(position),
-            Message::Run(cell) | Message::Fix(cell, ..) => {
-                Cue::Step(session.notebook_state().cells[*cell].id.clone())
+            PageMessage::Took(..)
+            | PageMessage::Speed(_)
+            | PageMessage::Edit(..)
+            | PageMessage::Whole(_)
+            | PageMessage::Hint(_)
+            | PageMessage::Judging(..)
+            | PageMessage::Judged(..)
+            | PageMessage::Kept(_)
+            | PageMessage::Trace
+            | PageMessage::Close
+            | PageMessage::Axis(_)
+            | PageMessage::TurnAxis
+            | PageMessage::Notice(_)
+            | PageMessage::Reparse
+            | PageMessage::Elapse(_)
+            | PageMessage::Guide(GuideMessage::Judge) => return None,
+            PageMessage::Next | PageMessage::Tick => Cue::Command(position),
+            PageMessage::NextStep | PageMessage::Act(_) | PageMessage::Enter(_) => {
+                Cue::Since(position)
             }
-            Message::Try(id) => Cue::Step(id.clone()),
-            Message::Ran(_) if session.state().is_dragging() => Cue::Cut,
-            Message::Ran(_) => match session.background_run().map(|run| run.task) {
+            PageMessage::Run(cell) | PageMessage::Fix(cell, ..) => {
+                Cue::Step(own.notebook_state().cells[*cell].id.clone())
+            }
+            PageMessage::Try(id) | PageMessage::Answer(id, _) | PageMessage::Reveal(id) => {
+                Cue::Step(id.clone())
+            }
+            PageMessage::Touch(script) => Cue::Last((session.language().commands)(script).len()),
+            PageMessage::Preview(_) => Cue::Last(1),
+            PageMessage::Ran(_) => match own.background_run().map(|run| run.task) {
                 Some(Task::Cell(id, _)) => Cue::Step(id),
                 Some(Task::Input) => Cue::Since(position),
                 _ => Cue::Cut,
@@ -63,6 +71,9 @@ impl Cue {
         let range = match self {
             Cue::Command(from) if has_panel => from..run.position,
             Cue::Since(from) => from..run.position,
+            Cue::Last(count) => {
+                run.position.saturating_sub(count).max(run.step_start)..run.position
+            }
             Cue::Step(name) if run.step == Some(&name) && !has_failed(session, &name) => step,
             _ => return None,
         };
@@ -71,9 +82,12 @@ impl Cue {
 }
 
 /// Whether a message continues from what the learner sees, which in a paused film is not the run's position.
-pub(super) fn starts_from_the_picture(message: &Message) -> bool {
-    use Message::{Act, Back, Next, NextStep, PreviousStep};
-    matches!(message, Next | Back | NextStep | PreviousStep | Act(_))
+pub(super) fn starts_from_the_picture(message: &PageMessage) -> bool {
+    use PageMessage::{Act, Back, Next, NextStep, PreviousStep, Touch};
+    matches!(
+        message,
+        Next | Back | NextStep | PreviousStep | Act(_) | Touch(_)
+    )
 }
 
 /// Whether a cell or an attempt did not parse, so that the step of its name is an earlier run.
@@ -87,7 +101,11 @@ fn has_failed(session: &dyn Session, id: &str) -> bool {
 /// The current step, up to the current position. Two runs side by side have no film.
 pub(super) fn current_step(session: &dyn Session) -> Option<Range<usize>> {
     let run = session.outline();
-    let is_alone = session.notebook_state().beside.is_none();
+    let state = session.notebook_state();
+    // The step before a challenge is no part of its starting state.
+    let is_start =
+        |it: &Drawing| it.start == run.position && state.challenge(&it.figure.block).is_some();
+    let is_alone = state.beside.is_none() && !state.drawing.as_ref().is_some_and(is_start);
     // The world before a lesson's first command is a default that the text never mentions.
     let is_opening =
         run.step_start == 0 && run.position > 1 && !session.notebook_state().lesson.laboratory;

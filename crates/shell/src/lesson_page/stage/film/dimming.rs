@@ -8,7 +8,7 @@ use super::Projector;
 use crate::lesson_page::log_entry::LogEntry;
 use crate::lesson_page::session::Session;
 use crate::lesson_page::stage::focus;
-use crate::lesson_page::state::RunOrigin;
+use crate::lesson_page::state::{Drawing, Moment, RunOrigin};
 
 /// The picture before a step. Drawing it takes a replay, so it is kept.
 pub(super) struct Baseline {
@@ -47,7 +47,9 @@ impl Projector {
 fn is_dimmed(session: &dyn Session, view: &View) -> bool {
     let state = session.notebook_state();
     let is_asking = state.pointing.is_some() || state.asking.is_some();
+    let is_result = |it: &Drawing| it.figure.moment == Moment::After && it.cell.is_some();
     !view.panels.is_empty()
+        && state.drawing.as_ref().is_none_or(is_result)
         && view.marks.is_empty()
         && !state.lesson.laboratory
         && state.beside.is_none()

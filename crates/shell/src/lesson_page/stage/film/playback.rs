@@ -9,7 +9,7 @@ use super::{Action, Film, Projector, cue};
 use crate::lesson_page::clock::now;
 use crate::lesson_page::player::controls::Playback;
 use crate::lesson_page::player::track::Track;
-use crate::lesson_page::state::{Clock, Message};
+use crate::lesson_page::state::{Clock, PageMessage};
 
 /// A share from 0 to 1 as an SVG length. It is never 0, which would hide the element's content.
 pub(in crate::lesson_page) fn percent(share: f64) -> String {
@@ -44,7 +44,7 @@ impl Projector {
             }
             Playback::Ended if self.replays_step() => self.act(Action::Play),
             Playback::Ended => {
-                self.dispatch(Message::First);
+                self.dispatch(PageMessage::First);
                 self.play_on();
             }
         }
@@ -58,7 +58,7 @@ impl Projector {
         }
         drop(state);
         // Not through `dispatch`, where this message skips the film.
-        self.0.update.emit(Message::Pause);
+        self.0.update.emit(PageMessage::Pause);
     }
 
     /// Plays command by command, as far as the cells that have run.
@@ -76,8 +76,8 @@ impl Projector {
             state.stop = Some(reached);
             state.next_command_at = 0.0;
             drop(state);
-            self.0.update.emit(Message::PlayOrPause);
-            self.dispatch(Message::Tick);
+            self.0.update.emit(PageMessage::PlayOrPause);
+            self.dispatch(PageMessage::Tick);
         }
     }
 
@@ -115,7 +115,7 @@ impl Projector {
         drop(session);
         if has_to_move {
             self.skip();
-            self.dispatch(Message::Seek(position));
+            self.dispatch(PageMessage::Seek(position));
         }
         if moment == position as f64 || !self.has_film() {
             return self.skip();
@@ -135,7 +135,7 @@ impl Projector {
         self.skip();
         let position = self.0.session.shown().outline().position;
         if let Some(shown) = paused.filter(|shown| *shown != position) {
-            self.dispatch(Message::Seek(shown));
+            self.dispatch(PageMessage::Seek(shown));
         }
     }
 
@@ -202,7 +202,7 @@ impl Projector {
         let stops = has_arrived && session.notebook_state().playing && !self.is_playing();
         drop(session);
         if stops {
-            self.0.update.emit(Message::Pause);
+            self.0.update.emit(PageMessage::Pause);
         }
         stops
     }
@@ -217,7 +217,7 @@ impl Projector {
         let this = self.clone();
         spawn_local(async move {
             TimeoutFuture::new(wait as u32 + 2).await;
-            this.dispatch(Message::Tick);
+            this.dispatch(PageMessage::Tick);
         });
     }
 }

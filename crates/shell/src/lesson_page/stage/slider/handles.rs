@@ -1,4 +1,4 @@
-//! The handles of the current cell, as two layers: tracks below the picture, so that its objects
+//! The handles of the current cell or challenge, as two layers: tracks below the picture, so that its objects
 //! can still be clicked, and grips above it. `web/handles.js` follows the pointer.
 
 use lesson::internal::Slider;
@@ -7,7 +7,7 @@ use stage_kit::{COMPACT, WIDE};
 use yew::prelude::*;
 
 use super::controls::id_of;
-use super::{ID, current, would_answer};
+use super::{Current, ID, answer, current, id_in_challenge, would_answer};
 use crate::lesson_page::context::Context;
 
 /// A slider's handle, if the picture at rest shows the number of this text. After an edit it may
@@ -16,23 +16,37 @@ pub(super) fn of<'a>(context: &'a Context, slider: &Slider, text: &str) -> Optio
     let state = context.notebook_state;
     let name = slider.handle.as_ref()?;
     let handle = context.stills().0.handle(name)?;
-    let is_current = handle.is_at(slider.value_in(text)?) || context.session.state().is_dragging();
+    let is_current =
+        handle.is_at(slider.value_in(text)?) || context.session.background_run().is_some();
     (is_current && state.beside.is_none() && state.pointing.is_none()).then_some(handle)
+}
+
+/// The challenge on the stage, and the id of its first control. An embedded page has none.
+fn of_challenge<'a>(context: &'a Context) -> Option<(Current<'a>, String)> {
+    let id = context
+        .shared
+        .staged_challenge()
+        .filter(|_| !context.notebook_state.is_embedded)?;
+    let focus = context.session.staging().of(&id)?;
+    let text = answer(&context.shared.borrow().notebook_state().attempts[&id]).to_owned();
+    Some((Current { focus, text }, id_in_challenge(&id)))
 }
 
 /// The layers, which go last into the picture's box.
 pub(crate) fn view(context: &Context) -> Option<Html> {
-    let (cell, focus) = current(context)?;
-    let cell = &context.notebook_state.cells[cell];
+    let (Current { focus, text }, first) = match current(context) {
+        Some(cell) => (cell, ID.to_owned()),
+        None => of_challenge(context)?,
+    };
     let mut tracks = Vec::new();
     let mut grips = Vec::new();
     for (index, slider) in focus.sliders().enumerate() {
-        if let Some(handle) = of(context, slider, &cell.text) {
-            let input = id_of(ID, index);
+        if let Some(handle) = of(context, slider, &text) {
+            let input = id_of(&first, index);
             tracks.push(handle.track(slider, &input));
             // In a film, the grip stays with its object.
             let shown = context.shown_still().handle(slider.handle.as_ref()?);
-            grips.extend(shown.map(|shown| shown.grip(&input)));
+            grips.extend(shown.map(|shown| shown.grip(slider, &input)));
         }
     }
     if tracks.is_empty() {
@@ -46,7 +60,8 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
         WIDE
     };
     let view_box = format!("0 0 {} {}", size.0 as u32, size.1 as u32);
-    let held_back = would_answer(context, &cell.id).then_some("held-back");
+    let is_held_back = first == ID && would_answer(context, &focus.block);
+    let held_back = is_held_back.then_some("held-back");
     Some(html! {
         <div class={classes!("handles", "needs-script", "no-print", is_half.then_some("of-first-panel"), held_back)} aria-hidden="true">
             <svg class="handle-tracks" viewBox={view_box.clone()}>{ for tracks }</svg>

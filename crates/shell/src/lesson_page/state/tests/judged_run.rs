@@ -59,7 +59,7 @@ fn a_long_attempt_is_judged_in_the_background_and_a_stopped_one_changes_nothing(
     send(&mut state, Message::Run(1));
     let before = state.player.world().clone();
     state.update(Message::EditAttempt("rare".into(), "crash 5".into()));
-    state.dispatch(Message::Try("rare".into()));
+    state.dispatch(PageMessage::Try("rare".into()));
     let background = state.errand.clone().expect("200 seeds take long");
     assert_eq!(background.advance(), Progress::More);
     assert!(state.sheet.attempts["rare"].judging.is_some());

@@ -1,5 +1,5 @@
 //! The invariant of stored work, on seeded sequences of everything that can happen to it: the
-//! latest text from each source stays reachable, unless the learner agreed to lose it.
+//! latest text from each source stays reachable, unless the learner agreed to lose it. Figures are part of that work, and no edit.
 
 use std::collections::BTreeMap;
 
@@ -23,8 +23,14 @@ enum Action {
     Run,
     Undo,
     Drag,
-    /// Scrolls to a block, and may act on its picture.
+    /// Scrolls to a block.
     Follow,
+    /// Also acts on its picture.
+    Touch,
+    ResetFigure,
+    StepBack,
+    Answer,
+    CheckPicture,
     Add,
     Remove,
     Restore,
@@ -59,7 +65,8 @@ const ACTIONS: &[Action] = {
         Type, Type, Type, Type, Type, Check, Check, Check, Wipe, Run, Run, Undo, Drag, Add, Remove,
         Restore, Unrestore, RestoreVersion, StartOver, BringBack, OpenLink, Save, Save, Save, Save,
         Pull, Pull, Reload, NewTab, NewTab, Leave, Back, ImportOnPage, ImportAtHome, OpenBackup,
-        UpdateLesson, Choose, SetQuota, SetQuota, ClearStorage, Follow, Follow, Follow,
+        UpdateLesson, Choose, SetQuota, SetQuota, ClearStorage, Follow, Touch, Touch, Drag, ResetFigure,
+        StepBack, Answer, CheckPicture, CheckPicture, CheckPicture,
     ]
 };
 
@@ -115,18 +122,18 @@ impl<'a> Model<'a> {
         if block != "b" && self.rng.bool() {
             elsewhere.send(Message::Try(block.into()));
         }
-        (block, text, elsewhere.state.notebook())
+        (block, text, elsewhere.notebook())
     }
 
     fn open_tab(&mut self, is_slow: bool) {
         let mut tab = Visit::open(self.page, self.storage, self.number());
         if is_slow {
             let (block, text) = self.draw_text();
-            let saved = tab.state.sheet.own_text(block).map(str::to_owned);
+            let saved = tab.sheet.own_text(block).map(str::to_owned);
             match &saved {
                 Some(_) => {
-                    let early = PrivateMessage::Early(block.into(), text.clone());
-                    tab.state.dispatch_private(early);
+                    let early = PageMessage::Early(block.into(), text.clone());
+                    tab.update(early);
                 }
                 None => tab.type_in(block, &text),
             }
@@ -144,7 +151,7 @@ impl<'a> Model<'a> {
     fn leave(&mut self, tab: usize) -> Visit<'a> {
         let mut tab = self.tabs.swap_remove(tab);
         tab.save();
-        if tab.state.read().has_unsaved_text() {
+        if tab.has_unsaved_text() {
             assert!(
                 tab.was_refused,
                 "it asks without need:\n{}",
@@ -208,7 +215,7 @@ impl<'a> Model<'a> {
             let (_, text) = self.draw_text();
             self.type_in(at, "g", text);
             self.tabs[at].send(Message::Try("g".into()));
-            self.tabs[at].state.notebook()
+            self.tabs[at].notebook()
         });
         let tab = &mut self.tabs[at];
         let refusals = self.storage.refusals.get();
@@ -230,33 +237,46 @@ impl<'a> Model<'a> {
         }
     }
 
-    fn follow(&mut self, at: usize) {
-        let tab = &mut self.tabs[at];
-        let log = self.log.join("\n");
-        let spot = tab
-            .state
-            .read()
-            .spot(["a", "b", "c", "p"][self.rng.usize(..4)]);
-        let shown = tab.state.showing(&spot);
-        if self.rng.bool() {
-            return;
+    /// Scrolls somewhere, and may change the figure there. Neither is an edit.
+    fn follow(&mut self, at: usize, change: Option<PageMessage>) {
+        let (tab, log) = (&mut self.tabs[at], self.log.join("\n"));
+        let before = tab.notebook();
+        tab.scroll_to(
+            ["a", "b", "c", "p", "g"][self.rng.usize(..5)],
+            self.rng.usize(..4) == 0,
+        );
+        assert_eq!(tab.notebook(), before, "{log}");
+        let is_answering = tab.page.staged_challenge().is_some();
+        let has_figure = tab.page.staged().is_some();
+        if let Some(change) = change.filter(|_| has_figure && !is_answering) {
+            tab.send(change);
+            assert!(tab.notebook().is_same_work(&before), "{log}");
         }
-        // Moving on takes a dragged value back, with its fork.
-        let is_dragged = tab.state.read().has_drag();
-        let branches = tab.state.player.branches().len();
-        tab.update(PrivateMessage::CatchUp(spot));
-        let commands = |state: &State<ShuffleWorld>| -> Vec<String> {
-            let played = &state.player.branch().log()[..state.player.position()];
-            played
-                .iter()
-                .map(|entry| entry.command.to_string())
-                .collect()
-        };
-        if !is_dragged {
-            assert_eq!(commands(&tab.state), commands(&shown), "{log}");
-            assert_eq!(tab.state.player.branches().len(), branches, "{log}");
+    }
+
+    /// A link and a reload show the picture again.
+    fn check_picture(&mut self, at: usize) {
+        let (tab, log) = (&mut self.tabs[at], self.log.join("\n"));
+        let is_saved = tab.save();
+        let elsewhere = Storage::new();
+        let mut recipient = Visit::open(self.page, &elsewhere, 0);
+        recipient.open_link_of(tab);
+        assert_eq!(recipient.picture(), tab.picture(), "a link:\n{log}");
+        tab.pull();
+        if let Some(figure) = tab
+            .page
+            .figure()
+            .filter(|_| is_saved && !tab.sheet.is_visiting())
+        {
+            let mut reloaded = Visit::open(self.page, self.storage, 0);
+            let changes = |visit: &Visit| visit.sheet.changes_of(&figure);
+            assert_eq!(changes(&reloaded), changes(tab), "{log}");
+            reloaded
+                .page
+                .follow(reloaded.page.figure_at(&tab.page.address()));
+            reloaded.finish_runs();
+            assert_eq!(reloaded.picture(), tab.picture(), "a reload:\n{log}");
         }
-        tab.send(Message::Act("swap 0 2".into()));
     }
 
     fn update_lesson(&mut self) {
@@ -296,7 +316,7 @@ impl<'a> Model<'a> {
         let tab = &mut self.tabs[at];
         self.log
             .push(format!("tab {}: {action:?}, {block}, {text:?}", tab.number));
-        let cells = &tab.state.sheet.cells;
+        let cells = &tab.sheet.cells;
         let cell = cells.iter().position(|cell| cell.id == "b").unwrap();
         match action {
             Action::Check if block != "b" => {
@@ -308,14 +328,18 @@ impl<'a> Model<'a> {
             Action::Run => drop(tab.send(Message::Run(cell))),
             Action::Undo => drop(tab.send(Message::Undo)),
             Action::Drag => {
-                // It edits this visit's text, and moving on takes the dragged value back.
-                self.latest.remove(&(Source::Visit(tab.number), "b".into()));
-                tab.update(PrivateMessage::Drag(cell, text));
+                let text = format!("swap 1 {}\nswap 2 3", self.rng.usize(..4));
+                self.follow(at, Some(PageMessage::Drag(text)));
             }
-            Action::Follow => self.follow(at),
+            Action::Follow => self.follow(at, None),
+            Action::Touch => self.follow(at, Some(PageMessage::Touch("swap 0 2\nswap 1 2".into()))),
+            Action::ResetFigure => self.follow(at, Some(PageMessage::ResetFigure)),
+            Action::StepBack => drop(tab.send(Message::Back)),
+            Action::Answer => drop(tab.send(Message::Answer("p".into(), "0.5".into()))),
+            Action::CheckPicture => self.check_picture(at),
             Action::Add => {
                 tab.send(Message::Add(cell));
-                let id = tab.state.sheet.cells[cell + 1].id.clone();
+                let id = tab.sheet.cells[cell + 1].id.clone();
                 self.type_in(at, &id, text);
             }
             Action::Remove => {
@@ -372,7 +396,7 @@ impl<'a> Model<'a> {
             Action::OpenBackup => self.open_backup(at),
             Action::UpdateLesson => self.update_lesson(),
             Action::Choose => {
-                if let Some(Conflict::Updated(work)) = tab.state.sheet.question.clone() {
+                if let Some(Conflict::Updated(work)) = tab.sheet.question.clone() {
                     let code = tab.text("g").to_owned();
                     tab.send(self.rng.choice([Message::Keep, Message::TakeNew]).unwrap()(
                         work,
@@ -425,9 +449,9 @@ fn the_latest_text_from_each_source_stays_reachable_and_no_mark_is_lost() {
         // With space, no tab has a reason to ask, so everything must reach the storage.
         storage.leave_free(None);
         for mut tab in std::mem::take(&mut model.tabs) {
-            let is_saved = tab.save() || tab.state.sheet.is_visiting();
+            let is_saved = tab.save() || tab.sheet.is_visiting();
             assert!(
-                is_saved && !tab.state.read().has_unsaved_text(),
+                is_saved && !tab.has_unsaved_text(),
                 "{}",
                 model.log.join("\n")
             );

@@ -7,7 +7,7 @@ fn edit(cell: usize, text: &str) -> Message {
 }
 
 fn asks(state: &State<ShuffleWorld>, message: &Message) -> bool {
-    state.read().loss(message).is_some()
+    state.read().loss(&message.clone().into()).is_some()
 }
 
 #[test]

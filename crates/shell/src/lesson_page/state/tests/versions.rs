@@ -16,7 +16,7 @@ fn checked(block: &str, text: &str) -> lesson::Notebook {
     let storage = Storage::new();
     let mut visit = open(&storage, 1);
     visit.check(block, text);
-    visit.state.notebook()
+    visit.notebook()
 }
 
 #[test]
@@ -29,9 +29,9 @@ fn a_tab_without_changes_shows_the_newer_work_and_writes_nothing_back() {
     later.check("h", RIGHT);
     later.save();
     back.pull();
-    assert!(back.state.notebook().is_same_work(&later.state.notebook()));
+    assert!(back.notebook().is_same_work(&later.notebook()));
     assert_eq!(back.text("g"), "show\n", "its editor is left alone");
-    assert!(!back.state.sheet.has_changes());
+    assert!(!back.sheet.has_changes());
 }
 
 #[test]
@@ -48,9 +48,9 @@ fn two_tabs_conflict_only_in_the_same_block_and_the_loser_becomes_a_version() {
         assert!(tab.save());
     }
     assert_eq!([other.accepted("g"), other.accepted("h")], [RIGHT; 2]);
-    let cells = &other.state.sheet.cells;
+    let cells = &other.sheet.cells;
     assert_eq!([&cells[1].text, &cells[4].text], ["# after 0", "# after 2"]);
-    assert_eq!(other.state.sheet.history.conflicts, 0);
+    assert_eq!(other.sheet.history.conflicts, 0);
 
     one.pull();
     one.type_in("b", "# one");
@@ -60,7 +60,7 @@ fn two_tabs_conflict_only_in_the_same_block_and_the_loser_becomes_a_version() {
         (other.text("b"), other.versions("b")),
         ("# other", vec!["# one"])
     );
-    assert_eq!(other.state.sheet.history.conflicts, 1);
+    assert_eq!(other.sheet.history.conflicts, 1);
 }
 
 #[test]
@@ -71,9 +71,9 @@ fn cells_that_two_computers_add_in_the_same_place_are_both_kept() {
         let mut visit = open(&elsewhere, number);
         visit.send(Message::Add(0));
         visit.send(Message::Edit(1, text.into()));
-        assert_eq!(storage.import(visit.state.notebook()), Imported::Added);
+        assert_eq!(storage.import(visit.notebook()), Imported::Added);
     }
-    let cells = open(&storage, 1).state.sheet.cells;
+    let cells = open(&storage, 1).sheet.cells;
     assert_eq!([&cells[1].text, &cells[2].text], ["# school", "# home"]);
 }
 
@@ -87,11 +87,11 @@ fn a_playground_keeps_the_run_that_another_tab_has_saved_meanwhile() {
     for (tab, command) in tabs.iter_mut().zip(["new 3", "new 4"]) {
         tab.send(Message::Act(command.into()));
     }
-    let first = tabs[0].state.notebook();
+    let first = tabs[0].notebook();
     assert!(tabs.iter_mut().all(Visit::save));
     tabs[0].pull();
-    assert_eq!(tabs[0].state.player.world(), tabs[1].state.player.world());
-    let pages = &tabs[0].state.sheet.history.versions.pages;
+    assert_eq!(tabs[0].picture(), tabs[1].picture());
+    let pages = &tabs[0].sheet.history.versions.pages;
     assert!(pages.len() == 1 && pages[0].work.is_same_work(&first));
 }
 
@@ -108,8 +108,8 @@ fn an_import_keeps_the_marks_of_both_computers_and_a_second_one_changes_nothing(
         [RIGHT; 3]
     );
     assert_eq!(visit.versions("g"), ["swap 1 2"]);
-    assert_eq!(storage.import(visit.state.notebook()), Imported::Added);
-    assert_eq!(open(&storage, 2).state.notebook(), visit.state.notebook());
+    assert_eq!(storage.import(visit.notebook()), Imported::Added);
+    assert_eq!(open(&storage, 2).notebook(), visit.notebook());
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn with_full_storage_nothing_is_replaced_and_the_page_asks_before_it_replaces_un
     );
     visit.type_in("h", "# not stored");
     assert!(visit.send(Message::StartOver));
-    assert!(!visit.save() && visit.state.read().has_unsaved_text());
+    assert!(!visit.save() && visit.has_unsaved_text());
     assert_eq!(storage.read(&work::key("small")), entry);
 }
 
@@ -160,7 +160,7 @@ fn the_bound_spares_what_passed_what_was_replaced_last_and_other_sources() {
 #[test]
 fn a_verdict_knows_its_text_after_a_reload() {
     let storage = Storage::new();
-    let subject = || open(&storage, 9).state.sheet.attempts["g"].verdict_subject();
+    let subject = || open(&storage, 9).sheet.attempts["g"].verdict_subject();
     let mut visit = open(&storage, 1);
     for text in [RIGHT, "swap 1 2"] {
         visit.check("g", text);
@@ -171,7 +171,7 @@ fn a_verdict_knows_its_text_after_a_reload() {
         assert_eq!(subject(), Some(VerdictSubject::Earlier));
     }
     // Earlier releases stored no versions.
-    let plain = serde_json::to_string(&visit.state.notebook()).unwrap();
+    let plain = serde_json::to_string(&visit.notebook()).unwrap();
     storage.write(&work::key("small"), &plain);
     assert_eq!(subject(), Some(VerdictSubject::Unknown));
 }
@@ -186,7 +186,7 @@ fn a_stricter_judge_is_named_when_it_rejects_the_accepted_answer() {
     let mut visit = open(&storage, 1);
     for (text, is_named) in [("swap 1 2", true), ("swap 0 1", false)] {
         visit.check("g", text);
-        let attempt = &visit.state.sheet.attempts["g"];
+        let attempt = &visit.sheet.attempts["g"];
         assert_eq!(
             (attempt.solved, attempt.rejects_accepted()),
             (true, is_named)
@@ -218,7 +218,6 @@ fn both_slots_of_earlier_releases_open_whole_and_survive_a_full_storage() {
     assert_eq!(slots(), [None, None]);
     assert_eq!([visit.text("g"), visit.text("h")], ["show", RIGHT]);
     let before = visit
-        .state
         .sheet
         .history
         .versions
@@ -292,7 +291,7 @@ fn a_backup_fills_the_editors_again_after_starting_over() {
     let mut visit = open(&storage, 1);
     visit.check("g", RIGHT);
     visit.type_in("b", "# mine");
-    let backup = visit.state.notebook();
+    let backup = visit.notebook();
     visit.send(Message::StartOver);
     visit.save();
     storage.import(backup);

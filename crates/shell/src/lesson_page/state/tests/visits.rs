@@ -1,14 +1,18 @@
-//! Tabs over one storage, which read and write it as the autosaver does.
+//! Tabs over one storage. Their messages go through the page's own session, and they read and write as the autosaver does.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use lesson::Notebook;
+use lesson::{Branch, Lang, Notebook};
+use stage_kit::{Explanation, Scene, Selectable, Stage, Timeline};
 
 use super::*;
+use crate::lesson_page::SharedSession;
 use crate::lesson_page::saving::entry::Entry as StoredEntry;
 use crate::lesson_page::saving::tab::Tab;
 use crate::site::work::{self, Disk, Stored};
+use crate::workshop::no_workshop;
 
 /// A storage with a quota, as a browser's.
 pub(super) struct Storage {
@@ -75,13 +79,56 @@ impl Disk for Storage {
 
 /// The small lesson with a second challenge, `h`.
 pub(super) fn two_challenges() -> State<ShuffleWorld> {
-    let (_, challenge) = LESSON.split_once("```challenge #g").unwrap();
-    read(&format!("{LESSON}\n```challenge #h{challenge}"))
+    let lesson = LESSON.replace("limit: 3\n", "limit: 3\nforbid: new\n");
+    let (_, challenge) = lesson.split_once("```challenge #g").unwrap();
+    read(&format!("{lesson}\n```challenge #h{challenge}"))
+}
+
+static STAGING: LazyLock<Staging> = LazyLock::new(|| {
+    Staging::parse(&LESSON.replace("#b", r#"#b drag="swap 1 {0..3}" label=With"#))
+});
+
+/// A stage that is never drawn.
+#[derive(Clone, PartialEq)]
+struct Blank;
+
+impl Stage for Blank {
+    type World = ShuffleWorld;
+
+    fn draw(_: &Scene<ShuffleWorld>) -> yew::Html {
+        unreachable!()
+    }
+
+    fn description(
+        _: &ShuffleWorld,
+        _: &[<ShuffleWorld as World>::Event],
+        _: Lang,
+    ) -> charts::Description {
+        unreachable!()
+    }
+
+    fn timeline(_: &Branch<ShuffleWorld>, _: Lang) -> Timeline {
+        unreachable!()
+    }
+
+    fn summary(_: &Entry<ShuffleWorld>, _: Lang) -> String {
+        unreachable!()
+    }
+
+    fn selectables(_: &ShuffleWorld, _: Lang) -> Vec<Selectable> {
+        unreachable!()
+    }
+
+    fn explain(_: &Branch<ShuffleWorld>, _: usize, _: &str, _: Lang) -> Option<Explanation> {
+        unreachable!()
+    }
 }
 
 /// One visit to a page.
 pub(super) struct Visit<'a> {
-    pub state: State<ShuffleWorld>,
+    pub page: SharedSession,
+    /// A copy of the page's state, as of its latest message.
+    pub sheet: NotebookState,
     pub number: u64,
     /// Whether the storage refused its latest save.
     pub was_refused: bool,
@@ -93,20 +140,22 @@ pub(super) struct Visit<'a> {
 impl<'a> Visit<'a> {
     pub(super) fn open(page: &State<ShuffleWorld>, storage: &'a Storage, number: u64) -> Self {
         let id = &page.sheet.lesson.id;
+        let (lesson, script) = (page.sheet.lesson.clone(), page.script.clone());
         let mut visit = Visit {
-            state: page.clone(),
+            page: SharedSession::new::<Blank>(lesson, script, STAGING.clone(), no_workshop),
+            sheet: page.sheet.clone(),
             number,
             was_refused: false,
             has_asked: false,
             entry: StoredEntry::new(id, ShuffleWorld::without_file),
             storage,
         };
-        visit.state.dispatch_private(PrivateMessage::Visit(number));
+        visit.update(PageMessage::Visit(number));
         work::adopt_before(storage, id, 1);
         if let Some(work) = visit.read() {
-            visit.state.update(Message::Open(work.clone()));
-            let stored = PrivateMessage::Stored(work, None);
-            visit.state.dispatch_private(stored);
+            visit.update(PageMessage::Open(work.clone()));
+            let stored = PageMessage::Stored(work, None);
+            visit.update(stored);
         }
         visit
     }
@@ -115,8 +164,8 @@ impl<'a> Visit<'a> {
         let news = self.entry.news(self.storage, Stored::parse)?;
         let Stored { work, versions } = self.entry.accept(news)?;
         if let Some(versions) = versions {
-            let versions = PrivateMessage::Versions(versions);
-            self.state.dispatch_private(versions);
+            let versions = PageMessage::Versions(versions);
+            self.update(versions);
         }
         Some(work)
     }
@@ -124,29 +173,31 @@ impl<'a> Visit<'a> {
     /// Takes in what other tabs have saved.
     pub(super) fn pull(&mut self) {
         if let Some(work) = self.read() {
-            self.state.update(Message::Kept(work));
+            self.update(PageMessage::Kept(work));
         }
     }
 
     /// Saves any changes, and returns whether none is left.
     pub(super) fn save(&mut self) -> bool {
         if self.entry.take_vanished(self.storage) {
-            self.update(PrivateMessage::Vanished);
+            self.update(PageMessage::Vanished);
         }
         // The page has had a storage event by now if the entry was created again.
-        let stored = Stored::read(self.storage, &self.state.sheet.lesson.id);
+        let stored = Stored::read(self.storage, &self.sheet.lesson.id);
         let epoch = stored.and_then(|stored| stored.versions?.epoch);
-        if epoch != self.state.sheet.history.versions.epoch {
+        if epoch != self.sheet.history.versions.epoch {
             self.pull();
         }
-        if self.state.sheet.has_changes() && !self.state.read().holds_saving() {
+        if self.sheet.has_changes() && !self.page.borrow().state().holds_saving() {
             self.pull();
             let refusals = self.storage.refusals.get();
-            let written = self.entry.write(self.storage, &self.state.read(), 1);
+            let written = self
+                .entry
+                .write(self.storage, &self.page.borrow().state(), 1);
             self.was_refused = written.is_none() && self.storage.refusals.get() > refusals;
             if let Some(stored) = written {
-                self.state.dispatch_private(stored);
-                let sheet = &self.state.sheet;
+                self.update(stored);
+                let sheet = &self.sheet;
                 let stored = Stored::read(self.storage, &sheet.lesson.id).unwrap();
                 let lacks_versions = stored.versions.unwrap().texts != sheet.history.versions.texts;
                 assert_eq!(
@@ -155,19 +206,74 @@ impl<'a> Visit<'a> {
                 );
             }
         }
-        !self.state.sheet.has_changes()
+        !self.sheet.has_changes()
     }
 
     /// Sends a message as the page does. Returns whether the page asked first; the learner agrees.
-    pub(super) fn send(&mut self, message: Message) -> bool {
+    pub(super) fn send(&mut self, message: impl Into<PageMessage>) -> bool {
+        let message = message.into();
         self.has_asked = false;
         assert!(self.admits(&message));
-        self.state.update(message);
+        self.update(message);
         self.has_asked
     }
 
+    pub(super) fn notebook(&self) -> Notebook {
+        self.page.borrow().notebook()
+    }
+
+    pub(super) fn has_unsaved_text(&self) -> bool {
+        self.page.borrow().state().has_unsaved_text()
+    }
+
+    /// Scrolls to a block, or with `is_ahead` to the heading above a cell. Nothing else is on the screen.
+    pub(super) fn scroll_to(&mut self, block: &str, is_ahead: bool) {
+        let place = ReadingPlace {
+            block,
+            is_ahead,
+            visible: block,
+            has_moved: true,
+        };
+        self.page.follow(self.page.choose(&place));
+        self.finish_runs();
+    }
+
+    /// The commands that have led to the picture.
+    pub(super) fn picture(&self) -> Vec<String> {
+        let link = self.page.shown().link();
+        let actions = link.actions.into_iter().take(link.position);
+        actions.map(|action| action.command).collect()
+    }
+
+    /// Opens the link that another page shares now.
+    pub(super) fn open_link_of(&mut self, sender: &Visit) {
+        let (link, figure) = sender.page.link();
+        let link = Rc::new(link);
+        self.send(match figure {
+            Some(address) => PageMessage::OpenFigure(link, address),
+            None => PageMessage::OpenLink(link),
+        });
+    }
+
+    /// Does what the page's effects do with a background run.
+    pub(super) fn finish_runs(&mut self) {
+        let own = self.page.borrow().background_run();
+        let drawn = self
+            .page
+            .shown()
+            .background_run()
+            .filter(|run| Some(run) != own.as_ref());
+        for (run, done) in [(own, PageMessage::Ran(0.0)), (drawn, PageMessage::Drawn)] {
+            if let Some(run) = run {
+                while run.advance() == Progress::More {}
+                self.page.update(done);
+            }
+        }
+        self.sheet = self.page.borrow().notebook_state().clone();
+    }
+
     pub(super) fn type_in(&mut self, block: &str, text: &str) {
-        let cell = self.state.sheet.cells.iter().position(|it| it.id == block);
+        let cell = self.sheet.cells.iter().position(|it| it.id == block);
         self.send(match cell {
             Some(cell) => Message::Edit(cell, text.into()),
             None => Message::EditAttempt(block.into(), text.into()),
@@ -186,23 +292,23 @@ impl<'a> Visit<'a> {
     }
 
     pub(super) fn text(&self, block: &str) -> &str {
-        self.state.sheet.text_of(block).unwrap()
+        self.sheet.text_of(block).unwrap()
     }
 
     /// The texts under "Earlier versions", oldest first.
     pub(super) fn versions<'b>(&'b self, block: &'b str) -> Vec<&'b str> {
-        let versions = self.state.sheet.history.versions.of(block);
+        let versions = self.sheet.history.versions.of(block);
         versions.map(|version| &*version.text).collect()
     }
 
     pub(super) fn accepted(&self, block: &str) -> &str {
-        let attempt = self.state.sheet.attempts.get(block);
+        let attempt = self.sheet.attempts.get(block);
         attempt.map_or("", |attempt| attempt.accepted.trim_end())
     }
 
     /// Whether the editor has this text, or a button can put it there.
     pub(super) fn reaches(&self, block: &str, text: &str) -> bool {
-        let sheet = &self.state.sheet;
+        let sheet = &self.sheet;
         if sheet.lesson.block(block).is_none() {
             // A merge may give an added cell another ID.
             let mut versions = sheet.history.versions.texts.iter();
@@ -216,11 +322,12 @@ impl<'a> Visit<'a> {
 
 impl Tab for Visit<'_> {
     fn with_state<T>(&self, read: impl FnOnce(StateRef<'_>) -> T) -> T {
-        read(self.state.read())
+        read(self.page.borrow().state())
     }
 
-    fn update(&mut self, message: PrivateMessage) {
-        self.state.dispatch_private(message);
+    fn update(&mut self, message: PageMessage) {
+        self.page.update(message);
+        self.finish_runs();
     }
 
     fn save_now(&mut self) {

@@ -48,19 +48,8 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         trials: None,
     };
     let shown = shares.as_ref().unwrap_or(&empty);
-    let chart = Chart {
-        origin: frame.pick((20.0, 492.0), (6.0, 290.0)),
-        size: frame.pick((420.0, 380.0), (246.0, 216.0)),
-        most: shown.tallest().max(1.75 * shown.fair()),
-    };
     let name = strings::shuffle_name(settings.shuffle, settings.n, lang);
-    let mut shapes = vec![text(
-        "head start",
-        (chart.origin.0, frame.pick(26.0, 13.0)),
-        name,
-    )];
-    shapes.extend(shown.bars(&chart, "share"));
-    shapes.extend(servers(frame, &chart, shown.fair()));
+    let (chart, mut shapes) = bars(frame, name, shown);
     if kind == Some("first-trials") {
         let orders = first_orders(settings, FIRST_TRIALS);
         shapes.extend(lists(frame, &orders));
@@ -74,7 +63,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
     let Some(shares) = shares else {
         return Picture::new(shares::nothing_counted(frame), shapes);
     };
-    shapes.extend(labels(frame, &chart, &shares));
+    shapes.extend(labels(frame, &chart, &shares, frame.beat().is_none()));
     if let Some(counts) = counts {
         let kept = counts.trials.min(TRIALS_KEPT) as usize;
         shapes.extend(lists(frame, &first_orders(settings, kept)));
@@ -85,6 +74,20 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         None => shares.caption(frame),
     };
     Picture::new(caption, shapes)
+}
+
+/// The chart of a shuffle: its name, its bars and its servers.
+pub(super) fn bars(frame: &Frame, name: String, shares: &Shares) -> (Chart, Vec<Html>) {
+    let chart = Chart {
+        origin: frame.pick((20.0, 492.0), (6.0, 290.0)),
+        size: frame.pick((420.0, 380.0), (246.0, 216.0)),
+        most: shares.tallest().max(1.75 * shares.fair()),
+    };
+    let corner = (chart.origin.0, frame.pick(26.0, 13.0));
+    let mut shapes = vec![text("head start", corner, name)];
+    shapes.extend(shares.bars(&chart, "share"));
+    shapes.extend(servers(frame, &chart, shares.fair()));
+    (chart, shapes)
 }
 
 /// The counts of a run after its first trials.
@@ -119,7 +122,8 @@ fn servers(frame: &Frame, chart: &Chart, fair: f64) -> Vec<Html> {
 }
 
 /// The number of trials, and the shares: large for an unfair outlier, and inside the bars where they fit.
-fn labels(frame: &Frame, chart: &Chart, shares: &Shares) -> Vec<Html> {
+/// `may_pass` lets even bars get a verdict too.
+pub(super) fn labels(frame: &Frame, chart: &Chart, shares: &Shares, may_pass: bool) -> Vec<Html> {
     let (lang, n, (outlier, share)) = (frame.lang, shares.values.len(), shares.outlier());
     let words = match shares.trials {
         Some(trials) => lang.say(
@@ -135,13 +139,13 @@ fn labels(frame: &Frame, chart: &Chart, shares: &Shares) -> Vec<Html> {
         (chart.origin.0, frame.pick(50.0, 31.0)),
         words,
     )];
-    let verdict = match (shares.is_unfair(share), frame.beat()) {
+    let verdict = match (shares.is_unfair(share), may_pass) {
         (true, _) => Some(("bad coloured head end halo", lang.say("biased", "有偏差"))),
-        (false, None) => Some((
+        (false, true) => Some((
             "good coloured head end halo",
             lang.say("no bias found", "未发现偏差"),
         )),
-        (false, Some(_)) => None,
+        (false, false) => None,
     };
     let corner = (chart.origin.0 + chart.size.0, frame.pick(76.0, 47.0));
     shapes.extend(verdict.map(|(class, words)| text(class, corner, words)));
@@ -188,7 +192,7 @@ fn entry_at(frame: &Frame, row: usize, entry: usize) -> Point {
 }
 
 /// Shuffled lists, each with its first server marked.
-fn lists(frame: &Frame, orders: &[Vec<u8>]) -> Vec<Html> {
+pub(super) fn lists(frame: &Frame, orders: &[Vec<u8>]) -> Vec<Html> {
     let (heading, radius) = (
         frame.lang.say("shuffled lists", "洗牌后的列表"),
         frame.pick(14.5, 8.5),
@@ -245,7 +249,7 @@ fn requests(frame: &Frame, chart: &Chart, orders: &[Vec<u8>]) -> Vec<Html> {
 }
 
 /// The position matrix: a disc's area is how often that server ended at that position.
-fn matrix(frame: &Frame, counts: &Counts, shares: &Shares) -> Html {
+pub(super) fn matrix(frame: &Frame, counts: &Counts, shares: &Shares) -> Html {
     let (lang, n) = (frame.lang, counts.n());
     if n > NAMED_MAX {
         return Html::default();

@@ -1,0 +1,57 @@
+//! The part of the player that says which figure it plays, and takes back what you have done there.
+
+use lesson::{Block, ChallengeKind};
+use yew::prelude::*;
+
+use crate::components::button;
+use crate::lesson_page::context::Context;
+use crate::lesson_page::state::{Moment, PageMessage};
+
+pub(super) fn view(context: &Context) -> Html {
+    let (lang, shared) = (context.lang(), context.shared);
+    let own = shared.borrow();
+    let state = own.notebook_state();
+    let figure = shared.figure();
+    let moment = figure.as_ref().map(|it| it.moment);
+    let block = figure.as_ref().and_then(|it| state.lesson.block(&it.block));
+    let is_outcome = matches!(block, Some(Block::Predict(_))) && moment == Some(Moment::After);
+    let changes = figure.map(|it| it.changes).unwrap_or_default();
+    let (name, reset, has_undo) = match shared.staged_challenge() {
+        Some(_) if state.is_embedded => (None, None, false),
+        Some(id) => {
+            let attempt = &state.attempts[&id];
+            let is_edited = attempt.text != attempt.start;
+            let is_shared = shared.linked_answer().is_some();
+            let is_program = state
+                .challenge(&id)
+                .is_some_and(|it| matches!(it.work, ChallengeKind::Program { .. }));
+            let name = match moment {
+                _ if is_shared => Some(lang.say("Shared answer", "别人分享的答案")),
+                Some(Moment::Before) if is_program => None,
+                Some(Moment::Before) if is_edited => Some(lang.say("Preview", "预览")),
+                Some(Moment::Before) => Some(lang.say("Starting state", "初始状态")),
+                _ => None,
+            };
+            let reset = (is_edited || is_shared).then_some(PageMessage::RestoreAttempt(id));
+            (name, reset, shared.can_undo())
+        }
+        None => (
+            is_outcome.then(|| lang.say("Outcome", "结果")),
+            (!changes.is_empty()).then_some(PageMessage::ResetFigure),
+            changes.actions.len() > 1,
+        ),
+    };
+    // A button goes once it has done its work, and `web/focus.js` passes the focus on.
+    html! {
+        <>
+            if let Some(name) = name {
+                <span class="figure-name">{ name }</span>
+            } else {
+                // The style sheet shows it while an object has the hint.
+                <span class="figure-name hint">{ lang.say("Click the highlighted object", "点击高亮的对象") }</span>
+            }
+            if has_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(PageMessage::Undo)) } }
+            if let Some(reset) = reset { { button("btn text small reset-figure", lang.say("Reset", "复原"), context.on(reset)) } }
+        </>
+    }
+}
