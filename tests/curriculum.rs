@@ -271,8 +271,10 @@ fn each_of_the_six_openings_stands_alone_needs_no_typing_and_has_a_preview() {
         let id = &lesson.id;
         assert!(lesson.needs.is_empty() && lesson.minutes <= 10, "{id}");
         let staging = Staging::parse(&FILES[&lesson.file]);
-        let has_controls =
-            |challenge: &Challenge| staging.of(&challenge.id).unwrap().slider.is_some();
+        // `film.test.mjs` solves that of `new-leader` with a click.
+        let has_controls = |challenge: &Challenge| {
+            id == "new-leader" || staging.of(&challenge.id).unwrap().slider.is_some()
+        };
         let is_typed = |predict: &Predict| matches!(predict.answer, lesson::Answer::Number { .. });
         assert!(
             challenges(lesson).all(has_controls) && !predictions(lesson).any(is_typed),

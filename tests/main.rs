@@ -5,6 +5,7 @@ mod charts;
 mod conform_program;
 mod curriculum;
 mod durability;
+mod figures;
 mod former_names;
 mod lessons;
 mod stored_work;
