@@ -9,7 +9,7 @@ import { join, relative } from 'node:path';
 import { test } from 'node:test';
 import { launch } from '../e2e/browser.mjs';
 import { host } from '../e2e/host.mjs';
-import { exportItem } from '../e2e/menu.mjs';
+import { exportItem, pictureItem } from '../e2e/menu.mjs';
 import { DIST, assertAccessible, settled, visit } from '../e2e/site.mjs';
 import { UNPACKED, WORK, lockstep, read, start, unpack, until, write } from './program.mjs';
 
@@ -235,7 +235,7 @@ test('a run of a built course plays in a frame on another site', async (t) => {
   lockstep('build embedded');
   const url = await publish(t, 'embedded/dist');
   await visit('lessons/first/', { url, expected: [/^foreign request: http:\/\/127\.0\.0\.1:\d+\/$/] }, async (page) => {
-    await (await exportItem(page, 'Embed')).click();
+    await (await pictureItem(page, 'Embed')).click();
     const html = `<!doctype html><link rel="icon" href="data:,">${await page.getByLabel('Embed code').inputValue()}`;
     const blog = createServer((_, response) => response.setHeader('content-type', 'text/html').end(html));
     await once(blog.listen(0, '127.0.0.1'), 'listening');
