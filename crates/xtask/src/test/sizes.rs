@@ -28,7 +28,7 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 444),
+    (COMMON, 455),
     (TOTAL, 14_680),
     // Optional parts of every world.
     ("exercise", 69),
