@@ -76,6 +76,12 @@ fn fired<'a>(frame: &Frame<'a>) -> impl DoubleEndedIterator<Item = TimerEntry> +
     })
 }
 
+/// The latest of those first. A long advance reports only its first timers, and so has none.
+fn last_fired<'a>(frame: &Frame<'a>) -> impl Iterator<Item = TimerEntry> + use<'a> {
+    let is_whole = !frame.last.iter().any(|it| matches!(it, Event::More(_)));
+    fired(frame).rev().filter(move |_| is_whole)
+}
+
 /// The position of the frame's beat among these kinds.
 fn beat_among(frame: &Frame, kinds: [&str; 3]) -> Option<usize> {
     let beat = frame.beat()?;

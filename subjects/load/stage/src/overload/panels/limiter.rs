@@ -22,7 +22,7 @@ mod tokens;
 
 /// The marks in one row of a burst.
 const ACROSS: u64 = 5;
-/// The length of the time axis, and of a limiter's window.
+/// The least length of the time axis, and of a limiter's window.
 const AXIS_MS: u64 = 2_000;
 const WINDOW_MS: u64 = 1_000;
 
@@ -80,6 +80,7 @@ struct Gate {
     /// The distance between two marks.
     step: f64,
     from_ms: u64,
+    to_ms: u64,
     /// The bursts on the axis.
     bursts: Vec<Burst>,
 }
@@ -87,10 +88,14 @@ struct Gate {
 impl Gate {
     fn new(frame: &Frame, pane: Pane) -> Gate {
         let world = frame.world;
-        let from_ms = world
-            .now_ms()
-            .next_multiple_of(WINDOW_MS)
-            .saturating_sub(AXIS_MS);
+        let to_ms = world.now_ms().next_multiple_of(WINDOW_MS).max(AXIS_MS);
+        let mut from_ms = to_ms - AXIS_MS;
+        // The axis does not begin in the middle of a series of bursts, whose total it shows.
+        let mut pairs = world.bursts(pane.side).windows(2);
+        if pairs.any(|it| it[0].ms < from_ms && (from_ms..it[0].ms + WINDOW_MS).contains(&it[1].ms))
+        {
+            from_ms -= WINDOW_MS;
+        }
         let bursts = world.bursts(pane.side).iter().filter(|it| it.ms >= from_ms);
         let (half, step) = match pane.is_alone {
             true => frame.pick((36.0, 28.0), (22.0, 15.0)),
@@ -104,12 +109,13 @@ impl Gate {
             half,
             step,
             from_ms,
+            to_ms,
             bursts: bursts.copied().collect(),
         }
     }
 
     fn x(&self, ms: u64) -> f64 {
-        let share = ms.saturating_sub(self.from_ms) as f64 / AXIS_MS as f64;
+        let share = ms.saturating_sub(self.from_ms) as f64 / (self.to_ms - self.from_ms) as f64;
         self.left + (self.right - self.left) * share.min(1.0)
     }
 
@@ -122,7 +128,7 @@ impl Gate {
         );
         html! { <>
             if self.bursts.first().is_none_or(|it| it.ms > self.from_ms + 500) { { tick("small quiet start", self.from_ms) } }
-            if self.bursts.last().is_none_or(|it| it.ms < self.from_ms + 1_500) { { tick("small quiet end", self.from_ms + AXIS_MS) } }
+            if self.bursts.last().is_none_or(|it| it.ms < self.to_ms - 500) { { tick("small quiet end", self.to_ms) } }
             { now.draw(vec![disc("ink solid", (0.0, 0.0), 3.5)]) }
         </> }
     }
@@ -163,8 +169,8 @@ impl Gate {
         };
         match levels.limit {
             RateLimit::Window(_) => {
-                for from in [self.from_ms, self.from_ms + WINDOW_MS]
-                    .into_iter()
+                for from in (self.from_ms..self.to_ms)
+                    .step_by(WINDOW_MS as usize)
                     .filter(|from| *from <= now)
                 {
                     let words = match from > self.from_ms {

@@ -10,7 +10,7 @@ use stage_kit::shapes::{
 use timers_world::timers::{Command, Event};
 use yew::Html;
 
-use super::{Frame, Line, face, fired, target, timer_key};
+use super::{Frame, Line, face, fired, last_fired, target, timer_key};
 use crate::labels::{clock, grouped, head};
 use crate::timers::location::{Location, SLOTS_MAX};
 use crate::timers::strings::deadline;
@@ -62,7 +62,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     }
     shapes.extend(hand(frame, &dial));
     let x = frame.size().0 - frame.pick(46.0, 24.0);
-    for (rank, entry) in fired(frame).rev().take(CHAIN_MAX).enumerate() {
+    for (rank, entry) in last_fired(frame).take(CHAIN_MAX).enumerate() {
         let at = (x, frame.pick(104.0, 66.0) + timer * 2.2 * rank as f64);
         shapes.extend((rank == 0).then(|| {
             text(
