@@ -2,11 +2,12 @@
 // file to the page's program, and `lesson_page::following` decides what to show.
 
 /* global answersTo, skipQuestion -- from veil.js */
+import { hasInlineFigures, holdFigure, revealFigure } from './figures.js';
 
 /** The reading line, as a share of the visible text's height. */
-const READING_LINE = 0.4;
+export const READING_LINE = 0.4;
 /** A place counts once you have stayed this long, so that films never queue. */
-const DWELL_MS = 140;
+export const DWELL_MS = 140;
 /** If a picture takes longer than this to compute, its printed still stands in for it. */
 const STILL_AFTER_MS = 150;
 
@@ -47,11 +48,9 @@ let printedStills;
 /** The top and bottom of the visible text; nothing if the stage should not follow. */
 function textBounds() {
   const stage = document.querySelector('.lesson:not(.playground, .review) > .stage');
-  // A stage that scrolls away would have changed by the time you had scrolled back to it.
-  if (!stage || 'still' in document.documentElement.dataset || getComputedStyle(stage).position !== 'sticky') return undefined;
+  if (!stage || 'still' in document.documentElement.dataset || hasInlineFigures()) return undefined;
   if (document.querySelector('.bench.open, #failure')) return undefined;
-  const box = stage.getBoundingClientRect();
-  const top = Math.max(0, box.left > 0 ? box.top : box.bottom);
+  const top = Math.max(0, stage.getBoundingClientRect().top);
   return { top, bottom: document.querySelector('.timeline-bar')?.getBoundingClientRect().top ?? innerHeight };
 }
 
@@ -166,21 +165,30 @@ function arriveAt(place) {
 }
 
 /** @param {string} block */
-async function showPrintedStill(block) {
+function showPrintedStill(block) {
+  return showStandIn(block, document.querySelector('.stage'), () => placeTimer !== 0 && awaitedPlace?.block === block);
+}
+
+/**
+ * Lays a block's printed picture over the place of the real one.
+ * @type {(block: string, place: Element | null, isAwaited: () => boolean) => Promise<void>}
+ */
+export async function showStandIn(block, place, isAwaited) {
   const blocks = [...document.querySelectorAll(`.prose > :is(${BLOCKS})`)].map(({ id }) => id);
   const above = blocks.slice(0, blocks.indexOf(block) + 1);
   // The page has been rendered with its first picture.
-  if (!followingStage && !above.includes(document.querySelector('.prose > .cell ~ .cell')?.id ?? '')) return document.querySelector('.stand-in')?.remove();
+  const isFirst = !above.includes(document.querySelector('.prose > .cell ~ .cell')?.id ?? '');
+  if (!followingStage && isFirst && place?.firstElementChild) return document.querySelector('.stand-in')?.remove();
   const url = document.querySelector('meta[name=stills]')?.getAttribute('content');
   printedStills ??= url ? fetch(url).then((response) => response.json()).catch(() => ({})) : Promise.resolve({});
   const stills = (await printedStills)[document.documentElement.lang] ?? {};
   // A cell that changes nothing has no still.
   const innerHTML = above.map((id) => stills[id]).filter(Boolean).pop();
-  const box = document.querySelector('.stage')?.getBoundingClientRect();
-  if (!placeTimer || awaitedPlace?.block !== block || !innerHTML || !box) return;
+  const box = place?.getBoundingClientRect();
+  if (!isAwaited() || !innerHTML || !box) return;
   document.querySelector('.stand-in')?.remove();
   const still = Object.assign(document.createElement('div'), { className: 'stand-in no-print', innerHTML });
-  still.style.cssText = `left: ${box.left + 1}px; top: ${box.top}px; right: 0; height: ${box.height - 1}px`;
+  still.style.cssText = `left: ${box.left + 1}px; top: ${box.top + (hasInlineFigures() ? scrollY : 0)}px; width: ${box.width - 1}px; height: ${box.height - 1}px`;
   // Not inside the stage, which hydration must find as it was rendered.
   document.body.append(still);
 }
@@ -227,6 +235,7 @@ export function holdStage() {
   arriveAt(reportedPlace);
   requestAnimationFrame(() => {
     lastScrollY = scrollY;
+    if (hasInlineFigures()) return holdFigure();
     if (hasHadInput) return arriveAt(readingPlace());
     // The page itself has opened saved work or a link. At the top, the stage keeps that until you scroll.
     if (scrollY > 0 || leftFigure?.place === nameOfPlace(readingPlace())) resumeFollowing();
@@ -236,6 +245,7 @@ export function holdStage() {
 /** @param {string} id */
 export function scrollToBlock(id) {
   requestAnimationFrame(() => {
+    if (hasInlineFigures()) return revealFigure('instant');
     const block = document.getElementById(id);
     if (!block || block === document.querySelector('.prose > .cell')) return;
     const bounds = textBounds() ?? { top: 0, bottom: innerHeight };

@@ -109,5 +109,5 @@ addEventListener('keydown', (event) => {
   if (target instanceof HTMLElement) target.focus({ preventScroll: true });
 });
 addEventListener('focusin', ({ target }) => {
-  if (target instanceof Element && target.closest('.prose')) lastInText = target;
+  if (target instanceof Element && target.matches('.prose :not(.figure-slot *)')) lastInText = target;
 });

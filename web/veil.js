@@ -19,7 +19,7 @@ const lessonArticle = () => document.querySelector('.lesson:not(.playground) > a
 const openQuestions = () => [...lessonArticle()?.querySelectorAll(':scope > .predict[data-open]') ?? []];
 
 /**
- * The blocks of its section that answer a question: the paragraph right after it, and a cell that comes next with its paragraph.
+ * The blocks of its section that answer a question: the paragraph right after it, and a cell that comes next with its figure and paragraph.
  * @param {Element} question
  */
 function answersTo(question) {
@@ -29,7 +29,8 @@ function answersTo(question) {
   }
   const cell = section.findIndex((block) => block.matches('.cell'));
   if (cell < 0 || cell > 1) return section.slice(0, 1);
-  return section.slice(0, cell + 2).filter((block, index) => index <= cell || block.matches('p'));
+  const figure = document.querySelectorAll(`.figure-slot[data-slot="${CSS.escape(section[cell].id)}"]`);
+  return [...section.slice(0, cell + 2).filter((block, index) => index <= cell || block.matches('p')), ...figure];
 }
 
 function drawVeils() {

@@ -6,8 +6,6 @@ import { pendingRequests } from './windows.mjs';
 // One page of each kind.
 export const PAGES = { home: '', lesson: 'lessons/fair-shuffle/', 'lesson (etcd)': 'lessons/revisions/', laboratory: 'lab/shuffle/', glossary: 'glossary/' };
 
-export const PHONE = { width: 390, height: 844 };
-
 // Lighthouse's slow 4G: 150 ms round trip, 1.6 Mbit/s down.
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: (1.6e6 / 8) * 0.9, uploadThroughput: (750e3 / 8) * 0.9 };
 

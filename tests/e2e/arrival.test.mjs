@@ -2,8 +2,8 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { PAGES, PHONE, arriveSlowly } from './arrival.mjs';
-import { address, visit } from './site.mjs';
+import { PAGES, arriveSlowly } from './arrival.mjs';
+import { address, PHONE, visit } from './site.mjs';
 
 // The largest allowed cumulative layout shift. Core Web Vitals rates 0.1 as good.
 const SHIFT_MAX = 0.02;

@@ -77,7 +77,7 @@ test('a link opens an exercise, which is judged as you type and survives a reloa
   }));
 
 test('on a phone the picture has its labels, and a click on a step of the write path pauses a write there', () =>
-  visit('zh/lab/etcd/', { width: 390, height: 844, touch: true }, async (page) => {
+  visit('zh/lab/etcd/', { width: 390, height: 664, touch: true }, async (page) => {
     for (const label of ['内存', '磁盘']) assert.ok(await page.locator('.cross.compact').getByText(label, { exact: true }).isVisible());
     await button(page, '重新发送请求，停在：复制').click();
     await caption(page, '3 块磁盘中有 0 块');

@@ -152,7 +152,7 @@ test('a click writes the answer to a challenge, whose verdict arrives with the l
   }));
 
 test('with reduced motion you step through the frames, and nothing travels', () =>
-  visit(LESSON, { width: 390, height: 844 }, async (page) => {
+  visit(LESSON, {}, async (page) => {
     const last = await atRest(page);
     const slider = page.locator('.scrubber');
     await slider.press(',');

@@ -57,3 +57,10 @@ export function layoutFaults(root) {
   }
   return faults;
 }
+
+// Runs in the page: the median size of a panel's labels on the screen, in px.
+export function medianLabel(scene) {
+  const sizes = [...scene.querySelectorAll('text')].filter((label) => !label.closest('[data-transient]'))
+    .map((label) => parseFloat(getComputedStyle(label).fontSize) * scene.getScreenCTM().a);
+  return sizes.sort((a, b) => a - b)[sizes.length >> 1];
+}

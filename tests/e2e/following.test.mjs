@@ -9,15 +9,10 @@ import { address, assertAccessibleInBothThemes, reloads, settled, visit } from '
 
 const LESSON = 'lessons/hierarchical-wheel/';
 const LAPTOP = { width: 1366, height: 657 };
-const PHONE = { width: 390, height: 844 };
 
 // Puts the top of an element this far below the top of the visible text.
 const scrollTo = (page, selector, offset = 100) => page.locator(selector).first().evaluate((element, offset) => {
-  const stage = document.querySelector('.stage');
-  for (let pass = 0; pass < 2; pass += 1) {
-    const { left, top, bottom } = stage.getBoundingClientRect();
-    scrollBy(0, element.getBoundingClientRect().top - (left > 0 ? top : bottom) - offset);
-  }
+  scrollBy(0, element.getBoundingClientRect().top - document.querySelector('.stage').getBoundingClientRect().top - offset);
 }, offset);
 
 async function read(page, cell) {
@@ -32,29 +27,31 @@ const stored = (page) => page.evaluate(() => {
   return { ...localStorage };
 });
 
-for (const [path, screen] of [[LESSON, LAPTOP], [`zh/${LESSON}`, PHONE]]) {
-  test(`scrolling shows what running shows, moves no text and stores nothing, at ${screen.width} px`, () =>
-    visit(path, screen, async (page) => {
-      const layout = () => page.locator('.prose > *').evaluateAll((blocks) => blocks.map((block) => block.offsetTop));
-      const before = [await layout(), await stored(page)];
-      const seen = new Map();
-      for (const cell of (await cellsOf(page)).slice(1)) {
-        assert.ok(!(await page.locator(`#${cell} .preview`).isVisible()));
-        await read(page, cell);
-        assert.ok(await page.locator(`#${cell}:not([data-veiled]) .preview`).isVisible(), cell);
-        seen.set(cell, await picture(page));
-      }
-      assert.deepEqual([await layout(), await stored(page)], before);
-      assert.equal(await page.locator(':focus, .stage [role=status]:not([aria-live=off])').count(), 0);
-      if (screen === PHONE) return assertAccessibleInBothThemes(page, 'a followed picture');
-      assert.ok(new Set(seen.values()).size > 2);
-      for (const [cell, shown] of seen) {
-        await page.locator(`#${cell} header button`).click();
-        await page.locator(`#${cell}.fresh.staged`).waitFor();
-        assert.equal(await picture(page), shown, cell);
-      }
-    }));
-}
+test('scrolling shows what running shows, moves no text and stores nothing', () =>
+  visit(LESSON, LAPTOP, async (page) => {
+    const layout = () => page.locator('.prose > *').evaluateAll((blocks) => blocks.map((block) => block.offsetTop));
+    const before = [await layout(), await stored(page)];
+    const seen = new Map();
+    for (const cell of (await cellsOf(page)).slice(1)) {
+      assert.ok(!(await page.locator(`#${cell} .preview`).isVisible()));
+      await read(page, cell);
+      assert.ok(await page.locator(`#${cell}:not([data-veiled]) .preview`).isVisible(), cell);
+      seen.set(cell, await picture(page));
+    }
+    assert.deepEqual([await layout(), await stored(page)], before);
+    assert.equal(await page.locator(':focus, .stage [role=status]:not([aria-live=off])').count(), 0);
+    assert.ok(new Set(seen.values()).size > 2);
+    for (const [cell, shown] of seen) {
+      await page.locator(`#${cell} header button`).click();
+      await page.locator(`#${cell}.fresh.staged`).waitFor();
+      assert.equal(await picture(page), shown, cell);
+    }
+    await page.goto(await address(`${LESSON}?later`));
+    await page.locator('.resumed button', { hasText: 'Go to its text' }).click();
+    await followed(page);
+    assert.equal(await picture(page), [...seen.values()].at(-1), 'a later visit leads to where you stopped');
+    assert.ok((await page.locator('.cell.staged').boundingBox()).y < LAPTOP.height / 2);
+  }));
 
 test('a question holds the stage until its answer reaches the reading line, and Show me plays its outcome', () =>
   visit('lessons/revisions/', LAPTOP, async (page) => {

@@ -12,6 +12,7 @@ import './lesson.test.mjs';
 import './paste.test.mjs';
 import './player.test.mjs';
 import './raft.test.mjs';
+import './small-screens.test.mjs';
 import './study.test.mjs';
 import './targets.test.mjs';
 import './tracks.test.mjs';

@@ -3,9 +3,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFits, drawn, visit } from './site.mjs';
-
-const PHONE = { width: 390, height: 844 };
+import { assertAccessible, assertFits, drawn, PHONE, visit } from './site.mjs';
 
 async function centreOf(locator) {
   const { x, y, width, height } = await locator.boundingBox();
@@ -51,17 +49,17 @@ test('the read line waits for the open question, follows the mouse and a click o
 test('a finger turns the hand through a whole rotation', () =>
   visit('lessons/hashed-wheel/', { ...PHONE, fresh: true, painted: true }, async (page) => {
     await bringUp(page, 'passed');
-    const centre = await centreOf(page.locator('.handle-rail'));
+    const centre = await centreOf(page.locator('.stage .handle-rail'));
     const session = await page.context().newCDPSession(page);
     const touch = (type, ...touchPoints) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
-    await touch('touchStart', await centreOf(page.locator('.handle-knob')));
+    await touch('touchStart', await centreOf(page.locator('.stage .handle-knob')));
     for (const tick of [7, 9, 11, 13]) {
       const angle = tick * Math.PI / 4;
       await touch('touchMove', { x: centre.x + 60 * Math.sin(angle), y: centre.y - 60 * Math.cos(angle) });
       await endsWith(page, 'passed', `advance ${tick}`);
     }
     await touch('touchEnd');
-    assert.match(await page.locator('.description [role=status]').innerText(), /At tick 13, the wheel fires/);
+    assert.match(await page.locator('.stage .description [role=status]').innerText(), /At tick 13, the wheel fires/);
   }));
 
 test('two numbers of a cell are one change, and sliders write an answer that only the button judges', () =>
@@ -69,8 +67,8 @@ test('two numbers of a cell are one change, and sliders write an answer that onl
     const slider = (place, name) => page.locator(place).getByRole('slider', { name, exact: true });
     await bringUp(page, 'normalised');
     const cell = page.locator('#normalised textarea');
-    await slider('.drag', 'b').press('End');
-    await slider('.drag', 'k1').press('Home');
+    await slider('.stage .drag', 'b').press('End');
+    await slider('.stage .drag', 'k1').press('Home');
     await drawn(page);
     assert.match(await cell.inputValue(), /^bm25 k1=0 b=1\n/);
     await page.keyboard.press('Control+z');

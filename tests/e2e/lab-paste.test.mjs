@@ -16,7 +16,7 @@ async function paste(page, text) {
 }
 
 test('on a phone the bars are on the first screen; pasted Go is named, offers a choice and sets its length', () =>
-  visit(LAB, { width: 390, height: 760 }, async (page) => {
+  visit(LAB, { width: 390, height: 664 }, async (page) => {
     const { y, height } = await page.locator('.side-outcome .scene g rect').first().boundingBox();
     assert.ok(y + height <= 760, `the bars end at ${y + height}`);
     await paste(page, `type Deck []int

@@ -143,7 +143,7 @@ test('an invalid program reports the line, column and reason, and moves the curs
   }));
 
 test('on a phone, the settings and an error are one tap from the top, without layout shift', () =>
-  visit(path('en', '#n=5&trials=3000000'), { ...LONG, width: 390, height: 844 }, async (page) => {
+  visit(path('en', '#n=5&trials=3000000'), { ...LONG, width: 390, height: 664 }, async (page) => {
     const still = async (act) => {
       const before = await shifted(page);
       await act();

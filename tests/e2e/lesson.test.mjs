@@ -237,37 +237,35 @@ test('an element on the stage explains its history, by keyboard too', () =>
     assert.equal(await page.locator('.drawer').count(), 0);
   }));
 
-for (const [width, height] of [[390, 844], [320, 640]]) {
+for (const [width, height] of [[390, 664], [320, 640]]) {
   test(`on a phone the numbers and the inspector do not cover the picture, ${width}`, () =>
     visit(LESSON.zh, { width, height, touch: true, details: true }, async (page) => {
       const box = (selector) => page.locator(selector).boundingBox();
-      const before = await box('.stage .pics');
+      const assertBothSeen = async (what) => {
+        await followed(page);
+        const [picture, drawer] = [await box('.stage .pics'), await box('.drawer')];
+        assert.ok(picture.y > -1 && drawer.y >= picture.y + picture.height - 1, `${what} lies below the picture`);
+        assert.ok(drawer.height >= 100 && drawer.y + drawer.height <= height + 1, `${what}: ${drawer.height} px`);
+        await assertAccessible(page, what);
+      };
       await fromMenu(page, '数字');
       await page.locator('.drawer table').waitFor();
-      assert.deepEqual(await box('.stage .pics'), before, 'the picture does not move');
-      await assertAccessible(page, 'the numbers');
-
+      await assertBothSeen('the numbers');
       await askWhy(page, page.locator('.stage .selectable').first());
-      const drawer = await box('.drawer');
-      assert.ok(drawer.y >= before.y + before.height, 'the inspector lies below the picture');
-      assert.ok(drawer.height >= 150 && drawer.y + drawer.height <= height + 1, `the inspector's height: ${drawer.height} px`);
-      assert.deepEqual(await box('.stage .pics'), before, 'the picture does not move');
-      await assertAccessible(page, 'the inspector');
+      await assertBothSeen('the inspector');
       await assertFits(page, 'with the inspector');
     }));
 }
 
-for (const [width, height] of [[1280, 900], [390, 844], [640, 360]]) {
+for (const [width, height] of [[1280, 900], [390, 664], [640, 360]]) {
   test(`the focused element is visible, ${width} × ${height}`, () =>
     visit(LESSON.en, { width, height }, async (page) => {
-      // The focused element's HTML, if the stage or the header covers it.
+      // The focused element's HTML, if the header covers it.
       const covered = () => page.evaluate(() => {
         const focused = document.activeElement;
         if (!focused.closest('.prose')) return '';
         const { top, bottom } = focused.getBoundingClientRect();
-        const over = (selector) => document.querySelector(selector).getBoundingClientRect();
-        const stage = over('.stage');
-        const above = Math.max(over('.site-head').bottom, stage.width === innerWidth ? stage.bottom : 0);
+        const above = Math.max(0, document.querySelector('.site-head').getBoundingClientRect().bottom);
         return bottom <= above || top >= innerHeight ? focused.outerHTML.slice(0, 200) : '';
       });
       for (const [key, times] of [['Tab', 60], ['Shift+Tab', 40]]) {
@@ -286,19 +284,6 @@ for (const lesson of ['lessons/chinese-tokenisation/', 'zh/lessons/chinese-token
         await resize(page, { width, height: 800 });
         await assertFits(page, `${width} px`);
       }
-    }));
-}
-
-for (const [width, height] of [[844, 390], [640, 360]]) {
-  test(`a phone in landscape, or 200% zoom, leaves room to read: ${width} × ${height}`, () =>
-    visit(LESSON.en, { width, height, touch: true }, async (page) => {
-      await cells(page).nth(1).scrollIntoViewIfNeeded();
-      const read = await page.evaluate(() => {
-        const heights = Array.from({ length: innerHeight }, (_, y) => y);
-        return heights.filter((y) => document.elementFromPoint(innerWidth / 2, y)?.closest('.prose')).length;
-      });
-      assert.ok(read > height / 2, `${read} px of text`);
-      await assertFits(page, 'the page itself');
     }));
 }
 
@@ -429,7 +414,7 @@ for (const [hash, pattern] of Object.entries({
 }
 
 // Each language is checked in both themes, on a phone and on a wider screen.
-for (const [language, width, height, theme] of [['en', 320, 640, 'light'], ['zh', 390, 844, 'dark'], ['zh', 768, 1024, 'light'], ['en', 1280, 900, 'dark']]) {
+for (const [language, width, height, theme] of [['en', 320, 640, 'light'], ['zh', 390, 664, 'dark'], ['zh', 768, 1024, 'light'], ['en', 1280, 900, 'dark']]) {
   test(`the page is accessible and fits in every state, ${language} ${width} ${theme}`, () =>
     visit(LESSON[language], { width, height, theme, patience: 120_000 }, async (page) => {
       await run(cells(page).nth(1), 'new 5\nswep');
@@ -440,7 +425,7 @@ for (const [language, width, height, theme] of [['en', 320, 640, 'light'], ['zh'
       await assertAccessible(page, 'the trace');
       await assertFits(page, 'with the trace');
       await fromMenu(page, SAY[language].trace);
-      await slider(page).press('End');
+      await page.locator('#play-button').press('End');
       await drawn(page);
       await assertAccessible(page, 'the end');
       await assertFits(page, 'at the end');
@@ -556,18 +541,15 @@ test('a wide table keeps its lines on a phone, and scrolls by keyboard', () =>
   }));
 
 test('the menu of runs fits a phone, and works by keyboard', () =>
-  visit(LESSON.en, { width: 390, height: 844 }, async (page) => {
+  visit(LESSON.en, { width: 390, height: 664 }, async (page) => {
     await run(cells(page).first(), 'new 5\nswap 1 2');
-    // Further down, giving the stage the focus scrolls a phone's page, and the stage leaves your run.
-    await followed(page);
-    await page.evaluate(() => scrollTo(0, 0));
     await followed(page);
     const button = page.locator('.runs summary');
     await button.press('Enter');
     await assertFits(page, 'the menu of runs');
     for (const key of ['Tab', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
     await page.locator('.runs:not([open]) summary:focus', { hasText: 'This run' }).waitFor();
-    for (const leave of [() => button.press('Escape'), () => slider(page).focus()]) {
+    for (const leave of [() => button.press('Escape'), () => page.locator('#play-button').focus()]) {
       await button.click();
       await leave();
       assert.equal(await page.locator('.runs[open]').count(), 0);

@@ -5,7 +5,7 @@ import { drawn } from './site.mjs';
 
 // Opens the menu, and returns its locator.
 export async function openMenu(page) {
-  await page.locator('.more-button').click();
+  await page.locator('#more-button').click();
   const menu = page.locator('.popup');
   await menu.waitFor();
   return menu;

@@ -7,10 +7,11 @@ import { LANGUAGES, THEMES, visit } from './site.mjs';
 
 for (const lang of LANGUAGES) {
   test(`${lang}: a lesson says what JavaScript would add, also on a phone, and shows its cells with their output`, () =>
-    visit(lang === 'zh' ? 'zh/lessons/fair-shuffle/' : 'lessons/fair-shuffle/', { javascript: false, width: 390, height: 844 }, async (page) => {
-      assert.match(await page.locator('.stage').innerText(), /^(Enable|没有) JavaScript/);
+    visit(lang === 'zh' ? 'zh/lessons/fair-shuffle/' : 'lessons/fair-shuffle/', { javascript: false, width: 390, height: 664 }, async (page) => {
+      assert.match(await page.locator('.still-figure').innerText(), /^(Enable|没有) JavaScript/);
       assert.match(await page.locator('#million').innerText(), /run 1000000[^]*0\.224360/);
-      assert.ok(await page.locator('.stage .numbers').isVisible());
+      assert.ok(await page.locator('.still-figure .numbers').isVisible());
+      assert.equal(await page.locator('.figure-slot:visible').count(), 1, 'no empty boxes');
       await assertReadable(page);
     }));
 }

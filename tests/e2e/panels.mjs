@@ -1,46 +1,65 @@
 // The checks of a lesson's panels, which all-pages.mjs runs on every lesson.
 
 import assert from 'node:assert/strict';
-import { layoutFaults } from './fit.mjs';
-import { drawn, resize } from './site.mjs';
+import { layoutFaults, medianLabel } from './fit.mjs';
+import { drawn, PHONE, resize } from './site.mjs';
 
-export const LAPTOP = { width: 1366, height: 657, panel: '.scene' };
-const PHONE = { width: 390, height: 844, panel: '.scene.compact-box' };
+export const LAPTOP = { width: 1366, height: 657 };
 
 // Fails unless the lesson opens with a panel.
 export async function assertShowsPanel(page) {
-  assert.ok(await page.evaluate(() => document.querySelector('.scene')?.checkVisibility({ visibilityProperty: true })), 'the lesson opens with a panel');
-}
-
-// Fails unless every cell's panel fits the stage: on a laptop while `walk` goes forward through the lesson, and on a phone on the way
-// back. Without `walk`, it goes back on both. Leaves the lesson at its start, on the phone.
-export async function assertPanelsFit(page, walk) {
-  await assertPanelsFitOn(page, LAPTOP, walk);
-  await assertPanelsFitOn(page, PHONE);
-}
-
-// The same on one screen. By default it goes from the last cell to the first.
-async function assertPanelsFitOn(page, { width, height, panel }, travel = () => page.evaluate(goBack)) {
-  await page.evaluate(`globalThis.layoutFaults = ${layoutFaults}; 0`);
-  await resize(page, { width, height });
   await drawn(page);
-  await page.evaluate(inspectAfterSteps, panel);
-  await travel();
-  const { faults, scales, isDrawn } = await page.evaluate(() => globalThis.inspected);
-  assert.deepEqual(faults, [], `at ${width} px`);
-  assert.ok(isDrawn, `at ${width} px no cell shows ${panel}`);
-  const scale = Math.min(...scales);
-  assert.ok(scale > 0.85 && scale < 1.1, `at ${width} px a panel is scaled by ${scale}`);
+  assert.ok(await page.evaluate(() => document.querySelector('.stage .scene')?.checkVisibility({ visibilityProperty: true })), 'the lesson opens with a panel');
 }
 
-// Runs in the page: makes `afterStep` collect the faults and the scales of the stage. `panel` selects a panel that is drawn for this width.
-function inspectAfterSteps(panel) {
-  const inspected = { faults: [], scales: [], isDrawn: false };
+// Fails unless every cell's panel fits the stage: on a laptop while `walk` goes through the lesson, by default from the last cell to
+// the first, and then in the text of a phone.
+export async function assertPanelsFit(page, walk = () => page.evaluate(goBack)) {
+  await page.evaluate(`globalThis.layoutFaults = ${layoutFaults}; globalThis.medianLabel = ${medianLabel}; 0`);
+  await resize(page, LAPTOP);
+  await drawn(page);
+  await page.evaluate(inspectAfterSteps);
+  await walk();
+  const { faults, scales } = await page.evaluate(() => globalThis.inspected);
+  assert.deepEqual(faults, [], 'on a laptop');
+  const scale = Math.min(...scales);
+  assert.ok(scale > 0.85 && scale < 1.1, `on a laptop a panel is scaled by ${scale}`);
+  await resize(page, PHONE);
+  await drawn(page);
+  assert.deepEqual(await page.evaluate(inspectFigures), [], 'on a phone');
+}
+
+// Runs in the page: wakes each cell's figure in the text, and returns their faults.
+async function inspectFigures() {
+  const slots = [...document.querySelectorAll('.figure-slot')];
+  const ofCell = (cell) => slots.find((slot) => slot.dataset.slot === cell.id)
+    ?? (cell.previousElementSibling === slots[0] ? slots[0] : cell.nextElementSibling.querySelector('.figure-slot'));
+  const faults = [];
+  let hasPanel = false;
+  for (const cell of document.querySelectorAll('.prose > .cell')) {
+    const slot = ofCell(cell);
+    while (!slot.querySelector('.stage')) {
+      slot.dispatchEvent(new Event('focusin'));
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    const found = globalThis.layoutFaults(slot);
+    const [scene, caption] = ['.scene.compact-box', '.description'].map((selector) => slot.querySelector(selector));
+    hasPanel ||= scene !== null;
+    if (scene && globalThis.medianLabel(scene) < 11) found.push(`its median label has ${globalThis.medianLabel(scene)} px`);
+    if (scene && caption.scrollHeight > caption.clientHeight + 1) found.push('its caption is cropped');
+    if (slot.offsetHeight > parseFloat(getComputedStyle(slot).minHeight) + 1) found.push('it outgrows its space');
+    faults.push(...found.map((fault) => `${cell.id}: ${fault}`));
+  }
+  return hasPanel ? faults : ['no cell shows a compact panel'];
+}
+
+// Runs in the page: makes `afterStep` collect the faults and the scales of the stage.
+function inspectAfterSteps() {
+  const inspected = { faults: [], scales: [] };
   globalThis.inspected = inspected;
   globalThis.afterStep = () => {
     const [slider, stage] = ['.scrubber', '#stage-panel'].map((selector) => document.querySelector(selector));
     const { faults, scales } = inspected;
-    inspected.isDrawn ||= stage.querySelector(panel) !== null;
     faults.push(...globalThis.layoutFaults(stage).map((fault) => `command ${slider.ariaValueNow}: ${fault}`));
     for (const scene of stage.querySelectorAll('.scene')) scales.push(scene.getScreenCTM().a);
     const box = stage.querySelector('.fitted .scenes')?.getBoundingClientRect();

@@ -4,11 +4,10 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { fromMenu, openMenu } from './menu.mjs';
 import { followed } from './reader.mjs';
-import { assertAccessible, assertFits, drawn, visit } from './site.mjs';
+import { assertAccessible, drawn, visit } from './site.mjs';
 
 const LESSON = 'lessons/new-leader/';
 const LAPTOP = { width: 1366, height: 657 };
-const PHONE = { width: 390, height: 844, touch: true };
 
 const box = (page, selector) => page.locator(selector).boundingBox();
 const position = async (page) => Number(await page.locator('.scrubber').getAttribute('aria-valuenow'));
@@ -126,32 +125,6 @@ test('the keyboard points at an answer, and the focus returns to the question', 
     await page.locator('[data-point="n1"]:focus').press('ArrowDown');
     await page.locator('[data-point="n2"]:focus').press('Enter');
     await page.locator('.predict:focus .tag', { hasText: 'answered,' }).waitFor();
-  }));
-
-test('a phone keeps 380 px for the text, and folds the picture on request and while you type', () =>
-  visit(`zh/${LESSON}`, { ...PHONE, theme: 'dark' }, async (page) => {
-    const forText = async () => {
-      await drawn(page);
-      const stage = await box(page, '.stage');
-      // The title above the stage is text too, and scrolls away.
-      return PHONE.height - (await box(page, '.site-head')).height - stage.height;
-    };
-    const open = await forText();
-    assert.ok(open >= 380, `${open} px`);
-    await page.locator('.description').tap();
-    assert.ok(await forText() >= 700);
-    await page.locator('.fold-button[aria-expanded=false]').tap();
-    assert.equal(await forText(), open);
-
-    const cell = page.locator('.prose > .cell').nth(1);
-    await cell.locator('textarea').tap();
-    assert.ok(await forText() >= 700);
-    await cell.locator('header button').tap();
-    assert.equal(await forText(), open);
-
-    await openMenu(page);
-    await assertAccessible(page, 'the menu');
-    await assertFits(page, 'with the menu');
   }));
 
 test('a verdict that begins below the window scrolls into sight', () =>

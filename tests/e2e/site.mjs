@@ -31,6 +31,8 @@ const PREFIX = '/some/sub/path/';
 export const LANGUAGES = ['en', 'zh'];
 export const THEMES = ['light', 'dark'];
 export const WIDTHS = [320, 768, 1280];
+// The part of a phone's screen that its browser leaves to the page.
+export const PHONE = { width: 390, height: 664 };
 
 // The paths of all pages, from the site's root: '', 'zh/', 'lessons/fair-shuffle/'; '404.html' stands for itself.
 export function pages() {
@@ -183,7 +185,7 @@ export async function showView(page, label) {
       control.click();
       return new Promise((resolve) => setTimeout(resolve));
     };
-    const more = document.querySelector('.more-button');
+    const more = document.querySelector('#more-button');
     await press(more);
     const select = document.querySelector('.popup select');
     select.selectedIndex = label ? [...select.options].findIndex((option) => option.label === label) : select.length - 1;

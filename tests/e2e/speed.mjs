@@ -3,8 +3,8 @@
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import assert from 'node:assert/strict';
-import { PAGES, PHONE, arrive } from './arrival.mjs';
-import { settled, useRealisticSettings, visit } from './site.mjs';
+import { PAGES, arrive } from './arrival.mjs';
+import { PHONE, settled, useRealisticSettings, visit } from './site.mjs';
 
 useRealisticSettings();
 
@@ -276,6 +276,30 @@ for (const [rate, target] of [[1, 60], [4, 30]]) {
         t.diagnostic(`${lesson}, CPU slowed ${rate} times: ${perSecond.toFixed(0)} frames a second (target ${target}), longest ${Math.max(...times).toFixed(0)} ms`);
       }));
   }
+}
+
+// Runs in the page: scrolls through a lesson at 800 px a second, with a rest after each screen. Returns the times of the frames that scrolled.
+async function scrollingTimes() {
+  const frame = () => new Promise(requestAnimationFrame);
+  const times = [];
+  while (document.getElementById('finish').getBoundingClientRect().top > innerHeight) {
+    for (let last = await frame(), end = last + 700; last < end; last += times.at(-1)) {
+      times.push(await frame() - last);
+      scrollBy(0, times.at(-1) * 0.8);
+    }
+    await new Promise((resume) => setTimeout(resume, 600));
+  }
+  return times;
+}
+
+for (const lesson of ['lessons/new-leader/', 'lessons/load-balancing/']) {
+  test(`${lesson}: the frame rate of scrolling on a phone, with the CPU slowed 4 times`, (t) =>
+    visit(lesson, { ...PHONE, motion: true, fresh: true, patience: 120_000 }, async (page) => {
+      await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+      const times = await page.evaluate(scrollingTimes);
+      const perSecond = (1000 * times.length) / times.reduce((sum, time) => sum + time);
+      t.diagnostic(`${lesson}: ${perSecond.toFixed(0)} frames a second (target 30), longest ${Math.max(...times).toFixed(0)} ms`);
+    }));
 }
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();

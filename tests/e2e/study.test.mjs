@@ -49,8 +49,8 @@ test('the answer to a question is veiled in place, until you answer, read on to 
   }));
 
 test('a link brings up a slider, and the keyboard drags it: the cell and the picture follow, and one undo returns', () =>
-  visit('lessons/revisions/', { width: 390, height: 844, motion: true }, async (page) => {
-    const [cell, slider, caption] = [page.locator('#deleted textarea'), page.locator('.drag input'), page.locator('.description [role=status]')];
+  visit('lessons/revisions/', { width: 390, height: 664, motion: true }, async (page) => {
+    const [cell, slider, caption] = [page.locator('#deleted textarea'), page.locator('.stage .drag input'), page.locator('.stage .description [role=status]')];
     await page.locator('a[href="#deleted"]').press('Enter');
     await page.locator('.drag input:focus').waitFor();
     const original = await cell.inputValue();

@@ -240,4 +240,4 @@ test("the cycle of a report fits a small dark screen in Chinese", () =>
   }));
 
 test("a phone's first screen has the prompt", () =>
-  visit(PLAYGROUND.en, { width: 390, height: 760 }, (page) => assertInWindow(page.locator("#prompt-line"))));
+  visit(PLAYGROUND.en, { width: 390, height: 664 }, (page) => assertInWindow(page.locator("#prompt-line"))));

@@ -13,7 +13,7 @@ const idle = new Set();
 
 // A blank window for a visit of `origin`, with the options of `visit`. Its errors go to `complain`.
 export async function openWindow(browser, origin, options, complain) {
-  const { theme = 'light', width = 1280, height = 900, javascript = true, language, touch = false, motion = false } = options;
+  const { theme = 'light', width = 1280, height = width === 390 ? 664 : 900, javascript = true, language, touch = false, motion = false } = options;
   // The compositor turns touches into gestures, so it needs the whole page.
   const settings = { javascript, language, touch, painted: touch || Boolean(options.painted) };
   const leavesState = options.stored || options.serviceWorkers === 'allow' || options.fresh;

@@ -13,7 +13,7 @@ const say = (en, zh) => (lang.startsWith('zh') ? zh : en);
 // What needs the lesson's program, or tells of the learner's progress.
 const INTERACTIVE = [
   '.no-print, .needs-script, button, input, select, textarea, .do, .cell > :is(header, footer), .callout .chip',
-  '.hints, .by-name, .veil-controls, .skipping, .bench-side, .prose > .no, .finish ~ :not(.sources)',
+  '.hints, .by-name, .veil-controls, .skipping, .bench-side, .figure-slot, .prose > .no, .finish ~ :not(.sources)',
   '.preview:not(.reserved), .preview details, .preview:not(:empty) ~ .out.scriptless',
 ].join();
 

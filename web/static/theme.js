@@ -44,7 +44,7 @@ if (location.protocol === 'file:') {
       + '\npython3 -m http.server --bind 127.0.0.1';
     note.style.cssText = 'position: relative; z-index: 40; margin: 0; padding: 16px; white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.6 monospace; color: #000; background: #ffeeb0';
     document.body.prepend(note);
-    document.querySelector('.stage > .script-less')?.remove();
+    for (const hint of document.querySelectorAll(':is(.stage, .still-figure) > .script-less')) hint.remove();
     for (const link of document.links) if (link.protocol === 'file:' && link.pathname.endsWith('/')) link.pathname += 'index.html';
   });
 }

@@ -16,10 +16,11 @@ use lesson::internal::Listing;
 use yew::prelude::*;
 
 use super::context::Context;
-use super::interface::Fold;
+use super::inline;
 use super::region::{live, steady};
 use super::saving::{earlier, export, handoff, notice};
 use super::session::Session;
+use super::shared_session::slots::{OPENING, opening_index};
 use super::state::{Origin, RunOrigin, Status};
 use crate::components::prerequisites::prerequisites;
 use crate::components::with_code;
@@ -47,17 +48,8 @@ pub(super) mod verdict;
 
 /// The article.
 pub(super) fn view(context: &Context) -> Html {
-    let interface = context.interface.clone();
-    let onfocusin = Callback::from(move |event: FocusEvent| {
-        let is_editor = event
-            .target_dyn_into::<web_sys::HtmlTextAreaElement>()
-            .is_some();
-        if is_editor && interface.layout().fold.is_none() {
-            interface.change(|layout| layout.fold = Some(Fold::Typing));
-        }
-    });
     html! {
-        <article class="prose" {onfocusin} onclick={super::stage::slider::on_link(context)}>
+        <article class="prose" onclick={super::stage::slider::on_link(context)}>
             { notice::view(context) }
             { content(context) }
             { steady(context, 0, |context, _| html! {
@@ -75,6 +67,21 @@ pub(super) fn view(context: &Context) -> Html {
 /// The lesson from its title to its end.
 fn content(context: &Context) -> Html {
     let lesson = &context.notebook_state.lesson;
+    let mut blocks = Vec::new();
+    for segment in segments(lesson) {
+        let (at, html) = match segment {
+            Segment::Static(number, range) => (range.start, context.static_html.part(number)),
+            Segment::Live(at) => match &lesson.blocks[at] {
+                Block::Cell(_) => (at, block_at(context, at)),
+                Block::Prose(_) => (at, live(context, at, block_at)),
+                _ => (at, steady(context, at, block_at)),
+            },
+        };
+        if at == opening_index(lesson) {
+            blocks.push(inline::slot(OPENING));
+        }
+        blocks.push(html);
+    }
     html! {
         <>
             { steady(context, 0, |context, _| curriculum_line(context)) }
@@ -83,14 +90,7 @@ fn content(context: &Context) -> Html {
             { successors_note(context) }
             { predecessor_note(context) }
             { edits_note(context) }
-            { for segments(lesson).into_iter().map(|part| match part {
-                Segment::Static(number, _) => context.static_html.part(number),
-                Segment::Live(at) => match &lesson.blocks[at] {
-                    Block::Cell(_) => block_at(context, at),
-                    Block::Prose(_) => live(context, at, block_at),
-                    _ => steady(context, at, block_at),
-                },
-            }) }
+            { for blocks }
             { steady(context, 0, |context, _| finish::view(context)) }
         </>
     }
@@ -117,7 +117,7 @@ pub(super) fn interactive_block(block: &Block, context: &Context) -> Html {
     }
 }
 
-/// A cell of the lesson, followed by the cells that the learner added after it.
+/// A cell of the lesson, followed by the cells that the learner added after it, each with its figure.
 fn cells(id: &str, context: &Context) -> Html {
     let all = &context.notebook_state.cells;
     let Some(first) = all.iter().position(|cell| cell.id == id) else {
@@ -128,7 +128,11 @@ fn cells(id: &str, context: &Context) -> Html {
         .take_while(|cell| matches!(cell.origin, Origin::Learner { .. }))
         .count();
     (first..=first + own)
-        .map(|index| cell(index, context))
+        .map(|index| {
+            let id = &all[index].id;
+            let has_slot = !context.notebook_state.lesson.laboratory && context.shared.slot_of(id) == *id;
+            html! { <key={id.clone()}>{ cell(index, context) }if has_slot { { inline::slot(id) } }</> }
+        })
         .collect()
 }
 

@@ -9,8 +9,8 @@ use yew::prelude::*;
 use super::article::exercise::Checks;
 use super::article::judges::{self, Judges};
 use super::article::scroll::{
-    use_scroll_to_cell, use_scroll_to_feedback, use_scroll_to_focus, use_scroll_to_item,
-    use_scroll_to_notice, use_scroll_to_question,
+    use_scroll_to_cell, use_scroll_to_feedback, use_scroll_to_item, use_scroll_to_notice,
+    use_scroll_to_question,
 };
 use super::article::static_html::StaticHtml;
 use super::article::{exercise, notes};
@@ -27,10 +27,11 @@ use super::saving::{answers, embed, export, recheck, save_alert};
 use super::session::SharedSession;
 use super::shared_session::Change;
 use super::stage::film::{Projector, use_frames, use_projection, use_projector};
-use super::stage::pointing;
+use super::stage::{StageViewProps, pointing};
 use super::state::{Notice, PageMessage};
 use super::{
-    article, following, panes, playground, previews, region, review, stage, terminal, timeline,
+    article, following, inline, panes, playground, previews, region, review, stage, terminal,
+    timeline,
 };
 use crate::components::notice;
 use crate::page::{Assets, Page};
@@ -82,6 +83,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         revision: use_revision(shared, &projector),
         stills: Default::default(),
         description: Default::default(),
+        is_still: false,
     });
     region::count_render("body");
     let session = shared.borrow();
@@ -100,7 +102,8 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         .background_run()
         .filter(|_| staged.notebook_state.drawing.is_some());
     use_background_run(drawing, send.reform(|_| PageMessage::Drawn));
-    previews::use_program(&context);
+    // Before a link opens, whose run then stays in the opening figure.
+    inline::use_figures(&context);
     use_autosave(&autosave, send.clone());
     use_saved_view(notebook_state, send.clone());
     embed::use_embedding(notebook_state.is_embedded, send.clone());
@@ -108,11 +111,15 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     answers::use_answer_log(&context);
     recheck::use_recheck(&context);
     notes::use_notes(&context);
-    use_scroll_to_cell(notebook_state.moves, run.step.map(str::to_string));
+    // In the text, the player would scroll away from under the learner's finger.
+    let is_beside = !shared.is_inline();
+    use_scroll_to_cell(
+        notebook_state.moves,
+        run.step.filter(|_| is_beside).map(str::to_string),
+    );
     let has_own_stage = notebook_state.is_embedded || notebook_state.reviewing.is_some();
     use_projection(&projector, send.clone(), has_own_stage);
-    use_scroll_to_question(notebook_state.asking.clone());
-    use_scroll_to_focus(context.layout.fold.is_some());
+    use_scroll_to_question(notebook_state.asking.clone().filter(|_| is_beside));
     use_scroll_to_feedback();
     pointing::use_focus(notebook_state.pointing.clone());
     use_scroll_to_item(session.looks_at());
@@ -141,12 +148,16 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     });
     let mark = save_alert::mark(&context, save_alert::HEADER_MARK);
     let alerts = mark.as_ref().map(|_| save_alert::view(&context));
+    let stage = StageViewProps {
+        sources: sources.clone(),
+        onkeydown: onkeydown.clone(),
+    };
     let page = html! {
-        <>
+        <ContextProvider<StageViewProps> context={stage}>
             if !notebook_state.is_embedded {
                 // The style sheet hides this, so it shows only where styles are blocked, as in a sandboxed frame.
                 <p id="unstyled"><a href="./" target="_blank">{ lang.say("Open this page in a new tab", "在新标签页中打开此页") }</a></p>
-                { region::steady(&context, shown.step().0, header) }
+                { region::steady(&context, shared.cell_above_challenge().unwrap_or(shown.step().0), header) }
                 { alerts.clone().unwrap_or_default() }
             }
             if notebook_state.is_embedded {
@@ -157,8 +168,6 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
                 { playground::view(&context, &terminal, alerts, onkeydown.clone()) }
             } else {
                 <main id="main" class="lesson" tabindex="-1" onkeydown={switch_pane}>
-                    // A phone has the stage above the article, whose heading only a screen reader then gets.
-                    <p class="title-above" aria-hidden="true">{ &notebook_state.lesson.title }</p>
                     { article::view(&context) }
                     { stage::view(&context, onkeydown.clone()) }
                 </main>
@@ -167,7 +176,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
             // A bare `Option` would change the number of siblings, and Yew would rebuild the article without its static text.
             if let Some(popup) = popup { { popup } }
             if is_loading { { notice(None, html! { lang.say("Loading the code for this command…", "正在载入这条命令所需的代码……") }) } }
-        </>
+        </ContextProvider<StageViewProps>>
     };
     interaction::use_download(&context);
     page

@@ -64,6 +64,7 @@ pub(super) struct Context<'a> {
 }
 
 /// What one render of the body passes to its regions. They keep it for the frames of a film.
+#[derive(Clone)]
 pub(super) struct Sources {
     pub shared: SharedSession,
     pub projector: Projector,
@@ -79,6 +80,22 @@ pub(super) struct Sources {
     pub revision: u32,
     pub stills: OnceCell<(Still, Option<Still>)>,
     pub description: OnceCell<Description>,
+    /// Whether it draws a figure in the text that does not have the stage.
+    pub is_still: bool,
+}
+
+impl Sources {
+    /// Those of the still that a session shows.
+    pub(super) fn of_still(&self, shared: SharedSession) -> Rc<Sources> {
+        Rc::new(Sources {
+            projector: self.projector.of_still(&shared),
+            shared,
+            stills: OnceCell::new(),
+            description: OnceCell::new(),
+            is_still: true,
+            ..self.clone()
+        })
+    }
 }
 
 impl<'a> Context<'a> {
@@ -122,6 +139,11 @@ impl<'a> Context<'a> {
         self.sources.description.get_or_init(describe)
     }
 
+    /// An element's ID. A still has none, so that the ID finds the stage's element.
+    pub(crate) fn id(&self, id: &'static str) -> Option<&'static str> {
+        (!self.sources.is_still).then_some(id)
+    }
+
     /// The language of the page.
     pub(crate) fn lang(&self) -> Lang {
         self.page.lang
@@ -130,9 +152,12 @@ impl<'a> Context<'a> {
     /// The picture at the run's position, and that of the run beside it. The listings need it too, so it is drawn once.
     pub(crate) fn stills(&self) -> &(Still, Option<Still>) {
         self.sources.stills.get_or_init(|| {
-            self.shared
-                .shown()
-                .draw(&self.projector.view(), self.lang(), &self.send)
+            self.shared.shown().draw(
+                self.id("a").unwrap_or("still"),
+                &self.projector.view(),
+                self.lang(),
+                &self.send,
+            )
         })
     }
 

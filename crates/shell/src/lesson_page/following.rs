@@ -7,7 +7,9 @@ use super::clock::{SLICE_MS, now};
 use super::context::Context;
 use super::interface::PopupKind;
 use super::shared_session::SharedSession;
+use super::shared_session::slots::OPENING;
 use super::stage::film::Projector;
+use super::stage::runs_bar;
 use super::state::{Figure, Moment, PageMessage, ReadingPlace, RunOrigin};
 use crate::components::button;
 use crate::storage;
@@ -82,20 +84,25 @@ fn follow(
     if session.notebook_state().playing || session.background_run().is_some() {
         return true;
     }
-    let start = now();
-    while figure
-        .as_ref()
-        .is_some_and(|it| session.state().prepare(it))
-    {
-        if now() - start > SLICE_MS {
-            return false;
-        }
+    if !prepares(shared, figure.as_ref()) {
+        return false;
     }
     drop(session);
-    if figure != shared.figure() {
+    if figure != shared.figure() || shared.reader().is_resumed {
         let before = cell_shown(shared);
         shared.follow(figure);
         projector.cut(plays && cell_shown(shared) > before && shows_result(shared));
+    }
+    true
+}
+
+/// Spends a slice on what a figure needs, and returns whether it can now be drawn at once.
+pub(super) fn prepares(shared: &SharedSession, figure: Option<&Figure>) -> bool {
+    let start = now();
+    while figure.is_some_and(|it| shared.borrow().state().prepare(it)) {
+        if now() - start > SLICE_MS {
+            return false;
+        }
     }
     true
 }
@@ -113,7 +120,7 @@ fn cell_shown(shared: &SharedSession) -> usize {
 }
 
 /// Whether the stage shows the end of a cell, as the text describes it.
-fn shows_result(shared: &SharedSession) -> bool {
+pub(super) fn shows_result(shared: &SharedSession) -> bool {
     let own = shared.borrow();
     let cells = &own.notebook_state().cells;
     shared.staged().is_some_and(|figure| {
@@ -123,18 +130,39 @@ fn shows_result(shared: &SharedSession) -> bool {
 
 /// The line above a figure that is not in the run that the learner may expect, or whose changes hide the row of runs.
 pub(super) fn note(context: &Context) -> Option<Html> {
-    let figure = context.shared.figure()?;
     let lang = context.lang();
-    if figure.branch.is_some() {
-        let words = lang.say("This is your own run.", "这是你自己的运行。");
-        return Some(html! { <div class="stage-head"><p class="whose">{ words }</p></div> });
-    }
     let whose = context.shared.borrow().whose();
     let has_left = matches!(
         whose,
         RunOrigin::Own(_) | RunOrigin::Shared | RunOrigin::Earlier
     );
-    if !has_left || context.shared.staged_challenge().is_some() {
+    let Some(figure) = context.shared.figure() else {
+        // A still keeps the room for the row of runs.
+        let has_row = context.sources.is_still && (has_left || runs_bar::has_tabs(context));
+        return has_row.then(|| html! { <div class="stage-head"><p class="whose">{ runs_bar::name(context, context.run.current) }</p></div> });
+    };
+    if figure.branch.is_some() {
+        let words = lang.say("This is your own run.", "这是你自己的运行。");
+        return Some(html! { <div class="stage-head"><p class="whose">{ words }</p></div> });
+    }
+    // In the text, this line would push down the cell that you have just edited.
+    let cell = context
+        .notebook_state
+        .drawing
+        .as_ref()
+        .and_then(|it| it.cell.as_ref());
+    let is_above_edits = cell.is_some_and(|(cell, _)| {
+        let own = context.shared.borrow();
+        own.notebook_state()
+            .cells
+            .iter()
+            .take(cell + 1)
+            .all(|it| it.is_original())
+    });
+    if !has_left
+        || is_above_edits && context.shared.is_inline()
+        || context.shared.staged_challenge().is_some()
+    {
         return None;
     }
     let show = context.send.reform(move |_: MouseEvent| {
@@ -146,6 +174,25 @@ pub(super) fn note(context: &Context) -> Option<Html> {
         <p class="lesson-run no-print">
             <span>{ lang.say("This is the lesson’s run.", "这是课程原本的运行。") }</span>
             { button("btn text small", lang.say("Show yours", "显示你的运行"), show) }
+        </p>
+    })
+}
+
+/// The line above a picture at which saved work has opened, while the text is at its top.
+pub(super) fn resumed(context: &Context) -> Option<Html> {
+    let (shared, lang) = (context.shared, context.lang());
+    let is_due = shared.reader().is_resumed && !shared.is_inline();
+    let block = is_due.then(|| shared.staged())??.block;
+    let first = Some(shared.block_in(OPENING)).filter(|first| *first != block)?;
+    let go_there = context.send.reform(move |_: MouseEvent| {
+        scroll_to_block(&block);
+        PageMessage::Show(block.clone())
+    });
+    Some(html! {
+        <p class="lesson-run resumed no-print">
+            <span>{ lang.say("This is where you stopped.", "这是你上次停下的地方。") }</span>
+            { button("btn text small", lang.say("Go to its text", "跳到对应的正文"), go_there) }
+            { button("btn text small", lang.say("Show the first picture", "显示第一张图"), context.on(PageMessage::Show(first))) }
         </p>
     })
 }

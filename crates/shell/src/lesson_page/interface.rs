@@ -1,4 +1,4 @@
-//! What is open or folded around the picture. None of it is the learner's work, so it is neither saved nor undone.
+//! What is open around the picture. None of it is the learner's work, so it is neither saved nor undone.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +21,6 @@ pub(super) struct Layout {
     pub has_timeline: bool,
     /// Whether the drawer shows the numbers.
     pub has_numbers: bool,
-    pub fold: Option<Fold>,
     /// Whether a link has asked for a cell's slider, which then takes the focus.
     pub wants_slider: bool,
     /// Whether the export menu is open.
@@ -51,15 +50,6 @@ pub(super) enum PopupKind {
     Shortcuts,
     /// What you can do to an element of the picture.
     Actions(Rc<Offer>),
-}
-
-/// Why a phone shows only the picture's caption.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fold {
-    Chosen,
-    /// The learner is typing. The picture returns when the text runs, and not when the field loses the focus: it would then
-    /// cover the Run button in the middle of a tap.
-    Typing,
 }
 
 /// A handle to the page's [`Layout`].
@@ -102,12 +92,6 @@ impl Layout {
                 self.has_numbers = false
             }
             PageMessage::TurnAxis => self.has_timeline = true,
-            PageMessage::Pointing(Some(_)) | PageMessage::Answer(..) | PageMessage::Reveal(_) => {
-                self.fold = None
-            }
-            PageMessage::Run(_) | PageMessage::Fix(..) | PageMessage::Try(_) => {
-                self.fold = self.fold.filter(|fold| *fold == Fold::Chosen);
-            }
             _ => {}
         }
     }

@@ -18,6 +18,7 @@
 //! | `root`, `body`, `context` | the page's components, and what every view is rendered from |
 //! | `region` | renders only what a frame changes |
 //! | `shared_session`, `following`, `previews` | put a figure on the stage: the one that you read, touch, or are writing |
+//! | `inline` | the figures in the text, where two columns do not fit |
 //! | `article`, `editor` | the left side, and the field in which you type commands |
 //! | `stage`, `player`, `timeline` | the picture, the controls under it, and the bar at the bottom |
 //! | `playground`, `terminal`, `review` | the page's other layouts |
@@ -42,6 +43,7 @@ pub(crate) mod shared_session;
 mod body;
 mod context;
 mod following;
+mod inline;
 mod previews;
 mod region;
 pub(crate) mod root;

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::article::listing;
 use super::context::Context;
 use super::interface::PopupKind;
 use super::state::PageMessage;
@@ -24,11 +25,13 @@ use controls::{PLAY_ID, Row};
 pub(super) fn view(context: &Context, has_undo: bool) -> Html {
     let lang = context.lang();
     let projector = context.projector.clone();
+    let (is_inline, is_live) = (context.shared.is_inline(), !context.sources.is_still);
     let row = Row {
         playback: projector.playback(),
-        is_empty: context.run.len == 0,
+        is_empty: context.run.len == 0
+            || is_inline && context.run.position > 0 && !projector.has_film(),
         toggle: Callback::from(move |_: MouseEvent| projector.toggle()),
-        is_menu_open: context.layout.popup == Some(PopupKind::Menu),
+        is_menu_open: is_live && context.layout.popup == Some(PopupKind::Menu),
         toggle_menu: context
             .interface
             .on(|layout| layout.toggle(PopupKind::Menu)),
@@ -37,12 +40,17 @@ pub(super) fn view(context: &Context, has_undo: bool) -> Html {
     let needs_undo = !has_undo && context.run.can_undo && context.notebook_state.lesson.laboratory;
     let middle = html! {
         <>
-            { scrubber::view(context) }
+            // The scrubber spans the lesson, and a figure in the text is one block's.
+            if is_inline {
+                <span class="running-line" aria-hidden="true">{ listing::running_line(context) }</span>
+            } else {
+                { scrubber::view(context) }
+            }
             if !context.notebook_state.lesson.laboratory { { figure_controls::view(context) } }
             if needs_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(PageMessage::Undo)) } }
         </>
     };
-    row.view(lang, middle)
+    row.with_ids(is_live, lang, middle)
 }
 
 /// Gives the play button the focus.

@@ -31,7 +31,7 @@ pub(super) fn use_typing(send: Callback<PageMessage>) -> Callback<PageMessage> {
 pub(super) fn use_program(context: &Context<'_>) {
     let program = context.shared.staged_program();
     let sources = context.sources.clone();
-    use_effect_with(program, move |program| {
+    use_effect_with((program, sources.is_still), move |(program, _)| {
         let running = Rc::new(std::cell::RefCell::new(None));
         let timer = program.clone().map(|(id, text)| {
             let running = running.clone();

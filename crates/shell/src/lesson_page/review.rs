@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use super::article::{predict, prose};
 use super::context::Context;
-use super::interface::{Fold, Interface};
 use super::session::SharedSession;
 use super::stage;
 use super::state::{PageMessage, Prediction};
@@ -25,7 +24,7 @@ const ANSWER: &str = "&answer=";
 
 #[derive(Clone, Copy)]
 struct Code {
-    start: fn(&SharedSession, &Callback<PageMessage>, &Interface),
+    start: fn(&SharedSession, &Callback<PageMessage>),
     record: fn(&str, &str, &Prediction) -> bool,
     view: fn(&Context, &str, Callback<KeyboardEvent>) -> Html,
 }
@@ -51,14 +50,10 @@ fn code() -> Code {
 /// Switches a review's page to its question after hydration.
 #[hook]
 pub(super) fn use_review(context: &Context<'_>) {
-    let (shared, send, interface) = (
-        context.shared.clone(),
-        context.send.clone(),
-        context.interface.clone(),
-    );
+    let (shared, send) = (context.shared.clone(), context.send.clone());
     use_effect_with((), move |()| {
         if frame::is_review() {
-            (code().start)(&shared, &send, &interface);
+            (code().start)(&shared, &send);
         }
     });
 }
@@ -73,14 +68,10 @@ pub(super) fn view(context: &Context, id: &str, onkeydown: Callback<KeyboardEven
     (code().view)(context, id, onkeydown)
 }
 
-fn start(shared: &SharedSession, send: &Callback<PageMessage>, interface: &Interface) {
+fn start(shared: &SharedSession, send: &Callback<PageMessage>) {
     let lesson = shared.borrow().notebook_state().lesson.clone();
     let id = question(&lesson.id);
     send.emit(PageMessage::Review(id.clone()));
-    if !is_about_its_picture(&lesson, &id) {
-        // On a phone it would push the choices out of sight.
-        interface.change(|layout| layout.fold = Some(Fold::Chosen));
-    }
     if let Some(answer) = given_answer() {
         send.emit(PageMessage::Answer(id, answer));
     }

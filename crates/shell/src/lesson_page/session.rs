@@ -58,9 +58,14 @@ pub(super) trait Session {
 
     fn result(&self) -> Option<QueryResult>;
 
-    /// Renders the stage for the current run, and for the run beside it, if any.
-    fn draw(&self, view: &View, lang: Lang, send: &Callback<PageMessage>)
-    -> (Still, Option<Still>);
+    /// Renders the stage for the current run, and for the run beside it, if any. `id` is the first's [`Scene::id`].
+    fn draw(
+        &self,
+        id: &'static str,
+        view: &View,
+        lang: Lang,
+        send: &Callback<PageMessage>,
+    ) -> (Still, Option<Still>);
     /// Prepares the film of a range of the current run.
     fn film(
         &self,
@@ -344,11 +349,18 @@ impl<R: Stage> Session for InStage<R> {
 
     fn draw(
         &self,
+        id: &'static str,
         view: &View,
         lang: Lang,
         send: &Callback<PageMessage>,
     ) -> (Still, Option<Still>) {
-        let here = Frame::at_rest(self.scene(lang, send), self.log());
+        let here = Frame::at_rest(
+            Scene {
+                id,
+                ..self.scene(lang, send)
+            },
+            self.log(),
+        );
         let beside = self.0.neighbour().map(|(branch, position, world)| {
             let log = &self.0.player.branches()[branch].log()[..position];
             let scene = Scene {

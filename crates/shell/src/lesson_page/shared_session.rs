@@ -15,6 +15,7 @@ use super::state::{CellState, Drawer, Drawing, Figure, Moment, PageMessage, Read
 
 mod changes;
 mod links;
+pub(super) mod slots;
 
 /// The page's session, shared by its components and callbacks. Messages mutate it in place: cloning
 /// a run of ten thousand commands takes longer than rendering it.
@@ -22,7 +23,7 @@ mod links;
 pub struct SharedSession(Rc<Sessions>);
 
 struct Sessions {
-    own: RefCell<Box<dyn Session>>,
+    own: Rc<RefCell<Box<dyn Session>>>,
     /// The session that draws the figure; `None` while the stage shows the learner's run.
     drawn: RefCell<Option<Box<dyn Session>>>,
     reader: Cell<Reader>,
@@ -31,6 +32,9 @@ struct Sessions {
     /// The figure of a link that has brought an answer to a challenge.
     linked: RefCell<Option<Figure>>,
     change: Cell<Change>,
+    is_inline: Cell<bool>,
+    /// The place in the text that has the stage, or would have it on a small screen.
+    slot: RefCell<String>,
 }
 
 /// How the stage got to its figure.
@@ -42,6 +46,8 @@ pub(super) struct Reader {
     pub touches: u32,
     /// Whether scrolling has moved it since.
     pub is_followed: bool,
+    /// Whether it is still where their saved work has put it.
+    pub is_resumed: bool,
 }
 
 /// The most that has changed since the page last rendered.
@@ -56,13 +62,19 @@ pub(super) enum Change {
 
 impl SharedSession {
     pub(super) fn of(session: Box<dyn Session>) -> SharedSession {
+        SharedSession::over(Rc::new(RefCell::new(session)))
+    }
+
+    fn over(own: Rc<RefCell<Box<dyn Session>>>) -> SharedSession {
         SharedSession(Rc::new(Sessions {
-            own: RefCell::new(session),
+            own,
             drawn: RefCell::default(),
             reader: Cell::default(),
             answers: RefCell::default(),
             linked: RefCell::default(),
             change: Cell::default(),
+            is_inline: Cell::default(),
+            slot: RefCell::default(),
         }))
     }
 
@@ -108,6 +120,13 @@ impl SharedSession {
         (state.challenge(&block).is_some() && !state.lesson.laboratory).then_some(block)
     }
 
+    /// The number of the cell above the challenge on the stage, whose run may start far earlier.
+    pub(super) fn cell_above_challenge(&self) -> Option<usize> {
+        let (own, id) = (self.borrow(), self.staged_challenge()?);
+        let mut cells = own.notebook_state().cells.iter();
+        Some(cells.position(|cell| cell.id == own.state().cell_above(&id))? + 1)
+    }
+
     pub(super) fn reader(&self) -> Reader {
         self.0.reader.get()
     }
@@ -127,6 +146,8 @@ impl SharedSession {
             message if message.is_move() => Change::Frame,
             _ => Change::Page,
         });
+        let keeps_slot = self.is_inline() && self.keeps_slot(&message);
+        let touches = self.reader().touches;
         match message {
             M::Show(block) => self.touch(self.figure_of(&block)),
             M::ShowOwn => self.touch(None),
@@ -148,6 +169,9 @@ impl SharedSession {
                 self.note_touch();
             }
             message => self.update_own(message),
+        }
+        if !keeps_slot && self.reader().touches != touches {
+            self.enter_staged_slot();
         }
     }
 
@@ -197,7 +221,13 @@ impl SharedSession {
             // Neither another tab's work nor the end of a replay takes the stage from a figure.
             None if is_merge && self.figure().is_some() => self.refresh(),
             None if is_replayed && self.figure().is_some() || is_merge && !has_moved => {}
-            None if is_merge || is_replayed || is_opening => self.touch(self.left_figure()),
+            None if is_merge || is_replayed || is_opening => {
+                self.touch(self.left_figure());
+                self.0.reader.update(|reader| Reader {
+                    is_resumed: !is_merge,
+                    ..reader
+                });
+            }
             None if asks_for_own || has_moved => self.touch(None),
             None => {}
         }
@@ -266,10 +296,12 @@ impl SharedSession {
     pub(super) fn follow(&self, figure: Option<Figure>) {
         self.0.reader.update(|reader| Reader {
             is_followed: true,
+            is_resumed: false,
             ..reader
         });
         self.note(Change::Frame);
         self.show(figure);
+        self.enter_staged_slot();
     }
 
     /// Shows a figure because of something that the learner has done.
@@ -285,6 +317,7 @@ impl SharedSession {
         self.0.reader.update(|reader| Reader {
             touches: reader.touches.wrapping_add(1),
             is_followed: false,
+            is_resumed: false,
             ..reader
         });
     }
@@ -297,24 +330,6 @@ impl SharedSession {
             if is_redrawn && shown.notebook_state().drawer == Some(Drawer::Trace) {
                 drawn.update(PageMessage::Trace);
             }
-            let drawing = drawn.notebook_state().drawing.as_ref();
-            let cell = drawing.and_then(|it| Some(it.cell.as_ref()?.0));
-            // You may have jumped to a challenge, past the cells above it.
-            let above = own
-                .notebook_state()
-                .challenge(&figure.block)
-                .and_then(|it| {
-                    let (cells, above) = (
-                        &own.notebook_state().cells,
-                        own.state().cell_above(&it.id).to_owned(),
-                    );
-                    cells.iter().position(|cell| cell.id == above)
-                });
-            let read = cell.or(above).map_or(0, |cell| cell + 1);
-            self.0.reader.update(|reader| Reader {
-                cells_read: reader.cells_read.max(read),
-                ..reader
-            });
             drawn
         });
         // This ends the former figure's background run, if it has one.
@@ -322,6 +337,13 @@ impl SharedSession {
             self.update_drawn(PageMessage::Halt);
         }
         self.0.drawn.replace(drawn);
+        let cell = self.drawing().and_then(|it| Some(it.cell?.0 + 1));
+        // You may have jumped to a challenge, past the cells above it.
+        let read = cell.or_else(|| self.cell_above_challenge()).unwrap_or(0);
+        self.0.reader.update(|reader| Reader {
+            cells_read: reader.cells_read.max(read),
+            ..reader
+        });
         self.seek_frame();
     }
 

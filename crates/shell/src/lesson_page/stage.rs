@@ -16,7 +16,6 @@ use yew::prelude::*;
 use super::article::scroll::use_scroll_to_subject;
 use super::context::{Context, Sources};
 use super::interaction;
-use super::interface::Fold;
 use super::state::{Drawing, PageMessage, RunOrigin};
 use super::{following, player, playground, previews, region};
 use crate::components::{Icon, icon};
@@ -36,15 +35,15 @@ pub(super) mod runs_bar;
 pub(super) mod slider;
 pub(super) mod touch;
 
-/// The right side of the page.
+/// The right side of the page, unless the figures are in the text.
 pub(super) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
-    html! { <StageView sources={context.sources.clone()} {onkeydown} /> }
+    html! { if !context.shared.is_inline() { <StageView sources={context.sources.clone()} {onkeydown} /> } }
 }
 
-#[derive(Properties)]
-struct StageViewProps {
-    sources: Rc<Sources>,
-    onkeydown: Callback<KeyboardEvent>,
+#[derive(Clone, Properties)]
+pub(super) struct StageViewProps {
+    pub sources: Rc<Sources>,
+    pub onkeydown: Callback<KeyboardEvent>,
 }
 
 impl PartialEq for StageViewProps {
@@ -55,7 +54,7 @@ impl PartialEq for StageViewProps {
 
 /// It renders with the body, and by itself for each frame of a film.
 #[component]
-fn StageView(StageViewProps { sources, onkeydown }: &StageViewProps) -> Html {
+pub(super) fn StageView(StageViewProps { sources, onkeydown }: &StageViewProps) -> Html {
     region::count_render("stage");
     let session = sources.shared.shown();
     let context = Context::new(sources, &*session);
@@ -65,18 +64,21 @@ fn StageView(StageViewProps { sources, onkeydown }: &StageViewProps) -> Html {
         .projection
         .as_ref()
         .map(|projection| projection.frame.0);
-    film::use_frames(&projector, true);
-    use_scroll_to_subject((context.run.current, context.run.position, frame));
+    film::use_frames(&projector, !sources.is_still);
+    let position = (context.run.current, context.run.position, frame);
+    use_scroll_to_subject((!sources.is_still).then_some(position));
     use_effect(move || projector.pose());
     let is_drawn = drawings::use_download(&context, &view.panels);
+    previews::use_program(&context);
     let marks = Marks::of(&context).filter(|_| is_drawn);
-    let invites = is_drawn && frame.is_none() && invites_touch(&context);
+    let invites = is_drawn && frame.is_none() && !sources.is_still && invites_touch(&context);
     touch::use_hint(
         &context,
         invites.then(|| (context.run.position, view.clone())),
     );
-    point_marks::use_marks(marks, (context.notebook_state.beside, view, frame));
-    let html = content(&context, onkeydown.clone());
+    let root = use_node_ref();
+    point_marks::use_marks(&root, marks, (context.notebook_state.beside, view, frame));
+    let html = content(&context, root, onkeydown.clone());
     interaction::use_download(&context);
     html
 }
@@ -98,8 +100,9 @@ fn invites_touch(context: &Context) -> bool {
         && slider::handles(context).is_none()
 }
 
-fn content(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
+fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>) -> Html {
     let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (is_inline, is_live) = (context.shared.is_inline(), !context.sources.is_still);
     let view = context.projector.view();
     let (mut here, beside) = context.stills().clone();
     let program = || previews::program_picture(context, view.is_compact);
@@ -118,33 +121,37 @@ fn content(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
     // Not on the click, which may be a control's and start the next film.
     let settle = {
         let projector = context.projector.clone();
-        Callback::from(move |_: PointerEvent| projector.settle())
+        Callback::from(move |event: PointerEvent| {
+            // A finger beside the objects is scrolling.
+            let target = event.target_unchecked_into::<web_sys::Element>();
+            if !is_inline || matches!(target.closest("[data-point], button"), Ok(Some(_))) {
+                projector.settle();
+            }
+        })
     };
     let layout = match notebook_state.beside {
         Some(_) => Some("two"),
         None => (!here.caption.is_empty()).then_some("fitted"),
     };
-    let fold = context.layout.fold.map(|fold| match fold {
-        Fold::Chosen => "folded",
-        Fold::Typing => "folded typing",
-    });
     let views = || interaction::views(context);
     let has_left = context.run.branches.len() > 1 || context.session.whose() != RunOrigin::Lesson;
-    let has_left = has_left && runs_bar::has_learners_runs(context);
+    let has_left = has_left && is_live && runs_bar::has_learners_runs(context);
     let runs_bar = has_left.then(|| (views()?.runs_bar)(context)).flatten();
     let has_runs_bar = runs_bar.is_some();
-    let has_drawer = notebook_state.drawer.is_some() || context.layout.has_numbers;
+    let has_drawer = is_live && (notebook_state.drawer.is_some() || context.layout.has_numbers);
     let name = |branch: usize| runs_bar::name(context, branch);
     html! {
-        <aside class={classes!("stage", fold)} aria-label={lang.say("Stage", "舞台")} {onkeydown}>
+        <div ref={root} class={if is_live { "stage" } else { "still-figure" }}
+            role={if is_inline { "group" } else { "complementary" }} aria-label={if is_inline { lang.say("Figure", "图") } else { lang.say("Stage", "舞台") }} {onkeydown}>
             <p class="script-less">{ lang.say(
                 "Enable JavaScript to play the run, edit the cells and check your answers.",
                 "没有 JavaScript，这个页面是静止的。启用之后，你可以播放运行、修改单元格，答案也会有评判。",
             ) }</p>
+            if let Some(note) = following::resumed(context) { { note } }
             if let Some(runs_bar) = runs_bar.or_else(|| following::note(context)) { { runs_bar } }
             <div class={classes!("stage-body", (!has_drawer).then_some("wide"))}>
-                <div class={classes!("pics", layout)} id="stage-panel" role={runs_bar::has_tabs(context).then_some("tabpanel")} onpointerdown={settle}>
-                    { banner(context) }
+                <div class={classes!("pics", layout)} id={context.id("stage-panel")} role={(is_live && runs_bar::has_tabs(context)).then_some("tabpanel")} onpointerdown={settle}>
+                    if !is_inline { { banner(context) } }
                     { picture(drawing, previous, notebook_state.beside.map(|_| name(context.run.current)), slider::handles(context)) }
                     if let Some((branch, beside)) = notebook_state.beside.zip(beside) {
                         <div class="ties" aria-hidden="true"></div>
@@ -157,7 +164,8 @@ fn content(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
             { description::caption(context, &here.caption) }
             if let Some(slider) = slider::view(context) { { slider } }
             { player::view(context, has_runs_bar) }
-        </aside>
+            if is_inline && notebook_state.pointing.is_none() { { banner(context) } }
+        </div>
     }
 }
 

@@ -31,7 +31,7 @@ pub(crate) fn survey(shared: &SharedSession) -> Vec<SurveyedFigure> {
         }
         let shown = shared.shown();
         let view = focus::view(&*shown, Choice::Automatic);
-        shown.draw(&view, Lang::En, &Callback::noop()).0
+        shown.draw("a", &view, Lang::En, &Callback::noop()).0
     };
     let mut figures = Vec::new();
     for block in &lesson.blocks {

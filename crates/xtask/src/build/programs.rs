@@ -349,6 +349,8 @@ impl BoundProgram {
                 "web/travel.js",
                 "web/layout.js",
                 "web/follow.js",
+                "web/figures.js",
+                "web/small-screen.js",
                 "web/paste-limit.js",
                 "web/unsaved.js",
                 "web/double-click.js",
@@ -359,7 +361,11 @@ impl BoundProgram {
                 "web/names.js",
                 "web/handles.js",
             ] {
-                self.js += &std::fs::read_to_string(process::root().join(script))?;
+                // They become one module, so their imports of each other go.
+                let script = std::fs::read_to_string(process::root().join(script))?;
+                let lines = script.split_inclusive('\n');
+                self.js
+                    .extend(lines.filter(|line| !line.starts_with("import ")));
             }
         }
         self.js += &format!(

@@ -11,10 +11,10 @@ use super::{judges, next, prose, verdict};
 use crate::components::{Icon, Tone, button, chip, icon};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::editor::{EditTarget, Editor};
-use crate::lesson_page::interaction;
 use crate::lesson_page::running::RunningChip;
 use crate::lesson_page::saving::{earlier, recheck};
 use crate::lesson_page::state::{Attempt, PageMessage, VerdictSubject};
+use crate::lesson_page::{inline, interaction};
 use crate::page::Page;
 use crate::strings::{Lang, in_lines, plural};
 
@@ -59,6 +59,7 @@ pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
                 </div>
             }
             { hints(challenge, attempt, context) }
+            if !notebook_state.lesson.laboratory { { inline::slot(&challenge.id) } }
             if let Some(row) = crate::lesson_page::stage::slider::of_challenge(&challenge.id, context) { { row } }
             { editor(&challenge.id, Some(challenge), attempt, context) }
             if attempt.solved { { explanation(challenge, attempt, page) } }

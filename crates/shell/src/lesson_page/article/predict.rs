@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::{prose, veil};
 use crate::components::{Icon, Tone, button, chip};
 use crate::lesson_page::context::Context;
+use crate::lesson_page::inline;
 use crate::lesson_page::session::SharedSession;
 use crate::lesson_page::state::{Figure, Moment, PageMessage, Prediction};
 use crate::page::Page;
@@ -127,8 +128,9 @@ fn PredictView(props: &PredictViewProps) -> Html {
         <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={name}
             data-open={props.is_open.then_some("")}>
             <div class="tag"><span>{ name }</span>{ status_chip(prediction.as_ref(), lang) }</div>
+            <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
+            if !page.lesson().laboratory { { inline::slot(id) } }
             <form {onsubmit}>
-                <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
                 <fieldset disabled={props.is_revealed && prediction.is_none()} role="presentation">{ answer_input(predict, props, &points, &draft, &heading) }</fieldset>
                 if !is_explained {
                     <p class="do">
@@ -174,7 +176,7 @@ fn right_answer(predict: &Predict, points: &[Selectable], page: &Page) -> Html {
     html! { <div class="right-answer"><b>{ page.lang.say("Answer: ", "答案：") }</b>{ answer }</div> }
 }
 
-fn status_chip(prediction: Option<&Prediction>, lang: Lang) -> Html {
+pub(crate) fn status_chip(prediction: Option<&Prediction>, lang: Lang) -> Html {
     match prediction {
         None => chip(Tone::Plain, None, lang.say("not answered", "未回答")),
         Some(Prediction { right: true, .. }) => chip(

@@ -22,21 +22,6 @@ pub fn use_scroll_to_cell(moves: u64, step: Option<String>) {
     });
 }
 
-/// Keeps the control that has the focus in sight when a phone's picture unfolds over the article.
-#[hook]
-pub fn use_scroll_to_focus(is_folded: bool) {
-    let was_folded = use_mut_ref(|| false);
-    use_effect_with(is_folded, move |&is_folded| {
-        let focused = gloo_utils::document().query_selector(".prose :focus");
-        if was_folded.replace(is_folded)
-            && !is_folded
-            && let Ok(Some(element)) = focused
-        {
-            scroll_to(&element, ScrollLogicalPosition::Nearest);
-        }
-    });
-}
-
 /// Brings the first lines of a new verdict or error into sight, if they are just below the window.
 #[hook]
 pub fn use_scroll_to_feedback() {
@@ -57,7 +42,12 @@ pub fn use_scroll_to_feedback() {
         let bounds = feedback.get_bounding_client_rect();
         let window_height = f64::from(gloo_utils::document_element().client_height());
         let hidden = bounds.bottom().min(bounds.top() + OPENING) - window_height;
-        if hidden > 0.0 && hidden <= DISTANCE_MAX {
+        let pressed = gloo_utils::document().query_selector(".challenge header :focus");
+        let distance_max = match pressed {
+            Ok(Some(_)) => window_height,
+            _ => DISTANCE_MAX,
+        };
+        if hidden > 0.0 && hidden <= distance_max {
             gloo_utils::window().scroll_by_with_x_and_y(0.0, hidden + 8.0);
         }
     });
@@ -120,12 +110,12 @@ pub fn use_scroll_to_item(looks_at: Option<(String, String)>) {
 
 /// Whenever the run moves, scrolls the element that the stage marks with the class `subject` into view: sideways within its
 /// figure, and up or down within the stage. The page itself stays where it is.
-/// `position` is the branch, the position, and the frame of a film.
+/// `position` is the branch, the position, and the frame of a film; a still has none.
 #[hook]
-pub fn use_scroll_to_subject(position: (usize, usize, Option<usize>)) {
-    use_effect_with(position, |_| {
+pub fn use_scroll_to_subject(position: Option<(usize, usize, Option<usize>)>) {
+    use_effect_with(position, |position| {
         let subject = gloo_utils::document().query_selector("#stage-panel .subject");
-        if let Ok(Some(subject)) = subject {
+        if let (Ok(Some(subject)), Some(_)) = (subject, position) {
             scroll_horizontally(&subject);
             scroll_in_panel(&subject);
         }

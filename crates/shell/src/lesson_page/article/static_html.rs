@@ -15,6 +15,7 @@ use lesson::internal::Listing;
 use lesson::{Block, Lesson, Prose};
 use yew::prelude::*;
 
+use crate::lesson_page::shared_session::slots::opening_index;
 use crate::lesson_page::state::button_of;
 
 /// The HTML of a lesson's static segments, in order. Empty in the browser, where it is already in the DOM.
@@ -48,7 +49,7 @@ fn take_segments(parent: &web_sys::Node, segments: &mut Vec<AttrValue>) {
     let (mut next, mut part) = (parent.first_child(), None::<web_sys::Element>);
     let is_cell = |node: &web_sys::Node| {
         wasm_bindgen::JsCast::dyn_ref(node)
-            .is_some_and(|node: &web_sys::Element| node.matches(".cell") == Ok(true))
+            .is_some_and(|node: &web_sys::Element| node.matches(".cell, .figure-slot") == Ok(true))
     };
     while let Some(node) = next {
         next = node.next_sibling();
@@ -76,7 +77,7 @@ pub(crate) enum Segment {
     Live(usize),
 }
 
-/// Splits a lesson into segments. A laboratory's guide renders its section headings and buttons itself.
+/// Splits a lesson into segments, and at its opening figure. A laboratory's guide renders its section headings and buttons itself.
 #[must_use]
 pub(crate) fn segments(lesson: &Lesson) -> Vec<Segment> {
     let mut parts = Vec::new();
@@ -90,7 +91,9 @@ pub(crate) fn segments(lesson: &Lesson) -> Vec<Segment> {
         };
         match parts.last_mut() {
             _ if !is_static => parts.push(Segment::Live(at)),
-            Some(Segment::Static(_, range)) => range.end = at + 1,
+            Some(Segment::Static(_, range)) if lesson.laboratory || at != opening_index(lesson) => {
+                range.end = at + 1
+            }
             _ => {
                 parts.push(Segment::Static(count, at..at + 1));
                 count += 1;

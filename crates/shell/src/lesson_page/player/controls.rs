@@ -38,6 +38,11 @@ pub struct Row {
 impl Row {
     /// The two buttons, around the scrubber.
     pub fn view(self, lang: Lang, scrubber: Html) -> Html {
+        self.with_ids(true, lang, scrubber)
+    }
+
+    /// Only one player of a page has the IDs.
+    pub(super) fn with_ids(self, has_ids: bool, lang: Lang, scrubber: Html) -> Html {
         let (sign, label) = match self.playback {
             Playback::Playing => (Icon::Pause, lang.say("Pause", "暂停")),
             Playback::Paused => (Icon::Play, lang.say("Play", "播放")),
@@ -46,10 +51,10 @@ impl Row {
         let more = lang.say("More", "更多");
         html! {
             <div class="player needs-script no-print" role="group" aria-label={lang.say("Player", "播放器")}>
-                <button type="button" id={PLAY_ID} class="btn icon text" aria-label={label} title={label}
+                <button type="button" id={has_ids.then_some(PLAY_ID)} class="btn icon text" aria-label={label} title={label}
                     aria-disabled={self.is_empty.then_some("true")} onclick={self.toggle}>{ icon(sign) }</button>
                 { scrubber }
-                <button type="button" id={MORE_ID} class="btn icon text more-button" aria-label={more} title={more} aria-haspopup="dialog"
+                <button type="button" id={has_ids.then_some(MORE_ID)} class="btn icon text more-button" aria-label={more} title={more} aria-haspopup="dialog"
                     aria-expanded={self.is_menu_open.to_string()} onclick={self.toggle_menu}>
                     <svg viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path d="M2.5 8h.1M8 8h.1M13.5 8h.1" /></svg>
                 </button>

@@ -4,6 +4,7 @@ use lesson::{Block, ChallengeKind};
 use yew::prelude::*;
 
 use crate::components::button;
+use crate::lesson_page::article::predict;
 use crate::lesson_page::context::Context;
 use crate::lesson_page::state::{Moment, PageMessage};
 
@@ -15,6 +16,9 @@ pub(super) fn view(context: &Context) -> Html {
     let moment = figure.as_ref().map(|it| it.moment);
     let block = figure.as_ref().and_then(|it| state.lesson.block(&it.block));
     let is_outcome = matches!(block, Some(Block::Predict(_))) && moment == Some(Moment::After);
+    // In the text, the marked choices may be below the window while the outcome plays.
+    let answer = block.and_then(|it| state.predictions.get(it.id()?));
+    let answer = answer.filter(|_| is_outcome && shared.is_inline());
     let changes = figure.map(|it| it.changes).unwrap_or_default();
     let (name, reset, has_undo) = match shared.staged_challenge() {
         Some(_) if state.is_embedded => (None, None, false),
@@ -44,7 +48,9 @@ pub(super) fn view(context: &Context) -> Html {
     // A button goes once it has done its work, and `web/focus.js` passes the focus on.
     html! {
         <>
-            if let Some(name) = name {
+            if answer.is_some() {
+                <span class="figure-name">{ predict::status_chip(answer, lang) }</span>
+            } else if let Some(name) = name {
                 <span class="figure-name">{ name }</span>
             } else {
                 // The style sheet shows it while an object has the hint.

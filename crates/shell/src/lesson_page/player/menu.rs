@@ -58,7 +58,7 @@ pub(in crate::lesson_page) fn view(context: &Context) -> Html {
             { item(lang.say("The numbers", "数字"), Some(has_numbers), Some(PageMessage::Close), show_numbers) }
             { item(lang.say("Trace", "运行记录"), Some(state.drawer == Some(Drawer::Trace)), Some(PageMessage::Trace), |_| ()) }
             if let Some((label, message)) = beside { { item(label, None, Some(message), |_| ()) } }
-            if !state.lesson.laboratory && !state.is_embedded && state.reviewing.is_none() { { following::switch(context) } }
+            if !state.lesson.laboratory && !state.is_embedded && state.reviewing.is_none() && !context.shared.is_inline() { { following::switch(context) } }
             { views(context) }
             <hr />
             { steps(context) }

@@ -3,10 +3,8 @@
 use charts::{Description, Table};
 use yew::prelude::*;
 
-use crate::components::{Icon, icon};
 use crate::lesson_page::article::listing;
 use crate::lesson_page::context::Context;
-use crate::lesson_page::interface::Fold;
 use crate::strings::{Lang, without_direction_controls};
 
 /// The line under the picture. `present` is the caption at the run's position. The complete drawing has none, and gets the
@@ -37,7 +35,7 @@ pub(in crate::lesson_page) fn caption(context: &Context, present: &str) -> Html 
     };
     html! {
         <div class="description">
-            <div id="in-words">
+            <div id={context.id("in-words")}>
                 <p role="status" aria-live={context.shared.reader().is_followed.then_some("off")} class={passing.as_ref().map(|_| "vh")}>{ announced }{ listing::spoken(spoken, context) }</p>
                 if let Some(passing) = passing { <p aria-hidden="true">{ passing }</p> }
                 if !present.is_empty() { <div class="printed-finding">{ finding(description, lang) }</div> }
@@ -49,24 +47,7 @@ pub(in crate::lesson_page) fn caption(context: &Context, present: &str) -> Html 
                     </details>
                 }
             </div>
-            if !context.notebook_state.lesson.laboratory && !context.notebook_state.is_embedded { { fold_button(context) } }
         </div>
-    }
-}
-
-/// On a phone, the button that folds the picture away. It covers the caption, so a tap anywhere on that works.
-fn fold_button(context: &Context) -> Html {
-    let is_folded = context.layout.fold.is_some();
-    let label = match is_folded {
-        true => context.lang().say("Show the picture", "展开图"),
-        false => context.lang().say("Hide the picture", "收起图"),
-    };
-    let onclick = context
-        .interface
-        .on(|layout| layout.fold = layout.fold.is_none().then_some(Fold::Chosen));
-    html! {
-        <button type="button" class="btn icon small text narrow-only fold-button" aria-label={label} title={label}
-            aria-expanded={(!is_folded).to_string()} aria-controls="stage-panel" {onclick}>{ icon(Icon::Next) }</button>
     }
 }
 

@@ -161,8 +161,8 @@ pub(crate) fn use_projection(
     has_own_stage: bool,
 ) {
     let this = projector.clone();
-    // An embedded page and a review replace the stage's element, whose size is watched.
-    use_effect_with(has_own_stage, move |_| {
+    // An embedded page, a review and a change of layout replace the stage's element, whose size is watched.
+    use_effect_with((has_own_stage, this.0.session.is_inline()), move |_| {
         this.0.state.borrow_mut().send = Some(send);
         let watching = browser::watch(&this);
         move || drop(watching)
@@ -189,12 +189,29 @@ pub(crate) fn use_frames(projector: &Projector, is_viewing: bool) {
 }
 
 impl Projector {
+    /// The projector of a still, which never plays.
+    pub(in crate::lesson_page) fn of_still(&self, session: &SharedSession) -> Projector {
+        Projector(Rc::new(Shared {
+            session: session.clone(),
+            lang: self.0.lang,
+            redraw: self.0.redraw.clone(),
+            viewers: RefCell::default(),
+            update: Callback::noop(),
+            played: Default::default(),
+            state: RefCell::new(State {
+                send: self.0.state.borrow().send.clone(),
+                ..State::default()
+            }),
+        }))
+    }
+
     /// What the stage shows at the current position.
     pub(crate) fn view(&self) -> View {
         let (session, state) = (self.0.session.shown(), self.0.state.borrow());
         let mut view = focus::view(&*session, state.choice);
         let is_shared = session.notebook_state().beside.is_some();
-        view.is_compact = !view.panels.is_empty() && (state.is_compact || is_shared);
+        view.is_compact = !view.panels.is_empty()
+            && (state.is_compact || is_shared || self.0.session.is_inline());
         view
     }
 

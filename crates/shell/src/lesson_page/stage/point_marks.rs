@@ -64,9 +64,17 @@ impl Marks {
 /// Sets the attribute `data-mark` on the marked items. `drawing` is what the drawing changes with at one position: the run
 /// beside this one, the view, and the frame of a film.
 #[hook]
-pub fn use_marks(marks: Option<Marks>, drawing: (Option<usize>, View, Option<usize>)) {
-    use_effect_with((marks, drawing), |(marks, _)| {
-        let marked = marks.as_ref().and_then(mark).unwrap_or_default();
+pub fn use_marks(
+    stage: &NodeRef,
+    marks: Option<Marks>,
+    drawing: (Option<usize>, View, Option<usize>),
+) {
+    let stage = stage.clone();
+    use_effect_with((marks, drawing), move |(marks, _)| {
+        let marked = marks
+            .as_ref()
+            .and_then(|marks| mark(&stage, marks))
+            .unwrap_or_default();
         move || {
             for item in marked {
                 // Removing an attribute fails only for an invalid name.
@@ -76,10 +84,8 @@ pub fn use_marks(marks: Option<Marks>, drawing: (Option<usize>, View, Option<usi
     });
 }
 
-fn mark(marks: &Marks) -> Option<Vec<Element>> {
-    let picture = gloo_utils::document()
-        .query_selector("#stage-panel .pic")
-        .ok()??;
+fn mark(stage: &NodeRef, marks: &Marks) -> Option<Vec<Element>> {
+    let picture = stage.cast::<Element>()?.query_selector(".pic").ok()??;
     let items = picture.query_selector_all("[data-point]").ok()?;
     let items = (0..items.length()).filter_map(|at| items.item(at)?.dyn_into().ok());
     let marked = items.filter(|item: &Element| {

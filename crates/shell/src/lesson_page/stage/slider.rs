@@ -18,6 +18,12 @@ pub(crate) use handles::view as handles;
 /// The id of a cell's first control, with which those of the others begin.
 pub(crate) const ID: &str = "dragged-number";
 
+/// The same for any figure. A label needs an ID, even in a still.
+fn id_in_cell(context: &Context) -> String {
+    let of_still = || format!("{ID}-in-{}", context.shared.live_slot());
+    context.id(ID).map_or_else(of_still, str::to_owned)
+}
+
 /// The cell whose end the stage shows, if it has a slider.
 struct Current<'a> {
     focus: &'a Focus,
@@ -27,8 +33,12 @@ struct Current<'a> {
 
 fn current<'a>(context: &'a Context) -> Option<Current<'a>> {
     let state = context.notebook_state;
+    // In the text, the cell's own figure has the slider.
+    let slot = context.shared.live_slot();
+    let is_in_question =
+        context.shared.is_inline() && matches!(state.lesson.block(&slot), Some(Block::Predict(_)));
     let (cell, text) = match &state.drawing {
-        _ if state.reviewing.is_some() => return None,
+        _ if state.reviewing.is_some() || is_in_question => return None,
         Some(drawing) => {
             let cell = &state.cells[drawing.cell.as_ref()?.0];
             (&*cell.id, &cell.text)
@@ -73,7 +83,7 @@ pub(crate) fn on_link(context: &Context) -> Callback<MouseEvent> {
         if let Some(cell) = cell() {
             event.prevent_default();
             send.emit(PageMessage::Show(cell));
-            interface.change(|layout| (layout.wants_slider, layout.fold) = (true, None));
+            interface.change(|layout| layout.wants_slider = true);
         }
     })
 }
@@ -84,13 +94,11 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
     let sliders: Vec<Slider> = focus.sliders().cloned().collect();
     let has_handle = |index: &usize| handles::of(context, &sliders[*index], &text).is_some();
     let handled: Vec<usize> = (0..sliders.len()).filter(has_handle).collect();
-    let focused = context
-        .layout
-        .wants_slider
+    let focused = (context.layout.wants_slider && !context.sources.is_still)
         .then(|| context.interface.on(|layout| layout.wants_slider = false));
     let set = context.send.reform(PageMessage::Drag);
     Some(html! {
-        <CellRow key={focus.block.clone()} {sliders} {handled} {text} {set} {focused} lang={context.lang()}
+        <CellRow key={focus.block.clone()} id={id_in_cell(context)} {sliders} {handled} {text} {set} {focused} lang={context.lang()}
             is_busy={context.session.background_run().is_some()} is_held_back={would_answer(context, &focus.block)} />
     })
 }
@@ -145,6 +153,7 @@ fn would_answer(context: &Context, cell: &str) -> bool {
 
 #[derive(PartialEq, Properties)]
 struct CellRowProps {
+    id: String,
     sliders: Vec<Slider>,
     /// The indexes of those that have a handle in the picture.
     handled: Vec<usize>,
@@ -190,7 +199,7 @@ fn CellRow(props: &CellRowProps) -> Html {
         props.set.clone()
     };
     let controls = Controls {
-        id: ID,
+        id: &props.id,
         sliders: &props.sliders,
         handled: &props.handled,
         text: wanted.as_ref().unwrap_or(&props.text),

@@ -106,10 +106,13 @@ fn open_question(shared: &SharedSession) -> Option<String> {
         }
         _ => false,
     };
+    if shared.is_inline() {
+        return Some(shared.live_slot()).filter(is_open);
+    }
     session.state().open_questions().into_iter().find(is_open)
 }
 
-/// Whether the first lines of a block are in the part of the window that shows the article.
+/// Whether the first lines of a block are in the window.
 fn is_on_screen(id: &str) -> bool {
     /// The height of a question's heading and first line, in pixels.
     const OPENING: f64 = 72.0;
@@ -119,12 +122,7 @@ fn is_on_screen(id: &str) -> bool {
     };
     let bounds = block.get_bounding_client_rect();
     let window_height = f64::from(gloo_utils::document_element().client_height());
-    let stage = document.query_selector(".stage").ok().flatten();
-    let stage = stage.map(|stage| stage.get_bounding_client_rect());
-    // On a phone the stage covers the top of the article.
-    let covering = stage.filter(|stage| stage.left() < bounds.right());
-    let top = covering.map_or(0.0, |stage| stage.bottom());
-    bounds.top() + OPENING < window_height && bounds.bottom() - OPENING > top
+    bounds.top() + OPENING < window_height && bounds.bottom() - OPENING > 0.0
 }
 
 /// The element with this ID in the picture. If there are several, the one that has the focus.

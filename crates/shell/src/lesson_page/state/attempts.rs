@@ -56,6 +56,8 @@ pub struct Attempt {
     /// The text that was last sent to the judge. The learner can go on typing while it is judged.
     /// `None` for a saved verdict whose text is not known.
     submitted: Option<String>,
+    /// Whether it had been solved before its last attempt.
+    was_solved: bool,
 }
 
 /// The text that an attempt's verdict is about.
@@ -125,14 +127,16 @@ impl Attempt {
             accepted: String::new(),
             recheck: None,
             submitted: None,
+            was_solved: false,
         }
     }
 
     /// Makes a copy look as it did while it was judged.
     pub(crate) fn withhold_verdict(&mut self) {
         if let Some(outcome) = self.outcome.take() {
-            self.solved &= !outcome.solves();
-            self.compared &= !outcome.solves();
+            let is_first_success = outcome.solves() && !self.was_solved;
+            self.solved &= !is_first_success;
+            self.compared &= !is_first_success;
             self.accepted.clear();
             self.tries = self.tries.saturating_sub(1);
             self.judging = Some(Vec::new());
@@ -303,6 +307,7 @@ impl NotebookState {
             let submitted = attempt.submitted.clone().unwrap_or_default();
             // Show the sample solution when the challenge is first solved.
             attempt.compared |= solves && !attempt.solved;
+            attempt.was_solved = attempt.solved;
             attempt.solved |= solves;
             if solves {
                 attempt.accepted.clone_from(&submitted);

@@ -17,9 +17,10 @@ pub(super) fn insert(lesson: &Lesson) -> Vec<Element> {
     else {
         return Vec::new();
     };
-    // Each block is one element, and only the learner's own cells stand between them.
+    // Each block is one element, and only figures and the learner's own cells stand between them.
     let is_block = |element: &Element| {
-        !element.matches(".cell").unwrap_or(false) || lesson.block(&element.id()).is_some()
+        !element.matches(".cell, .figure-slot").unwrap_or(false)
+            || lesson.block(&element.id()).is_some()
     };
     let above = std::iter::successors(
         finish.previous_element_sibling(),
@@ -36,21 +37,10 @@ pub(super) fn insert(lesson: &Lesson) -> Vec<Element> {
     blocks.iter().rev().filter_map(host).collect()
 }
 
-/// The first of them that you can see, below the header and a phone's picture.
+/// The first of them that you can see, below the header.
 pub(super) fn first_in_sight(hosts: &[Element]) -> Option<&Element> {
-    let document = gloo_utils::document();
-    let bounds = |selector| {
-        Some(
-            document
-                .query_selector(selector)
-                .ok()??
-                .get_bounding_client_rect(),
-        )
-    };
-    let stage = bounds(".stage").filter(|stage| stage.left() < 1.0);
-    let top = stage
-        .or_else(|| bounds(".site-head"))
-        .map_or(0.0, |cover| cover.bottom());
+    let header = gloo_utils::document().query_selector(".site-head").ok()?;
+    let top = header.map_or(0.0, |it| it.get_bounding_client_rect().bottom());
     let is_below = |host: &&Element| host.get_bounding_client_rect().top() > top + 16.0;
     hosts.iter().find(is_below).or(hosts.last())
 }

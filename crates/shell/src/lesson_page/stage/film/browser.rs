@@ -25,13 +25,15 @@ extern "C" {
 
 /// Watches the stage's size, and the events that end a film, until it is dropped.
 pub(super) struct Watch {
-    stop_observing: Function,
+    stop_observing: Option<Function>,
     _on_resize: Closure<dyn Fn(f64, f64)>,
     on_event: Closure<dyn Fn(Event)>,
 }
 
 pub(super) fn watch(projector: &Projector) -> Option<Watch> {
-    let stage = gloo_utils::document().get_element_by_id("stage-panel")?;
+    let stage = gloo_utils::document().get_element_by_id("stage-panel");
+    // A figure in the text is always compact.
+    let stage = stage.filter(|_| !projector.0.session.is_inline());
     let this = projector.clone();
     let on_resize = Closure::<dyn Fn(f64, f64)>::new(move |width: f64, height: f64| {
         let scale = (width / WIDE.0).min(height / WIDE.1);
@@ -59,7 +61,7 @@ pub(super) fn watch(projector: &Projector) -> Option<Watch> {
             .ok()?;
     }
     Some(Watch {
-        stop_observing: observe_size(&stage, &on_resize),
+        stop_observing: stage.map(|stage| observe_size(&stage, &on_resize)),
         _on_resize: on_resize,
         on_event,
     })
@@ -87,7 +89,10 @@ fn is_in(event: &Event, selector: &str) -> bool {
 impl Drop for Watch {
     fn drop(&mut self) {
         // Neither call has a way to fail that could be handled.
-        let _ = self.stop_observing.call0(&JsValue::NULL);
+        let _ = self
+            .stop_observing
+            .as_ref()
+            .map(|stop| stop.call0(&JsValue::NULL));
         for name in ENDINGS {
             let listener = self.on_event.as_ref().unchecked_ref();
             let _ = gloo_utils::window()

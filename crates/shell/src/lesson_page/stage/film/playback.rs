@@ -24,12 +24,21 @@ impl Projector {
             Playback::Playing
         } else if session.notebook_state().asking.is_some()
             || self.paused_at().is_some()
-            || session.outline().position < session.reached()
+            || session.outline().position < self.end()
         {
             Playback::Paused
         } else {
             Playback::Ended
         }
+    }
+
+    /// The position up to which Play goes on. A figure in the text plays no later cell.
+    fn end(&self) -> usize {
+        let session = self.0.session.shown();
+        let position = session.outline().position.max(1);
+        let step_end = || session.step_ends().into_iter().find(|end| *end >= position);
+        let end = self.0.session.is_inline().then(step_end).flatten();
+        end.unwrap_or_else(|| session.reached())
     }
 
     /// Pauses, plays on to the end of what has run, or replays the current step.
@@ -43,6 +52,7 @@ impl Projector {
                 self.play_on();
             }
             Playback::Ended if self.replays_step() => self.act(Action::Play),
+            Playback::Ended if self.0.session.is_inline() => {}
             Playback::Ended => {
                 self.dispatch(PageMessage::First);
                 self.play_on();
@@ -67,7 +77,7 @@ impl Projector {
         // A playback that a question has stopped goes on to the end.
         let reached = match session.notebook_state().asking {
             Some(_) => session.outline().len,
-            None => session.reached(),
+            None => self.end(),
         };
         let is_behind = session.outline().position < reached;
         drop(session);

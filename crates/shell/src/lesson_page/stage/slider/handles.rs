@@ -7,7 +7,7 @@ use stage_kit::{COMPACT, WIDE};
 use yew::prelude::*;
 
 use super::controls::id_of;
-use super::{Current, ID, answer, current, id_in_challenge, would_answer};
+use super::{Current, answer, current, id_in_cell, id_in_challenge, would_answer};
 use crate::lesson_page::context::Context;
 
 /// A slider's handle, if the picture at rest shows the number of this text. After an edit it may
@@ -35,7 +35,7 @@ fn of_challenge<'a>(context: &'a Context) -> Option<(Current<'a>, String)> {
 /// The layers, which go last into the picture's box.
 pub(crate) fn view(context: &Context) -> Option<Html> {
     let (Current { focus, text }, first) = match current(context) {
-        Some(cell) => (cell, ID.to_owned()),
+        Some(cell) => (cell, id_in_cell(context)),
         None => of_challenge(context)?,
     };
     let mut tracks = Vec::new();
@@ -60,7 +60,7 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
         WIDE
     };
     let view_box = format!("0 0 {} {}", size.0 as u32, size.1 as u32);
-    let is_held_back = first == ID && would_answer(context, &focus.block);
+    let is_held_back = first == id_in_cell(context) && would_answer(context, &focus.block);
     let held_back = is_held_back.then_some("held-back");
     Some(html! {
         <div class={classes!("handles", "needs-script", "no-print", is_half.then_some("of-first-panel"), held_back)} aria-hidden="true">

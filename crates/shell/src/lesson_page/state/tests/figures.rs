@@ -241,3 +241,37 @@ fn two_tabs_keep_each_others_figures_and_a_reset_stays() {
         ["b.after.0.....1"]
     );
 }
+
+#[test]
+fn in_the_text_the_stage_goes_to_the_block_that_you_use_and_stays_under_its_own_controls() {
+    let storage = Storage::new();
+    let mut visit = open(&storage);
+    visit.page.set_inline(true);
+    let slots = ["a", "b", "c", "p", "g"].map(|block| visit.page.slot_of(block));
+    assert_eq!(slots, ["", "b", "p", "p", "g"]);
+    for (message, slot) in [
+        (PageMessage::Run(1), "b"),
+        (PageMessage::First, "b"),
+        (PageMessage::Reveal("p".into()), "p"),
+        (PageMessage::EditAttempt("g".into(), "swap 0 3".into()), "g"),
+        (PageMessage::Try("g".into()), "g"),
+        (PageMessage::Run(0), ""),
+    ] {
+        visit.send(message.clone());
+        assert_eq!(visit.page.live_slot(), slot, "{message:?}");
+    }
+}
+
+#[test]
+fn a_still_is_its_figure_as_you_left_it_and_leaves_the_stage_alone() {
+    let storage = Storage::new();
+    let mut visit = open(&storage);
+    visit.page.set_inline(true);
+    visit.page.enter("b");
+    drag(&mut visit, 3);
+    let dragged = visit.page.shown().link();
+    visit.page.enter("");
+    let still = visit.page.still("b", visit.page.figure_in("b"));
+    assert_eq!(still.shown().link(), dragged);
+    assert_eq!(visit.picture(), A);
+}
