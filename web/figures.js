@@ -102,9 +102,8 @@ export function revealFigure(behavior) {
   const floor = document.querySelector('.stage .drawer, .timeline-bar')?.getBoundingClientRect().top ?? innerHeight;
   const { top, bottom } = slot.getBoundingClientRect();
   const distance = Math.min(top, Math.max(0, bottom - floor));
-  if (Math.abs(distance) < 1) return;
   holdHeaderAway();
-  scrollBy({ top: distance, behavior });
+  if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior });
 }
 
 /** The stage has changed, for the learner or because the page has opened their work. */

@@ -38,6 +38,7 @@ function returnToAnchor() {
 /** The page is about to scroll by itself, and the header must not return over what it shows. */
 export function holdHeaderAway() {
   isHeaderHeld = true;
+  moveHeader();
 }
 
 function moveHeader() {
@@ -46,12 +47,10 @@ function moveHeader() {
   turnedAt = scrollY;
 }
 
+for (const name of ['pointerdown', 'wheel', 'keydown']) addEventListener(name, () => { isHeaderHeld = false; }, { capture: true, passive: true });
 addEventListener('resize', returnToAnchor);
 addEventListener('scroll', () => {
   moveHeader();
   clearTimeout(anchorTimer);
-  anchorTimer = setTimeout(() => {
-    isHeaderHeld = false;
-    noteAnchor();
-  }, DWELL_MS);
+  anchorTimer = setTimeout(noteAnchor, DWELL_MS);
 }, { passive: true });

@@ -61,8 +61,11 @@ export async function launchWebkit() {
   const { sessionId, capabilities } = await ask('POST', '/session', { capabilities: {} });
   const session = `/session/${sessionId}`;
   const run = (what, ...args) => ask('POST', `${session}/execute/sync`, { script: `return (${what}).apply(null, arguments)`, args });
+  const resize = (size) => ask('POST', `${session}/window/rect`, size);
+  await resize({ width: 1280, height: 900 });
   return {
     home,
+    resize,
     version: `${capabilities.browserName} ${capabilities.browserVersion}`,
     // The driver may answer before the page has loaded.
     async open(url) {

@@ -74,3 +74,10 @@ test('the etcd playground runs a command from its terminal', async () => {
   });
   await browser.until(() => document.querySelector('.terminal .screen').innerText.includes('put fruit pear'));
 });
+
+test('in a narrow window, the stage goes to the figure that you scroll to', async () => {
+  await browser.resize({ width: 500, height: 700 });
+  await browser.open(`${site.url}lessons/revisions/`);
+  await browser.run(() => document.querySelector('[data-slot=others]').scrollIntoView({ block: 'center' }));
+  await browser.until(() => document.querySelector('[data-slot=others] .stage .scene')?.getScreenCTM().a > 0.95);
+});
