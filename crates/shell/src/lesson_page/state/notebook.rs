@@ -186,14 +186,24 @@ impl NotebookState {
     /// answered, challenges solved.
     pub fn tasks(&self) -> impl Iterator<Item = (&Block, bool)> {
         let blocks = self.lesson.blocks.iter();
-        blocks.filter_map(|block| {
+        // Scrolling plays the cells without running them. They count once nothing else is left.
+        let is_challenge = |block: &Block| matches!(block, Block::Challenge(_));
+        let asked = blocks
+            .clone()
+            .filter(|it| is_challenge(it) || matches!(it, Block::Predict(_)));
+        let is_finished = !self.lesson.laboratory
+            && blocks.clone().any(is_challenge)
+            && asked
+                .filter_map(Block::id)
+                .all(|id| self.ever.iter().any(|it| it == id));
+        blocks.filter_map(move |block| {
             let id = match block {
                 Block::Cell(Cell { id, .. })
                 | Block::Predict(Predict { id, .. })
                 | Block::Challenge(Challenge { id, .. }) => id,
                 _ => return None,
             };
-            Some((block, self.ever.contains(id)))
+            Some((block, is_finished || self.ever.contains(id)))
         })
     }
 

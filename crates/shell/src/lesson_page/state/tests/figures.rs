@@ -275,3 +275,14 @@ fn a_still_is_its_figure_as_you_left_it_and_leaves_the_stage_alone() {
     assert_eq!(still.shown().link(), dragged);
     assert_eq!(visit.picture(), A);
 }
+
+#[test]
+fn a_reader_who_runs_no_cell_finishes_with_the_last_challenge() {
+    let storage = Storage::new();
+    let mut visit = open(&storage);
+    visit.send(Message::Answer("p".into(), "1".into()));
+    visit.check("g", "swap 0 3");
+    assert_eq!(visit.sheet.progress(), (3, 6));
+    visit.check("h", "swap 0 3");
+    assert_eq!(visit.sheet.progress(), (6, 6));
+}
