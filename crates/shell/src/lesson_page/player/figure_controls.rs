@@ -1,6 +1,6 @@
 //! The part of the player that says which figure it plays, and takes back what you have done there.
 
-use lesson::{Block, ChallengeKind};
+use lesson::{Answer, Block, ChallengeKind};
 use yew::prelude::*;
 
 use crate::components::button;
@@ -40,7 +40,14 @@ pub(super) fn view(context: &Context) -> Html {
             (name, reset, shared.can_undo())
         }
         None => (
-            is_outcome.then(|| lang.say("Outcome", "结果")),
+            match block {
+                _ if is_outcome => Some(lang.say("Outcome", "结果")),
+                // If the question goes on to a new case, this could seem to support a wrong answer.
+                Some(Block::Predict(it)) if !matches!(it.answer, Answer::Point { .. }) => {
+                    Some(lang.say("The previous step", "上一步的图"))
+                }
+                _ => None,
+            },
             (!changes.is_empty()).then_some(PageMessage::ResetFigure),
             changes.actions.len() > 1,
         ),

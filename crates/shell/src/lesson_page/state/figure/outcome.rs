@@ -6,7 +6,14 @@ use lesson::{Answer, Block, Predict, Prose, Staging};
 use crate::lesson_page::state::StateRef;
 
 /// The verbs with which a probe only prints what the picture already shows. Their caption would replace that of the result.
-const PRINTS_STATE: [&str; 5] = ["show", "hashed", "status", "stats", "endpoint status"];
+const PRINTS_STATE: [&str; 6] = [
+    "show",
+    "counts",
+    "hashed",
+    "status",
+    "stats",
+    "endpoint status",
+];
 
 pub(super) struct Outcome {
     /// The position of the lesson's run at which it begins.

@@ -208,6 +208,11 @@ pub(super) fn draw(frame: &Frame) -> Picture {
         shapes.extend(shown.map(|kv| version(frame, step, kv, (middle, y(index)), is_lost)));
     }
     let blind = steps.iter().rposition(|it| it.is_blind);
+    // A rejection and its retry say nothing of another client's later write.
+    let is_guarded = steps.iter().rposition(Step::is_rejected).is_some_and(|at| {
+        let mut writes = steps[at..].iter().filter(|it| it.written.is_some());
+        writes.all(|it| it.client(lang) == steps[at].client(lang))
+    });
     let verdict = match blind.map(|at| &steps[at]) {
         Some(step) => Some((
             "bad",
@@ -216,7 +221,7 @@ pub(super) fn draw(frame: &Frame) -> Picture {
                 format!("更新丢失：{} 依据过时的值写入", step.client(lang)),
             ),
         )),
-        None if steps.iter().any(Step::is_rejected) => Some((
+        None if is_guarded => Some((
             "good",
             lang.say(
                 "Conflicting write rejected: no update is lost",
