@@ -89,11 +89,12 @@ fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// Packages of the workspace that are neither engines nor subjects.
-const NON_ENGINES: [&str; 31] = [
+const NON_ENGINES: [&str; 32] = [
     "folders",
     "gloo",
     "shell",
     "deadlock-report",
+    "shuffle-output",
     "exercises",
     "workbench",
     "subject-site",
@@ -238,7 +239,9 @@ fn dependencies_point_one_way() {
                 "preview",
                 "raft-lab",
                 "raft-worker",
+                "shuffle-output",
             ]),
+            "shuffle-output" => BTreeSet::from(["balance", "lesson"]),
             "charts" | "deadlock-report" => BTreeSet::from(["lesson"]),
             "exercises" => engines
                 .iter()
@@ -247,7 +250,11 @@ fn dependencies_point_one_way() {
                 .collect(),
             "workbench" => BTreeSet::from(["goroutines", "lesson"]),
             // The benchmarks; nothing depends on them.
-            "bench" => engines.iter().copied().chain(["lesson", "labs"]).collect(),
+            "bench" => engines
+                .iter()
+                .copied()
+                .chain(["lesson", "labs", "shuffle-output"])
+                .collect(),
             // The front ends of an engine: its APIs and command line.
             "etcd" => BTreeSet::from(["mvcc", "wal"]),
             "world-kit" => BTreeSet::from(["lesson"]),
@@ -267,6 +274,13 @@ fn dependencies_point_one_way() {
             "transactions-world" => {
                 BTreeSet::from(["deadlock-report", "lesson", "transactions", "world-kit"])
             }
+            "shuffle-world" => BTreeSet::from([
+                "balance",
+                "goroutines",
+                "lesson",
+                "shuffle-output",
+                "world-kit",
+            ]),
             world if world.ends_with("-world") => engines
                 .iter()
                 .copied()
@@ -285,7 +299,9 @@ fn dependencies_point_one_way() {
                 "lesson",
                 "load-world",
                 "raft-world",
+                "shuffle-output",
                 "shuffle-world",
+                "worker-loop",
             ]),
             "trace-worker" => BTreeSet::from(["lesson", "trace-formats", "traces", "worker-loop"]),
             "history-worker" => BTreeSet::from([
@@ -337,6 +353,7 @@ fn dependencies_point_one_way() {
                     "stage-kit",
                     "trace-worker",
                     "deadlock-report",
+                    "shuffle-output",
                     "transactions-world",
                     "history-worker",
                     "orders-worker",

@@ -17,6 +17,7 @@ mod play;
 mod raft;
 mod record;
 mod serve;
+mod shuffle;
 
 mod allocator;
 mod embedded;
@@ -63,6 +64,8 @@ enum Command {
     Metrics(metrics::Args),
     /// List the exercises in Go, start one, or judge your answer
     Exercise(exercise::Args),
+    /// Judge a shuffle in any language by the orders that it prints
+    Shuffle(shuffle::Args),
     /// Check a Jepsen history for linearizability
     History(history::Args),
     /// Run your Raft for MIT 6.5840 under seeded faults, and replay what fails
@@ -89,6 +92,7 @@ fn main() -> ExitCode {
         Some(Command::Play(args)) => play::run(args),
         Some(Command::Metrics(args)) => metrics::run(args),
         Some(Command::Exercise(args)) => exercise::run(args),
+        Some(Command::Shuffle(args)) => shuffle::run(args),
         Some(Command::History(args)) => history::run(args),
         Some(Command::Raft(args)) => raft::run(args),
         Some(Command::Clients(args)) => clients::run(args),

@@ -4,6 +4,7 @@ mod clients;
 mod compat;
 mod exercise;
 mod raft;
+mod shuffle;
 
 use serde_json::json;
 use std::fs;

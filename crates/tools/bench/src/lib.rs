@@ -12,6 +12,9 @@ pub use report::{Contestant, Report, Row};
 #[cfg(any(feature = "mvcc", feature = "seek"))]
 mod memory;
 
+#[cfg(all(any(feature = "shuffle", feature = "sql"), not(target_arch = "wasm32")))]
+mod python;
+
 #[cfg(feature = "mvcc")]
 pub mod mvcc;
 

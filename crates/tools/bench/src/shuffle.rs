@@ -14,6 +14,9 @@
 //! It is usually the fastest peer, which has its own column. The goal for moving 7 elements is
 //! relative to the fastest peer, and the other goals to the first.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod output;
+
 use crate::{Contestant, Report};
 use balance::Shuffle;
 use balance::generator::Kind;
@@ -65,6 +68,8 @@ pub fn run(report: &mut Report) {
             &mut [ours(Run::new(settings), trials / 8)],
         );
     }
+    #[cfg(not(target_arch = "wasm32"))]
+    output::run(report);
 }
 
 fn fair(n: usize, generator: Kind) -> Settings {

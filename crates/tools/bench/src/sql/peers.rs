@@ -3,14 +3,14 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
 use serde::Deserialize;
 use sql::Value;
 
 use super::{ORDERS, Table};
-use crate::{Report, stopwatch};
+use crate::{Report, python, stopwatch};
 
 const DUCKDB: &str = "duckdb==2.0.1";
 const ENGINES: [&str; 2] = ["SQLite", "DuckDB"];
@@ -32,7 +32,7 @@ impl Peers {
     /// Installs DuckDB under target/ if it is not there, and loads the tables into both engines.
     pub(crate) fn start(tables: &[Table]) -> Peers {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/bench-sql");
-        let mut python = Command::new(install(&folder));
+        let mut python = Command::new(python::install(&folder, DUCKDB));
         python.args(["-c", include_str!("peers.py")]);
         for table in tables {
             let path = folder.join(format!("{}.csv", table.name));
@@ -109,34 +109,4 @@ impl Drop for Peers {
         // Waiting closes the script's input, which ends it.
         self.process.wait().ok();
     }
-}
-
-/// Returns the Python of a virtual environment that has DuckDB.
-fn install(folder: &Path) -> PathBuf {
-    let succeeds = |command: &mut Command| command.status().is_ok_and(|status| status.success());
-    let python = folder.join("venv/bin/python");
-    let has_environment = folder.join("venv/bin/pip").exists()
-        || succeeds(
-            Command::new("python3")
-                .args(["-m", "venv"])
-                .arg(folder.join("venv")),
-        );
-    assert!(
-        has_environment,
-        "the SQL benchmark needs Python 3 with venv (on Debian: apt-get install python3-venv)"
-    );
-    let pip = [
-        "-m",
-        "pip",
-        "install",
-        "--quiet",
-        "--disable-pip-version-check",
-        "--only-binary=:all:",
-        DUCKDB,
-    ];
-    assert!(
-        succeeds(Command::new(&python).args(pip)),
-        "pip could not install {DUCKDB}"
-    );
-    python
 }

@@ -1,0 +1,301 @@
+//! Finds out how a text is laid out, by trying every layout on a sample of its records.
+//!
+//! Orders are rearrangements of the same elements. So the right layout is the one in which the typical record has each
+//! of the common elements once, and nothing else.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::MAX_ELEMENTS;
+use crate::layout::{Extra, Layout, Split, Wrap, is_hole, number, unquoted};
+use crate::pattern::possible;
+use crate::records::Record;
+use crate::refusal::Refusal;
+use crate::tally::MAX_COUNTED;
+
+/// The size of the sample, in records and in bytes.
+const SAMPLE_RECORDS: usize = 200;
+const SAMPLE_BYTES: usize = 200_000;
+
+/// The worst fit that still counts as orders. Drawing with replacement has 0.4, and losing half of the list 0.5.
+const MIN_FIT: f64 = 0.3;
+
+/// Fewer records may fit that well by chance.
+const MIN_DAMAGED: usize = 10;
+
+pub(crate) enum Guess {
+    /// With the elements.
+    Orders(Layout, Vec<Vec<u8>>),
+    FirstPlaces(Extra),
+}
+
+struct Fit<'a> {
+    layout: Layout,
+    /// That of the median record: 1 if it is a permutation of the elements.
+    score: f64,
+    elements: BTreeSet<&'a [u8]>,
+    /// The tokens of each record.
+    lines: Vec<Vec<&'a [u8]>>,
+}
+
+pub(crate) fn guess(records: &[Record]) -> Result<Guess, Refusal> {
+    let bytes: usize = records.iter().map(|(_, record)| record.len()).sum();
+    let stride = (records.len() / SAMPLE_RECORDS).max(bytes / SAMPLE_BYTES);
+    let sample: Vec<&Record> = records.iter().step_by(stride.max(1)).collect();
+    let typical = *sample.get(sample.len() / 2).ok_or(Refusal::Empty)?;
+    let is_usual = |holds: &dyn Fn(&[u8]) -> bool| {
+        2 * sample.iter().filter(|(_, record)| holds(record)).count() > sample.len()
+    };
+    if is_usual(&|record| {
+        has(record, b" more item") || has(record, b" ... ") || has(record, b" ..., ")
+    }) {
+        return Err(Refusal::Elided(typical.0));
+    }
+    let is_uniq = is_usual(&is_from_uniq);
+    let mut best: Option<Fit> = None;
+    for layout in layouts(&|byte| is_usual(&|record| record.contains(&byte))) {
+        let fit = Fit::of(layout, &sample);
+        let is_better = best.as_ref().is_none_or(|best| {
+            fit.score > best.score || fit.score == best.score && fit.drops_word_from(best)
+        });
+        if is_better && fit.is_plausible(records, is_uniq) {
+            best = Some(fit);
+        }
+    }
+    match best {
+        Some(fit) => fit.into_guess(records, typical),
+        None => first_places(records, is_uniq).ok_or_else(|| Refusal::unknown(typical)),
+    }
+}
+
+/// The layouts whose punctuation is there. Of two that fit equally well, the earlier is right.
+fn layouts(has: &dyn Fn(u8) -> bool) -> Vec<Layout> {
+    let wraps = [
+        (b'[', Wrap::Brackets(b'[', b']')),
+        (b'[', Wrap::LastList),
+        (b'(', Wrap::Brackets(b'(', b')')),
+        (b'{', Wrap::Brackets(b'{', b'}')),
+        (b' ', Wrap::AfterColon),
+    ];
+    let wraps = wraps.into_iter().filter(|it| has(it.0)).map(|it| it.1);
+    let wraps: Vec<Wrap> = wraps.chain([Wrap::None]).collect();
+    let splits = b",;\t| -".iter().filter(|it| has(**it));
+    let splits: Vec<Split> = splits
+        .map(|it| Split::At(*it))
+        .chain([Split::Letters])
+        .collect();
+    let mut layouts = Vec::new();
+    for extra in [
+        Extra::CountBefore,
+        Extra::CountAfter,
+        Extra::None,
+        Extra::Label,
+    ] {
+        for &wrap in wraps
+            .iter()
+            .filter(|it| extra != Extra::Label || **it == Wrap::None)
+        {
+            layouts.extend(splits.iter().map(|&split| Layout { extra, wrap, split }));
+        }
+    }
+    layouts
+}
+
+fn has(record: &[u8], part: &[u8]) -> bool {
+    record.windows(part.len()).any(|it| it == part)
+}
+
+/// `uniq -c` pads its count to 7 columns, or to 4 on macOS.
+fn is_from_uniq(record: &[u8]) -> bool {
+    [4, 7].into_iter().any(|width| {
+        matches!(record.split_at_checked(width), Some((count @ [b' ', ..], [b' ', ..])) if number(count.trim_ascii_start()).is_some())
+    })
+}
+
+impl<'a> Fit<'a> {
+    fn of(layout: Layout, sample: &[&'a Record]) -> Fit<'a> {
+        let tokens = |(_, record): &&'a Record| {
+            let mut tokens = Vec::new();
+            let body = layout.body(record).map(|(_, body)| body);
+            let is_word = |body: &&[u8]| !body.iter().any(|it| b" \t,;|[:=".contains(it));
+            if let Some(body) = body.filter(|it| layout.split != Split::Letters || is_word(it)) {
+                layout.elements(body, |token| tokens.push(token));
+            }
+            tokens.retain(|token| !is_hole(token));
+            tokens
+        };
+        let lines: Vec<Vec<&[u8]>> = sample.iter().map(tokens).collect();
+        let sets: Vec<BTreeSet<&[u8]>> = lines
+            .iter()
+            .map(|it| it.iter().copied().collect())
+            .collect();
+        let mut seen: BTreeMap<&[u8], usize> = BTreeMap::new();
+        for token in sets.iter().flatten() {
+            *seen.entry(token).or_default() += 1;
+        }
+        let least = (sample.len() / 5).max(2).min(sample.len());
+        seen.retain(|_, count| *count >= least);
+        let score = |(line, set): (&Vec<&[u8]>, &BTreeSet<&[u8]>)| match set
+            .iter()
+            .filter(|token| seen.contains_key(**token))
+            .count()
+        {
+            0 | 1 => 0.0,
+            known => (known * known) as f64 / (line.len() * seen.len()) as f64,
+        };
+        let mut scores: Vec<f64> = lines.iter().zip(&sets).map(score).collect();
+        scores.sort_by(f64::total_cmp);
+        Fit {
+            layout,
+            score: scores[scores.len() / 2],
+            elements: seen.into_keys().collect(),
+            lines,
+        }
+    }
+
+    /// Whether it differs from the other only in not taking the word of `order 2 0 1` for an element.
+    fn drops_word_from(&self, other: &Fit) -> bool {
+        let is_numeric = |fit: &Fit| fit.elements.iter().all(|it| number(it).is_some());
+        self.layout.extra == Extra::Label && is_numeric(self) && !is_numeric(other)
+    }
+
+    fn is_plausible(&self, records: &[Record], is_uniq: bool) -> bool {
+        let is_perfect = self.score == 1.0;
+        let is_near = self.score >= MIN_FIT && records.len() >= MIN_DAMAGED;
+        let fits = is_perfect || is_near && self.has_damaged_orders();
+        match self.layout.extra {
+            Extra::None => fits,
+            Extra::Label => is_perfect,
+            Extra::CountBefore if is_uniq => fits && !self.is_numbered(records),
+            _ => is_perfect && !self.is_numbered(records) && self.is_table(records),
+        }
+    }
+
+    /// Tells lists that have lost or doubled elements from names with a common part, such as `server 1`.
+    fn has_damaged_orders(&self) -> bool {
+        let known = |line: &Vec<&'a [u8]>| {
+            let known = line.iter().filter(|it| self.elements.contains(*it));
+            known.copied().collect::<Vec<_>>()
+        };
+        let lines: Vec<_> = self
+            .lines
+            .iter()
+            .map(known)
+            .filter(|it| it.len() > 1)
+            .collect();
+        let varies =
+            |at: fn(&[&'a [u8]]) -> &'a [u8]| lines.iter().any(|it| at(it) != at(&lines[0]));
+        let length = lines[lines.len() / 2].len();
+        let both_ends_vary = varies(|it| it[0]) && varies(|it| it[it.len() - 1]);
+        match self.layout.split {
+            Split::Letters => both_ends_vary && length >= 3 && self.elements.len() <= length + 1,
+            Split::At(_) => both_ends_vary || length >= 5 && lines.iter().any(|it| *it != lines[0]),
+        }
+    }
+
+    fn counted<'b>(&self, records: &'b [Record]) -> Vec<(u64, &'b [u8])> {
+        records
+            .iter()
+            .filter_map(|it| self.layout.body(&it.1))
+            .collect()
+    }
+
+    /// Whether the counts are the numbers of the rows.
+    fn is_numbered(&self, records: &[Record]) -> bool {
+        let counted = self.counted(&records[..records.len().min(20)]);
+        let steps = counted
+            .windows(2)
+            .filter(|it| it[1].0.checked_sub(it[0].0) == Some(1));
+        counted.len() == 1
+            || counted[..].first().is_some_and(|it| it.0 < 3) && steps.count() + 2 >= counted.len()
+    }
+
+    /// Whether each order has one row, with a number that can be its count.
+    fn is_table(&self, records: &[Record]) -> bool {
+        let (counted, n) = (self.counted(records), self.elements.len());
+        let varies = counted.iter().any(|it| it.0 != counted[0].0);
+        n <= MAX_COUNTED
+            && has_no_repeats(&counted)
+            && (varies || counted.len() as f64 == possible(n))
+    }
+
+    fn into_guess(self, records: &[Record], typical: &Record) -> Result<Guess, Refusal> {
+        let n = self.elements.len();
+        if n > MAX_ELEMENTS {
+            return Err(Refusal::TooManyElements(typical.0));
+        }
+        // Each record has the same repeated element, or fields that are no elements.
+        let has_more =
+            |line: &&Vec<&[u8]>| line.len() > n && self.elements.iter().all(|it| line.contains(it));
+        if self.score < 1.0
+            && 10 * self.lines.iter().filter(has_more).count() > 9 * self.lines.len()
+        {
+            return Err(Refusal::surplus(typical));
+        }
+        // A program may print its list both before and after the shuffle.
+        let mut labels: BTreeMap<Vec<u8>, Vec<&Record>> = BTreeMap::new();
+        for record in records.iter().take(SAMPLE_RECORDS) {
+            if let Some(label) = label(&self.layout, &record.1) {
+                labels.entry(label).or_default().push(record);
+            }
+        }
+        let mut common = labels.values().filter(|it| it.len() > SAMPLE_RECORDS / 10);
+        if let (Some(one), Some(other)) = (common.next(), common.next()) {
+            return Err(Refusal::Labels(
+                one[0].0.min(other[0].0),
+                one[0].0.max(other[0].0),
+            ));
+        }
+        let elements = self.elements.into_iter().map(<[u8]>::to_vec).collect();
+        Ok(Guess::Orders(self.layout, elements))
+    }
+}
+
+/// The letters before a record's elements.
+fn label(layout: &Layout, record: &[u8]) -> Option<Vec<u8>> {
+    let start = record.element_offset(layout.body(record)?.1.first()?)?;
+    let letters = record[..start]
+        .iter()
+        .filter(|it| it.is_ascii_alphabetic() || !it.is_ascii());
+    Some(letters.copied().collect())
+}
+
+fn has_no_repeats(counted: &[(u64, &[u8])]) -> bool {
+    counted.iter().map(|it| it.1).collect::<BTreeSet<_>>().len() == counted.len()
+}
+
+/// Whether it can be one element, as opposed to a part of a list.
+pub(crate) fn is_name(text: &[u8]) -> bool {
+    let numbers = text
+        .split(|it| *it == b' ')
+        .filter(|it| number(it).is_some());
+    let is_whole = unquoted(text).len() < text.len();
+    numbers.count() < 2
+        && (is_whole || !has(text, b": ") && !text.iter().any(|it| b",;\t".contains(it)))
+}
+
+/// A count for each element, or else one element in each record.
+fn first_places(records: &[Record], is_uniq: bool) -> Option<Guess> {
+    let mut extras = [Extra::CountAfter, Extra::CountBefore, Extra::None];
+    extras.swap(0, usize::from(is_uniq));
+    let extra = extras.into_iter().find(|extra| {
+        let counted = records.iter().filter_map(|it| extra.cut(&it.1));
+        let counted: Vec<_> = counted.filter(|it| is_name(it.1)).collect();
+        let names: BTreeSet<_> = counted.iter().map(|it| it.1).collect();
+        let is_most = 2 * counted.len() >= records.len();
+        match extra {
+            Extra::None => is_most && 2 * names.len() <= counted.len(),
+            _ => is_most && names.len() == counted.len(),
+        }
+    });
+    extra.map(Guess::FirstPlaces)
+}
+
+/// Sorts names as people do: `s2` before `s10`.
+pub(crate) fn natural_key(name: &[u8]) -> (Vec<u8>, usize, Vec<u8>) {
+    let digits = name
+        .iter()
+        .rev()
+        .take_while(|it| it.is_ascii_digit())
+        .count();
+    (name[..name.len() - digits].to_vec(), digits, name.to_vec())
+}

@@ -1,0 +1,137 @@
+//! Splits a stream of bytes into records: a line each, or the lines of one list.
+//!
+//! Node and NumPy wrap a long list. Names stay bytes, so a file in any encoding that extends ASCII works.
+
+use std::borrow::Cow;
+use std::io::{BufRead, Read};
+
+use utf16::internal::{End, decode};
+
+use crate::MAX_RECORD;
+use crate::refusal::Refusal;
+
+/// What Chinese text and spreadsheets have in place of ASCII's punctuation.
+const WIDE: [(&str, &str); 7] = [
+    ("，", ","),
+    ("、", ","),
+    ("：", ": "),
+    ("【", "["),
+    ("】", "]"),
+    ("\u{3000}", " "),
+    ("\u{a0}", " "),
+];
+
+/// A record without its line end, and the number of its first line.
+pub(crate) type Record = (u64, Vec<u8>);
+
+/// Turns UTF-16 into UTF-8, and passes other text on.
+pub(crate) struct Decoder {
+    /// For UTF-16: its byte order mark, followed by the bytes of an unfinished character.
+    pending: Option<Vec<u8>>,
+}
+
+impl Decoder {
+    /// For a stream that starts with `head`. Returns that without its byte order mark, too.
+    pub(crate) fn of(head: &[u8]) -> (Decoder, &[u8]) {
+        let zeros = |at| {
+            head.iter()
+                .skip(at)
+                .step_by(2)
+                .filter(|it| **it == 0)
+                .count()
+        };
+        let (pending, rest) = match head {
+            [0xef, 0xbb, 0xbf, rest @ ..] => (None, rest),
+            [0xff, 0xfe, rest @ ..] | [0xfe, 0xff, rest @ ..] => (Some(head[..2].to_vec()), rest),
+            _ if decode(head).is_none() => (None, head),
+            _ if zeros(1) > zeros(0) => (Some(vec![0xff, 0xfe]), head),
+            _ => (Some(vec![0xfe, 0xff]), head),
+        };
+        (Decoder { pending }, rest)
+    }
+
+    pub(crate) fn decode<'a>(&mut self, bytes: &'a [u8]) -> Result<Cow<'a, [u8]>, Refusal> {
+        let Some(pending) = &mut self.pending else {
+            return Ok(bytes.into());
+        };
+        pending.extend(bytes);
+        let decoded = decode(pending).expect("it has a byte order mark");
+        pending.drain(2..2 + 2 * decoded.text.encode_utf16().count());
+        if decoded.end == End::Invalid && pending.len() >= 6 {
+            return Err(Refusal::NotText);
+        }
+        Ok(decoded.text.into_bytes().into())
+    }
+}
+
+pub(crate) struct Records {
+    /// The byte that ends a line.
+    end: u8,
+    has_wide: bool,
+    pending: Vec<u8>,
+    /// The brackets that are open.
+    depth: isize,
+    /// The line that is being read, and the one in which the record began.
+    line: u64,
+    start: u64,
+}
+
+impl Records {
+    /// For a text that starts with `head`.
+    pub(crate) fn like(head: &[u8]) -> Records {
+        let text = String::from_utf8_lossy(head);
+        Records {
+            end: if head.contains(&b'\n') { b'\n' } else { b'\r' },
+            has_wide: WIDE.iter().any(|(wide, _)| text.contains(wide)),
+            pending: Vec::new(),
+            depth: 0,
+            line: 1,
+            start: 1,
+        }
+    }
+
+    /// Visits each record that these bytes complete, unless it is blank.
+    pub(crate) fn push(
+        &mut self,
+        mut bytes: &[u8],
+        mut visit: impl FnMut(u64, &[u8]) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        while !bytes.is_empty() {
+            let before = self.pending.len();
+            let mut line = (&mut bytes).take(MAX_RECORD as u64 + 1);
+            line.read_until(self.end, &mut self.pending)
+                .expect("a slice can be read");
+            let nesting = |byte: &u8| i32::from(*byte == b'[') - i32::from(*byte == b']');
+            self.depth += self.pending[before..].iter().map(nesting).sum::<i32>() as isize;
+            if self.pending.len() > MAX_RECORD {
+                return Err(Refusal::TooLong(self.start));
+            } else if self.pending.last() != Some(&self.end) {
+                continue;
+            }
+            self.line += 1;
+            if self.depth <= 0 {
+                self.flush(&mut visit)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Visits what has been read of the current record.
+    pub(crate) fn flush(
+        &mut self,
+        mut visit: impl FnMut(u64, &[u8]) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        if self.has_wide {
+            let text = String::from_utf8_lossy(&self.pending).into_owned();
+            let narrow = |text: String, (wide, ascii): &(&str, &str)| text.replace(wide, ascii);
+            self.pending = WIDE.iter().fold(text, narrow).into_bytes();
+        }
+        // A spreadsheet writes an empty row as its separators.
+        if self.pending.iter().any(|it| !b" \t\r\n,;\"".contains(it)) {
+            visit(self.start, self.pending.trim_ascii_end())?;
+        }
+        self.pending.clear();
+        (self.depth, self.start) = (0, self.line);
+        Ok(())
+    }
+}

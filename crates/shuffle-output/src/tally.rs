@@ -1,0 +1,214 @@
+//! Counts orders, in memory that does not grow with their number.
+
+use balance::generator::seed_for_chunk;
+use lesson::{Lang, Sentence};
+
+use crate::pattern::{Finding, Tests};
+use crate::wording::Wording;
+
+/// The longest list whose orders are counted one by one: 40,320 of them.
+pub(crate) const MAX_COUNTED: usize = 8;
+
+/// Repeats are looked for among so many orders.
+pub(crate) const MAX_FINGERPRINTS: usize = 2_000_000;
+
+/// The counts of some permutations of `0..n`.
+pub(crate) struct Tally {
+    pub n: usize,
+    pub trials: u64,
+    /// `positions[v * n + p]`: v was at position p.
+    pub positions: Vec<u64>,
+    /// `follows[a * n + b]`: b came right after a.
+    pub follows: Vec<u64>,
+    /// How often an element came anywhere before the next larger one.
+    pub in_order: u64,
+    pub odd: u64,
+    /// By rank, for a short list.
+    pub orders: Vec<u64>,
+    /// A hash of each of the first orders, and the trials that they stand for.
+    pub fingerprints: Vec<u64>,
+    pub fingerprinted: u64,
+    /// The position of each element in the latest order.
+    places: Vec<u16>,
+}
+
+impl Tally {
+    fn new(n: usize) -> Tally {
+        let orders = (n <= MAX_COUNTED).then(|| vec![0; balance::order::count(n)]);
+        Tally {
+            n,
+            trials: 0,
+            positions: vec![0; n * n],
+            follows: vec![0; n * n],
+            in_order: 0,
+            odd: 0,
+            orders: orders.unwrap_or_default(),
+            fingerprints: Vec::new(),
+            fingerprinted: 0,
+            places: vec![0; n],
+        }
+    }
+
+    fn add(&mut self, order: &[u16], is_odd: bool, times: u64) {
+        let n = self.n;
+        for (position, &element) in order.iter().enumerate() {
+            self.positions[usize::from(element) * n + position] += times;
+            self.places[usize::from(element)] = position as u16;
+        }
+        for pair in order.windows(2) {
+            self.follows[usize::from(pair[0]) * n + usize::from(pair[1])] += times;
+        }
+        let rises = self.places.windows(2).filter(|pair| pair[0] < pair[1]);
+        self.in_order += times * rises.count() as u64;
+        self.odd += times * u64::from(is_odd);
+        self.trials += times;
+        if !self.orders.is_empty() {
+            let smaller_behind = |at: usize| order[at..].iter().filter(move |it| **it < order[at]);
+            self.orders[(0..n).fold(0, |rank, at| rank * (n - at) + smaller_behind(at).count())] +=
+                times;
+        }
+        if self.fingerprints.len() < MAX_FINGERPRINTS {
+            let word = |six: &[u16]| six.iter().fold(0, |word, it| word << 10 | u64::from(*it));
+            let words = order.chunks(6).map(word);
+            let hash = words.fold(0, |hash, word| seed_for_chunk(hash ^ word, 0));
+            self.fingerprints.push(hash);
+            self.fingerprinted += times;
+        }
+    }
+}
+
+/// The results of successive shuffles, and the moves from each to the next.
+///
+/// If a program shuffles one list again and again, its results soon look uniform, whatever the shuffle. The moves
+/// are then the shuffle itself. If the shuffle is fair, both are uniform, whichever list it starts from.
+pub struct Sample {
+    pub(crate) orders: Tally,
+    pub(crate) moves: Tally,
+    /// The parity of the latest order, if the next one follows it.
+    latest: Option<bool>,
+    /// How often the first element has changed.
+    first_changes: usize,
+    scratch: Vec<u16>,
+}
+
+/// The tests of a sample.
+pub(crate) struct Outcome {
+    pub of_orders: Tests,
+    /// `None` if the orders are not in their sequence.
+    pub of_moves: Option<Tests>,
+}
+
+impl Sample {
+    /// For lists of n elements, from 2 to 1,000.
+    #[must_use]
+    pub fn new(n: usize) -> Sample {
+        Sample {
+            orders: Tally::new(n),
+            moves: Tally::new(n),
+            latest: None,
+            first_changes: 0,
+            scratch: Vec::new(),
+        }
+    }
+
+    /// The number of orders.
+    #[must_use]
+    pub fn trials(&self) -> u64 {
+        self.orders.trials
+    }
+
+    /// Adds the next result, which must be a permutation.
+    pub fn add(&mut self, order: &[u16]) {
+        let is_odd = self.is_odd(order);
+        if let Some(was_odd) = self.latest.replace(is_odd) {
+            let origins = order.iter().map(|it| self.orders.places[usize::from(*it)]);
+            self.scratch.clear();
+            self.scratch.extend(origins);
+            self.first_changes += usize::from(self.scratch[0] != 0);
+            self.moves.add(&self.scratch, is_odd != was_odd, 1);
+        }
+        self.orders.add(order, is_odd, 1);
+    }
+
+    /// Adds a result that has occurred so many times, at unknown places in the sequence.
+    pub(crate) fn add_counted(&mut self, order: &[u16], times: u64) {
+        if times > 0 {
+            let is_odd = self.is_odd(order);
+            self.orders.add(order, is_odd, times);
+        }
+    }
+
+    /// Whether it takes an odd number of swaps to sort. Each cycle takes one less than its length.
+    fn is_odd(&mut self, order: &[u16]) -> bool {
+        order.clone_into(&mut self.scratch);
+        let mut is_odd = false;
+        for start in 0..order.len() {
+            let mut at = usize::from(self.scratch[start]);
+            while at != start {
+                at = std::mem::replace(&mut self.scratch[at], at as u16).into();
+                is_odd = !is_odd;
+            }
+        }
+        is_odd
+    }
+
+    /// Whether the orders look sorted, or were only counted.
+    pub(crate) fn has_no_sequence(&self) -> bool {
+        let n = self.orders.n;
+        self.moves.trials == 0 || self.first_changes == n - 1 && self.moves.trials > 50 * n as u64
+    }
+
+    pub(crate) fn test(&mut self, false_alarm: f64) -> Outcome {
+        let has_sequence = !self.has_no_sequence();
+        // The first of many sorted orders are no random sample.
+        if !has_sequence && self.orders.fingerprinted < self.orders.trials {
+            self.orders.fingerprints.clear();
+        }
+        Outcome {
+            of_orders: Tests::of(&mut self.orders, false_alarm / 2.0),
+            of_moves: has_sequence.then(|| Tests::of(&mut self.moves, false_alarm / 2.0)),
+        }
+    }
+
+    /// What chance does not explain, as a clause. A fair shuffle has one with a probability below `false_alarm`.
+    pub fn evidence(&mut self, false_alarm: f64) -> Option<Sentence> {
+        let outcome = self.test(false_alarm);
+        let (finding, is_of_moves) = outcome.strongest()?;
+        let names: Vec<String> = (0..self.orders.n).map(|it| it.to_string()).collect();
+        let [en, zh] =
+            Lang::ALL.map(|lang| self.wording(&names, is_of_moves, lang).clause(finding));
+        Some(Sentence::new(en, zh))
+    }
+
+    pub(crate) fn wording<'a>(
+        &'a self,
+        names: &'a [String],
+        is_of_moves: bool,
+        lang: Lang,
+    ) -> Wording<'a> {
+        Wording {
+            tally: if is_of_moves {
+                &self.moves
+            } else {
+                &self.orders
+            },
+            names,
+            is_of_moves,
+            lang,
+        }
+    }
+}
+
+impl Outcome {
+    /// The finding that says most, and whether it is about the moves.
+    ///
+    /// A bias in one tally usually leaves a weaker trace in the other.
+    pub(crate) fn strongest(&self) -> Option<(&Finding, bool)> {
+        let of_moves = self.of_moves.as_ref().and_then(|it| it.findings.first());
+        match (self.of_orders.findings.first(), of_moves) {
+            (Some(own), Some(other)) if other.strength > own.strength => Some((other, true)),
+            (Some(own), _) => Some((own, false)),
+            (None, other) => Some((other?, true)),
+        }
+    }
+}

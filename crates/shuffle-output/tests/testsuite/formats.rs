@@ -1,0 +1,248 @@
+//! The same orders, as programs print them and as people save them.
+
+use std::collections::BTreeMap;
+
+use lesson::Lang;
+use shuffle_output::internal::Judge;
+
+use crate::{FAIR, assert_says, judge, orders, printed};
+
+const NAMES: [&str; 4] = ["Ace of Spades", "Bo, Jr.", "O'Neil", "张三"];
+
+/// In a form, `@` is the elements and `#` the line's number. In an element, `@` is its number, `$` its letter and `&` its name.
+fn line(form: &str, element: &str, separator: &str, number: usize, order: &[u16]) -> String {
+    let element = |it: &u16| {
+        let letter = ["A", "B", "C", "D"][usize::from(*it)];
+        element
+            .replace('@', &it.to_string())
+            .replace('$', letter)
+            .replace('&', NAMES[usize::from(*it)])
+    };
+    let elements: Vec<String> = order.iter().map(element).collect();
+    form.replace('#', &number.to_string())
+        .replace('@', &elements.join(separator))
+}
+
+#[test]
+fn every_printer_gives_the_same_counts() {
+    let orders = orders(4, 300, FAIR);
+    let expected = judge(printed(&orders)).unwrap().counts.unwrap().orders;
+    for (header, form, element, separator, footer) in [
+        ("", "[@]\n", "@", " ", ""),
+        ("", "[ @ ]\r\n\r\n", "'$'", ", ", ""),
+        ("", "[\n  @\n]\n", "@", ",\n  ", ""),
+        ("", "(@)\r", "(@, 'x')", ", ", ""),
+        ("", "{@}\n", "@", ",", ""),
+        ("", "[@]\n", "{@ x}", " ", "ok  \tdeal\t0.01s\n"),
+        ("", "2027/01/04 01:02:03 [INFO] deal # [@]\n", "@", " ", ""),
+        ("", "{\"trial\": #, \"order\": [@]}\n", "\"$\"", ",", ""),
+        ("Shuffling 3 times\n", "@ \n", "@", " ", "Done in 2 s"),
+        ("", "trial #: @\n", "$", " ", ""),
+        ("", "order @\n", "@", " ", ""),
+        ("", "#: [@]\n", "@", ", ", ""),
+        ("order\n", "@\n", "$", "", ""),
+        ("", "@\n", "@", "", ""),
+        ("", "@\n", "@", "-", ""),
+        ("", "@\n", "$", "，", ""),
+        (
+            "\u{feff}sep=;\r\nfirst;second;third;fourth\r\n",
+            "@\r\n",
+            "@",
+            ";",
+            ";;;\r\n",
+        ),
+        ("1\t2\t3\t4\n", "@\n", "@", "\t", ""),
+        ("trial,a,b,c,d\n", "#,@,\n", "@", ",", ""),
+        ("", "@\n", "\"&\"", ",", ""),
+        ("", "\"@\"\n", "10.0.0.@:80", ",", ""),
+    ] {
+        let lines = orders.iter().enumerate();
+        let body: String = lines
+            .map(|(at, order)| line(form, element, separator, at, order))
+            .collect();
+        let text = [header, &body, footer].concat();
+        let counts = judge(&text).map(|it| (it.answer, it.counts.unwrap().orders));
+        let passes = shuffle_output::internal::Answer::TooLittleData;
+        assert_eq!(
+            counts,
+            Ok((passes, expected.clone())),
+            "{form:?} of {element}"
+        );
+    }
+}
+
+#[test]
+fn counts_of_orders_are_read_as_those_orders() {
+    let orders = orders(4, 3_000, FAIR);
+    let expected = judge(printed(&orders)).unwrap().counts.unwrap().orders;
+    let mut counts = BTreeMap::new();
+    orders
+        .iter()
+        .for_each(|order| *counts.entry(order).or_insert(0) += 1);
+    for (start, form, element, separator, end) in [
+        ("", "    # [@]\n", "@", ", ", ""),
+        ("", "    # @\n", "@", " ", ""),
+        ("", " # @\n", "$", "", ""),
+        ("order,count\n", "@,#\n", "$", "", ""),
+        ("", "@: # times (4.2%)\n", "@", "", ""),
+        ("", "[@] #\n", "@", " ", ""),
+        ("Counter({", "(@): #, ", "@", ", ", "})"),
+        ("map[", "[@]:# ", "@", " ", "]\n"),
+        ("{\n", "  '@': #,\n", "@", ",", "}\n"),
+    ] {
+        let rows = counts
+            .iter()
+            .map(|(order, count)| line(form, element, separator, *count, order));
+        let text = [start, &rows.collect::<String>(), end].concat();
+        assert_eq!(
+            judge(&text).map(|it| it.counts.unwrap().orders),
+            Ok(expected.clone()),
+            "{form}"
+        );
+    }
+    let decks = crate::orders(26, 1_000, FAIR);
+    let letters = |order: &Vec<u16>| {
+        String::from_iter(
+            order
+                .iter()
+                .map(|it| format!(" {}", char::from(b'a' + *it as u8))),
+        )
+    };
+    let text: String = decks
+        .iter()
+        .map(|order| format!("      1{}\n", letters(order)))
+        .collect();
+    assert_says(text, "No bias found | 26 elements | is its count");
+}
+
+#[test]
+fn first_places_are_judged_alone() {
+    for (text, parts) in [
+        (
+            "map[0:224436 1:128780 2:129784]",
+            "Biased | Element 0 comes first 46.5% of the time, instead of 33.3%",
+        ),
+        (
+            "Counter({'a': 3340, 'b': 3330, 'c': 3330})",
+            "No bias found | check that your list has 3 elements",
+        ),
+        (
+            "{10.0.0.1:80=5010, 10.0.0.2:80=4990}",
+            "No bias found | 10.0.0.1:80, 10.0.0.2:80",
+        ),
+        (
+            "map[0:1000 1:1000 3:1000 4:1000]",
+            "Element 2 comes first 0.0%",
+        ),
+        ("map[3:1000]", "Biased"),
+        (
+            "server,count\nserver 1,5010\nserver 2,4990\nTotal,10000\n",
+            "No bias found | 10,000 shuffles | line 4",
+        ),
+        ("0: 224,436\n1: 128,780\n", "Biased | 353,216 shuffles"),
+        ("   5010 web1\n   4990 web2\n", "No bias found | web1, web2"),
+        ("{0: 3, 1: 4}", "Too little data"),
+    ] {
+        assert_says(text, parts);
+    }
+    let firsts: String = orders(3, 2_000, FAIR)
+        .iter()
+        .map(|it| format!("server{}\n", it[0]))
+        .collect();
+    assert_says(
+        format!("first\n{firsts}"),
+        "No bias found | one per line | Skipped line 1",
+    );
+}
+
+#[test]
+fn a_long_stream_is_read_in_any_encoding() {
+    let text = printed(&orders(52, 3_000, FAIR)).replace("51", "🂡");
+    let expected = judge(&text);
+    assert_says(&text, "No bias found | 3,000 shuffles");
+    for (mark, bytes) in [
+        ("\u{feff}", u16::to_le_bytes as fn(u16) -> [u8; 2]),
+        ("", u16::to_be_bytes),
+    ] {
+        let encoded: Vec<u8> = [mark, &text]
+            .concat()
+            .encode_utf16()
+            .flat_map(bytes)
+            .collect();
+        assert!(encoded.len() > 1 << 20);
+        assert_eq!(judge(encoded), expected);
+    }
+    let cut = &text.as_bytes()[..text.len() - 30];
+    assert_says(cut, "No bias found | line 3000, which was cut short");
+    let mut stopped = Judge::new(Lang::En);
+    stopped.feed(cut).unwrap();
+    assert!(stopped.stop().unwrap().notes[0].starts_with("Read 2,999 shuffles"));
+}
+
+#[test]
+fn what_is_ambiguous_or_too_large_is_refused_with_its_line() {
+    let fair = orders(4, 100, FAIR);
+    let each = |print: &dyn Fn(&Vec<u16>) -> String| fair.iter().map(print).collect::<String>();
+    let hands: String = orders(52, 100, FAIR)
+        .iter()
+        .map(|it| format!("{:?}\n", &it[..5]))
+        .collect();
+    for (text, parts) in [
+        (" \n".into(), "empty"),
+        ("PK\u{3}\u{4}\0\0".into(), "not plain text"),
+        (hands, "is neither an order nor a count"),
+        (
+            printed(&fair) + "retrying\n" + &printed(&fair),
+            "Line 101 is unlike the others: `retrying`",
+        ),
+        (
+            each(&|it| format!("before: [0, 1, 2, 3]\nafter: {it:?}\n")),
+            "Lines 1 and 2 have different labels",
+        ),
+        (
+            each(&|it| format!("{it:?}\n").replace('3', "2")),
+            "has an element twice",
+        ),
+        (
+            each(&|it| format!("[{}, ... 8 more items]\n", it[0])),
+            "left out a part",
+        ),
+        (
+            each(&|it| it.iter().map(|it| format!("{it}\n")).collect()),
+            "Print each list on one line",
+        ),
+        (
+            printed(&orders(1_001, 2, FAIR)),
+            "limit of 1,000 different elements",
+        ),
+        (
+            printed(&fair) + &"[1, ".repeat(20_000),
+            "Line 101, or the list that it opens",
+        ),
+        (
+            "a: 99999999999999999999999\nb: 1".into(),
+            "At line 1, the counts exceed",
+        ),
+    ] {
+        assert_says(text, &format!("Error:  | {parts}"));
+    }
+    let mut endless = Judge::new(Lang::En);
+    assert!((0..20).any(|_| endless.feed(&[b'x'; 65_536]).is_err()));
+}
+
+#[test]
+fn no_text_makes_the_judge_panic() {
+    let mut random = fastrand::Rng::with_seed(1);
+    let words = [
+        "0", "1", "2", "17", "a", "b", " ", ", ", ":", "\n", "\n", "[", "]", "{", "}", "\"", "%",
+        "map[", "é",
+    ];
+    let mut answers = [0; 2];
+    for _ in 0..3_000 {
+        let text: String = (0..random.usize(..14))
+            .map(|_| random.choice(words).unwrap())
+            .collect();
+        answers[usize::from(judge(text.repeat(random.usize(1..4))).is_ok())] += 1;
+    }
+    assert!(answers.iter().all(|count| *count > 100), "{answers:?}");
+}
