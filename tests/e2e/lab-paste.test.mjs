@@ -1,8 +1,9 @@
-// Pasting a shuffle into the laboratory: the choice among several, a written length, other languages, and JavaScript's sandbox.
+// Pasting a shuffle into the laboratory: the choice among several, a written length, other languages' output, and JavaScript's sandbox.
 // Which code gets which verdict is tested natively, and in sandbox-runner.test.mjs.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { host } from './host.mjs';
 import { assertContained } from './sandbox.mjs';
 import { assertAccessible, assertFits, source, visit } from './site.mjs';
@@ -22,7 +23,7 @@ test('on a phone the bars are on the first screen; pasted Go is named, offers a 
     await paste(page, `type Deck []int
 func (d Deck) Shuffle() { for i := range d { j := rand.Intn(len(d)); d[i], d[j] = d[j], d[i] } }
 func seats(n int) []int { return rand.New(rand.NewSource(time.Now().Unix())).Perm(n) }`);
-    await shows(page, /program: Deck\.Shuffle\s*Unfair proved: 1\.88 to 1 for 4 elements/);
+    await shows(page, /program: Deck\.Shuffle\s*Unfair proved: orders differ 1\.88 to 1 for 4 elements/);
     await page.getByRole('button', { name: 'seats' }).click();
     await shows(page, /program: seats\s*Fair proved for 3, 4 and 7 elements.*repeats within a second.*3, 4 and 7 elements/s);
     await page.waitForURL(/judge%3A%20seats/);
@@ -30,10 +31,45 @@ func seats(n int) []int { return rand.New(rand.NewSource(time.Now().Unix())).Per
     await assertFits(page, 'a choice and a warning');
     await paste(page, 'for i := 4; i > 0; i-- { j := rand.Intn(i + 1); a[i], a[j] = a[j], a[i] }');
     await shows(page, /Fair for this length.*n was set to 5/s);
-    await paste(page, 'for i in range(len(a)):\n    j = random.randrange(len(a))');
-    await page.getByRole('button', { name: 'Run that as B' }).click();
-    await shows(page, /Swap with any\s*Unfair/, 1);
-    assert.match(await page.locator('.program .error').innerText(), /looks like Python/);
+    await page.locator('#settings .number').first().fill('6');
+    await page.locator('#settings .number').first().press('Enter');
+    await page.locator('.first-program textarea').press('Control+Enter');
+    await shows(page, /Unfair proved: misses 600 of 720 orders.*only the first 5 elements/s);
+    await paste(page, 'for (int i = 0; i < a.Length; i++) Swap(a, i, rng.Next(i));');
+    assert.match(await page.locator('.program .error').innerText(), /looks like C#/);
+    await page.getByRole('button', { name: 'Judge the output', exact: true }).click();
+    assert.match(await page.locator('.output-input .snippet').innerText(), /Console\.WriteLine/);
+    await page.locator('#tv-paste').fill('map[s0:224436 s1:128780 s2:129784]');
+    await page.locator('#tv-paste').press('Enter');
+    await page.locator('.output-result').filter({ hasText: /Biased.*s0 comes first 46\.5%/s }).waitFor();
+    await assertAccessible(page, 'a verdict on output');
+    await assertFits(page, 'a verdict on output');
+  }));
+
+test('output in the editor goes to its own judge, which reads a file until Stop, and exports a rectangular table', () =>
+  visit(LAB, { width: 1366, height: 657 }, async (page) => {
+    const result = page.locator('.output-result');
+    const rotations = '0,1,2,3\n1,2,3,0\n2,3,0,1\n3,0,1,2\n';
+    const code = await page.locator('.first-program textarea').inputValue();
+    await page.locator('.first-program textarea').evaluate((area, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      area.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, rotations.repeat(1000));
+    await result.filter({ hasText: /Biased.*Read 4,000 shuffles/s }).waitFor();
+    await result.locator('.carry select').selectOption('matrix');
+    const [download] = await Promise.all([page.waitForEvent('download'), result.getByRole('button', { name: 'CSV' }).click()]);
+    const rows = readFileSync(await download.path(), 'utf8').trim().split('\n');
+    assert.deepEqual(rows.map((row) => row.split(',').length), Array(5).fill(11));
+    await result.evaluate((board, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(Array(1000).fill(new Blob([text.repeat(30_000)])), 'large.txt'));
+      board.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    }, rotations);
+    await result.getByRole('button', { name: 'Stop' }).click();
+    await result.filter({ hasText: /large\.txt.*You stopped the reading/s }).waitFor();
+    await page.getByRole('button', { name: 'Back to the editor' }).click();
+    assert.equal(await page.locator('.first-program textarea').inputValue(), code);
   }));
 
 const select = (area, part) => area.evaluate((area, part) => {
@@ -77,7 +113,7 @@ test('on a phone, in Chinese, a call is selected from TypeScript; JavaScript is 
   visit(`zh/${LAB}`, { width: 320, height: 760 }, async (page) => {
     const call = 'a.sort(() => Math.random() - 0.5)';
     await paste(page, `const mix = <T>(a: T[]): T[] => ${call};`);
-    assert.match(await page.locator('.program .error').innerText(), /TypeScript.*评判选中的行/);
+    assert.match(await page.locator('.program .error').innerText(), /TypeScript.*评判它的输出/);
     await select(page.locator('.first-program textarea'), call);
     await page.getByRole('button', { name: '评判选中的行' }).click();
     await shows(page, /不公平.*只运行选中的代码/s);
@@ -100,7 +136,7 @@ test('JavaScript from a link waits for Run, stays in its sandbox, and Stop ends 
     await shows(page, /Not run yet/);
     assert.equal(frames, 0);
     await page.locator('.act-run').click();
-    await shows(page, /Unfair measured: about .*depends on the browser.*sample of 100 trials/s);
+    await shows(page, /Unfair measured: orders differ about .*depends on the browser.*sample of 100 trials/s);
     assert.equal(frames, 1);
 
     // This loop has no condition for the sandbox to count.

@@ -59,7 +59,7 @@ for (const lang of LANGUAGES) {
       assert.match(await verdict(page).innerText(), lang === 'zh' ? /^有偏。/ : /^Biased\. Original position: 0\.224/);
       assert.match(await verdict(page, 1).innerText(), lang === 'zh' ? /^未发现偏差。/ : /^No bias found\./);
       assert.deepEqual(await headlines(page), lang === 'zh' ? ['不公平', '公平'] : ['Unfair', 'Fair']);
-      assert.equal(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? '完成。A：不公平，已证明：18 比 1。B：公平，已证明。' : 'Done. A: Unfair, proved: 18 to 1. B: Fair, proved.');
+      assert.equal(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? '完成。A：不公平，已证明：顺序相差 18 比 1。B：公平，已证明。' : 'Done. A: Unfair, proved: orders differ 18 to 1. B: Fair, proved.');
       assert.match(await page.locator('.side-outcome .scene').first().textContent(), lang === 'zh' ? /100\s万次试验的样本.*22\.4%/ : /sample of 1\sM trials.*22\.4%/);
       for (const part of ['.first-program .editor', '.act-run', '.outcomes']) assert.ok(await inSight(page.locator(part)), part);
       assert.deepEqual(await page.locator('.outcomes').evaluate(layoutFaults), []);
@@ -365,6 +365,7 @@ test('every picture has a sentence and a table, and tables, pictures and the lin
     const [csv, table] = await save('CSV');
     assert.equal(csv, 'matrix-a.csv');
     assert.match(table.toString(), /^\ufeffelement,0,1,2,3,4,5,6,times at position 0,.*,verdict on A,trials of A,n,k,seed,generator\r\n0,0\.2.*,Random swaps,"Unfair, proved: .*",200000,7,7,42,PCG32\r/);
+    assert.match(table.toString(), /\n"0, exact"(,0\.\d+){7},{8}Random swaps,/);
     await page.locator('.carry select').selectOption('orders-a');
     const rows = (await save('CSV'))[1].toString().trim().split('\r\n');
     assert.equal(rows.length, 1 + 5040);

@@ -57,7 +57,7 @@ for (const [title, form, name, remarks = []] of [
   ['a shuffle of a string', 'module.exports = (s) => { const a = s.split(""); LOOP(a) return a.join("") }', 'module.exports'],
   ['a permutation of n', 'function f(n) { const a = [...Array(n).keys()]; LOOP(a) return a }', 'f'],
   ['a method that the constructor calls', 'class Deck { #c = [1, 2, 3, 4]; constructor() { this.shuffle() } shuffle() { LOOP(this.#c) } }', 'Deck.shuffle', ['replaced']],
-  ['a method over a closure', 'function Deck(a) { this.mix = function () { LOOP(a) return a } }', 'Deck.mix'],
+  ['a method over a closure', 'function Deck(a) { this.mix = function () { LOOP(a) return a } }', 'Deck.mix', ['reloads']],
   ['a method with an alias', 'const game = { cards: [], mix() { const { cards } = this; LOOP(cards) } }', 'game.mix'],
   ['a method without its class', 'shuffle() { const a = this.cards; LOOP(a) },', 'shuffle'],
   ['a method of a missing constructor', 'Deck.prototype.mix = function () { LOOP(this.cards) }', 'Deck.mix'],
@@ -177,4 +177,17 @@ test('every trial is checked', () => {
 
 test('the script can be inlined in HTML', () => {
   assert.doesNotMatch(source, /<\/?script|<!--/i);
+});
+
+test('successive calls keep the state that other trials reload', () => {
+  const { remarks, run, send } = open(`let order; function shuffle(a) { if (!order) { order = [...a]; ${loop('order')} } return order }`);
+  assert.deepEqual(remarks, ['reloads']);
+  const bytes = Buffer.concat(send({ n: 5, k: 5, seed: SEED, count: 3, successive: true }));
+  assert.deepEqual(bytes.subarray(5), bytes.subarray(0, 10));
+  assert.equal(new Set(run(3, 50)).size, 6);
+});
+
+test('a loop that is shorter than its caller’s list is known to leave the rest', () => {
+  const { length, ownLength, remarks } = open(`const deck = [...Array(52).keys()]; function mix(d) { ${loop('d', 'i + 1', 50)} } mix(deck)`);
+  assert.deepEqual([length, ownLength, remarks], [51, 52, ['prefix']]);
 });

@@ -41,6 +41,15 @@ impl File {
         self.0.size() as u64
     }
 
+    /// Those of its bytes that are in a range, without reading them.
+    #[must_use]
+    pub fn part(&self, bytes: std::ops::Range<u64>) -> File {
+        let part = self
+            .0
+            .slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64);
+        File(part.expect("any range can be sliced"))
+    }
+
     /// Its content, or `None` if the browser cannot read it, as with a folder.
     pub async fn read(&self) -> Option<Vec<u8>> {
         let buffer = JsFuture::from(self.0.array_buffer()).await.ok()?;

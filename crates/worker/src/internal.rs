@@ -8,6 +8,9 @@ use wasm_bindgen::{JsCast, JsValue};
 /// The name under which the page starts the Go interpreter's worker for shuffles.
 pub const GO_SHUFFLES: &str = "shuffles";
 
+/// The name under which it starts the script worker to judge a program's output.
+pub const SHUFFLE_OUTPUT: &str = "output";
+
 /// A worker's message about a learner's program. It travels inside an array, unlike a response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Notice {
@@ -28,7 +31,20 @@ pub fn read_notice(data: &JsValue) -> Option<(u32, Notice)> {
 /// Whether this worker was started under the name [`GO_SHUFFLES`].
 #[must_use]
 pub fn is_for_go_shuffles() -> bool {
-    Reflect::get(&js_sys::global(), &"name".into()).is_ok_and(|name| name == GO_SHUFFLES)
+    is_named(GO_SHUFFLES)
+}
+
+fn is_named(wanted: &str) -> bool {
+    Reflect::get(&js_sys::global(), &"name".into()).is_ok_and(|name| name == wanted)
+}
+
+/// The script worker's program. It judges output too, because its judge of programs has the same tests.
+#[cfg(feature = "script")]
+pub fn serve_scripts() {
+    match is_named(SHUFFLE_OUTPUT) {
+        true => crate::output::serve(),
+        false => crate::Slicer::serve(script_work),
+    }
 }
 
 /// Like [`programs::of`](crate::programs::of), but it links no Go interpreter, and asks the page for

@@ -24,6 +24,8 @@ pub mod programs;
 #[doc(hidden)]
 pub mod internal;
 #[cfg(feature = "script")]
+mod output;
+#[cfg(feature = "script")]
 mod sandbox;
 
 mod slicer;

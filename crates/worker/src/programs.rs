@@ -7,8 +7,8 @@ use balance::generator::Kind;
 use balance::{Refusal, Shuffle};
 use lesson::{Job, Progress, Sentence};
 use shuffle_world::script::internal::{
-    Findings, Opened, Sandbox, advance_within, findings, is_sandboxed, judging, needs_laboratory,
-    needs_length, open, open_go,
+    Findings, Opened, Sandbox, advance_within, findings, is_sandboxed, judging_at,
+    needs_laboratory, needs_length, open, open_go,
 };
 use shuffle_world::script::{Judging, Program, ScriptError};
 use shuffle_world::trials::{ProgramJob, Proof, SeedSweep};
@@ -76,7 +76,7 @@ fn work_with_findings(
     findings: Findings,
 ) -> Work {
     let program = match (request, findings.length) {
-        (Request::Run(_, experiment), Some(length)) if length != experiment.n => {
+        (Request::Run(_, experiment), Some(length)) if !findings.takes(experiment.n) => {
             Err(needs_length(length))
         }
         _ => program,
@@ -104,7 +104,11 @@ const FIRST_RUNS: u64 = 1;
 
 fn work(request: &Request, program: Program) -> Result<Work, Update> {
     let program = Rc::new(program);
-    let judging = judging(program.clone());
+    let asked = match request {
+        Request::Run(_, experiment) => Some(experiment.n),
+        _ => None,
+    };
+    let judging = judging_at(program.clone(), asked);
     let Request::Run(_, experiment) = request else {
         let judged = JudgeTask {
             judging,

@@ -122,6 +122,7 @@ fn message(request: SandboxRequest) -> Object {
             seed,
             count,
             is_tentative,
+            is_successive,
         } => {
             let seed: Array = seed.into_iter().map(JsValue::from).collect();
             vec![
@@ -130,6 +131,7 @@ fn message(request: SandboxRequest) -> Object {
                 ("seed", seed.into()),
                 ("count", (count as u32).into()),
                 ("tentative", is_tentative.into()),
+                ("successive", is_successive.into()),
             ]
         }
     };

@@ -1,8 +1,8 @@
 // The worker's protocol: open one pasted program, then run batches of trials of its shuffle.
 //
-//   { text, choice }                  ->  { length, ownLength, biasedChoice, ...about }
-//   { n, k, seed, count, tentative }  ->  Uint8Arrays of whole orders, `count` in all
-//   either                            ->  { error, line, detail, ...about }
+//   { text, choice }                              ->  { length, ownLength, biasedChoice, ...about }
+//   { n, k, seed, count, tentative, successive }  ->  Uint8Arrays of whole orders, `count` in all
+//   either                                        ->  { error, line, detail, ...about }
 //
 // `about` is { name, choices, firstLine, lastLine, remarks }. A length of 0 means any.
 //
@@ -10,7 +10,7 @@
 
 import { isPlainlyBiased } from './bias.js';
 import { installHost } from './host.js';
-import { PROBE_FUEL, trial } from './probe.js';
+import { PROBE_FUEL, ignoresRest, trial } from './probe.js';
 import { installRandom, seedRandom } from './random.js';
 import { isNamedAsStep, isWhole } from './rank.js';
 import { Refusal, refusalOf } from './refusal.js';
@@ -29,7 +29,10 @@ self.addEventListener('message', ({ ports: [port] }) => {
   const about = { name: '', choices: /** @type {string[]} */ ([]), firstLine: 0, lastLine: 0, remarks: /** @type {string[]} */ ([]) };
   port.onmessage = ({ data }) => {
     try {
-      if (!('text' in data)) return runBatch(shuffle, data, port);
+      if (!('text' in data)) {
+        shuffle.harness.reloads = about.remarks.includes('reloads') && !data.successive;
+        return runBatch(shuffle, data, port);
+      }
       let deadline = 0;
       const hasTime = () => {
         deadline ||= Date.now() + SEARCH_MS;
@@ -47,6 +50,8 @@ self.addEventListener('message', ({ ports: [port] }) => {
       const others = candidates.filter((other) => other !== chosen && isWhole(other) && !isNamedAsStep(other.key));
       const biasedChoice = others.find((other) => isPlainlyBiased(other, hasTime))?.name;
       about.remarks.push(...shuffle.remarks);
+      if (shuffle.harness.reloads) about.remarks.push('reloads');
+      if (ignoresRest(shuffle)) about.remarks.push('prefix');
       port.postMessage({ ...about, length: shuffle.length, ownLength: shuffle.harness.ownLength || chosen.ownLength, biasedChoice });
     } catch (thrown) {
       const { error, line, detail, unbound } = refusalOf(thrown);

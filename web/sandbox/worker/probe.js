@@ -127,6 +127,12 @@ function examine(harness, kind, written) {
   return usual;
 }
 
+/** Whether code with a written length takes a longer list, and leaves its end alone. @param {Shuffle} shuffle */
+export function ignoresRest(shuffle) {
+  const { length } = shuffle;
+  return length > 0 && length < MAX_LENGTH && ordersAt(shuffle, length + 1)?.every((order) => order[length] === length);
+}
+
 /** @param {Finding} finding @param {number} length */
 function withLength(finding, length) {
   if (finding.shuffle) finding.shuffle.length = length;

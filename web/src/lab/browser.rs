@@ -17,7 +17,9 @@ pub fn use_widths(board: NodeRef) -> (u32, u32) {
                 let Some(board) = board.cast::<Element>() else {
                     return;
                 };
-                if let Ok(Some(pane)) = board.query_selector(".pane") {
+                if let Ok(Some(pane)) = board.query_selector(".pane")
+                    && pane.client_width() > 0
+                {
                     let pane = pane.client_width() as u32;
                     widths.set((pane.clamp(280, 420), board.client_width() as u32));
                 }

@@ -87,8 +87,12 @@ pub(super) fn content(data: &DataTransfer) -> Option<Blob> {
     if let Some(file) = data.files().and_then(|files| files.get(0)) {
         return Some(file.into());
     }
+    blob(text_of(data)?)
+}
+
+pub(super) fn text_of(data: &DataTransfer) -> Option<JsValue> {
     let get_data: Function = Reflect::get(data, &"getData".into()).ok()?.unchecked_into();
-    blob(get_data.call1(data, &"text/plain".into()).ok()?)
+    get_data.call1(data, &"text/plain".into()).ok()
 }
 
 pub(super) fn blob(text: JsValue) -> Option<Blob> {

@@ -39,7 +39,18 @@ impl Client {
         lang: Lang,
         tell: Callback<Result<R, String>>,
     ) -> Client {
+        Client::spawn_as("", url, lang, tell)
+    }
+
+    /// The same, for a worker whose name selects its job.
+    pub(crate) fn spawn_as<R: DeserializeOwned + 'static>(
+        name: &str,
+        url: String,
+        lang: Lang,
+        tell: Callback<Result<R, String>>,
+    ) -> Client {
         let options = WorkerOptions::new();
+        options.set_name(name);
         options.set_type(WorkerType::Module);
         let client = Client {
             worker: Worker::new_with_options(&url, &options).ok(),

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::footer;
 use super::tools;
 use crate::components::with_code;
-use crate::page::{LOAD_PATH, SHUFFLE_PATH, playground_path, reference_path};
+use crate::page::{LOAD_PATH, playground_path, reference_path};
 
 pub use crate::adapters::laboratories_page;
 
@@ -15,9 +15,9 @@ pub const SHUFFLE: [&str; 2] = ["The shuffle laboratory", "洗牌实验室"];
 
 /// Its summary.
 pub const SHUFFLE_ABOUT: [&str; 2] = [
-    "Compare two shuffle algorithms, ours or your own, over up to a billion trials: bias matrix, first position, \
-     chi-squared test and server load.",
-    "用多达十亿次试验比较两种洗牌算法，可以用现成的，也可以自己写：偏差矩阵、首位分布、卡方检验、服务器负载。",
+    "Test your own shuffle: paste Go or JavaScript, or the output of any language. Or compare two algorithms over up to a \
+     billion trials: bias matrix, first position, chi-squared test and server load.",
+    "测试你自己的洗牌算法：粘贴 Go 或 JavaScript 代码，或者任何语言的输出。也可以用多达十亿次试验比较两种算法：偏差矩阵、首位分布、卡方检验、服务器负载。",
 ];
 
 /// The title of the etcd playground, in English and in Chinese.
@@ -131,8 +131,6 @@ fn laboratories(page: &Page) -> Html {
             { for tools::ALL.iter().map(|tool| html! {
                 <><h2><a href={page.link(tool.path)}>{ lang.of(&tool.task) }</a></h2><p>{ lang.of(&tool.about) }</p></>
             }) }
-            <h2><a href={page.link(SHUFFLE_PATH)}>{ lang.of(&SHUFFLE) }</a></h2>
-            <p>{ lang.of(&SHUFFLE_ABOUT) }</p>
             <h2><a href={page.link(LOAD_PATH)}>{ lang.of(&LOAD) }</a></h2>
             <p>{ lang.of(&LOAD_ABOUT) }</p>
             <h2><a href={page.link(ETCD_PATH)}>{ lang.of(&ETCD) }</a></h2>

@@ -3,8 +3,8 @@
 use shell::internal::Page;
 use yew::prelude::*;
 
-use super::laboratories::{CLIENTS_ABOUT, HISTORY_ABOUT, RAFT_ABOUT, TRACE_ABOUT};
-use crate::page::{CLIENTS_PATH, HISTORY_PATH, RAFT_PATH};
+use super::laboratories::{CLIENTS_ABOUT, HISTORY_ABOUT, RAFT_ABOUT, SHUFFLE_ABOUT, TRACE_ABOUT};
+use crate::page::{CLIENTS_PATH, HISTORY_PATH, RAFT_PATH, SHUFFLE_PATH};
 
 /// A tool. Each text is in English and in Chinese.
 pub(super) struct Tool {
@@ -33,7 +33,16 @@ pub(super) const TRANSACTIONS: Tool = Tool {
     ],
 };
 
-pub(super) const ALL: [Tool; 5] = [
+pub(super) const ALL: [Tool; 6] = [
+    Tool {
+        path: SHUFFLE_PATH,
+        task: ["Test your shuffle", "测试你的洗牌算法"],
+        offer: [
+            "Paste Go or JavaScript, or the output of any language. See its bias, if it has one.",
+            "粘贴 Go 或 JavaScript 代码，或者任何语言的输出：看看它有没有偏差。",
+        ],
+        about: SHUFFLE_ABOUT,
+    },
     Tool {
         path: CLIENTS_PATH,
         task: [

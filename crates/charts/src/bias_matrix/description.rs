@@ -63,8 +63,8 @@ impl BiasMatrix<'_> {
             ("cells", "are")
         };
         lang.say(
-            format!("{far} {are} of {cells} {lie} beyond 3 standard errors; random variation explains {by_chance:.1} ({p})."),
-            format!("{cells} 格中有 {far} 格超出 3 个标准误；随机波动预计有 {by_chance:.1} 格（{p}）。"),
+            format!("{far} {are} of {cells} {lie} beyond 3 standard errors; random variation explains {by_chance:.1}. The chi-squared test of the whole matrix has {p}, and finds a bias below {BIASED_BELOW}."),
+            format!("{cells} 格中有 {far} 格超出 3 个标准误；随机波动预计有 {by_chance:.1} 格。整个矩阵的卡方检验得到 {p}，低于 {BIASED_BELOW} 才算有偏。"),
         )
     }
 

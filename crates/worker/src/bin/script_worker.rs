@@ -2,7 +2,7 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    worker::Slicer::serve(worker::internal::script_work);
+    worker::internal::serve_scripts();
 }
 
 #[cfg(not(target_arch = "wasm32"))]

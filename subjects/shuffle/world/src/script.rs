@@ -72,9 +72,10 @@ pub mod internal {
     #[cfg(feature = "script")]
     pub use super::{
         javascript::{SANDBOX_TIMEOUT, Sandbox, SandboxReply, SandboxRequest, SandboxStatus},
-        judge::{advance_within, findings, judging},
+        judge::{advance_within, findings, judging, judging_at},
         opening::{Opened, is_sandboxed, needs_laboratory, needs_length, open, open_go},
     };
+    pub use crate::trials::stopping::TRIALS_ENOUGH;
 
     /// The operations of a program's last run.
     #[cfg(feature = "script")]

@@ -15,7 +15,7 @@ pub use shuffles::ShuffleJob;
 mod seeds;
 pub use seeds::{SeedSweep, Verdicts};
 
-mod stopping;
+pub(crate) mod stopping;
 pub use stopping::{Inconclusive, Proof};
 
 #[cfg(feature = "script")]

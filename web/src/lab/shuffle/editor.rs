@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use labs::script::internal::go_source;
 use labs::script::{Fix, ScriptError};
 use shell::internal::confirm;
-use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{Blob, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::export::CopyLink;
@@ -41,6 +41,9 @@ pub(crate) struct EditorProps {
     pub change: Callback<Settings>,
     /// Starts a run.
     pub start: Callback<()>,
+    /// Takes a paste that is a program's output, in place of the editor.
+    #[prop_or_default]
+    pub on_output: Option<Callback<Blob>>,
 }
 
 /// The shuffle selector, and the selected shuffle's source.
@@ -56,6 +59,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         accept,
         change,
         start,
+        on_output,
     } = props;
     let (lang, side) = (*lang, *side);
     let what = &settings.programs[side];
@@ -144,6 +148,14 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             }
         })
     };
+    let onpaste = on_output.clone().map(|on_output| {
+        Callback::from(move |event: Event| {
+            if let Some(file) = super::output::in_paste(&event, is_built_in) {
+                event.prevent_default();
+                on_output.emit(file);
+            }
+        })
+    });
     let is_fair =
         (settings.shuffle(side)).is_some_and(|shuffle| names::is_fair(shuffle, settings.n));
     let mend = Fix::of(&text).filter(|_| !is_fair);
@@ -173,7 +185,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 <LineNumbers {lines} {wrong} {judged} />
                 <div class="coloured"><div>
                 <pre aria-hidden="true"><code>{ shell::internal::coloured_go(&text) }{ "\n" }</code></pre>
-                <textarea ref={area.clone()} rows={lines.to_string()} data-saved={(text.len() <= labs::script::LENGTH).then_some("")} value={text.clone()} {oninput} {onkeydown} spellcheck="false" autocapitalize="off" autocomplete="off"
+                <textarea ref={area.clone()} rows={lines.to_string()} data-saved={(text.len() <= labs::script::LENGTH).then_some("")} value={text.clone()} {oninput} {onkeydown} {onpaste} spellcheck="false" autocapitalize="off" autocomplete="off"
                     wrap="off" data-paste-max={labs::script::LENGTH.to_string()} aria-label={name}
                     aria-invalid={mistake.is_some().then_some("true")} aria-describedby={said} />
                 </div></div>

@@ -1,5 +1,8 @@
 //! Exports: a table as CSV, a chart as SVG or PNG, and the settings as a link.
 
+use std::rc::Rc;
+
+use shuffle_output::internal::Report;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -15,6 +18,18 @@ use crate::strings::Lang;
 pub(crate) struct ExportProps {
     /// The language.
     pub lang: Lang,
+    pub source: Source,
+}
+
+/// What the charts are of.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Source {
+    Run(Rc<RunResults>),
+    Output(Rc<Report>),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RunResults {
     /// The results of both sides.
     pub views: Views,
     pub settings: Settings,
@@ -42,6 +57,10 @@ pub(crate) fn Export(props: &ExportProps) -> Html {
     let lang = props.lang;
     let choice = use_state_eq(|| 0_usize);
     let told = use_state_eq(String::new);
+    let charts = match &props.source {
+        Source::Run(_) => CHARTS.to_vec(),
+        Source::Output(report) => super::output::Charts(report).names(),
+    };
     let choose = {
         let choice = choice.clone();
         Callback::from(move |event: Event| {
@@ -52,7 +71,7 @@ pub(crate) fn Export(props: &ExportProps) -> Html {
     let give = |kind: Format| {
         let props = props.clone();
         let told = told.clone();
-        let name = CHARTS[*choice].0;
+        let name = charts[*choice].0;
         Callback::from(move |_: MouseEvent| {
             let props = props.clone();
             let told = told.clone();
@@ -68,7 +87,7 @@ pub(crate) fn Export(props: &ExportProps) -> Html {
         <section class="carry needs-script">
             <h2>{ lang.say("Export", "导出") }</h2>
             <select onchange={choose} aria-label={lang.say("Chart to export", "要导出的图表")}>
-                { for CHARTS.iter().enumerate().map(|(index, (name, value_text))| html! { <option value={*name} selected={index == *choice}>{ value_text[lang as usize] }</option> }) }
+                { for charts.iter().enumerate().map(|(index, (name, value_text))| html! { <option value={*name} selected={index == *choice}>{ value_text[lang as usize] }</option> }) }
             </select>
             <p class="exports">
                 <button class="btn small" type="button" onclick={give(Format::Csv)}>{ "CSV" }</button>

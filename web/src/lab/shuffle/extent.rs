@@ -25,13 +25,21 @@ impl Extent {
             ),
             _ if bias.missing == 0 => {
                 let ratio = ratio(bias, lang);
+                let what = match self {
+                    Extent::Orders(_) => lang.say("orders", "顺序"),
+                    Extent::Positions(_) => lang.say("positions", "位置"),
+                };
                 if n == shown {
-                    say!(lang, "{ratio} to 1", "{ratio} 比 1")
+                    say!(
+                        lang,
+                        "{what} differ {ratio} to 1",
+                        "{what}相差 {ratio} 比 1"
+                    )
                 } else {
                     say!(
                         lang,
-                        "{ratio} to 1 for {n} elements",
-                        "{n} 个元素时 {ratio} 比 1"
+                        "{what} differ {ratio} to 1 for {n} elements",
+                        "{n} 个元素时{what}相差 {ratio} 比 1"
                     )
                 }
             }

@@ -1,11 +1,13 @@
 //! A chart as a file that can be understood by itself: with its shuffle, verdict and settings.
 
-use charts::{BiasKey, Chart, Table, Theme, width_of};
+use charts::{BiasKey, BiasMatrix, Chart, Table, Theme, width_of};
 use lesson::say;
 
-use super::export::{ExportProps, Format};
+use super::export::{ExportProps, Format, RunResults, Source};
 use super::names;
+use super::output::Charts;
 use crate::components::{download, picture};
+use crate::strings::Lang;
 
 const WIDTH: u32 = 480;
 const MARGIN: u32 = 16;
@@ -13,9 +15,13 @@ const FONT_SIZE: u32 = 13;
 const LINE: u32 = 19;
 
 /// Downloads the named chart, and says what has happened.
-pub(super) fn save(run: &ExportProps, name: &str, format: Format) -> String {
-    let lang = run.lang;
-    let Some(Files { svg, table }) = Files::named(run, name) else {
+pub(super) fn save(props: &ExportProps, name: &str, format: Format) -> String {
+    let lang = props.lang;
+    let files = match &props.source {
+        Source::Run(run) => Files::of_run(run, name, lang),
+        Source::Output(report) => Files::of_output(Charts(report), name, lang),
+    };
+    let Some(Files { svg, table }) = files else {
         return say!(
             lang,
             "No data yet: run the trials first",
@@ -40,21 +46,17 @@ struct Files {
 
 impl Files {
     /// `None` while the chart has no data.
-    fn named(run: &ExportProps, name: &str) -> Option<Files> {
-        let ExportProps {
-            lang,
-            views,
-            settings,
-            ..
+    fn of_run(run: &RunResults, name: &str, lang: Lang) -> Option<Files> {
+        let RunResults {
+            views, settings, ..
         } = run;
-        let lang = *lang;
         let side = usize::from(name.ends_with("-b"));
         let view = &views.sides[side];
         let mut sheet = Sheet::default();
         let mut table = match name.strip_suffix(["-a", "-b"][side]).unwrap_or(name) {
-            "chi-squared" => sheet.chart(&views.course(), run),
+            "chi-squared" => sheet.chart(&views.course(), lang),
             "servers" => {
-                let table = sheet.chart(&views.servers()?, run);
+                let table = sheet.chart(&views.servers()?, lang);
                 sheet.text(
                     lang.say(
                         "A server’s first bar and figure are for A, and any second for B.",
@@ -65,34 +67,12 @@ impl Files {
                 table
             }
             _ if !view.is_known() => return None,
-            "matrix" => {
-                let mut table = sheet.chart(&view.qualified_matrix(), run);
-                sheet.picture(&BiasKey, run);
-                table.headers.extend(
-                    (0..settings.n)
-                        .map(|at| say!(lang, "times at position {at}", "位于位置 {at} 的次数")),
-                );
-                for (row, counts) in table
-                    .rows
-                    .iter_mut()
-                    .zip(view.matrix().counts.chunks(settings.n))
-                {
-                    row.extend(counts.iter().map(u64::to_string));
-                }
-                table
-            }
-            "first" => sheet.chart(&view.first(Some(views.top())), run),
-            "threads" => sheet.chart(&view.threads()?, run),
-            _ => sheet.chart(&view.qualified_orders()?, run),
+            "matrix" => sheet.matrix(&view.qualified_matrix(), view.matrix(), lang),
+            "first" => sheet.chart(&view.first(Some(views.top())), lang),
+            "threads" => sheet.chart(&view.threads()?, lang),
+            _ => sheet.chart(&view.qualified_orders()?, lang),
         };
-        // Columns keep the table rectangular, so that programs can still read it.
-        let mut column = |header: String, value: String| {
-            table.headers.push(header);
-            table
-                .rows
-                .iter_mut()
-                .for_each(|row| row.push(value.clone()));
-        };
+        let mut column = |header, value| add_column(&mut table, header, value);
         let compares = matches!(name, "chi-squared" | "servers");
         for side in (0..2).filter(|other| compares || *other == side) {
             let letter = ["A", "B"][side];
@@ -162,6 +142,52 @@ impl Files {
             table,
         })
     }
+
+    fn of_output(charts: Charts, name: &str, lang: Lang) -> Option<Files> {
+        let Charts(report) = charts;
+        let mut sheet = Sheet::default();
+        let mut table = match name {
+            "pattern" => sheet.chart(&charts.pattern()?, lang),
+            "matrix" => sheet.matrix(&charts.qualified_matrix()?, charts.matrix()?, lang),
+            "first" => sheet.chart(&charts.first()?, lang),
+            _ => sheet.chart(&charts.orders()?, lang),
+        };
+        sheet.text(&report.headline, "bold");
+        let key = charts.key(lang).filter(|_| name != "pattern");
+        for sentence in report.evidence.iter().chain(&key).chain(&report.notes) {
+            sheet.text(&sentence.replace('`', ""), "normal");
+        }
+        add_column(
+            &mut table,
+            say!(lang, "verdict", "结论"),
+            report.headline.clone(),
+        );
+        if let Some(counts) = &report.counts {
+            add_column(
+                &mut table,
+                say!(lang, "trials", "试验次数"),
+                counts.trials.to_string(),
+            );
+            if matches!(name, "matrix" | "first") && !counts.is_of_moves {
+                table.headers.push(say!(lang, "name", "名称"));
+                for (row, name) in table.rows.iter_mut().zip(&counts.names) {
+                    row.push(name.clone());
+                }
+            }
+        }
+        Some(Files {
+            svg: sheet.finish(&table.caption),
+            table,
+        })
+    }
+}
+
+/// A column keeps the table rectangular, so that programs can still read it.
+fn add_column(table: &mut Table, header: String, value: String) {
+    table.headers.push(header);
+    for row in &mut table.rows {
+        row.push(value.clone());
+    }
 }
 
 /// Pictures and lines of text, one below the other.
@@ -173,16 +199,29 @@ struct Sheet {
 
 impl Sheet {
     /// Adds a chart with its title and finding, and returns its data.
-    fn chart(&mut self, chart: &impl Chart, run: &ExportProps) -> Table {
-        let description = chart.description(run.lang);
+    fn chart(&mut self, chart: &impl Chart, lang: Lang) -> Table {
+        let description = chart.description(lang);
         self.text(&description.table.caption, "bold");
         self.text(&description.sentence(), "normal");
-        self.picture(chart, run);
-        chart.sheet(run.lang)
+        self.picture(chart, lang);
+        chart.sheet(lang)
     }
 
-    fn picture(&mut self, chart: &impl Chart, run: &ExportProps) {
-        let svg = charts::file(chart, WIDTH, run.lang, Theme::Light);
+    /// The same for a matrix, whose data has its counts too. The rows of exact values have none.
+    fn matrix(&mut self, chart: &impl Chart, matrix: BiasMatrix, lang: Lang) -> Table {
+        let mut table = self.chart(chart, lang);
+        self.picture(&BiasKey, lang);
+        let header = |at| say!(lang, "times at position {at}", "位于位置 {at} 的次数");
+        table.headers.extend((0..matrix.n).map(header));
+        let mut counts = matrix.counts.iter().map(u64::to_string);
+        for row in &mut table.rows {
+            row.resize_with(table.headers.len(), || counts.next().unwrap_or_default());
+        }
+        table
+    }
+
+    fn picture(&mut self, chart: &impl Chart, lang: Lang) {
+        let svg = charts::file(chart, WIDTH, lang, Theme::Light);
         self.body += &format!(
             "<g transform=\"translate(0 {})\">{svg}</g>\n",
             self.height + MARGIN / 2

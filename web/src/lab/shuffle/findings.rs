@@ -6,8 +6,7 @@ use labs::script::internal::{Findings, STATEMENTS, with_choice};
 use lesson::Sentence;
 use yew::prelude::*;
 
-use super::names;
-use super::settings::{Settings, built_in};
+use super::settings::Settings;
 use super::state::{MAX_HISTORY, Pane, Phase};
 use crate::components::with_code;
 use crate::strings::Lang;
@@ -54,8 +53,8 @@ pub(crate) enum Offer {
     Text(String),
     /// The length at which the bias was found.
     Length(usize),
-    /// A built-in shuffle. It goes on the other side, so that the pasted text stays in sight.
-    BuiltIn(usize),
+    /// The judge of output, for code that does not run here. It runs nothing.
+    Output,
 }
 
 impl Offer {
@@ -65,10 +64,9 @@ impl Offer {
             (Offer::Shuffle(name), ShuffleUnderTest::Program(text)) => {
                 *text = with_choice(text, &name)
             }
-            (Offer::Shuffle(_), _) => {}
+            (Offer::Shuffle(_) | Offer::Output, _) => {}
             (Offer::Text(text), program) => *program = ShuffleUnderTest::Program(text),
             (Offer::Length(n), _) => settings = settings.with_n(n),
-            (Offer::BuiltIn(index), _) => settings.programs[1 - side] = built_in(index),
         }
         settings
     }
@@ -106,26 +104,26 @@ pub(super) fn beside_verdict(
             Offer::Shuffle(name.clone()),
         )
     };
-    let lookalike = findings.resembles.map(|index| {
-        let name = names::name(&built_in(index), false, lang);
-        let other = ["B", "A"][side];
+    let foreign = findings.foreign.as_deref().map(|language| {
         html! {
-            <p class="judged-code">
-                { lesson::say!(lang, "Its text resembles the built-in “{name}”. That is a guess, so compare the code. ", "从文本看，它像内置的“{name}”。这只是猜测，请对照代码确认。") }
-                // The button must not replace a program of the learner's.
-                if settings.shuffle(1 - side).is_some() {
-                    { button(lesson::say!(lang, "Run that as {other}", "把它作为 {other} 运行"), None, Offer::BuiltIn(index)) }
-                }
-            </p>
+            <div class="judged-code">
+                <p>{ lang.say("Print your shuffle’s results with lines like these:", "用类似下面的代码输出洗牌的结果：") }</p>
+                { super::output::snippet(language) }
+                { button(lesson::say!(lang, "Judge the output", "评判输出"), None, Offer::Output) }
+            </div>
         }
     });
+    let longer = findings
+        .long_bias
+        .as_ref()
+        .filter(|bias| !bias.is_successive);
     html! {
         <>
             if findings.choices.len() > 1 {
                 <p class="judged-code">{ lang.say("Shuffle to judge: ", "选择要评判的洗牌：") }{ for findings.choices.iter().map(choice) }</p>
             }
-            { for lookalike }
-            if let Some(n) = findings.long_bias.as_ref().map(|bias| bias.n).filter(|n| *n != settings.n) {
+            { for foreign }
+            if let Some(n) = longer.map(|bias| bias.n).filter(|n| *n != settings.n) {
                 <p class="judged-code">{ button(lesson::say!(lang, "Run with {n} elements", "用 {n} 个元素运行"), None, Offer::Length(n)) }</p>
             }
             { list("cautions", &findings.warnings, lang) }

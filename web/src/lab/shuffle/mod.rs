@@ -10,6 +10,7 @@
 //!   here       owns the state: exchanges messages with two workers and updates the URL
 //!   editor, progress, summary   the first screen
 //!   board, panel ..             the details and the settings below it
+//!   output     the page's other side, which judges what a program in any language has printed
 //! ```
 //!
 //! Before the first run the charts show exact probabilities, so the pre-rendered page is correct. A run's counts then
@@ -29,6 +30,7 @@ mod files;
 mod findings;
 mod names;
 mod optional;
+mod output;
 mod pane;
 mod panel;
 mod progress;
@@ -104,13 +106,18 @@ pub(crate) fn ShuffleLaboratory(
         let runner = runner.clone();
         Callback::from(move |(settings, extent)| runner.clone().start(settings, extent))
     };
-    let panes = lab.judged();
-    let findings = known.about(&lab.settings, &panes);
-    use_written_length(&lab, &findings, runner.clone());
+    let findings = known.about(&lab.settings, &lab.judged());
+    let is_restarting = use_written_length(&lab, &findings, runner.clone());
+    let output = use_state(output::Visit::default);
+    let show_output = {
+        let output = output.clone();
+        Callback::from(move |file| output.set(output.showing(file)))
+    };
     let accept = {
-        let settings = lab.settings.clone();
-        run.reform(move |(side, offer): (usize, Offer)| {
-            (offer.applied_to(&settings, side), RunLength::UntilClear)
+        let (settings, run, show_output) = (lab.settings.clone(), run.clone(), show_output.clone());
+        Callback::from(move |(side, offer): (usize, Offer)| match offer {
+            Offer::Output => show_output.emit(None),
+            offer => run.emit((offer.applied_to(&settings, side), RunLength::UntilClear)),
         })
     };
     let read = {
@@ -144,8 +151,11 @@ pub(crate) fn ShuffleLaboratory(
         _ => RunLength::Full,
     };
     let start = {
-        let settings = lab.settings.clone();
-        run.reform(move |()| (settings.clone(), extent))
+        let (settings, run, show_output) = (lab.settings.clone(), run.clone(), show_output.clone());
+        Callback::from(move |()| match output::in_editor(&settings.programs[0]) {
+            None => run.emit((settings.clone(), extent)),
+            file => show_output.emit(file),
+        })
     };
     let start_seed = {
         let settings = lab.settings.clone();
@@ -194,6 +204,16 @@ pub(crate) fn ShuffleLaboratory(
             }));
         },
     );
+    let dismiss = act(|| LabAction::Dismiss);
+    let toggle = {
+        let output = output.clone();
+        Callback::from(move |_: MouseEvent| output.set(output.toggled()))
+    };
+    // The error about the length is no verdict, so it must not flash.
+    let restarting = is_restarting.then(|| lab.starting_again());
+    let lab = restarting.as_ref().unwrap_or(&lab);
+    let panes = lab.judged();
+    let pace = lab.pace_of(runner.latest.get().1 != RunLength::Full);
     let exact = [use_exact(&shown, 0), use_exact(&shown, 1)];
     let first_trials = use_memo(shown.clone(), |settings| {
         [0, 1].map(|side| first_trial(settings, side).map(Rc::new))
@@ -201,12 +221,12 @@ pub(crate) fn ShuffleLaboratory(
     let limit = use_memo(lab.settings.n, |&n| {
         labs::trials::critical_value(degrees(n))
     });
-    let mut views = Views::new(&lab, &exact, &first_trials, *limit);
+    let mut views = Views::new(lab, &exact, &first_trials, *limit);
     for (view, findings) in views.sides.iter_mut().zip(&findings) {
         view.learn(findings);
     }
     let phases = lab.panes.each_ref().map(|pane| pane.phase);
-    let doing = RunStatus::of(&lab);
+    let doing = RunStatus::of(lab);
     let theirs = [0, 1].map(|side| lab.is_theirs(side));
     // The first screen shows a link's preview until the full run starts.
     let foremost = match &lab.look {
@@ -219,15 +239,18 @@ pub(crate) fn ShuffleLaboratory(
         }),
         None => views.sides.clone(),
     };
-    let announcement = announcement(&lab, doing, &foremost, lang);
+    let announcement = announcement(lab, doing, &foremost, lang);
     html! {
-        <main class="lab-grid shuffle-lab">
-            { panel::title(lang) }
+        <main class={classes!("lab-grid", "shuffle-lab", output.is_shown.then_some("shows-output"))}>
+            { panel::title(lang, output.is_shown, toggle) }
+            if output.has_been_shown {
+                <output::OutputJudge {lang} worker={format!("{}{}", page.to_root(), assets.script_worker)} file={output.file.clone()} language={findings[0].foreign.clone()} />
+            }
             <div class="settings first-program">
-                <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} judged={findings[0].lines} accept={accept.clone()} change={change.clone()} start={start.clone()} />
+                <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} judged={findings[0].lines} accept={accept.clone()} change={change.clone()} start={start.clone()} on_output={show_output.reform(Some)} />
             </div>
             <section class="board" id="results" aria-label={lang.say("Results", "结果")}>
-                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} is_looking={lab.look.as_ref().is_some_and(|look| look.is_busy())} pace={lab.pace()} {doing} earlier={!lab.earlier.is_empty()}
+                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} open={lab.open()} look={lab.look.is_some()} is_looking={lab.look.as_ref().is_some_and(|look| look.is_busy())} {pace} {doing} earlier={!lab.earlier.is_empty()}
                     start={start.clone()} {stop} {back} />
                 if lab.panes.iter().any(|pane| pane.lost) {
                     <div class="misread" role="alert">
@@ -244,7 +267,7 @@ pub(crate) fn ShuffleLaboratory(
                     <div class="misread" role="alert">
                         <p><b>{ lang.say("Some settings in the URL are invalid. The others were applied.", "网址中有无效的设置，其余设置已生效。") }</b></p>
                         <ul>{ for lab.wrong.iter().map(|wrong| html! { <li>{ wrong.words::<Settings>(lang) }</li> }) }</ul>
-                        <button class="btn small" type="button" onclick={act(|| LabAction::Dismiss).reform(|_: MouseEvent| ())}>{ lang.say("Dismiss", "知道了") }</button>
+                        <button class="btn small" type="button" onclick={dismiss.reform(|_: MouseEvent| ())}>{ lang.say("Dismiss", "知道了") }</button>
                     </div>
                 }
                 <Summary {lang} settings={shown.clone()} {theirs} views={foremost} panes={panes.clone()} accept={accept.clone()} />
@@ -262,21 +285,30 @@ pub(crate) fn ShuffleLaboratory(
     }
 }
 
-/// Starts the run again with the length that is written into a program. That of A comes first.
+/// Starts the run again with the length that is written into a program, and returns whether it is about to. That of A comes
+/// first. A longer list that you have chosen stays, if the program takes it.
 #[hook]
-fn use_written_length(lab: &LabState, findings: &[Rc<Findings>; 2], runner: Rc<Runner>) {
-    let length = findings[0].length.or(findings[1].length);
+fn use_written_length(lab: &LabState, findings: &[Rc<Findings>; 2], runner: Rc<Runner>) -> bool {
+    let set_here = use_mut_ref(|| 0);
+    let n = lab.settings.n;
+    let is_chosen = ![Settings::default().n, *set_here.borrow()].contains(&n);
+    let written = findings.iter().find(|findings| findings.length.is_some());
+    let length = written.filter(|findings| !(is_chosen && findings.takes(n)));
+    let length = length.and_then(|findings| findings.length);
     let run = lab.look.as_ref().map_or(lab.run, |look| look.run);
     let wanted = length
-        .filter(|length| *length != lab.settings.n)
+        .filter(|length| *length != n && run == runner.latest.get().0)
         .map(|length| lab.settings.with_n(length));
+    let is_restarting = wanted.is_some();
     use_effect_with((wanted, run), move |(wanted, run)| {
         let (latest, extent) = runner.latest.get();
         if let Some(settings) = wanted.clone().filter(|_| *run == latest) {
+            set_here.replace(settings.n);
             runner.lab.dispatch(LabAction::Set(settings.clone()));
             runner.start(settings, extent);
         }
     });
+    is_restarting
 }
 
 /// The exact probabilities of one side, which depend only on its shuffle and the length of the list.

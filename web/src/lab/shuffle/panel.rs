@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::board::missed_bias;
 use super::editor::Editor;
-use super::export::Export;
+use super::export::{Export, RunResults, Source};
 use super::findings::Offer;
 use super::names;
 use super::seed_picker::SeedPicker;
@@ -124,21 +124,28 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
             </label>
             <Editor {lang} settings={settings.clone()} side={1} theirs={theirs[1]} mistake={panes[1].mistake.clone()} judged={views.sides[1].findings().lines} accept={accept.clone()} change={change.clone()} start={start.clone()} />
             <SeedPicker {lang} seed={settings.seed} {verdicts} warning={missed_bias(views, lang)} change={with(|settings, seed| Settings { seed, ..settings.clone() })} start={start_seed.clone()} />
-            <Export {lang} views={views.clone()} settings={settings.without_texts()} theirs={*theirs} />
+            <Export {lang} source={Source::Run(RunResults { views: views.clone(), settings: settings.without_texts(), theirs: *theirs }.into())} />
             <p class="why"><a href={page.link(&lesson_path("fair-shuffle"))}>{ lang.say("Related lesson", "相关课程") }</a></p>
         </section>
     }
 }
 
-/// The laboratory's title and introduction.
-pub(crate) fn title(lang: Lang) -> Html {
+/// The laboratory's title, and the button that leads from its editor to its judge of output and back.
+pub(crate) fn title(lang: Lang, shows_output: bool, toggle: Callback<MouseEvent>) -> Html {
+    let [lead, button] = match shows_output {
+        false => lang.say(
+            ["Is your shuffle fair? Edit this one, or paste Go or JavaScript. ", "Judge the output of any language"],
+            ["你的洗牌公平吗？修改下面的程序，或粘贴 Go、JavaScript 代码。", "评判任何语言的输出"],
+        ),
+        true => lang.say(
+            ["Run your shuffle in any language, and bring what it prints. Nothing leaves your browser. ", "Back to the editor"],
+            ["用任何语言运行你的洗牌，再把它的输出拿到这里。内容不会离开你的浏览器。", "回到编辑框"],
+        ),
+    };
     html! {
         <div class="lab-title">
             <h1>{ lang.say("Shuffle laboratory", "洗牌实验室") }</h1>
-            <p class="lead">{ lang.say(
-                "Is your shuffle fair? Edit this one, or paste your own in Go or JavaScript.",
-                "你的洗牌算法公平吗？修改下面的程序，或粘贴你自己的 Go 或 JavaScript 代码。",
-            ) }</p>
+            <p class="lead">{ lead }<button class="other-side no-print" type="button" onclick={toggle}>{ button }</button></p>
             <p class="lead script-less">{ lang.say(
                 "Experiments need JavaScript. The charts show exact probabilities.",
                 "做实验需要 JavaScript。现在看到的是精确的数学结果。",

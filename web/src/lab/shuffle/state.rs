@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use labs::script::internal::TRIALS_ENOUGH;
 use labs::trials::Inconclusive;
 use yew::Reducible;
 
@@ -171,8 +172,20 @@ impl LabState {
     /// The slower side's trials per second, and the milliseconds until both sides finish.
     #[must_use]
     pub fn pace(&self) -> Option<(f64, f64)> {
+        self.pace_of(false)
+    }
+
+    /// The same for a run that may end early: a program then has at most [`TRIALS_ENOUGH`].
+    pub(super) fn pace_of(&self, ends_early: bool) -> Option<(f64, f64)> {
         let mut slowest: Option<(f64, f64)> = None;
-        for pane in self.panes.iter().filter(|pane| pane.phase != Phase::Failed) {
+        let sides = self.panes.iter().zip(&self.settings.programs);
+        for (pane, program) in sides.filter(|(pane, _)| pane.phase != Phase::Failed) {
+            let trials = match program {
+                ShuffleUnderTest::Program(_) if ends_early => {
+                    self.settings.trials.min(TRIALS_ENOUGH)
+                }
+                _ => self.settings.trials,
+            };
             let (Some(partial), Some((start, last))) = (&pane.partial, pane.counting) else {
                 continue;
             };
@@ -182,7 +195,7 @@ impl LabState {
             let rate = partial.trials as f64 / (last - start) * 1000.0;
             let left = match pane.enough(&self.settings) {
                 Some(_) => 0,
-                None => self.settings.trials.saturating_sub(partial.trials),
+                None => trials.saturating_sub(partial.trials),
             };
             let left = left as f64 / rate * 1000.0;
             slowest = Some(match slowest {
@@ -191,6 +204,20 @@ impl LabState {
             });
         }
         slowest
+    }
+
+    /// The state with its run at the beginning, for one that is about to start again.
+    pub(super) fn starting_again(&self) -> LabState {
+        let mut lab = self.clone();
+        let panes = lab
+            .look
+            .as_mut()
+            .map_or(&mut lab.panes, |look| &mut look.panes);
+        panes.fill(Pane {
+            phase: Phase::Begun,
+            ..Pane::default()
+        });
+        lab
     }
 
     /// Whether going back to the earlier results would replace a program that has none, and so is not kept.

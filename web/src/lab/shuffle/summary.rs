@@ -85,7 +85,7 @@ pub(super) fn Summary(
                     { for bars[side].draw(most, lang) }
                 </svg>
                 <p class="grounds">
-                    { view.grounds(settings, side, lang) }
+                    { with_code(&view.grounds(settings, side, lang)) }
                     if hides_bias { { lesson::say!(
                         lang,
                         " The bars cover only the first position of {n} elements, where no bias shows.",

@@ -18,6 +18,11 @@ use crate::strings::{Lang, times};
 /// Exact probabilities that differ by less than this are drawn as equal.
 const ROUNDING: f64 = 1e-9;
 
+pub(super) const MATRIX_BLIND_SPOT: [&str; 2] = [
+    " The matrix counts each element’s position separately. So it misses a bias in whole orders, such as a rotation’s, and one that is very small.",
+    "矩阵分别统计每个元素的位置，因此看不出整体顺序上的偏差（例如随机轮转），也看不出极小的偏差。",
+];
+
 /// The swaps of a trial.
 pub type Swaps = Rc<Vec<(usize, usize)>>;
 
@@ -122,11 +127,7 @@ impl View {
     pub(super) fn qualified_matrix(&self) -> Qualified<BiasMatrix<'_>> {
         let matrix = self.matrix();
         let shows = shows(matrix.p_value, matrix.exact, self.n);
-        let blind_spot = [
-            " The matrix counts each element’s position separately. So it misses a bias in whole orders, such as a rotation’s, and one that is very small.",
-            "矩阵分别统计每个元素的位置，因此看不出整体顺序上的偏差（例如随机轮转），也看不出极小的偏差。",
-        ];
-        self.verdict.qualify(matrix, shows, blind_spot)
+        self.verdict.qualify(matrix, shows, MATRIX_BLIND_SPOT)
     }
 
     /// The chart of permutations, with a description that agrees with the verdict.
@@ -261,7 +262,7 @@ impl View {
 }
 
 /// What a chart shows by its test, or else by its exact probabilities, which are fair at one in `outcomes`.
-fn shows(p_value: Option<f64>, exact: Option<&[f64]>, outcomes: usize) -> Shows {
+pub(super) fn shows(p_value: Option<f64>, exact: Option<&[f64]>, outcomes: usize) -> Shows {
     let distance = |exact: &[f64]| {
         let gaps = exact
             .iter()

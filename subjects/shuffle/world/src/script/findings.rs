@@ -20,8 +20,10 @@ pub struct Findings {
     pub choices: Vec<String>,
     /// Another of them that a small sample shows to be biased.
     pub biased_choice: Option<String>,
-    /// The length that is written into it.
+    /// The length that is written into it, or that of its caller's list if that is longer.
     pub length: Option<usize>,
+    /// Whether it takes a longer list too, and leaves the rest of that in place.
+    pub takes_longer: bool,
     /// The length of the list that the text gives it, although it takes others too.
     pub own_length: Option<usize>,
     /// What can go wrong in production, whatever the verdict.
@@ -36,9 +38,31 @@ pub struct Findings {
     pub sampled_lengths: Vec<usize>,
     /// Its bias, if only a longer list shows one.
     pub long_bias: Option<LongBias>,
-    /// For code in a language that does not run here: the built-in shuffle that it resembles, by its
-    /// place in [`balance::shuffle::NAMES`].
-    pub resembles: Option<usize>,
+    /// The language of code that does not run here.
+    pub foreign: Option<String>,
+}
+
+impl Findings {
+    /// Whether the code can be run with n elements.
+    #[must_use]
+    pub fn takes(&self, n: usize) -> bool {
+        self.length
+            .is_none_or(|length| n == length || n > length && self.takes_longer)
+    }
+
+    /// Records that code with a written length ignores any further elements. Its caller may have some.
+    #[cfg(feature = "script")]
+    pub(super) fn ignores_rest(&mut self) {
+        let Some(length) = self.length else { return };
+        self.takes_longer = true;
+        self.length = self
+            .length
+            .max(self.own_length.filter(|own| *own <= balance::MAX_N));
+        self.warnings.push(lesson::say!(
+            "The code moves only the first {length} elements. In a longer list, the later ones never move.",
+            "代码只移动前 {length} 个元素。列表更长时，后面的元素永远不会移动。"
+        ));
+    }
 }
 
 /// A bias in a sample of a list whose orders are not counted.
@@ -50,6 +74,8 @@ pub struct LongBias {
     pub trials: u64,
     /// What was observed, without a full stop.
     pub evidence: Sentence,
+    /// Whether the trials were successive calls in one process.
+    pub is_successive: bool,
 }
 
 /// The size of a bias.

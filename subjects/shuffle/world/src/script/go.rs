@@ -28,7 +28,7 @@ mod source;
 mod trial;
 mod words;
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use super::ScriptError;
@@ -55,6 +55,10 @@ pub(super) struct GoShuffle {
     /// For each length, the elements in ascending order. An element's number is its place there.
     elements: RefCell<BTreeMap<usize, Vec<Key>>>,
     series: RefCell<Option<Series>>,
+    /// Whether it is a function, and whether its trials are successive calls now.
+    can_repeat: bool,
+    is_successive: Cell<bool>,
+    next_call: RefCell<Option<Start>>,
     end: Position,
 }
 
@@ -134,6 +138,9 @@ impl GoShuffle {
         findings
             .warnings
             .extend(probed.harness.warnings.iter().cloned());
+        if length.is_some_and(|length| probed.ignores_beyond(length)) {
+            findings.ignores_rest();
+        }
         let mut others = all
             .iter()
             .zip(&findings.choices)
@@ -155,6 +162,9 @@ impl GoShuffle {
             randomness,
             elements: RefCell::default(),
             series: RefCell::default(),
+            can_repeat: !candidate.is_script(),
+            is_successive: Cell::new(false),
+            next_call: RefCell::default(),
             end: paste.end,
         })
     }
@@ -263,12 +273,29 @@ impl Code for GoShuffle {
         supply: &RefCell<DrawSource>,
     ) -> (Result<Vec<u8>, Failure>, u64) {
         let supply = &mut *supply.borrow_mut();
+        if self.is_successive.get() {
+            let mut start = self.next_call.borrow_mut();
+            let start = start.get_or_insert_with(|| self.harness.start(self.conditions(n, k)));
+            let trial = self.harness.call_once(start, supply);
+            let operations = trial.operations;
+            return (self.order(trial, n, supply), operations);
+        }
         // Trials at different times have no common start, and the tree has no swaps to watch.
         if self.randomness.needs_entropy || supply.watched {
             self.run_alone(n, k, supply)
         } else {
             self.run_in_series(n, k, supply)
         }
+    }
+
+    fn set_tentative(&self, is_tentative: bool) {
+        self.is_successive.update(|it| it && is_tentative);
+        self.next_call.take();
+    }
+
+    fn keep_state(&self) -> bool {
+        self.is_successive.set(self.can_repeat);
+        self.can_repeat
     }
 }
 

@@ -37,13 +37,15 @@ pub const SANDBOX_TIMEOUT: u32 = 5;
 pub enum SandboxRequest {
     /// Finds the shuffle in `text`, preferring the one named `choice`.
     Open { text: String, choice: String },
-    /// Runs `count` trials, with `Math.random` seeded. Tentative ones give up if they are slow.
+    /// Runs `count` trials, with `Math.random` seeded. Tentative ones give up if they are slow, and
+    /// successive ones share one copy of the program.
     Run {
         n: usize,
         k: u32,
         seed: [u32; 4],
         count: usize,
         is_tentative: bool,
+        is_successive: bool,
     },
 }
 
@@ -87,6 +89,9 @@ struct State {
     findings: Option<Findings>,
     error: Option<ScriptError>,
     is_tentative: bool,
+    /// Whether each trial loads the program again, and whether those of this series do not.
+    reloads: bool,
+    is_successive: bool,
     /// The kind of that error, if the sandbox has reported it and so can go on.
     reported: Option<String>,
     /// The length of the requested orders, and how many have not arrived.
@@ -107,6 +112,8 @@ impl Sandbox {
             findings: None,
             error: None,
             is_tentative: false,
+            reloads: false,
+            is_successive: false,
             reported: None,
             n: MIN_N,
             awaited: 0,
@@ -163,6 +170,7 @@ impl Sandbox {
             ),
             SandboxReply::Status(status) => {
                 if state.findings.is_none() {
+                    state.reloads = status.remarks.iter().any(|remark| remark == "reloads");
                     let findings = state.findings.insert(findings(&status, end.0));
                     state.paste.note_selection(findings);
                     if status.error.is_empty() {
@@ -179,7 +187,7 @@ impl Sandbox {
                 if status.remarks.iter().any(|remark| remark == "unbound") {
                     message = or_select(message);
                 }
-                ScriptError::at(position, message)
+                state.paste.advise(ScriptError::at(position, message))
             }
         };
         state.findings.get_or_insert_default();
@@ -225,6 +233,13 @@ impl Code for Sandbox {
             state.orders.clear();
         }
         state.is_tentative = is_tentative;
+        state.is_successive &= is_tentative;
+    }
+
+    fn keep_state(&self) -> bool {
+        let state = &mut *self.0.borrow_mut();
+        state.is_successive = state.reloads;
+        state.reloads
     }
 
     fn prepare(&self, n: usize, k: u32, generator: &mut Generator, wanted: u64) -> bool {
@@ -240,6 +255,7 @@ impl Code for Sandbox {
                 seed,
                 count: state.awaited,
                 is_tentative: state.is_tentative,
+                is_successive: state.is_successive,
             });
         }
         assert_eq!(
@@ -271,9 +287,13 @@ fn findings(status: &SandboxStatus, last_line: usize) -> Findings {
         own_length: Some(status.own_length).filter(|length| *length > 0),
         lines: Some(status.lines).filter(|&[first, last]| [1, first, last, last_line].is_sorted()),
         biased_choice: Some(shortened(&status.biased_choice)).filter(|name| !name.is_empty()),
+        foreign: (status.error == "typescript").then(|| "TypeScript".to_owned()),
         ..Findings::default()
     };
     let has = |remark: &str| status.remarks.iter().any(|known| known == remark);
+    if has("prefix") {
+        findings.ignores_rest();
+    }
     if has("bare") && findings.choices.len() < 2 {
         findings.name.insert_str(0, STATEMENTS);
     }
@@ -370,10 +390,10 @@ fn message(error: &str, detail: &str) -> Message {
             "asynchronous code is not supported here",
             "这里不支持异步代码",
         )),
-        "typescript" => or_select(both(
-            "this looks like TypeScript, whose type syntax must be removed before it runs here",
-            "这看起来是 TypeScript，要去掉类型语法才能在这里运行",
-        )),
+        "typescript" => both(
+            "this looks like TypeScript, whose types do not run here. Run it yourself, and the laboratory judges its output",
+            "这看起来是 TypeScript，它的类型语法无法在这里运行。请自己运行它，再让实验室评判它的输出",
+        ),
         "jsx" => or_select(both(
             "this looks like JSX, whose markup does not run here",
             "这看起来是 JSX，其中的标签无法在这里运行",

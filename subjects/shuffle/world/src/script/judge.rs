@@ -8,7 +8,8 @@
 //! A loop with a fixed number of steps can be fair for short lists only. So a program that is fair for both is also
 //! enumerated for 7 elements. The report gets a line if it is unfair there, or has too many outcomes.
 //! Unless it is unfair by then, it is sampled at its own list's length and at the longest that we
-//! can run (`long_list`).
+//! can run (`long_list`). Last, a function is called again and again in one process, because it
+//! may keep state between calls.
 //!
 //! ```text
 //! n = 3, k = 3: unfair, 0 1 2 has probability 5/27, 1 2 0 has probability 4/27; each must have 1/6 (729 outcomes)
@@ -44,6 +45,8 @@ pub struct Judging {
     /// The sample that follows the last phase, and the lengths that are left for it, last first.
     long: Option<LongSample>,
     long_lengths: Vec<usize>,
+    /// The length for successive calls, until they have been made.
+    successive_length: Option<usize>,
     lines: Vec<Sentence>,
     findings: Findings,
     /// Whether a short list was only sampled.
@@ -101,19 +104,35 @@ const MANY_TRIALS: u64 = 200_000;
 /// code, and is large.
 const CONFIRMING_TRIALS: u64 = 200;
 
+/// The successive calls. State that outlives a call makes a large difference, too.
+const CALLS: u64 = 200;
+
 /// A sample shows a bias only with a p-value below this, since "unfair" must not be bad luck.
 const CERTAIN_BELOW: f64 = 1e-6;
 
 /// Starts to judge a compiled program.
 #[must_use]
 pub fn judging(program: Rc<Program>) -> Judging {
+    judging_at(program, None)
+}
+
+/// Like [`judging`], for a user who has asked for a list of this length.
+#[must_use]
+pub fn judging_at(program: Rc<Program>, asked: Option<usize>) -> Judging {
     let Findings {
         name,
         choices,
-        length,
         warnings,
+        own_length,
         ..
     } = &program.findings;
+    let asked = asked.filter(|n| program.findings.takes(*n));
+    let length = program
+        .findings
+        .length
+        .map(|length| asked.unwrap_or(length));
+    let own_length = own_length.filter(|own| (3..=MAX_N).contains(own));
+    let is_long = |n: &usize| (MEDIUM + 1..MAX_N).contains(n) && length.is_none();
     let n = length.unwrap_or(3).min(MEDIUM);
     let mut judging = Judging {
         program: program.clone(),
@@ -122,7 +141,8 @@ pub fn judging(program: Rc<Program>) -> Judging {
         has_verdict: false,
         stage: first_phase(&program, n),
         long: None,
-        long_lengths: Vec::new(),
+        long_lengths: Vec::from_iter(asked.filter(is_long)),
+        successive_length: Some(length.or(own_length).unwrap_or(MEDIUM)),
         lines: warnings.clone(),
         findings: program.findings.clone(),
         is_unproved: false,
@@ -143,10 +163,10 @@ pub fn judging(program: Rc<Program>) -> Judging {
             .all(|n| is_idle(length.unwrap_or(n)))
     {
         judging.mistake = Some(ScriptError::no_draw(program.end));
-    } else if let Some(length) = *length {
+    } else if let Some((length, written)) = length.zip(program.findings.length) {
         judging.lines.push(say!(
-            "other lengths: not checked, the program is written for {length} elements; use the list's length to make it general",
-            "其他长度：未检查，程序是按 {length} 个元素写的；改用列表的长度才能通用"
+            "other lengths: not checked, the program is written for {written} elements; use the list's length to make it general",
+            "其他长度：未检查，程序是按 {written} 个元素写的；改用列表的长度才能通用"
         ));
         if length > MEDIUM {
             judging.long_lengths.push(length);
@@ -229,7 +249,7 @@ impl Judging {
                 self.lines.push(line);
                 self.record(finding);
                 self.n = match self.n {
-                    _ if self.is_fixed => return self.conclude(),
+                    _ if self.is_fixed => return self.next_long(),
                     3 => 4,
                     4 if self.findings.fair_lengths == [3, 4] => MEDIUM,
                     _ => return self.begin_long(),
@@ -270,28 +290,41 @@ impl Judging {
         self.long_lengths.push(MAX_N);
         self.long_lengths
             .extend(self.findings.own_length.filter(is_new));
+        self.long_lengths.sort_unstable_by(|a, b| b.cmp(a));
+        self.long_lengths.dedup();
         self.next_long();
     }
 
     fn next_long(&mut self) {
-        let Some(n) = self.long_lengths.pop().filter(|_| !self.is_unfair()) else {
-            return self.conclude();
-        };
         let is_proved = self.findings.fair_lengths.contains(&MEDIUM);
-        let trials = if is_proved {
-            CONFIRMING_TRIALS
-        } else {
-            FEW_TRIALS
+        let (n, trials, is_successive) = match self.long_lengths.pop() {
+            _ if self.is_unfair() => return self.conclude(),
+            Some(n) if is_proved => (n, CONFIRMING_TRIALS, false),
+            Some(n) => (n, FEW_TRIALS, false),
+            None => match self.successive_length.take() {
+                Some(n) if self.program.code.keep_state() => (n, CALLS, true),
+                _ => return self.conclude(),
+            },
         };
         self.n = n;
-        self.long = Some(LongSample::new(n, trials));
+        self.long = Some(LongSample::new(n, trials, is_successive));
         self.program.code.set_tentative(true);
     }
 
     fn record_long(&mut self, result: LongResult) {
         self.program.code.set_tentative(false);
         let n = self.n;
+        let is_successive = self.long.as_ref().is_some_and(|long| long.is_successive);
         let (start, rest) = match result {
+            LongResult::NoBias { trials } if is_successive => (
+                say!("{trials} successive calls, ", "{trials} 次连续调用，"),
+                say!("no bias found", "未发现偏差"),
+            ),
+            // A deck that deals its cards cannot be shuffled twice.
+            LongResult::NotTried(reason) if is_successive => (
+                say!("successive calls not tried, ", "未试验连续调用，"),
+                reason,
+            ),
             LongResult::NoBias { trials } => {
                 self.findings.sampled_lengths.push(n);
                 (
@@ -302,10 +335,14 @@ impl Judging {
             LongResult::Biased(bias) => {
                 let trials = bias.trials;
                 self.findings.long_bias = Some(bias.clone());
-                (
-                    say!("{trials} trials, biased: ", "{trials} 次试验，有偏："),
-                    bias.evidence,
-                )
+                let start = match is_successive {
+                    true => say!(
+                        "{trials} successive calls, biased: ",
+                        "{trials} 次连续调用，有偏："
+                    ),
+                    false => say!("{trials} trials, biased: ", "{trials} 次试验，有偏："),
+                };
+                (start, bias.evidence)
             }
             LongResult::NotTried(reason) => {
                 self.findings.warnings.push(say!(

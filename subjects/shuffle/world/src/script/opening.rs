@@ -44,17 +44,16 @@ pub fn open(text: &str, findings: &mut Findings) -> Result<Opened, ScriptError> 
         Language::Go => Ok(Opened::Go),
         Language::JavaScript => Ok(Opened::JavaScript(Sandbox::new(paste))),
         Language::Other(name) => {
-            let lookalike = paste.lookalike();
-            findings.resembles = balance::shuffle::NAMES
-                .iter()
-                .position(|name| *name == lookalike);
+            findings.foreign = Some(name.to_owned());
             Err(ScriptError::at(
                 (1, 1),
                 both(
                     format!(
-                        "this looks like {name}, and the shuffle laboratory runs only Go, JavaScript and Rhai"
+                        "this looks like {name}, and the shuffle laboratory runs only Go, JavaScript and Rhai. Run it yourself, and the laboratory judges its output"
                     ),
-                    format!("这看起来是 {name}，而洗牌实验室只能运行 Go、JavaScript 和 Rhai"),
+                    format!(
+                        "这看起来是 {name}，而洗牌实验室只能运行 Go、JavaScript 和 Rhai。请自己运行它，再让实验室评判它的输出"
+                    ),
                 ),
             ))
         }
@@ -70,7 +69,7 @@ pub fn open_go(text: &str, findings: &mut Findings) -> Result<Program, ScriptErr
     let shuffle = GoShuffle::open(&paste, findings);
     paste.note_selection(findings);
     Ok(Program::new(
-        Box::new(shuffle?),
+        Box::new(shuffle.map_err(|error| paste.advise(error))?),
         Rc::default(),
         findings.clone(),
         paste.end,

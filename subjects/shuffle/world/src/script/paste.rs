@@ -227,69 +227,11 @@ impl Paste {
         }
     }
 
-    /// The name of the built-in shuffle that the code looks most like. It is a guess from the text.
-    pub(super) fn lookalike(&self) -> &'static str {
-        let code = self.code.to_ascii_lowercase();
-        let calls = [
-            "rand(",
-            "random(",
-            "randint(",
-            "randrange(",
-            "next(",
-            "nextint(",
-            "_range(",
-            "random.range(",
-            "random_int(",
-            "uniform(",
-        ];
-        let is_set_up = |line: &&str| {
-            line.contains("srand") || line.contains("new ") && !line.contains(".next")
-        };
-        let lines = code.lines().filter(|line| !is_set_up(line));
-        let draws: Vec<&str> = lines
-            .filter_map(|line| {
-                calls
-                    .iter()
-                    .find_map(|call| Some(&line[line.find(call)?..]))
-            })
-            .collect();
-        let names = balance::shuffle::NAMES;
-        let [
-            random_swaps,
-            with_any,
-            fisher_yates,
-            _,
-            sattolo,
-            _,
-            comparator,
-        ] = names;
-        let [draw, others @ ..] = &draws[..] else {
-            return fisher_yates;
-        };
-        let words = Tokens::of(draw).words;
-        match words.split(|word| *word == ";").next().unwrap_or_default() {
-            // A sort by random keys is fair.
-            _ if ["key=", "sort_by", "orderby"]
-                .iter()
-                .any(|sign| code.contains(sign))
-                && !code.contains("cmp") =>
-            {
-                fisher_yates
-            }
-            _ if code.contains("sort") => comparator,
-            // Counting from the length, as Java's library does.
-            _ if ["i-1]", "i-1,"]
-                .iter()
-                .any(|last| code.replace(' ', "").contains(last)) =>
-            {
-                fisher_yates
-            }
-            _ if !others.is_empty() => random_swaps,
-            [.., "%", "i"]
-            | [.., "nextint" | "next" | "randrange", "(", "i", ")"]
-            | [.., "i", "-", "1", ")"] => sattolo,
-            words if words.contains(&"i") || code.contains("while") => fisher_yates,
-            _ => with_any,
+    /// Once the code is a selection, the advice to make one cannot help.
+    pub(super) fn advise(&self, error: ScriptError) -> ScriptError {
+        match self.surrounding {
+            Some(_) => error.after_selection(),
+            None => error,
         }
     }
 }

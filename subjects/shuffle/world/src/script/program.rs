@@ -44,6 +44,12 @@ pub(crate) trait Code {
 
     /// Begins or ends a series of trials whose failure must not affect later ones.
     fn set_tentative(&self, _is_tentative: bool) {}
+
+    /// Makes the trials of the next tentative series successive calls, which keep the program's
+    /// state. Returns false if they would be no different.
+    fn keep_state(&self) -> bool {
+        false
+    }
 }
 
 /// Why a run has no result.

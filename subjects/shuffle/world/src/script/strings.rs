@@ -145,12 +145,30 @@ pub(super) fn both(en: impl Into<String>, zh: impl Into<String>) -> Message {
     (en.into(), zh.into())
 }
 
+const SELECT: [&str; 2] = [
+    ". If the shuffle itself does not need that, select its statements, with those that declare its variables, and press the laboratory’s “Judge the selected lines”",
+    "。如果洗牌本身用不到这部分，可以在实验室里选中洗牌的语句，连同声明其变量的语句，再点“评判选中的行”",
+];
+
+const RUN_IT: [&str; 2] = [
+    ". The selected lines cannot run by themselves, so run the whole program yourself, and let the laboratory judge its output",
+    "。选中的行无法单独运行，请自己运行整个程序，再让实验室评判它的输出",
+];
+
 /// Adds the way around an obstacle that may lie outside the shuffle itself.
 pub(super) fn or_select((en, zh): Message) -> Message {
-    (
-        en + ". If the shuffle itself does not need that, select its statements, with those that declare its variables, and press the laboratory’s “Judge the selected lines”",
-        zh + "。如果洗牌本身用不到这部分，可以在实验室里选中洗牌的语句，连同声明其变量的语句，再点“评判选中的行”",
-    )
+    (en + SELECT[0], zh + SELECT[1])
+}
+
+impl ScriptError {
+    /// Replaces the advice of [`or_select`].
+    pub(super) fn after_selection(self) -> ScriptError {
+        ScriptError {
+            en: self.en.replace(SELECT[0], RUN_IT[0]),
+            zh: self.zh.replace(SELECT[1], RUN_IT[1]),
+            ..self
+        }
+    }
 }
 
 fn parse_message(error: &ParseErrorType) -> Message {

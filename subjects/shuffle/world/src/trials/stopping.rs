@@ -66,7 +66,7 @@ pub enum Inconclusive {
 const TRIALS_MIN: u64 = 20_000;
 
 /// A run that shows no bias ends after this many trials, even without a proof.
-const TRIALS_ENOUGH: u64 = 1_000_000;
+pub const TRIALS_ENOUGH: u64 = 1_000_000;
 
 /// A chi-squared test needs this expected count in each cell.
 const MIN_EXPECTED: u64 = 5;

@@ -4,8 +4,8 @@ use balance::Shuffle;
 use balance::generator::Kind;
 use lesson::Job;
 use shuffle_world::script::internal::{
-    Findings, Opened, findings, go_source, judging, open, open_go, with_choice, with_selection,
-    without_selection,
+    Findings, Opened, findings, go_source, judging, judging_at, open, open_go, with_choice,
+    with_selection, without_selection,
 };
 use shuffle_world::script::{Fix, Program, judge, of_shuffle};
 use shuffle_world::trials::ProgramJob;
@@ -49,11 +49,7 @@ fn summary(text: &str) -> (String, String) {
             .iter()
             .map(|warning| format!("warns {warning}")),
     );
-    parts.extend(
-        found
-            .resembles
-            .map(|at| format!("resembles {}", balance::shuffle::NAMES[at])),
-    );
+    parts.extend(found.foreign.map(|name| format!("foreign {name}")));
     parts.extend(found.bias.map(|bias| match bias.trials {
         0 => format!("ratio {} for {}", bias.ratio, bias.n),
         _ => "sampled".into(),
@@ -176,4 +172,18 @@ fn a_rotation_of_a_long_list_is_caught_by_its_first_two_elements() {
     };
     assert!(p_value("r := rand.Intn(n)\na = append(a[r:], a[:r]...)") < 1e-99);
     assert!(p_value("a = rand.Perm(n)") > 0.001);
+}
+
+#[test]
+fn a_longer_list_that_the_user_asks_for_is_judged() {
+    let program = Program::parse(
+        "for i := 50; i > 0; i-- { j := rand.Intn(i + 1); a[i], a[j] = a[j], a[i] }",
+    );
+    let mut judging = judging_at(program.unwrap().into(), Some(52));
+    while !judging.advance(1_000).is_complete() {}
+    let evidence = findings(&judging).long_bias.unwrap().evidence;
+    assert!(
+        evidence.en().starts_with("element 51 ends at position 51"),
+        "{evidence}"
+    );
 }

@@ -49,6 +49,15 @@ impl View {
     pub(crate) fn qualifier(&self, lang: Lang) -> Option<String> {
         let trials = charts::count(self.trials, lang);
         match self.verdict {
+            Verdict::Unfair
+                if self
+                    .findings
+                    .long_bias
+                    .as_ref()
+                    .is_some_and(|bias| bias.is_successive) =>
+            {
+                Some(say!(lang, "measured in successive calls", "对连续调用实测"))
+            }
             Verdict::Unfair if let Some(LongBias { n, .. }) = self.findings.long_bias => {
                 Some(say!(lang, "measured for {n} elements", "对 {n} 个元素实测"))
             }
@@ -88,6 +97,12 @@ impl View {
             (Verdict::Unfair, _) if let Some(bias) = &self.findings.long_bias => {
                 grounds += &basis(bias.n, bias.trials, lang);
                 grounds.extend(lang.say([bias.evidence.en(), "."], [bias.evidence.zh(), "。"]));
+                if bias.is_successive {
+                    grounds += lang.say(
+                        " The code keeps state between calls. The charts show only the first call of each process, so they miss this.",
+                        "代码在两次调用之间保留了状态。图表只统计每个进程的第一次调用，所以看不出这个问题。",
+                    );
+                }
             }
             (Verdict::Unfair, _) if self.findings.bias.is_some() => {}
             _ => grounds += &self.verdict.reason(settings, side, lang),

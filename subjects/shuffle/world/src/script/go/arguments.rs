@@ -40,6 +40,8 @@ pub(super) struct Arguments<'a> {
     words: &'a [&'a str],
     /// The statements so far.
     pub code: String,
+    /// Those that run again before each further call.
+    pub again: String,
     /// Whether they make a list, and whether that is an array, whose length is not ours to choose.
     pub has_list: bool,
     pub has_array: bool,
@@ -57,6 +59,7 @@ impl<'a> Arguments<'a> {
             outline,
             words,
             code: String::new(),
+            again: String::new(),
             has_list: false,
             has_array: false,
             warnings: Vec::new(),
@@ -68,6 +71,11 @@ impl<'a> Arguments<'a> {
 
     pub(super) fn emit(&mut self, statement: &str) {
         self.code.extend([statement, "; "]);
+    }
+
+    /// Makes the statements since this length of `code` run before each call.
+    pub(super) fn repeat_from(&mut self, start: usize) {
+        self.again += &self.code[start..];
     }
 
     /// A type without its names.
@@ -111,7 +119,9 @@ impl<'a> Arguments<'a> {
                 } else {
                     "Seed"
                 };
-                self.emit(&format!("{place} = {spelled}({LAB}.{function}())"));
+                let statement = format!("{place} = {spelled}({LAB}.{function}())");
+                self.again.extend([&statement, "; "]);
+                self.emit(&statement);
                 // A field is likely to keep its value between calls.
                 let notes = if depth > 0 {
                     &mut self.warnings

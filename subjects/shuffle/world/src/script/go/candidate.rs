@@ -266,6 +266,16 @@ impl Probed {
         })
     }
 
+    /// Whether it takes a list with one more element, and leaves that one in place.
+    pub(super) fn ignores_beyond(&self, length: usize) -> bool {
+        (0..PROBES).all(|seed| {
+            let conditions = Conditions::of_length(length + 1).varied(seed);
+            let trial = self.harness.probe(conditions, seed);
+            let list = self.location.read(&trial.watched);
+            trial.failure.is_none() && list.len() == length + 1 && list.iter().max() == list.last()
+        }) && length < balance::MAX_N
+    }
+
     /// The only length that it works for, if that is written into it.
     pub(super) fn fixed_length(&self) -> Option<usize> {
         let draws_for =

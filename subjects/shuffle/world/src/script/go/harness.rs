@@ -168,6 +168,9 @@ impl<'a> Writer<'a> {
                 self.locals(part.range.clone());
             }
         }
+        // The host lets a function go round again if it wants successive calls.
+        let repeats = function.is_some_and(|function| function.name != "main");
+        self.arguments.code += if repeats { "for { " } else { "" };
         self.arguments.emit(&format!("{LAB}.Begin()"));
         let results: Vec<String> = (0..results)
             .map(|at| format!("lockstepResult{at}"))
@@ -177,6 +180,10 @@ impl<'a> Writer<'a> {
             .emit(&format!("{} {assignment} {call}", results.join(", ")));
         for result in &results {
             self.watch(result, "", Role::Returned);
+        }
+        if repeats {
+            let again = std::mem::take(&mut self.arguments.again);
+            self.arguments.emit(&format!("{LAB}.Done(); {again} }}"));
         }
         let count = self.options.only.map_or(self.slots.len(), |_| 1);
         self.additions.trial = format!(
@@ -247,15 +254,24 @@ impl<'a> Writer<'a> {
                 .emit(&format!("var {place} {}", kind.join(" ")));
             self.watch(&place, name, Role::Shared);
             let is_receiver = function.receiver.is_some() && places.len() == 1;
-            if !self.arguments.fill(&place, Field { name, kind: &kind }, 0) && !is_receiver {
+            let start = self.arguments.code.len();
+            let is_filled = self.arguments.fill(&place, Field { name, kind: &kind }, 0);
+            // Each call gets a fresh list, but a struct keeps its fields.
+            let target = kind.strip_prefix(&["*"]).unwrap_or(&kind);
+            if self.arguments.underlying(target).starts_with(&["["]) {
+                self.arguments.repeat_from(start);
+            }
+            if !is_filled && !is_receiver {
                 open.push((place, *name, kind));
             }
         }
+        let start = self.arguments.code.len();
         for (place, name, kind) in &open {
             if !self.fill_other(place, Field { name, kind }, open.len() == 1) {
                 return Err(Problem::Parameter(name));
             }
         }
+        self.arguments.repeat_from(start);
         let mut callee = function.name.to_owned();
         if function.receiver.is_some() {
             callee = format!("{}.{callee}", places.remove(0));

@@ -28,7 +28,9 @@ pub(super) enum Problem<'a> {
     OtherElements,
     Ended(&'a Ending),
     Deadlock,
-    Schedule,
+    Schedule {
+        has_drawn: bool,
+    },
     Clock,
     ConstantSeed {
         is_global: bool,
@@ -107,7 +109,11 @@ impl Problem<'_> {
                 "all goroutines are blocked: deadlock",
                 "所有 goroutine 都被阻塞：死锁",
             ),
-            Problem::Schedule => both(
+            Problem::Schedule { has_drawn: true } => or_select(both(
+                "the result also depends on the order of a map or of goroutines, which is not Go's here, although a fair shuffle is fair from any first order",
+                "结果还取决于 map 的遍历顺序或 goroutine 的调度顺序，而这里的顺序与 Go 不同；不过，公平的洗牌从任何初始顺序出发都是公平的",
+            )),
+            Problem::Schedule { has_drawn: false } => both(
                 "the result depends on the order of a map or of goroutines, which is not Go's here. Go does not promise that either is uniform, so draw from math/rand",
                 "结果取决于 map 的遍历顺序或 goroutine 的调度顺序，而这里的顺序与 Go 不同。Go 并不保证它们是均匀的，请改用 math/rand",
             ),

@@ -48,7 +48,8 @@ impl Randomness {
             (1..=TWINS).any(|seed| order(base, seed) != order(change(seed), seed))
         };
         if depends_on(&|schedule| Conditions { schedule, ..base }) {
-            return Err((Problem::Schedule, harness.position));
+            let has_drawn = probed.has_drawn;
+            return Err((Problem::Schedule { has_drawn }, harness.position));
         }
         let trial = harness.probe(base, 0);
         let mut randomness = Randomness::default();

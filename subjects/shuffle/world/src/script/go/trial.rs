@@ -1,7 +1,7 @@
 //! Runs a harness once, and answers its requests for draws, seeds and the time.
 //!
 //! Each trial has its own process. Otherwise a list in a global variable would be shuffled again and
-//! again, which makes any shuffle look fair.
+//! again, which makes any shuffle look fair. Only the judge's successive calls share one.
 
 use balance::generator::{Kind, seed_for_chunk};
 use goroutines::internal::{Checkpoint, activities, inspect_lists};
@@ -103,6 +103,10 @@ pub(super) struct Trial {
     now: i64,
     /// The draw that it waits for. `None` once it has ended.
     pending: Option<Request>,
+    /// The request with which it has ended. An answer starts the next call.
+    end: Option<Request>,
+    /// The process's instructions before this call.
+    earlier_work: u64,
 }
 
 /// A trial before its first draw. Up to there, all trials with equal conditions are the same.
@@ -120,8 +124,8 @@ impl Harness {
     }
 
     pub(super) fn run(&self, conditions: Conditions, supply: &mut DrawSource) -> Trial {
-        let (process, trial) = self.begin(conditions);
-        self.finish(process, trial, supply)
+        let (mut process, trial) = self.begin(conditions);
+        self.finish(&mut process, trial, supply)
     }
 
     pub(super) fn start(&self, conditions: Conditions) -> Start {
@@ -132,8 +136,24 @@ impl Harness {
 
     /// Like [`Harness::run`], without initialising the packages and filling the list again.
     pub(super) fn resume(&self, start: &Start, supply: &mut DrawSource) -> Trial {
-        let process = start.process.restore(&self.compiled.program);
-        self.finish(process, start.trial.clone(), supply)
+        let mut process = start.process.restore(&self.compiled.program);
+        self.finish(&mut process, start.trial.clone(), supply)
+    }
+
+    /// Like [`Harness::resume`], but it moves `start` on to the next call, which comes at another time.
+    pub(super) fn call_once(&self, start: &mut Start, supply: &mut DrawSource) -> Trial {
+        let mut process = start.process.restore(&self.compiled.program);
+        let trial = self.finish(&mut process, start.trial.clone(), supply);
+        let mut next = trial.clone();
+        if let Some(end) = next.end.take() {
+            next.earlier_work = process.work();
+            next.conditions = next.conditions.varied(next.conditions.argument);
+            process.answer(end.task, 0, &[]);
+            next.failure = self.run_to_draw(&mut process, &mut next).err();
+        }
+        start.process = Checkpoint::of(process);
+        start.trial = next;
+        trial
     }
 
     fn begin(&self, conditions: Conditions) -> (Process<'_>, Trial) {
@@ -147,15 +167,15 @@ impl Harness {
         (process, trial)
     }
 
-    fn finish(&self, mut process: Process, mut trial: Trial, supply: &mut DrawSource) -> Trial {
+    fn finish(&self, process: &mut Process, mut trial: Trial, supply: &mut DrawSource) -> Trial {
         while let Some(request) = trial.pending.take() {
             if supply.watched {
-                trial.history.push(watched(&process));
+                trial.history.push(watched(process));
             }
             trial.failure = match trial.draw(&request, supply) {
                 Ok(number) => {
                     process.answer(request.task, number as i64, &[]);
-                    self.run_to_draw(&mut process, &mut trial).err()
+                    self.run_to_draw(process, &mut trial).err()
                 }
                 Err(error) => {
                     let position = (self.line_among(&[request.line]), 1);
@@ -166,13 +186,13 @@ impl Harness {
                 }
             };
         }
-        trial.operations = process.work() / INSTRUCTIONS_PER_OPERATION;
+        trial.operations = (process.work() - trial.earlier_work) / INSTRUCTIONS_PER_OPERATION;
         trial
     }
 
     /// Runs until a draw is pending, or the trial has ended.
     fn run_to_draw(&self, process: &mut Process, trial: &mut Trial) -> Result<(), Failure> {
-        while process.work() <= OPERATIONS * INSTRUCTIONS_PER_OPERATION {
+        while process.work() - trial.earlier_work <= OPERATIONS * INSTRUCTIONS_PER_OPERATION {
             match process.run(trial.now) {
                 Stop::Request(request) if request.kind <= BITS => {
                     trial.pending = Some(request);
@@ -180,6 +200,7 @@ impl Harness {
                 }
                 Stop::Request(request) if request.kind > SETTING => {
                     trial.watched = watched(process);
+                    trial.end = Some(request);
                     return Ok(());
                 }
                 Stop::Request(request) => {

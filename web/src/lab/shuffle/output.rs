@@ -1,0 +1,216 @@
+//! Judges what a program has printed. A worker reads the file, and sends only the verdict and its counts.
+//!
+//! Nothing is kept in the address or in storage: the input can be printed again.
+
+mod charts;
+mod recognition;
+mod result;
+
+use std::rc::Rc;
+
+use shuffle_output::internal::{Report, Request, Response, SNIPPETS};
+use wasm_bindgen::JsCast;
+use web_sys::{Blob, File, HtmlSelectElement};
+use worker::internal::SHUFFLE_OUTPUT;
+use yew::prelude::*;
+
+use crate::components::with_code;
+use crate::lab::file_input;
+use crate::lab::file_worker::Client;
+use crate::strings::Lang;
+pub(super) use charts::Charts;
+pub(super) use recognition::{in_editor, in_paste};
+
+/// Which side of the page is shown. Each keeps its state behind the other.
+#[derive(Clone, Default)]
+pub(super) struct Visit {
+    pub is_shown: bool,
+    pub has_been_shown: bool,
+    /// The latest output that the editor has handed over.
+    pub file: Option<Blob>,
+}
+
+impl Visit {
+    pub(super) fn showing(&self, file: Option<Blob>) -> Visit {
+        Visit {
+            is_shown: true,
+            has_been_shown: true,
+            file: file.or(self.file.clone()),
+        }
+    }
+
+    pub(super) fn toggled(&self) -> Visit {
+        Visit {
+            is_shown: !self.is_shown,
+            ..self.showing(None)
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct OutputProps {
+    pub lang: Lang,
+    /// The address of the script worker.
+    pub worker: String,
+    pub file: Option<Blob>,
+    /// The language of the code in the editor, if that does not run here.
+    pub language: Option<String>,
+}
+
+pub(super) enum Message {
+    Open(Blob),
+    Heard(Result<Response, String>),
+    Stop,
+    Language(usize),
+    Nothing,
+}
+
+#[derive(Default)]
+pub(super) struct OutputJudge {
+    /// The worker and its percentage, while it reads.
+    reading: Option<(Client, u8)>,
+    name: Option<String>,
+    verdict: Option<Result<Rc<Report>, String>>,
+    /// The place of the shown lines among the snippets.
+    language: usize,
+    board: NodeRef,
+    /// Whether the focus is in an editor that has just been hidden.
+    takes_focus: bool,
+}
+
+impl Component for OutputJudge {
+    type Message = Message;
+    type Properties = OutputProps;
+
+    fn create(ctx: &Context<Self>) -> OutputJudge {
+        let mut judge = OutputJudge::default();
+        judge.take_over(ctx, None);
+        judge
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &OutputProps) -> bool {
+        self.take_over(ctx, Some(old));
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match (message, &mut self.reading) {
+            (Message::Open(file), _) => self.open(ctx, file),
+            (Message::Heard(Ok(Response::Progress(read))), Some((_, percent))) => *percent = read,
+            (Message::Heard(Ok(Response::Done(verdict))), _) => self.end(verdict.map(Rc::from)),
+            (Message::Heard(Err(why)), _) => self.end(Err(why)),
+            (Message::Stop, Some((client, _))) => client.send(Request::Stop, None),
+            (Message::Language(language), _) => self.language = language,
+            _ => return false,
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(board) = self.board.cast::<web_sys::HtmlElement>()
+            && std::mem::take(&mut self.takes_focus)
+        {
+            // A hidden board takes no focus, and needs none.
+            let _ = board.focus();
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (lang, link) = (ctx.props().lang, ctx.link());
+        let choose = link.callback(|event: Event| {
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            Message::Language(select.selected_index().max(0) as usize)
+        });
+        let ondrop = link
+            .callback(|event| file_input::dropped(&event).map_or(Message::Nothing, Message::Open));
+        let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
+        let headline = self.verdict.iter().flatten().map(|report| &report.headline);
+        html! {
+            <>
+                <section class="settings output-input no-print" aria-label={lang.say("Your output", "你的输出")} ondrop={ondrop.clone()} ondragover={ondragover.clone()}>
+                    <div class="tv-input">
+                        <label for="tv-paste">{ lang.say("Paste the output, or drop its file", "粘贴输出，或拖入文件") }</label>
+                        { file_input::paste_field(link.callback(Message::Open)) }
+                        <p class="exports">{ file_input::chooser(lang.say("Choose a file", "选择文件"), true, link.callback(Message::Open)) }</p>
+                    </div>
+                    <details class="language" open={self.verdict.is_none()}>
+                        <summary>{ lang.say("What to print", "输出什么") }</summary>
+                        <p>{ with_code(lang.say(
+                            "Print one order per line, for a list as long as your real one: up to 1,000 numbers or names. Counts work too, such as those of `sort | uniq -c`, or `map[0:224436 1:128780]` for first places.",
+                            "每行输出一个顺序，列表长度与实际使用的一致，最多 1,000 个数或名字。也可以输出计数，例如 `sort | uniq -c` 的结果，或者表示排第一次数的 `map[0:224436 1:128780]`。",
+                        )) }</p>
+                        <select onchange={choose} aria-label={lang.say("Language", "语言")}>
+                            { for SNIPPETS.iter().enumerate().map(|(at, (name, _))| html! { <option selected={at == self.language}>{ *name }</option> }) }
+                        </select>
+                        { snippet(SNIPPETS[self.language].0) }
+                        <p>{ with_code(lang.say(
+                            "Save the output with `> orders.txt`. In a terminal or in CI, `| lockstep shuffle` gives the same verdict.",
+                            "用 `> orders.txt` 保存输出。在终端或 CI 里，`| lockstep shuffle` 会给出同样的结论。",
+                        )) }</p>
+                    </details>
+                </section>
+                <section class="board output-result" ref={self.board.clone()} tabindex="-1" aria-label={lang.say("Results", "结果")} {ondrop} {ondragover}>
+                    <p class="tv-status">
+                        if self.reading.is_some() || self.verdict.is_some() {
+                            <b>{ self.name.as_deref().unwrap_or(lang.say("Pasted text", "粘贴的文本")) }</b>
+                        } else {
+                            { lang.say("The verdict will appear here.", "结论会显示在这里。") }
+                        }
+                        if let Some((_, percent)) = &self.reading {
+                            <progress max="100" value={percent.to_string()} aria-label={lang.say("Read so far", "已读取")} />
+                            <button class="btn small" type="button" onclick={link.callback(|_| Message::Stop)}>{ lang.say("Stop", "停止") }</button>
+                        }
+                    </p>
+                    <p class="vh" role="status">{ for headline }</p>
+                    { match &self.verdict {
+                        Some(Ok(report)) => html! { <result::OutputResult {lang} report={report.clone()} /> },
+                        Some(Err(why)) => html! { <p class="misread" role="alert">{ with_code(why) }</p> },
+                        None => Html::default(),
+                    } }
+                </section>
+            </>
+        }
+    }
+}
+
+impl OutputJudge {
+    /// Takes what is new from the editor.
+    fn take_over(&mut self, ctx: &Context<Self>, old: Option<&OutputProps>) {
+        let OutputProps { file, language, .. } = ctx.props();
+        if let Some(language) = language {
+            self.language = place_of(language);
+        }
+        if let Some(file) = file
+            .clone()
+            .filter(|_| old.is_none_or(|old| old.file != *file))
+        {
+            self.open(ctx, file);
+            self.takes_focus = true;
+        }
+    }
+
+    fn open(&mut self, ctx: &Context<Self>, file: Blob) {
+        let OutputProps { lang, worker, .. } = ctx.props();
+        let tell = ctx.link().callback(Message::Heard);
+        let client = Client::spawn_as(SHUFFLE_OUTPUT, worker.clone(), *lang, tell);
+        self.name = file.dyn_ref().map(File::name);
+        client.send(Request::Read(*lang), Some(file));
+        (self.reading, self.verdict) = (Some((client, 0)), None);
+    }
+
+    fn end(&mut self, verdict: Result<Rc<Report>, String>) {
+        (self.reading, self.verdict) = (None, Some(verdict));
+    }
+}
+
+/// A language without lines of its own gets Python's.
+fn place_of(language: &str) -> usize {
+    let place = SNIPPETS.iter().position(|(name, _)| *name == language);
+    place.unwrap_or(0)
+}
+
+/// The lines that print a shuffle's output in a language.
+pub(super) fn snippet(language: &str) -> Html {
+    let (name, lines) = SNIPPETS[place_of(language)];
+    html! { <pre class="snippet" translate="no" tabindex="0" role="group" aria-label={name}><code>{ lines }</code></pre> }
+}
