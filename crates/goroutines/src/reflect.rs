@@ -29,6 +29,7 @@ pub(crate) enum Reflect {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mirror {
     Shape,
+    Underlying,
     Scalar,
     Load,
     Store,

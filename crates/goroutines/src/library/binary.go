@@ -1,4 +1,5 @@
-package binary
+
+// Byte orders and varints.
 
 type ByteOrder struct{ isBig bool }
 

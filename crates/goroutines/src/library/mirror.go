@@ -1,4 +1,4 @@
-// Package mirror reads and writes values of any type, for package json. Programs cannot import it.
+// Package mirror reads and writes values of any type, for packages json and binary. Programs cannot import it.
 //
 // It knows a value by its place: an interface that holds a pointer to it.
 package mirror
@@ -21,6 +21,9 @@ const (
 
 // ShapeAt describes the type at a place. The size is that of a number in bits, of an array, or of a struct or an interface in members.
 func ShapeAt(place any) (form, size int, spelling string, number int)
+
+// UnderlyingAt spells the underlying type, which tells an int from an int64.
+func UnderlyingAt(place any) string
 
 // ScalarAt returns a bool as 0 or 1, a number or a string. For a slice or a map it returns the length, and for any nil -1.
 func ScalarAt(place any) (n int64, f float64, s string)

@@ -78,6 +78,7 @@ pub(crate) fn native(name: &str, receiver: &str) -> Native {
         (_, "frameAt") => Native::Reflect(Reflect::Frame),
         (_, "goroutineNumber") => Native::Reflect(Reflect::Goroutine),
         (_, "ShapeAt") => mirror(Mirror::Shape),
+        (_, "UnderlyingAt") => mirror(Mirror::Underlying),
         (_, "ScalarAt") => mirror(Mirror::Scalar),
         (_, "LoadFrom") => mirror(Mirror::Load),
         (_, "StoreAt") => mirror(Mirror::Store),

@@ -25,6 +25,7 @@ macro_rules! packages {
     };
 }
 
+const BINARY: &str = concat!(include_str!("binary_values.go"), include_str!("binary.go"));
 const JSON: &str = concat!(
     include_str!("json/json.go"),
     include_str!("json/syntax.go"),
@@ -67,7 +68,7 @@ pub(crate) static PACKAGES: &[Package] = packages![
     Plain "crypto/sha1" SHA1,
     Plain "crypto/sha256" SHA256,
     Plain "encoding/base64" include_str!("base64.go"),
-    Plain "encoding/binary" include_str!("binary.go"),
+    Plain "encoding/binary" BINARY,
     Quiet "encoding/gob" include_str!("gob.go"),
     Quiet "encoding/hex" include_str!("hex.go"),
     Quiet "encoding/json" JSON,

@@ -117,9 +117,39 @@ func text() {
 	}
 }
 
+func encodings() {
+	type revision int64
+	type count int
+	type key struct {
+		Main revision
+		_    uint8
+		Sub  [2]int16
+		Dead bool
+	}
+	for _, data := range []any{int64(-2), revision(258), int8(-3), uint32(7), &key{Main: 1, Sub: [2]int16{-1, 2}, Dead: true}, struct{ n uint16 }{5},
+		[]uint16{1, 2}, []byte("ab"), 1.5, []float32{-0.1, 1e-40, float32(math.Inf(1))}, 1, count(1), []uint{}, "a", struct{ P []byte }{}} {
+		var buffer bytes.Buffer
+		err := binary.Write(&buffer, binary.BigEndian, data)
+		fmt.Println(binary.Size(data), buffer.Bytes(), err)
+	}
+	input := []byte{254, 255, 128, 255, 1, 0, 0, 0, 9, 255, 255, 2, 0, 3}
+	for _, data := range []any{new(int16), new(uint64), new(key), make([]int32, 2), new(float64), new(int), int8(0), new([2]int64)} {
+		var buffer bytes.Buffer
+		err := binary.Read(bytes.NewReader(input), binary.LittleEndian, data)
+		binary.Write(&buffer, binary.BigEndian, data)
+		fmt.Println(err, buffer.Bytes())
+	}
+	var k key
+	var fractions [2]float32
+	fmt.Println(binary.Read(bytes.NewReader(input), binary.LittleEndian, &k), binary.Read(bytes.NewReader(input), binary.BigEndian, fractions[:]))
+	fmt.Println(k, fractions, binary.Read(bytes.NewReader(nil), binary.BigEndian, &k.Main))
+	failure(func() { binary.Read(bytes.NewReader(input), binary.BigEndian, new(struct{ n uint16 })) })
+}
+
 func main() {
 	sequences()
 	containers()
 	numbers()
 	text()
+	encodings()
 }

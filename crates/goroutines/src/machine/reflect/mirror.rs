@@ -41,6 +41,7 @@ impl Machine<'_> {
         };
         Ok(match (function, &**types.kind(kind)) {
             (Mirror::Shape, _) => self.shape(kind),
+            (Mirror::Underlying, _) => vec![text(&types[types.underlying(kind)].name)],
             (Mirror::Scalar, _) => self.scalar(me, address, line),
             (Mirror::Load, Kind::Interface(_)) => vec![self.read(me, place, line)?],
             (Mirror::Load, _) => vec![Value::boxed(kind, self.read(me, place, line)?)],
