@@ -13,6 +13,7 @@ mod charts;
 mod contract;
 mod large;
 mod mistakes;
+mod remainder;
 mod smooth;
 mod tree;
 

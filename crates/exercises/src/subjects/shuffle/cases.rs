@@ -9,7 +9,7 @@ use lesson::exercise::Outcome;
 use super::call::{Call, Loads, Path, Script, earlier_sample, sleep};
 use super::large::{COUNTED_SERVERS, check_larger, check_path, search_all};
 use super::tree::{Ending, ROUNDING, Tree};
-use super::{charts, mistakes};
+use super::{charts, mistakes, remainder};
 use crate::cost::Cost;
 use crate::run::Run;
 use crate::trial::{Failure, Rejected, Trial, is_needless, sequences};
@@ -59,7 +59,10 @@ fn check_sample_limits(trial: &mut Trial, counts: bool) -> Result<(), Rejected> 
         "Three steps of Fisher–Yates touch at most six positions. Do you build or scan a list of all n servers?",
         "Fisher–Yates 走三步，最多只碰到六个位置。你是不是构造或扫描了全部 n 台服务器的列表？"
     );
-    let work = text!("5 calls with k = 3", "k = 3 的 5 次调用");
+    let work = text!(
+        "5 calls of `Sample` with k = 3",
+        "k = 3 时 `Sample` 的 5 次调用"
+    );
     trial.check_cost(cost(work, advice), |run, n| {
         let start = run.work();
         for seed in 0..5 {
@@ -179,9 +182,7 @@ fn recheck(trial: &mut Trial, exercises: usize) -> Result<(), Rejected> {
         [0, 1, 3].map(Call::Shuffle).to_vec(),
         [(0, 0), (3, 3), (4, 3)].map(sample).to_vec(),
     ];
-    for call in small[..exercises].iter().flatten() {
-        enumerate(trial, call, None)?;
-    }
+    enumerate_each(trial, small[..exercises].iter().flatten().cloned())?;
     if exercises > 1 {
         search_all(trial, [Call::Shuffle(300)])?;
     }
@@ -214,12 +215,7 @@ fn enumerate_all(
     what: Sentence,
 ) -> Result<(), Rejected> {
     let (what, what_zh) = what.both();
-    let (mut paths, mut has_loop) = (0, false);
-    for call in calls {
-        let tree = enumerate(trial, &call, None)?;
-        paths += tree.paths;
-        has_loop |= tree.unexplored() > 0.0;
-    }
+    let (paths, has_loop) = enumerate_each(trial, calls)?;
     trial.tried.push(if has_loop {
         text!(
             "For {what}: {paths} sequences of draws, shortest first, and no bias. Your code may draw again and again, so the judge cannot try them all.",
@@ -232,6 +228,28 @@ fn enumerate_all(
         )
     });
     Ok(())
+}
+
+/// Returns the number of paths, and whether a tree was infinite.
+fn enumerate_each(
+    trial: &mut Trial,
+    mut calls: impl Iterator<Item = Call>,
+) -> Result<(usize, bool), Rejected> {
+    let (mut paths, mut has_loop) = (0, false);
+    while let Some(call) = calls.next() {
+        let tree = match enumerate(trial, &call, None) {
+            Err(report) if report.outcome == Outcome::NotJudged => {
+                // A remainder may be fair for this call, but not for a later one.
+                remainder::check(trial, &call)?;
+                calls.try_for_each(|later| remainder::check(trial, &later))?;
+                return Err(report);
+            }
+            walked => walked?,
+        };
+        paths += tree.paths;
+        has_loop |= tree.unexplored() > 0.0;
+    }
+    Ok((paths, has_loop))
 }
 
 /// Makes the earlier call, or else this one twice, so that whatever it leaves behind can spoil the next.

@@ -4,7 +4,7 @@ use lesson::Sentence;
 
 use super::call::{Call, Path, Script};
 use super::cases::{attempt, check_source};
-use super::{charts, mistakes};
+use super::{charts, mistakes, remainder};
 use crate::run::Run;
 use crate::trial::{Failure, Mistake, Rejected, Trial};
 
@@ -34,7 +34,11 @@ pub(super) fn check_larger(
     counted: &[Call],
 ) -> Result<(), Rejected> {
     let mut most = 0;
-    search_all(trial, calls.inspect(|call| most = call.n()))?;
+    for call in calls {
+        most = call.n();
+        search_all(trial, [call.clone()])?;
+        remainder::check(trial, &call)?;
+    }
     for call in counted {
         attempt(trial, |run| check_counts(call, run))?;
     }
@@ -211,8 +215,8 @@ fn check_counts(call: &Call, run: &mut Run) -> Result<(), Failure> {
             "在 {calls} 次调用中，{what_zh}，共 {count} 次，而公平值约为 {fair:.0} 次。"
         ),
         advice: text!(
-            "The judge found no bias with up to {WALKED_SERVERS} servers. What does your code do differently with {n}?",
-            "服务器不超过 {WALKED_SERVERS} 台时，判题程序没有发现偏差。有 {n} 台时，你的代码有什么不同？"
+            "Is the bound of each draw exactly the number of choices, with no remainder `%` after it? Does your code take another path for a longer list?",
+            "每个随机数的上限是否恰好等于可选项的个数，之后也没有再取余（`%`）？列表较长时，你的代码是不是走了另一条路径？"
         ),
     }))
 }

@@ -6,8 +6,8 @@ use lesson::Sentence;
 use lesson::exercise::{Outcome, Report};
 
 use super::call::{Call, Path, list};
-use super::charts;
 use super::tree::{Leaf, ROUNDING, Tree};
+use super::{charts, remainder};
 use crate::trial::{Failure, Mistake, Rejected};
 
 /// A mistake without its evidence: the rule, the consequence and the advice.
@@ -145,7 +145,16 @@ pub(super) fn biased(tree: &Tree) -> Mistake {
         Call::Shuffle(n) => biased_shuffle(tree, *n),
         Call::Sample { .. } => biased_sample(tree),
     };
-    mistake(diagnosis, evidence)
+    let mut mistake = mistake(diagnosis, evidence);
+    let mut examples = tree.favourite().examples.iter();
+    if ["biased", "order"].contains(&mistake.rule)
+        && !matches!(call, Call::Intn(_))
+        && tree.unexplored() == 0.0
+        && examples.all(|path| remainder::is_wide(call, path))
+    {
+        (mistake.rule, mistake.advice) = ("modulo", remainder::advice(call));
+    }
+    mistake
 }
 
 fn reached<'t>(tree: &'t Tree) -> impl Iterator<Item = &'t Leaf> {

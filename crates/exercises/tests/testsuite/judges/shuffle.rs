@@ -69,7 +69,7 @@ fn intn_must_reject_the_values_that_are_left_over() {
 }
 
 #[test]
-fn masking_is_right_and_a_wide_remainder_is_not_judged() {
+fn masking_is_right_and_a_wide_remainder_is_not() {
     let masked = "package balancer\nimport \"math/bits\"
 func Intn(next func() int, n int) int {
 	for {
@@ -82,6 +82,26 @@ func Intn(next func() int, n int) int {
     assert_eq!(report.outcome, Outcome::Passed, "{}", text(&report));
     let wide = "x := next()<<12 | next()<<8 | next()<<4 | next(); limit > 0";
     let report = judge_changed("shuffle-intn", "x := next(); x < limit", wide);
+    assert_eq!(report.rule, "modulo", "{}", text(&report));
+}
+
+#[test]
+fn a_remainder_fails_where_its_bias_begins_unless_values_are_rejected() {
+    const LOOP: &str = "i := len(servers) - 1; i > 0; i-- {\n\t\tj := intn(i + 1)";
+    let judge = |draw| {
+        let forwards = format!("i := range servers {{\nj := {draw}");
+        judge_changed("shuffle-fisher-yates", LOOP, &forwards)
+    };
+    for (draw, servers) in [
+        ("intn(256) % (i + 1)", 3),
+        ("intn(1000) % (i + 1)", 3),
+        ("intn(12) % (i + 1)", 5),
+    ] {
+        let shown = text(&judge(draw));
+        let is_named = shown.starts_with(&format!("With {servers} servers"));
+        assert!(is_named && shown.contains("remainder"), "{shown}");
+    }
+    let report = judge("intn(1000); for j >= 1000-1000%(i+1) { j = intn(1000) }; j %= i + 1");
     assert_eq!(report.rule, "too-many-draws", "{}", text(&report));
 }
 
@@ -107,7 +127,7 @@ fn a_shuffle_must_make_every_order_equally_likely() {
             &[("servers[j], servers[i]", "servers[j], servers[j]")],
         ),
         Bug(
-            "few-draws",
+            "modulo",
             &[
                 ("for i := len", "r := intn(1 << 62)\nfor i := len"),
                 ("intn(i + 1)", "r % (i + 1)\nr /= i + 1"),
@@ -129,7 +149,7 @@ fn a_shuffle_must_make_every_order_equally_likely() {
         Bug("modulo", &[("intn(i + 1)", "intn(256) % (i + 1)")]),
         Bug("same-result", &[("intn(i + 1)", "uint8(intn(i + 1))")]),
         Bug("uneven", &[("i > 0", "i >= 0"), ("intn(i + 1)", ANY)]),
-        Bug("biased", &[("intn(i + 1)", "intn(6) % (i + 1)")]),
+        Bug("modulo", &[("intn(i + 1)", "intn(6) % (i + 1)")]),
         Bug(
             "few-draws",
             &[
