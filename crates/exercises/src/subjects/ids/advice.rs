@@ -8,7 +8,9 @@ pub(super) fn on_worker(session: &Session, call: &Call) -> Sentence {
     let layout = session.script.layout;
     let capacity = layout.step_max() + 1;
     let is_full = |id: &i64| layout.parts(*id).step == layout.step_max();
-    if let Some(id @ ..=0) = call.id {
+    if let Some(advice) = on_worker_type(session) {
+        advice
+    } else if let Some(id @ -1..=0) = call.id {
         text!(
             "The result was `{id}, nil`. Does a path that gives up forget to return an error?",
             "返回值是 `{id}, nil`。是不是某条放弃的路径忘了返回错误？"
@@ -24,6 +26,27 @@ pub(super) fn on_worker(session: &Session, call: &Call) -> Sentence {
             "这次调用传给 `Pack` 的是哪些值？每个值都放得进自己的字段吗？"
         )
     }
+}
+
+/// The cases with small worker IDs come first, so a large one that spoils the first ID is the likely cause.
+fn on_worker_type(session: &Session) -> Option<Sentence> {
+    let worker = session.script.worker;
+    (worker > i8::MAX.into() && session.ids.is_empty()).then(|| {
+        text!(
+            "Smaller worker IDs were right. Does {worker} fit the type in which you keep or pass the worker ID, and any mask that you apply to it?",
+            "较小的机器 ID 没有出错。保存或传递机器 ID 的类型放得下 {worker} 吗？你用的掩码会不会截掉它的高位？"
+        )
+    })
+}
+
+/// One negative field spoils all those above it, so the broken property says little.
+pub(super) fn on_negative(session: &Session, id: i64) -> Sentence {
+    on_worker_type(session).unwrap_or_else(|| {
+        text!(
+            "The ID {id} is negative. Does this call pass a negative value to `Pack`, such as a sequence number that has overflowed its type?",
+            "ID {id} 是负数。这次调用是不是给 `Pack` 传了负值，比如超出了类型范围的序列号？"
+        )
+    })
 }
 
 pub(super) fn on_waiting(session: &Session, call: &Call) -> Sentence {

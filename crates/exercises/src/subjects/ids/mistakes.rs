@@ -3,7 +3,7 @@
 use ids::Parts;
 use lesson::Sentence;
 
-use super::advice::{cause, on_blocking, on_refusing, on_waiting, on_worker};
+use super::advice::{cause, on_blocking, on_negative, on_refusing, on_waiting, on_worker};
 use super::calls::{Call, FIRST_SAVES, RECOVERY_MS, SAVE_INTERVAL_MS, Session, WAIT_MS};
 use crate::trial::Mistake;
 
@@ -50,6 +50,9 @@ impl Wrong {
                     "是不是把本该放在 `Generator` 里的状态放进了包级变量？"
                 ),
             };
+        }
+        if let Some(id @ ..-1) = call.id {
+            mistake.advice = on_negative(session, id);
         }
         // Shrinking has tried the case with an early clock.
         let clock = call.clock;
