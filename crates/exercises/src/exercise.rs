@@ -119,7 +119,7 @@ impl Exercise {
     }
 
     fn try_out(&self, sandbox: &Sandbox, shared: &Rc<Shared>) -> (Report, u64) {
-        let mut trial = match Run::start(&sandbox.program, shared.clone()) {
+        let mut trial = match Run::start(sandbox, shared.clone()) {
             Ok(run) => Trial::new(run),
             Err(fault) => {
                 return (
@@ -135,7 +135,14 @@ impl Exercise {
         let report = match result {
             Ok(()) => Report {
                 outcome: Outcome::Passed,
-                headline: text!("Your code passed every case.", "你的代码通过了所有用例。"),
+                headline: if trial.is_cut {
+                    text!(
+                        "Your code passed the cases that were tried, but the judge could not finish them all.",
+                        "你的代码通过了已运行的用例，但判题程序没能跑完全部用例。"
+                    )
+                } else {
+                    text!("Your code passed every case.", "你的代码通过了所有用例。")
+                },
                 details: trial.tried,
                 ..Report::default()
             },

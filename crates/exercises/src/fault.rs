@@ -17,14 +17,23 @@ pub enum Fault {
     Compile(Vec<(CompileError, Option<Place>)>),
     /// It panicked, exited, or reached a limit of the interpreter.
     Ended(Box<Ending>, Vec<u32>),
-    /// Every goroutine is blocked.
-    Deadlock(Vec<u32>),
+    /// Every goroutine is blocked, perhaps for want of a lock.
+    Deadlock(Vec<u32>, Option<Holding>),
     /// A call did not return within its limit.
     Endless(Vec<u32>),
     /// It prints too much, and skipping that could change its results.
     Printing(Vec<u32>),
     /// Its package-level variables are too costly to copy for each case.
     LargeGlobals,
+}
+
+/// How the lock came to be held for which a goroutine waits.
+#[derive(Clone, Copy, Debug)]
+pub struct Holding {
+    /// The line that took it.
+    pub(crate) line: u32,
+    /// Whether the call that took it is known to have returned.
+    pub(crate) has_returned: bool,
 }
 
 impl Fault {
@@ -68,14 +77,11 @@ impl Fault {
             },
             Fault::Compile(errors) => compile_report(errors, api),
             Fault::Ended(ending, lines) => ended_report(ending, lines),
-            Fault::Deadlock(lines) => at_line(
+            Fault::Deadlock(lines, holding) => at_line(
                 "deadlock",
                 lines,
                 text!("Your code blocks forever", "你的代码永远阻塞"),
-                text!(
-                    "No other goroutine can wake it. A `sync.Mutex` is not reentrant: does it lock one that it already holds?",
-                    "没有别的 goroutine 能唤醒它。`sync.Mutex` 不可重入：是不是对已经持有的锁又加了一次锁？"
-                ),
+                why_blocked(*holding),
             ),
             Fault::Endless(lines) => {
                 let millions = CALL_WORK_MAX / 1_000_000;
@@ -94,6 +100,25 @@ impl Fault {
             }
         }
     }
+}
+
+fn why_blocked(holding: Option<Holding>) -> Sentence {
+    let Some(Holding { line, has_returned }) = holding else {
+        return text!(
+            "No other goroutine can wake it. Which goroutine should send, receive or signal what it waits for?",
+            "没有别的 goroutine 能唤醒它。它等待的发送、接收或通知，本该由哪个 goroutine 来做？"
+        );
+    };
+    if has_returned {
+        return text!(
+            "It waits for the lock that line {line} took. That call returned without releasing it. Does every `return` unlock, also the one with an error? A `defer` right after the lock covers them all.",
+            "它在等第 {line} 行加的锁，而那次调用没有释放锁就返回了。每个 `return` 之前都解锁了吗，包括返回错误的那个？加锁之后紧接着写 `defer`，就不会遗漏。"
+        );
+    }
+    text!(
+        "It waits for the lock that line {line} took. Does a path from there return or loop without releasing it? Or does a call lock it again while it holds it? Go's mutexes are not reentrant.",
+        "它在等第 {line} 行加的锁。是不是有一条路径没有释放锁，就返回或进入了下一轮循环？或者某次调用在持有锁时又加了一次锁？Go 的互斥锁不可重入。"
+    )
 }
 
 fn plain(outcome: Outcome, rule: &str, headline: Sentence, details: Vec<Sentence>) -> Report {

@@ -45,6 +45,7 @@ mod cost;
 mod download;
 mod exercise;
 mod fault;
+mod functions;
 mod prints;
 mod quote;
 mod run;
@@ -59,7 +60,7 @@ mod workbench;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::exercise::{Exercise, all, find, judge};
-    pub use crate::fault::Fault;
+    pub use crate::fault::{Fault, Holding};
     pub use crate::run::Run;
     pub use crate::sandbox::Sandbox;
     pub use crate::workbench::Workbench;

@@ -6,20 +6,25 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use goroutines::internal::{
-    Printing, activities, allow_printing, prepare_clones, printing, take_line_work,
+    Printing, activities, allow_printing, lock_lines, prepare_clones, printing, take_line_work,
 };
 use goroutines::{Cause, Process, ProcessOptions, Program, Request, Stop};
 use lesson::exercise::Diagram;
 
 use crate::fault::Fault;
+use crate::functions::Functions;
 use crate::quote::Output;
+use crate::sandbox::Sandbox;
 use crate::statements::Statement;
 use crate::transcript::{Entry, Transcript};
 
 mod holds;
+mod locks;
 
 /// The most instructions of one call. A right answer to any case takes far fewer.
 pub(crate) const CALL_WORK_MAX: u64 = 4_000_000;
+/// The same for a call whose work the task does not limit.
+pub(crate) const SLOW_CALL_WORK_MAX: u64 = 30_000_000;
 /// What a sleep or a question to the host counts as, so that a loop around either reaches that limit soon.
 const WAIT_WORK: u64 = 200;
 /// Printing is no part of a program's work. A process prints for this many instructions, so that a print that panics or blocks is
@@ -68,10 +73,13 @@ pub(crate) struct Shared {
 #[derive(Clone, Debug)]
 pub struct Run<'p> {
     program: &'p Program,
+    functions: &'p Functions,
     process: Process<'p>,
     now: i64,
     /// The goroutine that waits for the next call.
     task: u64,
+    /// The instructions after which a call counts as endless.
+    pub(crate) call_work_max: u64,
     /// The process's work at each mark of the latest call.
     marks: Vec<u64>,
     /// The memory of the package-level variables.
@@ -97,8 +105,9 @@ impl Drop for Run<'_> {
 }
 
 impl<'p> Run<'p> {
-    pub(crate) fn start(program: &'p Program, shared: Rc<Shared>) -> Result<Run<'p>, Fault> {
-        let mut run = Run::start_with(program, ProcessOptions::new(1), shared)?;
+    pub(crate) fn start(sandbox: &'p Sandbox, shared: Rc<Shared>) -> Result<Run<'p>, Fault> {
+        let Sandbox { program, functions } = sandbox;
+        let mut run = Run::start_with(program, functions, ProcessOptions::new(1), shared)?;
         let footprint = prepare_clones(&mut run.process);
         if footprint.copied > COPIED_MAX {
             return Err(Fault::LargeGlobals);
@@ -110,7 +119,8 @@ impl<'p> Run<'p> {
     /// Replaces the process with a fresh one, which ends as soon as its live memory is found to have grown by `bytes`.
     pub(crate) fn restart_within(&mut self, bytes: usize) -> Result<(), Fault> {
         let options = ProcessOptions::new(1).memory_max(bytes + self.initial_bytes);
-        let mut fresh = Run::start_with(self.program, options, self.shared.clone())?;
+        let mut fresh =
+            Run::start_with(self.program, self.functions, options, self.shared.clone())?;
         fresh.initial_bytes = self.initial_bytes;
         fresh.profiles = self.profiles.take();
         fresh.record = self.record.take();
@@ -120,15 +130,18 @@ impl<'p> Run<'p> {
 
     fn start_with(
         program: &'p Program,
+        functions: &'p Functions,
         options: ProcessOptions,
         shared: Rc<Shared>,
     ) -> Result<Run<'p>, Fault> {
         let options = options.detecting_races(false);
         let mut run = Run {
             program,
+            functions,
             process: Process::new(program, options),
             now: 0,
             task: 0,
+            call_work_max: CALL_WORK_MAX,
             marks: Vec::new(),
             initial_bytes: 0,
             profiles: None,
@@ -252,6 +265,21 @@ impl<'p> Run<'p> {
         self.profiles.is_some() || self.record.is_some()
     }
 
+    /// Makes calls that are no part of a measurement, so that their lines are not blamed for it.
+    pub(crate) fn aside<T>(&mut self, calls: impl FnOnce(&mut Self) -> T) -> T {
+        let start = self.profiles.as_ref().map_or(0, Vec::len);
+        let result = calls(self);
+        for profile in self.profiles.iter_mut().flatten().skip(start) {
+            profile.is_measured = false;
+        }
+        result
+    }
+
+    /// The first line and the name of the learner's function around one of their lines.
+    pub(crate) fn function_at(&self, line: u32) -> Option<&'p (u32, String)> {
+        self.functions.at(line)
+    }
+
     fn add_profile(&mut self, is_measured: bool, work: u64) {
         if let Some(profiles) = &mut self.profiles {
             profiles.push(Profile {
@@ -311,6 +339,9 @@ impl<'p> Run<'p> {
     fn resume(&mut self, answer: &mut dyn FnMut(i64, i64) -> i64) -> Result<Vec<i64>, Fault> {
         let (start, mut waits) = (self.work(), 0);
         let (printed_before, mut print_waits) = (self.printing().work, 0);
+        // Only a report needs them.
+        let held = self.record.as_ref().map(|_| lock_lines(&self.process));
+        let held = held.unwrap_or_default();
         loop {
             let before = self.work();
             let stop = self.process.run(self.now);
@@ -342,7 +373,7 @@ impl<'p> Run<'p> {
                 }
                 Stop::Busy(time) => self.now += time,
                 Stop::Idle(Some(alarm)) => self.now = alarm,
-                Stop::Idle(None) => return Err(Fault::Deadlock(self.running_lines())),
+                Stop::Idle(None) => return Err(self.deadlock(&held)),
                 Stop::Ended(ending) => {
                     if ending.cause == Cause::Panic {
                         self.transcribe(Entry::Panic);
@@ -364,8 +395,8 @@ impl<'p> Run<'p> {
             {
                 return Err(self.overrun());
             }
-            if is_endless || self.work() - start + waits > CALL_WORK_MAX {
-                return Err(Fault::Endless(self.running_lines()));
+            if is_endless || self.work() - start + waits > self.call_work_max {
+                return Err(self.endless(&held));
             }
         }
     }

@@ -7,6 +7,7 @@ use goroutines::{Module, ModuleError, Program, SourceFile};
 use lesson::exercise::Place;
 
 use crate::fault::Fault;
+use crate::functions::Functions;
 use crate::run::Run;
 
 /// The longest program, in bytes. A solution has about a fiftieth of that.
@@ -22,6 +23,7 @@ const PACKAGE: &str = "code";
 #[derive(Debug)]
 pub struct Sandbox {
     pub(crate) program: Program,
+    pub(crate) functions: Functions,
 }
 
 impl Sandbox {
@@ -41,7 +43,8 @@ impl Sandbox {
             include_str!("sandbox.go")
         );
         if let Ok(program) = read_marking_prints(&module, &main) {
-            return Ok(Sandbox { program });
+            let functions = Functions::of(source);
+            return Ok(Sandbox { program, functions });
         }
         let locate = |failed: ModuleError| {
             let at = failed.error.place;
@@ -65,7 +68,7 @@ impl Sandbox {
     /// # Errors
     /// If an initialiser panics or does not return, or the variables are too large to copy for each case.
     pub fn start(&self) -> Result<Run<'_>, Fault> {
-        Run::start(&self.program, Rc::default())
+        Run::start(self, Rc::default())
     }
 }
 

@@ -88,6 +88,8 @@ pub(crate) struct Trial<'p> {
     overrun: Option<Fault>,
     /// What has been tried, for the report of a pass.
     pub tried: Vec<Sentence>,
+    /// Whether a check was ended early. A sentence in `tried` must say so.
+    pub is_cut: bool,
 }
 
 impl<'p> Trial<'p> {
@@ -98,6 +100,7 @@ impl<'p> Trial<'p> {
             printing: 0,
             overrun: None,
             tried: Vec::new(),
+            is_cut: false,
         }
     }
 

@@ -44,12 +44,13 @@ impl<'p> Run<'p> {
     }
 
     /// Runs a function of the driver in a fresh process, until the flag with this name is set, and returns the first data race.
-    /// Any other fault ends the search.
+    /// Any other fault ends the search, and then `is_cut` is set.
     pub(crate) fn first_race(
         &self,
         function: &str,
         arguments: [i64; 2],
         flag: &str,
+        is_cut: &mut bool,
     ) -> Option<Race> {
         let mut process = Process::new(self.program, ProcessOptions::new(1));
         process.spawn(function, &arguments.map(Value::Int));
@@ -57,7 +58,7 @@ impl<'p> Run<'p> {
         for _ in 0..CALL_WORK_MAX / WAIT_WORK {
             match process.run(now) {
                 Stop::Raced(race) => return Some(race),
-                Stop::Idle(_) if process.inspect(flag) == Datum::Bool(true) => break,
+                Stop::Idle(_) if process.inspect(flag) == Datum::Bool(true) => return None,
                 Stop::Idle(None) | Stop::Ended(_) => break,
                 _ if process.work() > CALL_WORK_MAX => break,
                 Stop::Idle(Some(alarm)) => now = alarm,
@@ -65,6 +66,7 @@ impl<'p> Run<'p> {
                 _ => {}
             }
         }
+        *is_cut = true;
         None
     }
 
@@ -94,7 +96,7 @@ impl<'p> Run<'p> {
                 Stop::Busy(time) => self.now += time,
                 Stop::Idle(_) if !waits(&self.process) => return Ok(()),
                 Stop::Idle(Some(alarm)) => self.now = alarm,
-                Stop::Idle(None) => return Err(Fault::Deadlock(self.running_lines())),
+                Stop::Idle(None) => return Err(self.deadlock(&[])),
                 Stop::Ended(ending) => {
                     let lines = self.own_lines(&ending.lines);
                     return Err(Fault::Ended(Box::new(ending), lines));

@@ -7,10 +7,10 @@
 use std::cell::Cell;
 
 use lesson::Sentence;
-use lesson::exercise::{self, Chip, Diagram, Row, Source};
+use lesson::exercise::{self, Chip, Diagram, Outcome, Report, Row, Source};
 
 use crate::fault::Fault;
-use crate::run::Run;
+use crate::run::{CALL_WORK_MAX, Run, SLOW_CALL_WORK_MAX};
 use crate::statements::repeat;
 use crate::trial::{Case, Failure, Mistake, Rejected, Trial};
 
@@ -38,6 +38,11 @@ pub(super) trait Oracle: Sized {
 
     /// Whether the task lets a step take so long that it cannot be told from an endless one.
     fn may_be_slow(_step: &Self::Step) -> bool {
+        false
+    }
+
+    /// Whether the latest step has given up on calls that all returned, but took too long together.
+    fn is_cut(&self) -> bool {
         false
     }
 }
@@ -114,10 +119,11 @@ pub(super) fn check<O: Oracle>(
         size,
         loops,
         work_max: trial.work.clamp(WORK_MIN, WORK_MAX),
+        is_shrunk: false,
         tried: 0,
         progress,
     };
-    trial.check([case], |_| {
+    let result = trial.check([case], |_| {
         let steps = progress.steps.get();
         if progress.is_cut.get() {
             return text!(
@@ -129,6 +135,36 @@ pub(super) fn check<O: Oracle>(
             "A long run of {steps} steps, in which the data grows to over 1,000 items. A bug that needs more would go unnoticed.",
             "一个 {steps} 步的长序列，其间数据增长到 1,000 项以上。需要更大规模才会出现的 bug 查不出来。"
         )
+    });
+    trial.is_cut |= progress.is_cut.get();
+    result.map_err(|report| match progress.stuck.get() {
+        Some(_) if report.rule == "endless" => unfinished(report),
+        _ => report,
+    })
+}
+
+/// Rewords the report on an endless call, for one that the task allows to be slow.
+fn unfinished(mut report: Rejected) -> Rejected {
+    let last = report.case.lines().last().unwrap_or_default();
+    let call = last.split_once(" // ").map_or(last, |(call, _)| call);
+    let headline = match report.place.map(|place| place.line) {
+        Some(line) => text!(
+            "Not judged: `{call}` did not return, and the judge stopped it at line {line}.",
+            "未判题：`{call}` 没有返回，判题程序在第 {line} 行终止了它。"
+        ),
+        None => text!(
+            "Not judged: `{call}` did not return, and the judge stopped it.",
+            "未判题：`{call}` 没有返回，判题程序终止了它。"
+        ),
+    };
+    report.details[0] = text!(
+        "The results before it were right, but this call ran for tens of millions of instructions. The judge cannot tell a very slow call from an endless one. Does a loop never end once the data is this large, perhaps because a small integer overflows?",
+        "此前的结果都是对的，但这次调用执行了几千万条指令。判题程序无法区分极慢的调用和死循环。数据达到这个规模时，是不是有循环永远不会结束，比如很小的整数类型发生了溢出？"
+    );
+    Box::new(Report {
+        outcome: Outcome::NotJudged,
+        headline,
+        ..*report
     })
 }
 
@@ -180,6 +216,8 @@ struct Progress {
     steps: Cell<usize>,
     /// Whether the judge has given up on a slow program.
     is_cut: Cell<bool>,
+    /// The number of steps before one that may be slow, and did not return.
+    stuck: Cell<Option<usize>>,
     /// The index of the loop with the latest failure.
     failed: Cell<usize>,
 }
@@ -189,6 +227,7 @@ struct LongRun<'a, O: Oracle> {
     size: i64,
     loops: Vec<Loop<O::Step>>,
     work_max: u64,
+    is_shrunk: bool,
     /// How many ways to shrink it have been tried. They are too expensive to try again.
     tried: usize,
     progress: &'a Progress,
@@ -198,7 +237,7 @@ impl<O: Oracle> Case for LongRun<'_, O> {
     fn check(&self, run: &mut Run) -> Result<(), Failure> {
         let limit = run.work() + self.work_max;
         let mut oracle = (self.start)(run)?;
-        let start = run.noted();
+        let (start, mut steps) = (run.noted(), 0);
         let mut round = Round {
             i: 0,
             size: self.size,
@@ -215,14 +254,26 @@ impl<O: Oracle> Case for LongRun<'_, O> {
                         return Ok(());
                     }
                     let may_be_slow = O::may_be_slow(&step);
+                    // A report need not wait so long for the same step again.
+                    let waits = may_be_slow && self.progress.stuck.get() != Some(steps);
+                    run.call_work_max = if waits {
+                        SLOW_CALL_WORK_MAX
+                    } else {
+                        CALL_WORK_MAX
+                    };
                     let is_cut = match oracle.take(run, step) {
                         Ok(()) if run.printing().has_overrun => {
                             run.work() + run.printing().work > limit
                         }
                         Ok(()) => run.work() > limit,
-                        Err(Failure::Fault(Fault::Printing(_))) => true,
-                        Err(Failure::Fault(Fault::Endless(_))) if may_be_slow => true,
                         Err(mut failure) => {
+                            if may_be_slow && matches!(failure, Failure::Fault(Fault::Endless(_))) {
+                                // That is not the failure for which the run is being shrunk.
+                                if self.is_shrunk {
+                                    return Ok(());
+                                }
+                                self.progress.stuck.set(Some(steps));
+                            }
                             if let Failure::Wrong(mistake) = &mut failure {
                                 mistake.rule = "long-run";
                                 mistake.advice = advice();
@@ -232,11 +283,12 @@ impl<O: Oracle> Case for LongRun<'_, O> {
                             return Err(failure);
                         }
                     };
-                    if is_cut {
+                    if is_cut || oracle.is_cut() {
                         self.progress.is_cut.set(true);
                         return Ok(());
                     }
-                    self.progress.steps.update(|steps| steps + 1);
+                    steps += 1;
+                    self.progress.steps.set(steps);
                 }
             }
         }
@@ -244,10 +296,14 @@ impl<O: Oracle> Case for LongRun<'_, O> {
     }
 
     fn smaller(&self) -> Vec<Self> {
+        if self.progress.stuck.get().is_some() {
+            return Vec::new();
+        }
         let loops = &self.loops[..=self.progress.failed.get()];
         let case = |size, loops, tried| LongRun {
             size,
             loops,
+            is_shrunk: true,
             tried,
             ..*self
         };

@@ -97,7 +97,7 @@ fn check_exercise(lesson_id: &str, name: &str, others: &[&str], bugs: &[Bug]) ->
     let mut comparison = Comparison::new(exercise, "");
     let (report, work) = comparison.judge(&solution);
     assert!(
-        report.outcome == Outcome::Passed,
+        report.headline.en() == "Your code passed every case.",
         "the solution of {name}:\n{}",
         text(&report)
     );

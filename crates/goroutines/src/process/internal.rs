@@ -242,6 +242,12 @@ pub fn activities(process: &Process<'_>) -> Vec<Activity> {
     process.machine.activities()
 }
 
+/// The user's line that acquired each lock that is held.
+#[must_use]
+pub fn lock_lines(process: &Process<'_>) -> Vec<u32> {
+    process.machine.lock_lines()
+}
+
 /// From now on, a goroutine without a lock may be descheduled for up to `longest` nanoseconds when it starts, and before each send on a
 /// channel whose element type has this name. 0 ends that.
 pub fn delay_senders(process: &mut Process<'_>, element: &'static str, longest: i64) {

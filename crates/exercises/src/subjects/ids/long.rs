@@ -1,5 +1,7 @@
 //! Long runs, for bugs behind a threshold. Each is a loop, so that its failing case is short.
 
+use std::cell::Cell;
+
 use super::calls::Session;
 use super::layout;
 use super::scripts::Step::{self, CallWithoutDisk, Calls, Clock, End, Loop, Restart};
@@ -16,7 +18,7 @@ const SAMPLE: i64 = 3;
 pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
     let has_store = steps.contains(&Restart);
     let crash: &[Step] = if has_store { &[Restart, NEXT] } else { &[] };
-    let earlier_work = trial.work;
+    let (earlier_work, is_short) = (trial.work, Cell::new(false));
     // A right program may wait 100 ms in each round, so a loop gets a share of the work so far.
     let mut repeat = |seq_bits, before: &[Step], most: i64, body: &[Step], percent: u64| {
         let script = |rounds| {
@@ -39,6 +41,7 @@ pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
         });
         let work = more.saturating_sub(once) / SAMPLE as u64;
         let rounds = ((earlier_work * percent / 100 / work.max(1)) as i64).clamp(1, most);
+        is_short.update(|earlier| earlier || rounds < most);
         let result = trial.check([script(rounds)], |_| Default::default());
         result.map(|()| {
             // One sentence covers several runs.
@@ -71,6 +74,8 @@ pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
             "长时间运行：{crashes} 次崩溃并恢复，连续崩溃 {in_a_row} 次，以及 {outages} 次存储故障。"
         ));
     }
+    // The last loop aims at no threshold, so any length will do.
+    let is_cut = is_short.get();
     let mut body = [steps, steps, &[Calls(3), RECOVER]].concat();
     let mut random = fastrand::Rng::with_seed(1);
     body.sort_by_cached_key(|_| random.u32(..));
@@ -79,6 +84,13 @@ pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
         "A long run of {calls} calls, and one of {mixed} steps that repeats a random pattern.",
         "长时间运行：连续调用 {calls} 次，以及按一个随机模式重复的 {mixed} 步。"
     ));
+    if is_cut {
+        trial.is_cut = true;
+        tried.push(text!(
+            "The judge shortened some of these runs, because your code took too long in each round.",
+            "你的代码每一轮耗时太长，所以判题程序缩短了其中一些运行。"
+        ));
+    }
     trial.tried.extend(tried);
     Ok(())
 }

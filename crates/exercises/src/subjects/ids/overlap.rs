@@ -146,6 +146,7 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         trial
             .tried
             .push(explored(scenario, found.states, found.is_whole));
+        trial.is_cut |= !found.is_whole;
         race = race.or(found.race.map(|moves| (scenario, moves)));
     }
     if trial.in_fresh_run(|run| play(run, behind, &moves, false).is_err()) {
@@ -156,9 +157,11 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         return Err(trial.explain(|run| play(run, scenario, &moves, true)));
     }
     // This also covers the goroutines that the learner's code starts.
+    let mut is_cut = false;
     for back in ROLLBACKS_MS {
         let mut race_of = |count| {
-            let race = trial.in_fresh_run(|run| run.first_race("crowd", [back, count], "isDone"));
+            let race = trial
+                .in_fresh_run(|run| run.first_race("crowd", [back, count], "isDone", &mut is_cut));
             race.map(|race| (race, count))
         };
         if let Some(found) = race_of(2) {
@@ -172,6 +175,13 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     let sequential = trial.tried.split_off(explored);
     let [pauses, races, unexplored] = limits();
     trial.tried.extend([pauses, races]);
+    if is_cut {
+        trial.is_cut = true;
+        trial.tried.push(text!(
+            "Some of those random runs ended early, because your code took too long, blocked or crashed.",
+            "其中有些随机运行提前结束了，因为你的代码耗时太长、阻塞或崩溃。"
+        ));
+    }
     schedules::check(trial)?;
     trial.tried.push(unexplored);
     trial.tried.extend(sequential);

@@ -2,7 +2,7 @@
 
 use super::commit::stored;
 use super::node::{LEADER, Method, Node, OWN, last_index, last_term, role_name};
-use crate::run::Run;
+use crate::run::{CALL_WORK_MAX, Run};
 use crate::subjects::long_run::{self, Oracle, SIZE, expect, line, once, rounds};
 use crate::trial::{Failure, Rejected, Trial};
 
@@ -24,10 +24,7 @@ func live(op int, a []int) []int {
 	case -3:
 		for range a[0] { n.Log = append(n.Log, n.Term) }
 		ack[0], ack[1], ack[2], ack[3] = n.Term, a[1], a[2], len(n.Log)-1
-		for old := -1; old < n.Commit && n.Commit < len(n.Log); {
-			old = n.Commit
-			result = methods[2](n, ack)
-		}
+		result = methods[2](n, ack)
 	case -4:
 		for range a[0] { n.Log = append(n.Log, n.Term) }
 	case -5:
@@ -124,7 +121,7 @@ pub(super) fn check(trial: &mut Trial, newest: Method) -> Result<(), Rejected> {
     };
     let start = |run: &mut Run| {
         run.note(|| "n := &Node{Term: 3, Role: Follower, Log: []int{0, 1, 1}}".to_owned());
-        Ok(Life { node: Node::follower(3, &[0, 1, 1]), matches: [0; 3], read: 0 })
+        Ok(Life { node: Node::follower(3, &[0, 1, 1]), matches: [0; 3], read: 0, is_cut: false })
     };
     long_run::check(trial, &start, SIZE, loops)
 }
@@ -134,6 +131,8 @@ struct Life {
     matches: [i64; 3],
     /// The log's length when it was last read.
     read: usize,
+    /// Whether an acknowledgement has needed too many calls of `Count`.
+    is_cut: bool,
 }
 
 impl Oracle for Life {
@@ -191,8 +190,15 @@ impl Oracle for Life {
         true
     }
 
+    fn is_cut(&self) -> bool {
+        self.is_cut
+    }
+
     fn take(&mut self, run: &mut Run, step: Step) -> Result<(), Failure> {
         let (yours, result) = self.call(run, &step)?;
+        if self.is_cut {
+            return Ok(());
+        }
         let node = &self.node;
         let value = |name: &str| text!("`{name}`", "`{name}` 的值");
         expect(
@@ -279,14 +285,25 @@ impl Life {
                 let index = last + count - back;
                 self.matches[0] = last + count;
                 self.matches[from as usize] = self.matches[from as usize].max(index);
+                let (mut old, limit) = (node.commit, run.work() + CALL_WORK_MAX);
                 let majority = stored(&self.matches);
                 if node.log[majority as usize] == node.term {
                     node.commit = majority;
                 }
-                (
-                    run.call(-(Method::Count as i64), &[count, from, index])?,
-                    None,
-                )
+                // A call may stop on the way, so it is repeated for as long as the commit index rises.
+                let mut yours = run.call(-(Method::Count as i64), &[count, from, index])?;
+                while let [_, _, _, commit, length, ..] = yours[..]
+                    && old < commit
+                    && commit < length
+                {
+                    self.is_cut = commit < node.commit && run.work() > limit;
+                    if self.is_cut {
+                        break;
+                    }
+                    old = commit;
+                    yours = run.call(-(Method::Count as i64), &[0, from, index])?;
+                }
+                (yours, None)
             }
             Extend(count) => {
                 node.log.extend(vec![node.term; count as usize]);

@@ -126,6 +126,12 @@ impl Machine<'_> {
         }
     }
 
+    pub(crate) fn lock_lines(&self) -> Vec<u32> {
+        let locks = self.seen_host().locks.values();
+        let holds = locks.flat_map(|lock| &lock.holders);
+        holds.map(|hold| hold.line).collect()
+    }
+
     pub(crate) fn blocked(&self) -> Vec<Blocked> {
         let tasks = self.seen_host().tasks.iter().enumerate();
         let waiting = tasks.filter(|(at, it)| !it.is_ready && self.next_of(*at).is_some());

@@ -25,7 +25,7 @@ pub(super) fn explain(run: &mut Run, state: &State, wrong: Wrong) -> Failure {
         .collect();
     note(run, state, &turns);
     let mistake = match wrong {
-        Wrong::Fault(Fault::Deadlock(lines)) => blocked(run, lines.first().copied()),
+        Wrong::Fault(Fault::Deadlock(lines, _)) => blocked(run, lines.first().copied()),
         Wrong::Fault(Fault::Endless(lines)) if !state.log.is_empty() => {
             endless(lines.first().copied())
         }
