@@ -6,7 +6,7 @@ use lesson::Sentence;
 use lesson::exercise::{Cell, Chip, Diagram, Outcome, Place, Report, Row, Source};
 
 use crate::fault::Fault;
-use crate::run::{Record, Run};
+use crate::run::{CALL_WORK_MAX, Record, Run};
 use crate::statements::Statements;
 use crate::trial::{Failure, Rejected, Trial};
 
@@ -17,7 +17,7 @@ const HOT_LINES_MAX: usize = 12;
 
 /// A requirement on the growth of a program's work.
 pub(crate) struct Cost {
-    /// What is measured, as the subject of a sentence: "`Pop`".
+    /// What is measured, as the subject of a sentence: "`Pop`". The English has each function's name, if only within a word.
     pub work: Sentence,
     /// What grows, as a plural noun: "pending timers".
     pub input: Sentence,
@@ -74,7 +74,18 @@ impl Trial<'_> {
         }
         if cost.is_exceeded(&works) {
             // The middle size is cheaper to repeat, and will do if the growth already dominates there.
-            let at = if works[1] > 2 * works[0] { 1 } else { 2 };
+            // A total over the whole input grows with it in any case.
+            let [first, middle, last] = cost.sizes.map(|size| size as u64);
+            let usual = if cost.growth_max > last / first {
+                middle / first
+            } else {
+                1
+            };
+            let at = if works[1] > 2 * usual * works[0] {
+                1
+            } else {
+                2
+            };
             return Err(self.blame(cost, &works, at, &measure));
         }
         self.tried.push(cost.figures(&works));
@@ -90,10 +101,15 @@ impl Trial<'_> {
         at: usize,
         measure: &dyn Fn(&mut Run, i64) -> Result<u64, Failure>,
     ) -> Rejected {
-        let mut lines = self.in_fresh_run(|run| {
+        let (mut lines, stopped) = self.in_fresh_run(|run| {
             run.start_profile();
-            let work = measure(run, cost.sizes[at]).ok();
-            run.line_work(work)
+            let result = measure(run, cost.sizes[at]);
+            let stopped = match &result {
+                Err(Failure::Fault(Fault::Endless(lines))) => lines.last(),
+                _ => None,
+            };
+            let function = stopped.and_then(|line| run.function_at(*line));
+            (run.line_work(result.ok()), function.map(|(_, name)| name))
         });
         let record = self.in_fresh_run(|run| {
             run.record = Some(Record::default());
@@ -101,7 +117,10 @@ impl Trial<'_> {
             let _ = measure(run, cost.sizes[0]);
             run.record.take().unwrap_or_default()
         });
-        let mut report = cost.too_much(works);
+        let mut report = match stopped.filter(|name| name.starts_with(char::is_uppercase)) {
+            Some(name) if !cost.measures(name) => cost.unmeasured(name, cost.sizes[at]),
+            _ => cost.too_much(works),
+        };
         if let Some(&(line, _)) = lines.first() {
             report.place = Some(Place { line, column: 1 });
             let sentence = text!(
@@ -122,6 +141,36 @@ impl Trial<'_> {
 impl Cost {
     fn is_exceeded(&self, works: &[u64]) -> bool {
         works[works.len() - 1] > works[0] * self.growth_max
+    }
+
+    fn measures(&self, function: &str) -> bool {
+        let work = self.work.en().to_lowercase();
+        work.contains(&function.to_lowercase())
+    }
+
+    /// The verdict on a call that only prepares or checks the input, and did not return in time.
+    fn unmeasured(&self, function: &str, size: i64) -> Rejected {
+        let (input, input_zh) = self.input.both();
+        let millions = CALL_WORK_MAX / 1_000_000;
+        Box::new(Report {
+            outcome: Outcome::Slow,
+            rule: "slow".to_owned(),
+            headline: text!(
+                "Right on small inputs, but `{function}` takes too long with {size} {input}.",
+                "小规模输入的结果正确，但{input_zh}为 {size} 时，`{function}` 耗时太长。"
+            ),
+            details: vec![
+                text!(
+                    "The judge stopped it after {millions} million instructions.",
+                    "判题程序在 {millions}00 万条指令之后终止了它。"
+                ),
+                text!(
+                    "Does `{function}` scan, copy or sort more than it needs? Does one of its loops never end at this size?",
+                    "`{function}` 是不是扫描、复制或排序了不必要的数据？在这个规模下，它是不是有循环永远不会结束？"
+                ),
+            ],
+            ..Report::default()
+        })
     }
 
     /// The measurements, of which the last may be missing.

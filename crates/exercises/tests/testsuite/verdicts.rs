@@ -10,8 +10,7 @@ fn judge(lesson: &str, name: &str, [old, new, more]: [&str; 3]) -> (Report, u32)
     let [_, solution] = programs(lesson, name);
     let (before, after) = solution.rsplit_once(old).expect(old);
     let program = format!("{before}{new}{after}\n{more}");
-    let packages =
-        "fmt log os slices strings bufio time container/list encoding/json encoding/binary unique";
+    let packages = "fmt log os slices strings bufio time container/list encoding/json encoding/binary unique sync bytes";
     let is_used = |name: &str| format!("{new}{more}").contains(&format!("{name}."));
     let used = packages
         .split(' ')
@@ -226,6 +225,47 @@ fn work_that_seems_to_prepare_output_is_not_blamed_on_the_algorithm() {
 }
 
 #[test]
+fn a_slow_put_is_not_blamed_on_get() {
+    for (work, expected) in [
+        (
+            "if h := s.keys[key]; len(h) > 300 { for range h {} }",
+            "an average `Put`",
+        ),
+        (
+            "for last.Version == 1 && len(s.keys) > 100 && key != \"a\" {}",
+            "`Put` takes too long",
+        ),
+    ] {
+        let change = ["s.add(r)", &format!("{work}; s.add(r)"), ""];
+        let (report, line) = judge("build-mvcc", "mvcc-get", change);
+        let shown = text(&report);
+        assert_eq!(report.place.map(|it| it.line), Some(line), "{shown}");
+        assert!(shown.contains(expected), "{shown}");
+    }
+}
+
+#[test]
+fn a_deadlock_names_the_line_that_took_the_lock() {
+    const MORE: &str = "var mu sync.RWMutex\nfunc peek() { mu.RLock(); mu.RUnlock() }";
+    for (statements, has_returned) in [
+        ("mu.Lock()", true),
+        (
+            "mu.Lock(); mu.Unlock(); if mu.RLock(); last > 0 { mu.RUnlock() }",
+            true,
+        ),
+        ("mu.Lock(); peek(); mu.Unlock()", false),
+    ] {
+        let (report, line) = pop(statements, MORE);
+        let shown = text(&report);
+        assert!(
+            shown.contains(&format!("lock that line {line} took")),
+            "{shown}"
+        );
+        assert_eq!(shown.contains("returned without"), has_returned, "{shown}");
+    }
+}
+
+#[test]
 fn an_interned_value_is_freed_as_in_go() {
     let change = [
         "key, value, s.rev",
@@ -246,6 +286,8 @@ fn a_mistake_that_needs_an_extreme_case_is_found_and_explained() {
         ("build-mvcc", "mvcc-get", ["s.add(r)", joined, "var all = map[string]string{}"], "join it with a number"),
         ("build-timers", "timers-heap", ["a[child+1] < a[child]", "float64(a[child+1]) < float64(a[child])", ""], "fit the type"),
         ("build-snowflake", "ids-sequence", ["= now, 0", "= int64(int32(now)), 0", ""], "narrower than `int64`"),
+        ("build-snowflake", "ids-sequence", ["g.Worker, g.seq", "int64(int8(g.Worker)), g.seq", ""], "you keep or pass the worker ID"),
+        ("build-snowflake", "ids-sequence", ["g.Worker, g.seq", "g.Worker, int64(int8(g.seq))", ""], "overflowed its type"),
         ("build-snowflake", "ids-rollback", ["return 0, errBehind", "if n++; n == 50 { g.last = 1 << 60 }; return 0, errBehind", "var n int"], "nothing is wrong"),
         ("build-snowflake", "ids-restart", ["if err :=", "n += 8; ahead := n + 200; if err :=", "var n int64"], "still unavailable"),
         ("build-balancer", "shuffle-first-k", ["moved[j] =", "moved[int(int32(j))] =", ""], "too narrow"),

@@ -98,7 +98,7 @@ pub(super) fn check(trial: &mut Trial, exercise: Exercise) -> Result<(), Rejecte
         let work = fill(run, exercise, writes)?;
         let filled = run.noted();
         for (_, probe) in probes.clone() {
-            match probe.measure(run, writes) {
+            match run.aside(|run| probe.measure(run, writes)) {
                 Ok(work) => works.borrow_mut().insert((probe, writes), work),
                 // That is no fault of `Put`: the probe's own check reports it.
                 Err(Failure::Fault(Fault::Endless(_))) if writes > sizes[0] => break,
