@@ -64,3 +64,24 @@ pub(super) fn cases() -> Vec<Vec<Step>> {
         Phrase(many[..66].to_vec()), Phrase([&many[..65], &many[..1]].concat())]);
     cases
 }
+
+/// Phrases whose only match is at the first, a middle or the last of a term's many occurrences.
+/// That term follows a rare one, and also comes before it if `leads`.
+pub(super) fn frequent(length: usize, leads: bool) -> Vec<Step> {
+    let (mut text, mut phrases) = (vec![GOOD; length], Vec::new());
+    for (rare, at) in (NUMBERED..).zip([length - 1, length - 3, length / 2, 1]) {
+        text[at] = rare;
+        phrases.extend(leads.then(|| Phrase(vec![GOOD, rare])));
+        phrases.push(Phrase(vec![rare, GOOD]));
+    }
+    [vec![Add(0, text)], phrases].concat()
+}
+
+/// A late match of a phrase in which neither term is rare.
+pub(super) fn both_frequent() -> Vec<Step> {
+    let apart = [[TEA, CAKE].repeat(130), [GOOD, CAKE].repeat(130)].concat();
+    vec![
+        Add(0, [apart, vec![GOOD, TEA]].concat()),
+        Phrase(vec![GOOD, TEA]),
+    ]
+}

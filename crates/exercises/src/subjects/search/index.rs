@@ -7,7 +7,7 @@ use super::session::{Session, Step};
 use super::terms::{CAKE, GOOD, NUMBERED, TEA, TEAS};
 use super::{ID_MAX, LENGTH_MAX, edges, intersect, long, seek};
 use crate::cost::Cost;
-use crate::run::Run;
+use crate::run::{Run, SLOW_CALL_WORK_MAX};
 use crate::statements::repeat;
 use crate::trial::{Case, Failure, Rejected, Trial, below, sequences, without_parts};
 
@@ -87,6 +87,7 @@ pub(super) fn check_phrases(trial: &mut Trial) -> Result<(), Rejected> {
         )
     })?;
     check_edges(trial, true)?;
+    check_frequent(trial)?;
     check_cost_of_adding(trial)?;
     let cost = Cost {
         work: text!("a phrase of rare terms", "由罕见词项组成的短语查询"),
@@ -117,6 +118,29 @@ pub(super) fn check_phrases(trial: &mut Trial) -> Result<(), Rejected> {
     })?;
     seek::check_large(trial, 5)?;
     long::check(trial, true)
+}
+
+fn check_frequent(trial: &mut Trial) -> Result<(), Rejected> {
+    // A right program may take quadratic time if a phrase starts with a frequent term.
+    let medium = edges::frequent(300, true);
+    let work = trial.in_fresh_run(|run| {
+        let mut session = Session::new(run);
+        session.step(run, &medium[0])?;
+        session.step(run, &medium[1])
+    });
+    let is_fast = work.is_ok_and(|work| work < 100_000);
+    let cases = [
+        edges::frequent(40, true),
+        medium,
+        edges::frequent(LENGTH_MAX, is_fast),
+        edges::both_frequent(),
+    ];
+    trial.check(cases.map(Steps).map(Unhurried), |count| {
+        text!(
+            "{count} documents in which a phrase matches at only one of a term's many positions.",
+            "{count} 篇文档，其中的词项多次出现，而短语只在一处匹配。"
+        )
+    })
 }
 
 fn check_cost_of_adding(trial: &mut Trial) -> Result<(), Rejected> {
@@ -155,7 +179,7 @@ fn check_cost_of_adding(trial: &mut Trial) -> Result<(), Rejected> {
         }
         // An index that sorts on demand could not return the longest list within a call's limit.
         if size < 1_000 {
-            session.step(run, &Step::Postings(GOOD))?;
+            run.aside(|run| session.step(run, &Step::Postings(GOOD)))?;
         }
         run.rewind(start);
         let body = [
@@ -253,5 +277,19 @@ impl Case for Steps {
             smaller.extend(simpler.into_iter().map(replaced));
         }
         smaller.into_iter().map(Steps).collect()
+    }
+}
+
+/// Phrases of frequent terms, whose work the task does not limit.
+struct Unhurried(Steps);
+
+impl Case for Unhurried {
+    fn check(&self, run: &mut Run) -> Result<(), Failure> {
+        run.call_work_max = SLOW_CALL_WORK_MAX;
+        self.0.check(run)
+    }
+
+    fn smaller(&self) -> Vec<Unhurried> {
+        self.0.smaller().into_iter().map(Unhurried).collect()
     }
 }

@@ -238,10 +238,17 @@ pub(super) fn of_phrase(
                 "A search for “{phrase}” misses document {id}, which contains it.",
                 "搜索“{phrase}”时漏掉了含有它的文档 {id}。"
             ),
-            text!(
-                "Does `Add` keep every position of a term? Does `Phrase` try every start, and leave the index's slices unchanged?",
-                "`Add` 是否保存了词项的每个位置？`Phrase` 是否尝试了每个起点，而且没有改动索引里的切片？"
-            ),
+            if terms.len() == 1 {
+                text!(
+                    "A phrase of a single term matches every document that has the term, at any position. Does `Phrase` handle that, with no second term to compare? Is the document in the term's posting list?",
+                    "只有一个词项的短语，匹配含有该词项的每篇文档，位置不限。没有第二个词项可比较时，`Phrase` 处理得对吗？这篇文档在该词项的倒排列表里吗？"
+                )
+            } else {
+                text!(
+                    "Does `Add` keep every position of a term? Does `Phrase` try every start, and leave the index's slices unchanged?",
+                    "`Add` 是否保存了词项的每个位置？`Phrase` 是否尝试了每个起点，而且没有改动索引里的切片？"
+                )
+            },
         ),
         Difference::Extra(id) => false_match(id, terms, document),
         Difference::Order => unsorted(),

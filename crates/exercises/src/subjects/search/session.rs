@@ -329,6 +329,8 @@ impl Session {
             is_extra && self.matches(query).is_empty() && all.windows(query.len()).any(is_at);
         let last_id = self.documents.last().map_or(0, |(id, _)| *id);
         let is_missing = mistake.rule == "missing";
+        let count = |term: &String| all.iter().filter(|word| **word == term).count();
+        let frequent = query.iter().find(|term| count(term) > REPEATS_MAX);
         if self.has_second {
             mistake.rule = "shared";
             mistake.consequence = text!("Two indexes share state.", "两个索引共享了状态。");
@@ -351,6 +353,16 @@ impl Session {
             mistake.advice = text!(
                 "Do you check all terms in the same document? If one number holds both ID and position, is there a gap between the last position of a document of 2,000 terms and the first of the next?",
                 "所有词项都是在同一篇文档里检查的吗？如果把 ID 和位置合成了一个数，含 2,000 个词项的文档的最后一个位置，与下一篇的第一个位置之间有空隙吗？"
+            );
+        } else if let Some(term) = frequent
+            && is_missing
+            && query.len() > 1
+            && texts().len() == 1
+        {
+            let count = count(term);
+            mistake.advice = text!(
+                "“{term}” occurs {count} times in this document. Does `Add` keep all of its positions, however many there are, and does `Phrase` try each of them?",
+                "“{term}”在这篇文档里出现了 {count} 次。无论位置有多少个，`Add` 都全部保存了吗？`Phrase` 每个都尝试了吗？"
             );
         } else if length >= LONG {
             mistake.rule = "long-document";

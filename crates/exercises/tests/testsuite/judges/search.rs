@@ -217,6 +217,9 @@ fn a_phrase_stays_in_one_document_and_earlier_rules_hold() {
         ("corrupts a result", Bug("reused", &[("return hits\n}", KEEP)])),
         ("the ID 65536", Bug("extra", &[("append(hits, id)", "append(hits, id&65535)")])),
         ("p|q", Bug("spelling", &[("package search", "package search\nimport \"strings\""), ("ids := x.", "terms = strings.Split(strings.Join(terms, \"|\"), \"|\")\nids := x.")])),
+        ("occurs 17 times", Bug("missing", &[(PLACES, "[p], at)[:min(len(x.places[p])+1, 16)]")])),
+        ("all of its positions", Bug("missing", &[(PLACES, "[p], at)[:min(len(x.places[p])+1, 1024)]")])),
+        ("a single term", Bug("missing", &[("var hits []int", "var hits []int\nif len(terms) == 1 { return nil }")])),
         ("eight seeks", Bug("slow", &[("high+jump", "high+1")])),
     ]);
 }
