@@ -2,6 +2,7 @@
 
 use exercises::internal::{Workbench, find};
 use lesson::Lang;
+use lesson::exercise::Outcome;
 use workbench::internal::{Calls, Job, Request, Response, Screen};
 
 use crate::download::exported;
@@ -80,4 +81,42 @@ fn a_queue_must_not_hide_linear_work_in_a_small_constant() {
     let eager = MARKING.replace("q.dead > len(q.h)/2", "q.dead >= 64");
     check("-sorted", "slow", SORTED);
     check("-eager", "slow", &eager);
+}
+
+#[test]
+#[rustfmt::skip]
+fn a_sweep_must_sift_down_every_parent() {
+    const DOWN: &str = "func (h entries) down(i int) {
+	for c := 2*i + 1; c < len(h); i, c = c, 2*c+1 {
+		if c+1 < len(h) && h.Less(c+1, c) { c++ }
+		if !h.Less(c, i) { return }
+		h.Swap(i, c)
+	}
+}";
+    let lazy = MARKING.replace("q.dead > len(q.h)/2", "len(q.h) > 2*len(q.live)+64") + DOWN;
+    for (suffix, parents) in [("-root", "len(q.h) / 2; i > 0"), ("-last-parent", "len(q.h)/2 - 2; i >= 0")] {
+        let rebuild = format!("for i := {parents}; i-- {{ q.h.down(i) }}");
+        check(suffix, "out-of-order", &lazy.replace("heap.Init(&q.h)", &rebuild));
+    }
+}
+
+#[test]
+fn a_run_that_is_cut_short_has_not_passed_every_case() {
+    let [_, solution] = programs("build-search", "search-build");
+    let judge = |first: &str| {
+        let program = solution.replace("return x.lists", &format!("{first}; return x.lists"));
+        let line = (1..).zip(program.lines()).find(|it| it.1.contains(first));
+        let report = find("search-build").unwrap().judge(&program);
+        (report, line.unwrap().0)
+    };
+    let (report, line) = judge("for len(x.lists[term]) > 1000 {}");
+    let expected = format!(
+        "Not judged: `x.Postings(\"good\")` did not return, and the judge stopped it at line {line}."
+    );
+    assert_eq!(report.outcome, Outcome::NotJudged, "{}", text(&report));
+    assert_eq!(report.headline.en(), expected);
+    // It is over the usual limit of a call, but returns.
+    let (report, _) = judge("if len(x.lists[term]) > 1000 { for range 1_200_000 {} }");
+    let is_cut = report.outcome == Outcome::Passed && !text(&report).contains("every case");
+    assert!(is_cut, "{}", text(&report));
 }

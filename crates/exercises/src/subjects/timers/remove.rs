@@ -12,6 +12,7 @@ use crate::trial::{Case, Failure, Mistake, Rejected, Trial, sequences, without_p
 
 mod long;
 mod model;
+mod sweeps;
 use model::Model;
 
 /// Operation 0 takes steps of three integers each, and returns two for each `Pop` and `Cancel`.
@@ -170,7 +171,8 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     trial.check(churns, |_| memory::tried())?;
     check_costs(trial)?;
     check_resets(trial)?;
-    long::check(trial)
+    long::check(trial)?;
+    sweeps::check(trial)
 }
 
 /// Only totals show an amortised bound. O(n log n) grows about 80 times over these sizes.
@@ -182,6 +184,22 @@ fn check_costs(trial: &mut Trial) -> Result<(), Rejected> {
         growth_max: 150,
         advice,
     };
+    // This comes first, so that a slow `Add` is not blamed on `Cancel`.
+    let popping = cost(
+        text!(
+            "adding them, the latest first, and popping them all",
+            "从晚到早全部添加再弹出"
+        ),
+        text!(
+            "`Add` and `Pop` must follow one path too, in whatever order the deadlines come. Do you scan, shift or index the whole slice again?",
+            "无论到期时间的顺序如何，`Add` 和 `Pop` 也都只能沿一条路径走。你是不是扫描、搬移了整个切片，或者重建了全部下标？"
+        ),
+    );
+    trial.check_cost(popping, |run, size| {
+        let adds = (0..size).map(|at| Add(at, size - at));
+        let steps = adds.chain((0..size).map(|_| Pop)).collect();
+        measure(run, steps, [format!("q.Add(i, {size}-i)"), Pop.code()])
+    })?;
     let cancelling = cost(
         text!("adding and cancelling them all", "全部添加再取消"),
         text!(
@@ -197,21 +215,6 @@ fn check_costs(trial: &mut Trial) -> Result<(), Rejected> {
             format!("q.Cancel(i*631%{size})"),
         ];
         measure(run, adds.chain(cancels).collect(), loops)
-    })?;
-    let popping = cost(
-        text!(
-            "adding them, the latest first, and popping them all",
-            "从晚到早全部添加再弹出"
-        ),
-        text!(
-            "`Add` and `Pop` must follow one path too, in whatever order the deadlines come. Do you scan, shift or index the whole slice again?",
-            "无论到期时间的顺序如何，`Add` 和 `Pop` 也都只能沿一条路径走。你是不是扫描、搬移了整个切片，或者重建了全部下标？"
-        ),
-    );
-    trial.check_cost(popping, |run, size| {
-        let adds = (0..size).map(|at| Add(at, size - at));
-        let steps = adds.chain((0..size).map(|_| Pop)).collect();
-        measure(run, steps, [format!("q.Add(i, {size}-i)"), Pop.code()])
     })
 }
 
