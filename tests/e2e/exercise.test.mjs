@@ -127,6 +127,10 @@ test('a failing case can be stepped through on one screen, and calls of your own
     await noted(page, '2, but ours returns 1');
     await button(page, 'Your calls').click();
     assert.equal(await calls(page).inputValue(), own);
+    await editor(page, 'heap').press('Space');
+    const typed = await editor(page, 'heap').inputValue();
+    await calls(page).press('Control+z');
+    assert.equal(await editor(page, 'heap').inputValue(), typed, 'undo stays in its own editor');
     await button(page, 'Cascades').click();
     assert.ok(await page.locator('#cascade .bench-task > div').evaluate((task) => task.scrollHeight <= task.clientHeight), 'the whole task is in sight');
   }));

@@ -354,6 +354,7 @@ impl BoundProgram {
                 "web/paste-limit.js",
                 "web/unsaved.js",
                 "web/double-click.js",
+                "web/undo.js",
                 "web/digressions.js",
                 "web/workbench-exit.js",
                 "web/focus.js",
