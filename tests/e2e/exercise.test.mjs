@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { exportItem } from './menu.mjs';
 import { assertAccessible, assertAccessibleInBothThemes, assertFits, reloads, visit } from './site.mjs';
 
 const place = (body) => `package mine\n\nfunc Place(now, due int) (int, int) {\n${body}\n}`;
@@ -133,6 +134,16 @@ test('a failing case can be stepped through on one screen, and calls of your own
     assert.equal(await editor(page, 'heap').inputValue(), typed, 'undo stays in its own editor');
     await button(page, 'Cascades').click();
     assert.ok(await page.locator('#cascade .bench-task > div').evaluate((task) => task.scrollHeight <= task.clientHeight), 'the whole task is in sight');
+
+    await button(page, 'Back to the lesson').click();
+    await page.locator('.bench.open').waitFor({ state: 'detached' });
+    await (await exportItem(page, 'Start over')).click();
+    await page.waitForFunction(() => localStorage['lockstep.work.build-timers'].includes('"pages":[{'));
+    await reloads(page, () => page.reload());
+    await page.locator('#heap .open-bench').click();
+    await button(page, 'Failing case').click();
+    await page.locator('.bench-calls .earlier summary').click();
+    await page.locator('.bench-calls .earlier pre', { hasText: 'for { h.Push' }).waitFor({ state: 'attached' });
   }));
 
 test('a right program plays the lesson’s example, goes on to the next exercise and is saved', () =>

@@ -23,7 +23,8 @@ pub(super) enum Source {
 impl Source {
     pub(super) fn is_offered(self, props: &PaneProps) -> bool {
         match self {
-            Source::Case => !props.case.text.is_empty(),
+            // Starting over empties it, and only its tab lists its earlier versions.
+            Source::Case => !props.case.text.is_empty() || props.case.versions != Html::default(),
             Source::Own => true,
             Source::Main => props
                 .code
