@@ -26,6 +26,8 @@ pub(crate) struct FirstPlaces {
     odd_lines: Vec<u64>,
     counts: BTreeMap<Vec<u8>, u64>,
     pub trials: u64,
+    /// Whether a line has named the two columns.
+    has_header: bool,
     strays: Strays,
 }
 
@@ -53,6 +55,7 @@ impl FirstPlaces {
             odd_lines: odd_lines.map(|(line, _)| *line).collect(),
             counts: BTreeMap::new(),
             trials: 0,
+            has_header: false,
             strays: Strays::default(),
         })
     }
@@ -68,6 +71,17 @@ impl FirstPlaces {
             !is_total && !is_title && !self.odd_lines.contains(&line)
         };
         let Some((times, name)) = cut.map(|it| (it.0, unquoted(it.1))).filter(is_element) else {
+            // Skipping a row whose count is spoilt could hide the bias.
+            let fields = record
+                .split(|it| b",;:\t".contains(it))
+                .filter(|it| !it.is_empty());
+            let fields: Vec<&[u8]> = fields.map(unquoted).collect();
+            if self.extra.is_count() && cut.is_none() && fields.len() == 2 {
+                let has_header = std::mem::replace(&mut self.has_header, true);
+                if has_header || fields[0].last().is_some_and(u8::is_ascii_digit) {
+                    return Err(Refusal::unknown(&(line, record.to_vec())));
+                }
+            }
             return self.strays.skip(line, record);
         };
         self.strays.on_data()?;

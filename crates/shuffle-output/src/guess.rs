@@ -182,13 +182,16 @@ impl<'a> Fit<'a> {
             .map(known)
             .filter(|it| it.len() > 1)
             .collect();
-        let varies =
-            |at: fn(&[&'a [u8]]) -> &'a [u8]| lines.iter().any(|it| at(it) != at(&lines[0]));
-        let length = lines[lines.len() / 2].len();
-        let both_ends_vary = varies(|it| it[0]) && varies(|it| it[it.len() - 1]);
+        let typical = &lines[lines.len() / 2];
+        let varies = |part: for<'b> fn(&'b [&'a [u8]]) -> &'b [&'a [u8]]| {
+            let others = lines.iter().filter(|it| part(it) != part(typical));
+            5 * others.count() > lines.len()
+        };
+        let length = typical.len();
+        let both_ends_vary = varies(|it| &it[..1]) && varies(|it| &it[it.len() - 1..]);
         match self.layout.split {
             Split::Letters => both_ends_vary && length >= 3 && self.elements.len() <= length + 1,
-            Split::At(_) => both_ends_vary || length >= 5 && lines.iter().any(|it| *it != lines[0]),
+            Split::At(_) => both_ends_vary || length >= 5 && varies(|it| it),
         }
     }
 

@@ -84,6 +84,8 @@ fn last_count(mut record: &[u8]) -> Option<(u64, &[u8])> {
         record = &record[..record.iter().rposition(is_gap)?];
     }
     let record = &record[..=record.iter().rposition(u8::is_ascii_digit)?];
+    // A column of floats has whole numbers so.
+    let record = record.strip_suffix(b".0").unwrap_or(record);
     let start = |is_part: fn(&u8) -> bool| record.iter().rposition(|it| !is_part(it));
     let grouped = start(|it| it.is_ascii_digit() || *it == b',').filter(|at| {
         let groups: Vec<&[u8]> = record[at + 1..].split(|it| *it == b',').collect();

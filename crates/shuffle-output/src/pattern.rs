@@ -111,7 +111,13 @@ impl Tests {
         ] {
             // Each count has two tails. With two elements, all four count the same thing.
             if strength > self.limit + 2_f64.ln() && n > 2 {
-                self.found(pattern, event, strength);
+                // A slant in the parity is hard to picture, so other patterns of its size come first.
+                let is_obscure = pattern == Pattern::Parity && event.share % 1.0 != 0.0;
+                self.found(
+                    pattern,
+                    event,
+                    strength / if is_obscure { 10.0 } else { 1.0 },
+                );
             }
         }
     }

@@ -82,7 +82,11 @@ impl Wording<'_> {
                 "an element keeps its next neighbour",
                 "元素后面仍紧跟原来那个元素"
             ),
-            Pattern::Parity => say!(lang, "the order is an odd permutation", "结果是奇排列"),
+            Pattern::Parity => say!(
+                lang,
+                "it takes an odd number of swaps to reach the order",
+                "结果是奇排列（需要奇数次交换才能得到）"
+            ),
             Pattern::Position(element, position) => {
                 let element = self.element(element);
                 say!(
@@ -152,6 +156,10 @@ impl Wording<'_> {
             Pattern::Parity if share % 1.0 == 0.0 => [
                 "A usual cause is a fixed number of swaps, each of two different positions.",
                 "常见的原因是交换次数固定，而且每次交换的两个位置都不同。",
+            ],
+            Pattern::Position(..) if share == 1.0 => [
+                "Check the loop’s bounds. If that is no element, but a label or a further column, remove it.",
+                "请检查循环的边界。如果它不是元素，而是标签或多出的一列，请把它删掉。",
             ],
             Pattern::Repeats(1) => [
                 "A usual cause is a constant seed, or a shuffle that returns a new list while you print the old one.",

@@ -141,6 +141,8 @@ fn first_places_are_judged_alone() {
         ),
         ("0: 224,436\n1: 128,780\n", "Biased | 353,216 shuffles"),
         ("   5010 web1\n   4990 web2\n", "No bias found | web1, web2"),
+        ("a,5010.0\nb,4990.0", "No bias found | 10,000 shuffles"),
+        ("name,count\nAnn,n/a\nBo,5010\nCy,4990", "Error: Line 2"),
         ("{0: 3, 1: 4}", "Too little data"),
     ] {
         assert_says(text, parts);

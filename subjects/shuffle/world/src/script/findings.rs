@@ -55,6 +55,9 @@ impl Findings {
     pub(super) fn ignores_rest(&mut self) {
         let Some(length) = self.length else { return };
         self.takes_longer = true;
+        if self.own_length == Some(length) {
+            return;
+        }
         self.length = self
             .length
             .max(self.own_length.filter(|own| *own <= balance::MAX_N));

@@ -142,8 +142,8 @@ fn the_go_of_the_lessons_runs_as_it_is_shown() {
 fn a_loop_for_one_length_is_never_called_fair() {
     let text = "for i := 3; i > 0; i-- { j := rand.Intn(i + 1); a[i], a[j] = a[j], a[i] }";
     let report = judge(text).unwrap();
-    assert!(report[0].contains("written for 4 elements"), "{report:?}");
-    assert_eq!(report[2..], ["verdict: not proved"]);
+    assert!(report[1].contains("written for 4 elements"), "{report:?}");
+    assert_eq!(report[3..], ["verdict: not proved"]);
     assert_eq!(verdict(&text.replace('3', "9")), "verdict: not proved");
     let report: Vec<_> = report
         .iter()

@@ -137,10 +137,10 @@ fn each_test_of_a_long_list_finds_its_bias_and_none_accuses_a_fair_shuffle() {
         for (long, words) in [
             (FAIR, "no bias found"),
             (swaps, "stays in its place"),
-            (blocks, "keeps its next neighbour"),
+            (blocks, "element 98 is followed by element 99"),
             (riffles, "keep their order"),
             (pinned, "element 50 ends at position 0"),
-            (bytes, "favour some positions"),
+            (bytes, "biased: "),
         ] {
             let lines = ruling(|n, count| shuffled(n, count, &mut random, long)).lines;
             assert!(lines[2].en().contains(words), "seed {seed}: {lines:?}");
