@@ -41,7 +41,19 @@ pub(crate) fn guess(records: &[Record]) -> Result<Guess, Refusal> {
     let bytes: usize = records.iter().map(|(_, record)| record.len()).sum();
     let stride = (records.len() / SAMPLE_RECORDS).max(bytes / SAMPLE_BYTES);
     let sample: Vec<&Record> = records.iter().step_by(stride.max(1)).collect();
-    let typical = *sample.get(sample.len() / 2).ok_or(Refusal::Empty)?;
+    // A message quotes the first record with the usual punctuation.
+    let middle = *sample.get(sample.len() / 2).ok_or(Refusal::Empty)?;
+    let punctuation = |record: &Record| {
+        record
+            .1
+            .iter()
+            .filter(|it| it.is_ascii_punctuation())
+            .count()
+    };
+    let digits = |record: &Record| record.1.iter().any(u8::is_ascii_digit);
+    let is_like =
+        |it: &&Record| punctuation(it) == punctuation(middle) && digits(it) == digits(middle);
+    let typical = records.iter().find(is_like).unwrap_or(middle);
     let is_usual = |holds: &dyn Fn(&[u8]) -> bool| {
         2 * sample.iter().filter(|(_, record)| holds(record)).count() > sample.len()
     };
@@ -221,6 +233,26 @@ impl<'a> Fit<'a> {
             && (varies || counted.len() as f64 == possible(n))
     }
 
+    /// Whether half of the tokens seem to be no elements: the suits of `Q♦J♣`, or the numbers of `1. b 2. a`.
+    fn has_decoration(&self) -> bool {
+        let n = self.elements.len();
+        let lines: Vec<_> = self.lines.iter().filter(|line| line.len() == n).collect();
+        let Some(typical) = lines
+            .get(lines.len() / 2)
+            .filter(|_| lines.len() >= 20 && n >= 4)
+        else {
+            return false;
+        };
+        let pairs: BTreeSet<_> = typical.chunks(2).collect();
+        let are_paired = lines
+            .iter()
+            .all(|line| line.chunks(2).all(|it| pairs.contains(it)));
+        let labels = |line: &[&'a [u8]]| line.iter().step_by(2).copied().collect::<Vec<_>>();
+        let are_labelled = lines.iter().all(|line| labels(line) == labels(typical));
+        let are_numbers = self.elements.iter().all(|it| number(it).is_some());
+        (are_paired || are_labelled) && !are_numbers && lines.iter().any(|line| line != typical)
+    }
+
     fn into_guess(self, records: &[Record], typical: &Record) -> Result<Guess, Refusal> {
         let n = self.elements.len();
         if n > MAX_ELEMENTS {
@@ -233,6 +265,9 @@ impl<'a> Fit<'a> {
             && 10 * self.lines.iter().filter(has_more).count() > 9 * self.lines.len()
         {
             return Err(Refusal::surplus(typical));
+        }
+        if self.has_decoration() {
+            return Err(Refusal::decorated(typical));
         }
         // A program may print its list both before and after the shuffle.
         let mut labels: BTreeMap<Vec<u8>, Vec<&Record>> = BTreeMap::new();
@@ -266,14 +301,25 @@ fn has_no_repeats(counted: &[(u64, &[u8])]) -> bool {
     counted.iter().map(|it| it.1).collect::<BTreeSet<_>>().len() == counted.len()
 }
 
-/// Whether it can be one element, as opposed to a part of a list.
+/// Whether it can be one element, as opposed to a part of a list, or a name with another count.
 pub(crate) fn is_name(text: &[u8]) -> bool {
-    let numbers = text
-        .split(|it| *it == b' ')
-        .filter(|it| number(it).is_some());
+    let fields: Vec<&[u8]> = text.split(|it| b" =|".contains(it)).collect();
+    let numbers: Vec<u64> = fields.iter().filter_map(|it| number(it)).collect();
+    let has_count = fields.len() > 1 && numbers.iter().any(|it| *it >= 100 || text.contains(&b'='));
     let is_whole = unquoted(text).len() < text.len();
-    numbers.count() < 2
-        && (is_whole || !has(text, b": ") && !text.iter().any(|it| b",;\t".contains(it)))
+    let has_separator = has(text, b": ") || text.iter().any(|it| b",;\t|".contains(it));
+    numbers.len() < 2 && !has_count && (is_whole || !has_separator)
+}
+
+/// Whether names are rearrangements of each other, and so are orders in a layout that we cannot split.
+fn are_anagrams(names: &BTreeSet<&[u8]>) -> bool {
+    let sorted = |name: &&[u8]| {
+        let mut bytes = name.to_vec();
+        bytes.sort_unstable();
+        bytes
+    };
+    let long: Vec<Vec<u8>> = names.iter().filter(|it| it.len() > 2).map(sorted).collect();
+    long.len() > 1 && 2 * long.iter().collect::<BTreeSet<_>>().len() <= long.len()
 }
 
 /// A count for each element, or else one element in each record.
@@ -284,7 +330,7 @@ fn first_places(records: &[Record], is_uniq: bool) -> Option<Guess> {
         let counted = records.iter().filter_map(|it| extra.cut(&it.1));
         let counted: Vec<_> = counted.filter(|it| is_name(it.1)).collect();
         let names: BTreeSet<_> = counted.iter().map(|it| it.1).collect();
-        let is_most = 2 * counted.len() >= records.len();
+        let is_most = 2 * counted.len() >= records.len() && !are_anagrams(&names);
         match extra {
             Extra::None => is_most && 2 * names.len() <= counted.len(),
             _ => is_most && names.len() == counted.len(),

@@ -40,6 +40,8 @@ impl Extra {
     /// The count, and the rest of the record. `None` if it lacks either.
     pub(crate) fn cut(self, record: &[u8]) -> Option<(u64, &[u8])> {
         let record = record.trim_ascii();
+        // The border of a table.
+        let record = record.strip_prefix(b"|").unwrap_or(record).trim_ascii();
         let (count, rest) = match self {
             Extra::None => return Some((1, record)),
             Extra::Label | Extra::CountBefore => {
@@ -141,19 +143,24 @@ impl Layout {
     }
 
     /// Visits the elements of a body. A separator in brackets or quotes is part of an element.
-    pub(crate) fn elements<'a>(&self, body: &'a [u8], mut visit: impl FnMut(&'a [u8])) {
+    /// Returns whether two commas have nothing between them, as JavaScript joins `undefined`.
+    pub(crate) fn elements<'a>(&self, body: &'a [u8], mut visit: impl FnMut(&'a [u8])) -> bool {
         let Split::At(separator) = self.split else {
-            return body.chunk_by(|_, next| next & 0xc0 == 0x80).for_each(visit);
+            body.chunk_by(|_, next| next & 0xc0 == 0x80).for_each(visit);
+            return false;
         };
         let mut emit = |token| match unquoted(token) {
             [] => {}
             token => visit(token),
         };
         let (mut start, mut at, mut depth) = (0, 0, 0_u32);
+        let mut has_hole = false;
         while let Some(&byte) = body.get(at) {
             match byte {
                 b'0'..=b'9' => {}
                 _ if depth == 0 && (byte == separator || separator == b' ' && byte < b' ') => {
+                    let is_empty = byte == b',' && start == at && at > 0;
+                    has_hole |= is_empty && !body[at..].iter().all(is_gap);
                     emit(&body[start..at]);
                     start = at + 1;
                 }
@@ -168,5 +175,6 @@ impl Layout {
             at += 1;
         }
         emit(&body[start..]);
+        has_hole
     }
 }

@@ -33,11 +33,14 @@ pub(crate) struct Orders {
     /// The number of lists that are no permutations, and the first of them.
     damaged: u64,
     damage: Option<Damage>,
+    /// The lists with an empty field, and the first line of one. If all have one, it is an empty column.
+    with_hole: (u64, u64),
     /// The last line, if it was cut short.
     cut_line: Option<u64>,
     strays: Strays,
 }
 
+#[derive(Default)]
 struct Damage {
     line: u64,
     lost: Vec<String>,
@@ -73,6 +76,7 @@ impl Orders {
             example: None,
             damaged: 0,
             damage: None,
+            with_hole: (0, 0),
             cut_line: None,
             strays: Strays::default(),
         }
@@ -110,7 +114,7 @@ impl Orders {
         let (mut doubled, mut foreign) = (Vec::new(), Vec::new());
         self.order.clear();
         self.records += 1;
-        layout.elements(body, |token| match self.number_of(token) {
+        let has_hole = layout.elements(body, |token| match self.number_of(token) {
             Some(number) if self.seen_in[usize::from(number)] != self.records => {
                 self.seen_in[usize::from(number)] = self.records;
                 self.order.push(number);
@@ -144,6 +148,10 @@ impl Orders {
             }
             return Ok(());
         }
+        if has_hole {
+            let (count, first) = self.with_hole;
+            self.with_hole = (count + times, if count == 0 { line } else { first });
+        }
         self.example
             .get_or_insert_with(|| (line, self.order.clone()));
         match layout.extra.is_count() {
@@ -174,6 +182,14 @@ impl Orders {
     }
 
     pub(crate) fn report(mut self, lang: Lang) -> Report {
+        let (trials, (holes, line)) = (self.trials(), self.with_hole);
+        if self.damage.is_none() && (1..trials).contains(&holes) {
+            self.damage = Some(Damage {
+                line,
+                foreign: vec![say!(lang, "(an empty field)", "（空字段）")],
+                ..Damage::default()
+            });
+        }
         let outcome = self.sample.test(FALSE_ALARM);
         let strongest = outcome.strongest().filter(|_| self.damage.is_none());
         let mut report = match (&self.damage, strongest) {
@@ -206,22 +222,30 @@ impl Orders {
             .map(|(names, verb)| format!("{verb} `{}`", listed(names)))
             .collect();
         let (line, faults) = (damage.line, faults.join(lang.say(", and ", "，")));
-        let [damaged, all] = [self.damaged, self.trials()].map(grouped);
-        let evidence = say!(
+        let count = if self.damaged > 0 {
+            self.damaged
+        } else {
+            self.with_hole.0
+        };
+        let [damaged, all] = [count, self.trials()].map(grouped);
+        let mut evidence = vec![say!(
             lang,
-            "Elements are lost or doubled in {damaged} of {all} shuffles. Line {line} {faults}.",
-            "{all} 次洗牌中有 {damaged} 次丢失或重复了元素。第 {line} 行{faults}。"
-        );
-        let event = Event::new(self.damaged, self.trials() as f64, 0.0);
-        let title = say!(
-            lang,
-            "How often an element is lost or doubled",
-            "元素丢失或重复的比例"
-        );
+            "Elements are lost, doubled or added in {damaged} of {all} shuffles. Line {line} {faults}.",
+            "{all} 次洗牌中有 {damaged} 次丢失、重复或多出了元素。第 {line} 行{faults}。"
+        )];
+        if count == self.trials() && damage.doubled.is_empty() && damage.foreign.is_empty() {
+            evidence.push(say!(
+                lang,
+                "If you print only a hand or a sample, print the whole list instead.",
+                "如果你输出的只是一手牌或一个样本，请改为输出整个列表。"
+            ));
+        }
+        let event = Event::new(count, self.trials() as f64, 0.0);
+        let title = say!(lang, "How often a list is damaged", "列表出错的比例");
         let rows = vec![(say!(lang, "this shuffle", "这个洗牌"), event.share, true)];
         Report {
             headline: say!(lang, "Broken", "有错误"),
-            ..Report::biased(vec![evidence], drawing(title, rows, event, lang), lang)
+            ..Report::biased(evidence, drawing(title, rows, event, lang), lang)
         }
     }
 

@@ -9,7 +9,7 @@ use balance::stats::TestResult;
 use crate::tally::Tally;
 
 /// A chi-squared test needs this expected count in each cell.
-const MIN_EXPECTED: f64 = 10.0;
+pub(crate) const MIN_EXPECTED: f64 = 10.0;
 
 /// Three tables with two tests each, and five single counts.
 const TESTS: f64 = 11.0;
@@ -253,6 +253,14 @@ impl Event {
             occasions,
             share: count as f64 / occasions,
             fair,
+        }
+    }
+
+    pub(crate) fn opposite(self) -> Event {
+        Event {
+            share: 1.0 - self.share,
+            fair: 1.0 - self.fair,
+            ..self
         }
     }
 

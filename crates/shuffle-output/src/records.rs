@@ -10,8 +10,12 @@ use utf16::internal::{End, decode};
 use crate::MAX_RECORD;
 use crate::refusal::Refusal;
 
-/// What Chinese text and spreadsheets have in place of ASCII's punctuation.
-const WIDE: [(&str, &str); 7] = [
+/// What Chinese text, arrows and drawn tables have in place of plain punctuation.
+const WIDE: [(&str, &str); 11] = [
+    (" -> ", ", "),
+    ("->", ","),
+    ("→", ","),
+    ("│", "|"),
     ("，", ","),
     ("、", ","),
     ("：", ": "),

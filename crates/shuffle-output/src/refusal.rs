@@ -24,6 +24,7 @@ pub(crate) enum Refusal {
     Unknown(u64, String),
     Stray(u64, String),
     Surplus(u64, String),
+    Decorated(u64, String),
     Labels(u64, u64),
     /// Whole lists, with one element in each line.
     Vertical,
@@ -36,6 +37,10 @@ impl Refusal {
 
     pub(crate) fn surplus((line, record): &Record) -> Refusal {
         Refusal::Surplus(*line, shown(record, QUOTED))
+    }
+
+    pub(crate) fn decorated((line, record): &Record) -> Refusal {
+        Refusal::Decorated(*line, shown(record, QUOTED))
     }
 
     pub(crate) fn words(&self, lang: Lang) -> String {
@@ -73,8 +78,8 @@ impl Refusal {
             ),
             Refusal::Unknown(line, text) => say!(
                 lang,
-                "Line {line} is neither an order nor a count: `{text}`. Print one order per line, each with all of the same elements. Or print counts of first places, such as `s0: 1667`.",
-                "第 {line} 行既不是一个顺序，也不是一个计数：`{text}`。请每行输出一个顺序，每行都包含同一组完整的元素；也可以输出排第一的次数，例如 `s0: 1667`。"
+                "Line {line} is neither an order nor a count: `{text}`. Print one order per line, with all elements and commas between them. Or print one name and one count per line, such as `s0: 1667`. Percentages and rows of several counts are not read.",
+                "第 {line} 行既不是一个顺序，也不是一个计数：`{text}`。请每行输出一个顺序，包含全部元素，并用逗号分隔；也可以每行输出一个名字和一个次数，例如 `s0: 1667`。不支持百分比，也不支持一行有多个次数。"
             ),
             Refusal::Stray(line, text) => say!(
                 lang,
@@ -86,10 +91,15 @@ impl Refusal {
                 "Line {line}, like nearly all others, has an element twice or a field that is no element: `{text}`. Give each element a name of its own, such as its index, and print nothing else.",
                 "第 {line} 行和几乎所有其他行一样，含有重复的元素或不是元素的字段：`{text}`。请给每个元素一个不同的名字（例如它的下标），不要输出其他内容。"
             ),
+            Refusal::Decorated(line, text) => say!(
+                lang,
+                "In line {line} and the others, every second field stays in its place or with the one before, so it may be no element: `{text}`. Print only the elements, with commas between them.",
+                "在第 {line} 行和其他各行中，每隔一个字段就有一个位置固定，或者总是跟着前一个字段，它们可能不是元素：`{text}`。请只输出元素，并用逗号分隔。"
+            ),
             Refusal::Labels(one, other) => say!(
                 lang,
-                "Lines {one} and {other} have different labels, so they may not both be results of one shuffle. Keep only the lines of one kind.",
-                "第 {one} 行和第 {other} 行的标签不同，它们未必是同一个洗牌的结果。请只保留其中一类。"
+                "Lines {one} and {other} differ before their last list, so they may not both be results of one shuffle. Print one list per line, and only shuffled ones.",
+                "第 {one} 行和第 {other} 行在最后一个列表之前的内容不同，它们未必是同一个洗牌的结果。请每行只输出一个列表，并且只输出洗过的。"
             ),
             Refusal::Vertical => say!(
                 lang,

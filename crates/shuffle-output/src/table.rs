@@ -1,9 +1,24 @@
 //! Splits a printed map of counts into its entries: Go's `map[0:7 1:9]`, Python's `Counter({0: 7})`, Java's `{0=7}`.
+//! Python's `most_common()` gives a list of pairs instead.
 
 use crate::records::Record;
 
 /// The entries, if the text has one such map. Each has the line on which it ends.
 pub(crate) fn entries(text: &[u8]) -> Option<Vec<Record>> {
+    of_pairs(text).or_else(|| of_map(text))
+}
+
+fn of_pairs(text: &[u8]) -> Option<Vec<Record>> {
+    let list = str::from_utf8(text).ok()?.trim();
+    let pairs = list.strip_prefix("[(")?.strip_suffix(")]")?;
+    let entry = |pair: &str| {
+        let is_counted = pair.rsplit_once(", ")?.1.parse::<u64>().is_ok();
+        (is_counted && !pair.contains('\n')).then(|| (1, pair.into()))
+    };
+    pairs.split("), (").map(entry).collect()
+}
+
+fn of_map(text: &[u8]) -> Option<Vec<Record>> {
     let mut start = opening(text)?;
     let mut line = 1 + text[..start].iter().filter(|it| **it == b'\n').count() as u64;
     let mut entries = Vec::new();

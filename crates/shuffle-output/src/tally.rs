@@ -202,11 +202,11 @@ impl Sample {
 impl Outcome {
     /// The finding that says most, and whether it is about the moves.
     ///
-    /// A bias in one tally usually leaves a weaker trace in the other.
+    /// A bias in one tally usually leaves a weaker trace in the other. A rotation leaves the same.
     pub(crate) fn strongest(&self) -> Option<(&Finding, bool)> {
         let of_moves = self.of_moves.as_ref().and_then(|it| it.findings.first());
         match (self.of_orders.findings.first(), of_moves) {
-            (Some(own), Some(other)) if other.strength > own.strength => Some((other, true)),
+            (Some(own), Some(other)) if other.strength / 1.5 > own.strength => Some((other, true)),
             (Some(own), _) => Some((own, false)),
             (None, other) => Some((other?, true)),
         }

@@ -162,8 +162,8 @@ impl Wording<'_> {
                 "请检查循环的边界。如果它不是元素，而是标签或多出的一列，请把它删掉。",
             ],
             Pattern::Repeats(1) => [
-                "A usual cause is a constant seed, or a shuffle that returns a new list while you print the old one.",
-                "常见的原因是种子固定不变，或者洗牌返回了新列表，而你输出的仍是旧列表。",
+                "A usual cause is a seed that is set to the same value each time, such as the current second. Another is a shuffle that returns a new list while you print the old one.",
+                "常见的原因是每次都把种子设成同一个值（例如当前的秒数），或者洗牌返回了新列表，而你输出的仍是旧列表。",
             ],
             Pattern::Repeats(_) => [
                 "A usual cause is a seed with few values, such as 32 bits or the clock, that is set again for each shuffle.",
@@ -177,6 +177,7 @@ impl Wording<'_> {
     pub(crate) fn drawing(&self, finding: &Finding) -> Drawing {
         let (lang, tally, n) = (self.lang, self.tally, self.tally.n);
         let share = |count: u64| count as f64 / tally.trials as f64;
+        let this = say!(lang, "this shuffle", "这个洗牌");
         let (title, rows): (String, Vec<_>) = match finding.pattern {
             Pattern::Position(element, position) => {
                 let row = |at: usize| {
@@ -223,11 +224,15 @@ impl Wording<'_> {
                 );
                 (title, ranks.into_iter().map(row).collect())
             }
+            Pattern::Repeats(_) if finding.event.share > 0.5 => {
+                let event = finding.event.opposite();
+                let title = say!(lang, "How often an order is new", "顺序是首次出现的比例");
+                return drawing(title, vec![(this, event.share, true)], event, lang);
+            }
             pattern => {
                 let event = self.event(pattern);
-                let label = say!(lang, "this shuffle", "这个洗牌");
                 let title = say!(lang, "How often {event}", "{event}的比例");
-                (title, vec![(label, finding.event.share, true)])
+                (title, vec![(this, finding.event.share, true)])
             }
         };
         drawing(title, rows, finding.event, lang)
@@ -272,13 +277,11 @@ pub(crate) fn how_often(what: &str, event: Event, lang: Lang) -> String {
 
 /// What a pass leaves open, given the least share of one element at one position that is found.
 pub(crate) fn could_miss(share: f64, fair: f64, lang: Lang) -> String {
-    let excess = 100.0 * (share / fair - 1.0);
-    let digits = (1.0 - excess.log10()).ceil().max(0.0) as usize;
     let [share, fair] = [share, fair].map(|it| percent(it, share, fair));
     say!(
         lang,
-        "That is no proof. The tests would find an element that takes one position {excess:.digits$}% too often ({share} instead of {fair}), 99 times in 100. They can miss a smaller bias. Four times as many shuffles halve that limit.",
-        "这不是证明。如果某个元素落在某个位置的次数多出 {excess:.digits$}%（{share}，而不是 {fair}），检验有 99% 的把握发现；更小的偏差则可能漏掉。洗牌次数增加到四倍，这个界限就减半。"
+        "That is no proof. The tests would find an element that takes one position {share} of the time instead of {fair}, in 99 of 100 such inputs. They can miss a smaller bias. Four times as many shuffles halve that gap.",
+        "这不是证明。如果某个元素落在某个位置的比例是 {share} 而不是 {fair}，检验有 99% 的把握发现；更小的偏差则可能漏掉。洗牌次数增加到四倍，这个差距就减半。"
     )
 }
 
@@ -355,10 +358,12 @@ pub(crate) fn shown(bytes: &[u8], letters: usize) -> String {
 
 /// `0, 1, 2, …, 51`.
 pub(crate) fn listed(names: &[String]) -> String {
+    let has_comma = names.iter().any(|name| name.contains(','));
+    let separator = if has_comma { "; " } else { ", " };
     match names {
         [first, second, third, _, _, _, _, _, .., last] => {
-            format!("{first}, {second}, {third}, …, {last}")
+            [first, second, third, "…", last].join(separator)
         }
-        _ => names.join(", "),
+        _ => names.join(separator),
     }
 }

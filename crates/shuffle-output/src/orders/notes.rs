@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lesson::{Lang, say};
+use lesson::{Lang, noun, say};
 
 use super::Orders;
 use crate::layout::{Extra, Split, Wrap};
-use crate::pattern::{Tests, expected_repeats, possible};
+use crate::pattern::{MIN_EXPECTED, Tests, expected_repeats, possible};
 use crate::tally::{MAX_COUNTED, Outcome, Tally};
 use crate::wording::{TEST_NAMES, could_miss, grouped, listed, test_of};
 
@@ -20,9 +20,10 @@ impl Orders {
             listed(&self.names),
             grouped(self.trials()),
         );
+        let shuffles = noun(self.trials(), "shuffle");
         let mut read = say!(
             lang,
-            "Read {trials} shuffles of {n} elements: `{list}`.",
+            "Read {trials} {shuffles} of {n} elements: `{list}`.",
             "读到了 {trials} 次洗牌，每次 {n} 个元素：`{list}`。"
         );
         if let Some((line, order)) = &self.example {
@@ -57,6 +58,12 @@ impl Orders {
                 lang.say(" Only what is in brackets counts.", "只读取括号里的内容。")
             }
         };
+        if self.trials() == 1 {
+            read += lang.say(
+                " If these are counts, print each with its name, as in `s0: 1667`.",
+                "如果这些数是次数，请连同名字一起输出，例如 `s0: 1667`。",
+            );
+        }
         let mut notes = vec![read];
         notes.extend(self.strays.notes(lang));
         notes.extend(self.cut_line.map(|line| {
@@ -115,13 +122,12 @@ impl Orders {
                 "没有检验{test}：{reason}。"
             ));
         }
-        let is_sparse = outcome.of_orders.positions_p.is_none()
-            || !tally.orders.is_empty() && outcome.of_orders.orders_p.is_none();
-        if is_sparse {
+        if !tally.orders.is_empty() && outcome.of_orders.orders_p.is_none() {
+            let needed = grouped(MIN_EXPECTED as u64 * tally.orders.len() as u64);
             notes.push(say!(
                 lang,
-                "Left out a chi-squared test, which needs ten shuffles for each outcome that it counts.",
-                "有的卡方检验没有做，因为它要求统计的每种结果平均出现十次。"
+                "Only a gross bias of whole orders can show. A finer test of them needs {needed} shuffles.",
+                "对整体顺序只能发现很大的偏差，更灵敏的检验需要 {needed} 次洗牌。"
             ));
         }
         notes.push(say!(
@@ -149,8 +155,8 @@ pub(super) fn other_findings(outcome: &Outcome, lang: Lang) -> Option<String> {
     if is_of_moves {
         return Some(say!(
             lang,
-            "So each result depends on the one before. If you shuffle one list in place, this is the bias of one call, which repeating it hides.",
-            "可见每个结果都依赖于上一个结果。如果你是反复原地打乱同一个列表，这就是单次调用的偏差，只是反复洗牌把它掩盖了。"
+            "So each result depends on the one before. If you shuffle one list in place, this is the bias of one call, which repeating it hides. Otherwise, look for seeds that are related, such as a counter.",
+            "可见每个结果都依赖于上一个结果。如果你是反复原地打乱同一个列表，这就是单次调用的偏差，只是反复洗牌把它掩盖了；否则，请检查各次的种子是否相关，例如用了计数器。"
         ));
     }
     let mut others: BTreeSet<usize> = outcome

@@ -43,6 +43,8 @@ fn every_printer_gives_the_same_counts() {
         ("order\n", "@\n", "$", "", ""),
         ("", "@\n", "@", "", ""),
         ("", "@\n", "@", "-", ""),
+        ("", "@\n", "$", " -> ", ""),
+        ("", "@\n", "@", ",,", ""),
         ("", "@\n", "$", "，", ""),
         (
             "\u{feff}sep=;\r\nfirst;second;third;fourth\r\n",
@@ -87,6 +89,13 @@ fn counts_of_orders_are_read_as_those_orders() {
         ("", "@: # times (4.2%)\n", "@", "", ""),
         ("", "[@] #\n", "@", " ", ""),
         ("Counter({", "(@): #, ", "@", ", ", "})"),
+        (
+            "┌───┐\n│ (index) │ Values │\n├───┤\n",
+            "│ @ │ # │\n",
+            "$",
+            "",
+            "└───┘\n",
+        ),
         ("map[", "[@]:# ", "@", " ", "]\n"),
         ("{\n", "  '@': #,\n", "@", ",", "}\n"),
     ] {
@@ -143,6 +152,12 @@ fn first_places_are_judged_alone() {
         ("   5010 web1\n   4990 web2\n", "No bias found | web1, web2"),
         ("a,5010.0\nb,4990.0", "No bias found | 10,000 shuffles"),
         ("name,count\nAnn,n/a\nBo,5010\nCy,4990", "Error: Line 2"),
+        ("[('a', 6000), ('b', 4000)]", "Biased"),
+        (
+            "a observed=3100 expected=2000\nb observed=900 expected=2000",
+            "Error: Line 1",
+        ),
+        ("♥️A♠️B: 500\n♠️B♥️A: 500", "Error: Line 1"),
         ("{0: 3, 1: 4}", "Too little data"),
     ] {
         assert_says(text, parts);
@@ -192,6 +207,15 @@ fn what_is_ambiguous_or_too_large_is_refused_with_its_line() {
     for (text, parts) in [
         (" \n".into(), "empty"),
         ("PK\u{3}\u{4}\0\0".into(), "not plain text"),
+        (
+            each(&|it| {
+                it.iter()
+                    .map(|it| ["Q♦", "J♣", "K♥", "A♠"][usize::from(*it)])
+                    .collect::<String>()
+                    + "\n"
+            }),
+            "every second field",
+        ),
         (hands, "is neither an order nor a count"),
         (
             printed(&fair) + "retrying\n" + &printed(&fair),
@@ -199,7 +223,7 @@ fn what_is_ambiguous_or_too_large_is_refused_with_its_line() {
         ),
         (
             each(&|it| format!("before: [0, 1, 2, 3]\nafter: {it:?}\n")),
-            "Lines 1 and 2 have different labels",
+            "Lines 1 and 2 differ before",
         ),
         (
             each(&|it| format!("{it:?}\n").replace('3', "2")),
@@ -228,6 +252,10 @@ fn what_is_ambiguous_or_too_large_is_refused_with_its_line() {
     ] {
         assert_says(text, &format!("Error:  | {parts}"));
     }
+    assert_says(
+        each(&|it| format!("{},{},{},{}\n", it[0], it[1], it[2], it[3]).replace("3,", "3,,")),
+        "Broken | an empty field",
+    );
     let mut endless = Judge::new(Lang::En);
     assert!((0..20).any(|_| endless.feed(&[b'x'; 65_536]).is_err()));
 }

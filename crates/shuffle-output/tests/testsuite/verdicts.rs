@@ -158,7 +158,13 @@ fn a_pass_says_what_it_rests_on() {
 #[test]
 fn the_bias_that_a_pass_rules_out_is_found() {
     let pass = judge(printed(&orders(10, 2_000, FAIR))).unwrap();
-    let share = pass.evidence[0].split(['(', '%']).nth(2).unwrap();
+    let share = pass.evidence[0]
+        .split('%')
+        .next()
+        .unwrap()
+        .rsplit(' ')
+        .next()
+        .unwrap();
     let extra = (share.parse::<f64>().unwrap() / 100.0 - 0.1) / 0.9;
     let mut random = Rng::with_seed(2);
     let is_found = |_: &u32| {
