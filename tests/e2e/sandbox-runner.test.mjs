@@ -57,7 +57,7 @@ for (const [title, form, name, remarks = []] of [
   ['a shuffle of a string', 'module.exports = (s) => { const a = s.split(""); LOOP(a) return a.join("") }', 'module.exports'],
   ['a permutation of n', 'function f(n) { const a = [...Array(n).keys()]; LOOP(a) return a }', 'f'],
   ['a method that the constructor calls', 'class Deck { #c = [1, 2, 3, 4]; constructor() { this.shuffle() } shuffle() { LOOP(this.#c) } }', 'Deck.shuffle', ['replaced']],
-  ['a method over a closure', 'function Deck(a) { this.mix = function () { LOOP(a) return a } }', 'Deck.mix', ['reloads']],
+  ['a method over a closure', 'function Deck(a) { this.mix = function () { LOOP(a) return a } }', 'Deck.mix'],
   ['a method with an alias', 'const game = { cards: [], mix() { const { cards } = this; LOOP(cards) } }', 'game.mix'],
   ['a method without its class', 'shuffle() { const a = this.cards; LOOP(a) },', 'shuffle'],
   ['a method of a missing constructor', 'Deck.prototype.mix = function () { LOOP(this.cards) }', 'Deck.mix'],
@@ -180,8 +180,7 @@ test('the script can be inlined in HTML', () => {
 });
 
 test('successive calls keep the state that other trials reload', () => {
-  const { remarks, run, send } = open(`let order; function shuffle(a) { if (!order) { order = [...a]; ${loop('order')} } return order }`);
-  assert.deepEqual(remarks, ['reloads']);
+  const { run, send } = open(`let order; function shuffle(a) { if (!order) { order = [...a]; ${loop('order')} } return order }`);
   const bytes = Buffer.concat(send({ n: 5, k: 5, seed: SEED, count: 3, successive: true }));
   assert.deepEqual(bytes.subarray(5), bytes.subarray(0, 10));
   assert.equal(new Set(run(3, 50)).size, 6);

@@ -206,8 +206,8 @@ impl Cost {
             _ => {
                 let size = self.sizes[works.len()];
                 text!(
-                    "Right on small inputs, but too slow to measure with {size} {input}.",
-                    "小规模输入的结果正确，但{input_zh}为 {size} 时慢得无法测量。"
+                    "Right on small inputs, but with {size} {input} it is too slow to measure, or a loop never ends.",
+                    "小规模输入的结果正确，但{input_zh}为 {size} 时慢得无法测量，或者有循环永远不会结束。"
                 )
             }
         };

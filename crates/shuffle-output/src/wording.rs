@@ -166,8 +166,8 @@ impl Wording<'_> {
                 "常见的原因是每次都把种子设成同一个值（例如当前的秒数），或者洗牌返回了新列表，而你输出的仍是旧列表。",
             ],
             Pattern::Repeats(_) => [
-                "A usual cause is a seed with few values, such as 32 bits or the clock, that is set again for each shuffle.",
-                "常见的原因是每次洗牌都重新设置种子，而种子的取值很少，例如只有 32 位或取自时钟。",
+                "A usual cause is a seed with few values, such as 32 bits or the clock, that is set again for each shuffle. Another is a method that reaches few orders, such as a cut.",
+                "常见的原因是每次洗牌都重新设置种子，而种子的取值很少，例如只有 32 位或取自时钟；也可能是算法本身只能得到少数几种顺序，例如切牌。",
             ],
             _ => return None,
         };
@@ -268,9 +268,14 @@ pub(crate) fn named(name: &str, lang: Lang) -> String {
 
 pub(crate) fn how_often(what: &str, event: Event, lang: Lang) -> String {
     let [share, fair] = [event.share, event.fair].map(|it| percent(it, event.share, event.fair));
+    // Two numbers in a row would be hard to read.
+    let often = match what.ends_with(|it: char| it.is_ascii_digit()) {
+        true => format!("in {share} of the shuffles"),
+        false => format!("{share} of the time"),
+    };
     say!(
         lang,
-        "{what} {share} of the time, instead of {fair}",
+        "{what} {often}, instead of {fair}",
         "{what}的比例为 {share}，而公平值是 {fair}"
     )
 }

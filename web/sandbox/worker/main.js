@@ -26,11 +26,12 @@ self.addEventListener('message', ({ ports: [port] }) => {
   installHost();
   /** @type {import('./probe.js').Shuffle} */
   let shuffle;
+  let reloads = false;
   const about = { name: '', choices: /** @type {string[]} */ ([]), firstLine: 0, lastLine: 0, remarks: /** @type {string[]} */ ([]) };
   port.onmessage = ({ data }) => {
     try {
       if (!('text' in data)) {
-        shuffle.harness.reloads = about.remarks.includes('reloads') && !data.successive;
+        shuffle.harness.reloads = reloads && !data.successive;
         return runBatch(shuffle, data, port);
       }
       let deadline = 0;
@@ -50,7 +51,7 @@ self.addEventListener('message', ({ ports: [port] }) => {
       const others = candidates.filter((other) => other !== chosen && isWhole(other) && !isNamedAsStep(other.key));
       const biasedChoice = others.find((other) => isPlainlyBiased(other, hasTime))?.name;
       about.remarks.push(...shuffle.remarks);
-      if (shuffle.harness.reloads) about.remarks.push('reloads');
+      reloads = shuffle.harness.reloads ?? false;
       if (ignoresRest(shuffle)) about.remarks.push('prefix');
       port.postMessage({ ...about, length: shuffle.length, ownLength: shuffle.harness.ownLength || chosen.ownLength, biasedChoice });
     } catch (thrown) {

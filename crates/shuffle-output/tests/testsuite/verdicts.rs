@@ -52,7 +52,7 @@ fn each_mistake_is_named_and_drawn() {
             52,
             1_000,
             |list, it| it.shuffle(&mut list[..51]),
-            "Element 51 ends at position 51 100.0%",
+            "Element 51 ends at position 51 in 100.0%",
         ),
         (
             52,

@@ -111,7 +111,10 @@ pub(crate) fn ShuffleLaboratory(
     let output = use_state(output::Visit::default);
     let show_output = {
         let output = output.clone();
-        Callback::from(move |file| output.set(output.showing(file)))
+        Callback::from(move |file| {
+            output::focus_switch();
+            output.set(output.showing(file));
+        })
     };
     let accept = {
         let (settings, run, show_output) = (lab.settings.clone(), run.clone(), show_output.clone());

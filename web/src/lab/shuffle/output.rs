@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use shuffle_output::internal::{Report, Request, Response, SNIPPETS};
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, File, HtmlSelectElement};
+use web_sys::{Blob, File, HtmlElement, HtmlSelectElement};
 use worker::internal::SHUFFLE_OUTPUT;
 use yew::prelude::*;
 
@@ -47,6 +47,14 @@ impl Visit {
     }
 }
 
+/// Moves the focus to the button between the two sides, from a control that is about to be hidden.
+pub(super) fn focus_switch() -> Option<()> {
+    let button = gloo_utils::document()
+        .query_selector(".other-side")
+        .ok()??;
+    button.dyn_into::<HtmlElement>().ok()?.focus().ok()
+}
+
 #[derive(PartialEq, Properties)]
 pub(super) struct OutputProps {
     pub lang: Lang,
@@ -73,9 +81,6 @@ pub(super) struct OutputJudge {
     verdict: Option<Result<Rc<Report>, String>>,
     /// The place of the shown lines among the snippets.
     language: usize,
-    board: NodeRef,
-    /// Whether the focus is in an editor that has just been hidden.
-    takes_focus: bool,
 }
 
 impl Component for OutputJudge {
@@ -104,15 +109,6 @@ impl Component for OutputJudge {
             _ => return false,
         }
         true
-    }
-
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(board) = self.board.cast::<web_sys::HtmlElement>()
-            && std::mem::take(&mut self.takes_focus)
-        {
-            // A hidden board takes no focus, and needs none.
-            let _ = board.focus();
-        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -149,7 +145,7 @@ impl Component for OutputJudge {
                         )) }</p>
                     </details>
                 </section>
-                <section class="board output-result" ref={self.board.clone()} tabindex="-1" aria-label={lang.say("Results", "结果")} {ondrop} {ondragover}>
+                <section class="board output-result" aria-label={lang.say("Results", "结果")} {ondrop} {ondragover}>
                     <p class="tv-status">
                         if self.reading.is_some() || self.verdict.is_some() {
                             <b>{ self.name.as_deref().unwrap_or(lang.say("Pasted text", "粘贴的文本")) }</b>
@@ -185,7 +181,6 @@ impl OutputJudge {
             .filter(|_| old.is_none_or(|old| old.file != *file))
         {
             self.open(ctx, file);
-            self.takes_focus = true;
         }
     }
 

@@ -89,8 +89,8 @@ struct State {
     findings: Option<Findings>,
     error: Option<ScriptError>,
     is_tentative: bool,
-    /// Whether each trial loads the program again, and whether those of this series do not.
-    reloads: bool,
+    /// Whether the shuffle is a function, and whether this series calls it in one copy of the program.
+    is_function: bool,
     is_successive: bool,
     /// The kind of that error, if the sandbox has reported it and so can go on.
     reported: Option<String>,
@@ -112,7 +112,7 @@ impl Sandbox {
             findings: None,
             error: None,
             is_tentative: false,
-            reloads: false,
+            is_function: false,
             is_successive: false,
             reported: None,
             n: MIN_N,
@@ -170,7 +170,7 @@ impl Sandbox {
             ),
             SandboxReply::Status(status) => {
                 if state.findings.is_none() {
-                    state.reloads = status.remarks.iter().any(|remark| remark == "reloads");
+                    state.is_function = status.remarks.iter().all(|remark| remark != "bare");
                     let findings = state.findings.insert(findings(&status, end.0));
                     state.paste.note_selection(findings);
                     if status.error.is_empty() {
@@ -238,8 +238,8 @@ impl Code for Sandbox {
 
     fn keep_state(&self) -> bool {
         let state = &mut *self.0.borrow_mut();
-        state.is_successive = state.reloads;
-        state.reloads
+        state.is_successive = state.is_function;
+        state.is_function
     }
 
     fn prepare(&self, n: usize, k: u32, generator: &mut Generator, wanted: u64) -> bool {

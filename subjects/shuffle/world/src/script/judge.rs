@@ -104,8 +104,8 @@ const MANY_TRIALS: u64 = 200_000;
 /// code, and is large.
 const CONFIRMING_TRIALS: u64 = 200;
 
-/// The successive calls. State that outlives a call makes a large difference, too.
-const CALLS: u64 = 200;
+/// The successive calls. In a short list, state that outlives a call makes a large difference too.
+const CALLS: u64 = 400;
 
 /// A sample shows a bias only with a p-value below this, since "unfair" must not be bad luck.
 const CERTAIN_BELOW: f64 = 1e-6;
@@ -123,7 +123,6 @@ pub fn judging_at(program: Rc<Program>, asked: Option<usize>) -> Judging {
         name,
         choices,
         warnings,
-        own_length,
         ..
     } = &program.findings;
     let asked = asked.filter(|n| program.findings.takes(*n));
@@ -131,7 +130,6 @@ pub fn judging_at(program: Rc<Program>, asked: Option<usize>) -> Judging {
         .findings
         .length
         .map(|length| asked.unwrap_or(length));
-    let own_length = own_length.filter(|own| (3..=MAX_N).contains(own));
     let is_long = |n: &usize| (MEDIUM + 1..MAX_N).contains(n) && length.is_none();
     let n = length.unwrap_or(3).min(MEDIUM);
     let mut judging = Judging {
@@ -142,7 +140,7 @@ pub fn judging_at(program: Rc<Program>, asked: Option<usize>) -> Judging {
         stage: first_phase(&program, n),
         long: None,
         long_lengths: Vec::from_iter(asked.filter(is_long)),
-        successive_length: Some(length.or(own_length).unwrap_or(MEDIUM)),
+        successive_length: Some(length.unwrap_or(MEDIUM)),
         lines: warnings.clone(),
         findings: program.findings.clone(),
         is_unproved: false,

@@ -169,6 +169,7 @@ fn a_failure_on_a_long_list_leaves_the_verdict_and_the_sandbox() {
             line.contains("not tried") && line.ends_with(reason),
             "{line}"
         );
-        assert_eq!(lines[3].en(), "verdict: no bias found");
+        assert!(lines[3].en().ends_with("successive calls, no bias found"));
+        assert_eq!(lines[4].en(), "verdict: no bias found");
     }
 }

@@ -56,15 +56,15 @@ pub(super) fn OutputResult(OutputResultProps { lang, report }: &OutputResultProp
     ];
     html! {
         <div ref={board}>
-            <div class="ab">
+            <div class={classes!("ab", report.drawing.is_some().then_some("has-pattern"))}>
                 <div class="side-outcome">
                     <div>
                         <h2 class={classes!("headline", tone)}>{ sign }<b>{ &report.headline }</b></h2>
                         { for report.evidence.iter().map(|it| html! { <p class="evidence">{ with_code(it) }</p> }) }
                     </div>
                 </div>
+                { for picture(charts.pattern(), width, lang) }
                 <div class="pane">
-                    { for picture(charts.pattern(), width, lang) }
                     <ul class="assumed">{ for report.notes.iter().map(|it| html! { <li>{ with_code(it) }</li> }) }</ul>
                 </div>
             </div>

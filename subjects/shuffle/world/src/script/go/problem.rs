@@ -82,7 +82,7 @@ impl Problem<'_> {
                     names.join("`、`")
                 ),
             )),
-            Problem::Parameter(name) => no_value_for(name),
+            Problem::Parameter(name) => or_select(no_value_for(name)),
             Problem::Field(name) => both(
                 format!(
                     "the laboratory has no value for the field `{name}`; add a function that takes a slice, builds the struct, and returns the shuffled slice"

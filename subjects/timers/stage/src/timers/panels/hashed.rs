@@ -320,7 +320,7 @@ fn caption(frame: &Frame, dial: &Dial) -> String {
             false if waiting > 0 => lang.say(format!("At tick {now}, the wheel checks slot {slot}, and skips {waiting} due in a later rotation."), format!("刻度 {now}，时间轮检查 {slot} 号槽，跳过尚未到期的 {waiting} 个。")),
             false => lang.say(format!("At tick {now}, the pointer is at slot {slot}, which is empty."), format!("刻度 {now}，指针指向 {slot} 号槽，槽是空的。")),
         },
-        _ if pending == 0 && counts.moves == 0 => say!(lang, "The wheel is empty, and has a {slots}-tick rotation.", "时间轮是空的，指针每 {slots} 个刻度转一圈。"),
+        _ if pending == 0 && counts.moves == 0 => lang.say("The wheel is empty.", "时间轮是空的。").into(),
         _ if pending == 0 && skips == 0 => say!(lang, "No timer is left, and the wheel never had to skip one.", "定时器一个不剩，时间轮一次也没有跳过。"),
         _ if pending == 0 => say!(lang, "No timer is left, but the pointer reached some before they were due.", "定时器一个不剩，但有些还没到期就被指针经过了。"),
         _ => say!(lang, "Each timer waits in the slot where the pointer will be at its deadline.", "到期时指针会走到哪个槽，定时器就在哪个槽里等。"),
