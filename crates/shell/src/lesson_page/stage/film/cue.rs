@@ -110,7 +110,12 @@ pub(super) fn current_step(session: &dyn Session) -> Option<Range<usize>> {
     let is_opening =
         run.step_start == 0 && run.position > 1 && !session.notebook_state().lesson.laboratory;
     let start = if is_opening { 1 } else { run.step_start };
-    let after_setup = run.step_start + run.step.map_or(0, |id| session.setup(id));
+    let drawing = state
+        .drawing
+        .as_ref()
+        .filter(|it| it.start == run.step_start);
+    let setup = run.step.map_or(0, |id| session.setup(id));
+    let after_setup = run.step_start + setup.max(drawing.map_or(0, |it| it.setup));
     let start = if after_setup < run.position {
         start.max(after_setup)
     } else {

@@ -19,6 +19,8 @@ pub(super) struct Outcome {
     /// The position of the lesson's run at which it begins.
     pub start: usize,
     pub commands: Vec<AnyCommand>,
+    /// How many of them only set up the case, and so stay out of the film.
+    pub setup: usize,
     pub panels: Vec<String>,
 }
 
@@ -45,6 +47,7 @@ impl StateRef<'_> {
             return Outcome {
                 start,
                 commands,
+                setup: 0,
                 panels,
             };
         }
@@ -52,7 +55,10 @@ impl StateRef<'_> {
         let probed = question.at.as_ref().map_or(asked, |cell| self.end_of(cell));
         let start = asked.min(probed);
         let mut commands = logged(start..probed);
+        let is_own_case = commands.is_empty();
+        let mut first_printed = None;
         for probe in &question.probes {
+            first_printed = first_printed.or(probe.prints.as_ref().map(|_| commands.len()));
             let parsed = self.player.world_type().parse_script(&probe.command);
             commands.extend(parsed.unwrap_or_default());
         }
@@ -75,9 +81,11 @@ impl StateRef<'_> {
                     .unwrap_or(&question.id),
             ),
         };
+        let setup = first_printed.filter(|at| is_own_case && *at < commands.len());
         Outcome {
             start,
             commands,
+            setup: setup.unwrap_or(0),
             panels,
         }
     }

@@ -31,6 +31,8 @@ pub(crate) struct Drawing {
     pub cell: Option<(usize, String)>,
     /// The panels of an outcome.
     pub panels: Option<Vec<String>>,
+    /// How many of its first commands stay out of its film.
+    pub setup: usize,
 }
 
 pub(in crate::lesson_page::state) struct Plan {
@@ -89,7 +91,7 @@ impl StateRef<'_> {
         let step =
             |id: &str| Some(branch.step_range(branch.step_named(id).filter(|_| !id.is_empty())?));
         let (mut cell, mut panels, mut rerun, mut text) = (None, None, None, String::new());
-        let mut origin = None;
+        let (mut origin, mut setup) = (None, 0);
         // The commands of the figure that its run already has.
         let logged = match (state.lesson.block(&figure.block), figure.moment) {
             (Some(Block::Challenge(challenge)), moment) => {
@@ -100,6 +102,7 @@ impl StateRef<'_> {
                 let outcome = self.outcome(question, staging);
                 origin = Some(self.end_of(self.cell_above(&figure.block)));
                 panels = Some(outcome.panels);
+                setup = outcome.setup;
                 rerun = Some((figure.block.clone(), outcome.commands));
                 outcome.start..outcome.start
             }
@@ -164,6 +167,7 @@ impl StateRef<'_> {
             is_plain: steps.is_empty(),
             cell,
             panels,
+            setup,
         };
         player.seek(position);
         Plan {

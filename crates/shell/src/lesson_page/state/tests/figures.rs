@@ -286,3 +286,25 @@ fn a_reader_who_runs_no_cell_finishes_with_the_last_challenge() {
     visit.check("h", "swap 0 3");
     assert_eq!(visit.sheet.progress(), (6, 6));
 }
+
+#[test]
+fn probes_that_set_a_case_up_stay_out_of_its_film() {
+    for (probes, setup) in [
+        (
+            "probe: new 3\nprobe: swap 0 1\nprints: ...\nprobe: exact p0",
+            1,
+        ),
+        ("probe: new 3\nprobe: swap 0 1\nprobe: exact p0", 0),
+    ] {
+        let storage = Storage::new();
+        let lesson = read(&LESSON.replace("probe: exact p0", probes));
+        let mut visit = Visit::open(&lesson, &storage, 1);
+        visit.send(PageMessage::Reveal("p".into()));
+        assert_eq!(visit.picture()[5..], ["new 3", "swap 0 1", "exact p0"]);
+        let shown = visit.page.shown();
+        assert_eq!(
+            shown.notebook_state().drawing.as_ref().unwrap().setup,
+            setup
+        );
+    }
+}
