@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { host } from './host.mjs';
 import { exportItem } from './menu.mjs';
 import { catalog, deployment, EXERCISES, kept, LESSON, open, savedFiles, saveTrack, solveExercise, studyOffline, TRACK, wholeSite } from './offline.mjs';
-import { assertAccessibleInBothThemes, assertFits, DIST, lessons, reloads, settled, source, visit } from './site.mjs';
+import { assertAccessibleInBothThemes, assertFits, DIST, lessons, PHONE, reloads, resize, settled, source, visit } from './site.mjs';
 import { devtools } from './windows.mjs';
 
 const FIRST_VISIT_MAX_BYTES = 2_000_000;
@@ -92,6 +92,7 @@ test('an opened page works offline with its work and export, and says what needs
 test('a saved track works with the server stopped, and removing it leaves the work', () =>
   on('offline/', async (page, site) => {
     await studyOffline(page, site);
+    await resize(page, PHONE);
     await open(page, `${site.url}offline/`);
     await assertFits(page, 'a saved track');
     await assertAccessibleInBothThemes(page, 'a saved track');
@@ -106,7 +107,7 @@ test('a saved track works with the server stopped, and removing it leaves the wo
     await page.locator('#saved-pages').waitFor({ state: 'hidden' });
     assert.deepEqual((await savedFiles(page)).filter((path) => /wasm|lessons/.test(path)), []);
     assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), work);
-  }, { width: 390 }));
+  }));
 
 test('a download resumes after Stop, a dropped connection, a 429, a full disk and a deployment', () =>
   on('offline/', async (page, site) => {

@@ -129,9 +129,9 @@ function listen(window) {
   // A live server holds one request open, to announce its next build.
   context.on('request', (request) => request.serviceWorker() || request.url().includes('/-/builds') || underway.add(request));
   for (const end of ['requestfinished', 'requestfailed']) context.on(end, (request) => underway.delete(request));
-  // Chromium reports no end for the download of a worker that a reload has closed. A new document has started none yet.
+  // Chromium reports no end for the download of a worker or of stills that a reload has cut off. A new document has started none yet.
   const forgetWorkers = () => {
-    for (const request of underway) if (/worker-\w+\.(js|wasm)$/.test(request.url())) underway.delete(request);
+    for (const request of underway) if (/worker-\w+\.(js|wasm)$|print\/pictures\//.test(request.url())) underway.delete(request);
   };
   const watch = (page) => page.on('domcontentloaded', forgetWorkers);
   context.pages().forEach(watch);

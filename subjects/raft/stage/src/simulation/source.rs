@@ -52,7 +52,7 @@ pub(super) fn draw(frame: &Frame<SimulationWorld>) -> Picture {
         }
         shapes.push(text(
             "mono small quiet end",
-            (left - frame.pick(14.0, 4.0), y),
+            (left - frame.pick(14.0, 5.0), y),
             row.number.to_string(),
         ));
         let class = if row.code.starts_with("//") {

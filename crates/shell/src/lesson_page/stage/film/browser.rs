@@ -37,7 +37,10 @@ pub(super) fn watch(projector: &Projector) -> Option<Watch> {
     let this = projector.clone();
     let on_resize = Closure::<dyn Fn(f64, f64)>::new(move |width: f64, height: f64| {
         let scale = (width / WIDE.0).min(height / WIDE.1);
-        this.change(|state| state.is_compact = scale < SCALE_MIN);
+        // The style sheet hides the stage just before it moves into the text.
+        if scale > 0.0 {
+            this.change(|state| state.is_compact = scale < SCALE_MIN);
+        }
     });
     let this = projector.clone();
     let on_event = Closure::<dyn Fn(Event)>::new(move |event: Event| {
