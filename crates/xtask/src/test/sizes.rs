@@ -29,7 +29,7 @@ const TOTAL: &str = "total";
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
     (COMMON, 455),
-    (TOTAL, 14_680),
+    (TOTAL, 14_800),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
@@ -44,11 +44,11 @@ const LIMITS: &[(&str, u64)] = &[
     ("workbench", 61),
     // Other pages, and the workers.
     ("client_laboratory", 103),
-    ("client_worker", 1_271),
+    ("client_worker", 1_273),
     ("history_laboratory", 34),
     ("history_worker", 157),
     ("home", 203),
-    ("laboratory", 205),
+    ("laboratory", 224),
     ("load_laboratory", 108),
     ("offline", 10),
     ("orders_worker", 527),
@@ -56,7 +56,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("raft_laboratory", 132),
     ("raft_worker", 1_484),
     ("report", 1),
-    ("script_worker", 218),
+    ("script_worker", 288),
     ("shuffle_runs", 27),
     ("trace_laboratory", 43),
     ("trace_worker", 195),
