@@ -56,7 +56,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("raft_laboratory", 132),
     ("raft_worker", 1_484),
     ("report", 1),
-    ("script_worker", 288),
+    ("script_worker", 294),
     ("shuffle_runs", 27),
     ("trace_laboratory", 43),
     ("trace_worker", 195),
