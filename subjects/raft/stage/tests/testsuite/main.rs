@@ -3,6 +3,7 @@
 mod actions;
 mod buttons;
 mod by_hand;
+mod captions;
 mod partitions;
 mod practice;
 mod raft;

@@ -162,19 +162,28 @@ fn wait(context: &Context) -> Option<News> {
 }
 
 fn began(context: &Context) -> News {
-    let count = context.view.nodes.len();
-    match context.view.leaders().first().map(|it| it.seen.id) {
-        Some(id) => (
+    if let Some(leader) = context.view.leaders().first() {
+        let id = leader.seen.id;
+        let count = context.view.nodes.len();
+        return (
             "began",
             format!("n{id} leads a cluster of {count}."),
             format!("n{id} 领导着 {count} 个节点的集群。"),
-        ),
-        None => (
-            "began",
-            format!("{count} nodes wait for an election timeout."),
-            format!("{count} 个节点在等待选举超时。"),
-        ),
+        );
     }
+    let running = Vec::from_iter(context.ids().filter(|id| context.is_up(*id)));
+    let (en, zh) = match running[..] {
+        [] => ("Every node is down.".into(), "所有节点都已宕机。".into()),
+        [id] => (
+            format!("n{id} waits for an election timeout."),
+            format!("n{id} 在等待选举超时。"),
+        ),
+        _ => (
+            format!("{} nodes wait for an election timeout.", running.len()),
+            format!("{} 个节点在等待选举超时。", running.len()),
+        ),
+    };
+    ("began", en, zh)
 }
 
 fn news(context: &Context, topic: Topic, event: &Event) -> Option<News> {

@@ -190,7 +190,12 @@ fn heading(context: &Context, ballots: &[Ballot], resigned: Option<NodeId>) -> H
     let unseated = winner.and_then(|ballot| {
         let is_unseated = |it: &&raft::Event| matches!(it.kind, EventKind::SawHigherTerm { higher, kind, .. } if higher == ballot.term && !kind.is_from_leader());
         let mut adopters = context.node_events().filter(is_unseated);
-        Some((ballot.candidate, adopters.find(|it| context.frame.world.has_led(it.node, it.term))?.node))
+        let world = context.frame.world;
+        // A leader that has crashed and restarted adopts the term as a follower.
+        let old = adopters.find(|it| {
+            world.has_led(it.node, it.term) && !world.crashed_as_leader(it.node, it.term)
+        })?;
+        Some((ballot.candidate, old.node))
     });
     match (leader, ignored, unseated) {
         (Some(id), Some(Ballot { candidate, .. }), _) => Heading::new(

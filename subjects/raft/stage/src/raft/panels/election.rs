@@ -359,6 +359,11 @@ pub(super) fn heading(context: &Context, ballots: &[Ballot]) -> Heading {
             format!("Pre-votes leave the term at {term}"),
             format!("预投票期间，任期仍是 {term}"),
         ),
+        ([], []) if context.ids().all(|id| !context.is_up(id)) => (
+            "bad",
+            "Every node is down".into(),
+            "所有节点都已宕机".into(),
+        ),
         ([], []) => (
             "ink",
             "No leader: the election timers run down".into(),

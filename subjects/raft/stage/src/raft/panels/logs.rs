@@ -108,8 +108,8 @@ impl Acks {
             format!("n{leader} 收到 {zh}确认：{known}/{nodes} 个副本，已提交"),
         );
         let point = context.say(
-            "The leader commits once it knows that a majority has the entry.",
-            "领导者得知多数派已有这个条目，就提交它。",
+            "The leader commits an entry of its own term once it knows that a majority has it.",
+            "领导者得知多数派已有本任期的这个条目，就提交它。",
         );
         self.is_recent
             .then(|| Heading::new("good", words).means(point))

@@ -9,6 +9,14 @@ use crate::raft::panels::context::Context;
 pub(super) fn election_news(context: &Context, event: &raft::Event) -> Option<News> {
     let (id, term) = (event.node, event.term);
     Some(match &event.kind {
+        // A long command can hold both a victory and its end, and the picture shows only the end.
+        EventKind::BecameLeader if !still_leads(context, event) => return None,
+        // The caption appears while the deciding votes are still on their way to the tally.
+        EventKind::BecameLeader if is_deciding_frame(context) && has_peers(context, id) => (
+            "elected",
+            format!("n{id} gathers a majority."),
+            format!("n{id} 凑齐多数票。"),
+        ),
         EventKind::BecameLeader if is_brief(context) => (
             "elected",
             format!("n{id} wins term {term}."),
@@ -75,6 +83,23 @@ pub(super) fn election_news(context: &Context, event: &raft::Event) -> Option<Ne
         }
         _ => return None,
     })
+}
+
+/// Whether the event's node is now the leader of the event's term.
+fn still_leads(context: &Context, event: &raft::Event) -> bool {
+    let node = context.node(event.node);
+    node.is_some_and(|it| it.leads() && it.seen.term == event.term)
+}
+
+/// Whether the frame's motion delivers the votes that end an election.
+fn is_deciding_frame(context: &Context) -> bool {
+    context.frame.beat().is_some_and(|it| it.kind == "elected")
+}
+
+/// Whether a node needs the votes of others.
+fn has_peers(context: &Context, id: NodeId) -> bool {
+    let node = context.node(id).and_then(|it| it.node);
+    node.is_some_and(|it| !it.tracker().is_only_voter(id))
 }
 
 /// Whether the film goes on after this frame, so that the viewer has little time to read.
