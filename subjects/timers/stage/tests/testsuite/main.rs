@@ -2,6 +2,7 @@
 
 mod actions;
 mod by_hand;
+mod captions;
 mod description;
 mod handles;
 mod history;

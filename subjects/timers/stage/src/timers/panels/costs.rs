@@ -1,6 +1,6 @@
 //! The work of the four structures for the same timers. A hashed wheel with too few slots spends it on skipping.
 
-use lesson::say;
+use lesson::{noun, say};
 use stage_kit::Picture;
 use stage_kit::shapes::{bar, group, rect, text};
 use timers::Counts;
@@ -105,6 +105,12 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         grouped(counts[2].passed_over),
     );
     let slots = grouped(world.hashed().queue().slots().len() as u64);
+    let operations = noun(counts[2].operations(), "operation");
+    let are_skips = if counts[2].passed_over == 1 {
+        "is a skip"
+    } else {
+        "are skips"
+    };
     let caption = match (previous, frame.last) {
         (Some(previous), [Event::Counts(_)]) => {
             let before = grouped(previous[2].operations());
@@ -123,7 +129,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         }
         _ => say!(
             lang,
-            "Of the hashed wheel's {all} operations so far, {skips} are skips.",
+            "Of the hashed wheel's {all} {operations} so far, {skips} {are_skips}.",
             "单级时间轮目前的 {all} 次操作里，有 {skips} 次是跳过。"
         ),
     };

@@ -7,6 +7,7 @@ use stage_kit::internal::{Handle, TARGET_MIN, refusal_caption};
 use stage_kit::shapes::{
     Point, arc, arrow, disc, group, headline, keyed, path, polar, text, through,
 };
+use timers::TimerEntry;
 use timers_world::timers::{Command, Event};
 use yew::Html;
 
@@ -303,20 +304,29 @@ fn caption(frame: &Frame, dial: &Dial) -> String {
     let (slot, pending) = (now % slots, world.hashed().pending());
     let counts = world.hashed().counts();
     let skips = counts.passed_over;
-    let waiting = world.hashed().queue().slots()[slot as usize]
+    let ring = world.hashed().queue().slots();
+    // A periodic timer can fire and return to the same slot, which is no skip.
+    let is_back =
+        |timer: &TimerEntry| fired(frame).any(|it| (it.id, it.deadline) == (timer.id, now));
+    let waiting = ring[slot as usize]
         .iter()
-        .filter(|it| world.is_live(it))
+        .filter(|it| world.is_live(it) && !is_back(it))
         .count();
+    // A long advance reports only its first firings, so those of this tick are unknown.
+    let is_cut_short = frame.last.iter().any(|it| matches!(it, Event::More(_)));
+    let has_only_cancelled = pending == 0 && ring.iter().any(|slot| !slot.is_empty());
     match frame.last.first() {
         _ if frame.refusal().is_some() => refusal_caption(lang).to_owned(),
+        _ if has_only_cancelled => say!(lang, "Only cancelled timers are left. Each stays in its slot until the wheel sweeps it out.", "只剩下已取消的定时器，它们留在槽里，等时间轮清理。"),
         Some(Event::Armed { deadline, .. }) => {
             let slot = deadline % slots;
             lang.say(format!("{deadline} mod {slots} is {slot}, so the timer goes into slot {slot}."), format!("{deadline} mod {slots} 等于 {slot}，定时器放进 {slot} 号槽。"))
         }
         Some(Event::Fired { .. } | Event::Time { .. }) | None if now > world.before().now => match fired(frame).any(|it| it.deadline == now) {
-            _ if pending == 0 && fired(frame).next().is_some() => say!(lang, "No timer is left, and no tick had to check more than one slot.", "定时器一个不剩，而每个刻度最多只检查了一个槽。"),
+            _ if pending == 0 && fired(frame).next().is_some() => say!(lang, "The last timer fires, and no tick had to check more than one slot.", "最后一个定时器触发，而每个刻度最多只检查了一个槽。"),
             true if waiting == 0 => say!(lang, "At tick {now}, the wheel fires what is in slot {slot}, and checks no other slot.", "刻度 {now}，时间轮触发 {slot} 号槽里的定时器，其他槽不用看。"),
             true => say!(lang, "At tick {now}, the wheel fires what is due in slot {slot}, and skips what is due later.", "刻度 {now}，时间轮触发 {slot} 号槽里到期的定时器，跳过尚未到期的。"),
+            false if is_cut_short => say!(lang, "At tick {now}, the pointer is at slot {slot}, and every timer that was due has fired.", "刻度 {now}，指针指向 {slot} 号槽，到期的定时器都已触发。"),
             false if waiting > 0 => lang.say(format!("At tick {now}, the wheel checks slot {slot}, and skips {waiting} due in a later rotation."), format!("刻度 {now}，时间轮检查 {slot} 号槽，跳过尚未到期的 {waiting} 个。")),
             false => lang.say(format!("At tick {now}, the pointer is at slot {slot}, which is empty."), format!("刻度 {now}，指针指向 {slot} 号槽，槽是空的。")),
         },

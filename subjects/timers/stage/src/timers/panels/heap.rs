@@ -58,6 +58,12 @@ impl Sift {
         Some(Sift { start, path, fired })
     }
 
+    /// Whether the sift is the whole change: the heap holds no timer that it lacked at the start.
+    fn is_all(&self, world: &TimerWorld) -> bool {
+        let after = world.binary().queue().array();
+        after.iter().all(|timer| self.start.contains(timer))
+    }
+
     fn timer(&self) -> TimerEntry {
         self.start[self.path[0]]
     }
@@ -138,8 +144,7 @@ impl Heap<'_> {
             .filter(|_| self.frame.refusal().is_none())?;
         let first = sift.fired?.deadline;
         // A periodic timer that fired has been pushed again, which the listing does not do.
-        let after = self.frame.world.binary().queue().array();
-        if !after.iter().all(|timer| sift.start.contains(timer)) {
+        if !sift.is_all(self.frame.world) {
             return None;
         }
         let (at, moving) = (sift.path[self.swaps], sift.timer().deadline);
@@ -365,6 +370,12 @@ fn caption(frame: &Frame, sift: Option<&Sift>, beat: Option<usize>) -> String {
                 ),
             }
         }
+        // A periodic timer that fired has been pushed again, which took a sift of its own.
+        (None, Some(_)) if !sift.is_all(frame.world) => say!(
+            lang,
+            "The due timers have fired, and the next deadline, {root}, is at the root.",
+            "到期的定时器都已触发，下一个到期时间 {root} 在堆顶。"
+        ),
         (None, Some(_)) => say!(
             lang,
             "One sift down leaves the next deadline, {root}, at the root.",

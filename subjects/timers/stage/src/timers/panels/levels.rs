@@ -374,6 +374,13 @@ fn cascaded(frame: &Frame) -> Vec<(TimerEntry, usize)> {
         .collect()
 }
 
+/// The number of pending timers in level 1.
+fn waiting_in_first_level(frame: &Frame) -> usize {
+    let wheel = frame.world.wheel().queue();
+    let timers = (0..wheel.shape()[0]).flat_map(|slot| wheel.slot(SlotPosition { level: 1, slot }));
+    timers.filter(|timer| frame.world.is_live(timer)).count()
+}
+
 fn caption(frame: &Frame) -> String {
     let (world, lang, now) = (frame.world, frame.lang, frame.world.now());
     let (pending, moved) = (world.wheel().pending(), cascaded(frame));
@@ -408,6 +415,11 @@ fn caption(frame: &Frame) -> String {
         lang.say(
             format!("At tick {now}, no timer is pending."),
             format!("刻度 {now}，没有定时器在等待。"),
+        )
+    } else if waiting_in_first_level(frame) == pending {
+        lang.say(
+            format!("At tick {now}, the wheel has {pending} pending, and none in a coarser level."),
+            format!("刻度 {now}，有 {pending} 个定时器在等待，都在第 1 级。"),
         )
     } else {
         lang.say(format!("At tick {now}, the wheel has {pending} pending, and the later ones wait in coarser slots."), format!("刻度 {now}，有 {pending} 个定时器在等待，到期越晚，所在的槽越粗。"))
