@@ -1,7 +1,7 @@
 //! A clock that jumps back points at milliseconds that are already used, so the generator repeats IDs unless it fails,
 //! waits or keeps its last timestamp.
 
-use ids::generator::NextError;
+use ids::generator::{NextError, RollbackPolicy};
 use ids_world::ids::internal::Op;
 use ids_world::ids::{Event, IdWorld, Process};
 use lesson::say;
@@ -12,7 +12,7 @@ use stage_kit::shapes::{
 use stage_kit::{Frame, Picture};
 use yew::prelude::*;
 
-use super::{lines, pieces};
+use super::{captions, lines, pieces, workers};
 use crate::ids::view::View;
 
 const LANES_MAX: usize = 3;
@@ -29,6 +29,17 @@ struct Lane<'a> {
     clock: i64,
     /// The clock's readings before and after its latest rollback.
     rollback: Option<(i64, i64)>,
+}
+
+impl<'a> Lane<'a> {
+    fn of(frame: &Frame<IdWorld>, name: &'a str, process: &'a Process) -> Self {
+        Lane {
+            name,
+            process,
+            clock: frame.world.now().saturating_add(process.skew),
+            rollback: rollback(frame, name),
+        }
+    }
 }
 
 /// How a process's latest call fared.
@@ -69,12 +80,9 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
         .rows
         .iter()
         .filter_map(|name| world.processes().get_key_value(*name));
-    let lanes = running.take(LANES_MAX).map(|(name, process)| Lane {
-        name,
-        process,
-        clock: world.now().saturating_add(process.skew),
-        rollback: rollback(frame, name),
-    });
+    let lanes = running
+        .take(LANES_MAX)
+        .map(|(name, process)| Lane::of(frame, name, process));
     let lanes: Vec<_> = lanes.collect();
     if lanes.is_empty() {
         return pieces::hint(frame, "Start a process: start a", "启动一个进程：start a");
@@ -108,7 +116,7 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
     let hidden = world.processes().len() - lanes.len();
     shapes.extend((hidden > 0).then(|| text("quiet start", (6.0, 14.0), format!("+{hidden}"))));
     let caption = comparison(frame, &lanes)
-        .or_else(|| running_caption(frame, &lanes))
+        .or_else(|| running_caption(frame))
         .unwrap_or_else(|| pieces::caption(frame));
     Picture::new(caption, shapes)
         .slow(pieces::has_many_arrivals(frame))
@@ -120,7 +128,9 @@ fn outcome(frame: &Frame<IdWorld>, lane: &Lane) -> Option<Outcome> {
     if lane.process.queue.is_some() {
         return Some(Outcome::Blocked);
     }
-    for event in frame.history().take(LOOK_BACK) {
+    // Each millisecond of a `run` has up to two events per process.
+    let events = LOOK_BACK.max(2 * frame.world.processes().len());
+    for event in frame.history().take(events) {
         match event {
             Event::Held {
                 name,
@@ -169,50 +179,88 @@ fn comparison(frame: &Frame<IdWorld>, lanes: &[Lane]) -> Option<String> {
 }
 
 /// The caption of a `run`: what a rollback costs for as long as it does, and otherwise why the IDs differ.
-fn running_caption(frame: &Frame<IdWorld>, lanes: &[Lane]) -> Option<String> {
-    let lang = frame.lang;
+fn running_caption(frame: &Frame<IdWorld>) -> Option<String> {
     if !matches!(frame.command().map(Op::from), Some(Op::Run(_))) || frame.refusal().is_some() {
         return None;
     }
-    let troubled = lanes.iter().find_map(|lane| {
-        let name = lane.name;
-        Some(match outcome(frame, lane)? {
-            Outcome::New if lane.process.generator.time() <= lane.clock => return None,
-            Outcome::New => say!(
-                lang,
-                "{name}'s clock is behind, so it keeps its last timestamp and counts on",
-                "{name} 的时钟落后了，所以沿用上次的时间戳，序列号继续递增"
-            ),
-            Outcome::Duplicate => say!(
-                lang,
-                "{name} generates an ID that was already given out",
-                "{name} 生成了一个已经发出过的 ID"
-            ),
-            Outcome::Error => say!(
-                lang,
-                "{name} returns errors until its clock catches up",
-                "时钟追上来之前，{name} 一直报错"
-            ),
-            Outcome::Blocked => say!(
+    // A process that has no lane in the picture can be in trouble too.
+    let mut processes = frame.world.processes().iter();
+    let troubled = processes.find_map(|(name, it)| trouble(frame, &Lane::of(frame, name, it)));
+    let words = troubled.unwrap_or_else(|| calm(frame));
+    Some(pieces::sentence(frame.lang, &words))
+}
+
+/// What is wrong with a process's latest call.
+fn trouble(frame: &Frame<IdWorld>, lane: &Lane) -> Option<String> {
+    let lang = frame.lang;
+    let name = lane.name;
+    let generator = &lane.process.generator;
+    Some(match outcome(frame, lane)? {
+        Outcome::New if generator.time() <= lane.clock => return None,
+        // Either the clock has gone back, or a burst has borrowed later milliseconds.
+        Outcome::New => say!(
+            lang,
+            "{name}'s clock is behind its last timestamp, so it counts on from there",
+            "{name} 的时钟落后于上次的时间戳，所以从那里继续递增"
+        ),
+        Outcome::Duplicate => say!(
+            lang,
+            "{name} generates an ID that was already given out",
+            "{name} 生成了一个已经发出过的 ID"
+        ),
+        Outcome::Error if lane.clock > generator.layout().time_max() => say!(
+            lang,
+            "{name}'s timestamp no longer fits its field, so it returns errors",
+            "{name} 的时间戳超出了字段的范围，所以一直报错"
+        ),
+        Outcome::Error => say!(
+            lang,
+            "{name} returns errors until its clock catches up",
+            "时钟追上来之前，{name} 一直报错"
+        ),
+        Outcome::Blocked => captions::overflowed(frame, name, lane.clock).unwrap_or_else(|| {
+            say!(
                 lang,
                 "{name}'s calls block until its clock catches up",
                 "时钟追上来之前，{name} 的调用一直阻塞"
-            ),
-        })
-    });
-    let calm = || match frame.world.duplicates() {
-        0 => say!(
+            )
+        }),
+    })
+}
+
+/// Why the latest IDs are new.
+fn calm(frame: &Frame<IdWorld>) -> String {
+    let lang = frame.lang;
+    let world = frame.world;
+    let mut policies = world
+        .processes()
+        .values()
+        .map(|it| it.generator.backwards());
+    if workers::is_any_shared(world) {
+        say!(
+            lang,
+            "Processes share a worker ID, so they can generate the same ID",
+            "有进程共用同一个机器 ID，所以可能生成相同的 ID"
+        )
+    } else if world.duplicates() == 0 {
+        say!(
             lang,
             "Each worker puts its own worker ID into every ID, so they need no coordination",
             "每个节点都把自己的机器 ID 写进 ID，所以不需要互相协调"
-        ),
-        _ => say!(
+        )
+    } else if policies.any(|it| it == RollbackPolicy::Unnoticed) {
+        say!(
             lang,
             "The IDs are new again, but the duplicates are out. Try another policy",
             "ID 不再重复了，但重复的已经发了出去。换一种策略试试"
-        ),
-    };
-    Some(pieces::sentence(lang, &troubled.unwrap_or_else(calm)))
+        )
+    } else {
+        say!(
+            lang,
+            "The IDs are new again, but the duplicates are out",
+            "ID 不再重复了，但重复的已经发了出去"
+        )
+    }
 }
 
 fn rollback(frame: &Frame<IdWorld>, process: &str) -> Option<(i64, i64)> {

@@ -68,7 +68,8 @@ pub(super) fn draw(frame: &Frame<IdWorld>) -> Picture {
         }) => {
             let words = lang.say(
                 format!(
-                    "Of {ids} IDs, {overtaking} {} before one that was generated earlier",
+                    "Of {ids} {}, {overtaking} {} before one that was generated earlier",
+                    lesson::noun(*ids, "ID"),
                     if *overtaking == 1 { "sorts" } else { "sort" }
                 ),
                 format!("{ids} 个 ID 中，有 {overtaking} 个排在更早生成的 ID 之前"),
