@@ -2,5 +2,6 @@
 
 mod actions;
 mod by_hand;
+mod captions;
 mod load;
 mod overload;

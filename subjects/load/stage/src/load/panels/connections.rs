@@ -128,7 +128,7 @@ fn caption(frame: &Frame, spreads: &[Spread; 2]) -> String {
             format!("滚动重启让服务器 {number} 下线。"),
         ),
         (true, _) => lang.say(
-            format!("Server {number} restarts, and {moved} of A's clients reconnect to other servers."),
+            format!("Server {number} restarts, and {moved} of A's clients {}.", if moved == 1 { "reconnects elsewhere" } else { "reconnect to other servers" }),
             format!("服务器 {number} 重启，A 有 {moved} 个客户端改连其他服务器。"),
         ),
         (false, _) => lang.say(

@@ -1,6 +1,6 @@
 //! What the panels share: a side's columns, its title, balancer and servers, and its result.
 
-use load_world::load::internal::Op;
+use load_world::load::internal::{Change, Op};
 use load_world::load::{Event, LoadWorld, Policy};
 use stage_kit::internal::{TARGET_MIN, touchable};
 use stage_kit::shapes::*;
@@ -256,6 +256,31 @@ pub(super) fn longest_queues(frame: &Frame) -> String {
     lesson::say!(frame.lang, "The queues after {now}.", "{now}后的队列。")
 }
 
+/// Whether the load has changed while the services ran, so that the latencies mix several loads.
+fn has_load_changed(frame: &Frame) -> bool {
+    let accepted = frame.earlier().iter().filter(|entry| entry.outcome.is_ok());
+    let latest = frame.command().filter(|_| frame.refusal().is_none());
+    let commands = accepted.map(|entry| &entry.command).chain(latest);
+    // A new setting starts the statistics again.
+    let keeps_statistics = |op: &Op| {
+        matches!(
+            op,
+            Op::Run(_)
+                | Op::Change(_)
+                | Op::Stop(..)
+                | Op::Restart(_)
+                | Op::Status
+                | Op::Help(_)
+                | Op::Without(_)
+                | Op::Next(_)
+                | Op::Slo(_)
+                | Op::Ring
+        )
+    };
+    let mut since = commands.rev().map(Op::from).take_while(keeps_statistics);
+    since.any(|op| matches!(op, Op::Change(Change::Load(_))))
+}
+
 /// The caption of a finished run.
 pub(super) fn latencies(frame: &Frame) -> String {
     let (world, lang) = (frame.world, frame.lang);
@@ -265,6 +290,10 @@ pub(super) fn latencies(frame: &Frame) -> String {
         0 => lang.say(
             format!("No requests yet; utilisation is set to {load}%."),
             format!("还没有请求，利用率设为 {load}%。"),
+        ),
+        _ if has_load_changed(frame) => lang.say(
+            format!("Over all loads so far, the p99 latency is {a} at A and {b} at B."),
+            format!("把先后各种负载算在一起，A 的 P99 延迟是 {a}，B 是 {b}。"),
         ),
         _ => lang.say(
             format!("At {load}% utilisation, the p99 latency is {a} at A and {b} at B."),

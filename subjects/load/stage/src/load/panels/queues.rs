@@ -272,6 +272,13 @@ fn caption(frame: &Frame) -> String {
     let (world, lang) = (frame.world, frame.lang);
     if let Some(server) = (0..world.servers()).find(|it| world.is_stopped(*it)) {
         let ([a, b], number) = ([0, 1].map(|side| world.queues(side)[server]), server + 1);
+        if world.speed_percent(server) == 0 {
+            return lesson::say!(
+                lang,
+                "Server {number} is down, and refuses connections.",
+                "服务器 {number} 已宕机，拒绝连接。"
+            );
+        }
         return lang.say(
             format!("Server {number} is stalled: {a} queued at A, {b} at B."),
             format!("服务器 {number} 停顿：A 积压 {a} 个，B 积压 {b} 个。"),

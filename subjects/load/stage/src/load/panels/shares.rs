@@ -48,8 +48,8 @@ pub(super) fn caption(frame: &Frame, spreads: &[Spread; 2]) -> String {
     let (lang, clients) = (frame.lang, frame.world.clients());
     if !spreads[0].has_traffic() {
         return lang.say(
-            format!("None of the {clients} clients has sent a request yet; a run will start them."),
-            format!("{clients} 个客户端都还没有发出请求；运行后才会开始。"),
+            "No client has sent a request yet; a run will start the traffic.".to_owned(),
+            "还没有客户端发出请求；运行后才会开始。".to_owned(),
         );
     }
     let [a, b] = spreads
@@ -57,7 +57,8 @@ pub(super) fn caption(frame: &Frame, spreads: &[Spread; 2]) -> String {
         .map(|it| parts::whole_percent(parts::peak(&it.shares).1));
     lang.say(
         format!(
-            "With {clients} clients, the busiest server gets {a} of the requests at A and {b} at B."
+            "With {}, the busiest server gets {a} of the requests at A and {b} at B.",
+            lesson::plural(clients as usize, "client")
         ),
         format!("有 {clients} 个客户端时，最忙的服务器在 A 分到 {a} 的请求，在 B 分到 {b}。"),
     )

@@ -1,13 +1,14 @@
 //! The running services: their queues, and below them the distribution of all latencies so far.
 
 use lesson::say;
+use load_world::load::Policy;
 use load_world::load::internal::{Change, Op};
 use stage_kit::Picture;
 use stage_kit::internal::refusal_caption;
 use stage_kit::shapes::*;
 use yew::Html;
 
-use super::parts::Columns;
+use super::parts::{self, Columns};
 use super::{Frame, queues};
 use crate::load::SIDES;
 
@@ -93,14 +94,27 @@ fn caption(frame: &Frame) -> String {
         .map(|(server, size)| size * world.speed_percent(server))
         .sum();
     let is_saturated = world.percent() * world.speeds().iter().sum::<u64>() >= capacity;
+    let paused = (0..world.servers())
+        .find(|server| world.is_stopped(*server) && world.speed_percent(*server) > 0);
+    // Only a balancer that ignores the queues goes on sending a slow server its even share.
+    let speeds = world.speeds();
+    let is_overloaded = matches!(world.ways()[side], Policy::Any | Policy::Turns)
+        && world.percent() * speeds.iter().sum::<u64>()
+            >= speed * speeds[server] * speeds.len() as u64;
     match (down, slow) {
+        _ if capacity == 0 => say!(
+            lang,
+            "Every server is down, so every request fails. Restore one.",
+            "所有服务器都已宕机，请求全部失败。请恢复一台。"
+        ),
         _ if is_saturated => say!(
             lang,
             "Requests arrive as fast as all servers can work, or faster. No algorithm helps: lower the load.",
             "请求到达的速度已达到或超过总容量，换算法也没用：请降低负载。"
         ),
         _ if length >= BACKLOG
-            && speed < 100
+            && (1..100).contains(&speed)
+            && is_overloaded
             && matches!(latest, Some(Op::Change(Change::Speed(..)))) =>
         {
             say!(
@@ -114,12 +128,20 @@ fn caption(frame: &Frame) -> String {
             "Server {number} has a backlog of {length} requests at {name}.",
             "{name} 的服务器 {number} 积压了 {length} 个请求。"
         ),
+        _ if let Some(server) = paused => {
+            let number = server + 1;
+            say!(
+                lang,
+                "Server {number} is paused, so the requests that reach it wait.",
+                "服务器 {number} 正在停顿，发给它的请求只能等待。"
+            )
+        }
         (Some(server), _) => {
             let number = server + 1;
             say!(
                 lang,
-                "Server {number} refuses connections. Without health checks, the balancers still pick it.",
-                "服务器 {number} 拒绝连接。没有健康检查，负载均衡器仍会选中它。"
+                "Server {number} refuses connections. Without health checks, the balancers do not eject it.",
+                "服务器 {number} 拒绝连接。没有健康检查，负载均衡器不会摘除它。"
             )
         }
         (None, Some(server)) => {
@@ -130,6 +152,7 @@ fn caption(frame: &Frame) -> String {
                 "服务器 {number} 以 {speed}% 的速度运行。注意它在 A、B 两边的队列。"
             )
         }
+        (None, None) if world.now_ms() == 0 => parts::latencies(frame),
         (None, None) => say!(
             lang,
             "The queues rise and fall, and the bars below count requests by latency. Click a server.",
