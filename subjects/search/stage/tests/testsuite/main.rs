@@ -1,5 +1,6 @@
 //! The tests of all stages, with what stays English on a Chinese page.
 
+mod captions;
 mod practice;
 mod search;
 mod timeline;

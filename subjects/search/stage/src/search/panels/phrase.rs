@@ -114,18 +114,28 @@ pub(in crate::search) fn draw(frame: &Frame) -> Picture {
                 "每篇文档滑到查询下方对齐。",
             )
             .into(),
-        None if whole == found && *whole > 0 => lang
+        None if *found == 0 => lang.say(
+            format!("The {name} finds no document."),
+            format!("{name}没有找到文档。"),
+        ),
+        None if whole == found => lang
             .say(
                 "Every hit contains the phrase: all its terms are at their offsets.",
                 "每篇命中都含有这个短语：所有词项都在自己的偏移上。",
             )
             .into(),
         None if *how == FindMode::Pairs && whole < found => lang.say(
-            format!("One pair in place is not enough: the phrase is in only {whole} of {}.", plural(*found, "hit")),
+            format!(
+                "One pair in place is not enough: the phrase is in only {whole} of {}.",
+                plural(*found, "hit")
+            ),
             format!("只对上一对还不够：{found} 篇命中里只有 {whole} 篇含有短语。"),
         ),
         None => lang.say(
-            format!("The phrase is in only {whole} of the {found} hits: it needs every term at its offset."),
+            format!(
+                "The phrase is in only {whole} of the {}: it needs every term at its offset.",
+                plural(*found, "hit")
+            ),
             format!("{found} 篇命中里只有 {whole} 篇含有短语：每个词项都要在自己的偏移上。"),
         ),
     };

@@ -2,7 +2,7 @@
 //! far apart the targets are, and on which list leads.
 
 use charts::grouped;
-use lesson::say;
+use lesson::{noun, say};
 use postings::intersect::Step;
 use search_world::search::{AlgorithmRun, Event};
 use stage_kit::Picture;
@@ -138,19 +138,31 @@ fn caption(frame: &Frame, lanes: &[Lane], lists: &[(&String, &Vec<u32>)]) -> Str
         grouped(cost(&worst)),
     );
     let (leader, other) = (short(&best.names[0]), short(&worst.names[0]));
+    let comparisons = noun(cost(&best), "comparison");
+    let winners = lanes.iter().filter(|it| cost(it) == cost(&best)).count();
     match lanes.len() {
         1 => lang.say(
-            format!("{name} needs {least} comparisons with “{leader}” leading."),
+            format!("{name} needs {least} {comparisons} with “{leader}” leading."),
             format!("由 {leader} 驱动，{name}比较了 {least} 次。"),
         ),
         _ if best.run.way == worst.run.way => lang.say(
             format!(
-                "It takes {least} comparisons with “{leader}” leading, and {most} with “{other}”."
+                "It takes {least} {comparisons} with “{leader}” leading, and {most} with “{other}”."
             ),
             format!("由 {leader} 驱动比较 {least} 次，由 {other} 驱动比较 {most} 次。"),
         ),
+        all if winners == all => say!(
+            lang,
+            "It is a tie: each needs {least} {comparisons}.",
+            "不分胜负：都比较了 {least} 次。"
+        ),
+        _ if winners > 1 => say!(
+            lang,
+            "{winners} tie for first with {least} {comparisons}; the slowest needs {most}.",
+            "{winners} 种算法并列最快，都比较了 {least} 次；最慢的要 {most} 次。"
+        ),
         _ => lang.say(
-            format!("{name} wins with {least} comparisons; the slowest needs {most}."),
+            format!("{name} wins with {least} {comparisons}; the slowest needs {most}."),
             format!("{name}胜出，只比较了 {least} 次；最慢的要 {most} 次。"),
         ),
     }
@@ -167,16 +179,17 @@ fn lengths(frame: &Frame, lists: &[(&String, &Vec<u32>)]) -> String {
         end.map(|(name, ids)| (short(name), grouped(ids.len() as u64)))
             .unwrap_or_default()
     });
+    let ids = noun(ends[0].map_or(0, |list| list.1.len()), "ID");
     if most == least {
         return say!(
             frame.lang,
-            "The list “{longest}” holds {most} sorted IDs.",
+            "The list “{longest}” holds {most} sorted {ids}.",
             "列表 {longest} 里有 {most} 个有序的 ID。"
         );
     }
     say!(
         frame.lang,
-        "“{longest}” has {most} IDs, against {least} in “{shortest}”.",
+        "“{longest}” has {most} {ids}, against {least} in “{shortest}”.",
         "{longest} 有 {most} 个 ID，{shortest} 有 {least} 个。"
     )
 }
