@@ -1,6 +1,7 @@
 //! The tests of all stages, with what stays English on a Chinese page.
 
 mod actions;
+mod captions;
 mod practice;
 mod shuffle;
 mod summary;

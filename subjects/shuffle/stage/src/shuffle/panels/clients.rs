@@ -341,6 +341,7 @@ fn caption(frame: &Frame, clients: &Clients, homes: &[u8], step: Step) -> String
         .filter(|it| clients.dead == Some(usize::from(it[0])))
         .count();
     let (server, load) = busiest(homes).unwrap_or_default();
+    let fail = if stranded == 1 { "fails" } else { "fail" };
     match (step, clients.dead) {
         (Step::Waiting, _) => say(
             "Twelve clients wait to start.",
@@ -352,7 +353,7 @@ fn caption(frame: &Frame, clients: &Clients, homes: &[u8], step: Step) -> String
         ),
         (Step::Shuffled, _) => say("Each shuffles with its own seed.", "各自用自己的种子洗牌。"),
         (Step::Down, Some(dead)) => lang.say(
-            format!("s{dead} goes down, with {stranded} clients."), format!("s{dead} 宕机，影响 {stranded} 个客户端。")
+            format!("s{dead} goes down, with {}.", lesson::plural(stranded, "client")), format!("s{dead} 宕机，影响 {stranded} 个客户端。")
         ),
         (_, Some(dead)) if stranded == count && is_hotspot(homes, server) => lang.say(
             format!("With s{dead} down, all {count} clients fail over to s{server} together."),
@@ -363,7 +364,7 @@ fn caption(frame: &Frame, clients: &Clients, homes: &[u8], step: Step) -> String
             format!("{count} 个客户端全都连到 s{server}，其他服务器一个也没有。"),
         ),
         (_, Some(dead)) => lang.say(
-            format!("With s{dead} down, {stranded} of the clients fail over, and no server has more than {load}."),
+            format!("With s{dead} down, {stranded} of the clients {fail} over, and no server has more than {load}."),
             format!("s{dead} 宕机后，{stranded} 个客户端改连下一台，每台服务器最多 {load} 个。"),
         ),
         _ => lang.say(

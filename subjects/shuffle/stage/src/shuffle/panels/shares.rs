@@ -71,12 +71,16 @@ impl Shares {
         (share - self.fair()).abs() > self.trials.map_or(ROUNDING, noise)
     }
 
-    /// The server that is furthest from the fair share, and its share. An excess wins a near tie.
+    /// The server that is furthest from the fair share, and its share. An excess wins a near
+    /// tie, unless chance explains it and not the shortfall.
     pub(super) fn outlier(&self) -> (usize, f64) {
         let gap = |share: f64| (share - self.fair()).max((self.fair() - share) * 0.9);
         let shares = self.values.iter().copied().enumerate().rev();
         shares
-            .max_by(|a, b| gap(a.1).total_cmp(&gap(b.1)))
+            .max_by(|a, b| {
+                let by_verdict = self.is_unfair(a.1).cmp(&self.is_unfair(b.1));
+                by_verdict.then(gap(a.1).total_cmp(&gap(b.1)))
+            })
             .unwrap_or_default()
     }
 
