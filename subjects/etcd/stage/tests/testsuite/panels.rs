@@ -155,3 +155,27 @@ fn the_columns_stay_in_place_wherever_the_read_line_is() {
         assert_eq!(column(at), column(5), "a read at {at}");
     }
 }
+
+#[track_caller]
+fn assert_says(panel: &str, lines: &str, words: &str) {
+    let caption = still::<EtcdStage>(panel, lines, Lang::En, false).caption;
+    assert!(caption.contains(words), "after `{lines}`: {caption}");
+}
+
+#[test]
+fn a_key_that_was_deleted_twice_is_not_said_to_last_until_its_second_tombstone() {
+    assert_says(
+        "history",
+        "put a 1\ndel a\nget a --rev=2",
+        "deletes a from revision 3 on",
+    );
+    let twice = "put a 1\ndel a\nput a 2\ndel a\nget a --rev=2";
+    assert_says("history", twice, "a changed at revision 3");
+}
+
+#[test]
+fn a_watch_replays_also_the_writes_that_the_picture_has_no_room_for() {
+    let others = "put other 1\n".repeat(400);
+    let lines = format!("put a 1\n{others}put a 2\n@a watch a --rev=1");
+    assert_says("watches", &lines, "replays 2 writes");
+}

@@ -325,7 +325,10 @@ fn caption_of(frame: &Frame, lanes: &[Lane], rows: &[&Row]) -> String {
         .find_map(|lane| Some((lane, lane.watch.as_ref().filter(|_| lane.is_new)?)))
     {
         let (who, began) = (caption::actor(lane.terminal, lang), it.watcher.began);
-        let past = rows.iter().filter(|row| lane.has_received(row)).count();
+        // The picture has only the latest writes, and the watch may start long before them.
+        let history = frame.world.store().backend().rows_from(began);
+        let replayed = history.filter(|(_, row)| lane.has_received(row));
+        let past = replayed.take(WRITES_MAX).count();
         match lane.listed {
             Some(listed) if rows.iter().any(|row| lane.has_twice(row)) => {
                 return lang.say(

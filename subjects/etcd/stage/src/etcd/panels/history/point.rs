@@ -61,7 +61,9 @@ fn read_of_one_version(frame: &Frame) -> Option<String> {
     let found = &store.backend().row(history.get(at)?.row())?.kv;
     let key = label(frame, &found.key, NAME_WIDTH);
     let value = label(frame, &found.value, NAME_WIDTH);
-    if !history.is_alive() {
+    // A key that was deleted, created and deleted again has been absent before its last tombstone.
+    let tombstones = history.since(at + 1).filter(|it| it.is_tombstone()).count();
+    if !history.is_alive() && tombstones == 1 {
         let deleted = history.modified().main;
         return Some(say!(
             lang,
