@@ -11,6 +11,7 @@ use world_kit::Declared;
 use crate::report::Report;
 
 mod actions;
+mod captions;
 mod chinese;
 mod descriptions;
 mod films;
@@ -78,6 +79,7 @@ macro_rules! stage_tests {
 #[doc(hidden)]
 pub mod internal {
     pub use super::actions::{after_action, after_first_action};
+    pub use super::captions::{assert_says, caption};
     pub use super::playground::Hands;
     pub use super::practice::check_practice;
     use super::*;

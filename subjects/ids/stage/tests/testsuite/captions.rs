@@ -1,40 +1,12 @@
 //! A caption is true in every state that shows it, also in those that no lesson reaches.
 
 use ids_stage::IdStage;
-use ids_world::ids::IdWorld;
-use lesson::{Lang, Player};
-use stage_kit::{Frame, Painter, Scene, View};
 use test_kit::script;
-use yew::Callback;
-
-/// A panel's caption at the end of a run.
-fn caption(panel: &str, player: &Player<IdWorld>) -> String {
-    let scene = Scene {
-        world: player.world(),
-        last: player.events(),
-        lang: Lang::En,
-        pointed: None,
-        on_point: Callback::noop(),
-        on_act: None,
-        id: "a",
-    };
-    let mut view = View::default();
-    view.panels.push(panel.to_owned());
-    let frame = Frame::at_rest(scene, player.branch().log());
-    Painter::of::<IdStage>().paint(&view, frame).caption
-}
-
-#[track_caller]
-fn assert_says(panel: &str, lines: &str, words: &str) {
-    let player = script::player(1, lines);
-    script::assert_accepted(player.branch().log());
-    let caption = caption(panel, &player);
-    assert!(caption.contains(words), "after `{lines}`: {caption}");
-}
+use test_kit::stages::internal::{assert_says, caption};
 
 #[test]
 fn a_shared_worker_id_is_not_called_unique() {
-    assert_says(
+    assert_says::<IdStage>(
         "clock",
         "start a\nclone a b\nskew b 100\nrun 1",
         "Processes share a worker ID",
@@ -45,7 +17,7 @@ fn a_shared_worker_id_is_not_called_unique() {
 fn a_duplicate_counts_even_if_its_process_has_no_lane() {
     for name in ["a", "d"] {
         let lines = format!("start a\nstart b\nstart c\nstart d\nrun 4\nskew {name} -3\nrun 1");
-        assert_says(
+        assert_says::<IdStage>(
             "clock",
             &lines,
             &format!("{name} generates an ID that was already"),
@@ -55,7 +27,7 @@ fn a_duplicate_counts_even_if_its_process_has_no_lane() {
 
 #[test]
 fn a_burst_that_blocks_is_not_blamed_on_the_clock() {
-    assert_says(
+    assert_says::<IdStage>(
         "clock",
         "layout 10 1\nstart a\nrun 1\nnext a 9\nrun 1",
         "used every sequence number",
@@ -65,7 +37,7 @@ fn a_burst_that_blocks_is_not_blamed_on_the_clock() {
 #[test]
 fn a_borrowed_timestamp_is_not_called_a_kept_one() {
     let lines = "layout 10 1\npolicy borrow\nstart a\nrun 1\nnext a 9\nrun 1";
-    assert_says("clock", lines, "behind its last timestamp");
+    assert_says::<IdStage>("clock", lines, "behind its last timestamp");
 }
 
 #[test]
@@ -74,13 +46,13 @@ fn no_clock_catches_up_with_an_overflowed_timestamp() {
         "policy refuse\nstart a\n{}run 1",
         "skew a 1000000000000\n".repeat(3)
     );
-    assert_says("clock", &lines, "no longer fits its field");
+    assert_says::<IdStage>("clock", &lines, "no longer fits its field");
 }
 
 #[test]
 fn another_policy_is_suggested_only_if_it_would_help() {
     let fault = "start a\nrun 4\nskew a -3\nrestart a\nrun 6";
-    assert_says("clock", fault, "Try another policy");
+    assert_says::<IdStage>("clock", fault, "Try another policy");
     let player = script::player(1, &format!("policy wait\n{fault}"));
-    assert!(caption("clock", &player).ends_with("the duplicates are out."));
+    assert!(caption::<IdStage>("clock", &player).ends_with("the duplicates are out."));
 }

@@ -1,39 +1,12 @@
 //! A caption is true in every state that shows it, also in those that no lesson reaches.
 
-use lesson::{Lang, Player};
+use lesson::Player;
 use raft::Payload;
 use raft_stage::RaftStage;
-use raft_world::raft::EntrySummary;
-use raft_world::raft::RaftWorld;
+use raft_world::raft::{EntrySummary, RaftWorld};
 use sim::SimEvent;
-use stage_kit::{Frame, Painter, Scene, View};
 use test_kit::script;
-use yew::Callback;
-
-/// A panel's caption at the end of a run.
-fn caption(panel: &str, player: &Player<RaftWorld>) -> String {
-    let scene = Scene {
-        world: player.world(),
-        last: player.events(),
-        lang: Lang::En,
-        pointed: None,
-        on_point: Callback::noop(),
-        on_act: None,
-        id: "a",
-    };
-    let mut view = View::default();
-    view.panels.push(panel.to_owned());
-    let frame = Frame::at_rest(scene, player.branch().log());
-    Painter::of::<RaftStage>().paint(&view, frame).caption
-}
-
-#[track_caller]
-fn assert_says(panel: &str, lines: &str, words: &str) {
-    let player = script::player(1, lines);
-    script::assert_accepted(player.branch().log());
-    let caption = caption(panel, &player);
-    assert!(caption.contains(words), "after `{lines}`: {caption}");
-}
+use test_kit::stages::internal::{assert_says, caption};
 
 /// The playground's opening.
 const OPENING: &str = "start 5 leader=1 election=5 spread=10 latency=1\nwrite a 1 A\nrun 4";
@@ -56,12 +29,12 @@ fn an_entry_on_a_majority_is_lost_because_it_was_never_committed() {
     let counted = format!("{ON_A_MAJORITY}\ndeliver 3->1");
     let player = script::player::<RaftWorld>(1, &counted);
     assert_eq!(holders(player.world(), "old"), 3);
-    assert_says(
+    assert_says::<RaftStage>(
         "cluster",
         &counted,
         "old is from an earlier term. Even on a majority",
     );
-    assert_says(
+    assert_says::<RaftStage>(
         "cluster",
         &format!("{counted}\n{OVERWRITE}"),
         "old is lost. It was never committed",
@@ -74,7 +47,7 @@ fn a_committed_entry_that_is_lost_without_the_commit_rule_is_a_violation() {
         format!("{ON_A_MAJORITY}\nrule commit-only-own-term off\ndeliver 3->1\n{OVERWRITE}");
     let player = script::player::<RaftWorld>(1, &lines);
     assert_eq!(holders(player.world(), "old"), 0);
-    let caption = caption("cluster", &player);
+    let caption = caption::<RaftStage>("cluster", &player);
     assert!(caption.contains("committed by term 3"), "{caption}");
 }
 
@@ -99,19 +72,19 @@ fn a_commit_is_explained_by_the_term_of_its_entry() {
             "B is committed, but a safety rule is off",
         ),
     ] {
-        assert_says("cluster", &format!("{OPENING}\n{lines}"), words);
+        assert_says::<RaftStage>("cluster", &format!("{OPENING}\n{lines}"), words);
     }
 }
 
 #[test]
 fn a_majority_is_counted_among_the_voters() {
     let start = "start 5 voters=3 leader=1";
-    assert_says(
+    assert_says::<RaftStage>(
         "cluster",
         &format!("{start}\ncrash 4\ncrash 5\ncrash 3\nrun 1"),
         "heartbeats keep resetting",
     );
-    assert_says(
+    assert_says::<RaftStage>(
         "cluster",
         &format!("{start}\ncrash 2\ncrash 3"),
         "No node reaches a majority",
@@ -120,12 +93,12 @@ fn a_majority_is_counted_among_the_voters() {
 
 #[test]
 fn heartbeats_reset_only_the_timers_that_they_reach() {
-    assert_says(
+    assert_says::<RaftStage>(
         "cluster",
         &format!("{OPENING}\npartition 3\nrun 1"),
         "do not reach n3",
     );
-    assert_says("cluster", "start 1 leader=1\nrun 1", "n1 is the only voter");
+    assert_says::<RaftStage>("cluster", "start 1 leader=1\nrun 1", "n1 is the only voter");
 }
 
 #[test]
@@ -135,14 +108,14 @@ fn a_victory_is_no_news_once_the_winner_has_stepped_down() {
     let player = script::player::<RaftWorld>(1, lines);
     assert!(player.world().has_led(1, 1));
     assert_eq!(player.world().cluster().leader(), None);
-    let caption = caption("election", &player);
+    let caption = caption::<RaftStage>("election", &player);
     assert!(!caption.contains("makes n1 leader"), "{caption}");
 }
 
 #[test]
 fn a_leader_that_has_restarted_was_not_unseated() {
     let lines = "start 3 leader=1 checkquorum=on\ncrash 1\nrestart 1\ncampaign 2\nrun 1";
-    assert_says("check-quorum", lines, "A majority makes n2 leader");
+    assert_says::<RaftStage>("check-quorum", lines, "A majority makes n2 leader");
 }
 
 #[test]
@@ -154,7 +127,7 @@ fn only_running_nodes_wait_for_a_timeout() {
         ("crash 1\ncrash 2\ncrash 3\ncrash 4", "n5 waits"),
         ("crash all", "Every node is down"),
     ] {
-        assert_says("election", &format!("start 5\n{crashes}\n{later}"), words);
+        assert_says::<RaftStage>("election", &format!("start 5\n{crashes}\n{later}"), words);
     }
 }
 
@@ -203,7 +176,7 @@ fn what_a_random_run_says_about_a_write_agrees_with_what_nodes_have_applied() {
                 _ => format!("run {}", random.u8(1..6)),
             };
             player.act(line.parse().unwrap());
-            let caption = caption("cluster", &player);
+            let caption = caption::<RaftStage>("cluster", &player);
             let mut words = caption.split([' ', ',', '.']);
             let is_value = |word: &&str| {
                 word.strip_prefix('v')

@@ -1,28 +1,9 @@
 //! A caption is true in every state that shows it, also in those that no lesson reaches.
 
-use lesson::{Lang, Player};
 use shuffle_stage::ShuffleStage;
 use shuffle_world::shuffle::ShuffleWorld;
-use stage_kit::{Frame, Painter, Scene, View};
 use test_kit::script;
-use yew::Callback;
-
-/// A panel's caption at the end of a run.
-fn caption(panel: &str, player: &Player<ShuffleWorld>) -> String {
-    let scene = Scene {
-        world: player.world(),
-        last: player.events(),
-        lang: Lang::En,
-        pointed: None,
-        on_point: Callback::noop(),
-        on_act: None,
-        id: "a",
-    };
-    let mut view = View::default();
-    view.panels.push(panel.to_owned());
-    let frame = Frame::at_rest(scene, player.branch().log());
-    Painter::of::<ShuffleStage>().paint(&view, frame).caption
-}
+use test_kit::stages::internal::caption;
 
 #[test]
 fn a_shortfall_that_chance_cannot_explain_outranks_an_excess_that_it_can() {
@@ -31,7 +12,7 @@ fn a_shortfall_that_chance_cannot_explain_outranks_an_excess_that_it_can() {
         script::player::<ShuffleWorld>(1, "new 3\nshuffle naive_swap_i_with_any\nrun 2520");
     let counts = player.world().counts().unwrap();
     assert_eq!(counts.positions.column(0), [850, 941, 729]);
-    let caption = caption("first-place", &player);
+    let caption = caption::<ShuffleStage>("first-place", &player);
     assert!(caption.contains("s2 comes first 28.9%"), "{caption}");
 }
 
@@ -39,7 +20,7 @@ fn a_shortfall_that_chance_cannot_explain_outranks_an_excess_that_it_can() {
 fn one_client_is_singular() {
     let says_one = |dead| {
         let player = script::player(1, &format!("new 3\nclients 1 dead={dead}"));
-        caption("clients", &player).contains("1 of the clients fails over")
+        caption::<ShuffleStage>("clients", &player).contains("1 of the clients fails over")
     };
     assert_eq!((0..3).filter(|dead| says_one(*dead)).count(), 1);
 }

@@ -1,47 +1,20 @@
 //! A caption is true in every state that shows it, also in those that no lesson reaches.
 
-use lesson::{Lang, Player};
-use stage_kit::{Frame, Painter, Scene, View};
 use test_kit::script;
+use test_kit::stages::internal::{assert_says, caption};
 use timers_stage::TimerStage;
 use timers_world::timers::TimerWorld;
-use yew::Callback;
-
-/// A panel's caption at the end of a run.
-fn caption(panel: &str, player: &Player<TimerWorld>) -> String {
-    let scene = Scene {
-        world: player.world(),
-        last: player.events(),
-        lang: Lang::En,
-        pointed: None,
-        on_point: Callback::noop(),
-        on_act: None,
-        id: "a",
-    };
-    let mut view = View::default();
-    view.panels.push(panel.to_owned());
-    let frame = Frame::at_rest(scene, player.branch().log());
-    Painter::of::<TimerStage>().paint(&view, frame).caption
-}
-
-#[track_caller]
-fn assert_says(panel: &str, lines: &str, words: &str) {
-    let player = script::player(1, lines);
-    script::assert_accepted(player.branch().log());
-    let caption = caption(panel, &player);
-    assert!(caption.contains(words), "after `{lines}`: {caption}");
-}
 
 #[test]
 fn a_ring_with_cancelled_timers_is_not_called_empty() {
     for lines in ["add 1 5\ncancel 1", "add 1 5\nadd 2 1\ncancel 1\nadvance 1"] {
-        assert_says(
+        assert_says::<TimerStage>(
             "hashed",
             &format!("new slots=8\n{lines}"),
             "Only cancelled timers are left",
         );
     }
-    assert_says(
+    assert_says::<TimerStage>(
         "hashed",
         "new slots=8\nadd 1 5\nadvance 5",
         "The last timer fires",
@@ -50,7 +23,7 @@ fn a_ring_with_cancelled_timers_is_not_called_empty() {
 
 #[test]
 fn a_periodic_timer_that_returns_to_its_slot_is_not_skipped() {
-    assert_says(
+    assert_says::<TimerStage>(
         "hashed",
         "new slots=8\nadd 1 2 every=8\nadvance 2",
         "checks no other slot",
@@ -59,7 +32,7 @@ fn a_periodic_timer_that_returns_to_its_slot_is_not_skipped() {
 
 #[test]
 fn a_long_advance_does_not_guess_what_its_last_tick_did() {
-    assert_says(
+    assert_says::<TimerStage>(
         "hashed",
         "new slots=8\nadd 1 1 every=1\nadvance 20",
         "every timer that was due has fired",
@@ -69,12 +42,12 @@ fn a_long_advance_does_not_guess_what_its_last_tick_did() {
 #[test]
 fn timers_wait_in_coarser_slots_only_if_some_are_there() {
     let near = "new slots=8 bits=3,3,3\nadd 1 3\nadd 2 5";
-    assert_says(
+    assert_says::<TimerStage>(
         "levels",
         &format!("{near}\nadvance 1"),
         "none in a coarser level",
     );
-    assert_says(
+    assert_says::<TimerStage>(
         "levels",
         &format!("{near}\nadd 3 30\nadvance 1"),
         "wait in coarser slots",
@@ -84,7 +57,7 @@ fn timers_wait_in_coarser_slots_only_if_some_are_there() {
 #[test]
 fn two_firings_are_not_one_sift() {
     let lines = "add 1 1\nadd 2 1 every=20\nadd 3 9\nadd 4 12\nadvance 1";
-    assert_says(
+    assert_says::<TimerStage>(
         "heap",
         lines,
         "The due timers have fired, and the next deadline, 9,",
@@ -93,7 +66,7 @@ fn two_firings_are_not_one_sift() {
 
 #[test]
 fn a_single_skip_is_singular() {
-    assert_says("costs", "new slots=8\nadd 1 9\nadvance 1", "1 is a skip");
+    assert_says::<TimerStage>("costs", "new slots=8\nadd 1 9\nadvance 1", "1 is a skip");
 }
 
 #[test]
@@ -114,7 +87,7 @@ fn what_a_random_run_says_about_the_hashed_wheel_agrees_with_its_slots() {
             player.act(line.parse().unwrap());
             let world = player.world();
             let slots = world.hashed().queue().slots();
-            let caption = caption("hashed", &player);
+            let caption = caption::<TimerStage>("hashed", &player);
             let context = format!("seed {seed}, step {step}: {caption}");
             let says_empty = ["No timer is left", "wheel is empty", "The last timer"];
             if says_empty.iter().any(|it| caption.contains(it)) {

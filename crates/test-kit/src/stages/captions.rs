@@ -1,0 +1,33 @@
+//! Reads a panel's caption in a state that a test has set up.
+
+use lesson::{Lang, Player};
+use stage_kit::{Frame, Painter, Scene, Stage, View};
+use yew::Callback;
+
+use crate::script;
+
+/// A panel's English caption at the end of a run.
+pub fn caption<R: Stage>(panel: &str, player: &Player<R::World>) -> String {
+    let scene = Scene {
+        world: player.world(),
+        last: player.events(),
+        lang: Lang::En,
+        pointed: None,
+        on_point: Callback::noop(),
+        on_act: None,
+        id: "a",
+    };
+    let mut view = View::default();
+    view.panels.push(panel.to_owned());
+    let frame = Frame::at_rest(scene, player.branch().log());
+    Painter::of::<R>().paint(&view, frame).caption
+}
+
+/// Asserts that the world accepts these commands, and that the panel's caption then has these words.
+#[track_caller]
+pub fn assert_says<R: Stage>(panel: &str, lines: &str, words: &str) {
+    let player = script::player(1, lines);
+    script::assert_accepted(player.branch().log());
+    let caption = caption::<R>(panel, &player);
+    assert!(caption.contains(words), "after `{lines}`: {caption}");
+}
