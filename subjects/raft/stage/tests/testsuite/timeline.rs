@@ -105,6 +105,17 @@ fn the_inspector_says_why_a_vote_was_refused() {
 }
 
 #[test]
+fn an_entry_that_the_leader_has_compacted_is_not_called_uncommitted_there() {
+    // n3 has entry 3, but is partitioned before it learns of the commit.
+    let script =
+        "start 3 leader=1;write a 1 5;deliver 1->3;partition 3;run 1;write a 1 6;run 1;snapshot 1";
+    let player = after(&Vec::from_iter(script.split(';')));
+    let why = RaftStage::explain(player.branch(), player.position(), "n3 entry 3", Lang::En);
+    let last = why.expect("an entry").chain.pop().expect("a reason");
+    assert_eq!(last.what, "n1 has committed an entry 3, and compacted it");
+}
+
+#[test]
 fn an_entry_of_a_run_has_its_whole_chain() {
     let player = after(&["start 3", "run 40", "write a 1 5", "run 1"]);
     let index = player.world().committed();

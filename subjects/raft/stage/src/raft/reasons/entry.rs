@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use raft::{Index, Message, MessageKind, NodeId, Term};
+use raft::{Index, LogError, Message, MessageKind, NodeId, Term};
 use sim::SimEvent;
 use stage_kit::{Explanation, Reason};
 
@@ -188,7 +188,17 @@ fn not_committed(
                 format!("n{lead} 的追加会替换掉 n{id} 上的这一条"),
             ),
         ),
-        Err(_) => (
+        Err(LogError::Compacted) => (
+            lang.say(
+                format!("n{lead} has committed an entry {index}, and compacted it"),
+                format!("n{lead} 已提交 {index} 处的条目，并已把它压缩掉"),
+            ),
+            lang.say(
+                format!("n{id} catches up with n{lead}’s next messages, or with its snapshot"),
+                format!("n{id} 要靠 n{lead} 之后的消息或快照追上进度"),
+            ),
+        ),
+        Err(LogError::Unavailable) => (
             lang.say(
                 format!("n{lead} leads term {leads} and does not have it"),
                 format!("任期 {leads} 的领导者 n{lead} 没有这个条目"),
