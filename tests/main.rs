@@ -2,7 +2,7 @@
 
 mod book;
 mod charts;
-mod conform_program;
+mod conformance;
 mod curriculum;
 mod durability;
 mod figures;

@@ -25,7 +25,6 @@ const BUDGETS: &[(&str, f64)] = &[
     ("clippy", 195.0),
     ("docs", 175.0),
     ("wasm", 140.0),
-    ("conform", 82.0),
     ("e2e", 1_680.0),
     ("compat", 200.0),
     ("lighthouse", 46.0),

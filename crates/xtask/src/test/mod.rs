@@ -107,7 +107,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "native",
-        about: "the tests of `cargo test`: all crates, lessons, golden files and repository lints",
+        about: "the tests of `cargo test`: engines, recordings, lessons, golden files and repository lints",
         run: native::native,
     },
     Suite {
@@ -137,7 +137,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "conform",
-        about: "engines against recorded cases",
+        about: "engines against recorded cases, which `native` replays too (only when named)",
         run: conformance::conform,
     },
     Suite {
@@ -249,8 +249,9 @@ const SUITES: &[Suite] = &[
 ];
 
 /// Slow or redundant suites, which run only when they are named.
-const OPTIONAL: [&str; 10] = [
+const OPTIONAL: [&str; 11] = [
     "quick",
+    "conform",
     "lessons",
     "matrix",
     "production",
