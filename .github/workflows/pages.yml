@@ -1,4 +1,4 @@
-# Publishes the notebook. In the repository's settings, set the source of Pages to "GitHub Actions" first.
+# Publishes the notebook once its tests pass. In the repository's settings, set the source of Pages to "GitHub Actions" first.
 # The site's address is that of Pages, and errors are reported as issues of this repository, if it has them. The repository's
 # variables SITE_URL and REPORT_URL replace those.
 name: Pages
@@ -16,6 +16,9 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -28,7 +31,6 @@ jobs:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
-      - run: cargo xtask lessons check
       - id: pages
         uses: actions/configure-pages@v6
       - name: Build the site
@@ -41,7 +43,7 @@ jobs:
           path: dist
 
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write

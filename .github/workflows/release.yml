@@ -1,4 +1,5 @@
-# Pushing a tag such as v0.1.0 creates a release with the archives of `cargo xtask package`. A manual run only builds them.
+# Pushing a tag such as v0.1.0 creates a release with the archives of `cargo xtask package`, once the tests pass.
+# A manual run only builds them.
 name: Release
 
 on:
@@ -24,6 +25,10 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but Cargo.toml has the version $version"
             exit 1
           fi
+
+  test:
+    needs: version
+    uses: ./.github/workflows/ci.yml
 
   package:
     needs: version
@@ -83,7 +88,7 @@ jobs:
 
   release:
     if: github.event_name == 'push' && github.ref_type == 'tag'
-    needs: package
+    needs: [test, package]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -1,4 +1,4 @@
-# Runs the native tests on every system that the release has an archive for.
+# Runs all tests on Linux, and the native ones on the other systems that the release has an archive for.
 name: Test
 
 on:
@@ -13,11 +13,14 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
+  linux:
+    uses: ./.github/workflows/ci.yml
+
+  native:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
