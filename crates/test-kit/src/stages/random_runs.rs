@@ -105,13 +105,15 @@ fn check_actions(run: &dyn Run, lang: Lang, problems: &mut Vec<String>) {
 pub(super) fn check_sentences(sampled: Sampled, kept: Option<KeptEnglish>, mut report: Report) {
     // Runs repeat the same samples, and one report of each untranslated line is enough.
     let mut untranslated = BTreeSet::new();
-    for seed in seeds(10) {
+    let summarised = seeds(10);
+    // Some sentences need a rare state: ten runs miss about one in twelve of those that thirty print.
+    for seed in seeds(if kept.is_some() { 30 } else { 10 }) {
         report.play(&format!("seed {seed}"), &mut |report| {
             let run = sampled(seed, PRINTED_LENGTH);
             for position in 1..=PRINTED_LENGTH {
                 let entry = run.entry(position).expect("the run is that long");
                 let at = format!("seed {seed}, position {position}, `{}`", entry.command());
-                if entry.refusal().is_none() {
+                if summarised.contains(&seed) && entry.refusal().is_none() {
                     report.check(SUMMARIES, &at, &mut |problems| {
                         check_summary(&*entry, problems)
                     });
