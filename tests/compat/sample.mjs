@@ -10,15 +10,15 @@ const FORMS = ['link', 'embed', 'stored', 'notebook'];
 const isPlayground = (path) => /^(zh\/)?play\//.test(path);
 
 // Home and the laboratories have no cells. The others are the timeline's axis, "Try every order",
-// exercises, notes, calls, earlier versions, "Follow the text", and editors in a picture.
+// exercises, notes, calls, earlier versions, "Follow the text", figures, and editors in a picture.
 const needsBrowser = ([path, was]) =>
   !was.cells || was.byTime || was.orders || was.exercises || was.notes || was.calls || was.earlier || was.still
-  || (isPlayground(path) && was.cells.length > 0);
+  || was.figures || was.linked || (isPlayground(path) && was.cells.length > 0);
 
-// An embedded run has none of those facts, and a link only a few.
+// A link has only a few of those facts, and an embedded run only its handles.
 const HAS_FACTS = {
-  link: (was) => !was.cells || was.sharesNotes || was.orders,
-  embed: () => false,
+  link: (was) => !was.cells || was.sharesNotes || was.orders || was.linked,
+  embed: (was) => was.linked,
   stored: () => true,
   notebook: () => true,
 };

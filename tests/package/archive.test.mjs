@@ -278,6 +278,14 @@ test('a course of 80e7429 is recorded and built with its addresses', () => {
   assert.ok(!existsSync(join(WORK, 'stored/dist/robots.txt')));
 });
 
+test('a course of 9ec9dfd is built with its opening, its fold and the address of its heading', () => {
+  cpSync(new URL('../compat/9ec9dfd/course', import.meta.url), join(WORK, 'figures'), { recursive: true });
+  lockstep('record figures');
+  lockstep('build figures');
+  const page = read('figures/dist/lessons/dial/index.html');
+  for (const part of ['id="section-one-slot"', 'One more question', 'id="turn"']) assert.ok(page.includes(part), part);
+});
+
 test('a course of 64cab4c is built with a catalog that its saved pages can read', () => {
   cpSync(new URL('../compat/64cab4c/course', import.meta.url), join(WORK, 'by-use'), { recursive: true });
   lockstep('record by-use');

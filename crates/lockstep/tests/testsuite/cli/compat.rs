@@ -86,6 +86,15 @@ fn a_course_of_c4a430c_is_recorded_and_passes_the_check() {
 }
 
 #[test]
+fn the_courses_of_64cab4c_and_9ec9dfd_are_recorded_and_pass_the_check() {
+    for release in ["64cab4c", "9ec9dfd"] {
+        let shell = shell_with(release, "course");
+        shell.expect(0, "record course");
+        assert_has(&shell.expect(0, "check course"), "1 lesson: no errors");
+    }
+}
+
+#[test]
 fn a_course_of_9bbcf18_passes_the_check_and_its_submissions_keep_their_marks() {
     let shell = shell_with("9bbcf18", "course");
     let release = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/9bbcf18");
