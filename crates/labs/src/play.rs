@@ -4,6 +4,7 @@
 
 use std::io::{self, BufRead, Write};
 
+use lesson::internal::{DynEntry, without_hint};
 use lesson::{Entry, Lang, Offer, ParseError, Reference, Verb, World};
 
 use crate::worlds::{Task, visit};
@@ -40,6 +41,8 @@ pub trait Console {
         prompt: Option<usize>,
         out: &mut dyn Write,
     ) -> io::Result<Failures>;
+    /// Sends [hints](World::hint) to `out` from now on, so that the output is only the system's own.
+    fn send_hints_to(&mut self, _out: Box<dyn Write>) {}
     /// The prompt for another line, if the last command of `text` is unfinished. `text` ends with a line break.
     fn continuation(&self, text: &str) -> Option<&'static str>;
     /// Whether the default client is running a command that `^C` would end, such as a watch.
@@ -62,12 +65,35 @@ pub struct Failures {
 struct Session<W> {
     world: W,
     lang: Lang,
+    /// Where hints go, if not with the output.
+    hints: Option<Box<dyn Write>>,
 }
 
 impl<W: World> Session<W> {
     fn new(seed: u64, lang: Lang) -> Self {
-        let world = W::new(seed);
-        Self { world, lang }
+        Self {
+            world: W::new(seed),
+            lang,
+            hints: None,
+        }
+    }
+
+    fn print(&mut self, entry: &Entry<W>, out: &mut dyn Write) -> io::Result<()> {
+        let mut text = entry.told(self.lang);
+        let Some(aside) = &mut self.hints else {
+            return writeln!(out, "{}", printable(&text));
+        };
+        let hints = Vec::from_iter(entry.hints().iter().map(|it| it.in_lang(self.lang)));
+        for hint in &hints {
+            text = without_hint(&text, hint);
+        }
+        writeln!(out, "{}", printable(&text))?;
+        for hint in hints {
+            // A hint that continues a text begins with its separator.
+            let hint = hint.trim_start_matches(['\n', ' ', ';', '；']);
+            writeln!(aside, "{}", printable(hint))?;
+        }
+        Ok(())
     }
 
     /// Runs one command that stands `indent` columns from the margin.
@@ -91,7 +117,7 @@ impl<W: World> Session<W> {
         let entry = Entry::<W> { command, outcome };
         // An empty line of output differs from no output.
         if entry.outcome.is_err() || entry.events().iter().any(W::is_told) {
-            writeln!(out, "{}", printable(&entry.told(self.lang)))?;
+            self.print(&entry, out)?;
         }
         Ok(Failures {
             unparsed: 0,
@@ -133,6 +159,10 @@ impl<W: World> Console for Session<W> {
         }
         out.flush()?;
         Ok(failures)
+    }
+
+    fn send_hints_to(&mut self, out: Box<dyn Write>) {
+        self.hints = Some(out);
     }
 
     fn continuation(&self, text: &str) -> Option<&'static str> {

@@ -6,6 +6,7 @@ use crate::erased::{
     AnyCommand, AnyEntry, DynWorld, WorldType, erase_commands, erase_world, typed_commands,
     world_type,
 };
+use crate::hint::Output;
 use crate::script::ScriptError;
 use crate::{
     Challenge, Condition, Entry, Expectation, Lesson, Measurement, Probe, SeedQuota, Sentence,
@@ -203,11 +204,11 @@ impl Challenge {
     /// Judges a program by its judge's output lines.
     #[must_use]
     pub fn judged(&self, lines: &[String]) -> Verdict {
-        let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
+        let output = Output::from(lines);
         let tests = self
             .conditions
             .iter()
-            .map(|condition| check_output(&condition.test, &lines));
+            .map(|condition| check_output(&condition.test, &output));
         self.verdict(&[tests.collect()], 0)
     }
 
@@ -304,10 +305,10 @@ impl Probe {
         let mut world = erase_world(copy.clone());
         let printed = self.print_in(&mut *world)?;
         *copy = world.into_typed();
-        Ok(printed)
+        Ok(printed.text())
     }
 
-    pub(crate) fn print_in(&self, copy: &mut dyn DynWorld) -> Result<String, ScriptError> {
+    pub(crate) fn print_in(&self, copy: &mut dyn DynWorld) -> Result<Output, ScriptError> {
         let commands = copy.world_type().parse_script(&self.command)?;
         Ok(apply_and_print(copy, commands))
     }
@@ -352,25 +353,24 @@ fn check_verbs(
 }
 
 /// Evaluates `trace:` or `never:` against the output, and reports the first matching line.
-fn check_output(test: &Test, lines: &[&str]) -> ConditionResult {
-    let (pattern, wanted) = match test {
-        Test::Trace(pattern) => (pattern, true),
-        Test::Never(pattern) => (pattern, false),
+fn check_output(test: &Test, output: &Output) -> ConditionResult {
+    let (line, wanted) = match test {
+        Test::Trace(pattern) => (output.traced_line(pattern), true),
+        Test::Never(pattern) => (output.forbidden_line(pattern), false),
         Test::Probe(_) | Test::Expect(_) | Test::Allow(_) | Test::Forbid(_) => {
             unreachable!("of a world, not of lines; no program's challenge has one")
         }
     };
-    let line = lines.iter().find(|line| pattern.matches(line));
-    ConditionResult::of_text(
-        line.is_some() == wanted,
-        line.map_or(String::new(), |line| (*line).to_owned()),
-    )
+    ConditionResult::of_text(line.is_some() == wanted, line.unwrap_or_default())
 }
 
-/// Applies commands and returns their output as a cell prints it.
-pub(crate) fn apply_and_print(world: &mut dyn DynWorld, commands: Vec<AnyCommand>) -> String {
-    let print = |command| world.apply(command).printed();
-    join_outputs(&Vec::from_iter(commands.into_iter().map(print)))
+/// Applies commands and returns their output.
+pub(crate) fn apply_and_print(world: &mut dyn DynWorld, commands: Vec<AnyCommand>) -> Output {
+    let mut output = Output::default();
+    for command in commands {
+        output.add(&*world.apply(command));
+    }
+    output
 }
 
 /// Concatenates the outputs of several commands.

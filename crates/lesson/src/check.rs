@@ -3,10 +3,11 @@
 use std::fmt;
 
 use crate::answer::{is_near, numbers};
-use crate::attempt::{apply_and_print, join_outputs};
+use crate::attempt::apply_and_print;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::erased::{AnyCommand, AnyWorld, DynWorld, WorldType, world_type};
 use crate::format::unknown_block;
+use crate::hint::Output;
 use crate::script::{ScriptError, parse_script};
 use crate::text::trim_line_ends;
 use crate::{Answer, Block, Cell, Figure, Lesson, Predict, Program, World};
@@ -303,9 +304,9 @@ impl Checker<'_> {
             if let Some(pattern) = probe
                 .prints
                 .as_ref()
-                .filter(|pattern| !pattern.matches(&printed))
+                .filter(|pattern| !printed.matches(pattern))
             {
-                let difference = diff(&pattern.0, &printed);
+                let difference = diff(&pattern.0, &printed.text());
                 let message = format!("`{}` prints something else:\n{difference}", probe.command);
                 self.diagnostics.add(probe.line, message);
             }
@@ -323,10 +324,9 @@ impl Checker<'_> {
             // The pattern was just matched against the output, so a number in it comes from the world.
             let found = match &probe.prints {
                 Some(pattern) => numbers(&pattern.0, unit),
-                None => numbers(&printed, unit)
-                    .last()
-                    .copied()
-                    .into_iter()
+                None => printed
+                    .readings()
+                    .filter_map(|text| numbers(&text, unit).pop())
                     .collect(),
             };
             if !found
@@ -334,6 +334,7 @@ impl Checker<'_> {
                 .any(|number| is_near(*number, *value, *tolerance))
             {
                 let command = &probe.command;
+                let printed = printed.text();
                 let message = format!(
                     "the answer is {value} within {tolerance}, and `{command}` prints:\n  {printed}"
                 );
@@ -382,7 +383,7 @@ impl Checker<'_> {
                 program.line,
                 "the program",
                 program.verdict.as_deref(),
-                &join_outputs(&lines),
+                &Output::from(&lines[..]),
             ),
             Err(error) => self.diagnostics.add(
                 program.line + error.line,
@@ -391,12 +392,16 @@ impl Checker<'_> {
         }
     }
 
-    fn compare(&mut self, line: usize, what: &str, recorded: Option<&str>, printed: &str) {
+    fn compare(&mut self, line: usize, what: &str, recorded: Option<&str>, printed: &Output) {
+        let is_printed = |recorded: &str| {
+            let recorded = trim_line_ends(recorded);
+            printed.readings().any(|it| trim_line_ends(&it) == recorded)
+        };
         let message = match recorded {
-            Some(recorded) if trim_line_ends(recorded) == trim_line_ends(printed) => return,
+            Some(recorded) if is_printed(recorded) => return,
             Some(recorded) => format!(
                 "{what} prints something other than its recorded output:\n{}",
-                diff(recorded, printed)
+                diff(recorded, &printed.text())
             ),
             None => format!("the output of {what} is not recorded yet"),
         };

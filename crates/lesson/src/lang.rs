@@ -119,11 +119,29 @@ impl<T: Localized + ?Sized> fmt::Display for InLang<'_, T> {
 ///
 /// In JSON it is one string if both texts are equal, and otherwise a pair. A binary format cannot
 /// tell those apart, so there it is always a pair, whose second text is optional.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Sentence {
-    en: Box<str>,
-    /// `None` if it equals the English text.
-    zh: Option<Box<str>>,
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Sentence(Texts);
+
+/// Few sentences have a hint, so a variant keeps it from making every event and error larger.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Texts {
+    Plain {
+        en: Box<str>,
+        /// `None` if it equals the English text.
+        zh: Option<Box<str>>,
+    },
+    /// Only `whole` is stored in a file, since a judge replays the commands.
+    Hinted {
+        whole: Box<Sentence>,
+        /// The end of `whole`.
+        hint: Box<Sentence>,
+    },
+}
+
+impl Default for Sentence {
+    fn default() -> Self {
+        String::new().into()
+    }
 }
 
 #[derive(Deserialize)]
@@ -135,10 +153,10 @@ enum SavedSentence {
 
 impl Serialize for Sentence {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match &self.zh {
-            zh if !serializer.is_human_readable() => (&self.en, zh).serialize(serializer),
-            None => self.en.serialize(serializer),
-            Some(zh) => [&self.en, zh].serialize(serializer),
+        match self.texts() {
+            texts if !serializer.is_human_readable() => texts.serialize(serializer),
+            (en, None) => en.serialize(serializer),
+            (en, Some(zh)) => [en, zh].serialize(serializer),
         }
     }
 }
@@ -149,7 +167,7 @@ impl<'de> Deserialize<'de> for Sentence {
             return SavedSentence::deserialize(deserializer).map(Sentence::from);
         }
         let (en, zh) = Deserialize::deserialize(deserializer)?;
-        Ok(Sentence { en, zh })
+        Ok(Sentence(Texts::Plain { en, zh }))
     }
 }
 
@@ -158,9 +176,44 @@ impl Sentence {
     #[must_use]
     pub fn new(en: impl Into<String>, zh: impl Into<String>) -> Self {
         let (en, zh): (String, String) = (en.into(), zh.into());
-        Sentence {
+        Sentence(Texts::Plain {
             zh: (zh != en).then(|| zh.into()),
             en: en.into(),
+        })
+    }
+
+    /// This text followed directly by a hint, which brings its own line break or punctuation.
+    /// A sentence has one hint; see [`World::hint`](crate::World::hint).
+    #[must_use]
+    pub fn with_hint(&self, hint: Sentence) -> Self {
+        let en = [self.en(), hint.en()].concat();
+        let zh = [self.zh(), hint.zh()].concat();
+        Sentence(Texts::Hinted {
+            whole: Box::new(Sentence::new(en, zh)),
+            hint: Box::new(hint),
+        })
+    }
+
+    /// This whole text as a hint.
+    #[must_use]
+    pub fn into_hint(self) -> Self {
+        Sentence::default().with_hint(self)
+    }
+
+    /// The end of the text that is a hint.
+    #[must_use]
+    pub fn hint(&self) -> Option<&Sentence> {
+        match &self.0 {
+            Texts::Plain { .. } => None,
+            Texts::Hinted { hint, .. } => Some(hint),
+        }
+    }
+
+    /// The English text, and the Chinese one if it differs.
+    fn texts(&self) -> (&str, Option<&str>) {
+        match &self.0 {
+            Texts::Plain { en, zh } => (en, zh.as_deref()),
+            Texts::Hinted { whole, .. } => whole.texts(),
         }
     }
 
@@ -173,13 +226,14 @@ impl Sentence {
     /// The text in `lang`.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> &str {
-        lang.say(&self.en, self.zh.as_ref().unwrap_or(&self.en))
+        let (en, zh) = self.texts();
+        lang.say(en, zh.unwrap_or(en))
     }
 
     /// The English text, which is recorded and compared.
     #[must_use]
     pub fn en(&self) -> &str {
-        &self.en
+        self.texts().0
     }
 
     /// The Chinese text.
@@ -198,7 +252,7 @@ impl Sentence {
     /// Whether the text is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.en.is_empty()
+        self.en().is_empty()
     }
 }
 
@@ -210,17 +264,17 @@ impl Localized for Sentence {
 
 impl fmt::Display for Sentence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.en)
+        f.write_str(self.en())
     }
 }
 
 /// A text that is the same in both languages, such as a real system's output or a name.
 impl From<String> for Sentence {
     fn from(text: String) -> Self {
-        Sentence {
+        Sentence(Texts::Plain {
             en: text.into(),
             zh: None,
-        }
+        })
     }
 }
 

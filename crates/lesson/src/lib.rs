@@ -65,6 +65,8 @@ pub use attempt::{Evidence, Finding, Judging, MAX_ATTEMPT_COST, Verdict};
 
 mod outputs;
 
+mod hint;
+
 mod listing;
 
 mod slider;
@@ -111,6 +113,7 @@ pub mod internal {
     };
     pub use crate::format::digression::{Digression, folds};
     pub use crate::format::staging::{NamedOutcome, question_above_opening};
+    pub use crate::hint::without_hint;
     pub use crate::journal::{Journal, Note, Place, Record, RecordKind};
     pub use crate::link::{decode_text, encode_text, without_trailing_punctuation};
     pub use crate::listing::{Listing, split_comment};

@@ -26,7 +26,7 @@ use crate::terminal::{Client, ServerLog};
 ///
 /// | Group | Starts at | Override its items if |
 /// | --- | --- | --- |
-/// | cells and the log | [`LANGUAGE`](World::LANGUAGE) | a command spans lines or only reads, or an event is not printed |
+/// | cells and the log | [`LANGUAGE`](World::LANGUAGE) | a command spans lines or only reads, or an event is a hint or is not printed |
 /// | long commands and films | [`cost`](World::cost) | a command is slow, or its film needs frames from inside it |
 /// | challenges | [`INSPECTIONS`](World::INSPECTIONS) | the world has metrics, or a verb is not the first word of its line |
 /// | terminal | [`reference`](World::reference) | the playground has completions, several clients or a guided tour |
@@ -96,6 +96,14 @@ pub trait World: Clone + PartialEq + Debug + 'static {
     /// printed.
     fn is_printed(_event: &Self::Event) -> bool {
         true
+    }
+
+    /// The end of an event's output that is only advice, as [`Sentence::with_hint`] marks it.
+    ///
+    /// A cell prints it, but conditions and recorded outputs match with or without it. So whatever
+    /// a release adds to the output of an existing command must be a hint.
+    fn hint(_event: &Self::Event) -> Option<&Sentence> {
+        None
     }
 
     /// Whether a command is read-only in every state, so that a replay can skip it.

@@ -23,7 +23,8 @@ At the prompt, `help` lists the world's commands, Tab completes, Ctrl-C cancels 
 Simulated time passes only when a command advances it.
 
 A file or a pipe runs to its end, past errors. The exit code is 1 if any command does not parse or, as in a
-shell script, if the last one fails. The world `transactions` also explains a deadlock report, which is a success.")]
+shell script, if the last one fails. The world `transactions` also explains a deadlock report, which is a success.
+Hints, such as the note about a data race, go to standard error.")]
 pub(crate) struct Args {
     /// The world to start
     #[arg(value_parser = PossibleValuesParser::new(labs::worlds::NAMES))]
@@ -65,6 +66,7 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let file = args.file.as_deref().filter(|file| *file != Path::new("-"));
     let name = file.map_or("standard input".into(), Path::to_string_lossy);
     let script = read(world, file).with_context(|| format!("could not read {name}"))?;
+    console.send_hints_to(Box::new(io::stderr()));
     let failures = console.run(&script, None, &mut io::stdout().lock())?;
     if failures.unparsed > 0 {
         let commands = plural(failures.unparsed, "command");

@@ -2,10 +2,11 @@
 
 use std::marker::PhantomData;
 
-use super::{ConditionResult, Evidence, Verdict, Watched, check_output, check_verbs, join_outputs};
+use super::{ConditionResult, Evidence, Verdict, Watched, check_output, check_verbs};
 use crate::erased::{
     AnyCommand, AnyEntry, AnyWorld, DynJudgedLog, WorldType, erase_commands, world_type,
 };
+use crate::hint::Output;
 use crate::player::long_command::{LongCommand, OutputMode};
 use crate::script::ScriptError;
 use crate::{Challenge, Expectation, Lesson, Measurement, Sentence, Test, When, World};
@@ -107,7 +108,7 @@ struct Trial {
     first_error: Option<usize>,
     watched: Vec<Watched>,
     /// The output of the learner's commands, if a condition reads it.
-    printed: Vec<String>,
+    printed: Output,
     /// The length of the log before the current condition.
     decided_at: usize,
     results: Vec<ConditionResult>,
@@ -301,7 +302,7 @@ impl Trial {
             is_cut_short: false,
             first_error: None,
             watched: vec![None; challenge.conditions.len()],
-            printed: Vec::new(),
+            printed: Output::default(),
             decided_at: 0,
             results: Vec::new(),
         }
@@ -382,18 +383,21 @@ impl Trial {
         self.decided_at = self.log.count();
     }
 
-    fn printed_since(&self, position: usize) -> Vec<String> {
-        let printed = |index| self.log.entry(index).printed();
-        (position..self.log.count()).map(printed).collect()
+    fn printed_since(&self, position: usize) -> Output {
+        let mut output = Output::default();
+        for index in position..self.log.count() {
+            output.add(self.log.entry(index));
+        }
+        output
     }
 
     fn decide(&mut self, challenge: &Challenge, at: usize, commands: &[AnyCommand]) {
         let condition = &challenge.conditions[at];
         let mut result = match &condition.test {
             Test::Probe(probe) => {
-                let got = join_outputs(&self.printed_since(self.decided_at));
-                let passed = probe.prints.as_ref().is_none_or(|it| it.matches(&got));
-                ConditionResult::of_text(passed, got)
+                let got = self.printed_since(self.decided_at);
+                let passed = probe.prints.as_ref().is_none_or(|it| got.matches(it));
+                ConditionResult::of_text(passed, got.text())
             }
             Test::Expect(goal) if goal.when == When::Afterwards => {
                 ConditionResult::of_metric(condition, goal, self.measure(goal).as_ref())
@@ -406,10 +410,7 @@ impl Trial {
             }
             Test::Allow(verbs) => check_verbs(self.world_type(), verbs, true, commands),
             Test::Forbid(verbs) => check_verbs(self.world_type(), verbs, false, commands),
-            test => {
-                let lines = self.printed.iter().flat_map(|it| it.lines());
-                check_output(test, &Vec::from_iter(lines))
-            }
+            test => check_output(test, &self.printed),
         };
         result.is_cut_short = self.is_cut_short;
         result.first_error = self.first_error;

@@ -35,7 +35,7 @@ fn record_any(
         match block {
             Block::Cell(cell) => match world_type.parse_script(&cell.input) {
                 Ok(commands) => {
-                    let printed = apply_and_print(&mut *world, commands);
+                    let printed = apply_and_print(&mut *world, commands).text();
                     edits.push((cell.line, cell.input.lines().count(), printed));
                 }
                 Err(error) => diagnostics.add(cell.line + error.line, error.error.message.en()),

@@ -4,7 +4,7 @@ use std::any::Any;
 use std::fmt;
 
 use super::{DynCommand, downcast};
-use crate::{Entry, Lang, Refusal, World};
+use crate::{Entry, Lang, Refusal, Sentence, World};
 
 /// An owned entry of any world.
 pub type AnyEntry = Box<dyn DynEntry>;
@@ -19,6 +19,8 @@ pub trait DynEntry: Any {
     fn has_same_outcome(&self, other: &dyn DynEntry) -> bool;
     /// See [`Entry::told`].
     fn output(&self, lang: Lang) -> String;
+    /// The hints in its output.
+    fn hints(&self) -> Vec<&Sentence>;
     /// [`World::precompute`] for the event with this index.
     fn precompute(&self, event: usize) -> bool;
     /// [`World::is_quiet`] for the event with this index.
@@ -52,6 +54,13 @@ impl<W: World> DynEntry for Entry<W> {
 
     fn output(&self, lang: Lang) -> String {
         self.told(lang)
+    }
+
+    fn hints(&self) -> Vec<&Sentence> {
+        match &self.outcome {
+            Ok(events) => events.iter().filter_map(W::hint).collect(),
+            Err(refusal) => Vec::from_iter(refusal.why.hint()),
+        }
     }
 
     fn precompute(&self, event: usize) -> bool {

@@ -3,6 +3,7 @@
 mod clients;
 mod compat;
 mod exercise;
+mod hints;
 mod raft;
 mod shuffle;
 

@@ -209,6 +209,13 @@ impl World for GoWorld {
         !matches!(event, Event::Steps { each: false, .. })
     }
 
+    fn hint(event: &Event) -> Option<&lesson::Sentence> {
+        match event {
+            Event::Note(note) => note.hint(),
+            _ => None,
+        }
+    }
+
     fn cost(command: &Command) -> u64 {
         match command {
             // Any of them can take seconds, depending on the program.

@@ -338,6 +338,13 @@ impl World for IdWorld {
         Ok(false)
     }
 
+    fn hint(event: &Event) -> Option<&Sentence> {
+        match event {
+            Event::About(_, text) | Event::Help(text) => text.hint(),
+            _ => None,
+        }
+    }
+
     fn cost(command: &Command) -> u64 {
         match Op::from(command) {
             Op::Next { count, .. } | Op::Index(count) => 1 + u64::from(count) / 10,
@@ -547,7 +554,7 @@ impl IdWorld {
 
 /// The refusal for a layout with too few timestamp bits. It keeps the library's error message.
 fn too_wide(refusal: &ids::Refusal, node_bits: u8, step_bits: u8) -> Refusal {
-    let (mut en, mut zh) = (
+    let mut why = Sentence::new(
         format!("{node_bits} + {step_bits} bits would leave fewer than 41 for the timestamp"),
         format!("{node_bits} + {step_bits} 位，留给时间戳的就不足 41 位"),
     );
@@ -557,10 +564,12 @@ fn too_wide(refusal: &ids::Refusal, node_bits: u8, step_bits: u8) -> Refusal {
         _ => None,
     };
     if let Some(schemes::Scheme { name, title, .. }) = known {
-        en += &format!("; to read an ID of {title}, use `decode <id> as {name}`");
-        zh += &format!("；要解析 {title} 的 ID，请用 `decode <id> as {name}`");
+        why = why.with_hint(Sentence::new(
+            format!("; to read an ID of {title}, use `decode <id> as {name}`"),
+            format!("；要解析 {title} 的 ID，请用 `decode <id> as {name}`"),
+        ));
     }
-    Refusal::new(refusal.to_string()).why(Sentence::new(en, zh))
+    Refusal::new(refusal.to_string()).why(why)
 }
 
 fn too_many_processes() -> Refusal {

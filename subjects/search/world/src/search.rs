@@ -352,6 +352,13 @@ impl World for SearchWorld {
         }
     }
 
+    fn hint(event: &Event) -> Option<&Sentence> {
+        match event {
+            Event::Note(note) => note.hint(),
+            _ => None,
+        }
+    }
+
     fn cost(command: &Command) -> u64 {
         match Op::from(command) {
             Op::Load(_) | Op::Merge(_) => 20,

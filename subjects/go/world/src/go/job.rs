@@ -109,7 +109,8 @@ impl Run {
                     .races()
                     .first()
                     .filter(|_| has_exited && !is_noted)?;
-                Some(Event::Note(super::findings::hidden_race(&race.variable)))
+                let note = super::findings::hidden_race(&race.variable);
+                Some(Event::Note(note.into_hint()))
             });
             [Event::Output(output)]
                 .into_iter()

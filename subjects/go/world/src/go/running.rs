@@ -173,7 +173,7 @@ impl RunningProgram {
                         Event::Note(findings::failed_at(goroutine, line))
                     }));
             } else if let Some(line) = goroutines::internal::map_race(machine) {
-                events.push(Event::Note(findings::map_race(line)));
+                events.push(Event::Note(findings::map_race(line).into_hint()));
             }
             events
         });

@@ -31,9 +31,9 @@ impl IdWorld {
                 "因为设置了 `policy sonyflake`，所以假定为该布局",
             ];
             // The stage would split the ID of an `About` by the world's layout.
-            return Event::Help(lines([SONYFLAKE.decode(id), why.into(), others]));
+            return Event::Help(SONYFLAKE.decode(id).with_hint(lines([why.into(), others])));
         }
-        Event::About(id, lines([fields, self.assumption(), others]))
+        Event::About(id, fields.with_hint(lines([self.assumption(), others])))
     }
 
     fn fields(&self, id: i64) -> Sentence {
@@ -65,9 +65,10 @@ impl IdWorld {
     }
 }
 
-fn lines(lines: [Sentence; 3]) -> Sentence {
+/// Two more lines for a text.
+fn lines([first, second]: [Sentence; 2]) -> Sentence {
     Sentence::new(
-        lines.each_ref().map(Sentence::en).join("\n"),
-        lines.each_ref().map(Sentence::zh).join("\n"),
+        format!("\n{}\n{}", first.en(), second.en()),
+        format!("\n{}\n{}", first.zh(), second.zh()),
     )
 }

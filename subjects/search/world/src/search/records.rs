@@ -67,10 +67,11 @@ impl Format {
 /// A note if a text that was indexed line by line looks like records.
 pub(super) fn hint(name: &str, text: &str) -> Option<Event> {
     let command = format!("`text {name} as {} <<EOF`", Format::guess(text)?.name());
-    Some(Event::Note(Sentence::new(
+    let note = Sentence::new(
         format!("note: these lines look like records; to keep their fields, write {command}"),
         format!("注意：这些行像是结构化记录；要保留字段，请写 {command}"),
-    )))
+    );
+    Some(Event::Note(note.into_hint()))
 }
 
 impl SearchWorld {
