@@ -116,7 +116,9 @@ impl Challenge {
     }
 
     /// How many of the lesson's cells lead to the challenge's initial world.
-    pub(crate) fn cells_before(&self, lesson: &Lesson) -> usize {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cells_before(&self, lesson: &Lesson) -> usize {
         let mut cells = lesson.cells();
         match &self.from {
             StartingPoint::Start => 0,

@@ -1,7 +1,7 @@
 //! Checks that the panels, elements and handles that a lesson's attributes name are on its stage.
 
 use lesson::internal::{AnyPlayer, AnyReplay, NamedOutcome, Slider, WorldType, world_type};
-use lesson::{Diagnostic, Focus, Lang, Lesson, Staging, World};
+use lesson::{Block, Challenge, ChallengeKind, Diagnostic, Focus, Lang, Lesson, Staging, World};
 use yew::Callback;
 
 use crate::view::collect_ids;
@@ -12,7 +12,7 @@ const LISTED_MAX: usize = 40;
 
 impl<W: World> Painter<W> {
     /// Reports each unknown name in a `show=` or an `outcome=`, and each `mark=` or `handle=` that is not in the
-    /// picture at the end of its cell.
+    /// picture at the end of its cell, or of its challenge's draft.
     #[must_use]
     pub fn check(&self, lesson: &Lesson, staging: &Staging) -> Vec<Diagnostic> {
         let paint = |player: &AnyPlayer, view: &View| {
@@ -71,7 +71,10 @@ impl Checker<'_> {
                 && (has_handle || !focus.marks.is_empty())
                 && let Ok(player) = player.get_or_insert_with(play)
             {
-                problems = self.missing_after_cell(lesson, focus, player);
+                problems = match lesson.block(&focus.block) {
+                    Some(Block::Challenge(it)) => self.missing_in_draft(lesson, it, focus, player),
+                    _ => self.missing_after_cell(lesson, focus, player),
+                };
             }
             errors.extend(problems.into_iter().map(|problem| Diagnostic {
                 file: lesson.file.clone(),
@@ -108,10 +111,38 @@ impl Checker<'_> {
             problems.extend(
                 focus
                     .sliders()
-                    .filter_map(|slider| wrong_handle(slider, &cell.input, &still)),
+                    .filter_map(|slider| wrong_handle(slider, &cell.input, &still, "cell")),
             );
         }
         problems
+    }
+
+    fn missing_in_draft(
+        &self,
+        lesson: &Lesson,
+        challenge: &Challenge,
+        focus: &Focus,
+        player: &AnyPlayer,
+    ) -> Vec<String> {
+        let script = player.branch();
+        let cells = lesson.cells().take(challenge.cells_before(lesson));
+        let last = cells.filter_map(|cell| script.step_named(&cell.id)).last();
+        let mut preview = player.clone();
+        preview.seek(last.map_or(0, |step| script.step_range(step).end));
+        let draft = match &challenge.work {
+            ChallengeKind::Commands { draft, .. } => {
+                // The lesson's own check reports a draft that does not parse.
+                let Ok(commands) = self.world_type.parse_script(draft) else {
+                    return Vec::new();
+                };
+                preview.run(&challenge.id, commands);
+                draft
+            }
+            ChallengeKind::Program { start, .. } => start,
+        };
+        let still = (self.paint)(&preview, &View::of(focus));
+        let wrong = |slider| wrong_handle(slider, draft, &still, "draft");
+        focus.sliders().filter_map(wrong).collect()
     }
 }
 
@@ -129,7 +160,8 @@ fn unknown_marks(focus: &Focus, still: &Still) -> Vec<String> {
         .collect()
 }
 
-fn wrong_handle(slider: &Slider, commands: &str, still: &Still) -> Option<String> {
+/// `owner` says what the commands are: a cell or a draft.
+fn wrong_handle(slider: &Slider, commands: &str, still: &Still, owner: &str) -> Option<String> {
     let name = slider.handle.as_ref()?;
     let value = slider.value_in(commands)?;
     if let Some(handle) = still.handle(name) {
@@ -143,6 +175,6 @@ fn wrong_handle(slider: &Slider, commands: &str, still: &Still) -> Option<String
         format!("it has: {}", names.join(", "))
     };
     Some(format!(
-        "after this cell the picture has no handle `{name}`; {advice}"
+        "after this {owner} the picture has no handle `{name}`; {advice}"
     ))
 }

@@ -5,10 +5,13 @@ use stage_kit::Painter;
 use timers_stage::TimerStage;
 
 fn problems(panel: &str, pattern: &str, handle: &str) -> String {
-    let source = format!(
-        "---\nworld: timers\n---\n# Title\n\n\
-         ```timers #a show={panel} drag=\"{pattern}\" label=A handle={handle}\nadd 1 9\nadvance 5\n```\n"
-    );
+    check(&format!(
+        "```timers #a show={panel} drag=\"{pattern}\" label=A handle={handle}\nadd 1 9\nadvance 5\n```\n"
+    ))
+}
+
+fn check(blocks: &str) -> String {
+    let source = format!("---\nworld: timers\n---\n# Title\n\n{blocks}");
     let lesson = Lesson::parse_in_course(&source, "first/en.md").unwrap();
     let errors = Painter::of::<TimerStage>().check(&lesson, &Staging::parse(&source));
     errors.iter().map(ToString::to_string).collect()
@@ -20,4 +23,18 @@ fn a_handle_must_be_in_the_picture_and_at_the_dragged_number() {
     assert!(problems("hashed", "advance {1..9}", "arm").contains("no handle `arm`; it has: hand"));
     assert!(problems("heap", "advance {1..9}", "hand").contains("remove `handle=`"));
     assert!(problems("hashed", "add 1 {1..9}", "hand").contains("`hand` is not at 9"));
+}
+
+#[test]
+fn a_challenge_s_handle_must_be_in_the_picture_of_its_draft() {
+    let problems = |pattern: &str, handle: &str| {
+        check(&format!(
+            "```timers #a show=hashed\nadd 1 9\n```\n\n\
+             ```challenge #c drag=\"{pattern}\" label=A handle={handle}\nFire it.\n\
+             draft:\n  add 2 7\n  advance 5\ntrace: ...9...\nsolution: advance 9\nwhy: It is due.\n```\n"
+        ))
+    };
+    assert_eq!(problems("advance {1..9}", "hand"), "");
+    assert!(problems("advance {1..9}", "nothing").contains("no handle `nothing`; it has: hand"));
+    assert!(problems("add 2 {1..9}", "hand").contains("`hand` is not at 7"));
 }
