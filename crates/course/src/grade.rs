@@ -22,6 +22,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Duration;
 
+use lesson::internal::mark_of;
 use lesson::{Block, Book, Challenge, Lesson, Notebook, playground_id};
 
 mod files;
@@ -149,14 +150,22 @@ impl<'a> Grader<'a> {
     }
 
     fn columns(&self) -> Vec<Column> {
-        let column = |(lesson, challenge): (&Arc<Lesson>, &Challenge)| Column {
-            lesson: lesson.id.clone(),
-            challenge: challenge.id.clone(),
-        };
-        let mut columns: Vec<Column> = self.challenges().map(column).collect();
-        columns
-            .retain(|column| self.moves.home(&column.lesson, &column.challenge) == column.lesson);
-        columns
+        let own = self.challenges().filter_map(|(lesson, challenge)| {
+            let column = self.column_of(lesson, challenge);
+            (column.lesson == lesson.id && column.challenge == challenge.id).then_some(column)
+        });
+        own.collect()
+    }
+
+    /// A challenge counts under the lesson that has it now, and under the oldest ID that it replaces.
+    fn column_of(&self, lesson: &Lesson, challenge: &Challenge) -> Column {
+        let home = self.moves.home(&lesson.id, &challenge.id);
+        let home = self.lessons.iter().find(|it| it.id == home);
+        let home = home.expect("a challenge moves only to a listed lesson");
+        Column {
+            lesson: home.id.clone(),
+            challenge: mark_of(home, &challenge.id).to_owned(),
+        }
     }
 
     fn row(&self, submission: &Submission) -> (Row, Student) {
@@ -206,13 +215,10 @@ impl<'a> Grader<'a> {
             let Some(notebook) = notebooks.iter().find(|it| it.lesson == lesson.id) else {
                 continue;
             };
-            let home = self.moves.home(&lesson.id, &challenge.id);
-            let is_own =
-                |column: &Column| column.lesson == home && column.challenge == challenge.id;
-            let column = columns
-                .iter()
-                .position(is_own)
-                .expect("a challenge moves only to a listed lesson");
+            let own = self.column_of(lesson, challenge);
+            let home = &own.lesson;
+            let column = columns.iter().position(|column| *column == own);
+            let column = column.expect("every challenge counts in some column");
             if row.marks[column] == Mark::Solved {
                 continue;
             }

@@ -43,7 +43,7 @@
 //! | `predict #id choice` | `choice name:` several, `feedback name:` for each wrong one, `answer:` a name, `probe:` with `prints:`, `at:`, `look:`, `why:` |
 //! | `predict #id number` | `answer:`, `tolerance:`, `unit:`, `probe:`s, `at:`, `look:`, `why:` |
 //! | `predict #id point` | `answer:` the stage element, `probe:` with `prints:`, `at:`, `look:`, `why:` |
-//! | `challenge #id` | `from:` a cell or `start`, `limit:`, `allow:` and `forbid:` verbs, conditions, `over:`, `hint:`, `program:`, `solution:`, `why:` |
+//! | `challenge #id` | `from:` a cell or `start`, `limit:`, `allow:` and `forbid:` verbs, conditions, `over:`, `hint:`, `program:`, `replaces:`, `solution:`, `why:` |
 //! | `program #id` | none: a program as the learner would write it, and its recorded verdict below `---` |
 //! | `figure #id` | `draw:` commands for a fresh world, separated by `;`, and the caption as text |
 //!

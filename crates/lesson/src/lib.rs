@@ -67,6 +67,8 @@ mod outputs;
 
 mod hint;
 
+mod replacement;
+
 mod listing;
 
 mod slider;
@@ -121,6 +123,7 @@ pub mod internal {
         AnyBranch, AnyPartialRestore, AnyPlayer, AnyReplay, AnyStepInProgress, DynBranches,
     };
     pub use crate::prose::anchors::numbered_anchor;
+    pub use crate::replacement::{is_replaced, mark_of, predecessors, replaced_in};
     pub use crate::slider::Slider;
 
     /// An error's text without a last line that repeats an earlier one. etcdctl prints a usage error again as it exits.

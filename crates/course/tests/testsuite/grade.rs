@@ -107,6 +107,7 @@ fn mark(report: &Report, file: &str, lesson: &str, challenge: &str) -> Mark {
     let mut own = all.iter().filter(|moved| moved.from == lesson);
     let moved = own.find(|moved| moved.blocks.iter().any(|id| id == challenge));
     let lesson = moved.map_or(lesson, |moved| moved.to.as_str());
+    let challenge = lesson::internal::mark_of(self::lesson(lesson), challenge);
     let mut columns = report.columns.iter();
     let column = columns.position(|it| it.lesson == lesson && it.challenge == challenge);
     row(report, file).marks[column.expect(challenge)]
@@ -264,6 +265,42 @@ fn a_challenge_that_moved_has_one_column_and_either_page_earns_its_mark() {
     for row in &report.rows {
         assert!(row.total() == Some(1) && row.notes.is_empty(), "{row:?}");
     }
+}
+
+#[test]
+fn a_challenge_and_the_one_that_replaces_it_have_one_column_and_either_earns_its_mark() {
+    // The first task did not ask for a recovery, which this threshold prevents.
+    const EARLY: &str = "set unreachable=keep protect=90% retry=refused";
+    const BOTH: &str = "set unreachable=keep protect=50% retry=refused";
+    let work = |answers: &[(&str, &str)]| {
+        let attempt = |&(id, text): &(&str, &str)| SavedAttempt {
+            id: id.to_owned(),
+            text: text.to_owned(),
+            ..SavedAttempt::default()
+        };
+        whole(&[Notebook {
+            lesson: "registry-outage".to_owned(),
+            attempts: answers.iter().map(attempt).collect(),
+            ..Notebook::default()
+        }])
+    };
+    let report = grade_files(&[
+        ("both", work(&[("survive", BOTH), ("recover", BOTH)])),
+        ("new", work(&[("survive", "help"), ("recover", BOTH)])),
+        ("old", work(&[("survive", EARLY), ("recover", EARLY)])),
+        ("wrong", work(&[("recover", EARLY)])),
+    ]);
+    let own = report
+        .columns
+        .iter()
+        .filter(|it| it.lesson == "registry-outage");
+    assert_eq!(Vec::from_iter(own.map(|it| &it.challenge)), ["survive"]);
+    let totals = Vec::from_iter(report.rows.iter().map(Row::total));
+    assert_eq!(totals, [1, 1, 1, 0].map(Some));
+    assert_eq!(
+        mark(&report, "wrong", "registry-outage", "survive"),
+        Mark::Failed
+    );
 }
 
 #[test]

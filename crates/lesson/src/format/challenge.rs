@@ -12,6 +12,7 @@ use crate::lesson::{
 use crate::metric::{Comparison, Expectation, When};
 use crate::pattern::Pattern;
 use crate::prose::Prose;
+use crate::replacement;
 
 /// The fields that state a condition, or belong to one.
 const CONDITION_KEYS: [&str; 12] = [
@@ -94,10 +95,11 @@ pub(super) fn challenge(
             }
         }
     };
-    let known = "given, from, limit, allow, forbid, expect, ever, always, then, probe, prints, trace, never, over, holds, miss, hint, program, exercise, continues, draft, solution, accepts, rejects or why";
+    let replaces = fields.one("replaces", diagnostics);
+    let known = "given, from, limit, allow, forbid, expect, ever, always, then, probe, prints, trace, never, over, holds, miss, hint, program, exercise, continues, replaces, draft, solution, accepts, rejects or why";
     fields.reject_unknown("challenge", known, &[], diagnostics);
     let (id, seeds) = (fence.id.clone(), over.map_or(1, |(seeds, _)| seeds));
-    Challenge {
+    let mut challenge = Challenge {
         id,
         line,
         goal,
@@ -111,7 +113,11 @@ pub(super) fn challenge(
         why,
         accepts,
         rejects,
+    };
+    if let Some(old) = replaces {
+        replacement::set_replaced(&mut challenge, old.value.trim_start_matches('#'));
     }
+    challenge
 }
 
 /// An exercise's initial text: its `program:`, after the solution of the exercise that it `continues:`.

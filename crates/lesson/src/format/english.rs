@@ -16,6 +16,7 @@ use crate::lesson::{
 use crate::listing::Listing;
 use crate::prose::anchors::numbered_anchor;
 use crate::prose::{Prose, Target, links, plain};
+use crate::replacement;
 
 /// The attribute of a cell that shows its full output from the start.
 const WHOLE: &str = "whole";
@@ -121,6 +122,7 @@ impl Lesson {
         };
         lesson.version = fingerprint(&lesson);
         references(&lesson, &document, &mut diagnostics);
+        replacement::check(&lesson, &mut diagnostics);
         if diagnostics.is_empty() {
             Ok(lesson)
         } else {

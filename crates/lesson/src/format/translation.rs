@@ -10,6 +10,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::lesson::{Answer, Block, Challenge, Choice, Condition, Lesson};
 use crate::listing::Listing;
 use crate::prose::Prose;
+use crate::replacement;
 
 /// A lesson's prose in another language. [`Lesson::translated`] turns it into a lesson.
 #[derive(Debug)]
@@ -297,7 +298,11 @@ impl Pairing<'_> {
                     );
                     self.diagnostics.add(fence.line, message);
                 }
+                let replaced = replacement::replaced_by(challenge).map(str::to_owned);
                 (challenge.goal, challenge.hints, challenge.why) = (goal, hints, why);
+                if let Some(old) = replaced {
+                    replacement::set_replaced(challenge, &old);
+                }
                 let behaviour = [
                     "from",
                     "limit",
@@ -319,6 +324,7 @@ impl Pairing<'_> {
                     "rejects",
                     "exercise",
                     "continues",
+                    "replaces",
                 ];
                 fields.reject_unknown(
                     "challenge",

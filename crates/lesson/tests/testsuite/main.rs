@@ -11,4 +11,5 @@ mod link;
 mod metrics;
 mod notebook;
 mod player;
+mod replacement;
 mod staging;

@@ -1,7 +1,8 @@
 //! A lesson's place in its chapter and on the learner's track, and the link to the next lesson.
 
+use lesson::internal::{folds, is_replaced};
 use lesson::prose::plain;
-use lesson::{Block, Prose, Track};
+use lesson::{Block, Lesson, Prose, Track};
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
@@ -67,8 +68,7 @@ pub(super) fn lesson_link(class: &'static str, context: &Context) -> Option<Html
 /// a link would skip.
 pub(super) fn after_challenge(id: &str, context: &Context) -> Html {
     let lang = context.lang();
-    let blocks = context.notebook_state.lesson.blocks.iter();
-    let (target, label, title) = match blocks.skip_while(|block| block.id() != Some(id)).nth(1) {
+    let (target, label, title) = match block_after(id, &context.notebook_state.lesson) {
         Some(Block::Challenge(next)) => (&*next.id, lang.say("Next challenge", "下一个挑战"), None),
         Some(Block::Prose(Prose::Heading { id, text, .. })) => {
             (&**id, lang.say("Continue: ", "继续："), Some(plain(text)))
@@ -81,6 +81,17 @@ pub(super) fn after_challenge(id: &str, context: &Context) -> Html {
         ),
     };
     html! { <p class="do"><a class="btn next-step" href={format!("#{target}")}>{ label }{ title }</a></p> }
+}
+
+/// The next block, but for a fold with a replaced challenge, which is nothing more to do.
+fn block_after<'a>(id: &str, lesson: &'a Lesson) -> Option<&'a Block> {
+    let blocks = &lesson.blocks;
+    let next = blocks.iter().position(|block| block.id() == Some(id))? + 1;
+    let skipped = folds(blocks).into_iter().find(|fold| {
+        let mut ids = blocks[fold.clone()].iter().filter_map(Block::id);
+        fold.start == next && ids.any(|id| is_replaced(lesson, id))
+    });
+    blocks.get(skipped.map_or(next, |fold| fold.end + 1))
 }
 
 /// The buttons at the end of a lesson.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lesson::internal::{is_replaced, predecessors};
 use lesson::{Block, Cell, Challenge, Lesson, Notebook, Predict, SavedAnswer, Sentence};
 
 use super::{
@@ -189,13 +190,14 @@ impl NotebookState {
     }
 
     /// The blocks that count towards progress, each with whether it was ever completed: cells reached, predictions
-    /// answered, challenges solved. Folded blocks are optional.
+    /// answered, challenges solved. Folded blocks are optional, and a replaced challenge counts as its successor.
     pub fn tasks(&self) -> impl Iterator<Item = (&Block, bool)> {
         let folds = lesson::internal::folds(&self.lesson.blocks);
         let blocks = self.lesson.blocks.iter().enumerate();
         let blocks = blocks
             .filter(move |(at, _)| !folds.iter().any(|fold| fold.contains(at)))
-            .map(|(_, block)| block);
+            .map(|(_, block)| block)
+            .filter(|block| block.id().is_none_or(|id| !is_replaced(&self.lesson, id)));
         // Scrolling plays the cells without running them. They count once nothing else is left.
         let is_challenge = |block: &Block| matches!(block, Block::Challenge(_));
         let asked = blocks
@@ -203,9 +205,7 @@ impl NotebookState {
             .filter(|it| is_challenge(it) || matches!(it, Block::Predict(_)));
         let is_finished = !self.lesson.laboratory
             && blocks.clone().any(is_challenge)
-            && asked
-                .filter_map(Block::id)
-                .all(|id| self.ever.iter().any(|it| it == id));
+            && asked.filter_map(Block::id).all(|id| self.was_completed(id));
         blocks.filter_map(move |block| {
             let id = match block {
                 Block::Cell(Cell { id, .. })
@@ -213,8 +213,14 @@ impl NotebookState {
                 | Block::Challenge(Challenge { id, .. }) => id,
                 _ => return None,
             };
-            Some((block, is_finished || self.ever.contains(id)))
+            Some((block, is_finished || self.was_completed(id)))
         })
+    }
+
+    /// Whether a block was ever completed, or else a challenge that it replaces.
+    fn was_completed(&self, id: &str) -> bool {
+        let is_done = |id: &str| self.ever.iter().any(|done| done == id);
+        is_done(id) || predecessors(&self.lesson, id).any(is_done)
     }
 
     /// The number of completed tasks, and the total. A lesson of exercises is complete once they
@@ -222,8 +228,10 @@ impl NotebookState {
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         let all = self.tasks().count();
-        let mut exercises = lesson::exercise::all(&self.lesson).peekable();
-        match exercises.peek().is_some() && exercises.all(|it| self.ever.contains(&it.id)) {
+        let mut exercises = lesson::exercise::all(&self.lesson)
+            .filter(|it| !is_replaced(&self.lesson, &it.id))
+            .peekable();
+        match exercises.peek().is_some() && exercises.all(|it| self.was_completed(&it.id)) {
             true => (all, all),
             false => (self.tasks().filter(|(_, done)| *done).count(), all),
         }

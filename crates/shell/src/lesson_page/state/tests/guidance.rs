@@ -164,6 +164,20 @@ fn progress_never_falls() {
 }
 
 #[test]
+fn a_challenge_and_the_one_that_replaces_it_are_one_task_that_either_completes() {
+    let harder = "```challenge #h\nBring element 2 to the front.\nfrom: a\nreplaces: g\n\
+        trace: ...-> 2...\nsolution: swap 0 2\nwhy: One swap.\n```\n\n```challenge #g";
+    for (id, answer) in [("g", "swap 0 3"), ("h", "swap 0 2")] {
+        let mut state = read(&LESSON.replace("```challenge #g", harder));
+        state.update(Message::Answer("p".into(), "0.25".into()));
+        assert_eq!(state.sheet.progress(), (2, 5));
+        state.update(Message::EditAttempt(id.into(), answer.into()));
+        state.update(Message::Try(id.into()));
+        assert_eq!(state.sheet.progress(), (5, 5), "after `#{id}`");
+    }
+}
+
+#[test]
 fn a_refusal_that_the_lesson_shows_is_no_failure() {
     let lesson = "```shuffle #c\nshow\n```";
     let refused = "```shuffle #c\nswap 0 9\n---\nthere is no position 9\n```";

@@ -1,0 +1,87 @@
+//! A challenge that replaces another, as in `replaces: survive`.
+//!
+//! A released challenge may not get stricter, so a harder task needs a new ID. The two then earn one
+//! mark, and either solves it. That mark keeps the oldest ID, and so a teacher's columns stay.
+//!
+//! [`Challenge`] cannot gain a field, so the model keeps the ID in an empty code block at the end of
+//! the explanation, whose language is `replaces #id`.
+
+use crate::diagnostic::Diagnostics;
+use crate::{Block, Challenge, Lesson, Prose};
+
+/// What the language of that code block has before the ID.
+const PREFIX: &str = "replaces #";
+
+/// Records that a challenge replaces the one with this ID.
+pub(crate) fn set_replaced(challenge: &mut Challenge, id: &str) {
+    challenge.why.push(Prose::Code {
+        language: format!("{PREFIX}{id}"),
+        text: String::new(),
+    });
+}
+
+/// The ID that a piece of an explanation records. Such a piece is not shown.
+#[must_use]
+pub fn replaced_in(prose: &Prose) -> Option<&str> {
+    match prose {
+        Prose::Code { language, text } if text.is_empty() => language.strip_prefix(PREFIX),
+        _ => None,
+    }
+}
+
+/// The ID of the challenge that this one replaces.
+pub(crate) fn replaced_by(challenge: &Challenge) -> Option<&str> {
+    replaced_in(challenge.why.last()?)
+}
+
+fn challenges(lesson: &Lesson) -> impl Iterator<Item = &Challenge> {
+    lesson.blocks.iter().filter_map(|block| match block {
+        Block::Challenge(challenge) => Some(challenge),
+        _ => None,
+    })
+}
+
+/// The IDs that a block replaces, from the newest to the oldest.
+pub fn predecessors<'a>(lesson: &'a Lesson, id: &'a str) -> impl Iterator<Item = &'a str> {
+    let step = |id: &&str| replaced_by(challenges(lesson).find(|it| it.id == *id)?);
+    let chain = std::iter::successors(Some(id), step).skip(1);
+    // The limit ends a cycle, which `check` reports.
+    chain.take(lesson.blocks.len())
+}
+
+/// The ID under which a block earns its mark: its own, or the oldest one that it replaces.
+#[must_use]
+pub fn mark_of<'a>(lesson: &'a Lesson, id: &'a str) -> &'a str {
+    predecessors(lesson, id).last().unwrap_or(id)
+}
+
+/// Whether another challenge replaces this block.
+#[must_use]
+pub fn is_replaced(lesson: &Lesson, id: &str) -> bool {
+    challenges(lesson).any(|challenge| replaced_by(challenge) == Some(id))
+}
+
+/// Reports each `replaces:` that names no challenge, or that leads to no single oldest or newest one.
+pub(crate) fn check(lesson: &Lesson, diagnostics: &mut Diagnostics) {
+    for challenge in challenges(lesson) {
+        let Some(old) = replaced_by(challenge) else {
+            continue;
+        };
+        let first = challenges(lesson).find(|it| replaced_by(it) == Some(old));
+        let message = if challenges(lesson).all(|it| it.id != old) {
+            format!(
+                "there is no challenge `#{old}` to replace; keep it in this lesson, so that its answers still count"
+            )
+        } else if predecessors(lesson, &challenge.id).any(|id| id == challenge.id) {
+            format!("`#{}` ends up replacing itself", challenge.id)
+        } else if let Some(first) = first.filter(|first| first.id != challenge.id) {
+            format!(
+                "`#{}` already replaces `#{old}`; name that one instead",
+                first.id
+            )
+        } else {
+            continue;
+        };
+        diagnostics.add(challenge.line, message);
+    }
+}
