@@ -8,5 +8,6 @@ mod durability;
 mod figures;
 mod former_names;
 mod lessons;
+mod released_challenges;
 mod stored_work;
 mod tidy;
