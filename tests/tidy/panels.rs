@@ -12,7 +12,7 @@ const HEAD: &str = "\
 # Panels
 
 The names that a block's [`show=`](pictures.md#choosing-the-picture) accepts, besides `all`. Open the lessons to see them.
-This page is generated: `UPDATE=1 cargo xtask test native` rewrites it.
+This page is generated: `UPDATE=1 cargo test -p tests tidy` rewrites it.
 
 | World | Panel | Title | Lessons |
 | --- | --- | --- | --- |
