@@ -46,8 +46,13 @@ test('the read line waits for the open question, follows the mouse and a click o
     await page.emulateMedia({ media: null });
   }));
 
-test('a finger turns the hand through a whole rotation', () =>
+test('with forced colours, a cell shows its folded commands, and a finger turns the hand through a whole rotation', () =>
   visit('lessons/hashed-wheel/', { ...PHONE, fresh: true, painted: true }, async (page) => {
+    await page.emulateMedia({ forcedColors: 'active' });
+    const field = page.locator('.field:has(.folded-setup)').first();
+    assert.ok(await field.locator('.folded-setup').isVisible());
+    const ink = await field.locator('textarea').evaluate((it) => getComputedStyle(it).color);
+    assert.equal(ink, 'rgba(0, 0, 0, 0)', 'the unfolded text covers the folded copy');
     await bringUp(page, 'passed');
     const centre = await centreOf(page.locator('.stage .handle-rail'));
     const session = await page.context().newCDPSession(page);
