@@ -4,6 +4,7 @@
 
 import { unfold } from './digressions.js';
 import { DWELL_MS, resumeFollowing, showStandIn } from './follow.js';
+import { windowHeight } from './layout.js';
 import { holdHeaderAway } from './small-screen.js';
 
 /** Where two columns do not fit. figures.css has the same query. */
@@ -38,7 +39,7 @@ const pictureBox = (slot) => (slot.querySelector('.pics') ?? slot).getBoundingCl
 /** @param {Element} slot */
 function shareInSight(slot) {
   const { top, bottom, height } = pictureBox(slot);
-  return (Math.min(bottom, innerHeight) - Math.max(top, 0)) / Math.min(height, innerHeight);
+  return (Math.min(bottom, windowHeight()) - Math.max(top, 0)) / Math.min(height, windowHeight());
 }
 
 /** The figure nearest the middle of the window, unless the one that you work in is still there. */
@@ -46,7 +47,7 @@ function slotInSight() {
   if (touchedSlot && touchedSlot === liveSlot() && shareInSight(touchedSlot) > 1 - IN_SIGHT) return touchedSlot;
   const slots = [...document.querySelectorAll('.figure-slot:not([data-veiled])')];
   if (scrollY <= 0) return slots[0];
-  const offCentre = (/** @type {Element} */ slot) => Math.abs(pictureBox(slot).top + pictureBox(slot).bottom - innerHeight);
+  const offCentre = (/** @type {Element} */ slot) => Math.abs(pictureBox(slot).top + pictureBox(slot).bottom - windowHeight());
   return slots.filter((slot) => shareInSight(slot) >= IN_SIGHT).sort((a, b) => offCentre(a) - offCentre(b))[0];
 }
 
@@ -101,7 +102,7 @@ export function revealFigure(behavior) {
   if (!slot) return;
   noteTouchedSlot(slot);
   unfold(slot);
-  const floor = document.querySelector('.stage .drawer, .timeline-bar')?.getBoundingClientRect().top ?? innerHeight;
+  const floor = document.querySelector('.stage .drawer, .timeline-bar')?.getBoundingClientRect().top ?? windowHeight();
   const { top, bottom } = slot.getBoundingClientRect();
   const distance = Math.min(top, Math.max(0, bottom - floor));
   holdHeaderAway();

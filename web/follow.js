@@ -3,6 +3,7 @@
 
 import { unfold } from './digressions.js';
 import { hasInlineFigures, holdFigure, revealFigure } from './figures.js';
+import { scrolledHeight, windowHeight } from './layout.js';
 import { answersTo, skipQuestion } from './veil.js';
 
 /** The reading line, as a share of the visible text's height. */
@@ -52,7 +53,7 @@ function textBounds() {
   if (!stage || 'still' in document.documentElement.dataset || hasInlineFigures()) return undefined;
   if (document.querySelector('.bench.open, #failure')) return undefined;
   const top = Math.max(0, stage.getBoundingClientRect().top);
-  return { top, bottom: document.querySelector('.timeline-bar')?.getBoundingClientRect().top ?? innerHeight };
+  return { top, bottom: document.querySelector('.timeline-bar')?.getBoundingClientRect().top ?? windowHeight() };
 }
 
 /** @param {Element} question */
@@ -69,7 +70,7 @@ function readingPlace() {
   if (!bounds) return undefined;
   const { top, bottom } = bounds;
   // The last block of a short page never reaches the line.
-  const isAtEnd = scrollY > 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+  const isAtEnd = scrollY > 0 && scrollY + scrolledHeight() >= document.documentElement.scrollHeight - 1;
   const line = isAtEnd ? bottom : readingLine(bounds);
   const first = document.querySelector('.prose > .cell');
   // An opening figure that is not the first cell's is a place of its own, without a name.
@@ -111,7 +112,7 @@ function readingPlace() {
 
 /** Skips a question whose answer has reached the reading line, while that answer is on the screen. */
 function skipPassedQuestions() {
-  const bounds = textBounds() ?? { top: 0, bottom: innerHeight };
+  const bounds = textBounds() ?? { top: 0, bottom: windowHeight() };
   for (const question of document.querySelectorAll('.lesson > .prose > .predict[data-open]')) {
     const parts = answersTo(question).map((block) => block.querySelector('.printed, .preview') ?? block);
     const boxes = [question, ...parts].map((part) => part.getBoundingClientRect());
@@ -128,7 +129,7 @@ const nameOfPlace = (place) => `${place?.block} ${place?.isAhead}`;
 const isSamePlace = (a, b) => nameOfPlace(a) === nameOfPlace(b) && a?.visible === b?.visible;
 
 function notePlace() {
-  hasJumped ||= Math.abs(scrollY - lastScrollY) > innerHeight;
+  hasJumped ||= Math.abs(scrollY - lastScrollY) > windowHeight();
   lastScrollY = scrollY;
   if (scrollY > 0) skipPassedQuestions();
   const place = readingPlace();
@@ -255,7 +256,7 @@ export function scrollToBlock(id) {
     unfold(block);
     if (hasInlineFigures()) return revealFigure('instant');
     if (!block || block === document.querySelector('.prose > .cell')) return;
-    const bounds = textBounds() ?? { top: 0, bottom: innerHeight };
+    const bounds = textBounds() ?? { top: 0, bottom: windowHeight() };
     scrollBy(0, block.getBoundingClientRect().top - bounds.top - MARGIN_PX);
   });
 }

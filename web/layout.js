@@ -1,5 +1,11 @@
 // Measures and places elements of a lesson page. The build appends this file to the page's program.
 
+/** The height that the page is laid out for. Unlike Safari's `innerHeight`, it ignores a pinch. */
+export const windowHeight = () => document.documentElement.clientHeight;
+
+/** The height that limits scrolling. It is greater while a mobile browser hides its toolbar. */
+export const scrolledHeight = () => Math.max(windowHeight(), visualViewport ? visualViewport.height * visualViewport.scale : 0);
+
 /**
  * Calls `onResize` with an element's size, now and whenever it changes. Returns a function that stops this.
  * @param {Element} element

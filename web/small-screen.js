@@ -2,6 +2,7 @@
 // the text on a small screen. The build appends this file to the page's program.
 
 import { DWELL_MS, READING_LINE } from './follow.js';
+import { windowHeight } from './layout.js';
 
 /** The header follows a change of direction after this distance. */
 const TURN_PX = 24;
@@ -14,10 +15,10 @@ let turnedAt = 0;
 let isHeaderHeld = false;
 
 /** A phone's toolbar and keyboard change the window's height, but not the text's layout. */
-const textLayout = () => `${innerWidth} ${document.querySelector('.figure-slot')?.clientHeight}`;
+const textLayout = () => `${document.documentElement.clientWidth} ${document.querySelector('.figure-slot')?.clientHeight}`;
 
 function noteAnchor() {
-  const line = READING_LINE * innerHeight;
+  const line = READING_LINE * windowHeight();
   // The other layout has no slots, so a cell stands for its figure.
   const blocks = [...document.querySelectorAll('.lesson:not(.playground) > .prose > *')];
   const block = blocks.reverse().find((it) => it.clientHeight > 0 && it.getBoundingClientRect().top <= line);
@@ -32,7 +33,7 @@ function returnToAnchor() {
   while (block.clientHeight === 0 && block.previousElementSibling) block = block.previousElementSibling;
   const { top, height } = block.getBoundingClientRect();
   holdHeaderAway();
-  scrollBy(0, top + anchor.share * height - READING_LINE * innerHeight);
+  scrollBy(0, top + anchor.share * height - READING_LINE * windowHeight());
 }
 
 /** The page is about to scroll by itself, and the header must not return over what it shows. */

@@ -9,10 +9,20 @@ const UNLINTED = [
   'web/static/waiting.js', 'web/sw-dev.js', 'web/sw.js',
 ];
 
+const ZOOMED_SIZES = ['innerWidth', 'innerHeight'];
+const message = 'Safari changes it during a pinch zoom. Use the clientWidth or clientHeight of the root element.';
+
 export default [
   { ignores: ['target/', 'dist/', ...UNLINTED] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
+  {
+    files: ['web/**'],
+    rules: {
+      'no-restricted-globals': ['error', ...ZOOMED_SIZES.map((name) => ({ name, message }))],
+      'no-restricted-properties': ['error', ...ZOOMED_SIZES.map((property) => ({ property, message }))],
+    },
+  },
   // The build joins these into one classic script.
   { files: ['web/sw-*.js'], languageOptions: { sourceType: 'script' } },
   // Tests and the docs' scripts run in Node, and pass functions to the page.

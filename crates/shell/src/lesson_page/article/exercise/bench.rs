@@ -18,8 +18,8 @@ use crate::lesson_page::article::judges::still_compiling;
 use crate::optional;
 use crate::strings::Lang;
 
-/// From this width on, a click into the editor opens the workbench.
-const WIDE: f64 = 1100.0;
+/// In such a window, a click into the editor opens the workbench.
+const WIDE: &str = "(min-width: 1100px)";
 
 /// The parts of an exercise that depend on the page's state.
 #[derive(Clone, PartialEq, Properties)]
@@ -94,11 +94,8 @@ pub(super) fn Bench(props: &BenchProps) -> Html {
     let on_click = {
         let open = open.clone();
         Callback::from(move |()| {
-            let width = gloo_utils::window()
-                .inner_width()
-                .ok()
-                .and_then(|it| it.as_f64());
-            if !is_open && width.is_some_and(|width| width >= WIDE) {
+            let wide = gloo_utils::window().match_media(WIDE).ok().flatten();
+            if !is_open && wide.is_some_and(|query| query.matches()) {
                 open.emit(());
             }
         })
