@@ -95,6 +95,8 @@ addEventListener('pointerdown', takeHandle, { capture: true });
 addEventListener('pointermove', moveHandle);
 addEventListener('pointerup', releaseHandle);
 addEventListener('pointercancel', releaseHandle);
+// Another window gets the release, and a running picture would wait for it forever.
+addEventListener('blur', () => gesture && releaseHandle(gesture.start));
 addEventListener('mousedown', (event) => {
   if (!gesture) return;
   // The browser would select text, and move the focus to the page.

@@ -30,6 +30,16 @@ test('the Raft playground runs on arrival, saves only what you do by hand, and o
     await page.locator('.terminal .opening').first().waitFor();
     const start = await position();
     await page.waitForFunction((first) => document.querySelector('.scrubber').ariaValueMax > first, start);
+    // Dispatched events never make an element `:active`, and neither does a finger on an iPhone.
+    const finger = { pointerId: 7, pointerType: 'touch', isPrimary: true };
+    for (const release of [() => page.locator('h1').first().dispatchEvent('pointercancel', finger), () => page.evaluate(() => dispatchEvent(new Event('blur')))]) {
+      await page.locator('.stage .pics').dispatchEvent('pointerdown', finger);
+      const held = await position();
+      await page.waitForTimeout(600);
+      assert.equal(await position(), held, 'the picture runs under a finger');
+      await release();
+      await page.waitForFunction((held) => document.querySelector('.scrubber').ariaValueMax > held, held);
+    }
     assert.equal(await page.evaluate(() => localStorage.getItem('lockstep.work.play-raft')), null);
     await page.locator('.play-controls').getByRole('button', { name: 'Write' }).click();
     await page.locator('.popup .item').first().click();

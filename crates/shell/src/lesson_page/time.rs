@@ -25,8 +25,8 @@ const TICK_MS: u32 = 200;
 const INTERVAL_MIN_MS: f64 = 100.0;
 
 /// The picture holds still while you type, hold a handle, or aim at an object with a finger or the keys.
-const BUSY: &str =
-    "#prompt-line:focus:not(:placeholder-shown), .holds-handle, .pics:active, .pics :focus-visible";
+/// `web/handles.js` and `web/press.js` set the two classes.
+const BUSY: &str = "#prompt-line:focus:not(:placeholder-shown), .holds-handle, .holds-picture, .pics :focus-visible";
 
 /// The message that lets time pass at a speed, and the milliseconds between two of them.
 fn tick(context: &Context, speed: f64) -> (PageMessage, u32) {

@@ -364,6 +364,7 @@ impl BoundProgram {
                 "web/veil.js",
                 "web/names.js",
                 "web/handles.js",
+                "web/press.js",
             ] {
                 // They become one module, so their imports of each other go.
                 let script = std::fs::read_to_string(process::root().join(script))?;
