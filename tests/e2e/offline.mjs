@@ -26,13 +26,15 @@ export const savedFiles = (page) => page.evaluate(async () => {
 export const TRACK = '#track-six-core-algorithms';
 export const LESSON = 'lessons/hashed-wheel/';
 export const EXERCISES = 'lessons/build-timers/';
+export const PRACTICE = 'practice/timers/';
 
-// An override for `host`, whose core track has only those two lessons. With `pages` and `assets`, it is a later deployment:
+// An override for `host`, whose core track has only those two lessons and their practice. With `pages` and `assets`, it is a later deployment:
 // matching pages have "Next" before their titles, and matching assets have other names.
 export function deployment({ pages = /(?!)/, assets = /(?!)/ } = {}) {
   const renamed = (text) => text.replaceAll(/assets\/\w+-\w{16}\.\w+/g, (path) => (assets.test(path) ? path.replace(/-\w{8}/, '-00000000') : path));
   const next = catalog();
-  next.tracks[TRACK.slice('#track-'.length)] = [LESSON, EXERCISES];
+  const track = TRACK.slice('#track-'.length);
+  next.tracks[track] = next.tracks[track].filter((path) => [LESSON, EXERCISES, PRACTICE].includes(path));
   const changes = new Map([['offline.json', () => ({ body: JSON.stringify(next) })]]);
   for (const file of next.files) {
     const { path, hash } = file;

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { host } from './host.mjs';
 import { exportItem } from './menu.mjs';
-import { catalog, deployment, EXERCISES, kept, LESSON, open, savedFiles, saveTrack, solveExercise, studyOffline, TRACK, wholeSite } from './offline.mjs';
+import { catalog, deployment, EXERCISES, kept, LESSON, open, PRACTICE, savedFiles, saveTrack, solveExercise, studyOffline, TRACK, wholeSite } from './offline.mjs';
 import { assertAccessibleInBothThemes, assertFits, DIST, lessons, PHONE, reloads, resize, settled, source, visit } from './site.mjs';
 import { devtools } from './windows.mjs';
 
@@ -92,6 +92,10 @@ test('an opened page works offline with its work and export, and says what needs
 test('a saved track works with the server stopped, and removing it leaves the work', () =>
   on('offline/', async (page, site) => {
     await studyOffline(page, site);
+    await open(page, site.url + LESSON);
+    await reloads(page, () => page.getByRole('link', { name: 'Practise on a new case' }).click());
+    await page.locator('.practising .stage [data-pick=open]').first().waitFor();
+    await kept(page);
     await resize(page, PHONE);
     await open(page, `${site.url}offline/`);
     await assertFits(page, 'a saved track');
@@ -101,7 +105,7 @@ test('a saved track works with the server stopped, and removing it leaves the wo
     const pages = async () => (await savedFiles(page)).filter((path) => path.endsWith('/')).sort();
     await page.locator(`${TRACK} .remove`).click();
     await page.getByText('Removed.').waitFor();
-    assert.deepEqual(await pages(), [EXERCISES, LESSON, 'offline/']);
+    assert.deepEqual(await pages(), [EXERCISES, LESSON, 'offline/', PRACTICE]);
     page.once('dialog', (dialog) => dialog.accept());
     await page.locator('#remove-all').click();
     await page.locator('#saved-pages').waitFor({ state: 'hidden' });

@@ -80,7 +80,7 @@ pub mod review {
 /// The kinds of practice cases, and their addresses.
 pub mod practice {
     pub use crate::site::practice::{
-        ABOUT, ID, KINDS, Kind, LEVELS, PATH, TITLE, one_of_each, placeholder,
+        ABOUT, ID, KINDS, Kind, LEVELS, PATH, TITLE, one_of_each, pages_after, placeholder,
     };
 }
 

@@ -11,10 +11,11 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use lesson::Summary;
+use lesson::{Summary, Track};
 use serde::Serialize;
 use shell::internal::crawler_files::{LESSON_PREVIEWS, PREVIEW_IMAGE, ROBOTS, SITEMAP};
 use shell::internal::offline::short_hash;
+use shell::internal::practice;
 
 use super::offline_page::PAGE_HASH;
 use crate::page::{LABORATORIES_PATH, LOAD_PATH, SHUFFLE_PATH, lesson_path};
@@ -70,10 +71,8 @@ impl Catalog {
         let listed = || files.iter().filter(|(path, _)| is_saved(path));
         let indexes = listed().map(|(path, _)| path.as_str()).zip(0..).collect();
         let entries = listed().map(|(path, content)| Entry::new(path, content.as_ref(), &indexes));
-        let tracks = summary.tracks.iter().map(|track| {
-            let pages = track.lessons.iter().map(|id| lesson_path(id));
-            (track.id.clone(), pages.collect())
-        });
+        let tracks = summary.tracks.iter();
+        let tracks = tracks.map(|track| (track.id.clone(), pages_of(track, summary)));
         Catalog {
             files: entries.collect(),
             tracks: tracks.collect(),
@@ -156,6 +155,16 @@ impl Entry {
             }
         }
     }
+}
+
+/// A track's lessons, and then the practice that they lead to.
+fn pages_of(track: &Track, summary: &Summary) -> Vec<String> {
+    let lessons = track.lessons.iter();
+    let practised: BTreeSet<String> = lessons
+        .clone()
+        .flat_map(|id| practice::pages_after(id, summary))
+        .collect();
+    lessons.map(|id| lesson_path(id)).chain(practised).collect()
 }
 
 /// No page loads the files for crawlers, and an address that is not saved has its own page.

@@ -36,8 +36,8 @@ pub(super) fn document(page: &Page, is_by_use: bool) -> Document {
     let title = *lang.of(&OFFLINE_TITLE);
     let description = match is_by_use {
         true => lang.say(
-            "A page that you have opened already works offline. Save a track to get all of its lessons in English, with their exercises. Removing it never touches your work.",
-            "打开过的页面已经可以离线使用。保存一条学习路线，就能离线学习它的全部中文课程和练习。移除它不会影响你的进度。",
+            "A page that you have opened already works offline. Save a track to get all of its lessons in English, with their exercises and the practice that they lead to. Removing it never touches your work.",
+            "打开过的页面已经可以离线使用。保存一条学习路线，就能离线学习它的全部中文课程、课内练习和课后的练习题。移除它不会影响你的进度。",
         ),
         false => lang.say(
             "There is nothing to choose here. Unless it is a preview, or your browser has Save-Data on, this site saves all of its pages during your first visit.",

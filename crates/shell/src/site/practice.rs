@@ -11,6 +11,7 @@
 use lesson::internal::{Record, RecordKind};
 use lesson::{Lang, Lesson, Summary};
 
+use super::core_lessons::{CORE_LESSONS, introduced_by};
 use super::review::{Item, Sitting};
 
 /// The path of the list of kinds. Each subject's page is below it.
@@ -42,7 +43,7 @@ pub struct Kind {
     pub skill: [&'static str; 2],
 }
 
-/// Two for each subject, in the order of [`CORE_LESSONS`](super::core_lessons::CORE_LESSONS).
+/// Two for each subject, in the order of [`CORE_LESSONS`].
 pub static KINDS: [Kind; 12] = [
     Kind {
         name: "read",
@@ -293,6 +294,30 @@ pub fn one_of_each() -> Sitting {
     )
 }
 
+/// The kind of case that the lesson of a core algorithm leads to.
+pub(crate) fn first_kind(algorithm: usize) -> &'static Kind {
+    &KINDS[2 * algorithm]
+}
+
+/// Whether the lesson of a core algorithm also leads to [`one_of_each`].
+pub(crate) fn ends_hour(algorithm: usize) -> bool {
+    algorithm + 1 == CORE_LESSONS.len()
+}
+
+/// The paths of the practice pages that the buttons at a lesson's end lead to.
+#[must_use]
+pub fn pages_after(lesson: &str, curriculum: &Summary) -> Vec<String> {
+    let Some(algorithm) = introduced_by(lesson, curriculum) else {
+        return Vec::new();
+    };
+    if !ends_hour(algorithm) {
+        return vec![first_kind(algorithm).page()];
+    }
+    let cases = one_of_each().0;
+    let kinds = cases.iter().filter_map(|case| case.practice(curriculum));
+    kinds.map(Kind::page).collect()
+}
+
 impl Item {
     /// Its kind, if it is a practice case. A course has none, and may have a lesson with this name.
     #[must_use]
@@ -336,6 +361,15 @@ mod tests {
         ] {
             assert_eq!(read(id), None, "{id}");
         }
+    }
+
+    #[test]
+    fn a_lesson_leads_to_its_own_practice_and_the_last_of_the_hour_to_all() {
+        let site = Summary::default();
+        assert_eq!(pages_after("new-leader", &site), ["practice/raft/"]);
+        assert!(pages_after("figure-8", &site).is_empty());
+        let last = pages_after("fair-shuffle", &site);
+        assert!(KINDS.iter().all(|kind| last.contains(&kind.page())));
     }
 
     #[test]

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::lesson_page::context::Context;
 use crate::page::lesson_path;
 use crate::site::core_lessons::{CORE_LESSONS, introduced_by};
-use crate::site::practice::{KINDS, one_of_each};
+use crate::site::practice::{self, one_of_each};
 use crate::site::track;
 
 /// The track that the learner follows, if this lesson is on it.
@@ -114,11 +114,11 @@ pub(crate) fn view(context: &Context) -> Html {
     let write = lang.say("Write it yourself: ", "自己写一遍：");
     let build = algorithm.and_then(|index| link("btn", write, CORE_LESSONS[index][1]));
     let practise = algorithm.map(|index| {
-        let href = page.link(&KINDS[2 * index].path());
+        let href = page.link(&practice::first_kind(index).path());
         html! { <a class="btn" {href}>{ lang.say("Practise on a new case", "做一道新题") }</a> }
     });
     // The hour's last lesson leads to its test, unless a longer track goes on from there.
-    let ends_hour = algorithm == Some(CORE_LESSONS.len() - 1)
+    let ends_hour = algorithm.is_some_and(practice::ends_hour)
         && (followed(context).is_none() || next.is_none());
     let next = match ends_hour {
         true => {
