@@ -23,7 +23,10 @@ use crate::site::practice::is_practice;
 use crate::site::review::{Outcome, Sitting, is_about_its_picture};
 
 /// Follows the sitting in the address, once its current question is answered.
-pub(super) const ANSWER: &str = "&answer=";
+const ANSWER: &str = "answer";
+
+/// Follows an answer that ends with punctuation, which would otherwise be taken for a sentence's.
+const END: &str = "end";
 
 #[derive(Clone, Copy)]
 struct Code {
@@ -181,21 +184,18 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
             html! { <p>{ lang.say("This lesson no longer has that question.", "这一课已经没有这个问题了。") }</p> }
         }
     };
+    // The answer plays the question's own case, so from then on the picture is about it.
+    let is_answered = context.notebook_state.predictions.get(id).is_some();
+    let is_other_case = !is_answered && !is_about_its_picture(lesson, id);
     html! {
-        <main id="main" class="lesson review" tabindex="-1">
+        <main id="main" class={classes!("lesson", "review", is_other_case.then_some("other-case"))} tabindex="-1">
             <article class="prose">
                 <p class="no">{ heading }</p>
                 <h1>{ &lesson.title }</h1>
-                if !is_about_its_picture(lesson, id) {
-                    <p class={classes!("small", "quiet", "other-case", context.shared.figure().map(|_| "spent"))}>{ lang.say(
-                        "The picture shows the lesson’s previous step. This question goes on to a new case, so rely on its words.",
-                        "图里是课程的上一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
-                    ) }</p>
-                }
                 { question }
                 if context.layout.is_answer_unsaved { { unsaved_answer(lang) } }
                 { ways_on(context, id, &sitting) }
-                { lead_up(context, id) }
+                { lead_up(context, id, is_other_case) }
             </article>
             { stage::view(context, onkeydown) }
             <FocusMain />
@@ -271,7 +271,10 @@ fn next_cell(lesson: &Lesson, id: &str) -> Option<usize> {
 }
 
 /// What the lesson shows just before the question: the commands of the latest cell, and the paragraphs around them.
-fn lead_up(context: &Context, id: &str) -> Html {
+///
+/// If the question has a case of its own, that cell's picture could suggest a wrong answer. The
+/// style sheet then shows it only while this is open.
+fn lead_up(context: &Context, id: &str, is_other_case: bool) -> Html {
     let blocks = &context.notebook_state.lesson.blocks;
     let Some(end) = blocks.iter().position(|block| block.id() == Some(id)) else {
         return html! {};
@@ -289,6 +292,12 @@ fn lead_up(context: &Context, id: &str) -> Html {
     html! {
         <details class="lead-up">
             <summary>{ context.lang().say("What led here", "前面发生了什么") }</summary>
+            if is_other_case {
+                <p class="small quiet">{ context.lang().say(
+                    "The picture shows this earlier step. The question is about a new case, so rely on its words.",
+                    "图里是前面的这一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
+                ) }</p>
+            }
             { for blocks[cell.saturating_sub(1)..end].iter().filter_map(block) }
         </details>
     }

@@ -37,3 +37,35 @@ pub fn is_about_its_picture(lesson: &Lesson, question: &str) -> bool {
     }
     follows_cell || predict.look.is_some() || matches!(predict.answer, Answer::Point { .. })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The stage shows the cell above a question. A recap asks about a cell that the learner has
+    /// seen, so another section's picture, or one of an earlier state, would mislead.
+    #[test]
+    fn a_recap_stands_beside_the_picture_that_it_is_about() {
+        let mut recaps = 0;
+        for lesson in labs::worlds::NAMES.into_iter().flat_map(test_kit::lessons) {
+            for (at, pair) in lesson.blocks.windows(2).enumerate() {
+                let [Block::Callout(note), Block::Predict(question)] = pair else {
+                    continue;
+                };
+                if !note.id.starts_with("recap") {
+                    continue;
+                }
+                recaps += 1;
+                let name = format!("{}#{}", lesson.id, question.id);
+                // An exercise's lesson has one cell, which is its only picture.
+                let has_one_picture = lesson.cells().count() == 1;
+                let is_about_it = is_about_its_picture(&lesson, &question.id);
+                assert!(has_one_picture || is_about_it, "{name} follows no cell");
+                let mut below = lesson.blocks[at..].iter().filter_map(Block::id);
+                let is_early = below.any(|id| Some(id) == question.at.as_deref());
+                assert!(!is_early, "{name} is above the cell that it probes");
+            }
+        }
+        assert!(recaps > 0, "no lesson has a note `#recap`");
+    }
+}
