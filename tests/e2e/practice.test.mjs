@@ -27,9 +27,10 @@ test('a case is answered in the picture, explains a mistake, survives a reload, 
     assert.equal(await why.innerText(), explanation);
     assert.equal((await journal(page)).match(/read-l1-7-v1/g).length, 1);
 
-    // A classmate gets the same case.
+    // A classmate gets the same case, from a link that has been through a chat.
     await page.evaluate(() => localStorage.clear());
-    await reloads(page, () => page.evaluate(() => { location.search = '?case=read-l1-7-v1'; }));
+    await reloads(page, () => page.evaluate(() => { location.search = '?from=singlemessage&case=read-l1-7-v1）。'; }));
+    assert.match(page.url(), /\?case=read-l1-7-v1$/);
     await page.locator('.choices label', { hasText: right }).tap();
     await check.tap();
     await why.locator('.chip.ok').waitFor();

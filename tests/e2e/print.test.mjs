@@ -44,7 +44,7 @@ test('only a failed download is blamed on the connection', () =>
   visit('print/', { expected: [/503/] }, async (page) => {
     for (const [status, words] of [[503, 'Check your connection'], [200, 'could not be prepared']]) {
       await page.route(/lessons\//, (route) => route.fulfill({ status, body: 'no lesson' }));
-      await page.goto(new URL('?track=six-algorithms-in-an-hour', page.url()).href);
+      await page.goto(new URL('?track=six-algorithms-in-an-hour).', page.url()).href);
       await page.getByText(words).waitFor();
       await page.waitForLoadState('networkidle');
     }

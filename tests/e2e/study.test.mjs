@@ -105,6 +105,17 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     assert.deepEqual(await stored(page, 'work.fair-shuffle'), work, 'the review saved no work');
   }));
 
+test('a question about a new case is reviewed without the previous step\'s picture', () =>
+  visit('lessons/shedding/?utm_source=mail&review=shedding.quick).', {}, async (page) => {
+    const [picture, leadUp] = [page.locator('.review .stage .pics'), page.getByText('What led here')];
+    await leadUp.click();
+    await picture.waitFor();
+    await leadUp.click();
+    await picture.waitFor({ state: 'hidden' });
+    await choose(page.locator('#quick'), 'better');
+    await picture.waitFor();
+  }));
+
 // The right choice of a question and a wrong one, from the lesson's source.
 async function choicesOf(page, id) {
   const source = await readFile(new URL(`../../${LESSON}en.md`, import.meta.url), 'utf8');

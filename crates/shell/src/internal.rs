@@ -69,6 +69,11 @@ pub fn without_direction_controls(text: &str) -> String {
     crate::strings::without_direction_controls(text)
 }
 
+/// Removes what mail and chat programs add to an address.
+pub mod address {
+    pub use crate::address::{as_sent, without_tracking};
+}
+
 /// The schedule of reviews, and the log of answers that it is derived from.
 pub mod review {
     pub use crate::site::journal::{answers, now, record};

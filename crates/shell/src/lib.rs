@@ -18,6 +18,7 @@ pub mod site;
 pub mod storage;
 pub mod strings;
 
+mod address;
 mod app;
 mod page;
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]

@@ -1,6 +1,7 @@
 //! Keeps a laboratory's settings in the URL hash.
 
 use charts::grouped;
+use shell::internal::address;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -83,6 +84,18 @@ fn is_anchor(hash: &str) -> bool {
     !id.is_empty() && gloo_utils::document().get_element_by_id(id).is_some()
 }
 
+/// Parses a hash that a mail or chat program may have added to.
+pub(super) fn read_shared<S: HashSettings>(hash: &str) -> (S, Vec<InvalidParam>) {
+    let (settings, wrong) = S::of_hash(&address::without_tracking(hash));
+    // A hash that was written by hand may end with a program, whose punctuation is its own.
+    let (trimmed, still_wrong) = S::of_hash(&address::as_sent(hash));
+    if still_wrong.len() < wrong.len() {
+        (trimmed, still_wrong)
+    } else {
+        (settings, wrong)
+    }
+}
+
 /// Parses the URL hash after hydration and whenever the user changes it, and updates it when the settings change.
 #[hook]
 pub fn use_url_hash<S: HashSettings>(settings: &S, read: Callback<ParsedHash<S>>) {
@@ -109,7 +122,7 @@ pub fn use_url_hash<S: HashSettings>(settings: &S, read: Callback<ParsedHash<S>>
                 }
                 hash.clear();
             }
-            let (settings, wrong) = S::of_hash(&hash);
+            let (settings, wrong) = read_shared::<S>(&hash);
             *written.borrow_mut() = Some(settings.to_hash());
             if !hash.is_empty() {
                 read.emit(ParsedHash {

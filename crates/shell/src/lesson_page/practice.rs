@@ -12,8 +12,9 @@ use stage_kit::internal::practice::{Case, Generator, Step};
 use yew::prelude::*;
 
 use super::context::Context;
-use super::review::{ANSWER, given_answer, keep_answer, replace_address, unsaved_answer};
+use super::review::{given_answer, keep_answer, replace_address, unsaved_answer};
 use super::state::{NotebookState, PageMessage};
+use crate::address;
 use crate::components::with_code;
 use crate::page::{Page, Route, lesson_path};
 use crate::site::journal;
@@ -46,9 +47,7 @@ pub(super) fn open(page: &Page, generators: &[Generator]) -> (Page, Staging) {
     let query = gloo_utils::window().location().search().unwrap_or_default();
     let mut sitting = Sitting::of_this_page();
     let current = sitting.current();
-    let named = query
-        .strip_prefix("?case=")
-        .and_then(|it| it.split('&').next());
+    let named = address::parameter(&query, "case");
     let asked = current.map(|at| sitting.0[at].question.as_str()).or(named);
     let asked = asked.or(generators.first().map(|it| it.kind));
     let (log, seed) = (
@@ -67,8 +66,11 @@ pub(super) fn open(page: &Page, generators: &[Generator]) -> (Page, Staging) {
         }
         None => format!("?case={id}"),
     };
-    let answer = query.find(ANSWER).map_or("", |at| &query[at..]);
-    replace_address(&format!("{address}{answer}"));
+    let answer = given_answer();
+    replace_address(&address);
+    if let Some(answer) = answer {
+        keep_answer(&answer);
+    }
     let case = generator.case(id.level, id.seed, page.lang);
     let lesson = Rc::new(as_lesson(&case, page.lesson()));
     let staging = Staging::with_panel(&lesson, case.panel);

@@ -3,7 +3,7 @@
 //! The page opens none of the learner's saved work and saves none, so the question gets the lesson's own run, at the moment that
 //! it is about.
 
-use lesson::internal::RecordKind;
+use lesson::internal::{RecordKind, without_trailing_punctuation};
 use lesson::{Block, Deferred, Lang, Lesson, Prose, Staging};
 use stage_kit::internal::practice::Generator;
 use wasm_bindgen::{JsCast, JsValue};
@@ -15,6 +15,7 @@ use super::context::Context;
 use super::session::SharedSession;
 use super::state::{PageMessage, Prediction};
 use super::{practice, stage};
+use crate::address;
 use crate::components::button;
 use crate::frame;
 use crate::page::Page;
@@ -114,8 +115,28 @@ fn start(shared: &SharedSession, send: &Callback<PageMessage>) {
 /// The answer that this page's address holds, after a reload or the Back button.
 pub(super) fn given_answer() -> Option<String> {
     let query = gloo_utils::window().location().search().ok()?;
-    let (_, encoded) = query.split_once(ANSWER)?;
-    Some(js_sys::decode_uri_component(encoded).ok()?.into())
+    // A program that adds a parameter may encode the spaces again.
+    let encoded = answer_in(&query)?.replace('+', " ");
+    Some(js_sys::decode_uri_component(&encoded).ok()?.into())
+}
+
+/// The answer in a query, percent-encoded.
+fn answer_in(query: &str) -> Option<&str> {
+    let exact = address::exact_parameter(query, ANSWER)?;
+    // Earlier releases did not mark the end, and a percent sign changes a number's value.
+    if address::parameter(query, END).is_some() || exact.ends_with("%25") {
+        return Some(exact);
+    }
+    Some(without_trailing_punctuation(exact))
+}
+
+/// A query with a percent-encoded answer.
+fn with_answer(query: &str, encoded: &str) -> String {
+    if without_trailing_punctuation(encoded) == encoded {
+        format!("{query}&{ANSWER}={encoded}")
+    } else {
+        format!("{query}&{ANSWER}={encoded}&{END}=1")
+    }
 }
 
 /// Puts the answer into the address too, so that it stays the only one.
@@ -136,7 +157,7 @@ fn record_once(lesson: &str, id: &str, prediction: &Prediction) -> bool {
 pub(super) fn keep_answer(answer: &str) {
     let query = gloo_utils::window().location().search().unwrap_or_default();
     let answer = String::from(js_sys::encode_uri_component(answer));
-    replace_address(&format!("{query}{ANSWER}{answer}"));
+    replace_address(&with_answer(&query, &answer));
 }
 
 pub(super) fn replace_address(address: &str) {
@@ -300,5 +321,22 @@ fn lead_up(context: &Context, id: &str, is_other_case: bool) -> Html {
             }
             { for blocks[cell.saturating_sub(1)..end].iter().filter_map(block) }
         </details>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_answer_survives_mail_and_chat_with_its_own_punctuation() {
+        for answer in ["few", "0%3B1%202", "", "22.4%25", "f(x)", "%E5%A4%A9"] {
+            for added in address::tests::ADDED {
+                let query = with_answer("?review=wheel.slot).", answer) + added;
+                assert_eq!(answer_in(&query), Some(answer), "{query}");
+            }
+        }
+        assert_eq!(answer_in("?review=a.b&answer=22.4%25"), Some("22.4%25"));
+        assert_eq!(answer_in("?review=a.b"), None);
     }
 }

@@ -238,6 +238,7 @@ impl ClientPage {
     /// Returns whether the hash names an example.
     fn follow_link(&mut self, ctx: &Context<Self>) -> bool {
         let hash = gloo_utils::window().location().hash().unwrap_or_default();
+        let hash = shell::internal::address::as_sent(&hash);
         let value = |key| {
             hash.split(['#', '&'])
                 .find_map(|pair| pair.strip_prefix(key))

@@ -232,6 +232,16 @@ mod tests {
     }
 
     #[test]
+    fn a_hash_survives_mail_and_chat_unless_it_is_damaged() {
+        let read = crate::lab::url_hash::read_shared::<Settings>;
+        for added in [").", "%E3%80%82", "&utm_source=mail", ".?fbclid=1"] {
+            let sent = "#storm&seed=3";
+            assert_eq!(read(&format!("{sent}{added}")), Settings::of_hash(sent));
+            assert_eq!(read(&format!("{sent}.5{added}")).1.len(), 1, "{added}");
+        }
+    }
+
+    #[test]
     fn invalid_parameters_are_reported_and_the_rest_applied() {
         let (settings, wrong) =
             Settings::of_hash("#a=worst&b=turns&load=100&servers=2&room=9&one=%ZZ&storms");

@@ -189,6 +189,7 @@ impl RaftPage {
 
     fn follow_link(&mut self, ctx: &Context<Self>) {
         let hash = gloo_utils::window().location().hash().unwrap_or_default();
+        let hash = shell::internal::address::as_sent(&hash);
         match Link::parse(&hash) {
             Ok(Some(Link { origin, case, .. })) => match (origin, case) {
                 (Origin::Chosen, case) => self.session.remember(case),

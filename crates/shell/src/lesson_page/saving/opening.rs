@@ -9,6 +9,7 @@ use lesson::{Compatibility, LINK_MAX, Lesson, Link, Notebook};
 use yew::prelude::*;
 
 use super::{handoff, saved_work};
+use crate::address;
 use crate::lesson_page::following;
 use crate::lesson_page::session::{Session, SharedSession};
 use crate::lesson_page::state::{Conflict, Notice, PageMessage};
@@ -145,7 +146,7 @@ pub(super) fn forget_link(lesson: &Lesson) {
 
 /// The message for the URL's hash, if that is a share link. A figure and notes may follow the run.
 pub(super) fn message_from_url(world: &str) -> Option<PageMessage> {
-    let hash = gloo_utils::window().location().hash().ok()?;
+    let hash = address::without_tracking(&gloo_utils::window().location().hash().ok()?);
     let figure = hash
         .split_once(FIGURE)
         .and_then(|(_, rest)| rest.split('&').next());

@@ -192,13 +192,15 @@ pub(crate) fn link_suffix(lesson: &str) -> String {
 
 /// The notes in a share link's hash; `None` if they are cut off or damaged.
 pub(crate) fn in_link(hash: &str) -> Option<Vec<Note>> {
+    let hash = crate::address::without_tracking(hash);
     let Some((_, encoded)) = hash.split_once(IN_LINK) else {
         return Some(Vec::new());
     };
     let encoded = Some(encoded).filter(|encoded| encoded.len() <= lesson::LINK_MAX)?;
     let json = String::from(js_sys::decode_uri_component(encoded).ok()?);
-    // A chat client may have added the punctuation that followed the link.
-    serde_json::from_str(&json[..=json.rfind(']')?]).ok()
+    // A chat client may have added the punctuation that followed the link, even a bracket. The
+    // list ends with punctuation of its own, so the rule for other addresses would cut into it.
+    serde_json::from_str(&json[..json.rfind("}]")? + "}]".len()]).ok()
 }
 
 #[cfg(test)]

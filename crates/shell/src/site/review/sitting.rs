@@ -8,6 +8,7 @@
 use lesson::Summary;
 use lesson::format::is_id;
 
+use crate::address;
 use crate::page::lesson_path;
 use crate::site::practice;
 
@@ -18,7 +19,7 @@ pub const REVIEW_PATH: &str = "review/";
 pub const SITTING_LENGTH: usize = 10;
 
 /// `web/static/theme.js` looks for it too.
-const QUERY: &str = "?review=";
+const KEY: &str = "review";
 
 /// The questions of a review.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -81,8 +82,12 @@ impl Sitting {
                 outcome,
             })
         };
-        let items = query.strip_prefix(QUERY).unwrap_or_default();
-        let items = items.split('&').next().unwrap_or_default().split(',');
+        // A course may end a question's id with a hyphen.
+        let exact = address::exact_parameter(query, KEY).filter(|items| items.ends_with('-'));
+        let items = exact.or_else(|| address::parameter(query, KEY));
+        // A program that adds a parameter may encode the others again.
+        let items = items.unwrap_or_default().replace("%2C", ",");
+        let items = items.split(',');
         Sitting(items.filter_map(item).take(SITTING_LENGTH).collect())
     }
 
@@ -132,7 +137,7 @@ impl Sitting {
             )
         };
         let items: Vec<String> = self.0.iter().map(item).collect();
-        format!("{page}{QUERY}{}", items.join(","))
+        format!("{page}?{KEY}={}", items.join(","))
     }
 }
 
@@ -160,6 +165,25 @@ mod tests {
             second.ended().path(&site),
             "review/?review=wheel.slot.wrong"
         );
+    }
+
+    #[test]
+    fn a_sitting_survives_mail_and_chat() {
+        for sent in [
+            "?review=practice.votes-l1-8-v1,practice.votes-l2-9-v1",
+            "?review=wheel.slot.wrong,log.p-2.right",
+        ] {
+            let sitting = Sitting::parse(sent);
+            assert_eq!(sitting.0.len(), 2);
+            let rewritten = sent.replace('?', "?fbclid=1&").replace(',', "%2C");
+            for added in address::tests::ADDED {
+                for query in [format!("{sent}{added}"), format!("{rewritten}{added}")] {
+                    assert_eq!(Sitting::parse(&query), sitting, "{query}");
+                }
+            }
+        }
+        assert_eq!(Sitting::parse("?review=log.p-").0[0].question, "p-");
+        assert_eq!(Sitting::parse("?review=log.p)x."), Sitting::default());
     }
 
     #[test]

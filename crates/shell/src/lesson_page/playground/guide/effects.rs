@@ -33,7 +33,7 @@ pub(super) fn GuideEffects(props: &GuideEffectsProps) -> Html {
     use_effect_with((), move |()| {
         let find = move || {
             let hash = gloo_utils::window().location().hash().unwrap_or_default();
-            if let Some(id) = hash.strip_prefix('#') {
+            if let Some(id) = crate::address::as_sent(&hash).strip_prefix('#') {
                 send.emit(GuideMessage::Find(id.to_string()));
             }
         };
