@@ -38,8 +38,10 @@ pub fn is_about_its_picture(lesson: &Lesson, question: &str) -> bool {
     follows_cell || predict.look.is_some() || matches!(predict.answer, Answer::Point { .. })
 }
 
-#[cfg(test)]
+#[cfg(all(test, feature = "ssr", not(target_arch = "wasm32")))]
 mod tests {
+    use std::path::Path;
+
     use super::*;
 
     /// The stage shows the cell above a question. A recap asks about a cell that the learner has
@@ -47,7 +49,13 @@ mod tests {
     #[test]
     fn a_recap_stands_beside_the_picture_that_it_is_about() {
         let mut recaps = 0;
-        for lesson in labs::worlds::NAMES.into_iter().flat_map(test_kit::lessons) {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+        for (file, source) in crate::prerender::markdown(&folder).unwrap() {
+            // Parsing is slow, and most lessons have no recap.
+            if !file.ends_with("/en.md") || !source.contains("#recap") {
+                continue;
+            }
+            let lesson = Lesson::parse(&source, &file).unwrap();
             for (at, pair) in lesson.blocks.windows(2).enumerate() {
                 let [Block::Callout(note), Block::Predict(question)] = pair else {
                     continue;
