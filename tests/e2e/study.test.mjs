@@ -95,6 +95,7 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await page.locator('main.review:focus').waitFor();
     assert.equal(await page.locator('.predict').count(), 1);
     await choose(question, right);
+    await page.waitForURL(/&answer=/);
     await reload(page);
     await question.locator('.why[role=status]').waitFor();
     await page.locator('.figure-name', { hasText: 'Outcome' }).waitFor();
