@@ -28,8 +28,9 @@ export const LESSON = 'lessons/hashed-wheel/';
 export const EXERCISES = 'lessons/build-timers/';
 export const PRACTICE = 'practice/timers/';
 
-// An override for `host`, whose core track has only those two lessons and their practice. With `pages` and `assets`, it is a later deployment:
-// matching pages have "Next" before their titles, and matching assets have other names.
+// An override for `host`, whose core track has only those two lessons and their practice. With
+// `pages` and `assets`, it is a later deployment: matching pages have "Next" before their titles,
+// and matching assets have other names.
 export function deployment({ pages = /(?!)/, assets = /(?!)/ } = {}) {
   const renamed = (text) => text.replaceAll(/assets\/\w+-\w{16}\.\w+/g, (path) => (assets.test(path) ? path.replace(/-\w{8}/, '-00000000') : path));
   const next = catalog();
