@@ -95,6 +95,7 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await page.locator('main.review:focus').waitFor();
     assert.equal(await page.locator('.predict').count(), 1);
     await choose(question, right);
+    await page.waitForURL(/&answer=/);
     await reload(page);
     await question.locator('.why[role=status]').waitFor();
     await page.locator('.figure-name', { hasText: 'Outcome' }).waitFor();
@@ -103,6 +104,17 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await page.getByText('1 of 1 correct').waitFor();
     await page.getByText('Nothing is due').waitFor();
     assert.deepEqual(await stored(page, 'work.fair-shuffle'), work, 'the review saved no work');
+  }));
+
+test('a question about a new case is reviewed without the previous step\'s picture', () =>
+  visit('lessons/shedding/?utm_source=mail&review=shedding.quick).', {}, async (page) => {
+    const [picture, leadUp] = [page.locator('.review .stage .pics'), page.getByText('What led here')];
+    await leadUp.click();
+    await picture.waitFor();
+    await leadUp.click();
+    await picture.waitFor({ state: 'hidden' });
+    await choose(page.locator('#quick'), 'better');
+    await picture.waitFor();
   }));
 
 // The right choice of a question and a wrong one, from the lesson's source.

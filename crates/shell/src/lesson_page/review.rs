@@ -3,7 +3,7 @@
 //! The page opens none of the learner's saved work and saves none, so the question gets the lesson's own run, at the moment that
 //! it is about.
 
-use lesson::internal::RecordKind;
+use lesson::internal::{RecordKind, without_trailing_punctuation};
 use lesson::{Block, Deferred, Lang, Lesson, Prose, Staging};
 use stage_kit::internal::practice::Generator;
 use wasm_bindgen::{JsCast, JsValue};
@@ -15,6 +15,7 @@ use super::context::Context;
 use super::session::SharedSession;
 use super::state::{PageMessage, Prediction};
 use super::{practice, stage};
+use crate::address;
 use crate::components::button;
 use crate::frame;
 use crate::page::Page;
@@ -23,7 +24,10 @@ use crate::site::practice::is_practice;
 use crate::site::review::{Outcome, Sitting, is_about_its_picture};
 
 /// Follows the sitting in the address, once its current question is answered.
-pub(super) const ANSWER: &str = "&answer=";
+const ANSWER: &str = "answer";
+
+/// Follows an answer that ends with punctuation, which would otherwise be taken for a sentence's.
+const END: &str = "end";
 
 #[derive(Clone, Copy)]
 struct Code {
@@ -111,8 +115,28 @@ fn start(shared: &SharedSession, send: &Callback<PageMessage>) {
 /// The answer that this page's address holds, after a reload or the Back button.
 pub(super) fn given_answer() -> Option<String> {
     let query = gloo_utils::window().location().search().ok()?;
-    let (_, encoded) = query.split_once(ANSWER)?;
-    Some(js_sys::decode_uri_component(encoded).ok()?.into())
+    // A program that adds a parameter may encode the spaces again.
+    let encoded = answer_in(&query)?.replace('+', " ");
+    Some(js_sys::decode_uri_component(&encoded).ok()?.into())
+}
+
+/// The answer in a query, percent-encoded.
+fn answer_in(query: &str) -> Option<&str> {
+    let exact = address::exact_parameter(query, ANSWER)?;
+    // Earlier releases did not mark the end, and a percent sign changes a number's value.
+    if address::parameter(query, END).is_some() || exact.ends_with("%25") {
+        return Some(exact);
+    }
+    Some(without_trailing_punctuation(exact))
+}
+
+/// A query with a percent-encoded answer.
+fn with_answer(query: &str, encoded: &str) -> String {
+    if without_trailing_punctuation(encoded) == encoded {
+        format!("{query}&{ANSWER}={encoded}")
+    } else {
+        format!("{query}&{ANSWER}={encoded}&{END}=1")
+    }
 }
 
 /// Puts the answer into the address too, so that it stays the only one.
@@ -133,7 +157,7 @@ fn record_once(lesson: &str, id: &str, prediction: &Prediction) -> bool {
 pub(super) fn keep_answer(answer: &str) {
     let query = gloo_utils::window().location().search().unwrap_or_default();
     let answer = String::from(js_sys::encode_uri_component(answer));
-    replace_address(&format!("{query}{ANSWER}{answer}"));
+    replace_address(&with_answer(&query, &answer));
 }
 
 pub(super) fn replace_address(address: &str) {
@@ -181,21 +205,18 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
             html! { <p>{ lang.say("This lesson no longer has that question.", "这一课已经没有这个问题了。") }</p> }
         }
     };
+    // The answer plays the question's own case, so from then on the picture is about it.
+    let is_answered = context.notebook_state.predictions.get(id).is_some();
+    let is_other_case = !is_answered && !is_about_its_picture(lesson, id);
     html! {
-        <main id="main" class="lesson review" tabindex="-1">
+        <main id="main" class={classes!("lesson", "review", is_other_case.then_some("other-case"))} tabindex="-1">
             <article class="prose">
                 <p class="no">{ heading }</p>
                 <h1>{ &lesson.title }</h1>
-                if !is_about_its_picture(lesson, id) {
-                    <p class={classes!("small", "quiet", "other-case", context.shared.figure().map(|_| "spent"))}>{ lang.say(
-                        "The picture shows the lesson’s previous step. This question goes on to a new case, so rely on its words.",
-                        "图里是课程的上一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
-                    ) }</p>
-                }
                 { question }
                 if context.layout.is_answer_unsaved { { unsaved_answer(lang) } }
                 { ways_on(context, id, &sitting) }
-                { lead_up(context, id) }
+                { lead_up(context, id, is_other_case) }
             </article>
             { stage::view(context, onkeydown) }
             <FocusMain />
@@ -271,7 +292,10 @@ fn next_cell(lesson: &Lesson, id: &str) -> Option<usize> {
 }
 
 /// What the lesson shows just before the question: the commands of the latest cell, and the paragraphs around them.
-fn lead_up(context: &Context, id: &str) -> Html {
+///
+/// If the question has a case of its own, that cell's picture could suggest a wrong answer. The
+/// style sheet then shows it only while this is open.
+fn lead_up(context: &Context, id: &str, is_other_case: bool) -> Html {
     let blocks = &context.notebook_state.lesson.blocks;
     let Some(end) = blocks.iter().position(|block| block.id() == Some(id)) else {
         return html! {};
@@ -289,7 +313,30 @@ fn lead_up(context: &Context, id: &str) -> Html {
     html! {
         <details class="lead-up">
             <summary>{ context.lang().say("What led here", "前面发生了什么") }</summary>
+            if is_other_case {
+                <p class="small quiet">{ context.lang().say(
+                    "The picture shows this earlier step. The question is about a new case, so rely on its words.",
+                    "图里是前面的这一步。这道题讨论的是一个新的情形，请以题目的描述为准。",
+                ) }</p>
+            }
             { for blocks[cell.saturating_sub(1)..end].iter().filter_map(block) }
         </details>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_answer_survives_mail_and_chat_with_its_own_punctuation() {
+        for answer in ["few", "0%3B1%202", "", "22.4%25", "f(x)", "%E5%A4%A9"] {
+            for added in address::tests::ADDED {
+                let query = with_answer("?review=wheel.slot).", answer) + added;
+                assert_eq!(answer_in(&query), Some(answer), "{query}");
+            }
+        }
+        assert_eq!(answer_in("?review=a.b&answer=22.4%25"), Some("22.4%25"));
+        assert_eq!(answer_in("?review=a.b"), None);
     }
 }
