@@ -46,6 +46,9 @@ impl Trial<'_> {
         flat_percent: u64,
         measure: impl Fn(&mut Run, i64) -> Result<u64, Failure>,
     ) -> Result<(), Rejected> {
+        if self.is_only_thresholds() {
+            return Ok(());
+        }
         let mut works = Vec::new();
         for size in cost.sizes {
             let before = self.work;

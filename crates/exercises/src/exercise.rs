@@ -89,6 +89,16 @@ impl Exercise {
         (report, work, transcripts.unwrap_or_default())
     }
 
+    /// Skips most ordinary cases, which a test of a bug behind a threshold need not wait for.
+    #[must_use]
+    pub fn judge_thresholds(&self, program: &str) -> Report {
+        let shared = Rc::new(Shared {
+            is_only_thresholds: true,
+            ..Shared::default()
+        });
+        self.judge_sharing(program, &shared).0
+    }
+
     /// The Go that calls the learner's; see [`Sandbox::compile`].
     #[must_use]
     pub fn driver(&self) -> String {

@@ -20,6 +20,10 @@ use crate::transcript::{Entry, Transcript};
 
 mod holds;
 mod locks;
+mod snapshot;
+mod wire;
+
+pub(crate) use snapshot::Snapshot;
 
 /// The most instructions of one call. A right answer to any case takes far fewer.
 pub(crate) const CALL_WORK_MAX: u64 = 4_000_000;
@@ -65,6 +69,8 @@ pub(crate) struct Shared {
     pub has_skipped: Cell<bool>,
     /// The learner's line of the latest output.
     pub print: Cell<Option<u32>>,
+    /// Whether [`Trial::check`](crate::trial::Trial::check) and the costs are skipped, for a test.
+    pub is_only_thresholds: bool,
     /// Only tests ask for transcripts.
     pub transcripts: Option<RefCell<Vec<Vec<i64>>>>,
 }
@@ -322,15 +328,7 @@ impl<'p> Run<'p> {
 
     fn send(&mut self, first: i64, arguments: &[i64]) {
         self.transcribe(Entry::Call(first >> 1, arguments));
-        let mut bytes = Vec::with_capacity(2 * arguments.len() + 1);
-        for number in std::iter::once(&first).chain(arguments) {
-            let mut zigzag = ((number << 1) ^ (number >> 63)) as u64;
-            while zigzag >= 128 {
-                bytes.push(zigzag as u8 | 128);
-                zigzag >>= 7;
-            }
-            bytes.push(zigzag as u8);
-        }
+        let bytes = wire::encode(first, arguments);
         self.process
             .answer(self.task, arguments.len() as i64 + 1, &bytes);
     }
@@ -349,7 +347,7 @@ impl<'p> Run<'p> {
             match stop {
                 Stop::Request(request) if request.kind == NEXT => {
                     self.task = request.task;
-                    let result = decode(&request.texts[0]);
+                    let result = wire::decode(&request.texts[0]);
                     self.transcribe(Entry::Return(&result));
                     return Ok(result);
                 }
@@ -416,18 +414,4 @@ impl<'p> Run<'p> {
             .filter_map(|line| Some(self.program.locate(*line)?.1))
             .collect()
     }
-}
-
-fn decode(bytes: &[u8]) -> Vec<i64> {
-    let mut numbers = Vec::new();
-    let (mut zigzag, mut shift) = (0_u64, 0);
-    for byte in bytes {
-        zigzag |= u64::from(byte & 127) << shift;
-        shift += 7;
-        if *byte < 128 {
-            numbers.push((zigzag >> 1) as i64 ^ -((zigzag & 1) as i64));
-            (zigzag, shift) = (0, 0);
-        }
-    }
-    numbers
 }

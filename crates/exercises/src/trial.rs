@@ -5,13 +5,15 @@ use lesson::exercise::{Outcome, Report};
 
 use crate::fault::Fault;
 use crate::quote;
-use crate::run::{Record, Run};
+use crate::run::{Record, Run, Snapshot};
 use crate::statements::Statements;
 
 /// The instructions after which the judge gives up on a program whose results have all been right.
 const WORK_MAX: u64 = 400_000_000;
 /// The instructions that shrinking may take. It then reports the smallest case so far.
 const SHRINK_WORK_MAX: u64 = 20_000_000;
+/// Until shrinking has taken this many, each step starts again with the most promising candidate.
+const SHRINK_WORK_CHEAP: u64 = 500_000;
 /// The instructions of printing after which the judge gives up, if it cannot skip the prints.
 const PRINTING_MAX: u64 = 200_000_000;
 /// The instructions for which the failing case may print.
@@ -24,11 +26,26 @@ pub(crate) type Rejected = Box<Report>;
 
 /// An input, with the check of the program's answers to it.
 pub(crate) trait Case: Sized {
+    /// Whether [`Case::smaller`] itself leaves out what has been tried on a larger case.
+    const SKIPS_TRIED: bool = false;
+
     /// Calls the program and checks its results. It must do the same each time.
     fn check(&self, run: &mut Run) -> Result<(), Failure>;
 
     /// Cases that are one step smaller, the most promising first. Each must be a valid input.
     fn smaller(&self) -> Vec<Self>;
+
+    /// The earlier calls that may have caused the mistake `rule`, the likeliest first. The `usual`
+    /// advice follows from the last result alone, so it can be about an innocent call.
+    fn suspects(&self, _rule: &str, _usual: &Sentence) -> Vec<Suspect<Self>> {
+        Vec::new()
+    }
+}
+
+/// A call that is to blame if its case passes without it.
+pub(crate) struct Suspect<C> {
+    pub without: C,
+    pub advice: Sentence,
 }
 
 /// Why a case failed.
@@ -80,7 +97,7 @@ impl From<Mistake> for Failure {
 
 /// The judging of one program.
 pub(crate) struct Trial<'p> {
-    fresh: Run<'p>,
+    fresh: Snapshot<'p>,
     /// The instructions so far, except for printing.
     pub work: u64,
     /// Those of printing, and the fault to report if there are too many.
@@ -95,7 +112,7 @@ pub(crate) struct Trial<'p> {
 impl<'p> Trial<'p> {
     pub(crate) fn new(fresh: Run<'p>) -> Trial<'p> {
         Trial {
-            fresh,
+            fresh: Snapshot::of(fresh),
             work: 0,
             printing: 0,
             overrun: None,
@@ -106,9 +123,9 @@ impl<'p> Trial<'p> {
 
     /// Runs something in a fresh process.
     pub(crate) fn in_fresh_run<T>(&mut self, action: impl FnOnce(&mut Run<'p>) -> T) -> T {
-        let mut run = self.fresh.clone();
+        let mut run = self.fresh.restore();
         let result = action(&mut run);
-        self.work += run.work().saturating_sub(self.fresh.work());
+        self.work += run.work().saturating_sub(self.fresh.run.work());
         self.printing += run.printing().work;
         if run.cannot_skip() {
             self.overrun = Some(run.overrun());
@@ -122,6 +139,22 @@ impl<'p> Trial<'p> {
         cases: impl IntoIterator<Item = C>,
         describe: impl FnOnce(usize) -> Sentence,
     ) -> Result<(), Rejected> {
+        if self.is_only_thresholds() {
+            return Ok(());
+        }
+        self.check_threshold(cases, describe)
+    }
+
+    pub(crate) fn is_only_thresholds(&self) -> bool {
+        self.fresh.run.shared.is_only_thresholds
+    }
+
+    /// Like [`Trial::check`], for cases that are large enough to pass a threshold in the program.
+    pub(crate) fn check_threshold<C: Case>(
+        &mut self,
+        cases: impl IntoIterator<Item = C>,
+        describe: impl FnOnce(usize) -> Sentence,
+    ) -> Result<(), Rejected> {
         let mut count = 0;
         for case in cases {
             match self.in_fresh_run(|run| case.check(run)) {
@@ -131,9 +164,7 @@ impl<'p> Trial<'p> {
                 }
                 Err(_) => {
                     let smallest = self.shrink(case);
-                    // The verdict rests on this case alone.
-                    self.fresh.shared.has_skipped.set(false);
-                    return Err(self.explain(|run| smallest.check(run)));
+                    return Err(self.report(&smallest));
                 }
             }
             count += 1;
@@ -150,20 +181,49 @@ impl<'p> Trial<'p> {
         Ok(())
     }
 
+    /// The report on a failing case, with advice on the call that causes the failure.
+    fn report(&mut self, case: &impl Case) -> Rejected {
+        // The verdict rests on this case alone.
+        self.fresh.run.shared.has_skipped.set(false);
+        let mut report = self.explain(|run| case.check(run));
+        if report.outcome != Outcome::Wrong {
+            return report;
+        }
+        let has_skipped = self.fresh.run.shared.has_skipped.get();
+        if let [_evidence, advice, ..] = &mut report.details[..] {
+            for suspect in case.suspects(&report.rule, advice) {
+                if !self.fails(&suspect.without) {
+                    *advice = suspect.advice;
+                    break;
+                }
+            }
+        }
+        self.fresh.run.shared.has_skipped.set(has_skipped);
+        report
+    }
+
     fn fails(&mut self, case: &impl Case) -> bool {
         self.in_fresh_run(|run| case.check(run).is_err())
     }
 
     fn shrink<C: Case>(&mut self, mut case: C) -> C {
-        let limit = self.work + self.printing + SHRINK_WORK_MAX;
-        while let Some(smaller) = case
-            .smaller()
-            .into_iter()
-            .find(|smaller| self.work + self.printing < limit && self.fails(smaller))
-        {
-            case = smaller;
+        let start = self.work + self.printing;
+        let mut first = 0;
+        loop {
+            let mut candidates = case.smaller();
+            let count = candidates.len();
+            let mut order = (0..count).map(|at| (first + at) % count);
+            let found = order.find(|at| {
+                self.work + self.printing < start + SHRINK_WORK_MAX && self.fails(&candidates[*at])
+            });
+            let Some(at) = found else {
+                return case;
+            };
+            case = candidates.swap_remove(at);
+            // The candidates before this one have just passed, and most would pass again.
+            let is_costly = self.work + self.printing > start + SHRINK_WORK_CHEAP;
+            first = if is_costly && !C::SKIPS_TRIED { at } else { 0 };
         }
-        case
     }
 
     /// Runs a failing check again, and records what it does.
@@ -243,6 +303,11 @@ pub(crate) fn is_needless<T>(
             .map(Failure::report)
     };
     run.record.is_some() && verdict(false) == verdict(true)
+}
+
+/// The list without the item at an index.
+pub(crate) fn without_item<T: Clone>(items: &[T], at: usize) -> Vec<T> {
+    [&items[..at], &items[at + 1..]].concat()
 }
 
 /// The lists that lack a part of `items`: first a half, then a quarter, down to each single item.

@@ -1,5 +1,8 @@
-//! One long seeded run on one structure, for the bugs that wait behind a threshold: a sweep, a
-//! resize, a full block or a counter that wraps around.
+//! Long runs on one structure, for the bugs that wait behind a threshold.
+//!
+//! A seeded mix of calls finds a sweep, a resize, a full block or a counter that wraps around. But
+//! it spreads its items out, and interrupts every series. So a *burst* gives all the items to one
+//! call, or repeats one call, to find a limit on a call's work or a counter that gives up.
 //!
 //! Thousands of calls could be neither read nor shrunk one by one. So a run is a few Go loops,
 //! whose lengths follow from one size. Shrinking lowers the size, and then drops loops and lines.
@@ -97,6 +100,11 @@ pub(super) fn once<Step: Clone>(lines: &[Line<Step>]) -> Loop<Step> {
     rounds(0, lines)
 }
 
+/// The length of a burst in percent: past 1,024 for an exercise's own method, or else past 128.
+pub(super) fn burst_percent(is_newest: bool) -> i64 {
+    if is_newest { 100 } else { 13 }
+}
+
 /// The loops without the calls of methods that an exercise lacks.
 pub(super) fn without<Step>(methods: &[&str], mut loops: Vec<Loop<Step>>) -> Vec<Loop<Step>> {
     for Loop { lines, .. } in &mut loops {
@@ -113,34 +121,73 @@ pub(super) fn check<O: Oracle>(
     size: i64,
     loops: Vec<Loop<O::Step>>,
 ) -> Result<(), Rejected> {
+    if let Some(steps) = check_run(trial, start, size, loops)? {
+        trial.tried.push(text!(
+            "A long run of {steps} steps, in which the data grows to over 1,000 items. A bug that needs more would go unnoticed.",
+            "一个 {steps} 步的长序列，其间数据增长到 1,000 项以上。需要更大规模才会出现的 bug 查不出来。"
+        ));
+    }
+    Ok(())
+}
+
+/// Checks each burst on a structure of its own, which keeps a failing one cheap to shrink.
+pub(super) fn check_bursts<O: Oracle>(
+    trial: &mut Trial,
+    start: &dyn Fn(&mut Run) -> Result<O, Fault>,
+    bursts: Vec<Vec<Loop<O::Step>>>,
+) -> Result<(), Rejected> {
+    for loops in bursts {
+        if check_run(trial, start, SIZE, loops)?.is_none() {
+            // The program is slow, and the learner has waited long enough.
+            return Ok(());
+        }
+    }
+    trial.tried.push(text!(
+        "Bursts of over 1,000 calls of the same kind in a row.",
+        "连续 1,000 多次同类调用的突发序列。"
+    ));
+    Ok(())
+}
+
+/// Returns the number of steps. If the run is cut short, it says so in the trial instead.
+fn check_run<O: Oracle>(
+    trial: &mut Trial,
+    start: &dyn Fn(&mut Run) -> Result<O, Fault>,
+    size: i64,
+    loops: Vec<Loop<O::Step>>,
+) -> Result<Option<usize>, Rejected> {
+    let work_max = if trial.is_only_thresholds() {
+        WORK_MAX
+    } else {
+        trial.work.clamp(WORK_MIN, WORK_MAX)
+    };
     let progress = &Progress::default();
     let case = LongRun {
         start,
         size,
         loops,
-        work_max: trial.work.clamp(WORK_MIN, WORK_MAX),
+        work_max,
         is_shrunk: false,
         tried: 0,
         progress,
     };
-    let result = trial.check([case], |_| {
+    let result = trial.check_threshold([case], |_| {
         let steps = progress.steps.get();
-        if progress.is_cut.get() {
-            return text!(
-                "Only the first {steps} steps of a long run, because your code then took too long. The judge cannot tell whether it would have finished.",
-                "长序列只检查了前 {steps} 步，因为你的代码随后耗时太长。判题程序无法判断它最终能否运行完。"
-            );
-        }
         text!(
-            "A long run of {steps} steps, in which the data grows to over 1,000 items. A bug that needs more would go unnoticed.",
-            "一个 {steps} 步的长序列，其间数据增长到 1,000 项以上。需要更大规模才会出现的 bug 查不出来。"
+            "Only the first {steps} steps of a long run, because your code then took too long. The judge cannot tell whether it would have finished.",
+            "长序列只检查了前 {steps} 步，因为你的代码随后耗时太长。判题程序无法判断它最终能否运行完。"
         )
     });
-    trial.is_cut |= progress.is_cut.get();
     result.map_err(|report| match progress.stuck.get() {
         Some(_) if report.rule == "endless" => unfinished(*report),
         _ => report,
-    })
+    })?;
+    if progress.is_cut.get() {
+        trial.is_cut = true;
+        return Ok(None);
+    }
+    trial.tried.pop();
+    Ok(Some(progress.steps.get()))
 }
 
 /// Rewords the report on an endless call, for one that the task allows to be slow.
@@ -171,8 +218,8 @@ fn unfinished(mut report: Report) -> Rejected {
 /// Where to look if only a long run fails.
 pub(super) fn advice() -> Sentence {
     text!(
-        "The short cases were right. What does your code do only at a certain size, or after many calls? Does it sweep, rebuild, resize or reset something, start a new block, skip a copy or a check, or overflow a small integer?",
-        "较短的用例都没有出错。你的代码有没有只在达到一定规模或调用很多次之后才做的事？比如清理、重建、扩缩容、重置、开始一个新的块、省去复制或检查，或者很小的整数类型发生溢出。"
+        "The short cases were right. What does your code do only at a certain size, or after many calls? Does a call stop after a fixed number of items, or give up after a number of repeats? Does it sweep, rebuild, resize or reset something, start a new block, skip a copy or a check, or overflow a small integer?",
+        "较短的用例都没有出错。你的代码有没有只在达到一定规模或调用很多次之后才做的事？是不是某次调用处理了固定数量的数据就停下，或者重复若干次之后就放弃？也可能是清理、重建、扩缩容、重置、开始一个新的块、省去复制或检查，或者很小的整数类型发生溢出。"
     )
 }
 
@@ -234,6 +281,8 @@ struct LongRun<'a, O: Oracle> {
 }
 
 impl<O: Oracle> Case for LongRun<'_, O> {
+    const SKIPS_TRIED: bool = true;
+
     fn check(&self, run: &mut Run) -> Result<(), Failure> {
         let limit = run.work() + self.work_max;
         let mut oracle = (self.start)(run)?;
@@ -343,12 +392,9 @@ impl<O: Oracle> LongRun<'_, O> {
         let size = format!("size := {}", self.size);
         for helper in [&*size, "intn := fake.Seeded(1)"].iter().chain(O::HELPERS) {
             let outer = helper.lines().filter(|line| !line.starts_with('\t'));
-            let (name, _) = outer
-                .rev()
-                .find_map(|line| line.split_once(" := "))
-                .expect("it declares");
-            let mut lines = self.loops[..=at].iter().flat_map(|each| &each.lines);
-            if lines.any(|line| mentions(line.code, name)) {
+            let mut declarations = outer.filter_map(|line| line.split_once(" := "));
+            let lines = self.loops[..=at].iter().flat_map(|each| &each.lines);
+            if declarations.any(|(name, _)| lines.clone().any(|line| mentions(line.code, name))) {
                 run.note(|| (*helper).to_owned());
             }
         }

@@ -13,6 +13,7 @@ mod memory;
 mod mistakes;
 mod picture;
 mod script;
+mod suspects;
 mod work;
 
 use calls::WORDS_DRIVER;

@@ -73,6 +73,18 @@ pub(crate) fn programs(lesson_id: &str, name: &str) -> [String; 2] {
     }
 }
 
+/// An exercise's solution, in which the last occurrence of each text is replaced.
+pub(crate) fn mutant(name: &str, replacements: &[(&str, &str)]) -> String {
+    let [_, mut program] = programs(lesson_of(name), name);
+    for (right, wrong) in replacements {
+        let at = program
+            .rfind(right)
+            .unwrap_or_else(|| panic!("{name} has no `{right}`"));
+        program.replace_range(at..at + right.len(), wrong);
+    }
+    program
+}
+
 /// A bug, as the rule that must name it, and the replacements that put it into the lesson's solution.
 struct Bug(&'static str, &'static [(&'static str, &'static str)]);
 
@@ -125,13 +137,7 @@ fn check_exercise(lesson_id: &str, name: &str, others: &[&str], bugs: &[Bug]) ->
     let mut reports = Vec::new();
     let mut misnamed = String::new();
     for (at, Bug(rule, replacements)) in bugs.iter().enumerate() {
-        let mut program = solution.clone();
-        for (right, wrong) in *replacements {
-            let found = program
-                .rfind(right)
-                .unwrap_or_else(|| panic!("{name} has no `{right}`"));
-            program.replace_range(found..found + right.len(), wrong);
-        }
+        let program = mutant(name, replacements);
         let (report, _) = comparison.judge(&program);
         if report.rule != *rule {
             let found = &report.rule;
@@ -167,7 +173,7 @@ pub(crate) fn text(report: &Report) -> String {
 }
 
 /// A wrong program gets a small case, and a picture that fits.
-fn check_report(report: &Report) {
+pub(crate) fn check_report(report: &Report) {
     let what = text(report);
     assert!(
         report.headline.en() != report.headline.zh(),

@@ -130,8 +130,13 @@ impl Comparison {
 /// The number of runs, and their digest.
 fn summary(runs: &[Vec<i64>]) -> String {
     let mut digest = 0_u64;
-    for number in runs.iter().flatten() {
-        digest = (digest.rotate_left(5) ^ *number as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    for run in runs {
+        // There are millions, and an iterator is slow without optimisation.
+        let mut rest = &run[..];
+        while let [number, later @ ..] = rest {
+            digest = (digest.rotate_left(5) ^ *number as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+            rest = later;
+        }
     }
     format!("{digest:016x}, {} runs", runs.len())
 }

@@ -4,6 +4,9 @@ use lesson::Sentence;
 
 use super::calls::{Call, Session};
 
+/// More errors in a row than the short cases have.
+const LONG_OUTAGE: i64 = 8;
+
 pub(super) fn on_worker(session: &Session, call: &Call) -> Sentence {
     let layout = session.script.layout;
     let capacity = layout.step_max() + 1;
@@ -45,6 +48,17 @@ pub(super) fn on_negative(session: &Session, id: i64) -> Sentence {
         text!(
             "The ID {id} is negative. Does this call pass a negative value to `Pack`, such as a sequence number that has overflowed its type?",
             "ID {id} 是负数。这次调用是不是给 `Pack` 传了负值，比如超出了类型范围的序列号？"
+        )
+    })
+}
+
+/// Short outages come first, so a long one that shrinking has left is the likely cause.
+pub(super) fn on_outage(session: &Session) -> Option<Sentence> {
+    let errors = session.errors.max(session.errors_before_id);
+    (errors >= LONG_OUTAGE).then(|| {
+        text!(
+            "In this case {errors} calls in a row returned an error. Do you count or time the errors, and then skip a check or change your state? The rules hold however long an outage lasts.",
+            "这个用例里连续有 {errors} 次调用返回了错误。你是不是对错误计数或计时，之后就跳过某项检查，或者改变了状态？无论故障持续多久，规则都不变。"
         )
     })
 }
@@ -151,22 +165,29 @@ pub(super) fn cause(session: &Session, position: usize) -> Cause {
             advice,
         };
     }
-    if session.has_gone_back {
-        let advice = text!(
+    let advice = if session.has_failed_save {
+        text!(
+            "A `Save` failed in this case. Does the call in which it fails change the last timestamp or the sequence?",
+            "这个用例里有一次 `Save` 失败了。它所在的那次调用，是不是改动了上次的时间戳或序列号？"
+        )
+    } else if session.has_gone_back {
+        text!(
             "Can the last timestamp decrease, or the sequence restart without a later timestamp? Check the paths that wait or return an error too.",
             "上次的时间戳会不会变小？序列号会不会在时间戳没有变大时归 0？等待和返回错误的路径也要检查。"
-        );
-        let phrase = text!(" after a clock rollback", "时钟回拨之后，");
+        )
+    } else {
+        text!(
+            "Does the sequence count up within a millisecond, and restart only with a later timestamp? Is the timestamp in the ID the one that you remember?",
+            "序列号是否在同一毫秒内递增，并且只在时间戳变大时才归 0？ID 里的时间戳与你记下的是同一个吗？"
+        )
+    };
+    if session.has_gone_back {
         return Cause {
             rule: "duplicate-rollback",
-            phrase,
+            phrase: text!(" after a clock rollback", "时钟回拨之后，"),
             advice,
         };
     }
-    let advice = text!(
-        "Does the sequence count up within a millisecond, and restart only with a later timestamp? Is the timestamp in the ID the one that you remember?",
-        "序列号是否在同一毫秒内递增，并且只在时间戳变大时才归 0？ID 里的时间戳与你记下的是同一个吗？"
-    );
     Cause {
         rule: "duplicate",
         phrase: Sentence::default(),

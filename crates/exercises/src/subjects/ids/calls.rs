@@ -56,6 +56,10 @@ pub(super) struct Session<'s> {
     pub has_ticked_in_call: bool,
     pub has_failed_save: bool,
     pub has_other: bool,
+    /// The calls of `Next` that have failed since the latest ID or crash.
+    pub errors: i64,
+    /// The most that had failed in a row when a call then returned an ID.
+    pub errors_before_id: i64,
     /// The stored number before and after a `Save` that lowered it.
     pub lowered: Option<(i64, i64)>,
     pub ids: Vec<i64>,
@@ -88,6 +92,8 @@ impl<'s> Session<'s> {
             has_ticked_in_call: false,
             has_failed_save: false,
             has_other: false,
+            errors: 0,
+            errors_before_id: 0,
             lowered: None,
             ids: Vec::new(),
             inherited: 0,
@@ -187,6 +193,7 @@ impl<'s> Session<'s> {
                     self.inherited_bound = self.saved;
                     self.recovers_until = self.latest.max(self.clock) + RECOVERY_MS;
                     self.has_failed_save = false;
+                    self.errors = 0;
                     (self.saves, self.uptime) = (0, 0);
                     self.remember(run, None, || text!("Crash and restart", "崩溃并重启"));
                     self.start(run, true)?;
@@ -379,6 +386,12 @@ impl<'s> Session<'s> {
             None if !is_overdue => text!("Next at {clock}: an error", "在 {clock} 调用 Next：报错"),
             _ => text!("Next at {clock}", "在 {clock} 调用 Next"),
         });
+        if id.is_some() {
+            self.errors_before_id = self.errors_before_id.max(self.errors);
+            self.errors = 0;
+        } else {
+            self.errors += 1;
+        }
         let wrong = if is_overdue {
             Some(Wrong::Blocks)
         } else {

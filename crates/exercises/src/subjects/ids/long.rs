@@ -5,7 +5,7 @@ use std::cell::Cell;
 use super::calls::Session;
 use super::layout;
 use super::scripts::Step::{self, CallWithoutDisk, Calls, Clock, End, Loop, Restart};
-use super::scripts::{BACK, NEXT, RECOVER, Script, TICK};
+use super::scripts::{BACK, HOUR_MS, NEXT, RECOVER, Script, TICK};
 use crate::trial::{Rejected, Trial};
 
 /// Just past the thresholds 1,000 and 1,024, and 100 and 128.
@@ -13,10 +13,15 @@ const MANY: i64 = 1_030;
 const SOME: i64 = 130;
 /// The rounds from which a loop's work is estimated.
 const SAMPLE: i64 = 3;
+/// The instructions of an outage. They are enough for all rounds if each call polls for 5 ms.
+const OUTAGE_WORK: u64 = 4_000_000;
 
 /// `steps` are those that the exercise allows.
 pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
     let has_store = steps.contains(&Restart);
+    if steps.contains(&BACK) {
+        check_outages(trial, has_store)?;
+    }
     let crash: &[Step] = if has_store { &[Restart, NEXT] } else { &[] };
     let (earlier_work, is_short) = (trial.work, Cell::new(false));
     // A right program may wait 100 ms in each round, so a loop gets a share of the work so far.
@@ -36,11 +41,8 @@ pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
                 ..Script::narrow(&steps, has_store)
             }
         };
-        let [once, more] = [1, 1 + SAMPLE].map(|rounds| {
-            trial.in_fresh_run(|run| Session::play(&script(rounds), run).unwrap_or(0))
-        });
-        let work = more.saturating_sub(once) / SAMPLE as u64;
-        let rounds = ((earlier_work * percent / 100 / work.max(1)) as i64).clamp(1, most);
+        let work = round_work(trial, &script);
+        let rounds = ((earlier_work * percent / 100 / work) as i64).clamp(1, most);
         is_short.update(|earlier| earlier || rounds < most);
         let result = trial.check([script(rounds)], |_| Default::default());
         result.map(|()| {
@@ -93,6 +95,57 @@ pub(super) fn check(trial: &mut Trial, steps: &[Step]) -> Result<(), Rejected> {
     }
     trial.tried.extend(tried);
     Ok(())
+}
+
+/// Calls that may all fail, one after another. A program must not give up and issue a wrong ID.
+fn check_outages(trial: &mut Trial, has_store: bool) -> Result<(), Rejected> {
+    // The clock goes on, but stays behind.
+    let behind = [Clock(HOUR_MS), NEXT, Clock(-HOUR_MS)];
+    let recovered = [Clock(HOUR_MS), Calls(2)];
+    let calls = check_outage(trial, has_store, [&behind, &[NEXT, RECOVER], &recovered])?;
+    trial.tried.push(text!(
+        "{calls} calls in a row while the clock is behind.",
+        "时钟落后期间连续调用 {calls} 次。"
+    ));
+    if has_store {
+        // If a call has issued an ID that no save covers, the first after the crash is smaller.
+        let later = [NEXT, Clock(HOUR_MS)];
+        let crash = [Restart, Clock(-HOUR_MS / 2), NEXT, Clock(HOUR_MS), NEXT];
+        let calls = check_outage(trial, true, [&later, &[CallWithoutDisk], &crash])?;
+        trial.tried.push(text!(
+            "{calls} calls in a row while every `Save` fails.",
+            "`Save` 一直失败期间连续调用 {calls} 次。"
+        ));
+        let calls = check_outage(trial, true, [&[NEXT, Restart], &[NEXT], &[RECOVER, NEXT]])?;
+        trial.tried.push(text!(
+            "{calls} calls in a row right after a crash.",
+            "崩溃之后立即连续调用 {calls} 次。"
+        ));
+    }
+    Ok(())
+}
+
+/// Repeats `body`, and returns how often. A program that waits in each call gets fewer rounds.
+fn check_outage(
+    trial: &mut Trial,
+    has_store: bool,
+    [before, body, after]: [&[Step]; 3],
+) -> Result<i64, Rejected> {
+    let script = |rounds| {
+        let steps = [before, &[Loop(rounds)], body, &[End], after].concat();
+        Script::narrow(&steps, has_store)
+    };
+    let rounds = ((OUTAGE_WORK / round_work(trial, &script)) as i64).clamp(SOME, MANY);
+    trial.check_threshold([script(rounds)], |_| Default::default())?;
+    trial.tried.pop();
+    Ok(rounds)
+}
+
+/// Estimates the instructions of one round of a script's loop. They are at least 1.
+fn round_work(trial: &mut Trial, script: &dyn Fn(i64) -> Script) -> u64 {
+    let [once, more] = [1, 1 + SAMPLE]
+        .map(|rounds| trial.in_fresh_run(|run| Session::play(&script(rounds), run).unwrap_or(0)));
+    (more.saturating_sub(once) / SAMPLE as u64).max(1)
 }
 
 /// A step as a line of a loop. Setting the clock after a call restarts its count of readings.

@@ -3,7 +3,9 @@
 use ids::Parts;
 use lesson::Sentence;
 
-use super::advice::{cause, on_blocking, on_negative, on_refusing, on_waiting, on_worker};
+use super::advice::{
+    cause, on_blocking, on_negative, on_outage, on_refusing, on_waiting, on_worker,
+};
 use super::calls::{Call, FIRST_SAVES, RECOVERY_MS, SAVE_INTERVAL_MS, Session, WAIT_MS};
 use crate::trial::Mistake;
 
@@ -53,6 +55,9 @@ impl Wrong {
         }
         if let Some(id @ ..-1) = call.id {
             mistake.advice = on_negative(session, id);
+        }
+        if let Some(advice) = on_outage(session) {
+            mistake.advice = advice;
         }
         // Shrinking has tried the case with an early clock.
         let clock = call.clock;

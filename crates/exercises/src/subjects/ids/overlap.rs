@@ -130,6 +130,9 @@ const SCENARIOS: [Scenario; 4] = [
 ];
 
 pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
+    scripts::check_pack(trial)?;
+    // The cases for one goroutine have it again.
+    trial.tried.pop();
     // An error, and the call after it.
     let behind = Scenario {
         start: HOUR_MS + 1_000,

@@ -35,7 +35,7 @@ pub(super) const NEXT: Step = Step::Calls(1);
 pub(super) const TICK: Step = Step::Clock(1);
 pub(super) const BACK: Step = Step::Clock(-1);
 pub(super) const RECOVER: Step = Step::Clock(RECOVERY_MS + 1);
-const HOUR_MS: i64 = 3_600_000;
+pub(super) const HOUR_MS: i64 = 3_600_000;
 
 #[derive(Clone)]
 pub(super) struct Script {
@@ -67,6 +67,8 @@ impl Case for Script {
 
     fn smaller(&self) -> Vec<Script> {
         let mut lists = without_parts(&self.steps);
+        // Each try of a loop is a long run, which a smaller step of the clock is not worth.
+        let has_loop = self.steps.iter().any(|step| matches!(step, Step::Loop(_)));
         for (at, step) in self.steps.iter().enumerate() {
             let simpler: Vec<Step> = match *step {
                 Step::Calls(count) => below(count, 1).map(Step::Calls).collect(),
@@ -74,6 +76,7 @@ impl Case for Script {
                 Step::Steady(count, gap) => below(count, 1)
                     .map(|count| Step::Steady(count, gap))
                     .collect(),
+                Step::Clock(_) if has_loop => Vec::new(),
                 Step::Clock(ms) => below(ms.abs(), 1)
                     .take(3)
                     .map(|less| Step::Clock(less * ms.signum()))
@@ -94,17 +97,23 @@ impl Case for Script {
     }
 }
 
+/// It comes first, or the advice would blame `Next` for a mistake in `Pack`.
+pub(super) fn check_pack(trial: &mut Trial) -> Result<(), Rejected> {
+    pack::check_wide(trial, 10)
+}
+
 pub(super) fn check_sequence(trial: &mut Trial) -> Result<(), Rejected> {
+    check_pack(trial)?;
     let steps = [NEXT, TICK, Step::CallAcross(1)];
     check_short(trial, &steps, 5, false)?;
     check_random(trial, &steps, &[], false)?;
     check_wide(trial, false)?;
     check_two_generators(trial, false)?;
-    pack::check_wide(trial, 10)?;
     long::check(trial, &steps)
 }
 
 pub(super) fn check_rollback(trial: &mut Trial) -> Result<(), Rejected> {
+    check_pack(trial)?;
     check_known_rollbacks(trial, false)?;
     let steps = [NEXT, TICK, BACK, Step::CallAcross(1), Step::CallAcross(-1)];
     check_short(trial, &steps, 4, false)?;
@@ -112,11 +121,11 @@ pub(super) fn check_rollback(trial: &mut Trial) -> Result<(), Rejected> {
     check_random(trial, &steps, &rare, false)?;
     check_wide(trial, false)?;
     check_two_generators(trial, false)?;
-    pack::check_wide(trial, 10)?;
     long::check(trial, &steps)
 }
 
 pub(super) fn check_restart(trial: &mut Trial) -> Result<(), Rejected> {
+    check_pack(trial)?;
     let steps = [NEXT, Step::Restart, TICK, BACK, Step::CallWithoutDisk];
     check_short(trial, &steps, 4, true)?;
     let (hour, hour_back) = (Step::Clock(HOUR_MS), Step::Clock(-HOUR_MS));
@@ -133,6 +142,7 @@ pub(super) fn check_restart(trial: &mut Trial) -> Result<(), Rejected> {
         [&[NEXT][..], &[Step::Restart; 12], &[RECOVER, NEXT]].concat(),
         [&[Step::Restart, NEXT].repeat(12), &[RECOVER, NEXT][..]].concat(),
         [NEXT, TICK].repeat(5),
+        vec![NEXT, hour, Step::CallWithoutDisk, hour_back, NEXT],
     ];
     // The nearer a generator is to the allowed rate of saves, the longer it takes to exceed it.
     // The crash then finds a bound that has run further ahead with each save.
@@ -176,7 +186,6 @@ pub(super) fn check_restart(trial: &mut Trial) -> Result<(), Rejected> {
         )
     })?;
     check_two_generators(trial, true)?;
-    pack::check_wide(trial, 10)?;
     long::check(trial, &steps)
 }
 
@@ -224,13 +233,10 @@ fn check_known_rollbacks(trial: &mut Trial, has_store: bool) -> Result<(), Rejec
             ..Script::narrow(&[&[Step::Clock(HOUR_MS)], steps].concat(), has_store)
         })
     });
-    let (ahead, back) = (Step::Clock(4_000), Step::Clock(-4_000));
-    let outage = [ahead, NEXT, back, Step::Calls(100), ahead, two];
-    let outage = Script::narrow(&outage, has_store);
-    trial.check(scripts.chain([outage]), |count| {
+    trial.check(scripts, |count| {
         text!(
-            "{count} runs with rollbacks of 1 ms to an hour, between calls or during one, and up to 100 calls before the clock recovers.",
-            "{count} 次运行：时钟在调用之间或调用期间回拨 1 毫秒到 1 小时，时钟恢复之前最多调用 100 次。"
+            "{count} runs with rollbacks of 1 ms to an hour, between calls or during one.",
+            "{count} 次运行：时钟在调用之间或调用期间回拨 1 毫秒到 1 小时。"
         )
     })
 }

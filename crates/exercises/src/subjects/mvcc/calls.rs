@@ -27,6 +27,7 @@ const KEPT: i64 = 10;
 const DESCRIBE_ERROR: i64 = 11;
 const FILL_DOWN: i64 = 12;
 const RECREATE: i64 = 13;
+const LENGTHS: i64 = 14;
 
 /// What the caller does with the slice that `Changes` returns.
 #[derive(Clone, Copy, PartialEq)]
@@ -41,6 +42,9 @@ const FIELDS: usize = 5;
 
 /// Stands for the byte 0xff, which is not valid UTF-8. Decoding turns it into the word before it.
 const BINARY: &str = "\\xff";
+
+/// Stands for a string from the learner's store that is no word.
+const UNKNOWN: &str = "?";
 
 /// Declares lists of words, and all of them in one list for the judge and for the driver.
 macro_rules! words {
@@ -60,6 +64,8 @@ words! {
         "\x00", "deleted", "DELETED", "<deleted>", "__deleted__",
         "tombstone", "<tombstone>", "__tombstone__"
     ];
+    /// Pairs whose lengths fit no `uint8`, no 1 KiB and no `uint16`. The driver expands `x{n}`.
+    LONG = ["x{299}a", "x{299}b", "x{1099}a", "x{1099}b", "x{69999}a", "x{69999}b"];
     /// Pairs of keys that a store may confuse with each other or with `a`, if it joins a key with a
     /// number, normalises, hashes or cuts it.
     LOOKALIKES = [
@@ -71,8 +77,22 @@ words! {
     ];
 }
 
-/// A word as a Go literal.
+/// The letters `x` at the start of a [`LONG`] word, and its last letter.
+fn expansion(word: &str) -> Option<(usize, &str)> {
+    let (count, last) = word.strip_prefix("x{")?.split_once('}')?;
+    Some((count.parse().ok()?, last))
+}
+
+/// The bytes of a word that is [`LONG`].
+pub(super) fn long_length(word: &str) -> Option<usize> {
+    expansion(word).map(|(count, last)| count + last.len())
+}
+
+/// A word as a Go expression.
 pub(super) fn quoted(word: &str) -> String {
+    if let Some((count, last)) = expansion(word) {
+        return format!("strings.Repeat(\"x\", {count})+{last:?}");
+    }
     if word == BINARY {
         return format!("\"{word}\"");
     }
@@ -104,7 +124,7 @@ fn word(number: i64) -> &'static str {
         return new_key(number - FIRST_NEW_KEY);
     }
     let index = usize::try_from(number).ok();
-    index.and_then(|index| WORDS.get(index)).unwrap_or(&"?")
+    index.and_then(|index| WORDS.get(index)).unwrap_or(&UNKNOWN)
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -173,6 +193,16 @@ impl Version {
 }
 
 impl Answer {
+    /// Whether a record has a key or a value that no script uses.
+    pub(super) fn has_unknown(&self) -> bool {
+        let is_unknown = |version: &Version| version.key == UNKNOWN || version.value == UNKNOWN;
+        match self {
+            Answer::Found(version) => is_unknown(version),
+            Answer::Changes(versions) => versions.iter().any(is_unknown),
+            _ => false,
+        }
+    }
+
     pub(super) fn is_error(&self) -> bool {
         matches!(
             self,
@@ -182,6 +212,17 @@ impl Answer {
 }
 
 impl Call {
+    /// The method's name.
+    pub(super) fn method(self) -> &'static str {
+        match self {
+            Call::Put(..) => "Put",
+            Call::Get(..) => "Get",
+            Call::Delete(_) => "Delete",
+            Call::Compact(_) => "Compact",
+            Call::Changes(_) => "Changes",
+        }
+    }
+
     pub(super) fn on_yours(self, run: &mut Run, handling: Handling) -> Result<Answer, Fault> {
         let result = match self {
             Call::Put(key, value) => run.call(PUT, &[number(key), number(value)]),
@@ -283,6 +324,11 @@ pub(super) fn kept_changes(run: &mut Run) -> Result<Answer, Fault> {
     Ok(Answer::Changes(
         numbers.chunks(FIELDS).map(Version::decode).collect(),
     ))
+}
+
+/// The bytes of the key and the value of the latest record that had a string which is no word.
+pub(super) fn unknown_lengths(run: &mut Run) -> Result<[i64; 2], Fault> {
+    run.call_for(LENGTHS, &[])
 }
 
 pub(super) fn last_error(run: &mut Run) -> Result<Unexpected, Fault> {

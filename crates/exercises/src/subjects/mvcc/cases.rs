@@ -2,7 +2,7 @@
 
 use fastrand::Rng;
 
-use super::calls::{Call, KEYS, LOOKALIKES, MARKERS, VALUES};
+use super::calls::{Call, KEYS, LONG, LOOKALIKES, MARKERS, VALUES};
 use super::script::{Habit, Script, engine};
 use super::{long, memory, work};
 use crate::trial::{Rejected, Trial, sequences};
@@ -135,6 +135,30 @@ fn check_unusual(trial: &mut Trial, exercise: Exercise) -> Result<(), Rejected> 
         text!(
             "{count} sequences with keys that are easy to confuse, such as `a`, `a1` and `a/1`, or with a revision far in the future.",
             "{count} 个调用序列，使用容易混淆的键（比如 `a`、`a1` 和 `a/1`），或者远在将来的版本号。"
+        )
+    })?;
+    check_long_words(trial, exercise)
+}
+
+fn check_long_words(trial: &mut Trial, exercise: Exercise) -> Result<(), Rejected> {
+    let script = |keys: &[&'static str], values: &[&'static str]| {
+        let reads = [Call::Get(keys[0], 0), Call::Get(keys[1], 0)];
+        let mut calls = vec![Call::Put(keys[0], values[0]), Call::Put(keys[1], values[1])];
+        calls.extend(reads);
+        calls.extend([Call::Put(keys[0], values[1]), Call::Get(keys[0], 3)]);
+        calls.extend((exercise >= Exercise::Delete).then_some(Call::Delete(keys[0])));
+        calls.extend((exercise >= Exercise::Compact).then_some(Call::Compact(3)));
+        calls.extend((exercise >= Exercise::Changes).then_some(Call::Changes(3)));
+        calls.extend(reads);
+        Script::new(calls)
+    };
+    let values = LONG.chunks(2).map(|pair| script(KEYS, pair));
+    // The longest pair would be too much for a right store that has a node for each byte of a key.
+    let keys = LONG.chunks(2).take(2).map(|pair| script(pair, VALUES));
+    trial.check_threshold(values.chain(keys), |_| {
+        text!(
+            "Values of up to 70,000 bytes, and keys of up to 1,100.",
+            "最长 70,000 字节的值，以及最长 1,100 字节的键。"
         )
     })
 }

@@ -3,6 +3,7 @@
 var s *code.Store
 var padding string
 var kept []code.Record
+var unknown code.Record
 var remove func(key string) int
 var compact func(rev int) error
 var changes func(from int) ([]code.Record, error)
@@ -11,7 +12,11 @@ var numbers = map[string]int{}
 
 func init() {
 	for i, word := range words {
-		numbers[word] = i + 1
+		if len(word) > 2 && word[:2] == "x{" {
+			count, _ := strconv.Atoi(word[2 : len(word)-2])
+			words[i] = strings.Repeat("x", count) + word[len(word)-1:]
+		}
+		numbers[words[i]] = i + 1
 	}
 }
 
@@ -23,11 +28,18 @@ func name(n int) string {
 	return "k" + strconv.Itoa(1000+n)
 }
 
+// errors.Is takes hundreds of instructions. For two unrelated pointers, == is a shortcut.
+var arePlain = isPointer(code.ErrCompacted) && isPointer(code.ErrFutureRev) && !errors.Is(code.ErrFutureRev, code.ErrCompacted)
+
+func isPointer(err error) bool { return fmt.Sprintf("%T", err)[0] == '*' }
+
 func status(err error) []int {
 	switch {
 	case err == nil:
 		return []int{0}
-	case errors.Is(err, code.ErrCompacted):
+	case arePlain && err == error(code.ErrFutureRev):
+		return []int{2}
+	case arePlain && err == error(code.ErrCompacted), errors.Is(err, code.ErrCompacted):
 		return []int{1}
 	case errors.Is(err, code.ErrFutureRev):
 		return []int{2}
@@ -37,7 +49,11 @@ func status(err error) []int {
 }
 
 func encode(to []int, kv code.Record) []int {
-	return append(to, numbers[kv.Key]-1, numbers[kv.Value]-1, kv.CreateRev, kv.ModRev, kv.Version)
+	key, value := numbers[kv.Key]-1, numbers[kv.Value]-1
+	if key|value < 0 {
+		unknown = kv
+	}
+	return append(to, key, value, kv.CreateRev, kv.ModRev, kv.Version)
 }
 
 func call(op int, a []int) (result []int) {
@@ -46,7 +62,9 @@ func call(op int, a []int) (result []int) {
 		s = code.NewStore()
 	case 1:
 		key := name(a[0])
-		numbers[key] = a[0] + 1
+		if a[0] >= len(words) {
+			numbers[key] = a[0] + 1
+		}
 		return []int{0, s.Put(key, words[a[1]])}
 	case 2:
 		kv, err := s.Get(name(a[0]), a[1])
@@ -61,11 +79,14 @@ func call(op int, a []int) (result []int) {
 			kept = list
 		}
 		result = status(err)
+		if len(list) > 0 {
+			result = append(make([]int, 0, 1+5*len(list)), result[0])
+		}
 		for i := range list {
 			result = encode(result, list[i])
-			if a[1] == 1 {
-				list[i] = code.Record{}
-			}
+		}
+		if a[1] == 1 {
+			clear(list)
 		}
 	case 6:
 		for i := a[0]; i < a[1]; i++ {
@@ -122,6 +143,8 @@ func call(op int, a []int) (result []int) {
 	case 13:
 		s.Put("b", "x")
 		remove("b")
+	case 14:
+		return []int{len(unknown.Key), len(unknown.Value)}
 	}
 	return result
 }

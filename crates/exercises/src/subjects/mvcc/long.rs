@@ -6,7 +6,9 @@ use super::calls::{self, Answer, Call, Handling, VALUES, new_key};
 use super::cases::Exercise;
 use super::{mistakes, picture, script};
 use crate::run::Run;
-use crate::subjects::long_run::{self, Oracle, SIZE, line, once, rounds, without};
+use crate::subjects::long_run::{
+    self, Loop, Oracle, SIZE, burst_percent, line, once, rounds, without,
+};
 use crate::trial::{Failure, Rejected, Trial};
 use Call::{Changes, Compact, Delete, Get, Put};
 
@@ -39,7 +41,41 @@ pub(super) fn check(trial: &mut Trial, exercise: Exercise) -> Result<(), Rejecte
     ];
     let lacking = &["Delete", "Compact", "Changes"][exercise as usize..];
     let start = |run: &mut Run| calls::new_store(run).map(|()| History { engine: script::engine(), calls: Vec::new() });
-    long_run::check(trial, &start, SIZE, without(lacking, loops))
+    long_run::check(trial, &start, SIZE, without(lacking, loops))?;
+    long_run::check_bursts(trial, &start, bursts(exercise))
+}
+
+#[rustfmt::skip]
+fn bursts(exercise: Exercise) -> Vec<Vec<Loop<Call>>> {
+    let put = || line(r#"s.Put("a", "x")"#, |_| Put("a", "x"));
+    let get = || line(r#"s.Get("a", 0)"#, |_| Get("a", 0));
+    let compact = || line("s.Compact(3)", |_| Compact(3));
+    // These calls must fail, or change nothing, however often they come.
+    let calls = [
+        (Exercise::Get, line(r#"s.Get("a", 9)"#, |_| Get("a", 9))),
+        (Exercise::Delete, line(r#"s.Delete("b")"#, |_| Delete("b"))),
+        (Exercise::Compact, compact()),
+        (Exercise::Compact, line(r#"s.Get("a", 2)"#, |_| Get("a", 2))),
+        (Exercise::Changes, line("s.Changes(2)", |_| Changes(2))),
+    ];
+    let mut futile = vec![once(&[put(), put()])];
+    for (first, call) in calls {
+        if exercise >= first {
+            futile.push(rounds(burst_percent(exercise == first), &[call]));
+        }
+    }
+    futile.push(once(&[put(), get()]));
+    if exercise < Exercise::Compact {
+        return vec![futile];
+    }
+    // One compaction must keep nearly all of a key's versions, and the next must drop them.
+    let one_key = vec![
+        rounds(100, &[put()]),
+        once(&[compact(), line(r#"s.Get("a", 3)"#, |_| Get("a", 3)), get()]),
+        once(&[line(r#"s.Delete("a")"#, |_| Delete("a")), line("s.Compact(size + 2)", |round| Compact(round.size + 2)), get()]),
+        once(&[put(), get()]),
+    ];
+    vec![one_key, futile]
 }
 
 struct History {

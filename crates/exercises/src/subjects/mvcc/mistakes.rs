@@ -3,7 +3,7 @@
 use lesson::Sentence;
 
 use super::calls::{Answer, Call, LOOKALIKES, MARKERS, Version};
-use super::script::{Step, has_lookalike};
+use super::script::{Step, has_lookalike, longest_word};
 use crate::trial::Mistake;
 
 type Str = &'static str;
@@ -87,6 +87,13 @@ const ALTERED: Kind = Kind(
     "你的存储改动了值。",
     "A value may be any bytes, even ones that are not valid UTF-8. Do you trim, split or shorten it, or convert it to runes or JSON?",
     "值可以是任意字节，甚至不是合法的 UTF-8。你是不是去掉了它的空白，对它做了拆分或截断，或者把它转成了 rune 或 JSON？",
+);
+const LONG_DATA: Kind = Kind(
+    "long-data",
+    "Your store mishandles a long key or value.",
+    "你的存储没有正确处理很长的键或值。",
+    "Short ones were right, and the task sets no limit. Do you shorten or refuse a long one, copy it into a buffer of fixed size, or keep its length in a small integer?",
+    "较短的键和值没有出错，而题目没有限制长度。你是不是截断或拒绝了很长的数据，把它复制到了定长的缓冲区里，或者用很小的整数类型保存它的长度？",
 );
 const NOT_YET: Kind = Kind(
     "refused",
@@ -217,6 +224,14 @@ const SHARED_STATE: Kind = Kind(
 
 pub(super) fn of(step: &Step) -> Mistake {
     let is_marker = |call: &Call| matches!(call, Call::Put(_, value) if MARKERS.contains(value));
+    if let Some(length) = longest_word(step.earlier).max(longest_word(&[step.call])) {
+        let evidence = evidence(step);
+        let (en, zh) = evidence.both();
+        return LONG_DATA.with(text!(
+            "{en} The long string has {length} bytes.",
+            "{zh}这个长字符串有 {length} 字节。"
+        ));
+    }
     let asked = match step.call {
         Call::Get(_, rev @ 1..) | Call::Changes(rev) => Some(rev),
         _ => None,
@@ -248,6 +263,15 @@ pub(super) fn of(step: &Step) -> Mistake {
         _ => REFUSED,
     };
     kind.with(evidence(step))
+}
+
+/// Explains the `?` that stands for a string which no call has passed.
+pub(super) fn add_lengths(mistake: &mut Mistake, [key, value]: [i64; 2]) {
+    let (en, zh) = mistake.evidence.both();
+    mistake.evidence = text!(
+        "{en} `?` is a string that no call passed. In your record, `len(Key)` is {key} and `len(Value)` is {value}.",
+        "{zh}`?` 表示没有哪次调用传入过的字符串。在你的记录里，`len(Key)` 是 {key}，`len(Value)` 是 {value}。"
+    );
 }
 
 pub(super) fn shared_slice(step: &Step) -> Mistake {

@@ -3,7 +3,7 @@
 use lesson::Sentence;
 use lesson::exercise::{Cell, Chip, Diagram, Row, Source};
 
-use super::calls::{Answer, Call, Version, number, quoted};
+use super::calls::{Answer, Call, Version, long_length, number, quoted};
 use super::script::Step;
 
 /// The most revisions, and the most changes of an answer, that are drawn.
@@ -90,11 +90,22 @@ fn answers(step: &Step) -> Row {
 /// The key is left out unless it is the only difference, since five fields are too narrow on a phone.
 fn fields(yours: &Version, expected: &Version) -> Vec<Cell> {
     let is_key_alone = yours.key != expected.key && yours.fields()[1..] == expected.fields()[1..];
-    let pairs = yours.fields().into_iter().zip(expected.fields());
+    let pairs = short_fields(yours).into_iter().zip(short_fields(expected));
     let pairs = pairs.skip(usize::from(!is_key_alone)).take(4);
     pairs
         .map(|((name, yours), (_, expected))| compared(name, Some(yours), Some(expected)))
         .collect()
+}
+
+/// The Go for a long word would not fit a cell.
+fn short_fields(version: &Version) -> [(&'static str, String); 5] {
+    let mut fields = version.fields();
+    for ((_, text), word) in fields.iter_mut().zip([version.key, version.value]) {
+        if long_length(word).is_some() {
+            word.clone_into(text);
+        }
+    }
+    fields
 }
 
 fn changes(yours: &[Version], expected: &[Version]) -> Row {

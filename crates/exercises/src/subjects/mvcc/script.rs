@@ -1,11 +1,12 @@
 //! A list of calls on a store, each of which must get the engine's answer.
 
+use lesson::Sentence;
 use mvcc::{Store, Switches};
 
 use super::calls::{self, Answer, Call, Handling, LOOKALIKES};
-use super::{mistakes, picture};
+use super::{mistakes, picture, suspects};
 use crate::run::Run;
-use crate::trial::{Case, Failure, without_parts};
+use crate::trial::{Case, Failure, Suspect, without_parts};
 
 #[derive(Clone)]
 pub(super) struct Script {
@@ -47,6 +48,16 @@ pub(super) fn has_lookalike(calls: &[Call]) -> bool {
     })
 }
 
+/// The bytes of the longest key or value, if any is long.
+pub(super) fn longest_word(calls: &[Call]) -> Option<usize> {
+    let words = calls.iter().flat_map(|call| match *call {
+        Call::Put(key, value) => [key, value],
+        Call::Get(key, _) | Call::Delete(key) => [key, ""],
+        Call::Compact(_) | Call::Changes(_) => ["", ""],
+    });
+    words.filter_map(calls::long_length).max()
+}
+
 impl Script {
     pub(super) fn new(calls: Vec<Call>) -> Script {
         let habit = Habit::None;
@@ -60,8 +71,10 @@ impl Case for Script {
         let mut engine = engine();
         let (mut has_cleared, mut kept) = (false, None);
         // No command line can hold a zero byte, and these keys would need quotes.
-        let has_commands =
-            !self.calls.contains(&Call::Put("a", "\0")) && !has_lookalike(&self.calls);
+        let has_commands = run.record.is_some()
+            && !self.calls.contains(&Call::Put("a", "\0"))
+            && !has_lookalike(&self.calls)
+            && longest_word(&self.calls).is_none();
         for (at, &call) in self.calls.iter().enumerate() {
             if let Habit::SecondStore { compacts } = self.habit {
                 calls::use_other_store(run, compacts)?;
@@ -101,6 +114,9 @@ impl Case for Script {
                 if yours == Answer::OtherError {
                     let error = calls::last_error(run)?;
                     error.explain(&mut mistake.evidence, &mut mistake.advice);
+                }
+                if yours.has_unknown() {
+                    mistakes::add_lengths(&mut mistake, calls::unknown_lengths(run)?);
                 }
                 run.draw(|| picture::draw(&self.calls, &step, Some(&mistake.consequence)));
                 return Err(mistake.into());
@@ -153,6 +169,10 @@ impl Case for Script {
         let plain = (self.habit != Habit::None).then(|| Script::new(self.calls.clone()));
         let shorter = lists.into_iter().map(|calls| Script { calls, ..*self });
         plain.into_iter().chain(shorter).collect()
+    }
+
+    fn suspects(&self, rule: &str, usual: &Sentence) -> Vec<Suspect<Script>> {
+        suspects::of(self, rule, usual)
     }
 }
 

@@ -17,8 +17,10 @@ func count(n *code.Node, a []int) []int {
 	n.Count(a[3:len(a):len(a)], code.Ack{Term: a[0], From: a[1], Index: a[2]})
 	return a[3:]
 }";
-/// More nodes than a word has bits.
-const CROWD: usize = 70;
+/// More nodes than a byte can count. Quadratic work on them stays within the limit of a call.
+const CROWD: usize = 300;
+/// Shrinking a large cluster node by node is slow, so smaller ones come first instead.
+const CROWDS: [usize; 3] = [20, 70, CROWD];
 
 const STALE: Finding = Finding {
     rule: "stale-ack",
@@ -130,10 +132,10 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         )
     })?;
     in_turn::check(trial, seeded.into_iter())?;
-    trial.check(large(), |count| {
+    trial.check_threshold(large(), |count| {
         text!(
-            "{count} more with {CROWD} nodes, {LONG} entries or a large term.",
-            "另有 {count} 个确认，有 {CROWD} 个节点、{LONG} 个条目或很大的任期。"
+            "{count} more with up to {CROWD} nodes, {LONG} entries or a large term.",
+            "另有 {count} 个确认，有多达 {CROWD} 个节点、{LONG} 个条目或很大的任期。"
         )
     })?;
     long::check(trial, Method::Count)
@@ -151,9 +153,11 @@ fn large() -> Vec<Ack> {
         },
     ];
     // With the leader and the sender, these copies are one short of a majority, and then just enough.
-    for copies in [CROWD / 2 - 2, CROWD / 2 - 1] {
-        let others = [vec![0; CROWD - 1 - copies], vec![1; copies]].concat();
-        cases.push(Ack::new(1, &[0, 1], &others, 1));
+    for nodes in CROWDS {
+        for copies in [nodes / 2 - 2, nodes / 2 - 1] {
+            let others = [vec![0; nodes - 1 - copies], vec![1; copies]].concat();
+            cases.push(Ack::new(1, &[0, 1], &others, 1));
+        }
     }
     cases.into_iter().map(|case| case.settled(0)).collect()
 }
@@ -383,6 +387,9 @@ impl Case for Ack {
 
     fn smaller(&self) -> Vec<Ack> {
         let mut cases = Vec::new();
+        if CROWDS.contains(&self.matches.len()) {
+            return cases;
+        }
         if let Some(node) = self.node.shifted() {
             cases.push(Ack {
                 node,

@@ -3,7 +3,9 @@
 use super::commit::stored;
 use super::node::{LEADER, Method, Node, OWN, last_index, last_term, role_name};
 use crate::run::{CALL_WORK_MAX, Run};
-use crate::subjects::long_run::{self, Oracle, SIZE, expect, line, once, rounds};
+use crate::subjects::long_run::{
+    self, Loop, Oracle, SIZE, burst_percent, expect, line, once, rounds,
+};
 use crate::trial::{Failure, Rejected, Trial};
 
 /// The operations are the negative ones: those of `Method`, and the constants below.
@@ -18,7 +20,7 @@ func live(op int, a []int) []int {
 	case -1:
 		result = methods[0](n, a)
 	case -2:
-		a = append(a, n.Log[a[3]+1:][:a[0]]...)
+		if a[0] > 0 { a = append(a, n.Log[a[3]+1:][:a[0]]...) }
 		for range a[1] { a = append(a, a[2]) }
 		result = methods[1](n, a[2:])
 	case -3:
@@ -31,12 +33,16 @@ func live(op int, a []int) []int {
 		n.Term, n.VotedFor, n.Role = n.Term+1, 1, code.Leader
 	case -6:
 		return n.Log
+	case -7:
+		ack[0], ack[1], ack[2] = n.Term-1, 2, len(n.Log)-1
+		result = methods[2](n, ack)
 	}
 	return append([]int{roleOf(n), n.Term, n.VotedFor, n.Commit, len(n.Log)}, result...)
 }";
 const EXTEND: i64 = -4;
 const LEAD: i64 = -5;
 const LOG: i64 = -6;
+const STALE_ACK: i64 = -7;
 
 /// Reading the whole log after every call would take quadratic time. It is read when its length has
 /// changed by this percentage of itself, and after a heartbeat or a batch that repeats entries.
@@ -67,10 +73,18 @@ enum Step {
         from: i64,
         back: i64,
     },
+    /// A batch of one entry that the node must reject.
+    Unfit {
+        term: i64,
+        prev: i64,
+        prev_term: i64,
+    },
+    /// An acknowledgement of the whole log, from the term before.
+    StaleAck,
     Extend(i64),
     Lead,
 }
-use Step::{Ack, Extend, Lead, Send, Vote};
+use Step::{Ack, Extend, Lead, Send, StaleAck, Unfit, Vote};
 
 /// The earlier methods meet a long log too, but only the newest gets a thousand messages.
 #[rustfmt::skip]
@@ -123,7 +137,38 @@ pub(super) fn check(trial: &mut Trial, newest: Method) -> Result<(), Rejected> {
         run.note(|| "n := &Node{Term: 3, Role: Follower, Log: []int{0, 1, 1}}".to_owned());
         Ok(Life { node: Node::follower(3, &[0, 1, 1]), matches: [0; 3], read: 0, is_cut: false })
     };
-    long_run::check(trial, &start, SIZE, loops)
+    long_run::check(trial, &start, SIZE, loops)?;
+    let methods = &[Method::Grant, Method::Accept, Method::Count][..newest as usize];
+    let bursts = methods.iter().flat_map(|method| bursts(*method, burst_percent(*method == newest)));
+    long_run::check_bursts(trial, &start, bursts.collect())
+}
+
+/// Messages that must get the same answer, however often they come.
+#[rustfmt::skip]
+fn bursts(method: Method, percent: i64) -> Vec<Vec<Loop<Step>>> {
+    let repeated = |code, step| rounds(percent, &[line(code, step)]);
+    match method {
+        Method::Grant => vec![
+            vec![
+                repeated("vote(0, 2, 0)", |_| Vote { later: 0, from: 2, ahead: 0 }),
+                repeated("vote(0, 3, 0)", |_| Vote { later: 0, from: 3, ahead: 0 }),
+            ],
+            vec![repeated("vote(1, 2, -1)", |_| Vote { later: 1, from: 2, ahead: -1 })],
+            vec![repeated("vote(-1, 2, 0)", |_| Vote { later: -1, from: 2, ahead: 0 })],
+        ],
+        Method::Accept => vec![
+            vec![repeated("n.Accept(Batch{Term: 3, Prev: 2, PrevTerm: 2, Entries: []int{3}})", |_| Unfit { term: 3, prev: 2, prev_term: 2 })],
+            vec![repeated("n.Accept(Batch{Term: 3, Prev: 3, PrevTerm: 3, Entries: []int{3}})", |_| Unfit { term: 3, prev: 3, prev_term: 3 })],
+            vec![repeated("n.Accept(Batch{Term: 2, Prev: 2, PrevTerm: 1, Entries: []int{2}})", |_| Unfit { term: 2, prev: 2, prev_term: 1 })],
+            vec![repeated("send(0, 1, 0, 0, 0)", |_| Send { later: 0, back: 1, same: 0, count: 0, commit: 0 })],
+        ],
+        // A majority has only the old entries, so nothing may be committed.
+        Method::Count => vec![vec![
+            once(&[line(ELECTED, |_| Lead), line("ack(1, 1, 1)", |_| Ack { count: 1, from: 1, back: 1 })]),
+            repeated("ack(0, 1, 1)", |_| Ack { count: 0, from: 1, back: 1 }),
+            repeated("n.Count(match, Ack{Term: n.Term - 1, Index: len(n.Log) - 1, From: 2})", |_| StaleAck),
+        ]],
+    }
 }
 
 struct Life {
@@ -182,6 +227,7 @@ impl Oracle for Life {
                 prev >= 0 && is_new && kept >= self.node.commit && commit <= kept + count
             }
             Ack { count, back, .. } => *role == LEADER && back <= last_index(log) + count,
+            StaleAck => *role == LEADER && self.matches[0] == last_index(log),
             _ => true,
         }
     }
@@ -221,11 +267,16 @@ impl Oracle for Life {
             "match[2]",
         ];
         let mut expected = vec![node.term, node.vote, node.commit, node.log.len() as i64];
-        expected.extend(self.matches.iter().filter(|_| matches!(step, Ack { .. })));
+        if matches!(step, Ack { .. } | StaleAck) {
+            expected.extend(self.matches);
+        }
         for (at, right) in expected.into_iter().enumerate() {
             expect(run, [yours[1 + at], right], || value(names[at]), BROKEN)?;
         }
         let is_due = node.log.len().abs_diff(self.read) * 100 >= node.log.len() * UNREAD_PERCENT;
+        // A report must end with the call that has changed the log, and not with a later one.
+        let is_cheap_to_report = run.record.is_some() && matches!(step, Vote { .. } | Unfit { .. });
+        let is_due = is_due || is_cheap_to_report;
         if is_due || matches!(step, Send { count: 0, .. } | Send { same: 1.., .. }) {
             self.read = node.log.len();
             for (at, (own, right)) in run.call(LOG, &[])?.iter().zip(&node.log).enumerate() {
@@ -304,6 +355,23 @@ impl Life {
                     yours = run.call(-(Method::Count as i64), &[0, from, index])?;
                 }
                 (yours, None)
+            }
+            Unfit {
+                term,
+                prev,
+                prev_term,
+            } => {
+                run.note(|| {
+                    let fields = format!("Term: {term}, Prev: {prev}, PrevTerm: {prev_term}");
+                    format!("n.Accept(Batch{{{fields}, Entries: []int{{{term}}}}})")
+                });
+                let batch = [0, 1, term, prev, prev_term, 0];
+                (run.call(-(Method::Accept as i64), &batch)?, Some(false))
+            }
+            StaleAck => {
+                let term = node.term - 1;
+                run.note(|| format!("n.Count(match, Ack{{Term: {term}, Index: {last}, From: 2}})"));
+                (run.call(STALE_ACK, &[])?, None)
             }
             Extend(count) => {
                 node.log.extend(vec![node.term; count as usize]);

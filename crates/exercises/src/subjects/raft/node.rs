@@ -43,7 +43,7 @@ func call(op int, a []int) []int {
 }";
 
 /// A method, by its number in the driver.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Method {
     Grant = 1,
     Accept,

@@ -9,6 +9,7 @@ use super::script;
 use super::verdict::{Finding, SIDE_EFFECT, answer, columns, log_row};
 use crate::run::Run;
 use crate::statements::slice;
+use crate::subjects::long_run::SIZE;
 use crate::trial::{Case, Failure, Rejected, Trial, below};
 
 pub(super) const DRIVER: &str = "
@@ -88,10 +89,10 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     })?;
     let mut random = Rng::with_seed(1);
     let seeded = (0..200).map(|_| Comparison::random(&mut random));
-    trial.check(seeded.chain(far()), |count| {
+    trial.check_threshold(seeded.chain(far()).chain(longest()), |count| {
         text!(
-            "{count} more with longer logs.",
-            "另有 {count} 种使用更长日志的比较。"
+            "{count} more with logs of up to {SIZE} entries.",
+            "另有 {count} 种比较，日志最多有 {SIZE} 个条目。"
         )
     })
 }
@@ -114,6 +115,16 @@ pub(super) fn far() -> impl Iterator<Item = Comparison> {
     cases.extend([LONG - 1, LONG].map(|index| (long.clone(), 2, index)));
     let cases = cases.into_iter();
     cases.map(|(log, term, index)| Comparison { log, term, index })
+}
+
+/// The later exercises meet such a log in their long runs.
+fn longest() -> [Comparison; 3] {
+    let log = [vec![0], vec![1; SIZE as usize - 1], vec![2]].concat();
+    [(2, SIZE - 1), (2, SIZE), (1, SIZE)].map(|(term, index)| Comparison {
+        log: log.clone(),
+        term,
+        index,
+    })
 }
 
 pub(super) fn small() -> Vec<Comparison> {
@@ -262,6 +273,10 @@ impl Case for Comparison {
     }
 
     fn smaller(&self) -> Vec<Comparison> {
+        // Dropping its entries one by one would be slow, and its Go would be no shorter.
+        if last_index(&self.log) == SIZE {
+            return Vec::new();
+        }
         let mut cases = Vec::from_iter(below(self.index, 1).map(|index| Comparison {
             index,
             ..self.clone()

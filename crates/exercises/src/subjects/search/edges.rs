@@ -65,6 +65,19 @@ pub(super) fn cases() -> Vec<Vec<Step>> {
     cases
 }
 
+/// A document with many distinct terms, of which the first and the last come again.
+pub(super) fn distinct(count: i64) -> Vec<Step> {
+    let many: Vec<i64> = (NUMBERED..NUMBERED + count).collect();
+    let (&last, start) = many.split_last().expect("the range is not empty");
+    vec![
+        Add(0, [&many[..], &[NUMBERED, last]].concat()),
+        Postings(NUMBERED),
+        Postings(last),
+        Phrase([start, &[NUMBERED]].concat()),
+        Phrase(many),
+    ]
+}
+
 /// Phrases whose only match is at the first, a middle or the last of a term's many occurrences.
 /// That term follows a rare one, and also comes before it if `leads`.
 pub(super) fn frequent(length: usize, leads: bool) -> Vec<Step> {

@@ -3,13 +3,18 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use lesson::Sentence;
+
 use super::session::{Session, Step};
 use super::terms::{CAKE, GOOD, NUMBERED, TEA, TEAS};
 use super::{ID_MAX, LENGTH_MAX, edges, intersect, long, seek};
 use crate::cost::Cost;
 use crate::run::{Run, SLOW_CALL_WORK_MAX};
 use crate::statements::repeat;
-use crate::trial::{Case, Failure, Rejected, Trial, below, sequences, without_parts};
+use crate::subjects::long_run::SIZE;
+use crate::trial::{
+    Case, Failure, Rejected, Suspect, Trial, below, sequences, without_item, without_parts,
+};
 
 pub(super) fn check_postings(trial: &mut Trial) -> Result<(), Rejected> {
     let lookups = [GOOD, TEA, CAKE].map(Step::Postings);
@@ -33,7 +38,18 @@ pub(super) fn check_postings(trial: &mut Trial) -> Result<(), Rejected> {
     })?;
     check_edges(trial, false)?;
     check_cost_of_adding(trial)?;
+    check_distinct(trial, false)?;
     long::check(trial, false)
+}
+
+fn check_distinct(trial: &mut Trial, has_phrases: bool) -> Result<(), Rejected> {
+    let count = SIZE;
+    trial.check_threshold([Distinct { count, has_phrases }], |_| {
+        text!(
+            "A document with {SIZE} distinct terms.",
+            "一篇含 {SIZE} 个不同词项的文档。"
+        )
+    })
 }
 
 /// These come after the plain cases, so that a failure is due to what is special about them.
@@ -80,6 +96,10 @@ pub(super) fn check_phrases(trial: &mut Trial) -> Result<(), Rejected> {
             "{count} 个只有一两篇短文档的索引，查询最多 3 个词项的短语。"
         )
     })?;
+    // From here on, a phrase may give them longer lists.
+    seek::check_random(trial, 5)?;
+    intersect::check_random(trial, 5)?;
+    intersect::check_many_hits(trial)?;
     trial.check((0..18).map(|seed| random(seed, true)), |count| {
         text!(
             "{count} random indexes of up to 20 documents, with phrases of up to 6 terms.",
@@ -116,7 +136,10 @@ pub(super) fn check_phrases(trial: &mut Trial) -> Result<(), Rejected> {
         }
         Ok(least)
     })?;
-    seek::check_large(trial, 5)?;
+    seek::check_cost_of_seek(trial)?;
+    intersect::check_costs(trial)?;
+    seek::check_cost_of_intersect(trial)?;
+    check_distinct(trial, true)?;
     long::check(trial, true)
 }
 
@@ -271,12 +294,33 @@ impl Case for Steps {
                 Step::Phrase(terms) if terms.len() > 1 => {
                     simpler.extend(without_parts(terms).into_iter().map(Step::Phrase));
                 }
+                // If the posting list is wrong too, `Phrase` is not to blame.
+                Step::Phrase(terms) => simpler.push(Step::Postings(terms[0])),
                 _ => {}
             }
             let replaced = |step| [&self.0[..at], &[step], &self.0[at + 1..]].concat();
             smaller.extend(simpler.into_iter().map(replaced));
         }
         smaller.into_iter().map(Steps).collect()
+    }
+
+    /// Each query before the last call.
+    fn suspects(&self, rule: &str, _: &Sentence) -> Vec<Suspect<Steps>> {
+        // Their advice is already about an earlier call.
+        if matches!(rule, "stale" | "reused" | "shared") {
+            return Vec::new();
+        }
+        let suspect = |at: usize| {
+            let (method, call) = self.0[at].query()?;
+            Some(Suspect {
+                without: Steps(without_item(&self.0, at)),
+                advice: text!(
+                    "Without the earlier `{call}`, the last call is right. Does `{method}` change the index, or one of its slices? Does it leave something in a cache or a buffer?",
+                    "去掉之前的 `{call}`，最后一次调用就没有问题。`{method}` 是不是改动了索引，或者其中的切片？它是不是在缓存或缓冲区里留下了什么？"
+                ),
+            })
+        };
+        (0..self.0.len() - 1).rev().filter_map(suspect).collect()
     }
 }
 
@@ -291,5 +335,26 @@ impl Case for Unhurried {
 
     fn smaller(&self) -> Vec<Unhurried> {
         self.0.smaller().into_iter().map(Unhurried).collect()
+    }
+}
+
+/// The calls of [`edges::distinct`]. They shrink as a whole, since a phrase must fit its document.
+struct Distinct {
+    count: i64,
+    has_phrases: bool,
+}
+
+impl Case for Distinct {
+    fn check(&self, run: &mut Run) -> Result<(), Failure> {
+        let mut steps = edges::distinct(self.count);
+        steps.retain(|step| self.has_phrases || !matches!(step, Step::Phrase(_)));
+        // A right program may take quadratic time in the terms of one document or phrase.
+        Unhurried(Steps(steps)).check(run)
+    }
+
+    fn smaller(&self) -> Vec<Distinct> {
+        // Below this, the advice would no longer be about the length.
+        let count = self.count / 2;
+        Vec::from_iter((count >= 64).then_some(Distinct { count, ..*self }))
     }
 }

@@ -7,9 +7,10 @@ use super::results::{self, COLUMNS, Difference, joined, printed};
 use super::{ID_MAX, mistakes};
 use crate::cost::Cost;
 use crate::fault::Fault;
-use crate::run::Run;
+use crate::run::{Run, SLOW_CALL_WORK_MAX};
 use crate::statements::{LISTED_MAX, repeat, slice};
-use crate::trial::{Case, Failure, Rejected, Trial, is_needless, without_parts};
+use crate::subjects::long_run;
+use crate::trial::{Case, Failure, Rejected, Trial, below, is_needless, without_parts};
 
 /// It keeps two lists, so that a measured call does not include making them. Like real ones, they have spare capacity.
 pub(super) const DRIVER: &str = "
@@ -109,11 +110,14 @@ pub(super) fn check_small(trial: &mut Trial) -> Result<(), Rejected> {
 
 pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     check_small(trial)?;
-    check_large(trial, 1)
+    check_random(trial, 1)?;
+    check_costs(trial)?;
+    check_many_hits(trial)?;
+    check_many_misses(trial)
 }
 
-/// Every `step`th random pair, and the cost.
-pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected> {
+/// Every `step`th random pair.
+pub(super) fn check_random(trial: &mut Trial, step: usize) -> Result<(), Rejected> {
     // The largest ID may equal a sentinel, and a `float32` confuses it with the one before.
     let ends = [vec![0], vec![ID_MAX - 1], vec![ID_MAX]].map(|ids| Pair([ids, vec![0, ID_MAX]]));
     trial.check((0..48).step_by(step).map(random).chain(ends), |count| {
@@ -121,7 +125,29 @@ pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected
             "{count} more pairs, of similar and of very different lengths, with IDs up to a billion.",
             "另有 {count} 对列表，有长度相近的，也有长度悬殊的，ID 最大到 10 亿。"
         )
-    })?;
+    })
+}
+
+pub(super) fn check_many_hits(trial: &mut Trial) -> Result<(), Rejected> {
+    let length = long_run::SIZE;
+    let are_equal = true;
+    trial.check_threshold([Long { length, are_equal }], |_| {
+        text!("{length} hits in a row.", "连续 {length} 次命中。")
+    })
+}
+
+pub(super) fn check_many_misses(trial: &mut Trial) -> Result<(), Rejected> {
+    let length = long_run::SIZE;
+    let are_equal = false;
+    trial.check_threshold([Long { length, are_equal }], |_| {
+        text!(
+            "A hit after {length} misses in each list.",
+            "两个列表各有 {length} 个 ID 未命中之后的一次命中。"
+        )
+    })
+}
+
+pub(super) fn check_costs(trial: &mut Trial) -> Result<(), Rejected> {
     let cost = |input, sizes| Cost {
         work: text!("`Intersect`", "`Intersect` "),
         input,
@@ -145,6 +171,38 @@ pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected
     trial.check_cost(cost(input, [96, 384, 1_536]), |run, size| {
         Pair([(0..size).collect(), vec![size - 1]]).measure(run)
     })
+}
+
+/// Lists that are too long to shrink by dropping IDs. They are equal, or share only their last ID.
+struct Long {
+    length: i64,
+    are_equal: bool,
+}
+
+impl Case for Long {
+    fn check(&self, run: &mut Run) -> Result<(), Failure> {
+        // The work is measured elsewhere, and a sort needs more than the usual limit here.
+        run.call_work_max = SLOW_CALL_WORK_MAX;
+        let list = |first| {
+            let ids = (0..self.length).map(|at| first + 2 * at);
+            ids.chain([2 * self.length]).collect()
+        };
+        let mut result = Pair([list(0), list(i64::from(!self.are_equal))]).check(run);
+        if let Err(Failure::Wrong(mistake)) = &mut result
+            && !matches!(mistake.rule, "reused" | "overwritten")
+        {
+            mistake.advice = text!(
+                "Shorter lists were right. Does `Intersect`, or a function that it calls, stop after a fixed number of hits or steps? Does an index overflow a small integer?",
+                "较短的列表没有出错。`Intersect` 或它调用的函数，是不是命中或前进了固定的次数就停下？下标是不是超出了很小的整数类型的范围？"
+            );
+        }
+        result
+    }
+
+    fn smaller(&self) -> Vec<Long> {
+        let lengths = below(self.length, 1).take(3);
+        lengths.map(|length| Long { length, ..*self }).collect()
+    }
 }
 
 /// Two ascending lists.

@@ -35,6 +35,7 @@ pub(super) fn check(trial: &mut Trial, has_phrases: bool) -> Result<(), Rejected
             line(r#"x.Phrase([]string{w(intn(size)), "good"})"#, |round| Phrase(vec![NUMBERED + round.intn(round.size), GOOD])),
         ]),
         once(&[all(), line(r#"x.Phrase([]string{"good"})"#, |_| Phrase(vec![GOOD]))]),
+        once(&[line(r#"x.Phrase([]string{w(-1), "good"})"#, |_| Phrase(vec![NUMBERED - 1, GOOD]))]),
         // Together, the first seven of these match every document.
         rounds(1, &[line(r#"x.Phrase([]string{"good", w(i)})"#, |round| Phrase(vec![GOOD, NUMBERED + round.i]))]),
         // These long results lack the first document, so they would change a shared buffer.

@@ -30,11 +30,17 @@ pub(super) fn check_small(trial: &mut Trial, longest: i64) -> Result<(), Rejecte
 pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     check_small(trial, 12)?;
     intersect::check_small(trial)?;
-    check_large(trial, 1)
+    check_random(trial, 1)?;
+    check_cost_of_seek(trial)?;
+    intersect::check_random(trial, 1)?;
+    intersect::check_costs(trial)?;
+    check_cost_of_intersect(trial)?;
+    intersect::check_many_hits(trial)?;
+    intersect::check_many_misses(trial)
 }
 
-/// Every `step`th random case, and the costs of both functions.
-pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected> {
+/// Every `step`th random case.
+pub(super) fn check_random(trial: &mut Trial, step: usize) -> Result<(), Rejected> {
     let list = vec![0, 1, ID_MAX - 1, ID_MAX];
     let seeks = [0, ID_MAX - 1, ID_MAX, ID_MAX + 1]
         .map(|target| (0, target))
@@ -50,7 +56,10 @@ pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected
                 "在 {count} 个最多 140 个 ID 的列表里，按每种距离定位。"
             )
         },
-    )?;
+    )
+}
+
+pub(super) fn check_cost_of_seek(trial: &mut Trial) -> Result<(), Rejected> {
     let advice = text!(
         "A seek may take O(log n), however the IDs are spread. Does each step double the jump or halve the range, also within the last jump? Fixed jumps, jumps of √n, guessing the index from the IDs, and copying the list all take more.",
         "无论 ID 怎样分布，一次定位最多只能是 O(log n)。每一步都让步长翻倍或范围减半了吗，包括在最后一跳的范围内？固定步长、每次跳 √n 项、根据 ID 估算下标、复制列表，都会超出。"
@@ -63,8 +72,10 @@ pub(super) fn check_large(trial: &mut Trial, step: usize) -> Result<(), Rejected
         let seeks = targets.map(|target| (1, target)).chain(late).collect();
         let list = evens(size);
         Seeks { list, seeks }.measure(run)
-    })?;
-    intersect::check_large(trial, step)?;
+    })
+}
+
+pub(super) fn check_cost_of_intersect(trial: &mut Trial) -> Result<(), Rejected> {
     let advice = text!(
         "`Seek` is fast enough. Does `Intersect` use it to advance in the long list, whether that is `a` or `b`? Does it copy that list, or `make` a slice of its size?",
         "`Seek` 已经够快了。无论长列表是 `a` 还是 `b`，`Intersect` 都用它在长列表里前进了吗？它是不是复制了长列表，或者按它的长度 `make` 了切片？"

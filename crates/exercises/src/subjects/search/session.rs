@@ -9,7 +9,7 @@ use super::results::{self, COLUMNS, Difference, printed};
 use super::terms::{self, NUMBERED, quoted, words};
 use crate::fault::Fault;
 use crate::run::Run;
-use crate::statements::{repeat, slice};
+use crate::statements::{LISTED_MAX, repeat, slice};
 use crate::trial::{Failure, Mistake};
 
 /// The first argument is a document's ID or a query's number, and the others are terms.
@@ -17,8 +17,9 @@ pub(super) const DRIVER: &str = concat!(
     "var words = strings.Fields(\"",
     words!(),
     "\")
-var long = strings.Repeat(\"x\", 300)
+var long = strings.Repeat(\"x\", 1100)
 var index *code.Index
+var spellings = map[int]string{}
 var results [200][]int
 
 func word(n int) string {
@@ -41,7 +42,13 @@ func callIndex(op int, a []int) []int {
 	}
 	terms := make([]string, len(a)-1)
 	for i := range terms {
-		terms[i] = word(a[i+1])
+		n := a[i+1]
+		if n >= 0 && n < len(words) {
+			terms[i] = words[n]
+		} else if terms[i] = spellings[n]; terms[i] == \"\" {
+			terms[i] = word(n)
+			spellings[n] = terms[i]
+		}
 	}
 	switch op {
 	case 10:
@@ -116,6 +123,12 @@ const BATCH: i64 = 256;
 const LONG: usize = 60;
 /// The most repeats of a term that a sentence spells out.
 const REPEATS_MAX: usize = 8;
+const NUMBERED_HELPER: &str = go![
+    "numbered := func(count int) (terms []string) {",
+    "\tfor i := range count { terms = append(terms, fmt.Sprint(\"w\", 100+i)) }",
+    "\treturn terms",
+    "}",
+];
 const FIELD: &str = "text";
 /// The documents that a picture has room for.
 const DOCUMENTS_SHOWN: usize = 2;
@@ -129,21 +142,57 @@ pub(super) enum Step {
     Second(Vec<i64>),
 }
 
+impl Step {
+    /// The method and the call as a sentence quotes it, if it is a query.
+    pub(super) fn query(&self) -> Option<(&'static str, String)> {
+        match self {
+            Step::Postings(term) => {
+                let term = quoted(&terms::spelled(*term));
+                Some(("Postings", format!("Postings({term})")))
+            }
+            Step::Phrase(terms) => {
+                Some(("Phrase", format!("Phrase({})", shortened(&spelled(terms)))))
+            }
+            Step::Add(..) | Step::Second(_) => None,
+        }
+    }
+}
+
 fn spelled(terms: &[i64]) -> Vec<String> {
     terms.iter().copied().map(terms::spelled).collect()
 }
 
 /// A word that the engine's analyzer leaves as it is, and that no other term becomes.
 fn for_engine(word: &str) -> String {
-    let digits = word.bytes().flat_map(|byte| [byte / 16, byte % 16]);
-    let letters = digits.map(|digit| char::from(b'a' + digit));
-    std::iter::once('x').chain(letters).collect()
+    let mut letters = Vec::with_capacity(1 + 2 * word.len());
+    letters.push(b'x');
+    for byte in word.as_bytes() {
+        letters.push(b'a' + byte / 16);
+        letters.push(b'a' + byte % 16);
+    }
+    String::from_utf8(letters).expect("they are ASCII")
 }
 
-/// The terms as Go.
+/// The terms as Go. Many numbered ones at the start become a call of [`NUMBERED_HELPER`].
 fn literal(words: &[String]) -> String {
-    let words: Vec<String> = words.iter().map(|word| quoted(word)).collect();
-    slice("string", &words)
+    let count = numbered_count(words);
+    let rest: Vec<String> = words[count..].iter().map(|word| quoted(word)).collect();
+    if count == 0 {
+        slice("string", &rest)
+    } else if rest.is_empty() {
+        format!("numbered({count})")
+    } else {
+        format!("append(numbered({count}), {})", rest.join(", "))
+    }
+}
+
+/// How many of the words count up from the first numbered term, if that is too many to list.
+fn numbered_count(words: &[String]) -> usize {
+    let pairs = words.iter().zip(NUMBERED..);
+    let count = pairs
+        .take_while(|(word, term)| **word == terms::spelled(*term))
+        .count();
+    if count > LISTED_MAX { count } else { 0 }
 }
 
 /// The same for a sentence, which leaves out the middle of many.
@@ -176,6 +225,8 @@ pub(super) struct Session {
     /// The position of each answer's statement.
     positions: Vec<usize>,
     has_second: bool,
+    /// Whether the record has [`NUMBERED_HELPER`].
+    has_helper: bool,
     /// The terms that are not ordinary words, as spelled.
     unusual: Vec<String>,
 }
@@ -192,6 +243,10 @@ impl Session {
             Step::Add(_, terms) | Step::Phrase(terms) | Step::Second(terms) => terms,
             Step::Postings(term) => std::slice::from_ref(term),
         };
+        if run.record.is_some() && !self.has_helper && numbered_count(&spelled(terms)) > 0 {
+            self.has_helper = true;
+            run.note(|| NUMBERED_HELPER.to_owned());
+        }
         let unusual = terms.iter().filter(|term| **term < 0);
         self.unusual.extend(unusual.copied().map(terms::spelled));
         match step {
@@ -363,6 +418,13 @@ impl Session {
             mistake.advice = text!(
                 "“{term}” occurs {count} times in this document. Does `Add` keep all of its positions, however many there are, and does `Phrase` try each of them?",
                 "“{term}”在这篇文档里出现了 {count} 次。无论位置有多少个，`Add` 都全部保存了吗？`Phrase` 每个都尝试了吗？"
+            );
+        } else if query.len() >= LONG {
+            let length = query.len();
+            mistake.rule = "long-phrase";
+            mistake.advice = text!(
+                "This phrase has {length} terms. Does `Phrase` check them all? Does each offset fit wherever you store it, such as in a small integer or a bit mask?",
+                "这个短语有 {length} 个词项。`Phrase` 全都检查了吗？每个偏移量都存得下吗？比如你用了很小的整数类型或位掩码。"
             );
         } else if length >= LONG {
             mistake.rule = "long-document";

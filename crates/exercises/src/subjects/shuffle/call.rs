@@ -7,7 +7,7 @@ use fastrand::Rng;
 use super::{charts, mistakes};
 use crate::fault::Fault;
 use crate::run::Run;
-use crate::statements::{repeat, slice};
+use crate::statements::{LISTED_MAX, repeat, slice};
 use crate::trial::Failure;
 
 /// The driver's operations, which but for `SLEEP` are indexes into its `calls`.
@@ -208,7 +208,7 @@ impl Call {
                 run.note(|| format!("Shuffle({source}, servers)"));
             }
             Call::Pick(load) => {
-                run.bind("load", || slice("int", load));
+                note_loads(run, load);
                 run.note(|| format!("Pick({source}, load)"));
             }
         }
@@ -253,6 +253,22 @@ impl Call {
         });
         shortened(quoted, ", ")
     }
+}
+
+/// Records the loads, as a loop if there are many and they rise or fall by 1.
+fn note_loads(run: &mut Run, load: &[i64]) {
+    let changes_by = |step| load.windows(2).all(|pair| pair[1] - pair[0] == step);
+    let formula = match load {
+        _ if load.len() <= LISTED_MAX => None,
+        [0, ..] if changes_by(1) => Some("i".to_owned()),
+        [first, ..] if changes_by(-1) => Some(format!("{first} - i")),
+        _ => None,
+    };
+    let Some(formula) = formula else {
+        return run.bind("load", || slice("int", load));
+    };
+    run.bind("load", || format!("make([]int, {})", load.len()));
+    run.note(|| repeat("i := range load", &[&format!("load[i] = {formula}")]));
 }
 
 /// Advances the clock, from which a program may take a seed.

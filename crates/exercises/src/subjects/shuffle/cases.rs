@@ -7,7 +7,9 @@ use lesson::Sentence;
 use lesson::exercise::Outcome;
 
 use super::call::{Call, Loads, Path, Script, earlier_sample, sleep};
-use super::large::{COUNTED_SERVERS, check_larger, check_path, search_all};
+use super::large::{
+    COUNTED_SERVERS, check_larger, check_long_pick, check_long_sample, check_path, search_all,
+};
 use super::tree::{Ending, ROUNDING, Tree};
 use super::{charts, mistakes, remainder};
 use crate::cost::Cost;
@@ -16,6 +18,8 @@ use crate::trial::{Failure, Rejected, Trial, is_needless, sequences};
 
 /// How often a call is repeated with the same draws, to see whether its result depends on anything else.
 const REPLAYS: usize = 24;
+/// The calls with which a later exercise checks that `Shuffle` still works.
+const SHUFFLES: [Call; 3] = [Call::Shuffle(0), Call::Shuffle(1), Call::Shuffle(3)];
 
 pub(super) fn check_intn(trial: &mut Trial) -> Result<(), Rejected> {
     let what = text!("n = 1 to 16", "n = 1 到 16");
@@ -28,7 +32,7 @@ pub(super) fn check_shuffle(trial: &mut Trial) -> Result<(), Rejected> {
     let undecided = postpone(enumerate_all(trial, (0..=4).map(Call::Shuffle), what))?;
     let larger = (5..=13).chain([21, 52, 300]).map(Call::Shuffle);
     check_larger(trial, larger, &[COUNTED_SERVERS, 300].map(Call::Shuffle))?;
-    recheck(trial, 1)?;
+    recheck_intn(trial)?;
     undecided.map_or(Ok(()), Err)?;
     check_after(trial, &[4, 2, 3].map(Call::Shuffle))
 }
@@ -41,12 +45,16 @@ pub(super) fn check_sample(trial: &mut Trial) -> Result<(), Rejected> {
         "最多 4 台服务器时的所有 k，以及 5 到 7 台时的 k = 2"
     );
     let small = small.chain([(5, 2), (6, 2), (7, 2)]);
-    let undecided = postpone(enumerate_all(trial, small.map(sample), what))?;
+    // `Sample` may call `Shuffle`, and must not get the advice for a mistake in that.
+    let earlier = postpone(enumerate_each(trial, SHUFFLES.into_iter()).map(drop))?;
+    let undecided = postpone(enumerate_all(trial, small.map(sample), what))?.or(earlier);
     let larger = (5..=12).flat_map(|n| [(n, n / 2), (n, n)]);
     let larger = larger.chain([(100, 50), (1_000, 3)]).map(sample);
     check_larger(trial, larger, &[sample((COUNTED_SERVERS, 3))])?;
     check_sample_limits(trial, true)?;
-    recheck(trial, 2)?;
+    search_all(trial, [Call::Shuffle(300)])?;
+    check_long_sample(trial)?;
+    recheck_intn(trial)?;
     undecided.map_or(Ok(()), Err)?;
     check_after(trial, &[(4, 3), (2, 1), (3, 2)].map(sample))
 }
@@ -110,7 +118,13 @@ pub(super) fn check_pick(trial: &mut Trial) -> Result<(), Rejected> {
         "最多 4 台服务器、负载的所有大小顺序，以及负载相等的情况"
     );
     let small = distinct.chain(tied).map(in_tens).chain(others);
-    let undecided = postpone(enumerate_all(trial, small.map(Call::Pick), what))?;
+    // `Pick` may call these, and must not get the advice for a mistake in them.
+    let samples = [(0, 0), (2, 2), (3, 2), (3, 3), (4, 2), (4, 3)];
+    let samples = samples.map(|(n, k)| Call::Sample { n, k });
+    let helpers = SHUFFLES.into_iter().chain(samples);
+    let earlier = postpone(enumerate_each(trial, helpers).map(drop))?;
+    let undecided = postpone(enumerate_all(trial, small.map(Call::Pick), what))?.or(earlier);
+    search_all(trial, [Call::Sample { n: 1_500, k: 2 }])?;
     let rising = |n| Call::Pick((0..n).collect());
     let falling = |n| Call::Pick((0..n).rev().collect());
     let larger = [6, 9, 17, 300].into_iter();
@@ -118,7 +132,11 @@ pub(super) fn check_pick(trial: &mut Trial) -> Result<(), Rejected> {
     let idle = Call::Pick(vec![0; COUNTED_SERVERS as usize]);
     check_larger(trial, larger, &[rising(COUNTED_SERVERS), idle])?;
     check_cost_of_pick(trial)?;
-    recheck(trial, 3)?;
+    check_long_pick(trial)?;
+    recheck_intn(trial)?;
+    search_all(trial, [Call::Shuffle(300)])?;
+    check_sample_limits(trial, false)?;
+    check_long_sample(trial)?;
     undecided.map_or(Ok(()), Err)?;
     let loads = [vec![10, 20, 30, 40], vec![20, 10], vec![30, 20, 10]];
     check_after(trial, &loads.map(Call::Pick))
@@ -174,22 +192,9 @@ fn cost(work: Sentence, advice: Sentence) -> Cost {
     }
 }
 
-/// Checks that the functions of the first exercises still work.
-fn recheck(trial: &mut Trial, exercises: usize) -> Result<(), Rejected> {
-    let sample = |(n, k)| Call::Sample { n, k };
-    let small = [
-        (1..=16).map(Call::Intn).collect(),
-        [0, 1, 3].map(Call::Shuffle).to_vec(),
-        [(0, 0), (3, 3), (4, 3)].map(sample).to_vec(),
-    ];
-    enumerate_each(trial, small[..exercises].iter().flatten().cloned())?;
-    if exercises > 1 {
-        search_all(trial, [Call::Shuffle(300)])?;
-    }
-    if exercises > 2 {
-        check_sample_limits(trial, false)?;
-    }
-    Ok(())
+/// Checks that `Intn` still works. The later functions get a source, so they do not call it.
+fn recheck_intn(trial: &mut Trial) -> Result<(), Rejected> {
+    enumerate_each(trial, (1..=16).map(Call::Intn)).map(drop)
 }
 
 /// Checks each call after the one before it in the list. All have passed on their own.

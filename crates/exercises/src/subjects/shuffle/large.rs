@@ -5,7 +5,8 @@ use lesson::Sentence;
 use super::call::{Call, Path, Script};
 use super::cases::{attempt, check_source};
 use super::{charts, mistakes, remainder};
-use crate::run::Run;
+use crate::run::{Run, SLOW_CALL_WORK_MAX};
+use crate::subjects::long_run::SIZE;
 use crate::trial::{Failure, Mistake, Rejected, Trial};
 
 /// The most servers whose every position is counted, and the calls that this takes.
@@ -48,6 +49,58 @@ pub(super) fn check_larger(
         "用固定种子的随机数和极端值检查了最多 {most} 台服务器的情况，并统计了 {n} 台时结果的分布。很小的偏差可能查不出来。"
     ));
     Ok(())
+}
+
+/// Finds a limit on k. The task does not limit the work for a large k, so a slow program gets less.
+pub(super) fn check_long_sample(trial: &mut Trial) -> Result<(), Rejected> {
+    let mut longest = 0;
+    for k in [150, 300, SIZE] {
+        // With few servers left over, most draws hit a position that has been moved.
+        let call = Call::Sample { n: k + k / 8, k };
+        let before = trial.work;
+        attempt(trial, |run| {
+            run.call_work_max = SLOW_CALL_WORK_MAX;
+            play_long(&call, run, &Script::seeded(0))
+        })?;
+        longest = k;
+        // Even cubic work on the next size then stays within the limit.
+        if trial.work - before > SLOW_CALL_WORK_MAX / 50 {
+            break;
+        }
+    }
+    trial.tried.push(text!(
+        "Single samples of up to {longest} servers.",
+        "单次抽取最多 {longest} 台服务器。"
+    ));
+    Ok(())
+}
+
+/// Finds a `Pick` that sees only the first 1,024 servers, or fewer.
+pub(super) fn check_long_pick(trial: &mut Trial) -> Result<(), Rejected> {
+    // The second busiest server wins 2 of the n(n-1) pairs. That is less than 1 of 1,024 × 1,023.
+    const SERVERS: i64 = 1_500;
+    let call = Call::Pick((0..SERVERS).rev().collect());
+    // Programs differ in the draws that give the two busiest servers.
+    for values in [[0, 0], [0, 1], [-1, -1]] {
+        let script = Script::starting(values.to_vec());
+        attempt(trial, |run| play_long(&call, run, &script))?;
+    }
+    trial.tried.push(text!(
+        "Extreme draws for {SERVERS} servers.",
+        "用极端的随机数检查了 {SERVERS} 台服务器的情况。"
+    ));
+    Ok(())
+}
+
+fn play_long(call: &Call, run: &mut Run, script: &Script) -> Result<(), Failure> {
+    let mut result = play_checked(call, run, script).map(drop);
+    if let Err(Failure::Wrong(mistake)) = &mut result {
+        mistake.advice = text!(
+            "Smaller calls were right. Do you limit the number of servers, of draws or of the entries that you remember? Does an index overflow a small integer?",
+            "规模较小的调用没有出错。你是不是限制了服务器、随机数或所记条目的数量？下标是不是超出了很小的整数类型的范围？"
+        );
+    }
+    result
 }
 
 pub(super) fn search_all(

@@ -25,8 +25,7 @@ fn mistake((rule, consequence, advice): Diagnosis, evidence: Sentence) -> Mistak
 /// What is wrong with a result that no draws could justify.
 pub(super) fn invalid(call: &Call, result: &[i64]) -> Option<Mistake> {
     let (n, k, length) = (call.n(), call.length(), result.len());
-    let mut seen = BTreeSet::new();
-    let repeated = result.iter().find(|server| !seen.insert(**server));
+    let repeated = first_repeat(result);
     let stranger = result.iter().find(|server| !(0..n).contains(server));
     if length == k && repeated.or(stranger).is_none() {
         return None;
@@ -453,4 +452,14 @@ pub(super) fn too_large(call: &Call) -> Rejected {
         )],
         ..Report::default()
     })
+}
+
+fn first_repeat(servers: &[i64]) -> Option<&i64> {
+    // A tree has thousands of short results, for which a set costs more than it saves.
+    if servers.len() <= 32 {
+        let at = (1..servers.len()).find(|at| servers[..*at].contains(&servers[*at]))?;
+        return Some(&servers[at]);
+    }
+    let mut seen = BTreeSet::new();
+    servers.iter().find(|server| !seen.insert(**server))
 }

@@ -8,7 +8,7 @@ use lesson::exercise::{Cell, Chip, Diagram, Row, Source};
 use crate::cost::Cost;
 use crate::run::Run;
 use crate::statements::{repeat, slice};
-use crate::subjects::long_run;
+use crate::subjects::long_run::{self, SIZE};
 use crate::trial::{Case, Failure, Mistake, Rejected, Trial, below, sequences, without_parts};
 
 pub(super) const DRIVER: &str = "
@@ -120,13 +120,20 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
             "A long run of {requests} requests. A bug that needs more would go unnoticed.",
             "一个包含 {requests} 个请求的长序列。需要更多请求才会出现的 bug 查不出来。"
         )
+    })?;
+    let streaks = [vec![2 * SIZE, 1], vec![0, 0]];
+    trial.check_threshold(streaks.map(|weights| Requests::new(weights, SIZE)), |_| {
+        text!(
+            "{SIZE} requests in a row for the same server, and as many for none.",
+            "连续 {SIZE} 个请求都发给同一台服务器，以及同样多的请求都没有服务器可用。"
+        )
     })
 }
 
 #[derive(Clone)]
 struct Requests {
     weights: Vec<i64>,
-    /// The case is two cycles and one more request, but at most this many.
+    /// The requests of a long run. A short case ends sooner, after two cycles and one more request.
     most: i64,
     /// Whether another balancer is created and used after the first request.
     has_second: bool,
@@ -138,7 +145,12 @@ impl Case for Requests {
         run.note(|| "b := NewWeighted(weights)".to_owned());
         run.call(NEW, &self.weights)?;
         let start = run.noted();
-        let count = (2 * self.total() + 1).min(self.most);
+        let is_long = self.most > REQUESTS_MAX;
+        let count = if is_long {
+            self.most
+        } else {
+            (2 * self.total() + 1).min(self.most)
+        };
         self.note(run, &[], count as usize);
         let mut picks = run.call(NEXT, &[1])?;
         if self.has_second {
@@ -160,7 +172,7 @@ impl Case for Requests {
             }
             None => return Ok(()),
         };
-        if at as i64 >= REQUESTS_MAX {
+        if is_long {
             mistake.advice = long_run::advice();
         }
         if self.has_second {

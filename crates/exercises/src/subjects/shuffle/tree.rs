@@ -5,7 +5,7 @@
 //! its behaviour further down is left to [`Tree::stubborn`].
 
 use super::call::{Call, Path, Script};
-use crate::run::Run;
+use crate::run::{Run, Snapshot};
 
 /// The calls after which a tree in fair proportions has been walked far enough, and the limits of any walk.
 const CALLS_ENOUGH: i64 = 500;
@@ -89,13 +89,14 @@ impl<'c> Tree<'c> {
 
     /// Every call starts from a copy of `run`, so that globals and the order of maps are the same on every path.
     pub(super) fn walk(&mut self, run: &Run) -> Ending {
+        let start = Snapshot::of(run.clone());
         let mut level = vec![(Vec::new(), 1.0)];
         let (mut calls, mut rounds) = (1_i64, 0);
         loop {
             let before = self.paths;
             self.open.clear();
             for (values, probability) in level {
-                if let Err(script) = self.visit(run, values, probability) {
+                if let Err(script) = self.visit(&start, values, probability) {
                     return Ending::Failed(script);
                 }
                 if self.work > WORK_MAX {
@@ -113,13 +114,16 @@ impl<'c> Tree<'c> {
         }
     }
 
-    fn visit(&mut self, run: &Run, values: Vec<i64>, probability: f64) -> Result<(), Script> {
-        let (mut copy, script) = (
-            run.clone(),
-            Script::starting([&values[..], &self.exit].concat()),
-        );
+    fn visit(
+        &mut self,
+        start: &Snapshot,
+        values: Vec<i64>,
+        probability: f64,
+    ) -> Result<(), Script> {
+        let mut copy = start.restore();
+        let script = Script::starting([&values[..], &self.exit].concat());
         let played = self.call.play(&mut copy, &script);
-        self.work += copy.work() - run.work();
+        self.work += copy.work() - start.run.work();
         let Ok(path) = played else {
             return Err(script);
         };

@@ -2,13 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::memory;
+use lesson::Sentence;
+
+use super::{about_idle_cancel, memory};
 use crate::cost::Cost;
 use crate::fault::Fault;
 use crate::run::Run;
 use crate::statements::repeat;
 use crate::subjects::long_run::Oracle;
-use crate::trial::{Case, Failure, Mistake, Rejected, Trial, sequences, without_parts};
+use crate::trial::{
+    Case, Failure, Mistake, Rejected, Suspect, Trial, sequences, without_item, without_parts,
+};
 
 mod long;
 mod model;
@@ -172,7 +176,8 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
     check_costs(trial)?;
     check_resets(trial)?;
     long::check(trial)?;
-    sweeps::check(trial)
+    let is_lazy = sweeps::check(trial)?;
+    long::check_bursts(trial, is_lazy)
 }
 
 /// Only totals show an amortised bound. O(n log n) grows about 80 times over these sizes.
@@ -391,6 +396,45 @@ impl Case for Steps {
         });
         smaller.extend(Some(ranked.collect()).filter(|ranked| *ranked != self.0));
         smaller.into_iter().map(Steps).collect()
+    }
+
+    /// Each `Cancel` before the last call that finds no pending timer.
+    fn suspects(&self, rule: &str, _: &Sentence) -> Vec<Suspect<Steps>> {
+        let mut steps = &self.0[..];
+        match rule {
+            "shared" => return Vec::new(),
+            // The call that fails is a `Pop`, which may be one of those that empty the queue.
+            "out-of-order" | "fires-cancelled" | "not-pending" => {}
+            _ => steps = &steps[..steps.len() - 1],
+        }
+        let mut pending = BTreeMap::new();
+        let mut suspects = Vec::new();
+        for (at, step) in steps.iter().enumerate() {
+            match *step {
+                Add(id, due) => {
+                    pending.entry(id).or_insert(due);
+                }
+                Pop => {
+                    let earliest = pending.values().copied().min();
+                    if pending
+                        .values()
+                        .filter(|due| Some(**due) == earliest)
+                        .count()
+                        > 1
+                    {
+                        // Either timer may have been popped, so what is pending is not known.
+                        break;
+                    }
+                    pending.retain(|_, due| Some(*due) != earliest);
+                }
+                Cancel(id) if pending.remove(&id).is_none() => suspects.push(Suspect {
+                    without: Steps(without_item(&self.0, at)),
+                    advice: about_idle_cancel(id),
+                }),
+                Cancel(_) | Second => {}
+            }
+        }
+        suspects
     }
 }
 

@@ -1,15 +1,17 @@
 //! A schedule of calls on a wheel, checked against the engine: every timer must fire once, at its deadline.
 
+use lesson::Sentence;
 use lesson::exercise::{Cell, Chip, Row, Source};
 use timers::{Timers, Wheel};
 
 use super::NEW_WORLD;
 use super::driver::{self, Firing};
 use crate::run::Run;
-use crate::trial::{Case, Failure, Mistake, below, without_parts};
+use crate::trial::{Case, Failure, Mistake, Suspect, below, without_parts};
 
 mod advice;
 mod explain;
+mod suspects;
 
 const TICKS_PER_CALL: i64 = 32;
 /// How far the judge looks for a timer that is late: a rotation of the coarsest level.
@@ -127,6 +129,10 @@ impl Case for Schedule {
             .into_iter()
             .map(|steps| Schedule { steps, ..*self })
             .collect()
+    }
+
+    fn suspects(&self, rule: &str, usual: &Sentence) -> Vec<Suspect<Schedule>> {
+        suspects::of(self, rule, usual)
     }
 }
 

@@ -56,10 +56,14 @@ pub(super) fn check_hashed(trial: &mut Trial) -> Result<(), Rejected> {
         slots: Some(4),
         steps: numbered(vec![add((4 << bits) + 1), Step::Advance(8)]),
     });
-    trial.check(larger.chain(far), |count| {
+    let rotations = Schedule {
+        slots: Some(1),
+        steps: numbered(vec![add(1_100)]),
+    };
+    trial.check_threshold(larger.chain(far).chain([rotations]), |count| {
         text!(
-            "{count} more on 1 to 300 slots. A timer over 256 rotations away was only checked not to fire at once.",
-            "另有 {count} 个序列，槽数从 1 到 300。对于 256 圈以后才到期的定时器，只检查了它不会马上触发。"
+            "{count} more on 1 to 300 slots. A timer over 1,100 rotations away was only checked not to fire at once.",
+            "另有 {count} 个序列，槽数从 1 到 300。对于 1,100 圈以后才到期的定时器，只检查了它不会马上触发。"
         )
     })?;
     memory::check(trial, true, &[false])?;

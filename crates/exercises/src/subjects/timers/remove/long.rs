@@ -3,8 +3,9 @@
 use super::STEPS;
 use super::Step::{self, Add, Cancel, Pop, Second};
 use super::model::Model;
+use crate::fault::Fault;
 use crate::run::Run;
-use crate::subjects::long_run::{self, Oracle, line, rounds};
+use crate::subjects::long_run::{self, Oracle, line, once, rounds};
 use crate::trial::{Failure, Rejected, Trial};
 
 /// After 1,024 cancellations, enough timers are left to show a broken order.
@@ -22,11 +23,31 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         rounds(22, &[line("q.Cancel(i)", |round| Cancel(round.i)), add(), pop().every(4)]),
         rounds(100, &[pop(), line("q.Cancel(intn(size))", |round| Cancel(round.intn(round.size)))]),
     ];
-    let start = |run: &mut Run| {
-        run.note(|| "q := NewQueue()".to_owned());
-        Ok(Model::default())
-    };
     long_run::check(trial, &start, SIZE, loops)
+}
+
+#[rustfmt::skip]
+pub(super) fn check_bursts(trial: &mut Trial, is_lazy: bool) -> Result<(), Rejected> {
+    let pop = || line("q.Pop()", |_| Pop);
+    let cancel = || line("q.Cancel(0)", |_| Cancel(0));
+    let mut bursts = vec![
+        vec![rounds(100, &[line("q.Add(i, 7)", |round| Add(round.i, 7))]), rounds(100, &[pop()])],
+        vec![once(&[line("q.Add(1, 1)", |_| Add(1, 1))]), rounds(100, &[cancel()]), once(&[pop()])],
+    ];
+    if is_lazy {
+        // Most timers stay, so the queue does not sweep, and one `Pop` must skip all the dead ones.
+        bursts.push(vec![
+            rounds(210, &[line("q.Add(i, i)", |round| Add(round.i, round.i))]),
+            rounds(100, &[line("q.Cancel(size - 1 - i)", |round| Cancel(round.size - 1 - round.i))]),
+            once(&[pop()]),
+        ]);
+    }
+    long_run::check_bursts(trial, &start, bursts)
+}
+
+fn start(run: &mut Run) -> Result<Model, Fault> {
+    run.note(|| "q := NewQueue()".to_owned());
+    Ok(Model::default())
 }
 
 impl Oracle for Model {

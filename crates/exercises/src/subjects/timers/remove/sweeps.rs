@@ -31,7 +31,8 @@ enum Spike {
     Sweep,
 }
 
-pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
+/// Returns whether the queue seems to keep dead entries for a while.
+pub(super) fn check(trial: &mut Trial) -> Result<bool, Rejected> {
     let spike = &Cell::new(Spike::None);
     let round = |size: i64, seed| Round {
         size: size + fastrand::Rng::with_seed(seed).i64(0..size / 4) * i64::from(seed > 0),
@@ -65,7 +66,7 @@ pub(super) fn check(trial: &mut Trial) -> Result<(), Rejected> {
         "Cancelling most of a queue's timers and popping the rest, at many sizes if your code sweeps out dead entries.",
         "取消队列里的大部分定时器，再弹出其余的。如果你的代码会成批清理失效的条目，还会在多种规模下重复。"
     ));
-    Ok(())
+    Ok(!is_spared)
 }
 
 struct Round<'a> {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::run::Run;
-use crate::subjects::long_run::{self, Oracle, SIZE, expect, line, rounds, without};
+use crate::subjects::long_run::{self, Loop, Oracle, SIZE, expect, line, once, rounds, without};
 use crate::subjects::timers::driver::{self, Firing};
 use crate::trial::{Failure, Rejected, Trial};
 
@@ -59,7 +59,27 @@ pub(super) fn check(trial: &mut Trial, slots: Option<i64>, cancels: bool) -> Res
         loops = without(&["Cancel"], loops);
     }
     let start = |run: &mut Run| driver::create(run, "w", slots).map(|()| Pending::default());
-    long_run::check(trial, &start, SIZE, loops)
+    long_run::check(trial, &start, SIZE, loops)?;
+    long_run::check_bursts(trial, &start, bursts(cancels))
+}
+
+#[rustfmt::skip]
+fn bursts(cancels: bool) -> Vec<Vec<Loop<Step>>> {
+    let tick = || line("w.Tick(); now++", |_| Tick);
+    let idle = vec![rounds(100, &[tick()]), once(&[line("w.Add(0, now+1)", |_| Add(0, 1)), tick()])];
+    if !cancels {
+        return vec![idle];
+    }
+    // The long run has cancelled most of its crowded slot. This one passes through every level.
+    let crowd = vec![
+        rounds(100, &[line("w.Add(i, size/14+1)", |round| Add(round.i, round.size / 14 + 1))]),
+        rounds(10, &[tick()]),
+    ];
+    // A live entry is behind many dead ones with its ID.
+    let add = || line("w.Add(0, size/14+1)", |round| Add(0, round.size / 14 + 1));
+    let cancel = || line("w.Cancel(0)", |_| Cancel(0));
+    let resets = vec![rounds(100, &[add(), cancel()]), rounds(100, &[cancel()]), once(&[add()]), rounds(10, &[tick()])];
+    vec![crowd, resets, idle]
 }
 
 #[derive(Default)]
