@@ -39,8 +39,10 @@ fn summarize_cluster_events(events: &[&tasks::Event], lang: Lang) -> Vec<String>
     };
     let mut told = Vec::new();
     let mut tell = |numbers: Vec<u64>, say: &dyn Fn(&str, bool) -> String, thing: [&str; 3]| {
-        if !numbers.is_empty() {
-            told.push(say(&number_list(&numbers, thing, lang), numbers.len() == 1));
+        if let Some(first) = numbers.first() {
+            // A task that takes effect several times is listed once.
+            let is_one = numbers.iter().all(|number| number == first);
+            told.push(say(&number_list(&numbers, thing, lang), is_one));
         }
     };
     let shards = ["shard", "shards", "分片"];
