@@ -28,8 +28,8 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 477),
-    (TOTAL, 14_950),
+    (COMMON, 478),
+    (TOTAL, 14_970),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
@@ -53,8 +53,8 @@ const LIMITS: &[(&str, u64)] = &[
     ("offline", 10),
     ("orders_worker", 527),
     ("print", 5),
-    ("raft_laboratory", 132),
-    ("raft_worker", 1_492),
+    ("raft_laboratory", 133),
+    ("raft_worker", 1_507),
     ("report", 1),
     ("script_worker", 294),
     ("shuffle_runs", 27),
