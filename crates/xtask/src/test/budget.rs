@@ -1,7 +1,23 @@
-//! Each suite's share of the CPU time of a run from scratch.
+//! The time limits of the build and the tests, and each suite's share of them.
 //!
-//! Machines differ by a factor of two, so a budget scales with a fixed piece of work in the same run: compiling the
-//! WebAssembly tools, which are other people's code. Timings are noisy, so an overrun is only a warning.
+//! The limits hold on a fresh clone with two cores. Machines differ by a factor of two, so most
+//! scale with a fixed piece of work in the same run: the row `(tools)`, which compiles other
+//! people's code. That row is noisy too, so a run within 5% of a limit meets it, and a suite that
+//! exceeds its share gets only a warning. docs/performance.md has the measured times.
+//!
+//! | CPU time of | Limit | Target |
+//! | --- | --- | --- |
+//! | `.ci/run` | 42 times `(tools)` | 36 |
+//! | its `cargo test` | 15 times `(tools)` | 12 |
+//!
+//! The other limits are minutes on two 2 GHz Xeon cores, which are half as fast as AMD EPYC's.
+//!
+//! | Minutes until | Limit | Target |
+//! | --- | --- | --- |
+//! | `cargo xtask serve` shows the first lesson | 6.5 | 4 |
+//! | it shows a lesson on each of the six algorithms | 12 | 7 |
+//! | it shows every page | 25 | 15 |
+//! | `cargo install` ends, in CPU time | 60 | |
 //!
 //! A small world with one lesson, such as `percolator`, adds about 35 CPU seconds: 14 to compile
 //! its three crates natively and for WebAssembly, a few to link and test them, and 15 for its pages
