@@ -31,24 +31,28 @@ test('the scrubber, the caption, the numbers, the trace and the timeline show on
   visit(LESSON, LAPTOP, async (page) => {
     const end = await position(page);
     const last = await caption(page);
-    const track = await box(page, '.scrubber');
-    const cell = track.width / await page.locator('.prose > .cell').count();
+    const cells = await page.locator('.prose > .cell').count();
+    // The scrubber widens when the controls beside it go, so each click measures it again.
+    const scrubTo = async (share) => {
+      const { width } = await box(page, '.scrubber');
+      await page.locator('.scrubber').click({ position: { x: Math.min(width * share, width - 2), y: 16 } });
+    };
     await fromMenu(page, 'Timeline');
     await page.locator('.timeline').waitFor();
     await fromMenu(page, 'The numbers');
     const numbers = await page.locator('.drawer .numbers').innerText();
     // Inside the first cell's last command, the old leader is gone and there is no new one yet.
-    await page.locator('.scrubber').click({ position: { x: (cell * (end - 0.85)) / end, y: 16 } });
+    await scrubTo((end - 0.85) / end / cells);
     await page.locator('.scrubber[aria-valuetext^=frame]').waitFor();
     assert.notEqual(await caption(page), last);
     assert.notEqual(await page.locator('.drawer .numbers').innerText(), numbers);
-    await page.locator('.scrubber').click({ position: { x: (cell * (end - 1.5)) / end, y: 16 } });
+    await scrubTo((end - 1.5) / end / cells);
     await fromMenu(page, 'Trace');
     assert.equal(await position(page), end - 1);
     assert.equal(await page.locator('.timeline').getAttribute('aria-valuenow'), String(end - 1));
     assert.equal(await page.locator('.trace li').evaluateAll((lines) => lines.findIndex((line) => line.matches('.now'))), end - 2);
 
-    await page.locator('.scrubber').click({ position: { x: track.width - 2, y: 16 } });
+    await scrubTo(1);
     assert.deepEqual([await position(page), await caption(page)], [end, last], 'a drag runs no new cell');
     await assertAccessible(page, 'with the timeline and the trace');
   }));
