@@ -57,7 +57,7 @@ fn conform(argument: &str) -> Command {
 /// A suite that searches, as `clients` does, tries only a sample. `cargo xtask conform` tries all.
 fn replay(suite: &str) {
     let printed = run(conform(suite).env("CONFORM_SAMPLE", "1"));
-    // The program passes over a file that is missing or misnamed, since somebody else's cases may be partial.
+    // The program skips a missing or misnamed file, since somebody else's cases may be partial.
     let mut skipped = printed.lines().filter(|line| line.starts_with("not run: "));
     assert_eq!(skipped.next(), None, "{printed}");
     print!("{printed}");

@@ -29,7 +29,7 @@ pub(super) fn stricter(was: &Challenge, now: &Challenge, world: &dyn WorldType) 
             Test::Allow(_) | Test::Forbid(_) => {
                 let mut verbs = world.verbs().iter().map(|verb| verb.name);
                 let mut old = was.conditions.iter();
-                // A world may have commands that it lists under no verb, which only `allow:` keeps out.
+                // Only `allow:` keeps out a command that the world lists under no verb.
                 let is_closed = |it: &Condition| matches!(it.test, Test::Allow(_));
                 (!is_closed(condition) || old.any(is_closed))
                     && verbs.all(|verb| {

@@ -157,7 +157,7 @@ impl<'a> Grader<'a> {
         own.collect()
     }
 
-    /// A challenge counts under the lesson that has it now, and under the oldest ID that it replaces.
+    /// A challenge counts under the lesson that has it now, and the oldest ID that it replaces.
     fn column_of(&self, lesson: &Lesson, challenge: &Challenge) -> Column {
         let home = self.moves.home(&lesson.id, &challenge.id);
         let home = self.lessons.iter().find(|it| it.id == home);

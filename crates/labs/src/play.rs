@@ -41,7 +41,8 @@ pub trait Console {
         prompt: Option<usize>,
         out: &mut dyn Write,
     ) -> io::Result<Failures>;
-    /// Sends [hints](World::hint) to `out` from now on, so that the output is only the system's own.
+    /// Sends [hints](World::hint) to `out` from now on, apart from the system's own output.
+    #[doc(hidden)]
     fn send_hints_to(&mut self, _out: Box<dyn Write>) {}
     /// The prompt for another line, if the last command of `text` is unfinished. `text` ends with a line break.
     fn continuation(&self, text: &str) -> Option<&'static str>;

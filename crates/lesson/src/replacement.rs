@@ -1,10 +1,10 @@
 //! A challenge that replaces another, as in `replaces: survive`.
 //!
-//! A released challenge may not get stricter, so a harder task needs a new ID. The two then earn one
-//! mark, and either solves it. That mark keeps the oldest ID, and so a teacher's columns stay.
+//! A released challenge may not get stricter, so a harder task needs a new ID. The two then earn
+//! one mark, and either solves it. That mark keeps the oldest ID, and so a teacher's columns stay.
 //!
-//! [`Challenge`] cannot gain a field, so the model keeps the ID in an empty code block at the end of
-//! the explanation, whose language is `replaces #id`.
+//! [`Challenge`] cannot gain a field, so the model keeps the ID in an empty code block at the end
+//! of the explanation, whose language is `replaces #id`.
 
 use crate::diagnostic::Diagnostics;
 use crate::{Block, Challenge, Lesson, Prose};
@@ -61,7 +61,7 @@ pub fn is_replaced(lesson: &Lesson, id: &str) -> bool {
     challenges(lesson).any(|challenge| replaced_by(challenge) == Some(id))
 }
 
-/// Reports each `replaces:` that names no challenge, or that leads to no single oldest or newest one.
+/// Reports each `replaces:` that names no challenge, closes a cycle, or repeats another.
 pub(crate) fn check(lesson: &Lesson, diagnostics: &mut Diagnostics) {
     for challenge in challenges(lesson) {
         let Some(old) = replaced_by(challenge) else {

@@ -23,7 +23,7 @@ pub fn caption<R: Stage>(panel: &str, player: &Player<R::World>) -> String {
     Painter::of::<R>().paint(&view, frame).caption
 }
 
-/// Asserts that the world accepts these commands, and that the panel's caption then has these words.
+/// Asserts that the world accepts these commands, and that the caption then has these words.
 #[track_caller]
 pub fn assert_says<R: Stage>(panel: &str, lines: &str, words: &str) {
     let player = script::player(1, lines);

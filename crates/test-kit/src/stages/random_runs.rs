@@ -106,7 +106,7 @@ pub(super) fn check_sentences(sampled: Sampled, kept: Option<KeptEnglish>, mut r
     // Runs repeat the same samples, and one report of each untranslated line is enough.
     let mut untranslated = BTreeSet::new();
     let summarised = seeds(10);
-    // Some sentences need a rare state: ten runs miss about one in twelve of those that thirty print.
+    // Some sentences need a rare state: ten runs miss a twelfth of those that thirty print.
     for seed in seeds(if kept.is_some() { 30 } else { 10 }) {
         report.play(&format!("seed {seed}"), &mut |report| {
             let run = sampled(seed, PRINTED_LENGTH);

@@ -190,7 +190,7 @@ impl NotebookState {
     }
 
     /// The blocks that count towards progress, each with whether it was ever completed: cells reached, predictions
-    /// answered, challenges solved. Folded blocks are optional, and a replaced challenge counts as its successor.
+    /// answered, challenges solved. Folded blocks and replaced challenges are optional.
     pub fn tasks(&self) -> impl Iterator<Item = (&Block, bool)> {
         let folds = lesson::internal::folds(&self.lesson.blocks);
         let blocks = self.lesson.blocks.iter().enumerate();
