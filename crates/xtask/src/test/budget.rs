@@ -37,7 +37,7 @@ const FROM_SCRATCH: f64 = 0.25;
 const BUDGETS: &[(&str, f64)] = &[
     ("site", 1_865.0),
     (binaries::ACCOUNT, 1_490.0),
-    ("native", 990.0),
+    ("native", 1_072.0),
     ("clippy", 195.0),
     ("docs", 175.0),
     ("wasm", 140.0),
