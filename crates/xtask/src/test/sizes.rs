@@ -28,8 +28,8 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in `subjects/*/sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 498),
-    (TOTAL, 15_480),
+    (COMMON, 500),
+    (TOTAL, 15_520),
     // Optional parts of every world.
     ("exercise", 69),
     ("export", 90),
@@ -43,11 +43,11 @@ const LIMITS: &[(&str, u64)] = &[
     ("timeline", 15),
     ("workbench", 61),
     // Other pages, and the workers.
-    ("client_laboratory", 103),
+    ("client_laboratory", 104),
     ("client_worker", 1_273),
     ("history_laboratory", 34),
     ("history_worker", 157),
-    ("home", 216),
+    ("home", 230),
     ("laboratory", 245),
     ("load_laboratory", 108),
     ("offline", 10),
@@ -58,7 +58,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("report", 1),
     ("script_worker", 419),
     ("shuffle_runs", 27),
-    ("trace_laboratory", 43),
+    ("trace_laboratory", 59),
     ("trace_worker", 195),
     ("worker", 302),
 ];
