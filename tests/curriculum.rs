@@ -319,14 +319,24 @@ fn a_typed_answer_keeps_its_grade_when_its_question_becomes_a_choice() {
 }
 
 #[test]
-fn the_first_hour_takes_at_most_an_hour() {
+fn the_short_tracks_fit_their_time_and_only_one_is_called_an_hour() {
     let summary = &BOOK.summary;
-    let track = summary
-        .track(Some("first-hour"))
-        .expect("there is such a track");
-    let lessons = track.lessons.iter().filter_map(|id| summary.listed(id));
-    let minutes: u32 = lessons.map(|listed| listed.minutes).sum();
-    assert!((40..=60).contains(&minutes), "{minutes} minutes");
+    let track = |id| summary.track(Some(id)).expect("there is such a track");
+    let minutes = |id| -> u32 {
+        let lessons = track(id).lessons.iter().filter_map(|id| summary.listed(id));
+        lessons.map(|listed| listed.minutes).sum()
+    };
+    assert!((40..=60).contains(&minutes("first-hour")));
+    assert!((120..=180).contains(&minutes("interview-in-one-evening")));
+    for id in &track("interview-in-one-evening").lessons {
+        assert!(track("system-design-interview").has(id), "{id}");
+    }
+    let hours = summary.tracks.iter();
+    let hours = hours.filter(|it| it.title[0].contains("hour") || it.title[1].contains("小时"));
+    assert_eq!(
+        Vec::from_iter(hours.map(|it| it.id.as_str())),
+        ["six-algorithms-in-an-hour"]
+    );
 }
 
 #[test]

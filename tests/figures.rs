@@ -1,4 +1,5 @@
-//! The figure of every prediction and challenge, drawn by the lesson page's own code, and the goals of every sample answer.
+//! The picture at every reading position and of every outcome, drawn by the lesson page's own code,
+//! and the goals of every sample answer.
 //!
 //! `golden/outcomes.txt` has the caption of each outcome, after `=` if its picture is the question's. `UPDATE=1` also saves the
 //! pictures, which `cargo xtask strip <lesson>.figures` puts on a sheet.
@@ -52,11 +53,19 @@ fn check_answers(name: &str, challenge: &Challenge, figure: &SurveyedFigure) {
     );
 }
 
+/// Whether a picture has little more than labels. A table's rows and a listing's lines count as shapes.
+fn is_empty(still: &Still) -> bool {
+    let markup = static_html(still.html.clone());
+    let shapes = ["<rect", "<circle", "<path", "<tr", "<li", "mono"];
+    let count: usize = shapes.iter().map(|it| markup.matches(it).count()).sum();
+    count < 4
+}
+
 #[test]
-fn every_challenge_shows_its_start_and_judges_as_the_grader_does_and_every_outcome_is_drawn() {
+fn every_place_and_outcome_has_a_picture_and_every_challenge_judges_as_the_grader_does() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let (mut outcomes, mut unchanged) = (String::new(), 0);
-    let mut swept = Vec::new();
+    let (mut swept, mut empty) = (Vec::new(), Vec::new());
     for [lesson, _] in BOOK.lessons.iter().filter(|[it, _]| !it.laboratory) {
         let renderer = web::prerender::renderer(&lesson.world).expect("the world has a stage");
         let staging = Staging::parse(&FILES[&lesson.file]);
@@ -66,7 +75,13 @@ fn every_challenge_shows_its_start_and_judges_as_the_grader_does_and_every_outco
             let kind = r#"lang="en" data-compact="false" data-end="rest""#;
             write!(sheet, r#"<template data-cell="{name}" {kind} data-caption="{caption}">{markup}</template>"#).unwrap();
         };
-        for figure in renderer.figures(&Rc::new(lesson.clone()), &staging) {
+        let survey = renderer.survey(&Rc::new(lesson.clone()), &staging);
+        for (place, still) in survey.places {
+            if is_empty(&still) {
+                empty.push(format!("{} {place}: {}", lesson.id, still.caption));
+            }
+        }
+        for figure in survey.figures {
             let name = format!("{}#{}", lesson.id, figure.block);
             let steps = figure.steps.as_ref().expect(&name);
             let cells = cells_before(lesson, &figure.block);
@@ -104,6 +119,7 @@ fn every_challenge_shows_its_start_and_judges_as_the_grader_does_and_every_outco
             fs::write(folder.join(format!("{}.figures.html", lesson.id)), page).unwrap();
         }
     }
+    assert!(empty.is_empty(), "the stage is empty: {empty:#?}");
     let count = outcomes.lines().count();
     writeln!(
         outcomes,

@@ -56,7 +56,7 @@ addEventListener('lockstep-answers', unfoldWork);
 addEventListener('lockstep-reveal', ({ target }) => target instanceof Element && unfold(target), true);
 
 addEventListener('beforeprint', () => {
-  for (const digression of foldedDigressions()) {
+  for (const digression of [...foldedDigressions(), ...document.querySelectorAll('.chapter:not([open])')]) {
     digression.setAttribute('open', '');
     addEventListener('afterprint', () => digression.removeAttribute('open'), { once: true });
   }

@@ -3,6 +3,7 @@
 import './arrival.test.mjs';
 import './harness.test.mjs';
 import './home.test.mjs';
+import './navigation.test.mjs';
 import './no-js.test.mjs';
 import './pages.test.mjs';
 import './pictures.test.mjs';

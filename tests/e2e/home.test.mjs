@@ -91,7 +91,8 @@ test('the curriculum has its old address too, and shows the progress that lesson
     await page.waitForURL(/lessons\/$/);
     await settled(page);
     const row = page.locator('.part a.row').first();
-    assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started');
+    const mark = row.locator('[role=img]');
+    assert.equal(await mark.getAttribute('aria-label'), 'not started');
     const id = (await row.getAttribute('href')).match(/lessons\/([^/]+)\//)[1];
     for (const [kept, label] of [
       [{ done: false, steps_done: 2, steps: 9 }, 'in progress'],
@@ -100,12 +101,12 @@ test('the curriculum has its old address too, and shows the progress that lesson
       await page.evaluate(([id, kept]) => localStorage.setItem(`lockstep.progress.${id}`, JSON.stringify(kept)), [id, kept]);
       await page.reload();
       await settled(page);
-      assert.equal(await row.getByRole('img').getAttribute('aria-label'), label);
+      assert.equal(await mark.getAttribute('aria-label'), label);
     }
     await page.evaluate((id) => localStorage.setItem(`lockstep.progress.${id}`, '{"not": ours'), id);
     await page.reload();
     await settled(page);
-    assert.equal(await row.getByRole('img').getAttribute('aria-label'), 'not started', 'unreadable progress counts as not started');
+    assert.equal(await mark.getAttribute('aria-label'), 'not started', 'unreadable progress counts as not started');
   }));
 
 test('the page has at most six screens and one place to start, and its links lead to the lessons', () =>

@@ -27,6 +27,7 @@ for (const lang of LANGUAGES) {
       if (lang !== 'en') return;
       await page.locator('.all-lessons a').click();
       assert.match(await page.locator('h1').innerText(), /\d+ lessons/);
+      await page.locator('.chapter summary', { hasText: 'Timers' }).click();
       const row = page.locator('.part li', { has: page.locator('a.row[href$="/hierarchical-wheel/"]') });
       assert.ok((await row.locator('.row-summary').innerText()).length > 20);
       assert.match(await row.locator('.row-facts').innerText(), /^\d+ min · Prerequisite: Hashed timing wheels$/);

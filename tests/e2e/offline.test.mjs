@@ -86,14 +86,14 @@ test('an opened page works offline with its work and export, and says what needs
     await open(page, `${site.url}zh/${LESSON}?a=b#run`);
     assert.equal(await page.locator('h1').innerText(), 'This page is not saved');
     assert.equal(await page.locator('#not-saved a').getAttribute('href'), `${site.url}zh/${LESSON}?a=b#run`);
-    assert.deepEqual(await page.locator('#saved-pages a').allInnerTexts(), ['Build a timing wheel']);
+    assert.deepEqual(await page.locator('#saved-pages a').allInnerTexts(), ['Build a timing wheel · Timers and delayed tasks']);
   }));
 
 test('a saved track works with the server stopped, and removing it leaves the work', () =>
   on('offline/', async (page, site) => {
     await studyOffline(page, site);
     await open(page, site.url + LESSON);
-    await reloads(page, () => page.getByRole('link', { name: 'Practise on a new case' }).click());
+    await reloads(page, () => page.getByRole('link', { name: /^Practise: / }).click());
     await page.locator('.practising .stage [data-pick=open]').first().waitFor();
     await kept(page);
     await resize(page, PHONE);

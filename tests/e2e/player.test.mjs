@@ -147,6 +147,7 @@ test('a verdict that begins below the window scrolls into sight', () =>
 test('a skipped question leads back to its moment, the menu has only the lesson\'s views, and the stage keeps the focus', () =>
   visit('lessons/log-replication/', LAPTOP, async (page) => {
     await page.locator('#answered header button').click();
+    await page.locator('#recap summary').click();
     await page.locator('#waits').getByRole('button', { name: 'Point at it' }).click();
     await node(page, '2->1').waitFor();
     await page.locator('.pointing button').click();

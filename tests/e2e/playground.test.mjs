@@ -18,9 +18,9 @@ async function enter(page, text) {
   await partLoaded(page);
 }
 
-test('the list of laboratories links to a playground for every world', () =>
-  visit('lab/', {}, async (page) => {
-    const links = await page.locator('dt a').evaluateAll((all) => all.map((link) => link.href));
+test('Play links to a playground for every world', () =>
+  visit('play/', {}, async (page) => {
+    const links = await page.locator('dt a, .play-cards .algorithm > a').evaluateAll((all) => all.map((link) => link.href));
     assert.deepEqual(links.sort(), await Promise.all(ALL_WORLDS.map((world) => address(`play/${world}/`))));
   }));
 

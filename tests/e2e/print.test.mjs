@@ -33,7 +33,7 @@ test('a track is printed as one document, with its lessons in order, their outpu
     await track.getByRole('link', { name: '打印这条路线' }).click();
     await page.waitForURL(/zh\/print\/\?track=first-hour$/);
     await settled(page);
-    assert.deepEqual(await page.evaluate(survey), { title: '第一个小时', contents: expected, lessons: expected, heads: expected, faults: [] });
+    assert.deepEqual(await page.evaluate(survey), { title: '新手入门', contents: expected, lessons: expected, heads: expected, faults: [] });
     assert.ok(await page.locator('.track-tools button').isVisible());
     await assertFits(page, 'a track');
     await assertAccessible(page, 'a track');

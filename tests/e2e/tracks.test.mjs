@@ -15,12 +15,12 @@ async function follow(page, link, url) {
 test('"Next" follows the chosen track, and the six algorithms after you leave it', () =>
   visit('', {}, async (page) => {
     assert.equal(await page.locator('.track-line:visible').count(), 4);
-    assert.equal(await page.locator('#track-six-core-algorithms h3').count(), 6);
+    assert.equal(await page.locator('#track-six-core-algorithms h3').count(), 7);
     const card = page.locator('#track-first-hour');
     assert.match(await card.locator('.track-size').innerText(), /^\d+ lessons, (\d+ h ?)?(\d+ min)?$/);
     const second = await card.locator('.track-lesson').nth(1).textContent();
     await follow(page, card.locator('.track-go'), /lessons\/new-leader\/$/);
-    await page.locator('.prose > .no', { hasText: '1 of 5 on your track, First hour' }).waitFor();
+    await page.locator('.prose > .no', { hasText: '1 of 5 on your track, First steps' }).waitFor();
     assert.equal(await next(page).innerText(), `Next: ${second}`);
 
     await page.goto(await address('#track-first-hour'));
@@ -29,7 +29,7 @@ test('"Next" follows the chosen track, and the six algorithms after you leave it
     await assertAccessible(page, 'a chosen track');
     await card.getByRole('button', { name: 'Leave this track' }).click();
     await follow(page, page.locator('.act a'), /lessons\/new-leader\/$/);
-    assert.match(await page.locator('.prose > .no').innerText(), /^1 of \d+ in Raft consensus/);
+    assert.match(await page.locator('.prose > .no').innerText(), /^Algorithm 2 of 6/);
     assert.equal(await next(page).innerText(), `Next algorithm: ${source('lessons/snowflake-layout/').match(/<h1>(.*?)</)[1]}`);
     assert.match(await page.getByRole('link', { name: 'Write it yourself' }).getAttribute('href'), /build-raft/);
   }));
@@ -43,3 +43,12 @@ test('home continues after the lesson that you finished last', () => {
 test('the track for a course lab links to the Raft laboratory', () =>
   visit('zh/#track-raft-for-a-course-lab', {}, (page) =>
     follow(page, page.locator('#track-raft-for-a-course-lab').getByRole('link', { name: 'Raft 实验室' }), /zh\/lab\/raft\/$/)));
+
+test('the interview track is grouped by question, and marks the lessons of one evening', () =>
+  visit('#track-system-design-interview', {}, async (page) => {
+    const [whole, evening] = ['system-design-interview', 'interview-in-one-evening'].map((id) => page.locator(`#track-${id}`));
+    const questions = await whole.locator('h3').allTextContents();
+    assert.equal(questions.length, 13);
+    assert.deepEqual(questions.filter((question) => !question.endsWith('?')), []);
+    assert.equal(await whole.locator('li .evening').count(), await evening.locator('.track-lesson').count());
+  }));

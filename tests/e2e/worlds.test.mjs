@@ -14,7 +14,8 @@ for (const world of SAMPLED_WORLDS) {
   test(`${world}: a reload in the middle of a lesson loses nothing`, () =>
     visit(lessonOf(world), {}, async (page) => {
       // An answer may bring the run to its question, so it comes before the steps.
-      const question = page.locator('.predict:visible').first();
+      // A step may unfold an earlier question, so this one is found by its ID.
+      const question = page.locator(`#${await page.locator('.predict:visible').first().getAttribute('id')}`);
       await answer(question);
       assert.ok(await question.evaluate((it) => it.contains(document.activeElement)), 'the question keeps the focus');
       const slider = page.locator('.scrubber');

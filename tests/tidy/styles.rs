@@ -42,8 +42,11 @@ fn the_index_lists_every_style_sheet() {
 #[test]
 fn a_class_of_one_page_is_named_in_no_other_style_sheet() {
     // These laboratories extend the shared laboratory styles, and scope their rules under `.load` and `.shuffle-lab`.
-    let builds_on = |file: &str, page: &str| {
-        page == "lab" && (file.ends_with("/lab-load.css") || file.ends_with("/lab-shuffle.css"))
+    // The lists extend home's cards and the glossary's layout, and another test scopes their rules.
+    let builds_on = |file: &str, page: &str| match page {
+        "lab" => file.ends_with("/lab-load.css") || file.ends_with("/lab-shuffle.css"),
+        "home" | "terms" => file.ends_with("/lists.css"),
+        _ => false,
     };
     let sheets: Vec<(String, String)> = all_sheets()
         .iter()
@@ -111,7 +114,7 @@ fn no_style_asks_another_origin() {
     }
 }
 
-/// Only the home page, the curriculum and the review load these sheets.
+/// Only the home page, the review and the pages that list lessons or playgrounds load these sheets.
 #[test]
 fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
     let is_home = |path: &str| {
@@ -121,15 +124,17 @@ fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
             "lessons/index.html",
             "review/index.html",
             "practice/index.html",
+            "play/index.html",
         ]
         .contains(&path)
+            || path.starts_with("algorithms/")
     };
     let others = pages().iter().filter(|(path, _)| !is_home(path));
     let taken: BTreeSet<&str> = others
         .flat_map(|(_, html)| values(html, " class=\""))
         .flat_map(str::split_whitespace)
         .collect();
-    for sheet in ["home", "first-picture"] {
+    for sheet in ["home", "lists", "first-picture"] {
         let text = without_comments(&read(format!("web/css/{sheet}.css")));
         let is_one = |selector: &&str| !selector.is_empty() && !selector.starts_with('@');
         for selector in selectors(&text).filter(is_one) {

@@ -10,7 +10,7 @@
 export const ROOT = new URL(document.documentElement.dataset.root ?? '', location.href).href;
 
 // What you need to get around in a track.
-const AROUND_LESSONS = ['', 'lessons/', 'review/', 'practice/', 'glossary/', 'offline/'];
+const AROUND_LESSONS = ['', 'lessons/', 'review/', 'play/', 'practice/', 'glossary/', 'offline/'];
 
 /** @param {string} url */
 export const pathOf = (url) => url.split(/[?#]/)[0].slice(ROOT.length).replace(/index\.html$/, '');

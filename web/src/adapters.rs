@@ -109,7 +109,7 @@ pub fn glossary_page(page: &Page, glossary: &Glossary) -> Html {
 
 /// The page that lists the laboratories and playgrounds.
 pub fn laboratories_page(page: &Page) -> Html {
-    site::laboratories::view(&page.for_shell(), &[])
+    site::laboratories::view(&page.for_shell())
 }
 
 /// The 404 page.

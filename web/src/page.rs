@@ -12,9 +12,10 @@
 //! | URL | Page |
 //! | --- | --- |
 //! | `/`, `/lessons/`, `/lessons/<id>/` | home, the curriculum and a lesson |
+//! | `/algorithms/<name>/` | everything on one of the six core algorithms |
 //! | `/review/`, `/practice/`, `/practice/<world>/` | what is due, the kinds of practice, and a generated case |
 //! | `/lab/`, `/lab/<name>/` | the list of tools, and a laboratory |
-//! | `/play/<world>/`, `/play/<world>/reference/` | a playground and its command reference |
+//! | `/play/`, `/play/<world>/`, `/play/<world>/reference/` | the list of playgrounds, a playground and its command reference |
 //! | `/glossary/` | the glossary |
 //! | `/print/?track=<id>`, `/offline/` | a track as one document, and "Save for offline"; neither has WebAssembly or a variant |
 //!

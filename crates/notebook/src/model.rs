@@ -33,6 +33,7 @@ use admission::Download;
 pub use admission::scripts;
 pub use cue::Cue;
 pub use goals::{GoalEntry, GoalState, Goals, link_goals};
+pub use playground_goals::goal_prefix;
 pub use practice::{Practice, Standing, link_practice, step_id};
 pub use reader::{Cause, Columns, Reader};
 pub use slots::{OPENING, opening_index};

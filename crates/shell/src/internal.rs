@@ -22,17 +22,21 @@ pub use crate::lesson_page::article::prose::{
 };
 pub use crate::lesson_page::article::static_html::StaticHtml;
 pub use crate::lesson_page::interaction::link_interaction;
+pub use crate::lesson_page::playground::pass_moves;
 pub use crate::lesson_page::review::link_review;
 pub use crate::lesson_page::root::lesson_page;
 pub use crate::lesson_page::session::SharedSession;
 pub use crate::lesson_page::stage::description::table;
 pub use crate::lesson_page::timeline::link_timeline;
 pub use crate::page::{
-    Assets, CURRICULUM_PATH, Crumb, Page, Route, Starter, chapter_anchor, example_path,
-    laboratories_title, language_folder, lesson_path, path_of, playground_path, reference_path,
-    site_name, to_root,
+    Assets, CURRICULUM_PATH, Crumb, PLAY_PATH, PLAY_TITLE, Page, Route, Starter, chapter_anchor,
+    example_path, goal_path, laboratories_title, language_folder, lesson_path, path_of,
+    playground_path, reference_path, site_name, to_root,
 };
-pub use crate::site::core_lessons::{CORE_LESSONS, SYSTEM_LESSON, introduced_by};
+pub use crate::site::core_lessons::{
+    ALGORITHM_NAMES, ALGORITHM_PATHS, CORE_LESSONS, CORE_TRACK, HOUR_TRACK, SYSTEM_LESSON,
+    introduced_by, taught_by,
+};
 pub use crate::site::header::page_header;
 pub use crate::site::journal::notes::has_notes;
 pub use crate::site::notebook::section::NotebookSection;
@@ -40,6 +44,7 @@ pub use crate::site::offline::UpdateOffer;
 pub use crate::site::retention::{ExpiryWarning, ExpiryWarningProps, Retention, use_retention};
 pub use crate::site::search::dialog::Search;
 pub use crate::site::succession::Succession;
+pub use crate::site::work::achievements::Achievements;
 pub use crate::workshop::{Draft, RunScript, Variation, Workshop, WorkshopInput, no_workshop};
 
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]
@@ -52,7 +57,7 @@ pub use crate::site::search::lessons::{lesson_entries, term_names};
 pub use crate::lesson_page::playground::data::{blank_lesson, playground_title, starters, titled};
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub use crate::lesson_page::survey::{SurveyedAnswer, SurveyedFigure};
+pub use crate::lesson_page::survey::{Survey, SurveyedAnswer, SurveyedFigure};
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub use crate::prerender::{

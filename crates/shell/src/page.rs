@@ -70,12 +70,25 @@ impl Crumb {
         })
     }
 
-    /// The breadcrumb of a laboratory or a playground.
+    /// The breadcrumb of a laboratory.
     #[must_use]
     pub fn of_laboratory(name: &str, summary: &Summary, lang: Lang) -> Crumb {
         Crumb {
             section: laboratories_title(summary, lang).to_owned(),
             section_path: Some("lab/".to_owned()),
+            name: name.to_owned(),
+        }
+    }
+
+    /// The breadcrumb of a playground. A course lists its playgrounds where we list our tools.
+    #[must_use]
+    pub fn of_playground(name: &str, summary: &Summary, lang: Lang) -> Crumb {
+        if summary.course.is_some() {
+            return Crumb::of_laboratory(name, summary, lang);
+        }
+        Crumb {
+            section: (*lang.of(&PLAY_TITLE)).to_owned(),
+            section_path: Some(PLAY_PATH.to_owned()),
             name: name.to_owned(),
         }
     }
@@ -239,6 +252,18 @@ pub fn chapter_anchor(part: &Part) -> String {
 #[must_use]
 pub fn lesson_path(id: &str) -> String {
     format!("lessons/{id}/")
+}
+
+/// The path of the list of playgrounds.
+pub const PLAY_PATH: &str = "play/";
+
+/// Its title, in English and in Chinese.
+pub const PLAY_TITLE: [&str; 2] = ["Playgrounds", "演练场"];
+
+/// The path of a world's playground with one of its goals chosen.
+#[must_use]
+pub fn goal_path(world: &str, goal: &str) -> String {
+    format!("play/{world}/?goal={goal}")
 }
 
 /// The path of a world's playground.

@@ -32,6 +32,7 @@
 //! | `unread-work.<lesson>` | an entry of work that could not be read when it was overwritten | `site::work` |
 //! | `replaying.<lesson>` | set while the saved run is replayed | lesson page |
 //! | `handoff` | a lesson's run, passed to the playground | "Continue in the playground" |
+//! | `moves.play-<world>` | commands that the playground adds to its opening, once | home's cluster |
 //! | `progress.<lesson>` | `{"done", "steps_done", "steps"}`, for the home page | lesson page |
 //! | `view.<lesson>` | `"time"` if the timeline's axis is time; absent if it is events | lesson page |
 //! | `typed.<lesson>` | the latest 40 KB of commands as they were typed, for the scrollback | a playground's terminal |

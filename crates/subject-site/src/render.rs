@@ -124,7 +124,7 @@ impl Site {
             },
         };
         if lesson.laboratory {
-            page.crumb = Some(Rc::new(Crumb::of_laboratory(
+            page.crumb = Some(Rc::new(Crumb::of_playground(
                 &lesson.title,
                 &self.summary,
                 lang,

@@ -13,8 +13,10 @@ use crate::lab::raft::RaftPage;
 use crate::lab::shuffle::ShuffleLaboratory;
 use crate::lab::trace::TracePage;
 use crate::page::SiteContent;
+use crate::site::algorithm::AlgorithmPage;
 use crate::site::curriculum::CurriculumPage;
 use crate::site::home::HomeView;
+use crate::site::play::PlayPage;
 use crate::site::practice::PracticePage;
 use crate::site::reference::ReferenceView;
 use crate::site::review::ReviewPage;
@@ -60,7 +62,13 @@ pub(crate) fn site(page: &Page, content: &SiteContent) -> Html {
         SiteContent::Reference(manual) => {
             html! { <ReferenceView page={page.clone()} manual={manual.clone()} /> }
         }
-        SiteContent::Laboratories(chapters) => laboratories::view(page, chapters),
+        SiteContent::Laboratories => laboratories::view(page),
+        SiteContent::Play(playgrounds) => {
+            html! { <PlayPage page={page.clone()} playgrounds={playgrounds.clone()} /> }
+        }
+        SiteContent::Algorithm(overview) => {
+            html! { <AlgorithmPage page={page.clone()} overview={overview.clone()} /> }
+        }
         SiteContent::NotFound => not_found::view(page),
     }
 }

@@ -4,15 +4,20 @@ use std::rc::Rc;
 
 use lesson::{Glossary, Lang, Lesson, Summary, World as _};
 use serde::{Deserialize, Serialize};
-use shell::internal::{Crumb, Page, Route, Starter, laboratories_title, path_of, practice};
+use shell::internal::{
+    ALGORITHM_PATHS, Crumb, PLAY_PATH, PLAY_TITLE, Page, Route, Starter, laboratories_title,
+    path_of, practice,
+};
 
 use crate::by_id::ById;
 use crate::lab::clients::Snippet;
 use crate::lab::load::state::Results;
+use crate::site::algorithm::Overview;
+use crate::site::play::Playgrounds;
 use crate::site::reference::Manual;
 use crate::site::review::Catalogue;
 use crate::site::swatch::Swatch;
-use crate::site::{curriculum, laboratories, review};
+use crate::site::{curriculum, laboratories, review, six};
 
 /// Everything that a page's first frame depends on.
 #[derive(Debug)]
@@ -46,9 +51,11 @@ pub(crate) enum SiteContent {
     Review(Rc<Catalogue>),
     Glossary(Rc<Glossary>),
     Reference(Rc<Manual>),
-    Laboratories(Rc<Vec<crate::site::laboratories::Chapter>>),
+    Laboratories,
     NotFound,
     Practice,
+    Play(Rc<Playgrounds>),
+    Algorithm(Rc<Overview>),
 }
 
 /// The pages that the shell renders on a world's stage.
@@ -97,13 +104,15 @@ impl PageData {
                 SiteContent::Curriculum => top_level(lang.of::<&str>(&curriculum::TITLE)),
                 SiteContent::Review(_) => top_level(lang.of::<&str>(&review::TITLE)),
                 SiteContent::Practice => top_level(lang.of::<&str>(&practice::TITLE)),
+                SiteContent::Play(_) => top_level(lang.of::<&str>(&PLAY_TITLE)),
+                SiteContent::Algorithm(overview) => top_level(six::name(overview.index, lang)),
                 SiteContent::Glossary(_) => top_level(lang.say("Glossary", "术语表")),
                 SiteContent::Reference(manual) => Some(Crumb {
                     section: manual.playground.clone(),
                     section_path: Some(super::playground_path(&manual.world)),
                     name: lang.say("Command reference", "命令参考").to_owned(),
                 }),
-                SiteContent::Laboratories(_) => top_level(laboratories_title(&self.summary, lang)),
+                SiteContent::Laboratories => top_level(laboratories_title(&self.summary, lang)),
             },
             Content::Stage(stage) => match stage {
                 StageContent::Lesson(lesson) if lesson.id.starts_with(practice::PATH) => {
@@ -111,7 +120,7 @@ impl PageData {
                 }
                 StageContent::Lesson(lesson) => Crumb::of_lesson(&lesson.id, &self.summary, lang),
                 StageContent::Playground { lesson, .. } if lesson.is_blank() => {
-                    laboratory(&lesson.title)
+                    Some(Crumb::of_playground(&lesson.title, &self.summary, lang))
                 }
                 StageContent::Playground { lesson, .. } => {
                     laboratory(lang.of::<&str>(&laboratories::named(&lesson.id)))
@@ -140,9 +149,11 @@ impl Content {
                 SiteContent::Curriculum => super::CURRICULUM_PATH,
                 SiteContent::Review(_) => super::REVIEW_PATH,
                 SiteContent::Practice => practice::PATH,
+                SiteContent::Play(_) => PLAY_PATH,
+                SiteContent::Algorithm(overview) => ALGORITHM_PATHS[overview.index],
                 SiteContent::Glossary(_) => super::GLOSSARY_PATH,
                 SiteContent::Reference(manual) => return super::reference_path(&manual.world),
-                SiteContent::Laboratories(_) => super::LABORATORIES_PATH,
+                SiteContent::Laboratories => super::LABORATORIES_PATH,
             },
             Content::Stage(stage) => return path_of(stage.lesson()),
             Content::ShuffleLaboratory => super::SHUFFLE_PATH,

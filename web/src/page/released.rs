@@ -8,8 +8,12 @@ use std::mem;
 use std::rc::Rc;
 
 use lesson::{Block, Glossary, Lang, Lesson, Prose, Summary};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use shell::internal::{self as shell_page, laboratories_title, site_name, to_root};
+use shell::internal::{
+    self as shell_page, ALGORITHM_NAMES, ALGORITHM_PATHS, PLAY_PATH, PLAY_TITLE,
+    laboratories_title, site_name, to_root,
+};
 
 use super::{
     CLIENTS_PATH, CURRICULUM_PATH, Content, HISTORY_PATH, PageData, RAFT_PATH, REVIEW_PATH,
@@ -22,7 +26,7 @@ use crate::site::laboratories::{CLIENTS, CLIENTS_ABOUT, HISTORY, HISTORY_ABOUT, 
 use crate::site::reference::Manual;
 use crate::site::review::{Catalogue, LessonQuestions, Question};
 use crate::site::swatch::Swatch;
-use crate::site::{curriculum, review};
+use crate::site::{curriculum, play, review};
 use shell::internal::practice;
 
 /// A page of the site: everything its first frame depends on.
@@ -215,6 +219,10 @@ impl From<&Route> for Content {
                     Content::Site(SiteContent::Review(Rc::new(catalogue)))
                 }
                 practice::PATH => Content::Site(SiteContent::Practice),
+                PLAY_PATH => Content::Site(SiteContent::Play(decode_data(&lesson))),
+                path if ALGORITHM_PATHS.contains(&path) => {
+                    Content::Site(SiteContent::Algorithm(decode_data(&lesson)))
+                }
                 HISTORY_PATH => Content::HistoryLaboratory,
                 RAFT_PATH => Content::RaftLaboratory,
                 CLIENTS_PATH => {
@@ -229,7 +237,7 @@ impl From<&Route> for Content {
             Route::Laboratory => Content::ShuffleLaboratory,
             Route::LoadLaboratory { known } => Content::LoadLaboratory(known),
             Route::TraceLaboratory => Content::TraceLaboratory,
-            Route::Laboratories => Content::Site(SiteContent::Laboratories(Rc::default())),
+            Route::Laboratories => Content::Site(SiteContent::Laboratories),
             Route::Glossary { glossary } => Content::Site(SiteContent::Glossary(glossary)),
             Route::NotFound => Content::Site(SiteContent::NotFound),
         }
@@ -260,9 +268,13 @@ impl From<PageData> for Page {
                     as_lesson(review::TITLE, review::ABOUT, blocks)
                 }
                 SiteContent::Practice => as_lesson(practice::TITLE, practice::ABOUT, Vec::new()),
+                SiteContent::Play(data) => as_lesson(PLAY_TITLE, play::ABOUT, encode_data(&data)),
+                SiteContent::Algorithm(data) => {
+                    as_lesson(ALGORITHM_NAMES[data.index], ["", ""], encode_data(&data))
+                }
                 SiteContent::Glossary(glossary) => Route::Glossary { glossary },
                 SiteContent::Reference(manual) => Route::Reference { manual },
-                SiteContent::Laboratories(_) => Route::Laboratories,
+                SiteContent::Laboratories => Route::Laboratories,
                 SiteContent::NotFound => Route::NotFound,
             },
             Content::Stage(stage) => stage.into(),
@@ -299,6 +311,18 @@ fn decode_blocks<T>(lesson: &Lesson, decode: fn(&str, &str) -> T) -> Vec<T> {
         _ => None,
     };
     lesson.blocks.iter().filter_map(item).collect()
+}
+
+fn encode_data(data: &impl Serialize) -> Vec<Block> {
+    vec![Block::Prose(Prose::Code {
+        language: String::new(),
+        text: serde_json::to_string(data).expect("strings and lists serialise"),
+    })]
+}
+
+fn decode_data<T: DeserializeOwned + Default>(lesson: &Lesson) -> Rc<T> {
+    let data = decode_blocks(lesson, |_, text| serde_json::from_str(text).ok());
+    Rc::new(data.into_iter().flatten().next().unwrap_or_default())
 }
 
 fn encode_snippet(snippet: &Snippet) -> Block {

@@ -50,7 +50,9 @@ fn samples() -> impl Iterator<Item = PageData> {
     let contents = [
         Content::Site(SiteContent::Home(Rc::default())),
         Content::Site(SiteContent::Curriculum),
-        Content::Site(SiteContent::Laboratories(Rc::default())),
+        Content::Site(SiteContent::Laboratories),
+        Content::Site(SiteContent::Play(Rc::default())),
+        Content::Site(SiteContent::Algorithm(Rc::default())),
         Content::Site(SiteContent::NotFound),
         review(),
         Content::Stage(StageContent::Lesson(Rc::new(lesson.clone()))),

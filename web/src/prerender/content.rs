@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use lesson::{Lang, Summary};
-use shell::internal::practice;
+use shell::internal::{practice, taught_by};
 
 use super::{PlannedPage, Site, renderer};
 use crate::lab::load::state::Results;
 use crate::page::{Content, PageData, SiteContent, StageContent};
+use crate::site::algorithm::Overview;
+use crate::site::play::Playgrounds;
 use crate::site::reference::gather as reference;
 use crate::site::review::Catalogue;
 use crate::site::six;
@@ -37,9 +39,13 @@ impl Site {
                 let manual = reference::manual(world, lang);
                 Content::Site(SiteContent::Reference(Rc::new(manual)))
             }
-            PlannedPage::Laboratories => {
-                let chapters = crate::site::laboratories::chapters(&self.book, lang);
-                Content::Site(SiteContent::Laboratories(Rc::new(chapters)))
+            PlannedPage::Laboratories => Content::Site(SiteContent::Laboratories),
+            PlannedPage::Play => Content::Site(SiteContent::Play(Rc::new(Playgrounds::of(
+                &self.book, lang,
+            )))),
+            PlannedPage::Algorithm(index) => {
+                let overview = Overview::of(index, &self.book, lang);
+                Content::Site(SiteContent::Algorithm(Rc::new(overview)))
             }
             PlannedPage::NotFound => Content::Site(SiteContent::NotFound),
             PlannedPage::Lesson(position) => Content::Stage(self.lesson_content(position, lang)),
@@ -98,9 +104,24 @@ impl Site {
                 ..with_playgrounds(&self.summary)
             },
             PlannedPage::Home | PlannedPage::Curriculum => with_playgrounds(&self.book.summary),
-            PlannedPage::Laboratories => with_playgrounds(&self.summary),
+            PlannedPage::Algorithm(index) => self.summary_of_algorithm(index),
+            PlannedPage::Laboratories if self.summary.course.is_none() => self.summary.clone(),
+            PlannedPage::Laboratories | PlannedPage::Play => with_playgrounds(&self.summary),
             _ => self.summary.clone(),
         }
+    }
+
+    /// The curriculum, with the summaries of one algorithm's lessons.
+    fn summary_of_algorithm(&self, index: usize) -> Summary {
+        let mut summary = self.summary.clone();
+        let lessons = summary.parts.iter_mut().flat_map(|part| &mut part.lessons);
+        for (listed, whole) in lessons.zip(self.book.summary.lessons()) {
+            let id = listed.id.as_deref().unwrap_or_default();
+            if taught_by(id, &self.summary) == Some(index) {
+                listed.summary.clone_from(&whole.summary);
+            }
+        }
+        summary
     }
 }
 

@@ -77,7 +77,12 @@ impl Site {
     fn successions(&self, content: &Content) -> Vec<Succession> {
         let shows_progress = matches!(
             content,
-            Content::Site(SiteContent::Home(_) | SiteContent::Curriculum | SiteContent::Review(_))
+            Content::Site(
+                SiteContent::Home(_)
+                    | SiteContent::Curriculum
+                    | SiteContent::Review(_)
+                    | SiteContent::Algorithm(_)
+            )
         );
         let mut all = Succession::all(&self.book);
         all.retain(|succession| shows_progress || content.path() == lesson_path(&succession.to));

@@ -1,9 +1,15 @@
 //! The `<head>` of a page: its title and description, and the files that only some pages load.
 
-use shell::internal::{laboratories_title, practice, site_name};
+use shell::internal::{PLAY_TITLE, laboratories_title, practice, site_name};
 
 use crate::page::{Content, PageData, SiteContent, StageContent};
-use crate::site::{curriculum, laboratories, review};
+use crate::site::{curriculum, laboratories, play, review, six};
+
+/// The description of the list of tools.
+const TOOLS_ABOUT: [&str; 2] = [
+    "Test your own Raft, shuffle, etcd or Redis code, Jepsen history, trace or SQL transactions. Everything runs in your browser.",
+    "测试你自己的 Raft、洗牌算法、etcd 或 Redis 代码、Jepsen 历史、调用链和 SQL 事务。全部在你的浏览器里运行。",
+];
 
 /// The style sheets of a page. A stage's renderer lists its own instead.
 pub(super) fn styles(page: &PageData) -> &'static [&'static str] {
@@ -16,9 +22,11 @@ pub(super) fn styles(page: &PageData) -> &'static [&'static str] {
             SiteContent::Home(_)
             | SiteContent::Curriculum
             | SiteContent::Review(_)
+            | SiteContent::Play(_)
+            | SiteContent::Algorithm(_)
             | SiteContent::Practice => &["style", "home_style"],
             SiteContent::Reference(_) => &["style", "playground_style"],
-            SiteContent::Glossary(_) | SiteContent::Laboratories(_) | SiteContent::NotFound => {
+            SiteContent::Glossary(_) | SiteContent::Laboratories | SiteContent::NotFound => {
                 &["style"]
             }
         },
@@ -72,9 +80,11 @@ pub(super) fn title(page: &PageData) -> String {
             SiteContent::Curriculum => *lang.of(&curriculum::TITLE),
             SiteContent::Review(_) => *lang.of(&review::TITLE),
             SiteContent::Practice => *lang.of(&practice::TITLE),
+            SiteContent::Play(_) => *lang.of(&PLAY_TITLE),
+            SiteContent::Algorithm(overview) => *lang.of(&ALGORITHM_TITLES[overview.index]),
             SiteContent::Glossary(_) => lang.say("Glossary", "术语表"),
             SiteContent::Reference(manual) => manual.title.as_str(),
-            SiteContent::Laboratories(_) => laboratories_title(&page.summary, lang),
+            SiteContent::Laboratories => laboratories_title(&page.summary, lang),
             SiteContent::NotFound => lang.say("Not found", "没有这个页面"),
         },
         Content::Stage(StageContent::Playground { lesson, .. }) if !lesson.is_blank() => {
@@ -88,7 +98,47 @@ pub(super) fn title(page: &PageData) -> String {
         Content::RaftLaboratory => *lang.of(&laboratories::RAFT),
         Content::ClientLaboratory(_) => *lang.of(&laboratories::CLIENTS),
     };
-    format!("{name} · {site_name}")
+    match system(page).filter(|system| !names(name, system)) {
+        Some(system) => format!("{name} · {system} · {site_name}"),
+        None => format!("{name} · {site_name}"),
+    }
+}
+
+/// The titles of the core algorithms' pages, in the words that people search for.
+const ALGORITHM_TITLES: [[&str; 2]; 6] = [
+    ["MVCC in etcd and InnoDB", "MVCC 多版本并发控制"],
+    ["The Raft consensus algorithm", "Raft 共识算法"],
+    ["Snowflake IDs", "雪花算法（Snowflake ID）"],
+    ["Timing wheels", "时间轮算法"],
+    ["Inverted indexes and posting lists", "倒排索引与倒排列表"],
+    ["The Fisher–Yates shuffle", "Fisher–Yates 洗牌算法"],
+];
+
+/// The system that one of our lessons teaches, or else the subject of its chapter.
+fn system(page: &PageData) -> Option<&str> {
+    let Content::Stage(StageContent::Lesson(lesson)) = &page.content else {
+        return None;
+    };
+    let chapter = page.summary.part_of(&lesson.id);
+    let (lang, chapter) = (
+        page.lang,
+        chapter.filter(|_| page.summary.course.is_none())?,
+    );
+    Some(match lesson.world.as_str() {
+        _ if chapter.title[0].contains("etcd") => "etcd",
+        _ if chapter.title[0].contains("Raft") => "Raft",
+        "go" => "Go",
+        "redis" | "cache" => "Redis",
+        "zookeeper" => "ZooKeeper",
+        "paxos" => "Paxos",
+        "ids" if lesson.id != "id-segments" => lang.say("Snowflake", "雪花算法"),
+        "shuffle" => lang.say("Shuffle", "洗牌算法"),
+        _ => lang.of(&chapter.title).as_str(),
+    })
+}
+
+fn names(text: &str, system: &str) -> bool {
+    text.to_lowercase().contains(&system.to_lowercase())
 }
 
 pub(super) fn description(page: &PageData) -> String {
@@ -103,22 +153,33 @@ pub(super) fn description(page: &PageData) -> String {
         "Shuffle up to a billion times in your browser and see which shuffles are fair.",
         "在浏览器里洗牌十亿次，看看哪些洗牌算法是公平的。",
     );
+    let of_glossary = lang.say(
+        "The terms of distributed systems, each defined in English and in Chinese, with the lesson that teaches it.",
+        "分布式系统术语的中英文对照与定义，附讲解它的课程。",
+    );
     let of_reference = lang.say(
         "Every command of this playground, with its options and an example that you can run.",
         "这个演练场的全部命令，附选项和可运行的示例。",
     );
     let description = match &page.content {
         Content::Site(site) => match site {
-            SiteContent::Home(_) | SiteContent::Glossary(_) | SiteContent::NotFound => {
-                of_course.unwrap_or(of_lockstep)
-            }
+            SiteContent::Home(_) | SiteContent::NotFound => of_course.unwrap_or(of_lockstep),
+            SiteContent::Glossary(_) => of_course.unwrap_or(of_glossary),
+            SiteContent::Play(_) => *lang.of(&play::ABOUT),
+            SiteContent::Algorithm(overview) => six::idea(overview.index, lang),
             SiteContent::Curriculum => *lang.of(&curriculum::ABOUT),
             SiteContent::Review(_) => *lang.of(&review::ABOUT),
             SiteContent::Practice => *lang.of(&practice::ABOUT),
             SiteContent::Reference(_) => of_reference,
-            SiteContent::Laboratories(_) => of_course.unwrap_or(of_shuffles),
+            SiteContent::Laboratories => of_course.unwrap_or(*lang.of(&TOOLS_ABOUT)),
         },
-        Content::Stage(stage) => return stage.lesson().summary.replace('`', ""),
+        Content::Stage(stage) => {
+            let summary = stage.lesson().summary.replace('`', "");
+            return match system(page).filter(|system| !names(&summary, system)) {
+                Some(system) => [system, &summary].join(lang.say(": ", "：")),
+                None => summary,
+            };
+        }
         Content::ShuffleLaboratory => of_shuffles,
         Content::LoadLaboratory(_) => *lang.of(&laboratories::LOAD_ABOUT),
         Content::TraceLaboratory => *lang.of(&laboratories::TRACE_ABOUT),

@@ -1,7 +1,7 @@
 //! Which pages a site has, and the file of each.
 
 use lesson::Lang;
-use shell::internal::practice;
+use shell::internal::{ALGORITHM_PATHS, PLAY_PATH, practice};
 
 use super::Site;
 use super::publishing::Indexing;
@@ -17,6 +17,9 @@ pub(super) enum PlannedPage {
     Curriculum,
     Review,
     Practice,
+    Play,
+    /// By its index.
+    Algorithm(usize),
     /// The cases of a core subject, by its index.
     Cases(usize),
     ShuffleLaboratory,
@@ -61,7 +64,9 @@ impl Site {
                 RaftLaboratory,
                 ClientLaboratory,
                 Practice,
+                Play,
             ]);
+            planned.extend((0..ALGORITHM_PATHS.len()).map(Algorithm));
             planned.extend((0..practice::KINDS.chunks(2).len()).map(Cases));
         }
         planned.push(Laboratories);
@@ -107,6 +112,8 @@ impl Site {
             PlannedPage::Curriculum => page::CURRICULUM_PATH.to_owned(),
             PlannedPage::Review => page::REVIEW_PATH.to_owned(),
             PlannedPage::Practice => practice::PATH.to_owned(),
+            PlannedPage::Play => PLAY_PATH.to_owned(),
+            PlannedPage::Algorithm(index) => ALGORITHM_PATHS[index].to_owned(),
             PlannedPage::Cases(subject) => practice::KINDS[2 * subject].page(),
             PlannedPage::ShuffleLaboratory => page::SHUFFLE_PATH.to_owned(),
             PlannedPage::LoadLaboratory => page::LOAD_PATH.to_owned(),

@@ -1,16 +1,18 @@
 //! The list of all lessons, with the learner's progress: the page `/lessons/`, and a section of a course's home page.
 
-use lesson::{Part, Summary, SummaryEntry};
-use shell::internal::{Page, chapter_anchor, prerequisites};
+use lesson::{Part, Summary, SummaryEntry, Track};
+use shell::internal::{ALGORITHM_PATHS, CORE_LESSONS, Page, chapter_anchor, prerequisites};
+use stage_kit::Listener;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::footer;
 use super::learner::{Learner, use_learner};
-use super::notes;
 use super::swatch::{self, Swatch};
+use super::{notes, six, track, tracks};
 use crate::by_id::ById;
 use crate::components::{ProgressState, progress_mark};
-use crate::page::{lesson_path, thumbnail_path};
+use crate::page::{card_picture_path, lesson_path, thumbnail_path};
 use crate::strings::{Lang, plural};
 
 /// The page's title, in English and in Chinese.
@@ -27,12 +29,42 @@ pub(crate) struct CurriculumPageProps {
     pub page: Page,
 }
 
-/// The page `/lessons/`.
+/// The page `/lessons/`: the six core algorithms, and then every chapter, folded.
 #[component]
 pub(crate) fn CurriculumPage(CurriculumPageProps { page }: &CurriculumPageProps) -> Html {
     let lang = page.lang;
     let (learner, _) = use_learner(page);
-    let chapter = |part: &Part| html! { <a href={format!("#{}", chapter_anchor(part))}>{ lang.of(&part.title) }</a> };
+    let (field, query) = (use_node_ref(), use_state_eq(String::new));
+    let read_field = {
+        let (field, query) = (field.clone(), query.setter());
+        move || {
+            query.set(
+                field
+                    .cast::<HtmlInputElement>()
+                    .map(|it| it.value())
+                    .unwrap_or_default(),
+            )
+        }
+    };
+    let oninput = {
+        let read_field = read_field.clone();
+        move |_| read_field()
+    };
+    use_effect_with((), move |()| {
+        // You may have typed before the program arrived, or come back to a filled field.
+        read_field();
+        open_named_chapter();
+        let window = gloo_utils::window();
+        let listener = Listener::new(window.into(), "hashchange", |_| open_named_chapter());
+        move || drop(listener)
+    });
+    let filter = Filter::new(&query);
+    let found = page
+        .summary
+        .parts
+        .iter()
+        .map(|part| filter.lessons(part).count())
+        .sum();
     html! {
         <>
             <main class="cur">
@@ -42,14 +74,161 @@ pub(crate) fn CurriculumPage(CurriculumPageProps { page }: &CurriculumPageProps)
                     <a href={page.link("#tracks")}>{ lang.say("A track picks the lessons for one goal.", "也可以按目标选择一条学习路线。") }</a>
                     if page.summary.course.is_none() {
                         { lang.say(" New to distributed systems? Start with ", "刚接触分布式系统？从") }
-                        <a href={page.link("#track-first-hour")}>{ lang.say("the first hour", "第一个小时") }</a>{ lang.say(".", "开始。") }
+                        <a href={page.link("#track-first-hour")}>{ lang.say("First steps", "新手入门") }</a>{ lang.say(".", "开始。") }
                     }
                 </p>
-                <nav class="chapters no-print" aria-label={lang.say("Chapters", "章节")}>{ for page.summary.parts.iter().map(chapter) }</nav>
-                { parts(page, &ById::default(), &learner) }
+                <div class="filter needs-script no-print">
+                    <label for="filter">{ lang.say("Filter lessons", "筛选课程") }</label>
+                    <input ref={field} id="filter" type="search" autocomplete="off" placeholder={lang.say("lock, Redis, retry…", "锁、Redis、重试……")} {oninput} />
+                    <p role="status">if filter.is_set() { { matches(found, lang) } }</p>
+                </div>
+                if filter.is_set() { { tracks_found(page, &filter) } } else { { the_six(page, &learner) } }
+                <h2 class="every-chapter" hidden={found == 0}>{ lang.say("All chapters", "全部章节") }</h2>
+                { for page.summary.parts.iter().map(|part| chapter(page, part, &filter, &learner)) }
             </main>
             { footer::view(page) }
         </>
+    }
+}
+
+/// Unfolds the chapter that the address names.
+fn open_named_chapter() {
+    if let Ok(Some(chapter)) = gloo_utils::document().query_selector(".chapter:target") {
+        // Setting an attribute fails only for an invalid name.
+        let _ = chapter.set_attribute("open", "");
+        chapter.scroll_into_view();
+    }
+}
+
+/// The words that a lesson must have in its title, its summary or its chapter's title, in either language.
+struct Filter(Vec<String>);
+
+impl Filter {
+    fn new(query: &str) -> Filter {
+        Filter(
+            query
+                .split_whitespace()
+                .map(str::to_ascii_lowercase)
+                .collect(),
+        )
+    }
+
+    fn is_set(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    /// The lessons of a chapter that pass, each with its number there.
+    fn lessons<'a>(&'a self, part: &'a Part) -> impl Iterator<Item = (&'a SummaryEntry, usize)> {
+        part.lessons.iter().zip(1..).filter(|(listed, _)| {
+            let texts = [&listed.title, &listed.summary, &part.title].map(|both| both.join(" "));
+            self.passes(&texts.join(" "))
+        })
+    }
+
+    fn passes(&self, text: &str) -> bool {
+        let text = text.to_ascii_lowercase();
+        self.0.iter().all(|word| has_word(&text, word))
+    }
+}
+
+/// A Latin word must begin a word of the text, so that "lock" does not find "clock".
+fn has_word(text: &str, word: &str) -> bool {
+    let is_latin = |letter: char| letter.is_ascii_alphabetic();
+    let mut starts = text.match_indices(word).map(|(at, _)| at);
+    starts.any(|at| !(word.starts_with(is_latin) && text[..at].ends_with(is_latin)))
+}
+
+fn matches(count: usize, lang: Lang) -> String {
+    match count {
+        0 => lang
+            .say(
+                "No lesson’s title or summary has that. The search in the header reads the whole text.",
+                "各课的标题和简介里都没有这些词。页头的搜索会查找课程全文。",
+            )
+            .to_owned(),
+        _ => lang.say(plural(count, "lesson"), format!("{count} 课")),
+    }
+}
+
+/// The links to the tracks whose titles pass the filter.
+fn tracks_found(page: &Page, filter: &Filter) -> Html {
+    let lang = page.lang;
+    let all = page.summary.tracks.iter();
+    let found = all.filter(|track| filter.passes(&track.title.join(" ")));
+    let link = |track: &Track| {
+        html! {
+            <p class="in-a-lesson">
+                { lang.say("Track: ", "学习路线：") }
+                <a href={page.link(&tracks::path(track))}>{ lang.of(&track.title) }</a>
+            </p>
+        }
+    };
+    found.map(link).collect()
+}
+
+/// A card for each core algorithm, which leads to its page.
+fn the_six(page: &Page, learner: &Learner) -> Html {
+    let lang = page.lang;
+    let card = |(index, [first, _]): (usize, [&str; 2])| {
+        let lessons = six::lessons_of(index, &page.summary);
+        html! {
+            <div class="algorithm">
+                <a href={page.link(ALGORITHM_PATHS[index])}>
+                    <img src={page.link(&card_picture_path(first))} alt="" />
+                    <h3>{ six::name(index, lang) }</h3>
+                </a>
+                <p>{ progress_in(lessons.into_iter(), learner, lang) }</p>
+            </div>
+        }
+    };
+    html! {
+        if page.summary.course.is_none() {
+            <h2>{ lang.say("The six core algorithms", "六个核心算法") }</h2>
+            <div class="six-cards">{ for CORE_LESSONS.into_iter().enumerate().map(card) }</div>
+        }
+    }
+}
+
+/// A chapter, which unfolds to its lessons. With a filter it is open, or else gone.
+fn chapter(page: &Page, part: &Part, filter: &Filter, learner: &Learner) -> Html {
+    let lang = page.lang;
+    let row = |(listed, number): (&SummaryEntry, usize)| {
+        html! {
+            <li key={number}>{ lesson(page, listed, number, &ById::default(), learner) }</li>
+        }
+    };
+    let is_hidden = filter.lessons(part).next().is_none();
+    html! {
+        <details class="part chapter" id={chapter_anchor(part)} open={filter.is_set()} hidden={is_hidden}>
+            <summary>
+                <h3>{ lang.of(&part.title) }</h3>
+                <span class="chapter-about">{ lang.of(&part.about) }</span>
+                <span class="cnt">{ progress_in(part.lessons.iter(), learner, lang) }</span>
+            </summary>
+            <ol>{ for filter.lessons(part).map(row) }</ol>
+        </details>
+    }
+}
+
+/// `2 of 9 done`, or `9 lessons` before any is.
+fn progress_in<'a>(
+    lessons: impl Iterator<Item = &'a SummaryEntry>,
+    learner: &Learner,
+    lang: Lang,
+) -> String {
+    let written = lessons.filter(|listed| listed.id.is_some());
+    let states = Vec::from_iter(written.map(|listed| track::state(listed, &learner.progress)));
+    let done = states
+        .iter()
+        .filter(|it| **it == ProgressState::Done)
+        .count();
+    match (done, states.len()) {
+        (_, 0) => lang.say("not written yet", "尚未写成").to_owned(),
+        (0, all) => lang.say(plural(all, "lesson"), format!("{all} 课")),
+        (_, all) => lang.say(
+            format!("{done} of {all} done"),
+            format!("已完成 {done} / {all}"),
+        ),
     }
 }
 
@@ -58,7 +237,7 @@ pub(super) fn section(page: &Page, swatches: &ById<Swatch>, learner: &Learner) -
     html! {
         <section class="cur" aria-labelledby="curriculum">
             <header><h2 id="curriculum">{ count(page.lang, &page.summary) }</h2>{ key(page.lang) }</header>
-            { parts(page, swatches, learner) }
+            { for page.summary.parts.iter().map(|part| course_part(page, part, swatches, learner)) }
         </section>
     }
 }
@@ -71,13 +250,6 @@ fn key(lang: Lang) -> Html {
             }) }
         </p>
     }
-}
-
-fn parts(page: &Page, swatches: &ById<Swatch>, learner: &Learner) -> Html {
-    let parts = page.summary.parts.iter();
-    parts
-        .map(|part| curriculum_part(page, part, swatches, learner))
-        .collect()
 }
 
 /// The lessons that have been written, each with its ID.
@@ -98,37 +270,15 @@ fn count(lang: Lang, curriculum: &Summary) -> String {
     )
 }
 
-/// A part of the curriculum with its lessons.
-fn curriculum_part(page: &Page, part: &Part, swatches: &ById<Swatch>, learner: &Learner) -> Html {
+/// A part of a course with its lessons.
+fn course_part(page: &Page, part: &Part, swatches: &ById<Swatch>, learner: &Learner) -> Html {
     let lang = page.lang;
-    let progress = &learner.progress;
-    let is_own_page = page.summary.course.is_none();
-    let written: Vec<&str> = part
-        .lessons
-        .iter()
-        .filter_map(|listed| listed.id.as_deref())
-        .collect();
-    let done = written
-        .iter()
-        .filter(|&&id| progress.get(id).is_some_and(|progress| progress.done))
-        .count();
-    let counted = match written.len() {
-        0 => lang.say("not written yet", "尚未写成").to_string(),
-        all => lang.say(
-            format!("{done} of {all} done"),
-            format!("已完成 {done} / {all}"),
-        ),
-    };
     html! {
-        <section class="part" id={is_own_page.then(|| chapter_anchor(part))}>
+        <section class="part">
             <div class="pt">
-                if is_own_page {
-                    <h2>{ lang.of(&part.title) }</h2>
-                } else if !lang.of(&part.title).is_empty() {
-                    <h3>{ lang.of(&part.title) }</h3>
-                }
+                if !lang.of(&part.title).is_empty() { <h3>{ lang.of(&part.title) }</h3> }
                 <p>{ lang.of(&part.about) }</p>
-                <p class="cnt">{ counted }</p>
+                <p class="cnt">{ progress_in(part.lessons.iter(), learner, lang) }</p>
             </div>
             <ol>
                 { for part.lessons.iter().zip(1..).map(|(listed, number)| html! {
@@ -139,8 +289,8 @@ fn curriculum_part(page: &Page, part: &Part, swatches: &ById<Swatch>, learner: &
     }
 }
 
-/// `number` is its position in its part.
-fn lesson(
+/// `number` is its position in its list.
+pub(super) fn lesson(
     page: &Page,
     listed: &SummaryEntry,
     number: usize,
@@ -180,9 +330,6 @@ fn lesson(
                     <p class="row-summary">{ lang.of(&listed.summary) }</p>
                     <p class="row-facts">
                         { lang.say(format!("{minutes} min"), format!("{minutes} 分钟")) }
-                        if number == 1 && page.summary.course.is_none() {
-                            { " · " }<b class="start-here">{ lang.say("Start this chapter here", "本章从这一课开始") }</b>
-                        }
                         { prerequisites(page, &listed.needs) }
                         { for earlier }
                         { notes::link(page, learner, id) }
@@ -191,5 +338,24 @@ fn lesson(
             }
         }
         None => html! { <span class="row unwritten">{ name }</span> },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_filter_wants_every_word_in_either_language() {
+        let list = "## Time / 时间\n\n- [Logical clocks / 逻辑时钟](a/en.md)\n- [Redis locks / Redis 锁](b/en.md)\n";
+        let curriculum = Summary::parse(list, "SUMMARY.md").unwrap();
+        let found = |query: &str| {
+            let filter = Filter::new(query);
+            Vec::from_iter(filter.lessons(&curriculum.parts[0]).map(|it| it.1))
+        };
+        assert_eq!(found(" "), [1, 2]);
+        assert_eq!(found("LOCK"), [2]);
+        assert_eq!(found("时钟 time"), [1]);
+        assert!(found("redis clocks").is_empty());
     }
 }

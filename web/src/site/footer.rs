@@ -1,10 +1,9 @@
 //! The footer of the pages around the lessons.
 
-use shell::internal::{Page, Retention, practice, use_retention};
+use shell::internal::{ALGORITHM_NAMES, ALGORITHM_PATHS, Page, Retention, use_retention};
 use yew::prelude::*;
 
-use super::laboratories::{ETCD, LOAD, SHUFFLE, TRACE};
-use crate::page::{GLOSSARY_PATH, LABORATORIES_PATH, LOAD_PATH, SHUFFLE_PATH, TRACE_PATH};
+use crate::page::{GLOSSARY_PATH, LABORATORIES_PATH};
 use crate::strings::Lang;
 
 pub use crate::adapters::footer;
@@ -29,7 +28,7 @@ pub(crate) fn view(page: &Page) -> Html {
     }
 }
 
-/// The path and title of the site's main pages, besides home and the lessons.
+/// The path and title of the site's main pages, besides home and those in the header.
 pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
     let lang = page.lang;
     let review = (crate::page::REVIEW_PATH, lang.say("Review", "复习"));
@@ -38,24 +37,11 @@ pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
     match &page.summary.course {
         Some(course) if course.has_glossary => vec![review, glossary, playgrounds],
         Some(_) => vec![review, playgrounds],
-        None => vec![
-            (practice::PATH, *lang.of(&practice::TITLE)),
-            review,
-            glossary,
-            ("lab/etcd/", *lang.of(&ETCD)),
-            (LOAD_PATH, *lang.of(&LOAD)),
-            (SHUFFLE_PATH, *lang.of(&SHUFFLE)),
-            (TRACE_PATH, *lang.of(&TRACE)),
-            (
-                crate::page::HISTORY_PATH,
-                *lang.of(&super::laboratories::HISTORY),
-            ),
-            (crate::page::RAFT_PATH, *lang.of(&super::laboratories::RAFT)),
-            (
-                crate::page::CLIENTS_PATH,
-                *lang.of(&super::laboratories::CLIENTS),
-            ),
-        ],
+        None => {
+            let algorithms = ALGORITHM_PATHS.into_iter().zip(&ALGORITHM_NAMES);
+            let algorithms = algorithms.map(|(path, name)| (path, *lang.of(name)));
+            algorithms.chain([review, glossary]).collect()
+        }
     }
 }
 

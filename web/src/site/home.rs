@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lesson::{CourseInfo, Summary, SummaryEntry};
-use shell::internal::{CORE_LESSONS, Page};
+use shell::internal::{CORE_LESSONS, HOUR_TRACK, Page};
 use stage_kit::Listener;
 use yew::prelude::*;
 
@@ -48,7 +48,7 @@ pub(crate) fn HomeView(HomeViewProps { page, swatches }: &HomeViewProps) -> Html
                 } else {
                     { introduction(page, &learner, &choose) }
                     { six::view(page, &choose) }
-                    { six::workbench(page) }
+                    { six::next_steps(page) }
                     { tracks::view(page, &learner, &choose) }
                     { tools::row(page) }
                     { all_lessons(page) }
@@ -144,7 +144,7 @@ fn next_lesson(curriculum: &Summary, learner: &Learner) -> Option<(SummaryEntry,
 fn calls_to_action(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     let lang = page.lang;
     let is_new = is_newcomer(learner);
-    let first_track = page.summary.track(Some(six::TRACK)).filter(|_| is_new);
+    let first_track = page.summary.track(Some(HOUR_TRACK)).filter(|_| is_new);
     let go_on = next_lesson(&page.summary, learner).and_then(|(listed, state)| {
         let verb = match state {
             _ if learner.progress.is_empty() => lang.say("Start: ", "开始："),

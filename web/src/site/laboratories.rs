@@ -1,14 +1,10 @@
-//! The list of tools, laboratories and playgrounds.
+//! The list of tools and laboratories. A course lists its playgrounds there.
 
-use lesson::Playground;
-use serde::{Deserialize, Serialize};
-use shell::internal::Page;
+use shell::internal::{PLAY_PATH, PLAY_TITLE, Page};
 use yew::prelude::*;
 
-use super::footer;
-use super::tools;
-use crate::components::with_code;
-use crate::page::{LOAD_PATH, playground_path, reference_path, thumbnail_path};
+use super::{footer, play, tools};
+use crate::page::LOAD_PATH;
 
 pub use crate::adapters::laboratories_page;
 
@@ -94,82 +90,26 @@ pub fn named(id: &str) -> [&'static str; 2] {
     }
 }
 
-/// The playgrounds whose first lesson is in one chapter of the curriculum.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Chapter {
-    title: String,
-    /// Each world, with that lesson's ID.
-    worlds: Vec<(String, String)>,
-}
-
-/// The chapters that introduce a world. A course has too few playgrounds to need them.
-#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(crate) fn chapters(book: &lesson::Book, lang: lesson::Lang) -> Vec<Chapter> {
-    let mut seen = std::collections::BTreeSet::new();
-    let mut chapter = |part: &lesson::Part| {
-        let ids = part.lessons.iter().filter_map(|it| it.id.as_ref());
-        let lessons = ids.filter_map(|id| book.lessons.iter().find(|[it, _]| it.id == *id));
-        let firsts = lessons.filter(|[it, _]| seen.insert(it.world.clone()));
-        Chapter {
-            title: lang.of(&part.title).clone(),
-            worlds: (firsts.map(|[it, _]| (it.world.clone(), it.id.clone()))).collect(),
-        }
-    };
-    let parts = book.summary.parts.iter();
-    let parts = parts.filter(|_| book.summary.course.is_none());
-    let chapters = parts.map(&mut chapter);
-    chapters.filter(|it| !it.worlds.is_empty()).collect()
-}
-
-/// The page that lists the laboratories and playgrounds.
-pub(crate) fn view(page: &Page, chapters: &[Chapter]) -> Html {
-    let lang = page.lang;
-    let all = &page.summary.playgrounds;
-    let chapter = |chapter: &Chapter| {
-        let rows = chapter.worlds.iter().filter_map(|(world, lesson)| {
-            let playground = all.iter().find(|it| it.world == *world)?;
-            Some(row(page, playground, Some(lesson)))
-        });
-        html! { <><h3>{ &chapter.title }</h3><dl>{ for rows }</dl></> }
-    };
+/// The page that lists the tools and laboratories, or a course's playgrounds.
+pub(crate) fn view(page: &Page) -> Html {
+    let playgrounds = page.summary.playgrounds.iter();
     html! {
         <>
             <main class="terms">
                 <h1>{ page.laboratories_title() }</h1>
-                if page.summary.course.is_none() { { laboratories(page) } }
-                <p>{ lang.say(
-                    "A terminal and a picture for each system that the lessons teach. Type or paste commands, rewind, and share the run as a link.",
-                    "课程讲到的每个系统都有一个终端和一幅图。输入或粘贴命令，随时回退，还能把整个过程分享为链接。",
-                ) }</p>
-                if chapters.is_empty() { <dl>{ for all.iter().map(|it| row(page, it, None)) }</dl> }
-                { for chapters.iter().map(chapter) }
+                if page.summary.course.is_none() {
+                    { laboratories(page) }
+                } else {
+                    { play::introduction(page) }
+                    <dl>{ for playgrounds.map(|it| play::row(page, it, None)) }</dl>
+                }
             </main>
             { footer::view(page) }
         </>
     }
 }
 
-/// A playground, with the thumbnail of one of its lessons.
-fn row(page: &Page, playground: &Playground, lesson: Option<&str>) -> Html {
-    let lang = page.lang;
-    let thumbnail = lesson.map(|id| format!("{}{}", page.to_root(), thumbnail_path(id)));
-    html! {
-        <div>
-            <dt>
-                <a class="opens" href={page.link(&playground_path(&playground.world))}>
-                    { lang.of(&playground.title) }
-                    if let Some(src) = thumbnail { <img loading="lazy" {src} alt="" /> }
-                </a>
-            </dt>
-            <dd>
-                { with_code(lang.of(&playground.about).as_str()) }{ " " }
-                <a href={page.link(&reference_path(&playground.world))}>{ lang.say("Command reference", "命令参考") }</a>
-            </dd>
-        </div>
-    }
-}
-
-/// The laboratories, which only Lockstep's own site has, and the heading of the playgrounds below them.
+/// The laboratories, which only Lockstep's own site has, and the way to its playgrounds.
 fn laboratories(page: &Page) -> Html {
     let lang = page.lang;
     html! {
@@ -185,7 +125,8 @@ fn laboratories(page: &Page) -> Html {
             <p>{ lang.of(&LOAD_ABOUT) }</p>
             <h2><a href={page.link(ETCD_PATH)}>{ lang.of(&ETCD) }</a></h2>
             <p>{ lang.of(&ETCD_ABOUT) }</p>
-            <h2 id="playgrounds">{ lang.say("Playgrounds", "演练场") }</h2>
+            <h2 id="playgrounds"><a href={page.link(PLAY_PATH)}>{ *lang.of(&PLAY_TITLE) }</a></h2>
+            <p>{ lang.of(&play::ABOUT) }</p>
         </>
     }
 }

@@ -24,10 +24,14 @@ pub(crate) mod not_found;
 pub mod footer;
 pub use footer::footer;
 
+pub(crate) mod algorithm;
 mod card_picture;
 pub(crate) mod curriculum;
+mod goals;
+mod interview;
 mod learner;
 mod notes;
+pub(crate) mod play;
 pub(crate) mod practice;
 pub(crate) mod review;
 pub(crate) mod six;

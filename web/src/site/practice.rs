@@ -2,12 +2,12 @@
 
 use shell::internal::practice::{self, ABOUT, KINDS, Kind, LEVELS, TITLE};
 use shell::internal::review::{self, Item, Outcome, Sitting};
-use shell::internal::{CORE_LESSONS, Page, SYSTEM_LESSON};
+use shell::internal::{ALGORITHM_PATHS, CORE_LESSONS, Page, SYSTEM_LESSON, example_path};
 use yew::prelude::*;
 
 use super::{footer, six};
 use crate::components::{Icon, Tone, chip};
-use crate::page::{card_picture_path, lesson_path, playground_path, thumbnail_path};
+use crate::page::{card_picture_path, lesson_path, playground_path};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PracticePageProps {
@@ -33,28 +33,16 @@ pub(crate) fn PracticePage(PracticePageProps { page }: &PracticePageProps) -> Ht
     if is_the_hour(page, finished) {
         return html! { <>{ end_of_the_hour(page, finished) }{ footer::view(page) }</> };
     }
-    let row = |kind: &Kind| {
-        let status = match kind.best(log) {
-            Some(level) => lesson::say!(
-                lang,
-                "solved level {level} of {LEVELS}",
-                "已解出难度 {level}/{LEVELS}"
-            ),
-            None => String::new(),
-        };
-        html! {
-            <li>
-                <span><a href={page.link(&kind.path())}>{ *lang.of(&kind.title) }</a><span class="asked-about">{ stage_kit::internal::capitalized(lang.of(&kind.skill).to_string()) }{ lang.say(".", "。") }</span></span>
-                <span class="quiet">{ status }</span>
-            </li>
-        }
-    };
     let subject = |(at, kinds): (usize, &[Kind])| {
-        let src = format!("{}{}", page.to_root(), thumbnail_path(lessons_of(at)[0]));
+        let (picture, path) = match ALGORITHM_PATHS.get(at) {
+            Some(path) => (card_picture_path(CORE_LESSONS[at][0]), (*path).to_owned()),
+            None => (example_path(kinds[0].world), lesson_path(SYSTEM_LESSON)),
+        };
+        let src = page.link(&picture);
         html! {
             <>
-                <h2>{ six::name(at, lang) }</h2>
-                <div class="kinds"><img loading="lazy" {src} alt="" /><ul class="sitting">{ for kinds.iter().map(row) }</ul></div>
+                <h2><a href={page.link(&path)}>{ six::name(at, lang) }</a></h2>
+                <div class="kinds"><img loading="lazy" {src} alt="" /><ul class="sitting">{ for kinds.iter().map(|kind| kind_row(page, kind, log)) }</ul></div>
             </>
         }
     };
@@ -77,6 +65,25 @@ pub(crate) fn PracticePage(PracticePageProps { page }: &PracticePageProps) -> Ht
             </main>
             { footer::view(page) }
         </>
+    }
+}
+
+/// A kind of case, with the hardest level that the journal `log` has solved.
+pub(super) fn kind_row(page: &Page, kind: &Kind, log: &[String]) -> Html {
+    let lang = page.lang;
+    let status = match kind.best(log) {
+        Some(level) => lesson::say!(
+            lang,
+            "solved level {level} of {LEVELS}",
+            "已解出难度 {level}/{LEVELS}"
+        ),
+        None => String::new(),
+    };
+    html! {
+        <li>
+            <span><a href={page.link(&kind.path())}>{ *lang.of(&kind.title) }</a><span class="asked-about">{ stage_kit::internal::capitalized(lang.of(&kind.skill).to_string()) }{ lang.say(".", "。") }</span></span>
+            <span class="quiet">{ status }</span>
+        </li>
     }
 }
 

@@ -1,12 +1,12 @@
 //! The tracks on the home page: a line for each, with its duration and a link to start, which unfolds to its lessons.
 
 use lesson::{SummaryEntry, Track};
-use shell::internal::Page;
+use shell::internal::{CORE_LESSONS, CORE_TRACK, Page, SYSTEM_LESSON, introduced_by};
 use yew::prelude::*;
 
 use super::footer::{OFFLINE_PATH, OFFLINE_TITLE};
 use super::learner::Learner;
-use super::{six, track};
+use super::{interview, six, track};
 use crate::components::{ProgressState, button};
 use crate::page::{RAFT_PATH, lesson_path};
 use crate::strings::{Lang, plural};
@@ -56,7 +56,7 @@ pub(crate) fn print_path(track: &Track) -> String {
 }
 
 /// The links to print a track, and to save it. A course usually saves all of its pages anyway.
-pub(super) fn take_away_links(page: &Page, track: &Track) -> Html {
+fn take_away_links(page: &Page, track: &Track) -> Html {
     let lang = page.lang;
     let link = |path: String, label: &'static str| {
         html! {
@@ -102,19 +102,27 @@ fn line(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
         let href = page.link(&lesson_path(listed.id.as_deref().unwrap_or_default()));
         html! { <a {class} {href} onclick={follow.clone()} onauxclick={follow.clone()}>{ text }</a> }
     };
-    let subject = |(name, lessons): (Option<&'static str>, &[&SummaryEntry])| {
+    let evening = interview::evening(track, &page.summary);
+    let group = |lessons: &[&SummaryEntry]| {
         html! {
             <div>
-                if let Some(name) = name { <h3>{ name }</h3> }
+                if let Some((title, answer)) = heading(page, track, lessons[0]) {
+                    <h3>{ title }</h3>
+                    if let Some(answer) = answer { <p>{ answer }</p> }
+                }
                 <ol>{ for lessons.iter().map(|listed| html! {
                     <li>
                         { link("track-lesson", listed, html! { lang.of(&listed.title).clone() }) }
+                        if evening.zip(listed.id.as_deref()).is_some_and(|(evening, id)| evening.has(id)) {
+                            { " " }<b class="evening">{ lang.say("evening", "一晚") }</b>
+                        }
                         if state(listed) == ProgressState::Done { { lang.say(" (done)", "（已完成）") } }
                     </li>
                 }) }</ol>
             </div>
         }
     };
+    let groups = lessons.chunk_by(|_, next| heading(page, track, next).is_none());
     let title = lang.of(&track.title);
     html! {
         <div class={classes!("track-line", is_followed.then_some("followed"))} id={path(track)[1..].to_owned()}>
@@ -129,12 +137,32 @@ fn line(page: &Page, track: &Track, learner: &Learner, choose: &Callback<Option<
                 </summary>
                 <p>{ about(page, track) }</p>
                 <p class="track-omits">{ lang.of(&track.omits) }</p>
-                <div class="track-subjects">{ for six::by_subject(track, &lessons, lang).into_iter().map(subject) }</div>
+                if let Some(evening) = evening { { interview::key(page, evening) } }
+                <div class="track-subjects">{ for groups.map(group) }</div>
                 { take_away_links(page, track) }
                 if is_followed { { button("btn text", lang.say("Leave this track", "退出这条路线"), choose.reform(|_| None)) } }
             </details>
             { link("btn text track-go", target, html! { <>{ words }<span>{ lang.say(": ", "：") }{ lang.of(&target.title) }</span></> }) }
         </div>
+    }
+}
+
+/// The heading of the group that a lesson begins on a track, and a sentence to go below it.
+fn heading(
+    page: &Page,
+    track: &Track,
+    listed: &SummaryEntry,
+) -> Option<(&'static str, Option<&'static str>)> {
+    let (lang, id) = (page.lang, listed.id.as_deref()?);
+    match track.id.as_str() {
+        _ if page.summary.course.is_some() => None,
+        CORE_TRACK if id == SYSTEM_LESSON => Some((six::name(CORE_LESSONS.len(), lang), None)),
+        CORE_TRACK => Some((six::name(introduced_by(id, &page.summary)?, lang), None)),
+        interview::TRACK | interview::EVENING_TRACK => {
+            let question = interview::opened_by(id, track, &page.summary)?;
+            Some((*lang.of(&question.asked), Some(*lang.of(&question.answer))))
+        }
+        _ => None,
     }
 }
 

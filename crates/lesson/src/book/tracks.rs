@@ -12,6 +12,7 @@
 //! ```
 //!
 //! A track lists lessons by id, each after its prerequisites. Its own id is its English title in lower case with hyphens.
+//! Browsers and links store that id, so a renamed track keeps it by ending its heading with ` {#track-old-id}`.
 
 use serde::{Deserialize, Serialize};
 
@@ -44,8 +45,9 @@ pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Ve
             continue;
         }
         if let Some(title) = line.strip_prefix("## ") {
+            let (title, kept_id) = without_id(title);
             let title = split_bilingual(title, number, &mut diagnostics);
-            let id = anchor(&title[0]);
+            let id = anchor(kept_id.unwrap_or(&title[0]));
             if tracks.iter().any(|track| track.id == id) {
                 diagnostics.add(number, format!("the track `{id}` is listed twice"));
             }
@@ -83,6 +85,15 @@ pub(super) fn read(text: &str, file: &str, summary: &Summary) -> (Vec<Track>, Ve
         diagnostics.add(1, format!("the track `{}` has no lessons", track.id));
     }
     (tracks, diagnostics.into_vec())
+}
+
+/// Splits a heading into its title, and the id that it keeps from an earlier title.
+fn without_id(heading: &str) -> (&str, Option<&str>) {
+    let parts = heading.strip_suffix('}');
+    match parts.and_then(|rest| rest.rsplit_once(" {#track-")) {
+        Some((title, id)) => (title, Some(id)),
+        None => (heading, None),
+    }
 }
 
 impl Track {

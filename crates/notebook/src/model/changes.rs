@@ -42,6 +42,9 @@ impl Model {
         if self.own.notebook_state.challenge(&figure.block).is_none() {
             self.remember(&figure);
         }
+        if self.named_opening() == Some(&figure.block) {
+            self.reader.has_changed_preview = self.is_previewing();
+        }
         self.release_clock();
         self.show_for_learner(Some(figure));
     }
@@ -56,6 +59,7 @@ impl Model {
             .keep_changes(&earlier, Reason::Replaced);
         self.drop_link(&earlier.block);
         self.own.notebook_state.remember(&earlier);
+        self.reader.has_changed_preview = false;
         self.show_for_learner(self.figure_of(&earlier.block, earlier.moment));
         self.reveal();
         self.render(Change::Page);

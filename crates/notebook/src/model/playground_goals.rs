@@ -22,8 +22,9 @@ pub(super) struct Choice {
 }
 
 /// A reached goal is one more item of the work's `reached`: `goal:`, its ID, `:` and the encoded link to the run.
-fn prefix(goal: &PlaygroundGoal) -> String {
-    format!("goal:{}:", goal.id)
+#[must_use]
+pub fn goal_prefix(id: &str) -> String {
+    format!("goal:{id}:")
 }
 
 impl NotebookState {
@@ -31,7 +32,7 @@ impl NotebookState {
     #[doc(hidden)]
     #[must_use]
     pub fn solution_of(&self, goal: &PlaygroundGoal) -> Option<String> {
-        let prefix = prefix(goal);
+        let prefix = goal_prefix(goal.id);
         let link = self.ever.iter().find_map(|it| it.strip_prefix(&prefix))?;
         Some(decode_text(link).unwrap_or_default())
     }
@@ -131,7 +132,7 @@ impl Model {
         if is_reached && own.notebook_state.solution_of(&goal).is_none() {
             let link = encode_text(&own.link().encode().unwrap_or_default());
             let state = &mut self.own.notebook_state;
-            state.ever.push(prefix(&goal) + link.as_str());
+            state.ever.push(goal_prefix(goal.id) + link.as_str());
             state.work += 1;
             self.state_goals.is_just_reached = true;
             self.effects.push(Effect::Persist);

@@ -45,6 +45,10 @@ pub struct Reader {
     pub touches: u32,
     /// The place in the text that has the stage, or would have it in one column.
     pub(super) slot: String,
+    /// The cell whose heading or listing they have reached. Its film waits until they get to it.
+    awaited_cell: Option<String>,
+    /// Whether the latest change to the opening cell's figure was made to its preview.
+    pub(super) has_changed_preview: bool,
 }
 
 impl Reader {
@@ -92,7 +96,10 @@ impl Model {
                 }
             }
             ReaderEvent::Show(slot) => {
-                self.show_for_learner(self.figure_in(&slot));
+                // The lead's link names the cell, and means its preview.
+                let live = self.live_slot();
+                let is_live = self.block_in(&live) == slot;
+                self.show_for_learner(self.figure_in(if is_live { &live } else { &slot }));
                 if slot == OPENING {
                     self.reader.slot = slot;
                 }
@@ -118,13 +125,14 @@ impl Model {
 
     /// What the stage should show at a place. `None` stands for the learner's run.
     pub fn choose(&self, place: &ReadingPlace) -> Option<Figure> {
+        let slot = &place.block;
         let place = ReadingPlace {
-            block: self.block_in(&place.block),
+            block: self.block_in(slot),
             ..place.clone()
         };
         let is_touched = self.reader.cause != Cause::Scrolling;
         match self.own.choose(&place, self.figure(), is_touched) {
-            Some(moment) => self.figure_of(&place.block, moment),
+            Some(moment) => self.figure_for(slot, moment),
             None => self.figure().cloned(),
         }
     }
@@ -138,7 +146,15 @@ impl Model {
         }
         let was_previewing = self.is_previewing();
         self.reader.slot = self.slot_of(&place.block);
-        self.follow(self.choose(place), plays);
+        let ahead = place.is_ahead.then(|| place.block.clone());
+        let awaited = std::mem::replace(&mut self.reader.awaited_cell, ahead);
+        let figure = self.choose(place);
+        let has_arrived = !place.is_ahead && awaited.as_ref() == Some(&place.block);
+        let is_shown = figure.as_ref() == self.figure() && self.reader.cause == Cause::Scrolling;
+        if has_arrived && is_shown && plays && self.has_film(&place.block) {
+            self.cut(true);
+        }
+        self.follow(figure, plays && !place.is_ahead);
         self.enter_staged_slot();
         if self.is_previewing() != was_previewing {
             self.render(Change::Frame);

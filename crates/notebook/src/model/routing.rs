@@ -4,7 +4,7 @@
 //! A move within a figure's own commands stays in the figure. Any other move first brings the
 //! learner's run to the picture, so that it goes on from what they see.
 
-use super::{Cause, Model};
+use super::{Cause, Model, OPENING};
 use crate::effect::{Change, Effect};
 use crate::event::{
     CellEvent, ChallengeEvent, FigureEvent, Move, OpenEvent, PageEvent, PlayerEvent,
@@ -281,7 +281,12 @@ impl Model {
     /// Draws the figure again, because the work has changed under it.
     fn refresh(&mut self) {
         if let Some(figure) = self.figure() {
-            self.show(self.figure_of(&figure.block, figure.moment));
+            let slot = if self.is_previewing() {
+                OPENING
+            } else {
+                &figure.block
+            };
+            self.show(self.figure_for(slot, figure.moment));
         }
     }
 

@@ -2,11 +2,11 @@
 //!
 //! A slot is named after its block. The opening figure has one of its own, below the lead.
 
-use lesson::{Block, Lesson, Prose};
+use lesson::{Answer, Block, Lesson, Prose};
 
 use super::{Cause, Columns, Model, Showing};
 use crate::event::{OpenEvent, RunEvent, SessionEvent};
-use crate::session::{Clock, Figure, Moment, Task};
+use crate::session::{Changes, Clock, Figure, Moment, Task};
 
 /// The name of the opening figure's slot.
 pub const OPENING: &str = "";
@@ -57,6 +57,22 @@ impl Model {
         .to_owned()
     }
 
+    /// Whether a question's figure would repeat that of the cell above. Its slot then has only the
+    /// outcome, and waits for an answer.
+    pub fn repeats_figure(&self, id: &str) -> bool {
+        let (state, cell) = (&self.own.notebook_state, self.own.cell_above(id));
+        let panels = |id: &str| self.own.staging().of(id).map(|focus| &focus.panels);
+        let is_pointed_at = matches!(
+            state.lesson.block(id),
+            Some(Block::Predict(question)) if matches!(question.answer, Answer::Point { .. })
+        );
+        !cell.is_empty()
+            && !is_pointed_at
+            && state.reviewing.is_none()
+            && panels(cell) == panels(id)
+            && self.slot_of(cell) != id
+    }
+
     /// The block whose figure a slot shows.
     pub fn block_in(&self, slot: &str) -> String {
         let first = || Some(self.own.notebook_state.cells.first()?.id.as_str());
@@ -78,7 +94,18 @@ impl Model {
 
     /// A slot's figure, as the learner left it.
     pub fn figure_in(&self, slot: &str) -> Option<Figure> {
-        self.figure_of(&self.block_in(slot), Moment::After)
+        self.figure_for(slot, Moment::After)
+    }
+
+    /// The same at either moment. What the learner has done to the preview stays out of its cell's
+    /// own slot, because the text there describes the original.
+    pub(super) fn figure_for(&self, slot: &str, moment: Moment) -> Option<Figure> {
+        let mut figure = self.figure_of(&self.block_in(slot), moment)?;
+        let is_previewed = self.named_opening() == Some(slot) && self.slot_of(slot) != OPENING;
+        if is_previewed && self.reader.has_changed_preview && self.link_for(&figure).is_none() {
+            figure.changes = Changes::default();
+        }
+        Some(figure)
     }
 
     /// A copy of the page whose stage is in another slot, to draw that while it is not live.

@@ -1,7 +1,8 @@
 //! What the stage shows while you read, drag, act, answer and write. `no_loss` tries their combinations.
 
-use super::visits::{Storage, Visit, two_challenges};
+use super::visits::{Storage, Visit, staged, two_challenges};
 use super::*;
+use crate::model::{Columns, OPENING};
 
 const A: [&str; 2] = ["new 4", "swap 0 1"];
 
@@ -334,4 +335,30 @@ fn each_challenge_undoes_its_own_actions() {
     visit.send(RunEvent::Undo);
     assert_eq!([visit.text("g"), visit.text("h")], ["", "swap 1 2"]);
     assert!(!visit.page.can_undo());
+}
+
+#[test]
+fn a_change_to_the_preview_stays_out_of_the_text_that_describes_its_cell() {
+    let source = LESSON.replace("#b", r#"#b opening=yes drag="swap 1 {0..3}" label=With"#);
+    let (original, dragged) = (["swap 1 2", "swap 2 3"], ["swap 1 3", "swap 2 3"]);
+    for columns in [Columns::One, Columns::Two] {
+        let storage = Storage::new();
+        let mut visit = Visit::open(&staged(page(), &source, None), &storage, 1);
+        visit.send(ReaderEvent::Resized(columns));
+        drag(&mut visit, 3);
+        visit.send(ReaderEvent::Show("b".into()));
+        assert_eq!(visit.picture(), after_a(&dragged), "the lead's link");
+        for (block, commands) in [("c", None), ("b", Some(original)), (OPENING, Some(dragged))] {
+            visit.scroll_to(block, false);
+            if let Some(commands) = commands {
+                assert_eq!(visit.picture(), after_a(&commands), "at {block:?}");
+            }
+        }
+        visit.scroll_to("c", false);
+        visit.scroll_to("b", false);
+        drag(&mut visit, 0);
+        visit.scroll_to("c", false);
+        visit.scroll_to("b", false);
+        assert_eq!(visit.picture(), after_a(&["swap 1 0", "swap 2 3"]));
+    }
 }

@@ -263,7 +263,7 @@ fn edits_note(context: &Context) -> Html {
 /// The lesson's place in the curriculum, its duration and its prerequisites.
 fn curriculum_line(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
-    let Some(position) = next::position(context) else {
+    let Some(position) = next::place(context) else {
         return html! {};
     };
     let minutes = context.notebook_state.lesson.minutes;

@@ -1,7 +1,7 @@
 //! The layout of a playground: a guide and controls above the terminal, and the stage beside them.
 
-use lesson::Deferred;
-use notebook::internal::{Clock, PageEvent, PlaygroundEvent, RunEvent};
+use lesson::{Deferred, playground_id};
+use notebook::internal::{Clock, FigureEvent, PageEvent, PlaygroundEvent, RunEvent};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -12,7 +12,10 @@ use super::saving::{export, notice};
 use super::{dom, stage, terminal};
 use crate::components::with_code;
 use crate::page::{Route, example_path, playground_path, reference_path};
-use crate::travel;
+use crate::site::core_lessons::{ALGORITHM_NAMES, ALGORITHM_PATHS};
+use crate::site::practice;
+use crate::site::work::slot_key;
+use crate::{storage, travel};
 
 mod controls;
 #[cfg(feature = "ssr")]
@@ -97,10 +100,30 @@ fn on_arrival(context: &Context) -> Callback<()> {
             Clock::Paused => Clock::Paused,
             _ => Clock::Held,
         };
+        let key = slot_key(MOVES, &shared.own().notebook_state.lesson.id);
+        let is_empty = shared.own().player.is_empty() && shared.own().background_run.is_none();
+        let moves = storage::text(&key).filter(|moves| is_empty && !moves.is_empty());
+        storage::remove(&key);
         if let Some(script) = opening.or(starters.first().map(|it| it.script.as_str())) {
             send.emit(PlaygroundEvent::Arrive(script.to_owned(), clock));
         }
+        let goal = goals::named_in_address(shared.own().setup.goals);
+        if let Some(index) = goal {
+            send.emit(FigureEvent::ChooseGoal(index));
+        }
+        if let Some(moves) = moves {
+            send.emit(PlaygroundEvent::Gesture(moves, 0));
+        }
     })
+}
+
+/// The slot in which another page leaves commands for a playground.
+const MOVES: &str = "moves";
+
+/// Has a world's playground run these commands after its opening, unless it opens saved work.
+/// They count as the learner's own, so they travel through the storage and not in a link.
+pub fn pass_moves(world: &str, script: &str) {
+    storage::set_text(&slot_key(MOVES, &playground_id(world)), script);
 }
 
 /// The callback that empties the run. Work is set aside, and can be restored.
@@ -154,6 +177,9 @@ fn main(
                     <div class="aside no-print">
                         { notes::add_button(context, "btn text small") }
                         <a href={link(reference_path(&lesson.world))}>{ lang.say("Command reference", "命令参考") }</a>
+                        if let Some(index) = practice::algorithm_of_world(&lesson.world, &context.page.summary) {
+                            <a href={link(ALGORITHM_PATHS[index].to_owned())}>{ *lang.of(&ALGORITHM_NAMES[index]) }{ lang.say(": overview", "：总览") }</a>
+                        }
                         if is_guided {
                             <a href={link(playground_path(&lesson.world))}>{ lang.say("Playground without the guide", "不带导览的演练场") }</a>
                         }

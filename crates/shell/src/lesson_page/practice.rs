@@ -105,8 +105,8 @@ pub(super) fn view(context: &Context) -> Html {
             <article class="prose">
                 <h1>{ all }</h1>
                 <p>{ lang.say(
-                    "This address names no case that this page can make. It is damaged, or comes from a newer release.",
-                    "这个页面生成不了地址里的题目：地址已损坏，或者来自更新的版本。",
+                    "We can’t open this case. Its address is damaged, or comes from a newer release.",
+                    "无法打开这道题：地址已损坏，或者来自更新的版本。",
                 ) }</p>
                 <p class="do">
                     { for KINDS.iter().filter(|it| it.world == page.lesson().world).map(|kind| html! {

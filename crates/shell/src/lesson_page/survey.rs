@@ -1,10 +1,10 @@
-//! Reads through a lesson without a browser. It reports the figure of each prediction and challenge,
-//! and what the goals say about each of a challenge's sample answers.
+//! Reads through a lesson without a browser. It reports the picture at each reading position, the
+//! figure of each prediction and challenge, and what the goals say about each of a challenge's sample answers.
 
 use lesson::{Block, Challenge, ChallengeKind, Focus, Lang};
 use notebook::internal::{
     ChallengeEvent, FigureEvent, GoalState, PageEvent, Progress, QuestionEvent, ReaderEvent,
-    SessionEvent,
+    ReadingPlace, SessionEvent,
 };
 use stage_kit::Still;
 
@@ -12,6 +12,14 @@ use super::SharedSession;
 use super::any_stage::Canvas;
 use super::dispatch::Sender;
 use super::stage::focus::{self, Choice};
+
+/// What the stage shows in a lesson.
+pub struct Survey {
+    /// The picture at each place that a reader can scroll to, with the name of that place.
+    pub places: Vec<(String, Still)>,
+    /// Those of the predictions and challenges.
+    pub figures: Vec<SurveyedFigure>,
+}
 
 /// What the stage shows for a block.
 pub struct SurveyedFigure {
@@ -41,7 +49,7 @@ pub struct SurveyedAnswer {
     pub is_solved: bool,
 }
 
-pub(crate) fn survey(shared: &SharedSession) -> Vec<SurveyedFigure> {
+pub(crate) fn survey(shared: &SharedSession) -> Survey {
     let lesson = shared.own().notebook_state.lesson.clone();
     let show = |event: PageEvent| {
         send(shared, event);
@@ -50,12 +58,26 @@ pub(crate) fn survey(shared: &SharedSession) -> Vec<SurveyedFigure> {
         let canvas = Canvas::new(Lang::En, &Sender::default());
         shared.stage().draw(&shown, &view, canvas).0
     };
+    let mut places = Vec::new();
+    for cell in lesson.cells() {
+        for (is_ahead, place) in [(true, "above"), (false, "at")] {
+            let reading = ReadingPlace {
+                block: cell.id.clone(),
+                is_ahead,
+                visible: String::new(),
+                has_moved: true,
+            };
+            let still = show(ReaderEvent::Scrolled(reading, false).into());
+            places.push((format!("{place} #{}", cell.id), still));
+        }
+    }
     let mut figures = Vec::new();
     for block in &lesson.blocks {
         let (Block::Predict(_) | Block::Challenge(_), Some(id)) = (block, block.id()) else {
             continue;
         };
         let start = show(ReaderEvent::Show(id.to_owned()).into());
+        places.push((format!("at #{id}"), start.clone()));
         let shown = shared.shown();
         let position = shown.player.position();
         let mut steps: Vec<String> = shown.steps_begun().map(str::to_owned).collect();
@@ -85,7 +107,7 @@ pub(crate) fn survey(shared: &SharedSession) -> Vec<SurveyedFigure> {
             outcome,
         });
     }
-    figures
+    Survey { places, figures }
 }
 
 /// Applies an event, and finishes the background runs that it starts.

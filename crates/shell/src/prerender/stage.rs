@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lesson::internal::PlaygroundGoal;
 use lesson::{Block, Lang, Lesson, Reference, Staging, Test, World};
 use stage_kit::Stage;
 
@@ -9,7 +10,7 @@ use super::pictures::{self, CellPictures};
 use super::{Document, last_run, poster, rendered};
 use crate::app::{LessonApp, LessonProps};
 use crate::lesson_page::stage::drawings;
-use crate::lesson_page::survey::{SurveyedFigure, survey};
+use crate::lesson_page::survey::{Survey, survey};
 use crate::lesson_page::{SharedSession, StaticHtml};
 use crate::optional;
 use crate::page::{Assets, Page};
@@ -33,6 +34,8 @@ pub struct StageRenderer {
     pub film_of_cell: fn(&Lesson, &Staging, &str, Lang) -> Option<String>,
     /// The result of the first example of a playground, given as its blank lesson, as an SVG file.
     pub example: fn(&Lesson, Lang) -> String,
+    /// The goals of its playground.
+    pub goals: &'static [PlaygroundGoal],
     cell_pictures: fn(&Lesson, &Staging, &[Lang]) -> CellPictures,
     needed_part: fn(&Lesson) -> Option<&'static str>,
     optional_part: Option<&'static str>,
@@ -53,6 +56,7 @@ impl StageRenderer {
             after_cell: poster::after_cell::<R>,
             film_of_cell: poster::film_of_cell::<R>,
             example: poster::example::<R>,
+            goals: R::play().map_or(&[], |play| play.goals),
             cell_pictures: pictures::of_cells::<R>,
             needed_part: needed_part::<R::World>,
             optional_part: R::World::OPTIONAL_PART.map(|part| part.name),
@@ -75,9 +79,9 @@ impl StageRenderer {
         serde_json::to_string(&pictures).expect("a map of strings serialises")
     }
 
-    /// The figure of each prediction and challenge of a lesson, as its page draws it.
+    /// The figures of a lesson, as its page draws them.
     #[must_use]
-    pub fn figures(&self, lesson: &Rc<Lesson>, staging: &Staging) -> Vec<SurveyedFigure> {
+    pub fn survey(&self, lesson: &Rc<Lesson>, staging: &Staging) -> Survey {
         survey(&(self.session)(lesson, staging))
     }
 

@@ -1,11 +1,12 @@
-//! The header of every page: the logo, breadcrumb, the links to the lessons and the tools, search, and the language and theme switches.
+//! The header of every page: the logo, breadcrumb, the site's four sections, search, and the language and theme switches.
 
 use yew::prelude::*;
 
 use super::language::{LanguageOffer, language_switch};
+use super::practice;
 use super::search::dialog::Search;
 use super::theme::theme_switch;
-use crate::page::{Assets, Page, Route};
+use crate::page::{Assets, CURRICULUM_PATH, PLAY_PATH, Page, Route};
 
 /// The page header. `own` is the page's own content, such as a lesson's steps, placed between the breadcrumb and the
 /// search.
@@ -24,16 +25,39 @@ pub fn page_header(page: &Page, assets: &Assets, own: Html) -> Html {
                 { breadcrumb(page) }
                 <span class="grow"></span>
                 { own }
-                if page.summary.course.is_none() {
-                    <a class="switch" href={page.curriculum_link()}>{ lang.say("Lessons", "课程") }</a>
-                    <a class="switch tools" href={page.link("lab/")}>{ lang.say("Tools", "工具") }</a>
-                }
+                if page.summary.course.is_none() { { sections(page) } }
                 <Search page={page.clone()} assets={assets.clone()} />
                 if is_bilingual { { language_switch(page) } }
                 { theme_switch(lang) }
             </header>
             if is_bilingual { <LanguageOffer page={page.clone()} /> }
         </>
+    }
+}
+
+/// The links to the site's sections. The style sheet shows the row where it fits, and else the
+/// menu, which needs no script.
+fn sections(page: &Page) -> Html {
+    let lang = page.lang;
+    let here = page.place.path();
+    let sections = [
+        (CURRICULUM_PATH, lang.say("Lessons", "课程")),
+        (PLAY_PATH, lang.say("Play", "演练")),
+        (practice::PATH, lang.say("Practice", "练习")),
+        ("lab/", lang.say("Tools", "工具")),
+    ];
+    let link = |(path, name): &(&str, &str)| {
+        let current = (here == *path).then_some("page");
+        html! { <a class="switch" href={page.link(path)} aria-current={current}>{ *name }</a> }
+    };
+    html! {
+        <nav class="sections" aria-label={lang.say("Site", "站点导航")}>
+            { for sections.iter().map(link) }
+            <details>
+                <summary class="switch">{ lang.say("Menu", "菜单") }</summary>
+                <div>{ for sections.iter().map(link) }</div>
+            </details>
+        </nav>
     }
 }
 

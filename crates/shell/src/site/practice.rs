@@ -11,7 +11,7 @@
 use lesson::internal::{Record, RecordKind};
 use lesson::{Lang, Lesson, Summary};
 
-use super::core_lessons::{CORE_LESSONS, SYSTEM_LESSON, introduced_by};
+use super::core_lessons::{CORE_LESSONS, SYSTEM_LESSON, introduced_by, taught_by};
 use super::review::{Item, Sitting};
 
 /// The path of the list of kinds. Each subject's page is below it.
@@ -304,9 +304,34 @@ pub fn one_of_each() -> Sitting {
     )
 }
 
-/// The kind of case that the lesson of a core algorithm leads to.
-pub(crate) fn first_kind(algorithm: usize) -> &'static Kind {
-    &KINDS[2 * algorithm]
+/// The lessons that lead to the second kind of their algorithm, and not to the first.
+const SECOND_KIND_LESSONS: [&str; 14] = [
+    "compaction",
+    "build-mvcc",
+    "log-replication",
+    "log-repair",
+    "figure-8",
+    "build-raft",
+    "hierarchical-wheel",
+    "early",
+    "build-timers",
+    "galloping",
+    "shortest-first",
+    "build-search",
+    "reservoir-sampling",
+    "build-balancer",
+];
+
+/// The kind of case that a lesson of a core algorithm leads to.
+pub(crate) fn kind_after(lesson: &str, curriculum: &Summary) -> Option<&'static Kind> {
+    let algorithm = taught_by(lesson, curriculum)?;
+    Some(&KINDS[2 * algorithm + usize::from(SECOND_KIND_LESSONS.contains(&lesson))])
+}
+
+/// The index of the core algorithm that you play and practise in a world.
+pub(crate) fn algorithm_of_world(world: &str, curriculum: &Summary) -> Option<usize> {
+    let index = KINDS.iter().position(|kind| kind.world == world)? / 2;
+    (index < CORE_LESSONS.len() && curriculum.course.is_none()).then_some(index)
 }
 
 /// The kind of case that a lesson leads to, if it is the one in which the six run together.
@@ -324,11 +349,9 @@ pub(crate) fn ends_hour(algorithm: usize) -> bool {
 /// The paths of the practice pages that the buttons at a lesson's end lead to.
 #[must_use]
 pub fn pages_after(lesson: &str, curriculum: &Summary) -> Vec<String> {
-    let Some(algorithm) = introduced_by(lesson, curriculum) else {
-        return Vec::from_iter(incidents_after(lesson, curriculum).map(Kind::page));
-    };
-    if !ends_hour(algorithm) {
-        return vec![first_kind(algorithm).page()];
+    if !introduced_by(lesson, curriculum).is_some_and(ends_hour) {
+        let kind = kind_after(lesson, curriculum).or(incidents_after(lesson, curriculum));
+        return Vec::from_iter(kind.map(Kind::page));
     }
     let cases = one_of_each().0;
     let kinds = cases.iter().filter_map(|case| case.practice(curriculum));
@@ -382,9 +405,17 @@ mod tests {
 
     #[test]
     fn a_lesson_leads_to_its_own_practice_and_the_last_of_the_hour_to_all() {
-        let site = Summary::default();
+        let mut site = Summary::default();
+        site.tracks.push(lesson::Track {
+            id: crate::internal::CORE_TRACK.to_owned(),
+            title: Default::default(),
+            about: Default::default(),
+            omits: Default::default(),
+            lessons: ["new-leader", "figure-8"].map(str::to_owned).into(),
+        });
         assert_eq!(pages_after("new-leader", &site), ["practice/raft/"]);
-        assert!(pages_after("figure-8", &site).is_empty());
+        assert_eq!(pages_after("figure-8", &site), ["practice/raft/"]);
+        assert!(pages_after("jitter", &site).is_empty());
         let last = pages_after("fair-shuffle", &site);
         assert!(KINDS[..12].iter().all(|kind| last.contains(&kind.page())));
         assert_eq!(pages_after(SYSTEM_LESSON, &site), ["practice/crawler/"]);

@@ -4,6 +4,7 @@ pub(crate) use notebook::internal::work::*;
 
 use crate::storage;
 
+pub(crate) mod achievements;
 pub(crate) mod rechecked;
 
 /// The browser's storage.

@@ -50,9 +50,9 @@ pub(crate) fn all(root: &Path) -> Result<Vec<(String, String)>> {
     Ok(all)
 }
 
-/// Every rule in these sheets uses a class that only the home page, the curriculum or the review has.
+/// Every rule in these sheets uses a class that only the home page, the review or a list has.
 fn is_of_home(name: &str) -> bool {
-    ["home.css", "first-picture.css"].contains(&name)
+    ["home.css", "lists.css", "first-picture.css"].contains(&name)
 }
 
 /// Every rule in these sheets uses a class that only an exercise has.

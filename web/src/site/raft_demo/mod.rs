@@ -16,14 +16,14 @@ mod timeline;
 
 use gloo_timers::callback::Interval;
 use raft::NodeId;
-use shell::internal::Page;
 use shell::internal::travel::{allows_motion, is_in_view};
+use shell::internal::{Page, pass_moves};
 use web_sys::{HtmlElement, PointerEvent};
 use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
-use crate::page::lesson_path;
+use crate::page::{lesson_path, playground_path};
 use crate::strings::Lang;
 use cluster::NODES;
 use ring::ring;
@@ -31,6 +31,9 @@ use run::{ClusterStatus, Run};
 
 /// The lesson that explains the picture.
 const DEMO_LESSON: &str = "new-leader";
+
+/// The world of the playground that it continues into.
+const WORLD: &str = "raft";
 
 /// The real duration of a tick during playback.
 const TICK_MS: u32 = 40;
@@ -161,6 +164,7 @@ impl Component for RaftDemo {
                                 { icon(Icon::Play) }{ lang.say("Run the clock", "让时间走") }
                             }
                         </button>
+                        { self.playground_link(page) }
                     </div>
                     <div class="cta">
                         { self.button(lang, &toggle, *is_primary) }
@@ -211,6 +215,17 @@ impl RaftDemo {
     /// Whether playback should stop: it is at the end of the history, and the last action has played out.
     fn is_over(&self) -> bool {
         self.at >= self.until && self.at == self.run.last() && self.run.has_settled(self.at)
+    }
+
+    /// The link that goes on in the playground, with the same nodes down and the same leader.
+    fn playground_link(&self, page: &Page) -> Html {
+        let moves = self.run.as_moves(self.at);
+        let pass = Callback::from(move |_: MouseEvent| pass_moves(WORLD, &moves));
+        html! {
+            <a class="demo-playground" href={page.link(&playground_path(WORLD))} onclick={pass.clone()} onauxclick={pass}>
+                { page.lang.say("Continue in the playground", "到演练场里继续") }
+            </a>
+        }
     }
 
     /// The main button, which offers the next useful action.

@@ -7,6 +7,9 @@ use raft::{NodeId, Role};
 
 use super::cluster::{Cluster, MAJORITY, NODES, NodeSnapshot, SentMessage, node_index};
 
+/// The highest term that the playground takes over. It needs a command for each.
+const TERMS_MAX: u64 = 10;
+
 /// A run of the cluster, tick by tick.
 pub(crate) struct Run {
     cluster: Cluster,
@@ -127,6 +130,18 @@ impl Run {
             },
             None => ClusterStatus::Waiting,
         }
+    }
+
+    /// The commands that give the playground's cluster the same nodes down, and the same leader.
+    /// That cluster opens with n1 as the leader of term 1.
+    pub(crate) fn as_moves(&self, at: usize) -> String {
+        let down = (1..).zip(self.nodes(at)).filter(|it| it.1.role.is_none());
+        let mut moves = Vec::from_iter(down.map(|(id, _)| format!("crash {id}")));
+        if let ClusterStatus::HasLeader { by: by @ 2.., term } = self.status(at) {
+            moves.extend((1..term.clamp(2, TERMS_MAX)).map(|_| format!("campaign {by}")));
+            moves.push("run 4".to_owned());
+        }
+        moves.join("\n")
     }
 
     /// The tick since which the status has been unchanged.

@@ -2,14 +2,14 @@
 
 use lesson::prose::plain_all;
 use lesson::{Book, Playground, Track};
-use shell::internal::{lesson_entries, term_names};
+use shell::internal::{ALGORITHM_PATHS, PLAY_PATH, PLAY_TITLE, lesson_entries, term_names};
 
 use super::index::{Entry, EntryKind, Index};
 use crate::page::{
     LABORATORIES_PATH, LOAD_PATH, SHUFFLE_PATH, TRACE_PATH, playground_path, reference_path,
 };
 use crate::site::reference::gather as reference;
-use crate::site::{glossary, laboratories, tools, tracks};
+use crate::site::{glossary, interview, laboratories, play, six, tools, tracks};
 use crate::strings::Lang;
 
 /// Lessons and their sections in the order of the curriculum, the laboratories and their guides, the tracks, then terms.
@@ -31,7 +31,9 @@ pub fn gather(book: &Book) -> Index {
             client_laboratory(),
             transaction_tools(),
             laboratories(),
+            playgrounds(),
         ]);
+        entries.extend((0..ALGORITHM_PATHS.len()).map(algorithm));
     }
     let guides = book.retired.iter().filter(|[guide, _]| guide.laboratory);
     entries.extend(guides.flat_map(|both| lesson_entries(book, both).into_iter().skip(1)));
@@ -51,12 +53,17 @@ pub fn gather(book: &Book) -> Index {
 }
 
 fn track(track: &Track) -> Entry {
+    let also: &[&str] = match track.id.as_str() {
+        interview::TRACK => &["interview", "面试"],
+        interview::EVENING_TRACK => &["cheat sheet", "review", "速查表", "八股文", "复习"],
+        _ => &[],
+    };
     Entry {
         kind: EntryKind::Track,
         path: tracks::path(track),
         name: track.title.clone(),
         text: track.about.clone(),
-        also: Vec::new(),
+        also: also.iter().map(|word| (*word).to_owned()).collect(),
     }
 }
 
@@ -190,11 +197,28 @@ fn laboratories() -> Entry {
         kind: EntryKind::Laboratory,
         path: LABORATORIES_PATH.to_owned(),
         name: ["Tools and laboratories", "工具与实验室"].map(str::to_string),
-        text: [
-            "All tools, laboratories and playgrounds.",
-            "所有工具、实验室和演练场。",
-        ]
-        .map(str::to_string),
+        text: ["All tools and laboratories.", "所有工具和实验室。"].map(str::to_string),
+        also: Vec::new(),
+    }
+}
+
+fn playgrounds() -> Entry {
+    Entry {
+        kind: EntryKind::Laboratory,
+        path: PLAY_PATH.to_owned(),
+        name: PLAY_TITLE.map(str::to_owned),
+        text: play::ABOUT.map(str::to_owned),
+        also: Vec::new(),
+    }
+}
+
+fn algorithm(index: usize) -> Entry {
+    let name = |lang: Lang| [six::name(index, lang), lang.say(": overview", "：总览")].concat();
+    Entry {
+        kind: EntryKind::Track,
+        path: ALGORITHM_PATHS[index].to_owned(),
+        name: Lang::ALL.map(name),
+        text: Lang::ALL.map(|lang| six::idea(index, lang).to_owned()),
         also: Vec::new(),
     }
 }
@@ -323,6 +347,13 @@ mod tests {
             ("backup", "lab/etcd/"),
             ("interview", "#track-system-design-interview"),
             ("面试", "#track-system-design-interview"),
+            ("cheat sheet", "#track-interview-in-one-evening"),
+            ("review", "#track-interview-in-one-evening"),
+            ("kafka", "lessons/offsets/"),
+            ("通过时间戳进行增量数据同步", "lessons/feeds/"),
+            ("异构数据同步", "lessons/feeds/"),
+            ("随机节点挑选", "lessons/same-order/"),
+            ("Watch机制", "lessons/list-watch/"),
             ("6.5840", "lab/raft/"),
             ("脏读", "glossary/#dirty-read"),
             ("雪花算法", "lessons/snowflake-layout/"),

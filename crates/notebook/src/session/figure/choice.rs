@@ -2,6 +2,7 @@
 
 use lesson::{Block, ChallengeKind};
 
+use super::plan::first_frame;
 use super::{Figure, Moment};
 use crate::session::runs::is_same_variant;
 use crate::session::{CellState, EARLIER, Origin, RunOrigin, Session, Status, VerdictSubject};
@@ -34,7 +35,7 @@ impl Session {
             self.notebook_state.lesson.block(&place.block),
             Some(Block::Predict(_) | Block::Challenge(_))
         );
-        let moment = if place.is_ahead || is_task {
+        let moment = if is_task || place.is_ahead && self.continues_picture(&place.block) {
             Moment::Before
         } else {
             Moment::After
@@ -49,6 +50,18 @@ impl Session {
             (true, true) => is_visible && !is_passed,
         };
         (!stays).then_some(moment)
+    }
+
+    /// Whether a cell starts from the picture of the cell above it. Any other has nothing of its
+    /// own to show until it has run: its first frame is empty, or belongs to an earlier section.
+    fn continues_picture(&self, id: &str) -> bool {
+        let [above, own] = [self.cell_above(id), id].map(|id| self.staging().of(id));
+        // A cell that the learner has added keeps the panels.
+        let Some(own) = own else { return true };
+        let step = self.script.branch().step_named(id);
+        let step = step.map(|step| self.script.branch().step_range(step));
+        above.is_some_and(|above| above.panels == own.panels)
+            && step.is_some_and(|step| first_frame(step.clone(), Some(own)) == step.start)
     }
 
     /// A block's figure, as the learner left it. The moment matters only for a cell.

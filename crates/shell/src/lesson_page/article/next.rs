@@ -6,8 +6,10 @@ use lesson::{Block, Lesson, Prose, Track, say};
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
-use crate::page::lesson_path;
-use crate::site::core_lessons::{CORE_LESSONS, introduced_by};
+use crate::page::{goal_path, lesson_path};
+use crate::site::core_lessons::{
+    ALGORITHM_NAMES, ALGORITHM_PATHS, CORE_LESSONS, introduced_by, taught_by,
+};
 use crate::site::practice::{self, one_of_each};
 use crate::site::track;
 
@@ -17,8 +19,17 @@ fn followed<'a>(context: &'a Context) -> Option<&'a Track> {
     track.filter(|track| track.has(&context.notebook_state.lesson.id))
 }
 
-/// "2 of 15 in Raft consensus", or the position on the learner's track.
-pub(crate) fn position(context: &Context) -> Option<String> {
+/// The lesson's position, and then a link to the page of its core algorithm, if it has one.
+pub(crate) fn place(context: &Context) -> Option<Html> {
+    let (page, lang) = (context.page, context.lang());
+    let algorithm = taught_by(&page.lesson().id, &page.summary).map(|index| html! {
+        <>{ " · " }<a href={page.link(ALGORITHM_PATHS[index])}>{ *lang.of(&ALGORITHM_NAMES[index]) }{ lang.say(": overview", "：总览") }</a></>
+    });
+    Some(html! { <>{ position(context)? }{ algorithm }</> })
+}
+
+/// "2 of 15 in Raft consensus": the position on the route that "Next" follows.
+fn position(context: &Context) -> Option<String> {
     let (lang, id) = (context.lang(), &context.notebook_state.lesson.id);
     if let Some(track) = followed(context) {
         let number = track.lessons.iter().position(|other| other == id)? + 1;
@@ -27,6 +38,14 @@ pub(crate) fn position(context: &Context) -> Option<String> {
             lang,
             "{number} of {count} on your track, {title}",
             "当前路线“{title}”：第 {number} 课，共 {count} 课"
+        ));
+    }
+    if let Some(index) = introduced_by(id, &context.page.summary) {
+        let number = index + 1;
+        return Some(say!(
+            lang,
+            "Algorithm {number} of 6",
+            "第 {number} 个算法，共 6 个"
         ));
     }
     let part = context.page.summary.part_of(id)?;
@@ -97,6 +116,18 @@ fn block_after<'a>(id: &str, lesson: &'a Lesson) -> Option<&'a Block> {
     blocks.get(skipped.map_or(next, |fold| fold.end + 1))
 }
 
+/// The link to the first goal of the playground that this lesson explains.
+fn goal_link(context: &Context) -> Option<Html> {
+    let (page, lang) = (context.page, context.lang());
+    let lesson = page.lesson();
+    let mut goals = context.session.setup.goals.iter();
+    let goal = goals.find(|goal| goal.lesson == lesson.id)?;
+    let href = page.link(&goal_path(&lesson.world, goal.id));
+    Some(
+        html! { <a class="btn" {href}>{ lang.say("Play: ", "演练：") }{ *lang.of(&goal.title) }</a> },
+    )
+}
+
 /// The buttons at the end of a lesson.
 pub(crate) fn view(context: &Context) -> Html {
     let page = context.page;
@@ -127,9 +158,8 @@ pub(crate) fn view(context: &Context) -> Html {
     };
     let write = lang.say("Write it yourself: ", "自己写一遍：");
     let build = algorithm.and_then(|index| link("btn", write, CORE_LESSONS[index][1]));
-    let practise = algorithm.map(|index| {
-        let href = page.link(&practice::first_kind(index).path());
-        html! { <a class="btn" {href}>{ lang.say("Practise on a new case", "做一道新题") }</a> }
+    let practise = practice::kind_after(&page.lesson().id, &page.summary).map(|kind| html! {
+        <a class="btn" href={page.link(&kind.path())}>{ lang.say("Practise: ", "练习：") }{ *lang.of(&kind.title) }</a>
     });
     // The hour's last lesson leads to its test, unless a longer track goes on from there.
     let ends_hour = algorithm.is_some_and(practice::ends_hour)
@@ -160,6 +190,7 @@ pub(crate) fn view(context: &Context) -> Html {
         <p class="do">
             { next }
             { practise }
+            if algorithm.is_none() { { goal_link(context) } }
             { build }
             <a class={all} href={page.curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a>
             if let Some(track) = ended_track {

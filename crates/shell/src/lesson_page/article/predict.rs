@@ -74,6 +74,7 @@ fn PredictView(props: &PredictViewProps) -> Html {
     let heading = format!("{}-question", predict.id);
     let is_explained = prediction.is_some() || props.is_revealed;
     let is_in_lesson = !props.is_review && !page.lesson().laboratory;
+    let repeats = is_in_lesson && props.shared.model().repeats_figure(id);
     let veil_controls = (!is_explained && is_in_lesson).then(|| {
         let (root, skipped) = (root.clone(), id.clone());
         let skip = send.reform(move |()| QuestionEvent::Skip(skipped.clone()));
@@ -117,7 +118,7 @@ fn PredictView(props: &PredictViewProps) -> Html {
             data-open={props.is_open.then_some("")}>
             <div class="tag"><span>{ name }</span>{ question::status_chip(prediction.as_ref().map(|it| it.right), lang) }</div>
             <div id={heading.clone()} class="question">{ prose::blocks(&predict.question, page) }</div>
-            if !page.lesson().laboratory { { inline::slot(id) } }
+            if !page.lesson().laboratory && !repeats { { inline::slot(id) } }
             { form.view(inputs, lang) }
             if let Some(controls) = veil_controls { { controls } }
             // A screen reader may skip a status that arrives together with its text.
@@ -131,6 +132,7 @@ fn PredictView(props: &PredictViewProps) -> Html {
                     <div class="why">{ right_answer(predict, &points, page) }{ prose::blocks(&predict.why, page) }</div>
                 }
             </div>
+            if repeats && is_explained { { inline::slot(id) } }
             if prediction.is_some() {
                 if !props.is_review { <p class="do">{ button("btn text small", lang.say("Answer again", "重新作答"), forget) }</p> }
             } else if props.is_revealed {

@@ -1,9 +1,11 @@
 //! A playground's goals, of which you choose one. The stage shows how that one stands.
 
+use lesson::internal::PlaygroundGoal;
 use lesson::{Link, say};
 use notebook::internal::FigureEvent;
 use yew::prelude::*;
 
+use crate::address;
 use crate::components::{Icon, icon, with_code};
 use crate::lesson_page::context::Context;
 use crate::page::lesson_path;
@@ -61,4 +63,11 @@ pub(super) fn view(context: &Context) -> Html {
             </p>
         </div>
     }
+}
+
+/// The index of the goal that the page's address asks for with `?goal=`.
+pub(super) fn named_in_address(goals: &[PlaygroundGoal]) -> Option<usize> {
+    let query = gloo_utils::window().location().search().ok()?;
+    let id = address::parameter(&query, "goal")?;
+    goals.iter().position(|goal| goal.id == id)
 }

@@ -155,13 +155,12 @@ fn rejected_row(
         .get(span.clone())
         .map(|wrong| (&text[..span.start], wrong, &text[span.end..]));
     let (before, wrong, after) = marked.unwrap_or((text, "", ""));
-    let fix = suggested_verb(text, span, context.session.setup.language.verbs).map(|verb| {
-        output::fix_button(
-            lang.say("Run", "运行"),
-            &format!("{before}{verb}{after}"),
-            run,
-        )
-    });
+    let verb = suggested_verb(text, span, context.session.setup.language.verbs);
+    // The right verb may take other arguments.
+    let fix = verb
+        .map(|verb| format!("{before}{verb}{after}"))
+        .filter(|line| context.session.world_type().parse_script(line).is_ok())
+        .map(|line| output::fix_button(lang.say("Run", "运行"), &line, run));
     html! {
         <li {key}>
             <pre class="unparsed">{ before }<u>{ wrong }</u>{ after }</pre>

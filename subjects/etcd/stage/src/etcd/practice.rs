@@ -263,7 +263,7 @@ fn compact(dice: &mut Dice, level: u8, lang: Lang) -> Case {
                 ),
                 None => say!(
                     lang,
-                    "The tombstone of `{key}` at {revision} goes: a read at {at} finds nothing without it too.",
+                    "The tombstone of `{key}` at {revision} is discarded. A read at {at} returns nothing either way.",
                     "`{key}` 在 {revision} 的墓碑被丢弃：没有它，按 {at} 读取同样什么也读不到。"
                 ),
             };

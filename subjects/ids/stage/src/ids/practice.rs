@@ -182,7 +182,7 @@ fn layout(dice: &mut Dice, level: u8, lang: Lang) -> Case {
             say!(
                 lang,
                 "The sequence restarts every millisecond, so it must count {rate} IDs. ",
-                "序列号每毫秒重新开始，所以它要数 {rate} 个 ID。"
+                "序列号每毫秒重新开始，所以每毫秒要容纳 {rate} 个 ID。"
             ),
         ),
         _ => (
@@ -233,8 +233,8 @@ fn layout(dice: &mut Dice, level: u8, lang: Lang) -> Case {
             probe: format!("layout {node} {step}"),
             why: say!(
                 lang,
-                "{node} bits are the fewest for {workers} workers, and {step} for {rate} IDs per millisecond. Each bit that they leave doubles the lifespan.",
-                "{workers} 个节点至少要 {node} 位，每毫秒 {rate} 个 ID 至少要 {step} 位。它们每省下一位，可用年数就翻一倍。"
+                "{node} bits are the fewest for {workers} workers, and {step} for {rate} IDs per millisecond. Each bit saved goes to the timestamp, and doubles the lifespan.",
+                "{workers} 个节点至少要 {node} 位，每毫秒 {rate} 个 ID 至少要 {step} 位。省下的每一位都归时间戳，可用年数就翻一倍。"
             ),
         }],
         goals: vec![

@@ -107,13 +107,13 @@ fn merge(dice: &mut Dice, level: u8, lang: Lang) -> Case {
             input: Input::One,
             items: vec![
                 choice(
-                    say!(lang, "The `tea` cursor, at {a}", "`tea` 的游标，在 {a}"),
+                    say!(lang, "Advance `tea` (at {a})", "前移 `tea`（当前在 {a}）"),
                     Some("cursor-0"),
                     [true, false],
                     "first",
                 ),
                 choice(
-                    say!(lang, "The `cake` cursor, at {b}", "`cake` 的游标，在 {b}"),
+                    say!(lang, "Advance `cake` (at {b})", "前移 `cake`（当前在 {b}）"),
                     Some("cursor-1"),
                     [false, true],
                     "second",

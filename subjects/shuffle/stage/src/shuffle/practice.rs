@@ -179,7 +179,7 @@ fn bounds(dice: &mut Dice, level: u8, lang: Lang) -> Case {
         (true, false) => say!(
             lang,
             " That does not divide evenly: an order comes from between {least} and {most} of them.",
-            "这分不均：每种排列对应的序列，少的 {least} 种，多的 {most} 种。"
+            "无法平均分配：每种排列对应的序列，少的 {least} 种，多的 {most} 种。"
         ),
         (false, _) => say!(
             lang,

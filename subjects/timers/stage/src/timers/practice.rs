@@ -94,7 +94,7 @@ fn place(dice: &mut Dice, level: u8, lang: Lang) -> Case {
         let slots = world.hashed().queue().slots().iter().enumerate();
         let items = slots.map(|(slot, held)| {
             let reason = match slot as u64 == delay % SLOTS {
-                true => say!(lang, "That is the delay mod 8. The slots stay where they are while the pointer moves, so the deadline counts.", "这是延迟 mod 8。指针在走，槽不动，所以要用到期时间来算。"),
+                true => say!(lang, "That is the delay mod 8. The slots stay where they are while the pointer moves, so the deadline counts.", "这是延时 mod 8。指针在走，槽不动，所以要用到期时间来算。"),
                 false => say!(lang, "At tick {deadline}, the pointer will not be at slot {slot}.", "刻度 {deadline} 时，指针不在 {slot} 号槽。"),
             };
             Item::choice(say!(lang, "Slot {slot}", "{slot} 号槽"), [Location::Hashed(slot).to_string()], held.iter().any(is_new), reason)
@@ -119,8 +119,8 @@ fn place(dice: &mut Dice, level: u8, lang: Lang) -> Case {
         let items = positions.map(|position @ SlotPosition { level, slot }| {
             let (reach, finer) = (span(level) * SLOTS, span(level));
             let reason = match level {
-                _ if level < right.level => say!(lang, "Level {level} reaches only {reach} ticks ahead, and the delay is {delay}.", "第 {level} 级只能覆盖 {reach} 个刻度，而延迟是 {delay}。"),
-                _ if level > right.level => say!(lang, "The level below reaches {finer} ticks ahead, which is enough for a delay of {delay}.", "下一级能覆盖 {finer} 个刻度，对延迟 {delay} 已经够了。"),
+                _ if level < right.level => say!(lang, "Level {level} reaches only {reach} ticks ahead, and the delay is {delay}.", "第 {level} 级只能覆盖 {reach} 个刻度，而延时是 {delay}。"),
+                _ if level > right.level => say!(lang, "The level below reaches {finer} ticks ahead, which is enough for a delay of {delay}.", "下一级能覆盖 {finer} 个刻度，对延时 {delay} 已经够了。"),
                 _ => say!(lang, "The level is right, but the pointer will not be at slot {slot} at tick {deadline}.", "层级对了，但刻度 {deadline} 时，指针不在 {slot} 号槽。"),
             };
             Item::choice(say!(lang, "Level {level}, slot {slot}", "第 {level} 级 {slot} 号槽"), [Location::Wheel(position).to_string()], position == right, reason)
@@ -131,7 +131,7 @@ fn place(dice: &mut Dice, level: u8, lang: Lang) -> Case {
             say!(
                 lang,
                 "The delay picks the level: {level} is the lowest that reaches {delay} ticks ahead. The deadline picks the slot: ⌊{deadline} / {span}⌋ mod 8 = {slot}.",
-                "延迟决定层级：能覆盖 {delay} 个刻度的最低一级是第 {level} 级。到期时间决定槽号：⌊{deadline} / {span}⌋ mod 8 = {slot}。"
+                "延时决定层级：能覆盖 {delay} 个刻度的最低一级是第 {level} 级。到期时间决定槽号：⌊{deadline} / {span}⌋ mod 8 = {slot}。"
             ),
         )
     };
@@ -143,7 +143,7 @@ fn place(dice: &mut Dice, level: u8, lang: Lang) -> Case {
                 1 => "",
                 _ => lang.say(
                     " A timer goes into the lowest level that reaches far enough.",
-                    "定时器进入能覆盖其延迟的最低一级。",
+                    "定时器进入能覆盖其延时的最低一级。",
                 ),
             },
         code: String::new(),
@@ -151,7 +151,7 @@ fn place(dice: &mut Dice, level: u8, lang: Lang) -> Case {
             question: say!(
                 lang,
                 "You add a timer with a delay of {delay} ticks. Which slot does it go into?",
-                "你添加一个延迟为 {delay} 个刻度的定时器。它会进入哪个槽？"
+                "你添加一个延时为 {delay} 个刻度的定时器。它会进入哪个槽？"
             ),
             input: Input::One,
             items,
