@@ -30,6 +30,7 @@ pub struct Instance {
     current: Option<Loaded>,
     /// `None` until this process has read the store.
     view: Option<View>,
+    resyncs: u64,
 }
 
 /// A config in an instance's memory or on its disk.
@@ -93,6 +94,7 @@ impl Instance {
             is_partitioned: false,
             rejected: None,
             reloads: 0,
+            resyncs: 0,
             spans: Vec::new(),
             current: None,
             view: None,

@@ -207,6 +207,13 @@ impl Instance {
         }
     }
 
+    /// How often it has read everything again, although its watch was open.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn resyncs(&self) -> u64 {
+        self.resyncs
+    }
+
     /// The safety net: a full read, whatever the watch has reported.
     fn resync(&mut self, context: &mut Context) {
         let (Link::Watching(_), Some(before), Some(interval_ms)) =
@@ -215,6 +222,7 @@ impl Instance {
             return;
         };
         if context.store.now_ms() - before.read_ms >= interval_ms {
+            self.resyncs += 1;
             let view = self.read(context.store);
             if (view.shared, view.canary) != (before.shared, before.canary) {
                 self.log(context, Change::Drifted);

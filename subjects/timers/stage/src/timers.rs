@@ -114,7 +114,7 @@ impl Stage for TimerStage {
 
     fn actions(world: &TimerWorld, point: &str, lang: Lang) -> Vec<Action> {
         point.parse().map_or_else(
-            |()| Vec::new(),
+            |()| Vec::from_iter(actions::of_waiting(world, point, lang)),
             |location| actions::of(world, location, lang),
         )
     }

@@ -72,7 +72,7 @@ const NEAR_MISSES: &[(&str, &str, &str)] = &[
     (
         "slow-watchers#catch-up",
         "compaction 132\n@slow fg",
-        "etcd cancelled",
+        "etcd canceled",
     ),
     (
         "slow-watchers#provoke",

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `torn`, `failed`, `defaults` | requests that saw two configs, failed, or used the built-in defaults |
 //! | `reloads.max` | the most reloads of one instance |
+//! | `resyncs` | periodic full reads of the store, by all instances |
 //! | `canaries` | canary keys in the store |
 //! | `requests` | requests that finished |
 //! | `running 12 USD` | instances that charge this, and got their config from the store |
@@ -78,6 +79,11 @@ fn of_fleet(metric: &str, run: &JudgedRun<'_, ConfigWorld>) -> Option<Measuremen
             "单个实例最多的重新加载次数",
             reloads.max()?,
         ),
+        "resyncs" => {
+            let total = |fleet: &Fleet| fleet.instances().iter().map(Instance::resyncs).sum();
+            let [now, then]: [u64; 2] = [fleet, before].map(total);
+            ("The number of resyncs", "全量比对的次数", now - then)
+        }
         "canaries" => (
             "The number of canary instances",
             "灰度实例数",

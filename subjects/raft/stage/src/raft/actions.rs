@@ -25,6 +25,10 @@ pub(super) fn of(world: &RaftWorld, point: &str, lang: Lang) -> Vec<Action> {
                 format!("deliver {point}"),
             ),
             Action::new(lang.say("Drop it", "丢弃这条消息"), format!("drop {point}")),
+            Action::new(
+                lang.say("Duplicate it", "复制这条消息"),
+                format!("duplicate {point}"),
+            ),
             Action::new(cut, format!("partition {from}<->{to}")).lasting(election(world)),
         ];
     }

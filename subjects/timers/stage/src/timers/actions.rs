@@ -13,6 +13,20 @@ pub(super) const TURN_MAX: u64 = 48;
 /// Commands accept the IDs below this. The timers that `load` adds have higher ones.
 pub(super) const IDS: u32 = 1000;
 
+/// What the ID of a timer in the heap's tray starts with. Its deadline follows.
+pub(super) const WAITING: &str = "waiting ";
+
+/// The move that adds a timer from the heap's tray.
+pub(super) fn of_waiting(world: &TimerWorld, point: &str, lang: Lang) -> Option<Action> {
+    let due: u64 = point.strip_prefix(WAITING)?.parse().ok()?;
+    let command = format!("add {} {}", free_id(world)?, due.checked_sub(world.now())?);
+    Some(Action::new(lang.say("Add it", "添加它"), command).immediate())
+}
+
+fn free_id(world: &TimerWorld) -> Option<u32> {
+    (1..IDS).find(|&id| !world.binary().is_pending(id))
+}
+
 pub(super) fn of(world: &TimerWorld, location: Location, lang: Lang) -> Vec<Action> {
     // While you place timers by hand, a slot takes the timer or the pointer. Anything else would tell whether it was the right one.
     if let Location::Hashed(slot) = location
@@ -62,7 +76,7 @@ pub(super) fn of(world: &TimerWorld, location: Location, lang: Lang) -> Vec<Acti
         }
     }
     if let Some(delay) = delay_into(world, location).filter(|delay| *delay <= TICKS_MAX)
-        && let Some(id) = (1..IDS).find(|&id| !world.binary().is_pending(id))
+        && let Some(id) = free_id(world)
     {
         let label = lang.say("Add a timer here", "在这里添加定时器");
         actions.push(Action::new(label, format!("add {id} {delay}")));

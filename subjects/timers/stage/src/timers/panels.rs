@@ -18,6 +18,7 @@ pub(super) mod costs;
 pub(super) mod firings;
 pub(super) mod hashed;
 pub(super) mod heap;
+mod heap_goal;
 pub(super) mod levels;
 mod placing;
 pub(super) mod rounding;

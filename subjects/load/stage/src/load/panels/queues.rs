@@ -254,15 +254,33 @@ fn tail(frame: &Frame, columns: Columns) -> Html {
     } else {
         "plain solid"
     };
-    let width = columns.width * own / own.max(other).max(1.0);
-    let track = rect("sunk", at, (columns.width, height), 0.0);
-    group(
-        "",
-        vec![
-            track,
-            bar(columns.key("latency", "p99"), class, at, (width, height)),
-        ],
-    )
+    let goal = frame.target(["a.p99", "b.p99"][columns.side]);
+    let goal = goal.and_then(|it| it.strip_suffix(" ms")?.parse::<u32>().ok());
+    let width = |us: f64| columns.width * (us / own.max(other).max(1.0)).min(1.0);
+    let mut shapes = vec![
+        rect("sunk", at, (columns.width, height), 0.0),
+        bar(
+            columns.key("latency", "p99"),
+            class,
+            at,
+            (width(own), height),
+        ),
+    ];
+    if let Some(ms) = goal {
+        let x = at.0 + width(f64::from(ms) * 1000.0);
+        let words = frame
+            .lang
+            .say(format!("goal: {ms} ms"), format!("目标：{ms} 毫秒"));
+        let below = (at.0 + columns.width / 2.0, frame.size().1 - 8.0);
+        shapes.push(rect(
+            "good solid",
+            (x - 2.0, at.1 - 3.0),
+            (4.0, height + 6.0),
+            1.0,
+        ));
+        shapes.push(text("good coloured b", below, words));
+    }
+    group("", shapes)
 }
 
 /// Whether the frame shows a single request of a run.

@@ -90,8 +90,8 @@ impl Acks {
         let (copies, nodes) = (holders(context, entry).len(), context.view.nodes.len());
         if !is_committed(context, entry) {
             let words = context.say(
-                format!("n{leader} knows of {known} of the {copies} copies: uncommitted"),
-                format!("已有 {copies} 个副本，n{leader} 只知道 {known} 个：未提交"),
+                format!("{copies} nodes have it, but n{leader} awaits an ack: uncommitted"),
+                format!("{copies} 个节点已有它，但 n{leader} 还在等确认：未提交"),
             );
             let point = context.say(
                 "Storing an entry on a follower does not yet commit it.",
@@ -149,21 +149,36 @@ fn copies(context: &Context, rows: &Rows, write: Option<&EntrySummary>, height: 
         } else {
             "waits"
         };
-        Some(text(
-            &format!("head coloured {colour}"),
-            (rows.x(index), y),
-            format!("{}/{nodes}", holders(context, entry).len()),
-        ))
+        let count = holders(context, entry).len();
+        let words = match wanted_copies(context, entry) {
+            Some(wanted) => format!("{count} → {wanted}"),
+            None => format!("{count}/{nodes}"),
+        };
+        let class = format!("head coloured {colour}");
+        Some(text(&class, (rows.x(index), y), words))
     };
     let title = text(
         "small quiet",
-        (context.pick(146.0, 85.0), y),
-        context.say("copies", "副本数"),
+        (context.pick(146.0, 72.0), y),
+        match context
+            .frame
+            .targets()
+            .any(|it| it.0.starts_with("copies "))
+        {
+            true => context.say("copies → goal", "副本数 → 目标"),
+            false => context.say("copies", "副本数"),
+        },
     );
     (rows.first..=rows.last)
         .filter_map(count)
         .chain([title])
         .collect()
+}
+
+/// The number of copies that a challenge asks for, if it names this entry's value.
+fn wanted_copies<'a>(context: &Context<'a>, entry: &EntrySummary) -> Option<&'a str> {
+    let metric = format!("copies {}", content(context, &entry.text));
+    context.frame.target(&metric)
 }
 
 /// Whether another entry is committed in its place.

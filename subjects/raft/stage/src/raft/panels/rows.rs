@@ -12,7 +12,7 @@ use super::context::Context;
 use super::entries::{self, Overwritten, value};
 use super::ring::{crown, role};
 use crate::raft::view::NodeView;
-use crate::shapes::ORIGIN;
+use crate::shapes::{ORIGIN, crown_outline};
 
 mod log;
 mod snapshot;
@@ -220,6 +220,16 @@ impl<'a> Rows<'a> {
                     .class("steady")
                     .draw(mark),
             );
+        }
+        if !node.leads() && context.frame.target("leader") == Some(&format!("n{id}")) {
+            let size = room.min(context.pick(13.0, 8.0));
+            let beside = (left - 6.0, at.1);
+            let label = text(
+                "coloured small b halo end",
+                beside,
+                context.say("goal", "目标"),
+            );
+            shapes.push(group("good", vec![crown_outline(corner, size), label]));
         }
         if self.pitch.1 >= 30.0 {
             shapes.push(context.touch(node, at, size));

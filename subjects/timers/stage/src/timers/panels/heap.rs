@@ -9,7 +9,7 @@ use timers_world::timers::internal::{CHILD_BEATS, Op};
 use timers_world::timers::{SIFT_BEATS, TimerWorld};
 use yew::Html;
 
-use super::{Frame, Line, beat_among, face, target, timer_key};
+use super::{Frame, Line, beat_among, face, heap_goal, target, timer_key};
 use crate::labels::{clock, head};
 use crate::timers::location::{BINARY_MAX, Location};
 use crate::timers::strings::deadline;
@@ -73,7 +73,7 @@ impl Sift {
     }
 }
 
-fn place(frame: &Frame, index: usize) -> Point {
+pub(super) fn place(frame: &Frame, index: usize) -> Point {
     let level = (index + 1).ilog2();
     let (top, step) = frame.pick((92.0, 104.0), (50.0, 59.0));
     let share = ((index + 1 - (1 << level)) as f64 + 0.5) / f64::from(1 << level);
@@ -112,7 +112,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         radius: frame.pick(29.0, 16.0),
     };
     let mut shapes = vec![clock(frame, frame.world.now())];
-    shapes.extend(goal(frame, heap.radius).into_iter().flatten());
+    shapes.extend(heap_goal::levels(frame, heap.radius));
     shapes.extend(
         (1..heap.array.len()).map(|child| heap.edge("plain line thin", child, (child - 1) / 2)),
     );
@@ -124,6 +124,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     }
     shapes.extend(heap.tree(all.len()));
     shapes.extend(heap.cells(all.len()));
+    shapes.extend(heap_goal::tray(frame, heap.radius));
     shapes.push(head(frame, "ink", heap.title()));
     let words = match chosen.map(|child| deadline(heap.array[child].deadline)) {
         Some(child) => say!(
@@ -131,33 +132,14 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
             "The earliest child is {child}.",
             "子节点中 {child} 最早。"
         ),
+        None if all.len() <= 1 && heap_goal::has_tray(frame) => say!(
+            frame.lang,
+            "Click the timers in the order in which you want to add them.",
+            "按你想要的添加顺序，依次点击定时器。"
+        ),
         None => caption(frame, heap.sift.as_ref(), beat),
     };
     Picture::new(words, shapes).running("down", heap.line(chosen, beat.is_none()))
-}
-
-/// The level on which a challenge wants a timer.
-fn goal(frame: &Frame, radius: f64) -> Option<[Html; 2]> {
-    let (due, depth) = frame
-        .targets()
-        .find_map(|(metric, depth)| Some((metric.strip_prefix("depth ")?, depth)))?;
-    let depth: u32 = depth.parse().ok().filter(|it| *it <= BINARY_MAX.ilog2())?;
-    let (_, y) = place(frame, (1 << depth) - 1);
-    let width = frame.size().0;
-    let size = (width - 16.0, 2.0 * radius + 12.0);
-    let words = say!(
-        frame.lang,
-        "goal: {due} on this level",
-        "目标：{due} 在这一层"
-    );
-    Some([
-        pill("good line dashed", (width / 2.0, y), size, 10.0),
-        text(
-            "end b good coloured",
-            (width - 12.0, y + radius + 18.0),
-            words,
-        ),
-    ])
 }
 
 impl Heap<'_> {

@@ -95,6 +95,10 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     let lifted = trying.map(|(placing, _)| placing.placement.timer);
     shapes.extend(rows.iter().map(|row| timers(frame, &rows, row, lifted)));
     shapes.extend(trying.map(|(placing, row)| attempt(frame, placing, row)));
+    if let Some(placing) = placing.as_ref().filter(|it| it.is_new_and_placed()) {
+        let tried = rows.iter().take(placing.placement.position.level);
+        shapes.extend(tried.map(|row| reach(frame, placing, row)));
+    }
     shapes.push(targets(frame, &rows));
     let (radius, bottom) = frame.pick((18.0, 522.0), (11.0, 308.0));
     for (rank, timer) in fired(frame).rev().take(3).enumerate() {
@@ -192,6 +196,29 @@ fn attempt(frame: &Frame, placing: &Placing, row: &Row) -> Html {
     group(
         "",
         vec![reach, object.draw(face(timer.deadline, radius, true))],
+    )
+}
+
+/// Why a new timer is in a level or is not: the last tick that the level reaches.
+fn reach(frame: &Frame, placing: &Placing, row: &Row) -> Html {
+    let (lang, due) = (frame.lang, deadline(placing.placement.timer.deadline));
+    let last = deadline(placing.last_tick(row.level));
+    let (class, words) = if row.level < placing.placement.position.level {
+        let words = say!(
+            lang,
+            "ends at {last}, before {due}",
+            "只到 {last}，不及 {due}"
+        );
+        ("waits", words)
+    } else {
+        ("good", say!(lang, "reaches {due}", "能覆盖 {due}"))
+    };
+    let corner = (row.left + row.width - 2.0, row.top - frame.pick(14.0, 10.0));
+    let size = (row.width, row.height + 4.0);
+    let outline = rect("line dashed", (row.left, row.top - 2.0), size, 8.0);
+    group(
+        class,
+        vec![outline, text("end b halo coloured", corner, words)],
     )
 }
 

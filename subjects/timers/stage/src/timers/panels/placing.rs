@@ -27,6 +27,16 @@ impl Placing {
         })
     }
 
+    /// Whether the timer has just been added, and is in its slot.
+    pub(super) fn is_new_and_placed(&self) -> bool {
+        self.trying.is_none() && !self.placement.is_cascade
+    }
+
+    /// The latest deadline that a level can take.
+    pub(super) fn last_tick(&self, level: usize) -> u64 {
+        self.placement.next + Placement::span(level + 1) - 1
+    }
+
     /// The delay beside a level's reach.
     pub(super) fn comparison(&self, level: usize) -> String {
         let delay = self.placement.timer.deadline - self.placement.next;
