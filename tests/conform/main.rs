@@ -15,6 +15,16 @@
 //! ```
 //!
 //! A new suite is a file, a `mod` line and an entry in [`SUITES`].
+//!
+//! Other projects' files go into these subfolders of `EXTERNAL_CASES`:
+//!
+//! - `raft/interaction`, `raft/quorum`, `raft/confchange`: the `.txt` files of `testdata/`,
+//!   `quorum/testdata/` and `confchange/testdata/` in <https://github.com/etcd-io/raft> at commit
+//!   `cdfbeed3`. We run 26 of its 41 scripts, and the others may use commands that we lack.
+//! - `own-code/histories`: the test histories of Knossos, Porcupine and Elle, with an index of
+//!   their verdicts that you write (see `histories.rs`).
+//! - `traces-public`: exports of Jaeger, OpenTelemetry, Tempo or Zipkin, with what another reader
+//!   found in them (see `traces_public.rs`).
 
 mod clients;
 mod etcd;

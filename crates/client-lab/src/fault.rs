@@ -1,4 +1,18 @@
 //! The faults, and where they strike.
+//!
+//! | Fault | Effect |
+//! | --- | --- |
+//! | pause | the whole process stops, with its keep-alives: for longer than the TTL, or until another process has taken its lock or written under it |
+//! | cut, stall | its connections to all servers close and are refused, or go silent and deliver later; for 0.8 s, or for longer than the TTL. A registration also gets a cut of over 3 minutes |
+//! | outage | every process is cut off for longer than the TTL |
+//! | lost reply | the request takes effect, and the connection closes |
+//! | crash | the process is killed and restarted |
+//! | write | a watched key is written again, with the value and the lease that it has, while the process's network is slow for 0.1 s |
+//! | compaction | a cut, during which a watched key is written and the history is compacted. The laboratory may create and delete the key `~unrelated` for that |
+//! | etcd member | the leader is killed for 5 s, or the client's member is partitioned while a watched key is written |
+//! | cut at `New` | a cut of 35 s while `clientv3.New` waits for a connection, as it does with a password or `grpc.WithBlock` |
+//! | deletion | another client deletes a watched key that comes from the setup, and that the program never writes |
+//! | expiry | a process whose registration another one watches is killed and does not restart, so its lease expires |
 
 use crate::Time;
 use crate::history::{Bytes, CallId};

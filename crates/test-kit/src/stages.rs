@@ -2,6 +2,15 @@
 //!
 //! Each lesson and each run is played once for all of its checks. Those see the stage through `run::Run`, so they are
 //! compiled once, and not for each world.
+//!
+//! The golden files are in a stage's folder `golden/`:
+//!
+//! | File | Holds |
+//! | --- | --- |
+//! | `<lesson>/en.txt`, `zh-CN.txt` | the picture's text alternative after every command |
+//! | `<lesson>/film.txt` | each frame's end in milliseconds, its caption (after `~` if it gets no time), and the keys that enter, move and leave |
+//! | `panels/<world>/<panel>.html` | one last frame of the panel, wide and in English, with one element per line; then the actions of its first objects |
+//! | `<lesson>/stage.diff` | the complete drawing after each cell: the first in full, and the others as diffs |
 
 use std::path::Path;
 

@@ -9,6 +9,9 @@
 //!
 //! Walking back from a span's end, take the child that ends last, then the one that ends last before that child starts,
 //! and so on. The gaps belong to the span itself. It does not wait for a child that only follows from it.
+//!
+//! The root is the earliest span without a parent or, if there is none, the longest orphan. Each
+//! child is clipped to its parent, or left out if it is entirely outside.
 
 use crate::{Mark, Trace, Warning};
 

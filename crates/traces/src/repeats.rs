@@ -1,4 +1,7 @@
 //! Finds N+1 call patterns: a loop that makes one call per item where a single batched call would do.
+//!
+//! At least five calls, and more than half, must start after all earlier ones have ended. Failed
+//! calls do not count, since they are likely retries. Nor do calls without a duration.
 
 use std::collections::BTreeMap;
 

@@ -6,6 +6,23 @@
 //!
 //! Thousands of calls could be neither read nor shrunk one by one. So a run is a few Go loops,
 //! whose lengths follow from one size. Shrinking lowers the size, and then drops loops and lines.
+//!
+//! # Sizes
+//!
+//! | Exercises | Items in one call | Longest data | Repeats in a row |
+//! | --- | --- | --- | --- |
+//! | `mvcc-*` | 1,050 versions of one key, kept or dropped by one `Compact`; 2,048 changes | a value of 70,000 bytes; a key of 1,100 | 1,050 calls that fail or change nothing |
+//! | `raft-*` | a batch, a truncation or a commit of over 1,024 entries; 300 nodes | a log of 1,050 entries; terms above 2^32 | 1,050 repeated, stale or rejected messages |
+//! | `ids-*` | | 4,097 IDs in a burst | 1,030 calls while the clock is behind, while `Save` fails, or after a crash |
+//! | `timers-heap` | | 1,100 equal deadlines | |
+//! | `timers-remove` | 1,050 cancelled timers before one `Pop`, if the queue seems to keep them | 1,050 equal deadlines | 1,050 calls of `Cancel` that return false |
+//! | the wheels | 1,050 timers in one slot, cascade or tick | a delay of 1,100 rotations in `timers-hashed` | 1,050 idle ticks; in `timers-cancel`, as many resets of one ID, and calls of `Cancel` that return false |
+//! | `search-*` | over 1,024 hits, or misses before a hit | a term of 1,100 bytes; a document of 2,000 terms, or 1,050 distinct ones; a phrase of 1,050 | |
+//! | `shuffle-*` | 300 servers in `Shuffle`, k = 1,050 in `Sample`, 1,500 loads in `Pick`, 100 weights | | 1,100 rejected draws; 1,050 requests for one server, or for none |
+//!
+//! In `mvcc-*` and `raft-*`, the calls of an earlier exercise are repeated only 136 times. A
+//! generator that waits in each call gets as few as 130 calls in an outage, and a slow `Sample` a
+//! smaller k; the verdict gives the number.
 
 use std::cell::Cell;
 

@@ -2,6 +2,9 @@
 //! `ferroid`, and ID decoding.
 //!
 //! The clock advances by a millisecond whenever a generator has exhausted the 4,096 IDs of the current one.
+//!
+//! Because `rs-snowflake` advances its own clock, it checks no reading. `ferroid` takes an injected
+//! clock, as we do.
 
 use crate::{Contestant, Report};
 use ::ids::generator::RollbackPolicy;

@@ -8,6 +8,8 @@
 //!
 //! All receive the same keys and values as slices and copy what they keep. Ours does more: it tracks create revision,
 //! version, lease, rows by revision and the consistent index, and consults the watch hub on each put.
+//!
+//! Cache misses dominate a range read, so its ratio depends on the processor.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

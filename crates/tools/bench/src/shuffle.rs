@@ -13,6 +13,9 @@
 //! Our loops for n = 7 also have a compile-time length, so the second is the fair comparison there.
 //! It is usually the fastest peer, which has its own column. The goal for moving 7 elements is
 //! relative to the fastest peer, and the other goals to the first.
+//!
+//! `fastrand` counts no pairs, and its generator is much simpler than ChaCha. The judge of printed
+//! decks needs `python3-venv`, and installs NumPy under `target/`.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod output;

@@ -1,6 +1,9 @@
 //! Timers with random deadlines within 1,000,000 ticks of 1 ms, half of them cancelled. The clock then advances to the
 //! end, either a second at a time (so that empty ticks can be skipped) or tick by tick. Times are per timer: adding it,
 //! possibly cancelling it, and its share of advancing the clock.
+//!
+//! The deadlines span 15 revolutions of the hashed wheel, which is what the hierarchical wheel is
+//! for.
 
 use crate::{Contestant, Report};
 use ::timers::{HashedWheel, Heap, Queue, Timers, Wheel};

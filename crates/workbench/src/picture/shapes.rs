@@ -1,4 +1,13 @@
 //! The shapes that the lessons use, for data that fits them. Each file returns no figure otherwise.
+//!
+//! | Shape | Needs |
+//! | --- | --- |
+//! | a heap as a tree, with an edge dashed where the order is broken | one slice of up to 31 deadlines, or of timers with a field named like `due`. The arity is read from your `(i-1)/n` |
+//! | a wheel as rings, with their hands | lists of slots, without a node that could be either a sentinel or a timer, and for the hands an integer named like `now` |
+//! | IDs as bit fields | `Layout` in the receiver |
+//! | a log by term, above a message's entries | a log that fits the width |
+//! | versions by revision | structs that each have a value and a revision above 0, for up to six keys |
+//! | two posting lists, with equal IDs aligned | lists that fit the width |
 
 use goroutines::internal::trace::{Call, Form, Item, List, Variable};
 

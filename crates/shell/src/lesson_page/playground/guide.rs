@@ -4,6 +4,17 @@
 //!
 //! A tour step starts from your current state: `World::preparation` supplies the commands that lead to the step, and
 //! `World::frame_ms` slows time down for an election. An exercise is judged by the state that you reach in the terminal.
+//!
+//! # Writing a guide
+//!
+//! A guide is a lesson with `laboratory: yes`. A paragraph with only a link to a cell, such as
+//! `[Kill it](#kill)`, becomes a button that plays the cell on the learner's own world. A challenge
+//! is judged after each command, so use `expect:` and `then:`, not `limit:`, `ever:` or `always:`.
+//! Its `miss:` shows from the very start, so say what is missing, not how to fix it.
+//!
+//! Sections before the first challenge are the *Tour*, those with one are *Exercises*, and the rest
+//! is *In production*. Timing differs from the script's, so the prose should not name who wins an
+//! election.
 
 use lesson::{Block, Cell, ChallengeKind, Inline, Prose};
 use notebook::internal::{GuideMessage, NotebookState, PlaygroundEvent, Section, Tab, button_of};
