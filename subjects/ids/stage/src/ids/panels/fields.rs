@@ -253,8 +253,11 @@ fn inspected(frame: &Frame<IdWorld>, id: i64, is_as_text: bool) -> Picture {
         [(100.0, 188.0), (242.0, 92.0), (338.0, 92.0)],
     );
     let mut shapes = headings(frame, Some(id), columns);
-    let (top, pitch, height, below) =
-        frame.pick((200.0, 210.0, 60.0, 64.0), (86.0, 138.0, 34.0, 38.0));
+    // Without a second row to leave room for, the one ID fills the box.
+    let (top, pitch, height, below) = match is_as_text {
+        true => frame.pick((200.0, 210.0, 60.0, 64.0), (86.0, 138.0, 34.0, 38.0)),
+        false => frame.pick((230.0, 0.0, 120.0, 110.0), (111.0, 0.0, 84.0, 74.0)),
+    };
     let rounded = Some(id as f64 as i64).filter(|it| is_as_text && *it != id);
     let parts = |id| pieces::values(layout.parts(id));
     // `decode` takes out the timestamp, then the sequence, and at its end the worker ID.
