@@ -64,6 +64,25 @@ const readingLine = ({ top, bottom }) => top + READING_LINE * (bottom - top);
 
 const BLOCKS = '.cell[id], .predict, .challenge:not(.exercise)';
 
+/**
+ * Whether you are done with the section above a challenge: its text has passed the reading line, and its last block
+ * is leaving the screen. Closed folds and folded commands are not text.
+ * @type {(challenge: Element, top: number, line: number) => boolean}
+ */
+function hasReadUpTo(challenge, top, line) {
+  let hasHeading = false;
+  for (let element = challenge.previousElementSibling; element; element = element.previousElementSibling) {
+    const box = element.getBoundingClientRect();
+    const isSetup = !hasHeading && element.matches('.cell:has(.folded-setup.of-all)');
+    hasHeading ||= element.matches('h2');
+    if (box.height === 0 || isSetup || element.matches('h2, .digression:not([open])')) continue;
+    if (!hasHeading || box.bottom > line) return false;
+    if (box.top < top) return true;
+    if (element.matches(BLOCKS)) return false;
+  }
+  return false;
+}
+
 /** @returns {Place | undefined} */
 function readingPlace() {
   const bounds = textBounds();
@@ -96,11 +115,15 @@ function readingPlace() {
     if (!isCounted) continue;
     if (!isBlock) {
       if (box.top <= line) opener = element;
+      // A section without blocks keeps the picture that it found.
+      else if (element.matches('h2')) opener = undefined;
       continue;
     }
     const isCell = element.matches('.cell');
     const isListed = isCell && opener?.matches('.code') && opener.getBoundingClientRect().top <= top + MARGIN_PX;
-    const isReached = box.top <= line || isListed;
+    // Its task tells you to act on the picture, so that must be there by the time you can read it.
+    const isNext = element.matches('.challenge') && box.top <= bottom - MARGIN_PX && hasReadUpTo(element, top, line);
+    const isReached = box.top <= line || isListed || isNext;
     const isPassed = element.matches('.predict') && box.bottom <= top + MARGIN_PX;
     if (isCell && isReached) cell = element.id;
     if (isReached || opener) Object.assign(place, { block: isPassed ? cell : element.id, isAhead: isCell && !isReached });

@@ -56,6 +56,23 @@ test('scrolling shows what running shows, moves no text and stores nothing', () 
     assert.ok((await page.locator('.cell.staged').boundingBox()).y < LAPTOP.height / 2);
   }));
 
+test('a challenge takes the stage before it reaches the reading line, once you have read the text above it', () =>
+  visit('lessons/new-leader/', LAPTOP, async (page) => {
+    for (const [offset, count] of [[560, 0], [420, 1]]) {
+      await scrollTo(page, '#crown', offset);
+      await followed(page);
+      assert.equal(await page.locator('.stage').getByText('No other node wins').count(), count);
+    }
+  }));
+
+test('a section without a cell does not show the picture of the next section', () =>
+  visit('lessons/build-timers/', LAPTOP, async (page) => {
+    await read(page, 'three-levels');
+    await scrollTo(page, '#section-cascades');
+    await followed(page);
+    assert.equal(await page.locator('.cell.staged').getAttribute('id'), 'three-levels');
+  }));
+
 test('a question holds the stage until its answer reaches the reading line, and Show me plays its outcome', () =>
   visit('lessons/revisions/', LAPTOP, async (page) => {
     await scrollTo(page, '#delete');
