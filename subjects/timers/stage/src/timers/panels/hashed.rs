@@ -31,6 +31,10 @@ struct Dial {
     slots: usize,
     /// The radius of a timer.
     timer: f64,
+    /// How far a slot's first timer is from the ring, in those radii.
+    gap: f64,
+    /// Whether some chains run sideways, to make room for a larger ring.
+    is_bent: bool,
 }
 
 impl Dial {
@@ -40,11 +44,17 @@ impl Dial {
 
     /// The place of the `rank`th timer of a slot.
     fn chain(&self, slot: u64, rank: usize) -> Point {
-        polar(
-            self.centre,
-            self.radius + self.timer * (2.6 + 2.05 * rank as f64),
-            self.angle(slot),
-        )
+        let angle = self.angle(slot);
+        let first = polar(self.centre, self.radius + self.timer * self.gap, angle);
+        let direction = self.bend(slot).unwrap_or(angle);
+        polar(first, self.timer * 2.05 * rank as f64, direction)
+    }
+
+    /// The direction of a chain that is bent: to the left at the top and the bottom, and down at the right.
+    fn bend(&self, slot: u64) -> Option<f64> {
+        let bends = [(0.0, 270.0), (90.0, 180.0), (180.0, 270.0)];
+        let (_, direction) = bends.into_iter().find(|it| it.0 == self.angle(slot))?;
+        self.is_bent.then_some(direction)
     }
 }
 
@@ -53,11 +63,16 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     let slots = world.hashed().queue().slots();
     let (centre, radius, timer) =
         frame.pick(((358.0, 294.0), 132.0, 23.0), ((195.0, 176.0), 69.0, 14.0));
+    // With more slots, a bent chain would run into its neighbour's.
+    let is_bent = frame.is_compact() && slots.len() <= 8;
+    let (radius, gap) = if is_bent { (89.0, 2.4) } else { (radius, 2.6) };
     let dial = Dial {
         centre,
         radius,
         slots: slots.len(),
         timer,
+        gap,
+        is_bent,
     };
     let mut shapes = vec![clock(frame, now), disc("plain line", centre, radius)];
     if dial.slots <= SLOTS_MAX {
@@ -296,7 +311,9 @@ fn slot(frame: &Frame, dial: &Dial, index: usize) -> Html {
     let size = dial.timer * if slots <= 8 { 1.2 } else { 0.8 };
     let was_visited = (now + slots - tick) % slots < now - world.before().now.min(now);
     // The box is wider than it is high.
-    let room = CHAIN_MAX - usize::from((at.1 - dial.centre.1).abs() > 0.75 * dial.radius);
+    let is_bent = dial.bend(tick).is_some();
+    let is_upright = !is_bent && (at.1 - dial.centre.1).abs() > 0.75 * dial.radius;
+    let room = CHAIN_MAX - usize::from(is_upright);
     // A full chain makes room for the timer that has just been added. The left corners are free.
     let is_added_here = matches!(frame.last.first(), Some(Event::Armed { deadline, .. }) if deadline % slots == tick);
     let room = room + usize::from(is_added_here && [225.0, 315.0].contains(&dial.angle(tick)));
@@ -307,10 +324,8 @@ fn slot(frame: &Frame, dial: &Dial, index: usize) -> Html {
     };
     let mut shapes = Vec::new();
     shapes.extend((shown > 0).then(|| {
-        path(
-            "plain line thin",
-            through(&[at, dial.chain(tick, shown - 1)]),
-        )
+        let end = if is_bent { 0 } else { shown - 1 };
+        path("plain line thin", through(&[at, dial.chain(tick, end)]))
     }));
     let label = group(
         "",
@@ -324,6 +339,8 @@ fn slot(frame: &Frame, dial: &Dial, index: usize) -> Html {
         0
     };
     let is_overdue = |timer: &TimerEntry| world.overdue().any(|it| it.id == timer.id);
+    // The caption is about an overdue timer, so that stays in view.
+    let hidden = hidden.min(timers.iter().position(is_overdue).unwrap_or(hidden));
     for (rank, timer) in timers.iter().skip(hidden).take(shown).enumerate() {
         let (class, key) = match world.is_live(timer) {
             false => (
@@ -370,15 +387,16 @@ fn slot(frame: &Frame, dial: &Dial, index: usize) -> Html {
         None => None,
     };
     if let Some((rank, class, words)) = remark.filter(|_| slots <= 8) {
-        let at = dial.chain(tick, rank);
+        let at = dial.chain(tick, if is_bent { 0 } else { rank });
         let (across, down) = frame.pick((56.0, 36.0), (46.0, 25.0));
-        let aside = if index.is_multiple_of(4) {
+        let aside = if index.is_multiple_of(4) || dial.bend(tick) == Some(270.0) {
             (at.0 + across, at.1)
         } else if index % 2 == 1 && rank + 1 < shown {
             // On a diagonal, the next timer is where the label would be.
             (at.0 + across.copysign(at.0 - dial.centre.0), at.1)
         } else {
-            (at.0, at.1 + if at.1 < dial.centre.1 { -down } else { down })
+            let is_above = is_bent || at.1 < dial.centre.1;
+            (at.0, at.1 + if is_above { -down } else { down })
         };
         shapes.push(text(class, aside, words));
     }
