@@ -310,16 +310,51 @@ impl Menu<'_> {
         let Some(key) = self.latest_key() else {
             return Vec::new();
         };
-        vec![
+        let decrements = self.decrements(name, key).filter(|_| !self.is_leased(key));
+        let mut actions = decrements.unwrap_or_else(|| {
+            let label = say!(self.lang, "Write {key}", "写入 {key}");
+            vec![Action::new(label, self.put(name, key))]
+        });
+        let label = say!(self.lang, "Read {key}", "读取 {key}");
+        actions.push(Action::new(label, run(name, &["get", key])));
+        actions
+    }
+
+    /// If a client has just read a count, the two ways to write back one less.
+    fn decrements(&self, name: Option<&str>, key: &str) -> Option<Vec<Action>> {
+        let mut calls = self.etcd.calls().rev();
+        let call = calls.find(|call| call.terminal.as_deref() == name)?;
+        let Operation::Get(request) = &call.operation else {
+            return None;
+        };
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/-_".contains(&byte);
+        if *request.key != *key.as_bytes() || request.revision != 0 || !key.bytes().all(is_plain) {
+            return None;
+        }
+        let read = self.etcd.store().get(&request.key, call.revision).ok()??;
+        let count: u32 = std::str::from_utf8(&read.value).ok()?.parse().ok()?;
+        let (less, revision) = (count.checked_sub(1)?, read.mod_revision);
+        let swap = etcd::Action::Run {
+            argv: vec!["txn".into()],
+            stdin: Some(format!(
+                "mod(\"{key}\") = \"{revision}\"\n\nput {key} {less}\n\n\n"
+            )),
+            quiet: false,
+        };
+        Some(vec![
             Action::new(
-                say!(self.lang, "Write {key}", "写入 {key}"),
-                self.put(name, key),
+                say!(self.lang, "Put {less}", "直接写入 {less}"),
+                run(name, &["put", key, &less.to_string()]),
             ),
             Action::new(
-                say!(self.lang, "Read {key}", "读取 {key}"),
-                run(name, &["get", key]),
+                say!(
+                    self.lang,
+                    "Put {less} with compare-and-swap",
+                    "用比较并交换写入 {less}"
+                ),
+                in_terminal(name, swap),
             ),
-        ]
+        ])
     }
 
     /// The key that was read or written last.

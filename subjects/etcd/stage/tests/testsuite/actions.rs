@@ -57,3 +57,16 @@ fn a_crash_of_the_leader_elects_another() {
     let world = after_action::<ClusterStage>("put a 1", "m1", "Crash m1");
     assert_ne!(world.cluster().leader().expect("a leader").name(), "m1");
 }
+
+#[test]
+fn a_client_that_has_read_a_count_overwrites_a_newer_one_only_with_a_plain_put() {
+    let revision_after = |lines: &str, label: &str| {
+        let world = after_action::<EtcdStage>(lines, "client @b", label);
+        world.store().revision()
+    };
+    let stale = "put seats 10\n@b get seats\n@a put seats 9";
+    assert_eq!(revision_after(stale, "Put 9"), 4);
+    assert_eq!(revision_after(stale, "Put 9 with compare-and-swap"), 3);
+    let fresh = format!("{stale}\n@b get seats");
+    assert_eq!(revision_after(&fresh, "Put 8 with compare-and-swap"), 4);
+}
