@@ -3,7 +3,7 @@
 use lesson::{Lang, World};
 use raft_stage::RaftStage;
 use raft_world::raft::{RaftWorld, Verdict};
-use stage_kit::{Frame, Painter, Scene, Stage, View};
+use stage_kit::{Frame, Painter, Scene, Stage, Still, View};
 use test_kit::script;
 
 fn after(commands: &str) -> RaftWorld {
@@ -83,20 +83,36 @@ fn crashing_each_leader_in_turn_ends_without_a_majority_and_a_restart_restores_i
     ] {
         let actions = RaftStage::actions(&after(&lines.join("\n")), point, Lang::En);
         lines.push(actions[0].commands.join("\n"));
-        let player = script::player::<RaftWorld>(1, &lines.join("\n"));
-        let scene = Scene {
-            world: player.world(),
-            last: player.events(),
-            lang: Lang::En,
-            pointed: None,
-            on_point: yew::Callback::noop(),
-            on_act: None,
-            id: "a",
-        };
-        let frame = Frame::at_rest(scene, player.branch().log());
-        let still = Painter::of::<RaftStage>().paint(&view, frame);
-        assert_eq!(&*still.caption, caption);
+        assert_eq!(&*picture(&view, &lines.join("\n")).caption, caption);
     }
+}
+
+fn picture(view: &View, commands: &str) -> Still {
+    let player = script::player::<RaftWorld>(1, commands);
+    let scene = Scene {
+        world: player.world(),
+        last: player.events(),
+        lang: Lang::En,
+        pointed: None,
+        on_point: yew::Callback::noop(),
+        on_act: None,
+        id: "a",
+    };
+    let frame = Frame::at_rest(scene, player.branch().log());
+    Painter::of::<RaftStage>().paint(view, frame)
+}
+
+#[test]
+fn a_game_counts_the_queued_appends_and_says_when_a_write_can_no_longer_be_removed() {
+    let mut view = View::default();
+    view.panels = vec!["logs".into()];
+    view.targets = vec![("copies y".into(), "0".into())];
+    let drawn = |commands: &str| format!("{:?}", picture(&view, commands).html);
+    let sent = "start 3 leader=1\npartition 3\nwrite a 1 x\nwrite b 1 y";
+    assert!(drawn(sent).contains("+1 queued"));
+    assert!(drawn(&format!("{sent}\nduplicate 1->2")).contains("+2 queued"));
+    assert!(!drawn(sent).contains("no longer remove"));
+    assert!(drawn(&format!("{sent}\ndeliver all")).contains("no longer remove"));
 }
 
 #[test]

@@ -144,10 +144,10 @@ fn copies(context: &Context, rows: &Rows, write: Option<&EntrySummary>, height: 
         let entry = write
             .filter(|it| it.index == index && !is_replaced(context, it))
             .or(widespread)?;
-        let colour = if is_committed(context, entry) {
-            "good"
-        } else {
-            "waits"
+        let colour = match is_committed(context, entry) {
+            true if is_dead_end(context, entry) => "bad",
+            true => "good",
+            false => "waits",
         };
         let count = holders(context, entry).len();
         let words = match wanted_copies(context, entry) {
@@ -323,7 +323,8 @@ fn loss(context: &Context, rows: &Rows, node: NodeId) -> Option<Heading> {
 
 /// Whether a write is committed, and if not, why.
 fn progress(context: &Context, write: &EntrySummary) -> Heading {
-    if let Some(heading) = Acks::of(context, write).and_then(|acks| acks.heading(context, write)) {
+    let by_acks = || Acks::of(context, write)?.heading(context, write);
+    if let Some(heading) = dead_end(context, write).or_else(by_acks) {
         return heading;
     }
     let lang = context.lang;
@@ -389,6 +390,31 @@ fn progress(context: &Context, write: &EntrySummary) -> Heading {
         ),
     };
     Heading::new("waits", words).means(point)
+}
+
+/// Whether a challenge asks you to remove a write that is now committed.
+fn is_dead_end(context: &Context, write: &EntrySummary) -> bool {
+    wanted_copies(context, write) == Some("0")
+        && is_committed(context, write)
+        && context.frame.world.rules() == Rules::ALL
+}
+
+fn dead_end(context: &Context, write: &EntrySummary) -> Option<Heading> {
+    if !is_dead_end(context, write) {
+        return None;
+    }
+    let (lang, what) = (context.lang, content(context, &write.text));
+    let words = say!(
+        lang,
+        "“{what}” is committed: you can no longer remove it",
+        "“{what}”已提交，再也去不掉了"
+    );
+    let point = say!(
+        lang,
+        "Every later leader will have “{what}”. Undo your last moves.",
+        "以后的每个领导者都会有“{what}”。请撤销最近几步。"
+    );
+    Some(Heading::new("bad", words).means(point).outdoing("answered"))
 }
 
 /// Adds what is notable about a committed write: a log that disagrees, a new leader that has it, or who lacks it.

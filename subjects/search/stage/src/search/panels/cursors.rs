@@ -193,6 +193,17 @@ impl<'a> Board<'a> {
         let (frame, cursors) = (self.frame, self.cursors);
         let ids = &cursors.course.lists[list];
         let mut shapes = vec![merge::title(frame, &cursors.course, list, self.y(list))];
+        let (count, length) = (self.shown[list].len(), ids.len());
+        if count < length {
+            let words = say!(
+                frame.lang,
+                "{count} of {length} shown",
+                "显示 {count}/{length} 篇"
+            );
+            let aside = frame.pick(64.0, 40.0) * if list == 0 { -1.0 } else { 1.0 };
+            let at = (frame.size().0 - frame.pick(14.0, 4.0), self.y(list) + aside);
+            shapes.push(text("end quiet halo", at, words));
+        }
         for at in self.shown[list].clone() {
             let is_lost = cursors.lost.contains(&ids[at]);
             let is_seen = !cursors.is_blind || cursors.trail.iter().any(|it| it[list] == at);

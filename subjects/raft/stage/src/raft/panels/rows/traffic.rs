@@ -1,5 +1,6 @@
 //! The messages between the rows. Entries travel along their column, and all others on a bracket in the margin.
 
+use lesson::say;
 use raft::{Context as ReadContext, Message, MessageKind, NodeId};
 use stage_kit::shapes::{Point, arrow, disc, group, keyed, path, text, through, tick, tip};
 use yew::Html;
@@ -170,12 +171,24 @@ impl<'a> Rows<'a> {
             context.term_colour(entry.map_or(message.term, |entry| entry.term))
         };
         let travels = |message: &Message| self.matters(message) && !has_arrived(message);
-        messages::draw(
-            context,
-            waiting,
-            &travels,
-            &|message| self.route(message),
-            &colour,
-        )
+        let route = |message: &Message| self.route(message);
+        let drawn = messages::draw(context, waiting, &travels, &route, &colour);
+        let mut shapes = vec![drawn];
+        if context.frame.targets().next().is_some() {
+            shapes.extend(waiting.iter().filter_map(|first| self.queue(first)));
+        }
+        shapes.into_iter().collect()
+    }
+
+    /// How many more appends wait behind an entry in flight. In a challenge, you have to deliver them.
+    fn queue(&self, first: &Message) -> Option<Html> {
+        let Route { rest, entry, .. } = self.route(first);
+        let all = self.context.frame.world.in_flight().map(|(_, it)| it);
+        let link = all.filter(|it| (it.from, it.to) == (first.from, first.to));
+        let appends = link.filter(|it| it.kind == MessageKind::App && self.matters(it));
+        let more = appends.count().checked_sub(1).filter(|more| *more > 0)?;
+        let at = (rest.0 - entry?.0 / 2.0 - 5.0, rest.1);
+        let words = say!(self.context.lang, "+{more} queued", "另有 {more} 条");
+        Some(text("end small b halo", at, words))
     }
 }
