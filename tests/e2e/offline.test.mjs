@@ -96,6 +96,7 @@ test('a saved track works with the server stopped, and removing it leaves the wo
     await reloads(page, () => page.getByRole('link', { name: /^Practise: / }).click());
     await page.locator('.practising .stage [data-pick=open]').first().waitFor();
     await kept(page);
+    assert.ok((await savedFiles(page)).includes('algorithms/timing-wheels/'));
     await resize(page, PHONE);
     await open(page, `${site.url}offline/`);
     await assertFits(page, 'a saved track');

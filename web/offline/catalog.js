@@ -54,9 +54,10 @@ export class Catalog {
   chosen(choice) {
     const language = languageOf(choice);
     const track = choice.slice(language.length);
+    const overviews = this.paths.filter((path) => isPage(path) && path.startsWith('algorithms/'));
     const paths = track === '*'
       ? this.paths.filter((path) => !isPage(path) || languageOf(path) === language)
-      : [...AROUND_LESSONS, ...(this.tracks[track] ?? [])].map((path) => language + path);
+      : [...AROUND_LESSONS, ...overviews, ...(this.tracks[track] ?? [])].map((path) => language + path);
     return paths.map((path) => this.group(path, () => true));
   }
 

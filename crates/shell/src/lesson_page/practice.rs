@@ -15,6 +15,7 @@ use super::review::{given_answer, keep_answer, replace_address, unsaved_answer};
 use crate::address;
 use crate::components::with_code;
 use crate::page::{Page, Route, lesson_path};
+use crate::site::core_lessons::{ALGORITHM_NAMES, ALGORITHM_PATHS};
 use crate::site::journal;
 use crate::site::practice::{self, CaseId, KINDS, Kind, LEVELS};
 use crate::site::review::{Outcome, Sitting};
@@ -127,9 +128,12 @@ pub(super) fn view(context: &Context) -> Html {
             " · 第 {number} 题，共 {count} 题"
         )
     });
+    let algorithm = practice::algorithm_of_world(id.kind.world, &page.summary).map(|index| html! {
+        <>{ " · " }<a href={page.link(ALGORITHM_PATHS[index])}>{ *lang.of(&ALGORITHM_NAMES[index]) }</a></>
+    });
     html! {
         <article class="prose">
-            <p class="no">{ all }{ place }{ say!(lang, " · level {level} of {LEVELS}", " · 难度 {level}/{LEVELS}") }</p>
+            <p class="no">{ all }{ algorithm }{ place }{ say!(lang, " · level {level} of {LEVELS}", " · 难度 {level}/{LEVELS}") }</p>
             <h1>{ *lang.of(&id.kind.title) }</h1>
             { question::view(context) }
             if context.layout.is_answer_unsaved { { unsaved_answer(lang) } }
