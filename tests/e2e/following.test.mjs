@@ -65,6 +65,17 @@ test('a challenge takes the stage before it reaches the reading line, once you h
     }
   }));
 
+test('an object’s menu stays open over a short scroll, and closes when its picture goes', () =>
+  visit('lessons/new-leader/', LAPTOP, async (page) => {
+    await page.locator('.stage [data-point=n4]').dispatchEvent('click');
+    await page.locator('.popup').waitFor();
+    await page.evaluate(() => scrollBy(0, 14));
+    await followed(page);
+    assert.equal(await page.locator('.popup').count(), 1);
+    await read(page, 'votes');
+    assert.equal(await page.locator('.popup').count(), 0);
+  }));
+
 test('a section without a cell does not show the picture of the next section', () =>
   visit('lessons/build-timers/', LAPTOP, async (page) => {
     await read(page, 'three-levels');

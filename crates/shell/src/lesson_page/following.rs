@@ -63,11 +63,12 @@ pub(super) fn use_following(context: &Context<'_>) {
                 visible,
                 has_moved,
             };
+            let figure = shared.model().choose(&place);
             // The actions belong to an object of the picture that is about to go.
-            if has_moved && interface.has_offer() {
+            let is_replaced = figure.as_ref() != shared.model().figure();
+            if is_replaced && interface.has_offer() {
                 interface.change(|layout| layout.popup = None);
             }
-            let figure = shared.model().choose(&place);
             follow(&shared, figure, &send, ReaderEvent::Scrolled(place, plays))
         };
         follow_reader(
