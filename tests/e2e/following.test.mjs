@@ -76,6 +76,22 @@ test('an object’s menu stays open over a short scroll, and closes when its pic
     assert.equal(await page.locator('.popup').count(), 0);
   }));
 
+test('a scroll just before a key does not take the stage back, even if the page has yet to render', () =>
+  visit(LESSON, LAPTOP, async (page) => {
+    const scrubber = page.locator('.scrubber');
+    await scrubber.evaluate(async (scrubber) => {
+      const [timers, realTimeout] = [[], setTimeout];
+      globalThis.setTimeout = (act) => timers.push(act);
+      scrollBy(0, 14);
+      await new Promise((resume) => addEventListener('scroll', resume, { once: true }));
+      globalThis.setTimeout = realTimeout;
+      scrubber.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true }));
+      for (const act of timers) act();
+    });
+    await followed(page);
+    assert.equal(await scrubber.getAttribute('aria-valuenow'), await scrubber.getAttribute('aria-valuemax'));
+  }));
+
 test('a section without a cell does not show the picture of the next section', () =>
   visit('lessons/build-timers/', LAPTOP, async (page) => {
     await read(page, 'three-levels');

@@ -1,5 +1,7 @@
 //! Makes the stage follow the reader. `web/follow.js` says where they are, and the model decides what belongs there.
 
+use std::cell::Cell;
+
 use notebook::internal::{Cause, Figure, OPENING, ReaderEvent, ReadingPlace, RunOrigin};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -38,6 +40,9 @@ pub(super) fn use_following(context: &Context<'_>) {
     let projector = context.projector.clone();
     let interface = context.interface.clone();
     let send = context.send.clone();
+    // The learner's touches that the script has heard of.
+    let known_touches = use_memo((), |()| Cell::new(0));
+    let known = known_touches.clone();
     use_effect_with((), move |()| {
         // In the text, the opening figure plays when it wakes.
         let model = shared.model();
@@ -57,6 +62,11 @@ pub(super) fn use_following(context: &Context<'_>) {
             }
         };
         let on_place = move |block, is_ahead, visible, has_moved, plays| {
+            // On a busy machine, a scroll's timer can fire before the effect that would cancel it.
+            let touches = shared.model().reader().touches;
+            if known.replace(touches) != touches {
+                return true;
+            }
             let place = ReadingPlace {
                 block,
                 is_ahead,
@@ -78,7 +88,10 @@ pub(super) fn use_following(context: &Context<'_>) {
             Closure::<dyn Fn(String) -> bool>::new(restore).into_js_value(),
         );
     });
-    use_effect_with(context.model.reader().touches, |_| hold_stage());
+    use_effect_with(context.model.reader().touches, move |&touches| {
+        known_touches.set(touches);
+        hold_stage();
+    });
     use_effect_with(context.awaited.len(), |_| recheck_place());
 }
 
