@@ -181,16 +181,17 @@ export async function goOn(page, key = 'ArrowRight') {
 // Chooses a view of the stage by its label; by default the last, which is the complete drawing.
 export async function showView(page, label) {
   await page.evaluate(async (label) => {
-    const press = (control) => {
-      control.click();
-      return new Promise((resolve) => setTimeout(resolve));
-    };
     const more = document.querySelector('#more-button');
-    await press(more);
+    // On a busy machine, a render can take several tasks.
+    const toggle = async (isOpen) => {
+      more.click();
+      while (Boolean(document.querySelector('.popup')) !== isOpen) await new Promise((resolve) => setTimeout(resolve));
+    };
+    await toggle(true);
     const select = document.querySelector('.popup select');
     select.selectedIndex = label ? [...select.options].findIndex((option) => option.label === label) : select.length - 1;
     select.dispatchEvent(new Event('change', { bubbles: true }));
-    await press(more);
+    await toggle(false);
   }, label);
   await drawn(page);
 }
