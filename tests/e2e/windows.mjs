@@ -121,6 +121,26 @@ export const pendingRequests = (page) => requests.get(page.context());
 // Chromium's message for a fetch that was in flight when the page unloaded.
 const LEFT = /^Fetch API cannot load \S+\.\s*$/;
 
+// Chromium may report no end for a request that a reload has cut off.
+function forgetCutOffRequests(page, underway) {
+  const ofDocument = new Set();
+  let isLeaving = false;
+  page.on('request', (request) => {
+    if (!request.isNavigationRequest()) ofDocument.add(request);
+    else if (request.frame() === page.mainFrame()) isLeaving = true;
+  });
+  page.on('framenavigated', (frame) => {
+    if (!isLeaving || frame !== page.mainFrame()) return;
+    for (const request of ofDocument) underway.delete(request);
+    ofDocument.clear();
+    isLeaving = false;
+  });
+  // Those of a worker, and of stills, can be reported even later. A new document has started none yet.
+  page.on('domcontentloaded', () => {
+    for (const request of underway) if (/worker-\w+\.(js|wasm)$|print\/pictures\//.test(request.url())) underway.delete(request);
+  });
+}
+
 function listen(window) {
   const { context } = window;
   const complain = (text) => window.complain?.(text);
@@ -129,11 +149,7 @@ function listen(window) {
   // A live server holds one request open, to announce its next build.
   context.on('request', (request) => request.serviceWorker() || request.url().includes('/-/builds') || underway.add(request));
   for (const end of ['requestfinished', 'requestfailed']) context.on(end, (request) => underway.delete(request));
-  // Chromium reports no end for the download of a worker or of stills that a reload has cut off. A new document has started none yet.
-  const forgetWorkers = () => {
-    for (const request of underway) if (/worker-\w+\.(js|wasm)$|print\/pictures\//.test(request.url())) underway.delete(request);
-  };
-  const watch = (page) => page.on('domcontentloaded', forgetWorkers);
+  const watch = (page) => forgetCutOffRequests(page, underway);
   context.pages().forEach(watch);
   context.on('page', watch);
   context.on('console', (message) => {
