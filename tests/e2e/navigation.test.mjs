@@ -57,6 +57,7 @@ test('the list of lessons is short until you filter it, or name a chapter', () =
 test("without JavaScript, a phone opens a lesson's menu, which leads to a short list", () =>
   visit('lessons/heap/', { ...PHONE, javascript: false }, async (page) => {
     await page.locator('.sections summary').click();
+    assert.ok(await page.locator('.sections details > div').evaluate((menu) => menu.scrollWidth <= menu.clientWidth), 'its labels fit');
     await page.locator('.sections details').getByRole('link', { name: 'Lessons' }).click();
     await page.waitForURL(/lessons\/$/);
     assert.ok(await page.evaluate(() => document.scrollingElement.scrollHeight <= 5 * innerHeight));
