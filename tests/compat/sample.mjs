@@ -10,10 +10,10 @@ const FORMS = ['link', 'embed', 'stored', 'notebook'];
 const isPlayground = (path) => /^(zh\/)?play\//.test(path);
 
 // Home and the laboratories have no cells. The others are the timeline's axis, "Try every order",
-// exercises, notes, calls, earlier versions, "Follow the text", figures, and editors in a picture.
+// exercises, notes, calls, earlier versions, "Follow the text", figures, goals, a terminal's values, and editors in a picture.
 const needsBrowser = ([path, was]) =>
   !was.cells || was.byTime || was.orders || was.exercises || was.notes || was.calls || was.earlier || was.still
-  || was.figures || was.linked || (isPlayground(path) && was.cells.length > 0);
+  || was.figures || was.linked || was.goals || was.values || (isPlayground(path) && was.cells.length > 0);
 
 // A link has only a few of those facts, and an embedded run only its handles.
 const HAS_FACTS = {

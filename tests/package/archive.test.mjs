@@ -287,6 +287,14 @@ test('a course of 9ec9dfd is built with its opening, its fold and the address of
   for (const part of ['id="section-one-slot"', 'One more question', 'id="turn"']) assert.ok(page.includes(part), part);
 });
 
+test('a course of de0813f is built with its game, and the challenge that the game replaces', () => {
+  cpSync(new URL('../compat/de0813f/course', import.meta.url), join(WORK, 'games'), { recursive: true });
+  lockstep('record games');
+  lockstep('build games');
+  const page = read('games/dist/lessons/lead/index.html');
+  for (const part of ['id="without-first"', 'n3 reaches only n2', 'id="third"']) assert.ok(page.includes(part), part);
+});
+
 test('a course of 64cab4c is built with a catalog that its saved pages can read', () => {
   cpSync(new URL('../compat/64cab4c/course', import.meta.url), join(WORK, 'by-use'), { recursive: true });
   lockstep('record by-use');

@@ -86,8 +86,8 @@ fn a_course_of_c4a430c_is_recorded_and_passes_the_check() {
 }
 
 #[test]
-fn the_courses_of_64cab4c_and_9ec9dfd_are_recorded_and_pass_the_check() {
-    for release in ["64cab4c", "9ec9dfd"] {
+fn the_courses_of_64cab4c_9ec9dfd_and_de0813f_are_recorded_and_pass_the_check() {
+    for release in ["64cab4c", "9ec9dfd", "de0813f"] {
         let shell = shell_with(release, "course");
         shell.expect(0, "record course");
         assert_has(&shell.expect(0, "check course"), "1 lesson: no errors");
@@ -113,6 +113,23 @@ fn a_course_of_9bbcf18_passes_the_check_and_its_submissions_keep_their_marks() {
         &["slots/fires", "1", "2"],
     ] {
         assert!(rows.iter().any(|it| it.starts_with(row)), "{marks}");
+    }
+}
+
+#[test]
+fn a_won_game_of_de0813f_earns_the_mark_that_it_replaces_and_a_half_played_one_none() {
+    for (notebook, expected) in [
+        ("revisions.en.notebook.md", &["revisions/restore"][..]),
+        ("hashed-wheel.zh.notebook.md", &[]),
+    ] {
+        let shell = shell_with("de0813f", notebook);
+        assert_has(&shell.expect(0, "grade ."), "Graded 1 of 1");
+        let csv = shell.read("grades.csv");
+        let (header, row) = csv.split_once('\n').unwrap();
+        let cells = header.split(',').zip(row.split(','));
+        let earned = cells.filter(|&(column, mark)| column.contains('/') && mark == "1");
+        let earned: Vec<&str> = earned.map(|(column, _)| column).collect();
+        assert_eq!(earned, expected, "{csv}");
     }
 }
 
