@@ -25,7 +25,7 @@ pub fn serve_with_files<Request: DeserializeOwned, Task: Future<Output = ()> + '
 
 /// Sends a response to the page.
 pub fn post<Response: Serialize>(response: Response) {
-    let bytes = postcard::to_allocvec(&response).expect("plain data can be serialized");
+    let bytes = postcard::to_vec(&response).expect("plain data can be serialized");
     scope()
         .post_message(&Uint8Array::from(&bytes[..]))
         .expect("bytes can be posted");

@@ -10,7 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 /// # Panics
 /// If the browser rejects the message, which does not happen with plain bytes.
 pub fn post(message: &impl Serialize, post: impl FnOnce(&JsValue) -> Result<(), JsValue>) {
-    let bytes = postcard::to_allocvec(message).expect("plain data becomes bytes");
+    let bytes = postcard::to_vec(message).expect("plain data becomes bytes");
     post(&Uint8Array::from(&bytes[..])).expect("bytes can be handed over");
 }
 

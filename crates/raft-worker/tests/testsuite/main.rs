@@ -14,7 +14,7 @@ use raft_worker::{Request, Response, Runner};
 fn ask(runner: &mut Runner, request: Request) -> Vec<Response> {
     let mut responses = Vec::new();
     runner.handle(request, &mut |response| {
-        let bytes = postcard::to_allocvec(&response).unwrap();
+        let bytes = postcard::to_vec(&response).unwrap();
         responses.push(postcard::from_bytes(&bytes).unwrap());
     });
     responses

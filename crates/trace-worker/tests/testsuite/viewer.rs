@@ -123,7 +123,7 @@ fn responses_stay_small_for_a_large_trace() {
     assert!(
         responses
             .iter()
-            .all(|response| postcard::to_allocvec(response).unwrap().len() < 10_000)
+            .all(|response| postcard::to_vec(response).unwrap().len() < 10_000)
     );
     assert!(find!(Comparison, responses).verdict.contains("40 ms"));
     assert_eq!(
