@@ -25,6 +25,7 @@ pub(crate) fn run(dir: &Path) -> Report {
     go::go_counts(dir, &mut report);
     go::go_runs(dir, &mut report);
     sorts::sort_observations(dir, &mut report);
+    sorts::sort_traces(dir, &mut report);
     report.others(dir, &[]);
     report
 }

@@ -20,7 +20,7 @@
 //! | [`PermutationCounts::of`] | O(n! n^2) a step | up to 7 |
 //! | [`stay_probability`] | O(log k) | any |
 //!
-//! All seven shuffles are covered at every n, including the sorts with a coin-flip comparator: such a sort is a chain
+//! All shuffles are covered at every n, including the sorts with a coin-flip comparator: such a sort is a chain
 //! of insertions, and the initial run of V8's sort is a probability of entering the chain later.
 
 mod chain;

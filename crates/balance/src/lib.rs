@@ -58,10 +58,10 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | [`shuffle`], [`trial`] | the seven shuffles, and their plain version, one draw at a time |
+//! | [`shuffle`], [`trial`] | the shuffles, and their plain version, one draw at a time |
 //! | [`generator`] | random numbers; [`generator::digits`] bounds them without bias |
 //! | [`enumerate`] | the plain way to an exact distribution: try every sequence of draws |
-//! | [`exact`] | faster ways to it, for the seven shuffles |
+//! | [`exact`] | faster ways to it, for those shuffles |
 //! | [`stats`] | whether a run's counts are too far from fair to be chance |
 //! | [`run`] | the fast path, which can be skipped: the same trials, eight at a time |
 //!

@@ -1,4 +1,4 @@
-//! The shuffles: two correct ones, and five biased ones that all occur in real code.
+//! The shuffles: two correct ones, and six biased ones that all occur in real code.
 //!
 //! | name | what it does | draws | permutations it can produce |
 //! | --- | --- | --- | --- |
@@ -8,19 +8,24 @@
 //! | `go_rand_perm` | inside-out: for i = 0..n-1: swap i with one of the first i+1 | 1, 2, .., n | all, equally |
 //! | `sattolo` | for i = n-1..1: swap i with one of the first i, never itself | n-1, .., 1 | the (n-1)! single cycles |
 //! | `sort_coin_comparator_insertion` | insertion sort whose "less" is a fair coin | up to n(n-1)/2 coins | all, unequally |
-//! | `sort_coin_comparator_v8_timsort` | V8's `sort` with such a comparator | about n log n coins | all, unequally |
+//! | `sort_coin_comparator_v8_timsort` | the `sort` of Node.js 20 with such a comparator | about n log n coins | all, unequally |
+//! | `sort_coin_comparator_node26` | that of Node.js 26 | about n log n coins | all, unequally |
 //!
 //! The [crate's example](crate#a-worked-example) has the plain loops of the second and the third.
-//! [`Trial`](crate::Trial) runs all seven.
+//! [`Trial`](crate::Trial) runs them all.
 //!
 //! Fisher-Yates: R. A. Fisher and F. Yates, *Statistical Tables* (1938), in R. Durstenfeld's form (CACM 7(7), 1964);
 //! Knuth, TAOCP 2, 3.4.2, Algorithm P. Sattolo: S. Sattolo, *Inf. Process. Lett.* 22 (1986). Inside-out is what Go's
 //! `rand.Perm` does.
 //!
 //! The coin comparators model `list.sort(() => Math.random() - 0.5)`. The first is an insertion sort at any length;
-//! Go's `sort.Slice` uses one up to 12 elements and Rust's `sort_by` up to 20. The second is V8's: find the first run,
-//! reverse it if it descends, then binary insertion. V8 does exactly this up to 63 elements and starts to merge at 64;
-//! here binary insertion continues (see [`Shuffle::as_in_the_wild`]).
+//! Go's `sort.Slice` uses one up to 12 elements and Rust's `sort_by` up to 20. The other two are V8's: find the
+//! first run, reverse it if it descends, then binary insertion. Node.js 26 skips the search for a run below 8 elements.
+//! Both do exactly this up to 63 elements and start to merge at 64; here binary insertion continues (see
+//! [`Shuffle::as_in_the_wild`]).
+//!
+//! Chromium 156 has a later V8, which we do not imitate as a whole. It skips that search below 16 elements, and once it
+//! has optimised the caller, it uses the first sort up to 16.
 
 use crate::{MAX_N, MIN_N, Refusal};
 
@@ -42,15 +47,17 @@ pub enum Shuffle {
     Sattolo,
     /// Insertion sort with a coin flip as the comparator.
     CoinInsertion,
-    /// V8's sort with a coin flip as the comparator.
-    CoinV8,
+    /// The sort of Node.js 20 (V8 11.3) with a coin flip as the comparator.
+    CoinNode20,
+    /// The sort of Node.js 26 (V8 14.6) with a coin flip as the comparator.
+    CoinNode26,
 }
 
 /// The maximum number of swaps in one trial of [`Shuffle::TwoRandom`].
 pub const MAX_SWAPS: u32 = 10_000;
 
 /// The names of the shuffles, in the order of the module's table.
-pub const NAMES: [&str; 7] = [
+pub const NAMES: [&str; 8] = [
     "two_random_n_swaps",
     "naive_swap_i_with_any",
     "fisher_yates",
@@ -58,11 +65,12 @@ pub const NAMES: [&str; 7] = [
     "sattolo",
     "sort_coin_comparator_insertion",
     "sort_coin_comparator_v8_timsort",
+    "sort_coin_comparator_node26",
 ];
 
 impl Shuffle {
-    /// The seven shuffles for a list of `n`: two random positions are swapped `n` times.
-    pub fn all(n: usize) -> [Shuffle; 7] {
+    /// All shuffles for a list of `n`: two random positions are swapped `n` times.
+    pub fn all(n: usize) -> [Shuffle; 8] {
         [
             Shuffle::TwoRandom { swaps: n as u32 },
             Shuffle::SwapWithAny,
@@ -70,7 +78,8 @@ impl Shuffle {
             Shuffle::InsideOut,
             Shuffle::Sattolo,
             Shuffle::CoinInsertion,
-            Shuffle::CoinV8,
+            Shuffle::CoinNode20,
+            Shuffle::CoinNode26,
         ]
     }
 
@@ -94,7 +103,8 @@ impl Shuffle {
             Shuffle::InsideOut => 3,
             Shuffle::Sattolo => 4,
             Shuffle::CoinInsertion => 5,
-            Shuffle::CoinV8 => 6,
+            Shuffle::CoinNode20 => 6,
+            Shuffle::CoinNode26 => 7,
         }]
     }
 
@@ -108,8 +118,17 @@ impl Shuffle {
     pub fn as_in_the_wild(self, n: usize) -> bool {
         match self {
             Shuffle::CoinInsertion => n <= 20,
-            Shuffle::CoinV8 => n <= 63,
+            Shuffle::CoinNode20 | Shuffle::CoinNode26 => n <= 63,
             _ => true,
+        }
+    }
+
+    /// Whether this sort starts by looking for a run in a list of `n`.
+    pub(crate) fn finds_first_run(self, n: usize) -> bool {
+        match self {
+            Shuffle::CoinNode20 => true,
+            Shuffle::CoinNode26 => n >= 8,
+            _ => false,
         }
     }
 
@@ -137,7 +156,7 @@ impl Shuffle {
             Shuffle::FisherYates => Some((1..=n).rev().collect()),
             Shuffle::InsideOut => Some((1..=n).collect()),
             Shuffle::Sattolo => Some((1..n).rev().collect()),
-            Shuffle::CoinInsertion | Shuffle::CoinV8 => None,
+            Shuffle::CoinInsertion | Shuffle::CoinNode20 | Shuffle::CoinNode26 => None,
         }
     }
 

@@ -105,9 +105,14 @@ impl Trial {
             Shuffle::SwapWithAny | Shuffle::InsideOut => NextDraw::Partner { i: 0 },
             Shuffle::FisherYates | Shuffle::Sattolo => NextDraw::Partner { i: n - 1 },
             Shuffle::CoinInsertion => NextDraw::Sink { from: 1, at: 1 },
-            Shuffle::CoinV8 => NextDraw::Run {
+            _ if shuffle.finds_first_run(n) => NextDraw::Run {
                 length: 1,
                 descending: None,
+            },
+            Shuffle::CoinNode20 | Shuffle::CoinNode26 => NextDraw::Search {
+                pivot: 1,
+                low: 0,
+                high: 1,
             },
         };
         Ok(Trial {

@@ -1,9 +1,39 @@
 //! The sort functions of real languages with a random comparator.
 
-use balance::{Shuffle, exact, stats};
+use balance::{Shuffle, Trial, exact, stats};
+use serde::Deserialize;
 use serde_json::Value;
 use std::path::Path;
 use tests::report::Report;
+
+/// One real sort, whose comparator answered with the given coins.
+#[derive(Deserialize)]
+struct Trace {
+    algorithm: String,
+    coins: String,
+    order: Vec<u8>,
+}
+
+/// Gives the engine the coins that a real sort got. It must ask for exactly those, and end with
+/// the same order.
+pub(super) fn sort_traces(dir: &Path, report: &mut Report) {
+    for (case, trace) in report.json_lines::<Trace>(dir, "sort_traces.jsonl") {
+        let n = trace.order.len();
+        let Some(shuffle) = super::shuffle(&case, &trace.algorithm, n, report) else {
+            continue;
+        };
+        let replayed = Trial::new(shuffle, n).and_then(|mut trial| {
+            for coin in trace.coins.chars() {
+                trial.give(u32::from(coin == '1'))?;
+            }
+            Ok(trial)
+        });
+        match replayed {
+            Ok(trial) if trial.bound().is_none() && trial.order() == trace.order => report.pass(),
+            other => report.fail(&case, format!("{:?}", trace.order), format!("{other:?}")),
+        }
+    }
+}
 
 /// Tests observations of real sorts against the engine's exact probabilities. A p-value below one in a million is a
 /// mismatch.
@@ -28,7 +58,7 @@ pub(super) fn sort_observations(dir: &Path, report: &mut Report) {
     let go = numbers(&file["go"]["first_position_counts_1e6_seed_1"])
         .map(|counts| counts.iter().map(|&count| count as u64).collect());
     for (who, shuffle, counts) in [
-        ("javascript", Shuffle::CoinV8, v8),
+        ("javascript", Shuffle::CoinNode20, v8),
         ("go", Shuffle::CoinInsertion, go),
     ] {
         let case = format!("{name} {who}");

@@ -63,7 +63,8 @@ impl Chain {
                 })
                 .collect(),
             Shuffle::CoinInsertion => (1..n).map(linear_insertion).collect(),
-            Shuffle::CoinV8 => return v8(n),
+            _ if shuffle.finds_first_run(n) => return run_and_binary_insertion(n),
+            Shuffle::CoinNode20 | Shuffle::CoinNode26 => (1..n).map(binary_insertion).collect(),
         };
         let start = Start {
             before: 0,
@@ -140,7 +141,7 @@ fn binary_insertion(from: usize) -> Step {
 /// V8's sort: a run of the first r elements, ascending or descending with equal probability, is sorted for free; the
 /// rest is inserted. The run ends after r < n elements with probability 2^-(r-1), and covers the whole list with
 /// 2^-(n-2).
-fn v8(n: usize) -> Chain {
+fn run_and_binary_insertion(n: usize) -> Chain {
     let mut starts = Vec::new();
     for run in 2..=n {
         let ways = if run < n { 1 << (n - 1 - run) } else { 1 };

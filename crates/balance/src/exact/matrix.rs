@@ -31,7 +31,7 @@ pub fn position_matrix(shuffle: Shuffle, n: usize) -> Result<Square<f64>, Refusa
 }
 
 /// Like [`position_matrix`], in integers. `None` if there are 2^128 or more outcomes. The counts fit at n = 10 for all
-/// seven shuffles (and for random swaps up to n = 15).
+/// shuffles (and for random swaps up to n = 15).
 ///
 /// # Errors
 /// Any error from [`Shuffle::check`].

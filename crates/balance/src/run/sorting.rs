@@ -93,7 +93,9 @@ fn trial(shuffle: Shuffle, list: &mut [u8], mut below: impl FnMut(u32) -> u32) {
         Shuffle::Sattolo => (1..n)
             .rev()
             .for_each(|i| list.swap(i, below(i as u32) as usize)),
-        Shuffle::CoinInsertion | Shuffle::CoinV8 => sort(shuffle, list, || below(2) == 0),
+        Shuffle::CoinInsertion | Shuffle::CoinNode20 | Shuffle::CoinNode26 => {
+            sort(shuffle, list, || below(2) == 0)
+        }
     }
 }
 
@@ -104,11 +106,17 @@ fn reset(list: &mut [u8]) {
 }
 
 #[inline(always)]
-pub(super) fn sort(shuffle: Shuffle, list: &mut [u8], less: impl FnMut() -> bool) {
+pub(super) fn sort(shuffle: Shuffle, list: &mut [u8], mut less: impl FnMut() -> bool) {
     reset(list);
     match shuffle {
         Shuffle::CoinInsertion => insertion(list, less),
-        Shuffle::CoinV8 => run_and_binary_insertion(list, less),
+        Shuffle::CoinNode20 | Shuffle::CoinNode26 => {
+            let sorted = match shuffle.finds_first_run(list.len()) {
+                true => first_run(list, &mut less),
+                false => 1,
+            };
+            binary_insertion(list, sorted, less);
+        }
         _ => panic!("{shuffle:?} is not a sort"),
     }
 }
@@ -126,8 +134,9 @@ fn insertion(list: &mut [u8], mut less: impl FnMut() -> bool) {
     }
 }
 
+/// Makes the first run ascend, and returns its length.
 #[inline(always)]
-fn run_and_binary_insertion(list: &mut [u8], mut less: impl FnMut() -> bool) {
+fn first_run(list: &mut [u8], mut less: impl FnMut() -> bool) -> usize {
     let n = list.len();
     let descending = less();
     let mut run = 2;
@@ -137,7 +146,13 @@ fn run_and_binary_insertion(list: &mut [u8], mut less: impl FnMut() -> bool) {
     if descending {
         list[..run].reverse();
     }
-    for pivot in run..n {
+    run
+}
+
+/// Inserts the elements after the first `sorted`.
+#[inline(always)]
+fn binary_insertion(list: &mut [u8], sorted: usize, mut less: impl FnMut() -> bool) {
+    for pivot in sorted..list.len() {
         let (mut low, mut high) = (0, pivot);
         while low < high {
             let middle = low + (high - low) / 2;

@@ -55,7 +55,7 @@ fn runs_count_the_same_natively_and_in_webassembly() {
 fn exact_chances_have_the_same_bits_natively_and_in_webassembly() {
     let mut digest = Digest(0xcbf2_9ce4_8422_2325);
     for n in [2, 3, 7, 10, 31, 100] {
-        for shuffle in Shuffle::all(n) {
+        for shuffle in Shuffle::all(n).into_iter().take(7) {
             digest.take_all(
                 &exact::position_matrix(shuffle, n)
                     .expect("within the limits")

@@ -64,13 +64,13 @@ fn every_shuffle_asks_for_the_bounds_it_announces() {
 #[test]
 fn a_coin_that_never_says_less_leaves_the_list_sorted() {
     assert_eq!(replay(Shuffle::CoinInsertion, 4, &[1, 1, 1]), [0, 1, 2, 3]);
-    assert_eq!(replay(Shuffle::CoinV8, 4, &[1, 1, 1]), [0, 1, 2, 3]);
+    assert_eq!(replay(Shuffle::CoinNode20, 4, &[1, 1, 1]), [0, 1, 2, 3]);
 }
 
 #[test]
 fn a_descending_run_is_reversed_before_the_rest_is_inserted() {
     // "less" twice: a descending run of 3. Then "not less" ends it, and 3 is searched: middle 1, then middle 0.
-    let mut trial = Trial::new(Shuffle::CoinV8, 4).unwrap();
+    let mut trial = Trial::new(Shuffle::CoinNode20, 4).unwrap();
     trial.give(0).unwrap();
     trial.give(0).unwrap();
     let end = trial.give(1).unwrap();

@@ -5,8 +5,9 @@
 //! [`World::verbs`] lists the commands.
 //!
 //! Shuffles: `two_random_n_swaps`, `naive_swap_i_with_any`, `fisher_yates`, `go_rand_perm`, `sattolo`,
-//! `sort_coin_comparator_insertion`, `sort_coin_comparator_v8_timsort`. Generators: `pcg32`, `xoshiro128++`, `chacha8`,
-//! `lcg`, `go1.19`. Digits may be grouped (`1_000_000`), and `#` begins a comment.
+//! `sort_coin_comparator_insertion`, `sort_coin_comparator_v8_timsort` (Node.js 20), `sort_coin_comparator_node26`.
+//! Generators: `pcg32`, `xoshiro128++`, `chacha8`, `lcg`, `go1.19`. Digits may be grouped (`1_000_000`), and `#`
+//! begins a comment.
 //!
 //! The initial state is `new 7`, `shuffle two_random_n_swaps`, `generator pcg32` with the world's seed. Every trial
 //! starts from `0 1 2 .. n-1`, like a program that copies its list for each request. Choosing a shuffle or a generator

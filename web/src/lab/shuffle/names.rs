@@ -21,7 +21,7 @@ pub(crate) fn name(what: &ShuffleUnderTest, theirs: bool, lang: Lang) -> &'stati
     }
 }
 
-const DISPLAY_NAMES: [[&str; 2]; 7] = [
+const DISPLAY_NAMES: [[&str; 2]; NAMES.len()] = [
     ["Random swaps", "随机交换"],
     ["Swap with any", "与任意位置交换"],
     ["Fisher–Yates", "Fisher–Yates"],
@@ -31,7 +31,14 @@ const DISPLAY_NAMES: [[&str; 2]; 7] = [
         "Random comparator, insertion sort",
         "随机比较函数（插入排序）",
     ],
-    ["Random comparator, V8 sort", "随机比较函数（V8 排序）"],
+    [
+        "Random comparator, Node.js 20",
+        "随机比较函数（Node.js 20）",
+    ],
+    [
+        "Random comparator, Node.js 26",
+        "随机比较函数（Node.js 26）",
+    ],
 ];
 
 /// A one-sentence description of the shuffle on `side`.
@@ -83,7 +90,7 @@ pub(crate) fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lan
                 "同 Fisher–Yates，但从不与自己交换：少了一个可抽的位置。",
             )
             .to_owned(),
-        Shuffle::CoinV8 if !shuffle.as_in_the_wild(settings.n) => lang
+        Shuffle::CoinNode20 | Shuffle::CoinNode26 if !shuffle.as_in_the_wild(settings.n) => lang
             .say(
                 "V8’s binary insertion sort with a random comparator. V8 itself starts merging at 64 elements; this version does not.",
                 "V8 的二分插入排序加随机比较函数；V8 从 64 个元素起改用归并，这里仍继续插入。",
@@ -95,10 +102,16 @@ pub(crate) fn sentence(settings: &Settings, side: usize, theirs: bool, lang: Lan
                 "插入排序，比较函数随机返回结果。",
             )
             .to_owned(),
-        Shuffle::CoinV8 => lang
+        Shuffle::CoinNode20 => lang
             .say(
                 "JavaScript’s list.sort(() => Math.random() - 0.5), as V8 does it in Node.js 20.",
                 "JavaScript 的 list.sort(() => Math.random() - 0.5)，按 Node.js 20 中 V8 的做法。",
+            )
+            .to_owned(),
+        Shuffle::CoinNode26 => lang
+            .say(
+                "JavaScript’s list.sort(() => Math.random() - 0.5), as V8 does it in Node.js 26. Your browser’s bias may differ.",
+                "JavaScript 的 list.sort(() => Math.random() - 0.5)，按 Node.js 26 中 V8 的做法。你的浏览器的偏差可能不同。",
             )
             .to_owned(),
     }
@@ -145,7 +158,7 @@ pub(crate) fn reason(shuffle: Shuffle, n: usize, lang: Lang) -> String {
             "No element stays in place: only single-cycle permutations occur.".to_owned(),
             "没有元素能留在原位：只会出现恰好构成一个环的排列。".to_owned(),
         ),
-        Shuffle::CoinInsertion | Shuffle::CoinV8 => lang.say(
+        Shuffle::CoinInsertion | Shuffle::CoinNode20 | Shuffle::CoinNode26 => lang.say(
             format!("Every probability is a multiple of a power of 1/2, and 1/{n}! is not."),
             format!("每种排列的概率都是 1/2 的幂的整数倍，而 1/{n}! 不是。"),
         ),

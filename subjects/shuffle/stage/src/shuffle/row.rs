@@ -127,7 +127,7 @@ fn last_draws(world: &ShuffleWorld) -> Vec<(u32, u32)> {
     let mut acts = world.acts().iter().rev().peekable();
     let coins = matches!(
         world.settings().shuffle,
-        Shuffle::CoinInsertion | Shuffle::CoinV8
+        Shuffle::CoinInsertion | Shuffle::CoinNode20 | Shuffle::CoinNode26
     );
     if coins || world.answer().is_some() || world.order().len() > PER_LINE {
         return Vec::new();

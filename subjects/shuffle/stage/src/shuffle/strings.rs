@@ -25,9 +25,13 @@ pub(super) fn shuffle_name(shuffle: Shuffle, n: usize, lang: Lang) -> String {
             "random comparator, insertion sort".into(),
             "随机比较函数（插入排序）".into(),
         ),
-        Shuffle::CoinV8 => lang.say(
-            "random comparator, V8’s sort".into(),
-            "随机比较函数（V8 排序）".into(),
+        Shuffle::CoinNode20 => lang.say(
+            "random comparator, Node.js 20".into(),
+            "随机比较函数（Node.js 20）".into(),
+        ),
+        Shuffle::CoinNode26 => lang.say(
+            "random comparator, Node.js 26".into(),
+            "随机比较函数（Node.js 26）".into(),
         ),
     }
 }

@@ -105,7 +105,7 @@ pub(super) fn expected_moves(world: &ShuffleWorld) -> usize {
         _ if world.running().is_none() => 0,
         Shuffle::TwoRandom { swaps } => swaps as usize,
         Shuffle::Sattolo => setup.n - 1,
-        Shuffle::CoinInsertion | Shuffle::CoinV8 => 0,
+        Shuffle::CoinInsertion | Shuffle::CoinNode20 | Shuffle::CoinNode26 => 0,
         _ => setup.n,
     }
 }

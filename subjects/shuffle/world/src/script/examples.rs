@@ -1,4 +1,4 @@
-//! The seven shuffles as programs, for a learner to start from.
+//! The built-in shuffles as programs, for a learner to start from.
 
 use balance::Shuffle;
 
@@ -41,7 +41,7 @@ pub fn of_shuffle(shuffle: Shuffle) -> &'static str {
 "
         }
         Shuffle::CoinInsertion => "a.sort(|x, y| if rand(2) == 0 { -1 } else { 1 });\n",
-        Shuffle::CoinV8 => {
+        Shuffle::CoinNode20 => {
             "// the first run, reversed if it descends
 let run = 2;
 let descends = rand(2) == 0;
@@ -51,6 +51,37 @@ while run < n && (rand(2) == 0) == descends {
 if descends {
     for i in 0..run / 2 {
         swap(a, i, run - 1 - i);
+    }
+}
+// the rest, by binary insertion
+for pivot in run..n {
+    let low = 0;
+    let high = pivot;
+    while low < high {
+        let middle = low + (high - low) / 2;
+        if rand(2) == 0 { high = middle; }
+        else { low = middle + 1; }
+    }
+    for i in range(pivot, low, -1) {
+        swap(a, i, i - 1);
+    }
+}
+"
+        }
+        Shuffle::CoinNode26 => {
+            "// from 8 elements on: the first run,
+// reversed if it descends
+let run = 1;
+if n >= 8 {
+    let descends = rand(2) == 0;
+    run = 2;
+    while run < n && (rand(2) == 0) == descends {
+        run += 1;
+    }
+    if descends {
+        for i in 0..run / 2 {
+            swap(a, i, run - 1 - i);
+        }
     }
 }
 // the rest, by binary insertion

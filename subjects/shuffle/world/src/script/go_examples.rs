@@ -1,4 +1,4 @@
-//! The seven shuffles in Go, as the laboratory shows them.
+//! The built-in shuffles in Go, as the laboratory shows them.
 
 use balance::Shuffle;
 
@@ -53,7 +53,7 @@ pub fn go_source(shuffle: Shuffle) -> &'static str {
 }
 "
         }
-        Shuffle::CoinV8 => {
+        Shuffle::CoinNode20 => {
             "// the first run, reversed if it descends
 run, first := 2, rand.Intn(2)
 for run < n && rand.Intn(2) == first {
@@ -61,6 +61,31 @@ for run < n && rand.Intn(2) == first {
 }
 if first == 0 {
 	slices.Reverse(a[:run])
+}
+// the rest, by binary insertion
+for i := run; i < n; i++ {
+	at := sort.Search(i, func(int) bool {
+		return rand.Intn(2) == 0
+	})
+	for j := i; j > at; j-- {
+		a[j], a[j-1] = a[j-1], a[j]
+	}
+}
+"
+        }
+        Shuffle::CoinNode26 => {
+            "// from 8 elements on: the first run,
+// reversed if it descends
+run := 1
+if n >= 8 {
+	first := rand.Intn(2)
+	run = 2
+	for run < n && rand.Intn(2) == first {
+		run++
+	}
+	if first == 0 {
+		slices.Reverse(a[:run])
+	}
 }
 // the rest, by binary insertion
 for i := run; i < n; i++ {

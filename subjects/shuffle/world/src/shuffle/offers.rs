@@ -43,8 +43,14 @@ pub(super) const OFFERS: &[Offer] = &[
     offer(
         &["shuffle"],
         "sort_coin_comparator_v8_timsort",
-        "V8's sort with a random comparator",
-        "使用随机比较器的 V8 排序",
+        "the sort of Node.js 20 with a random comparator",
+        "使用随机比较器的 Node.js 20 排序",
+    ),
+    offer(
+        &["shuffle"],
+        "sort_coin_comparator_node26",
+        "the sort of Node.js 26 with a random comparator",
+        "使用随机比较器的 Node.js 26 排序",
     ),
     offer(&["shuffle"], "k=", "the number of swaps", "交换次数"),
     offer(&["generator"], "pcg32", "the default", "默认"),

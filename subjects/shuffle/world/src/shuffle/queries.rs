@@ -99,7 +99,7 @@ fn draws_per_trial(settings: Settings) -> u64 {
         Shuffle::TwoRandom { swaps } => (2 * u64::from(swaps)).max(1),
         // With a random comparator, an inserted element stops after two comparisons on average.
         Shuffle::CoinInsertion => 2 * n,
-        Shuffle::CoinV8 => n * u64::from(n.ilog2() + 1),
+        Shuffle::CoinNode20 | Shuffle::CoinNode26 => n * u64::from(n.ilog2() + 1),
         _ => n,
     }
 }

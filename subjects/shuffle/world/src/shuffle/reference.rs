@@ -70,7 +70,7 @@ const STARTERS: &[(&str, &str, &str)] = &[
     (
         "Sort with a random comparator",
         "用随机比较器排序",
-        "new 7\nshuffle sort_coin_comparator_v8_timsort\nexact matrix",
+        "new 7\nshuffle sort_coin_comparator_node26\nexact matrix",
     ),
     (
         "Forget to seed",

@@ -7,7 +7,7 @@ use shuffle_world::script::{Fix, Program, judge, of_shuffle};
 
 #[test]
 fn a_program_does_what_the_shuffle_does_draw_by_draw() {
-    for n in [2, 3, 7, 12] {
+    for n in [2, 3, 7, 8, 12] {
         for shuffle in Shuffle::all(n) {
             let program = Program::parse(of_shuffle(shuffle)).unwrap();
             for seed in 0..40 {
@@ -52,7 +52,7 @@ fn an_unfair_program_that_is_mended_is_fair() {
                 mended += 1;
             }
             None => assert!(
-                shuffle.is_fair() || shuffle == Shuffle::CoinV8,
+                shuffle.is_fair() || matches!(shuffle, Shuffle::CoinNode20 | Shuffle::CoinNode26),
                 "{shuffle:?}"
             ),
         }
