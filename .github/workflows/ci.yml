@@ -24,7 +24,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
       - run: .ci/run

@@ -16,9 +16,10 @@ async function paste(page, text) {
   await page.locator('.first-program textarea').press('Control+Enter');
 }
 
-test('on a phone the bars are on the first screen; pasted Go is named, offers a choice and sets its length', () =>
+test('on a phone the bars end within 760 px of the top; pasted Go is named, offers a choice and sets its length', () =>
   visit(LAB, { width: 390, height: 664 }, async (page) => {
     const { y, height } = await page.locator('.side-outcome .scene g rect').first().boundingBox();
+    // The screen is 664 px high, so they still need a short scroll.
     assert.ok(y + height <= 760, `the bars end at ${y + height}`);
     await paste(page, `type Deck []int
 func (d Deck) Shuffle() { for i := range d { j := rand.Intn(len(d)); d[i], d[j] = d[j], d[i] } }

@@ -1,12 +1,23 @@
 //! System dependencies: detects them, installs them if permitted, and otherwise reports the exact command to run.
 
 use crate::process::{self, WASM, run};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
+
+/// The oldest Node.js that runs the tests.
+const NODE_MAJOR: u32 = 26;
+
+/// The fonts that the style sheet gets on Linux, for text, code and Chinese, with their Debian
+/// packages. Tests measure layouts, so another font with other widths would fail them.
+const FONTS: [(&str, &str); 3] = [
+    ("Liberation Sans", "fonts-liberation"),
+    ("DejaVu Sans Mono", "fonts-dejavu-core"),
+    ("Noto Sans CJK SC", "fonts-noto-cjk"),
+];
 
 /// Serialises calls to apt-get: suites run in parallel, and it cannot.
 static APT: Mutex<()> = Mutex::new(());
@@ -20,15 +31,7 @@ fn which(name: &str) -> Option<PathBuf> {
 /// Installs what later suites need while the compiler runs, so that no core idles during a download. Errors are
 /// ignored: the suite retries and reports them.
 pub(crate) fn prefetch() {
-    for install in [
-        browser,
-        node,
-        npm_ci,
-        redis,
-        firefox,
-        webkit,
-        npm_lighthouse,
-    ] {
+    for install in [browser, npm_ci, redis, firefox, webkit, npm_lighthouse] {
         let _ = install();
     }
     headless_shell();
@@ -75,15 +78,17 @@ pub(crate) fn rust_for(target: &str, components: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Installs Chromium, and the Chinese font that the style sheet prefers on Linux.
+/// Installs Chromium, and the fonts that the tests assume.
 pub(crate) fn browser() -> Result<()> {
     let mut missing = Vec::new();
     if which("chromium").is_none() {
         missing.push("chromium");
     }
-    if !has_noto_cjk() {
-        missing.push("fonts-noto-cjk");
+    if which("fc-list").is_none() {
+        missing.push("fontconfig");
     }
+    let absent = FONTS.iter().filter(|(family, _)| !has_font(family));
+    missing.extend(absent.map(|(_, package)| package));
     apt(&missing)
 }
 
@@ -116,17 +121,27 @@ pub(crate) fn webkit() -> Result<()> {
     apt(&missing)
 }
 
-/// Installs Node 18 or later with npm, for the tests that drive the built site.
+/// Checks for Node.js and npm, which run the tests of the built site. Debian's are too old.
 pub(crate) fn node() -> Result<()> {
-    if node_major().is_some_and(|major| major >= 18) && which("npm").is_some() {
-        return Ok(());
-    }
-    apt(&["nodejs", "npm"])?;
-    match node_major() {
-        Some(major) if major >= 18 => Ok(()),
-        Some(major) => bail!("node {major} is too old: 18 or later is needed"),
-        None => bail!("node can't be started"),
-    }
+    let version = process::output(Command::new("node").arg("--version"));
+    check_node(version.ok().as_deref())?;
+    ensure!(
+        which("npm").is_some(),
+        "please install npm, which comes with Node.js"
+    );
+    Ok(())
+}
+
+/// Judges what `node --version` printed, if it ran.
+fn check_node(version: Option<&str>) -> Result<()> {
+    let needed = format!("please install Node.js {NODE_MAJOR} or later, from https://nodejs.org");
+    let Some(version) = version.map(str::trim) else {
+        bail!(needed);
+    };
+    let major = version.trim_start_matches('v').split('.').next();
+    let major: Option<u32> = major.and_then(|it| it.parse().ok());
+    ensure!(major >= Some(NODE_MAJOR), "{needed} (found {version})");
+    Ok(())
 }
 
 /// Provides etcd and etcdctl for live conformance tests. Returns their folder, or `None` if they are already installed.
@@ -228,30 +243,30 @@ pub(crate) fn deny() -> Result<PathBuf> {
 
 /// Installs Playwright and axe from tests/e2e/package-lock.json, without running install scripts.
 pub(crate) fn npm_ci() -> Result<()> {
-    npm("tests/e2e", &["ci"])
+    npm("tests/e2e")
 }
 
-/// Installs Lighthouse from tests/lighthouse/package-lock.json. One of its dependencies asks for the latest version of
-/// another, which makes npm 9's `ci` reject the lock file as out of date.
+/// Installs Lighthouse from tests/lighthouse/package-lock.json.
 pub(crate) fn npm_lighthouse() -> Result<()> {
-    npm("tests/lighthouse", &["install", "--no-save"])
+    npm("tests/lighthouse")
 }
 
 /// Installs ESLint from tests/eslint/package-lock.json.
 pub(crate) fn npm_eslint() -> Result<()> {
-    npm("tests/eslint", &["ci"])
+    npm("tests/eslint")
 }
 
-/// Runs npm at most once per folder: it first deletes the installed packages, which concurrent tests may be using.
-fn npm(folder: &'static str, args: &[&str]) -> Result<()> {
+/// Runs `npm ci` at most once per folder: it first deletes the installed packages, which concurrent tests may be using.
+fn npm(folder: &'static str) -> Result<()> {
     static FETCHED: Mutex<Vec<&str>> = Mutex::new(Vec::new());
     let mut fetched = FETCHED.lock().expect("no npm install panicked");
     if fetched.contains(&folder) {
         return Ok(());
     }
+    node()?;
     let mut npm = Command::new("npm");
     npm.current_dir(process::root().join(folder));
-    npm.args(args);
+    npm.arg("ci");
     run(npm.args(["--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))?;
     fetched.push(folder);
     Ok(())
@@ -326,24 +341,27 @@ fn privileged(prefix: &[&str], args: &[&str]) -> Command {
     command
 }
 
-fn node_major() -> Option<u32> {
-    let output = Command::new("node").arg("--version").output().ok()?;
-    let text = String::from_utf8(output.stdout).ok()?;
-    text.trim()
-        .strip_prefix('v')?
-        .split('.')
-        .next()?
-        .parse()
-        .ok()
+/// Asks fontconfig for a family. Without fontconfig, it counts as missing.
+fn has_font(family: &str) -> bool {
+    let listed = Command::new("fc-list").args([family, "family"]).output();
+    listed.is_ok_and(|output| !output.stdout.trim_ascii().is_empty())
 }
 
-/// It must be this font: layout depends on it, and the tests must see what readers see.
-fn has_noto_cjk() -> bool {
-    match Command::new("fc-list")
-        .args(["Noto Sans CJK SC", "family"])
-        .output()
-    {
-        Ok(output) => !output.stdout.trim_ascii().is_empty(),
-        Err(_) => Path::new("/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc").exists(),
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_or_old_node_is_refused_with_the_version_to_install() {
+        for version in [format!("v{NODE_MAJOR}.0.0\n"), "v100.1.0".to_owned()] {
+            check_node(Some(&version)).unwrap();
+        }
+        let needed = format!("Node.js {NODE_MAJOR} or later");
+        let old = check_node(Some("v18.19.0\n")).unwrap_err().to_string();
+        assert!(
+            old.contains(&needed) && old.ends_with("(found v18.19.0)"),
+            "{old}"
+        );
+        assert!(check_node(None).unwrap_err().to_string().contains(&needed));
     }
 }

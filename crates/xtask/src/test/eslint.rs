@@ -9,7 +9,7 @@ use anyhow::Result;
 use std::process::Command;
 
 pub(crate) fn eslint(_: Options) -> Result<Outcome> {
-    if let Err(error) = install::node().and_then(|()| install::npm_eslint()) {
+    if let Err(error) = install::npm_eslint() {
         return Ok(Outcome::not_run(format!("{error:#}")));
     }
     let mut eslint = Command::new("node");

@@ -51,8 +51,9 @@ Usage: cargo xtask test [suite..] [--strict] [--no-build] [--no-deadline] [--aft
 
 Runs the named suites, or all but the optional ones, partly in parallel. It ends with a table and the line
 `N passed, N failed`.
-Missing system dependencies (Chromium, Firefox, WebKitGTK, a Chinese font, Node, etcd, Redis) are
+Missing system dependencies (Chromium, Firefox, WebKitGTK, fonts, etcd, Redis) are
 installed with apt if that needs no password. Otherwise the suite is reported as `not run`, with the command to run.
+The suites that use a browser, WebAssembly or ESLint also need Node.js 26 or later, which you install yourself.
 
 A subject is a folder of subjects/. Naming one runs the tests of its worlds, stages and lessons, without lints or a
 site. With `e2e`, its pages in dist/ are tested in a browser too; add `site` to build them first.
