@@ -5,9 +5,8 @@
 // from Rust. The target in tsconfig.json bounds the language itself.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, join } from 'node:path';
 import { parse, walk } from 'css-tree';
 
 const { api, css, javascript, webassembly } = createRequire(import.meta.url)('@mdn/browser-compat-data');
@@ -63,10 +62,7 @@ function checkScript(file) {
   }
 }
 
-for (const file of ['web', 'subjects'].flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => join(folder, file)))) {
-  if (basename(file).startsWith('.')) continue;
-  if (file.endsWith('.css')) checkSheet(file);
-  if (file.endsWith('.js')) checkScript(file);
-}
+for (const file of globSync('{web,subjects}/**/*.css')) checkSheet(file);
+for (const file of globSync('{web,subjects}/**/*.js')) checkScript(file);
 for (const name of WASM) check('WebAssembly', name, webassembly[name] ?? assert.fail(`MDN has no ${name}`));
 assert.deepEqual([...problems], [], 'Avoid these features, list them as optional, or raise the versions');
