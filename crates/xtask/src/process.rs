@@ -110,21 +110,16 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a command to completion and returns its standard output.
 pub(crate) fn output(command: &mut Command) -> Result<String> {
-    let (text, status) = output_and_status(command)?;
+    let mut child = start(command.stdin(Stdio::null()).stdout(Stdio::piped()))?;
+    let text = read_all(child.stdout.take().expect("standard output is piped"))?;
+    let status = cpu::wait(child)?;
     if !status.success() {
         bail!("{} failed ({status})", command_line(command));
     }
     Ok(text)
 }
 
-/// Runs a command to completion, and returns its standard output even if it fails.
-pub(crate) fn output_and_status(command: &mut Command) -> Result<(String, ExitStatus)> {
-    let mut child = start(command.stdin(Stdio::null()).stdout(Stdio::piped()))?;
-    let text = read_all(child.stdout.take().expect("standard output is piped"))?;
-    Ok((text, cpu::wait(child)?))
-}
-
-/// Like [`output_and_status`], but with standard error mixed into the text.
+/// Runs a command to completion, and returns its standard output and error even if it fails.
 pub(crate) fn all_output(command: &mut Command) -> Result<(String, ExitStatus)> {
     let (reader, writer) = std::io::pipe()?;
     command.stdin(Stdio::null()).stdout(writer.try_clone()?);

@@ -19,7 +19,7 @@ pub(super) fn platforms(_: Options) -> Result<Outcome> {
         // What `cargo test` builds, and xtask, which is not a default member.
         for packages in [None, Some("--package=xtask")] {
             let mut check = cargo();
-            check.args(["check", "--quiet", "--keep-going", "--tests", "--bins"]);
+            check.args(["check", "--quiet", "--tests", "--bins"]);
             check.args(["--target", target]).args(packages);
             outcome = outcome.and(rust::lint_build(&mut check)?);
         }

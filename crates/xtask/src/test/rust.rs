@@ -3,7 +3,7 @@
 use super::outcome::{self, Outcome};
 use super::{Options, binaries};
 use crate::build::{Profile, programs};
-use crate::process::{WASM, cargo, dev_cargo, messages, output_and_status, tee};
+use crate::process::{WASM, cargo, dev_cargo, tee};
 use crate::workspace::packages;
 use crate::{install, tools};
 use anyhow::Result;
@@ -44,22 +44,19 @@ pub(crate) fn clippy(options: Options) -> Result<Outcome> {
     )?))
 }
 
-/// Runs a build under clippy, and fails on any warning. Cargo replays the warnings of crates that are already compiled.
+/// Runs a build under clippy, and fails on any warning, including cargo's own of an unused
+/// dependency. Cargo replays the warnings of crates that are already compiled.
 pub(crate) fn lint_build(build: &mut Command) -> Result<Outcome> {
-    build.args(["--message-format", "json"]);
-    let (built, status) = output_and_status(build)?;
-    let warnings =
-        messages(&built).filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_string()));
-    let warnings: String = warnings.collect();
-    print!("{warnings}");
-    Ok(Outcome::of(status.success() && warnings.is_empty()))
+    check(
+        build
+            .arg("--keep-going")
+            .env("CARGO_BUILD_WARNINGS", "deny"),
+    )
 }
 
 /// Runs `cargo clippy`, and fails on any warning.
 pub(crate) fn lint<'a>(args: impl IntoIterator<Item = &'a str>) -> Result<Outcome> {
-    let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet"]).args(args);
-    check(clippy.args(["--", "-D", "warnings"]))
+    lint_build(cargo().args(["clippy", "--quiet"]).args(args))
 }
 
 /// The packages of xtask itself.
