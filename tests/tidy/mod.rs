@@ -21,6 +21,7 @@ mod styles;
 mod subjects;
 mod targets;
 mod unused;
+mod versions;
 mod worlds;
 
 use lesson::prose::plain_all;

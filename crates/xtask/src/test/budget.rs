@@ -7,8 +7,8 @@
 //!
 //! | CPU time of | Limit | Target |
 //! | --- | --- | --- |
-//! | `.ci/run` | 42 times `(tools)` | 36 |
-//! | its `cargo test` | 15 times `(tools)` | 12 |
+//! | `.ci/run` | 44 times `(tools)` | 36 |
+//! | its `cargo test` | 15 times `(tools)` | 10 |
 //!
 //! The other limits are minutes on two 2 GHz Xeon cores, which are half as fast as AMD EPYC's.
 //!
