@@ -158,7 +158,6 @@ impl Report {
     }
 
     /// Prints the summary line and returns the matching exit code.
-    #[must_use]
     pub fn finish(&self) -> ExitCode {
         if self.passed + self.failed == 0 {
             println!("the suite was not run: nothing is known of what it checks");

@@ -49,7 +49,8 @@ fn any_data_gives_a_legible_picture() {
         let swaps: Vec<_> = (0..rng.below(2 * n))
             .map(|_| (rng.below(n), rng.below(n)))
             .collect();
-        let chosen = Some(rng.below(n)).filter(|_| rng.below(3) > 0);
+        let element = rng.below(n);
+        let chosen = (rng.below(3) > 0).then_some(element);
         let p_value = [None, Some(0.0), Some(0.3)][rng.below(3)];
 
         let note = format!("seed {seed}, n {n}, width {width}, {lang:?}");
@@ -61,7 +62,7 @@ fn any_data_gives_a_legible_picture() {
             p_value,
         };
         legible(&matrix, width, lang, &note);
-        let exact = Some(shares.as_slice()).filter(|_| rng.below(2) > 0);
+        let exact = (rng.below(2) > 0).then_some(shares.as_slice());
         let first = FirstPosition {
             counts: &first,
             trials: total(&first),
@@ -102,7 +103,7 @@ fn any_data_gives_a_legible_picture() {
         legible(
             &Servers {
                 a: &shares,
-                b: Some(&shares).filter(|_| rng.below(2) > 0).map(|b| &b[..]),
+                b: (rng.below(2) > 0).then_some(&shares[..]),
                 dead: chosen,
             },
             width,

@@ -19,7 +19,7 @@ fn the_index_lists_every_style_sheet() {
     let index = read("web/css/index.css");
     let listed: BTreeSet<&str> = index
         .lines()
-        .filter_map(|line| line.strip_prefix("@import url(\"")?.strip_suffix("\");"))
+        .filter_map(|line| line.strip_circumfix("@import url(\"", "\");"))
         .collect();
     for stage in files("subjects", ".css") {
         let world = stage.file_stem().unwrap_or_default().to_string_lossy();

@@ -347,6 +347,7 @@ pub use self::{
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn ruling(line: &str) -> Update {
         Update::Ruling(vec![[line.to_owned(), line.to_owned()]], 1)
@@ -357,7 +358,7 @@ mod tests {
         let output = JudgeOutput::default();
         for line in ["verdict: pending", "fair"] {
             let update = output.update(ruling(line));
-            assert!(matches!(update, Some(JudgeUpdate::Going(..))));
+            assert_matches!(update, Some(JudgeUpdate::Going(..)));
         }
         let verdict = JudgeUpdate::Verdict(vec![Sentence::new("fair", "fair")]);
         assert_eq!(output.update(Update::Over), Some(verdict));

@@ -8,7 +8,6 @@
 //!  <path fill="var(--high)" shape-rendering="crispEdges" d="M34 36h38v38h-38zM74 76h38v38h-38z"/>
 //! ```
 
-use std::convert::Infallible;
 use std::fmt::Write;
 
 use plotters_backend::text_anchor::{HPos, VPos};
@@ -159,10 +158,10 @@ impl<'a> SvgBackend<'a> {
     }
 }
 
-type DrawResult = Result<(), DrawingErrorKind<Infallible>>;
+type DrawResult = Result<(), DrawingErrorKind<!>>;
 
 impl DrawingBackend for SvgBackend<'_> {
-    type ErrorType = Infallible;
+    type ErrorType = !;
 
     /// In tenths of a pixel: see `pen`.
     fn get_size(&self) -> (u32, u32) {
@@ -331,7 +330,7 @@ impl DrawingBackend for SvgBackend<'_> {
         &self,
         text: &str,
         style: &T,
-    ) -> Result<(u32, u32), DrawingErrorKind<Infallible>> {
+    ) -> Result<(u32, u32), DrawingErrorKind<!>> {
         Ok((
             width_of(text, style.size()).ceil() as u32,
             style.size().ceil() as u32,

@@ -225,7 +225,6 @@ impl<T: BackendTextStyle> BackendTextStyle for ScaledTextStyle<'_, T> {
 
 #[cfg(test)]
 mod tests {
-    use std::convert::Infallible;
 
     use super::*;
     use crate::{BiasMatrix, Lang, paint};
@@ -234,21 +233,21 @@ mod tests {
     struct RecordingBackend<'a>(&'a mut Vec<String>);
 
     impl DrawingBackend for RecordingBackend<'_> {
-        type ErrorType = Infallible;
+        type ErrorType = !;
 
         fn get_size(&self) -> (u32, u32) {
             (660, 680)
         }
 
-        fn ensure_prepared(&mut self) -> DrawResult<Infallible> {
+        fn ensure_prepared(&mut self) -> DrawResult<!> {
             Ok(())
         }
 
-        fn present(&mut self) -> DrawResult<Infallible> {
+        fn present(&mut self) -> DrawResult<!> {
             Ok(())
         }
 
-        fn draw_pixel(&mut self, _: BackendCoord, _: BackendColor) -> DrawResult<Infallible> {
+        fn draw_pixel(&mut self, _: BackendCoord, _: BackendColor) -> DrawResult<!> {
             panic!("a matrix has no single pixels");
         }
 
@@ -258,7 +257,7 @@ mod tests {
             to: BackendCoord,
             style: &S,
             _: bool,
-        ) -> DrawResult<Infallible> {
+        ) -> DrawResult<!> {
             self.0
                 .push(format!("rect {from:?} {to:?} {:?}", style.color().rgb));
             Ok(())
@@ -269,7 +268,7 @@ mod tests {
             text: &str,
             style: &T,
             at: BackendCoord,
-        ) -> DrawResult<Infallible> {
+        ) -> DrawResult<!> {
             self.0.push(format!(
                 "text {text} {at:?} {} px {:?}",
                 style.size(),

@@ -79,7 +79,7 @@ pub mod internal {
                 }
                 let cell = String::from_utf8_lossy(&buffer[..written]);
                 // The library does not see a quote that follows a space.
-                let padded = cell.strip_prefix(" \"").and_then(|it| it.strip_suffix('"'));
+                let padded = cell.strip_circumfix(" \"", '"');
                 cells.push(match padded.filter(|_| raw.starts_with(b" ")) {
                     Some(inner) => inner.replace("\"\"", "\""),
                     None => cell.into_owned(),

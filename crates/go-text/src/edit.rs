@@ -53,7 +53,7 @@ pub fn edit(text: &str, selection: Range<usize>, key: Key) -> Option<Edit> {
         Key::Comment => toggle_comment(&mut rewrite),
         Key::Format => {
             reindent(&mut rewrite, &lines(text), true);
-            return Some(rewrite.finish()).filter(|_| rewrite.is_changed);
+            return rewrite.is_changed.then(|| rewrite.finish());
         }
     }
     Some(rewrite.finish())

@@ -30,7 +30,7 @@ fn passed_line(name: &str) -> String {
 pub fn name_of(challenge: &Challenge) -> Option<&str> {
     match (&challenge.work, &challenge.conditions.first()?.test) {
         (ChallengeKind::Program { .. }, Test::Trace(Pattern(line))) => {
-            line.strip_prefix(PASSED[0])?.strip_suffix(PASSED[1])
+            line.strip_circumfix(PASSED[0], PASSED[1])
         }
         _ => None,
     }

@@ -23,7 +23,7 @@ impl Pace {
     /// The inverse of [`Pace::command`]. Only a line that spells its time in this unit counts.
     #[must_use]
     pub fn beats(self, line: &str) -> Option<u64> {
-        let number = line.strip_prefix(self.verb)?.strip_suffix(self.unit)?;
+        let number = line.strip_circumfix(self.verb, self.unit)?;
         let amount: u64 = number.strip_prefix(' ')?.parse().ok()?;
         amount
             .is_multiple_of(self.amount)

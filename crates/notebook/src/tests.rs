@@ -1,5 +1,6 @@
 //! The page's state on a small lesson of the shuffle world, without a browser.
 
+use std::assert_matches;
 use std::rc::Rc;
 
 use labs::shuffle::ShuffleWorld;
@@ -708,11 +709,11 @@ fn a_run_opens_on_a_branch_of_its_own_beside_the_old_one_and_only_once() {
     };
     page.send(OpenEvent::OpenRun(Rc::new(broken)));
     assert_eq!(page.player.branches().count(), 2);
-    assert!(matches!(
+    assert_matches!(
         &page.notebook_state.notice,
         Some(Notice::BadLink(lesson::LinkError::NoCommand {
             line: 2,
             ..
         }))
-    ));
+    );
 }

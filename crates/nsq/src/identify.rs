@@ -21,7 +21,7 @@ impl Identify {
     /// Parses a JSON object. Unknown fields are skipped, as in nsqd, and their values are not validated.
     pub(crate) fn parse(json: &str) -> Option<Self> {
         let mut request = Self::default();
-        let inside = json.trim().strip_prefix('{')?.strip_suffix('}')?;
+        let inside = json.trim().strip_circumfix('{', '}')?;
         if inside.trim().is_empty() {
             return Some(request);
         }
@@ -29,7 +29,7 @@ impl Identify {
             let [key, value] = split_outside(member, ':')?[..] else {
                 return None;
             };
-            match key.strip_prefix('"')?.strip_suffix('"')? {
+            match key.strip_circumfix('"', '"')? {
                 _ if value.is_empty() => return None,
                 _ if value == "null" => {}
                 "heartbeat_interval" => request.heartbeat_interval = value.parse().ok()?,

@@ -10,7 +10,7 @@ pub(crate) fn entries(text: &[u8]) -> Option<Vec<Record>> {
 
 fn of_pairs(text: &[u8]) -> Option<Vec<Record>> {
     let list = str::from_utf8(text).ok()?.trim();
-    let pairs = list.strip_prefix("[(")?.strip_suffix(")]")?;
+    let pairs = list.strip_circumfix("[(", ")]")?;
     let entry = |pair: &str| {
         let is_counted = pair.rsplit_once(", ")?.1.parse::<u64>().is_ok();
         (is_counted && !pair.contains('\n')).then(|| (1, pair.into()))

@@ -221,7 +221,7 @@ impl Key {
                 .map(|index| &index.columns)
                 .chain([&table.primary_key]);
             let is_served = keys.any(|key| key.starts_with(&index.columns));
-            return Ok(Some(index).filter(|_| !is_served));
+            return Ok((!is_served).then_some(index));
         }
         let mut bytes = 0;
         for (part, &position) in index.columns.iter().enumerate() {

@@ -355,9 +355,7 @@ fn quoted(name: &str) -> String {
 
 /// A name without the quotes that keep PostgreSQL from folding it.
 pub(crate) fn unquoted(name: &str) -> &str {
-    let bare = name
-        .strip_prefix('"')
-        .and_then(|rest| rest.strip_suffix('"'));
+    let bare = name.strip_circumfix('"', '"');
     bare.unwrap_or(name)
 }
 

@@ -44,7 +44,7 @@ fn name(sequence: u64, index: u64) -> String {
 
 /// Sequence number and first index of a segment.
 fn parse_name(name: &str) -> Option<(u64, u64)> {
-    let name = name.strip_prefix("wal/")?.strip_suffix(".wal")?;
+    let name = name.strip_circumfix("wal/", ".wal")?;
     let (sequence, index) = name.split_once('-')?;
     let number = |text: &str| u64::from_str_radix(text, 16).ok();
     Some((number(sequence)?, number(index)?))

@@ -281,6 +281,7 @@ impl Task for ProgramJob {
 mod tests {
     use super::*;
     use crate::tests::{all_updates, experiment};
+    use std::assert_matches;
 
     #[test]
     fn a_program_is_judged_then_counted() {
@@ -299,7 +300,7 @@ mod tests {
             _ => None,
         });
         assert_eq!(counted, Some((50_000, 50_000)), "then its verdict is clear");
-        assert!(matches!(update.last(), Some(Update::Over)));
+        assert_matches!(update.last(), Some(Update::Over));
     }
 
     #[test]

@@ -151,7 +151,7 @@ const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 
 /// Adds a text and a line break to a 64-bit FNV-1a digest.
 fn hash_line(digest: u64, text: &str) -> u64 {
-    text.bytes().chain([b'\n']).fold(digest, |digest, byte| {
+    text.bytes().chain(*b"\n").fold(digest, |digest, byte| {
         (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     })
 }

@@ -23,9 +23,9 @@ impl ChaCha8 {
     pub fn seeded(seed: u64) -> ChaCha8 {
         let mut mix = seed;
         let mut key = [0; 8];
-        for pair in key.chunks_exact_mut(2) {
+        for pair in key.as_chunks_mut::<2>().0 {
             let word = splitmix64(&mut mix);
-            pair.copy_from_slice(&[word as u32, (word >> 32) as u32]);
+            *pair = [word as u32, (word >> 32) as u32];
         }
         ChaCha8::new(key)
     }

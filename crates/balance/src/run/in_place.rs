@@ -154,12 +154,9 @@ fn settle(
 #[inline(always)]
 fn reset(block: &mut Block, n: usize) {
     for list in block {
-        for (to, from) in list
-            .chunks_exact_mut(16)
-            .zip(SORTED.chunks_exact(16))
-            .take(n.div_ceil(16))
-        {
-            to.copy_from_slice(from);
+        let (to, from) = (list.as_chunks_mut::<16>().0, SORTED.as_chunks::<16>().0);
+        for (to, from) in to.iter_mut().zip(from).take(n.div_ceil(16)) {
+            *to = *from;
         }
     }
 }

@@ -207,7 +207,7 @@ impl BufferedChaCha8 {
     #[inline(never)]
     fn refill(&mut self) {
         let blocks = chacha8::blocks::<BUFFERED_BLOCKS>(&self.key, self.counter);
-        for (block, words) in self.words.chunks_exact_mut(16).enumerate() {
+        for (block, words) in self.words.as_chunks_mut::<16>().0.iter_mut().enumerate() {
             for (to, from) in words.iter_mut().zip(&blocks) {
                 *to = from[block];
             }

@@ -85,7 +85,8 @@ fn shuffle<const ITSELF: u16>(outcomes: &[u16; BATCH]) -> Lists {
 
 /// Counts the first two elements of each list as a pair, and the others by position.
 fn count_lists(lists: &Lists, positions: &mut [u32], first_two: &mut [u32; 256]) {
-    for (row, elements) in positions.chunks_exact_mut(N).zip(lists).skip(2) {
+    let (rows, _) = positions.as_chunks_mut::<N>();
+    for (row, elements) in rows.iter_mut().zip(lists).skip(2) {
         // Unlike the borrowed array, a copy stays in registers.
         let elements = *elements;
         for (value, count) in row.iter_mut().enumerate() {

@@ -10,13 +10,9 @@ fn trying_everything_gives_what_the_mathematics_gives() {
         for shuffle in Shuffle::all(n) {
             let searched = Distribution::of_shuffle(shuffle, n, Limits::default()).unwrap();
             let computed = PermutationCounts::of(shuffle, n).unwrap();
-            for rank in 0..order::count(n) {
-                assert_eq!(
-                    searched.chances[rank],
-                    computed.chance(rank),
-                    "{shuffle:?}, order {rank} of {n}"
-                );
-            }
+            let ranks = 0..order::count(n);
+            let chances: Vec<_> = ranks.map(|rank| computed.chance(rank)).collect();
+            assert_eq!(searched.chances, chances, "{shuffle:?} of {n}");
             assert_eq!(
                 searched.verdict() == Verdict::Fair,
                 shuffle.is_fair() || (n == 2 && computed.reachable() == 2)

@@ -98,7 +98,7 @@ fn failed_step(ledger: &Ledger, tenure: &Tenure) -> Option<CallId> {
         // A later attempt may have adopted the key, and so leads without a section.
         let is_attempt =
             |call: &Call| call.actor == actor && call.stack[0] == calls[section.call].stack[0];
-        Some(release).filter(|_| !calls[release..].iter().any(is_attempt))
+        (!calls[release..].iter().any(is_attempt)).then_some(release)
     } else {
         calls.iter().rposition(|call| {
             call.actor == actor

@@ -341,9 +341,7 @@ impl<'a> Entry<'a> {
                 text.strip_suffix(']')?
             };
             // Older versions print it as a Python string.
-            let quoted = sql
-                .strip_prefix(['\'', '"'])
-                .and_then(|sql| sql.strip_suffix(['\'', '"']));
+            let quoted = sql.strip_circumfix(['\'', '"'], ['\'', '"']);
             quoted.unwrap_or(sql)
         } else {
             after("\n: ")?.lines().next()?

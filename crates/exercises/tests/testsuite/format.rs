@@ -4,6 +4,7 @@ use lesson::Sentence;
 use lesson::exercise::{self, Outcome, Report};
 use lesson::internal::Listing;
 use lesson::{ChallengeKind, Lesson, Translation};
+use std::assert_matches;
 
 fn parse(body: &str) -> Result<Lesson, String> {
     let source = format!("---\nid: a\nworld: timers\nminutes: 1\nsummary: A.\n---\n# A\n\n{body}");
@@ -50,7 +51,7 @@ fn an_exercise_starts_with_the_solution_that_it_continues() {
         + &exercise("c", "continues: b\nprogram: 3\nsolution: C");
     let lesson = parse(&exercises).unwrap();
     let all = Vec::from_iter(exercise::all(&lesson));
-    assert!(matches!(&all[2].work, ChallengeKind::Program { start, .. } if start == "A\nB\n\n3\n"));
+    assert_matches!(&all[2].work, ChallengeKind::Program { start, .. } if start == "A\nB\n\n3\n");
     let next = |at: usize| {
         Vec::from_iter(
             exercise::continuations(&lesson, all[at])

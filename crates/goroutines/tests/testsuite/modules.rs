@@ -4,6 +4,7 @@ use goroutines::{
     CompileErrorKind, MODULE_MAX, Machine, Module, ModuleError, Process, ProcessOptions, Program,
     SourceFile, Stop, find_races,
 };
+use std::assert_matches;
 
 /// Calls `Run` in the directory `src/app`.
 const MAIN: &str = "import app \"./src/app\"\nfunc main() { app.Run() }";
@@ -259,5 +260,5 @@ fn it_still_sorts_as_go_does_if_the_comparator_indexes_another_slice() {
             sort.Slice(match, func(i, j int) bool { return rf.match[i] < rf.match[j] })
             print(match[1])
         }"#;
-    assert!(matches!(first_stop(source).0, Stop::Printed { text, .. } if text == "3"));
+    assert_matches!(first_stop(source).0, Stop::Printed { text, .. } if text == "3");
 }

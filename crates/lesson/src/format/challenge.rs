@@ -324,7 +324,7 @@ fn expectation(field: &Field, when: When, diagnostics: &mut Diagnostics) -> Expe
     } else if comparison.is_order() && number.is_none() {
         diagnostics.add(field.line, format!("expected a number, got `{goal}`"));
     }
-    let unquoted = goal.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    let unquoted = goal.strip_circumfix('"', '"');
     Expectation {
         line: field.line,
         when,
@@ -389,8 +389,7 @@ fn holds(field: &Field, diagnostics: &mut Diagnostics) -> SeedQuota {
     let per_cent = |prefix: &str| {
         let number = field
             .value
-            .strip_prefix(prefix)?
-            .strip_suffix('%')?
+            .strip_circumfix(prefix, '%')?
             .trim()
             .parse()
             .ok();

@@ -352,7 +352,7 @@ pub(super) fn unquoted(value: &str) -> &str {
     let value = trim_invisible(value);
     let quotes = [['"', '"'], ['\'', '\''], ['“', '”'], ['‘', '’']];
     let mut inside = quotes.iter().filter_map(|[open, close]| {
-        let inside = value.strip_prefix(*open)?.strip_suffix(*close)?;
+        let inside = value.strip_circumfix(*open, *close)?;
         (!inside.contains([*open, *close])).then_some(inside)
     });
     inside.next().unwrap_or(value)

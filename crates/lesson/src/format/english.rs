@@ -262,10 +262,7 @@ pub(super) fn number(text: &str, key: &str, line: usize, diagnostics: &mut Diagn
 
 /// Parses `[a, b]`.
 fn parse_list(text: &str, line: usize, diagnostics: &mut Diagnostics) -> Vec<String> {
-    let Some(inside) = text
-        .strip_prefix('[')
-        .and_then(|text| text.strip_suffix(']'))
-    else {
+    let Some(inside) = text.strip_circumfix('[', ']') else {
         diagnostics.add(line, format!("expected a list `[a, b]`, got `{text}`"));
         return Vec::new();
     };

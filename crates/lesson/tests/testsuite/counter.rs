@@ -217,10 +217,7 @@ impl FromStr for Command {
     type Err = ParseError;
 
     fn from_str(line: &str) -> Result<Self, ParseError> {
-        if let Some(text) = line
-            .strip_prefix("tell <<END\n")
-            .and_then(|rest| rest.strip_suffix("END"))
-        {
+        if let Some(text) = line.strip_circumfix("tell <<END\n", "END") {
             return Ok(Self::Tell(text.to_owned()));
         }
         let error = |span, message: &str| {

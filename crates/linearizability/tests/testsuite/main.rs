@@ -1,5 +1,6 @@
 //! The checker against a model that tries every order of small random histories.
 
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 
 use fastrand::Rng;
@@ -193,10 +194,10 @@ fn sequential_batches_cost_little_more_for_having_many_keys() {
     };
     let mut history = Vec::from_iter((0..KEYS).map(|key| batch(key, key / 2)));
     let budget = 300 * KEYS as u64;
-    assert!(matches!(
+    assert_matches!(
         check(&history, &Value::Nil, budget),
         Verdict::Linearizable(_)
-    ));
+    );
 
     history.push(batch(KEYS, -1));
     let Verdict::NotLinearizable(violation) = check(&history, &Value::Nil, 3 * budget) else {

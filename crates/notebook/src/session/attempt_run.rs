@@ -135,7 +135,7 @@ impl AttemptRun {
             player.seek(self.player.position() + commands);
         }
         Some(Played {
-            verdict: Some(playing.verdict).filter(|_| !playing.is_looking),
+            verdict: (!playing.is_looking).then_some(playing.verdict),
             commands: self.commands.len(),
             printed,
             player,

@@ -1,6 +1,7 @@
 //! Work that was saved with an earlier version of its lesson.
 
 use lesson::Notebook;
+use std::assert_matches;
 
 use super::*;
 
@@ -177,10 +178,7 @@ fn a_command_that_moves_to_the_end_of_the_cell_above_is_named_for_an_edit_of_eit
             CellEvent::Run(cell).into(),
         ]);
         let state = opened_after(&from, &to, &Rc::new(edited.notebook()));
-        assert!(matches!(
-            state.notebook_state.question,
-            Some(Conflict::Updated(_))
-        ));
+        assert_matches!(state.notebook_state.question, Some(Conflict::Updated(_)));
         let note = state.notebook_state.update_notes[0].en();
         assert!(note.contains(expected), "{note}");
     }

@@ -2,6 +2,7 @@
 
 use labs::cluster::ClusterWorld;
 use lesson::{Link, Notebook};
+use std::assert_matches;
 
 use super::*;
 
@@ -157,10 +158,7 @@ fn a_lesson_hands_over_its_run_and_seed_and_the_earlier_work_can_be_restored() {
         state.world::<ShuffleWorld>(),
         lesson.world::<ShuffleWorld>()
     );
-    assert!(matches!(
-        state.notebook_state.notice,
-        Some(Notice::Replaced(_))
-    ));
+    assert_matches!(state.notebook_state.notice, Some(Notice::Replaced(_)));
 
     let file = Notebook::parse(&state.markdown(), "file").expect("it was just written");
     let mut elsewhere = playground::<ShuffleWorld>();

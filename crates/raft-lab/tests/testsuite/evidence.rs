@@ -4,6 +4,7 @@ use super::{MAJORITY, edited, open, text_of, with_toy_log};
 use raft_lab::example::{PATH, Variant};
 use raft_lab::internal::{self, clues, explain};
 use raft_lab::{Case, EventKind, Property, Scenario, Shrinker, SourceFile, Trace, search_order};
+use std::assert_matches;
 
 /// The explained trace of the first seed that breaks a property.
 fn explained(source: &str, scenario: Scenario, property: Property) -> Trace {
@@ -220,10 +221,7 @@ fn a_livelock_is_shown_once_and_the_trace_keeps_its_beginning() {
     );
     assert!(line_of(&source, &trace, "The same request and reply are repeated").contains(".Call("));
     assert_eq!(trace.omitted, 0);
-    assert!(matches!(
-        trace.events.last().unwrap().kind,
-        EventKind::Found(_)
-    ));
+    assert_matches!(trace.events.last().unwrap().kind, EventKind::Found(_));
 }
 
 #[test]

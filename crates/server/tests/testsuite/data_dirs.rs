@@ -1,5 +1,6 @@
 //! Restoring, replacing and bootstrapping members as etcd's guides describe it.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use crate::support::{SECOND_US, cluster, etcdctl, words};
@@ -150,10 +151,7 @@ fn an_emptied_member_that_was_not_removed_cannot_rejoin() {
     let existing = format!("--initial-cluster {PEERS} --initial-cluster-state existing");
     etcd(&mut cluster, &line("m3", &existing)).expect("it finds its ID");
     cluster.advance(SECOND_US);
-    assert!(matches!(
-        member(&cluster, "m3").end(),
-        Some(ExitReason::Panicked(_))
-    ));
+    assert_matches!(member(&cluster, "m3").end(), Some(ExitReason::Panicked(_)));
 }
 
 #[test]
@@ -220,7 +218,7 @@ fn a_cluster_bootstraps_member_by_member_and_serves_from_the_quorum_on() {
         &mut cluster,
         "--name x --advertise-client-urls http://m3:2379",
     );
-    assert!(matches!(taken, Err(StartError::AddressInUse { .. })));
+    assert_matches!(taken, Err(StartError::AddressInUse { .. }));
     let why = "couldn't find local name \"x\" in the initial cluster configuration";
     assert_eq!(fatal(&mut cluster, &line("x", &initial)), why);
     let why = fatal(&mut cluster, "--name x --initial-cluster x=http://x:2380");

@@ -386,7 +386,7 @@ mod tests {
         let whole = filed_under("shuffle");
         let text = whole.to_json();
         for at in 0..text.len() {
-            for letter in [b'{', b'9', b'"', b' '] {
+            for letter in *b"{9\" " {
                 let mut bytes = text.clone().into_bytes();
                 bytes[at] = letter;
                 // Any result is fine, as long as it does not panic.

@@ -128,9 +128,9 @@ impl<'a> Binder<'a> {
             Form::Case { operand: false } => case(args),
             Form::Case { operand: true } => {
                 let operand = args.remove(0);
-                for when in args.chunks_exact_mut(2) {
+                for [when, _] in args.as_chunks_mut().0 {
                     let operand = self.copy(&operand)?;
-                    when[0] = self.compare(EQUAL, operand, when[0].clone())?;
+                    *when = self.compare(EQUAL, operand, when.clone())?;
                 }
                 case(args)
             }

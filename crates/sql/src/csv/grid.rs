@@ -69,7 +69,7 @@ impl Grid {
         }
         // A later candidate must be better, so `1,5;2,5` has decimal commas.
         let (mut best, mut best_score) = (b',', 0);
-        for separator in [b'\t', b';', b'|', b','] {
+        for separator in *b"\t;|," {
             let mut sample = start(separator, offset, 0);
             let mut score = match sample.split(file, 16 << 10) {
                 Err(Error::TooManyColumns { .. }) => sample.evenness().max(1),

@@ -75,7 +75,7 @@ fn has_year_or_clock(cell: &str) -> bool {
 /// For `PLN 9` and `9 square metres`, but not for `Room 9` and `9 Main Street`.
 fn is_amount(cell: &str) -> bool {
     let is_number = |text| {
-        [b'.', b',']
+        b".,"
             .iter()
             .any(|&mark| number::parse(text, mark).is_some())
     };

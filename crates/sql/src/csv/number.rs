@@ -105,9 +105,7 @@ fn strip_sign_and_symbol<'a>(cell: &'a str, number: &mut Number) -> (&'a str, bo
         }
     };
     let text = strip_symbol(cell, number);
-    let bracketed = text
-        .strip_prefix('(')
-        .and_then(|rest| rest.strip_suffix(')'));
+    let bracketed = text.strip_circumfix('(', ')');
     let negative = bracketed
         .or_else(|| text.strip_prefix(MINUS))
         .or_else(|| text.strip_suffix(MINUS));
@@ -141,7 +139,5 @@ pub(super) fn has_unit(cell: &str) -> bool {
             .chars()
             .all(|c| c.is_alphanumeric() || SYMBOLS.contains(&c) || "°℃‰/.".contains(c));
     (is_currency && (suffix.is_empty() || is_unit) || prefix.is_empty() && is_unit)
-        && [b'.', b',']
-            .iter()
-            .any(|&mark| parse(digits, mark).is_some())
+        && b".,".iter().any(|&mark| parse(digits, mark).is_some())
 }

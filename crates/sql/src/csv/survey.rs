@@ -14,7 +14,7 @@ use crate::decimal::Decimal;
 use crate::value::{Type, Value};
 
 /// The decimal mark of each reading. For dates, reading 0 has the day first.
-const MARKS: [u8; 2] = [b'.', b','];
+const MARKS: [u8; 2] = *b".,";
 
 /// What the values of one column have been so far.
 #[derive(Clone, Debug, Default)]

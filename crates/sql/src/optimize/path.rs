@@ -92,7 +92,7 @@ impl Source<'_> {
         let (mut seeks, mut keys) = (ranges.len() as f64, Keys::Ranges(ranges.into()));
         let outer = match (&self.join_key, key.first()) {
             (Some((column, outer)), first) => {
-                Some((Some((outer, None)).filter(|_| first == Some(column)))?)
+                Some((first == Some(column)).then_some((outer, None))?)
             }
             (None, Some(&first)) if columns == 0 => self
                 .pushed

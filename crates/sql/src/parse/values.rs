@@ -189,7 +189,7 @@ pub(super) fn literal(sql: &str, start: usize) -> Option<Term> {
             else {
                 return None;
             };
-            let text = unescape(quoted.strip_prefix('\'')?.strip_suffix('\'')?, '\'');
+            let text = unescape(quoted.strip_circumfix('\'', '\'')?, '\'');
             end = close;
             if word.eq_ignore_ascii_case("UNHEX") {
                 return Some(bytes(&from_hex(&text)?, end));

@@ -164,16 +164,13 @@ impl StoredRegion {
 
     /// The entries in some ranges.
     pub(crate) fn pieces(&self, ranges: &[Range<Key>]) -> Vec<Piece> {
+        let rows_of = |page: usize| self.pages[page].0.rows;
         let mut pieces = Vec::new();
         for range in ranges {
             let ((first, start), (last, end)) = (self.seek(&range.start), self.seek(&range.end));
             for page in first..=last {
                 let start = if page == first { start } else { 0 };
-                let end = if page == last {
-                    end
-                } else {
-                    self.pages[page].0.rows
-                };
+                let end = if page == last { end } else { rows_of(page) };
                 pieces.extend((start < end).then_some((page, start..end)));
             }
         }

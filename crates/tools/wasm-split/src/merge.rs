@@ -3,7 +3,6 @@
 use anyhow::{Context, Result, bail, ensure};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use wasm_encoder::reencode::{self, Reencode, RoundtripReencoder};
 use wasm_encoder::{CodeSection, ElementSection, FunctionSection};
 use wasm_encoder::{EntityType, ImportSection, Module};
@@ -336,7 +335,7 @@ impl IndexMap<'_> {
 }
 
 impl Reencode for IndexMap<'_> {
-    type Error = Infallible;
+    type Error = !;
 
     fn function_index(&mut self, index: u32) -> Result<u32, reencode::Error> {
         Ok(self.functions[index as usize])

@@ -1,5 +1,6 @@
 //! The readers on small files: the spellings of each format, encodings, errors and limits.
 
+use std::assert_matches;
 use std::io::Write;
 
 use trace_formats::{Error, Fault, File, Format, MAX_BYTES, MAX_SPANS, Unsupported};
@@ -100,14 +101,11 @@ fn a_malformed_file_gets_its_position_in_characters_and_its_cause() {
         read(r#"[{"timestamp":"noon"}]"#),
         at(1, 20, Fault::Value(cause.into()))
     );
-    assert!(matches!(
+    assert_matches!(
         read(r#"[{"timestamp":1700000000000000000}]"#),
         Err(Error::Malformed { .. })
-    ));
-    assert!(matches!(
-        read("[".repeat(100_000)),
-        Err(Error::Malformed { .. })
-    ));
+    );
+    assert_matches!(read("[".repeat(100_000)), Err(Error::Malformed { .. }));
 }
 
 #[test]

@@ -185,9 +185,9 @@ impl Node {
             Function::Not => boolean(args[0].truth(row, flavor)?.map(|truth| !truth)),
             Function::IsNull => boolean(Some(value(0)?.is_null())),
             Function::Case => {
-                for pair in args.chunks_exact(2) {
-                    if pair[0].truth(row, flavor)? == Some(true) {
-                        return pair[1].eval(row, flavor);
+                for [when, then] in args.as_chunks().0 {
+                    if when.truth(row, flavor)? == Some(true) {
+                        return then.eval(row, flavor);
                     }
                 }
                 value(args.len() - 1)?

@@ -53,9 +53,7 @@ pub(super) fn parse(text: &str, flavor: Flavor) -> Result<Vec<u8>, Fault> {
 }
 
 pub(super) fn parse_uuid(text: &str) -> Option<Vec<u8>> {
-    let bare = text
-        .strip_prefix('{')
-        .and_then(|rest| rest.strip_suffix('}'));
+    let bare = text.strip_circumfix('{', '}');
     from_hex(&bare.unwrap_or(text).replace('-', "")).filter(|bytes| bytes.len() == 16)
 }
 

@@ -123,7 +123,7 @@ fn sent_by(session: SessionId, typed: &str) -> Result<Item, Malformed> {
 }
 
 fn steps(block: &str) -> Option<Item> {
-    let body = block.trim_start().strip_prefix('{')?.strip_suffix('}')?;
+    let body = block.trim_start().strip_circumfix('{', '}')?;
     let mut steps = Vec::new();
     for line in statements(body).ok()? {
         let (session, length) = session_prefix(&line)?;

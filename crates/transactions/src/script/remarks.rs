@@ -127,7 +127,7 @@ fn is_remark(before: &str, rest: &str) -> bool {
 /// What a line has between a bracket at its start and the matching one at its end.
 fn bracketed(line: &str) -> Option<&str> {
     let (open, close) = BRACKETS.into_iter().find(|pair| line.starts_with(pair.0))?;
-    let text = line.strip_prefix(open)?.strip_suffix(close)?;
+    let text = line.strip_circumfix(open, close)?;
     let mut depth = 0;
     let is_one = text.chars().all(|c| {
         depth += i32::from(c == open) - i32::from(c == close);

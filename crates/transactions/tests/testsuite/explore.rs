@@ -1,5 +1,6 @@
 //! The search through all interleavings of some transactions.
 
+use std::assert_matches;
 use transactions::explore::{Explorer, Fault, Finding, Problem, Report, Scenario};
 use transactions::{ErrorKind, Flavor, Level, Rules, Sql};
 
@@ -192,10 +193,7 @@ fn bad_input_is_a_problem() {
         Fault::NotBoolean
     );
     assert_eq!(fault("BEGIN; program A, B { SELECT 1 }"), Fault::NotSetup);
-    assert!(matches!(
-        fault("program A, B { SELECT w FROM t }"),
-        Fault::Sql(_)
-    ));
+    assert_matches!(fault("program A, B { SELECT w FROM t }"), Fault::Sql(_));
 }
 
 #[test]

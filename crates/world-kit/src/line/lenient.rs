@@ -46,7 +46,7 @@ pub fn without_prompt(text: &str) -> String {
 
 /// Replaces the quotes around a word with spaces, as for a number copied from JSON.
 fn without_quotes(word: String) -> String {
-    let inner = |quote: char| word.strip_prefix(quote)?.strip_suffix(quote);
+    let inner = |quote: char| word.strip_circumfix(quote, quote);
     match inner('"').or(inner('\'')) {
         Some(inner) => format!(" {inner} "),
         None => word,

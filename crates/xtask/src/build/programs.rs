@@ -387,13 +387,7 @@ if (program) await __wbg_init({{ module_or_path: program }});\n",
     /// through its table.
     fn with_parts(mut self, parts: Parts) -> Result<BoundProgram> {
         let from = format!(" from \"{}\"\n", LOADER);
-        let imported = |line: &str| {
-            Some(
-                line.strip_prefix("import * as ")?
-                    .strip_suffix(&from)?
-                    .to_string(),
-            )
-        };
+        let imported = |line: &str| Some(line.strip_circumfix("import * as ", &from)?.to_string());
         let lines = self.js.split_inclusive('\n');
         let (imports, rest): (Vec<_>, Vec<_>) = lines.partition(|line| imported(line).is_some());
         ensure!(!imports.is_empty(), "the program loads no parts");

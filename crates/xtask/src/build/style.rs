@@ -147,9 +147,7 @@ fn read(path: &Path) -> Result<String> {
 }
 
 fn imported(line: &str) -> Option<&str> {
-    line.trim()
-        .strip_prefix("@import url(\"")?
-        .strip_suffix("\");")
+    line.trim().strip_circumfix("@import url(\"", "\");")
 }
 
 #[cfg(test)]

@@ -178,6 +178,7 @@ impl Run {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn after(run: &mut Run) -> ClusterStatus {
         while !run.has_settled(run.last()) {
@@ -210,7 +211,7 @@ mod tests {
         let nodes = run.nodes(run.last());
         assert!(nodes.iter().all(|node| node.role != Some(Role::Leader)));
         run.toggle(run.last(), killed);
-        assert!(matches!(after(&mut run), ClusterStatus::HasLeader { .. }));
+        assert_matches!(after(&mut run), ClusterStatus::HasLeader { .. });
     }
 
     #[test]

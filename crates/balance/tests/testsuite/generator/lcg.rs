@@ -14,8 +14,5 @@ fn the_numbers_of_the_formula_come_out() {
 fn the_low_three_bits_repeat_after_eight_numbers() {
     let mut generator = Lcg::seeded(99);
     let low: Vec<u32> = (0..32).map(|_| generator.next_u31() % 8).collect();
-    assert!(
-        low.chunks_exact(8).all(|eight| eight == &low[..8]),
-        "{low:?}"
-    );
+    assert!(low.chunks(8).all(|eight| eight == &low[..8]), "{low:?}");
 }

@@ -59,7 +59,7 @@ fn only_the_assets_that_the_course_uses_are_shipped() {
     let programs = |toml| {
         let site = site(&[(TOML, toml)]);
         let paths = site.paths().into_iter();
-        let names = paths.filter_map(|path| path.strip_prefix("assets/")?.strip_suffix(".wasm"));
+        let names = paths.filter_map(|path| path.strip_circumfix("assets/", ".wasm"));
         names.collect::<Vec<_>>().join(" ")
     };
     assert_eq!(programs(""), "export home page shuffle");

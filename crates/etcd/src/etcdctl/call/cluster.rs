@@ -196,8 +196,8 @@ impl Execution<'_> {
         }
         let reply = self.request(ApiRequest::Alarm(AlarmRequest::default()))?;
         // From 3.5 on the list has a header.
-        let header =
-            Some(reply.header).filter(|_| name == "alarm list" && printer.version >= Version::V3_5);
+        let has_header = name == "alarm list" && printer.version >= Version::V3_5;
+        let header = has_header.then_some(reply.header);
         let mut found = alarms_of(reply.body);
         if name == "alarm disarm" {
             let armed = std::mem::take(&mut found);

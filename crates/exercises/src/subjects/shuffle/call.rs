@@ -225,9 +225,7 @@ impl Call {
             values.truncate(script.values.len());
         }
         let values = slice("int", &values);
-        let listed = values
-            .strip_prefix("[]int{")
-            .and_then(|rest| rest.strip_suffix('}'));
+        let listed = values.strip_circumfix("[]int{", '}');
         let arguments = listed.map_or_else(|| format!("{values}..."), str::to_owned);
         format!(
             "fake.{}({arguments})",

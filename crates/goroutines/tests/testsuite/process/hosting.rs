@@ -1,6 +1,7 @@
 //! Requests, tasks, endings, and what the host can see.
 
 use goroutines::{Cause, Datum, Limit, Process, ProcessOptions, Stop, Value, internal};
+use std::assert_matches;
 
 use super::{MILLISECOND, Run, SECOND, lines, module, program, run};
 
@@ -26,8 +27,8 @@ fn a_call_blocks_until_the_host_answers() {
     );
     process.answer(task, 9, b"yes");
     process.answer(task, 10, b"again");
-    assert!(matches!(process.run(SECOND), Stop::Printed { text, .. } if text == "9 yes true\n"));
-    assert!(matches!(process.run(SECOND), Stop::Request(_)));
+    assert_matches!(process.run(SECOND), Stop::Printed { text, .. } if text == "9 yes true\n");
+    assert_matches!(process.run(SECOND), Stop::Request(_));
 }
 
 #[test]
@@ -123,7 +124,7 @@ fn inspecting_follows_pointers_and_shortens() {
     let entry = (Datum::Text("a".into()), Datum::Bool(true));
     assert_eq!(fields[0], ("mu".into(), Datum::Other("free".into())));
     assert_eq!(fields[1].1, Datum::Other("*app.T".into()));
-    assert!(matches!(&fields[2].1, Datum::List(100, last) if last.len() == 32));
+    assert_matches!(&fields[2].1, Datum::List(100, last) if last.len() == 32);
     assert_eq!(fields[3].1, Datum::Bytes(9));
     assert_eq!(fields[4].1, Datum::Map(1, vec![entry]));
     assert_eq!(process.inspect("other"), Datum::Nil);
@@ -136,7 +137,7 @@ fn the_clock_starts_where_the_host_says() {
     let mut process = Process::new(&program, options.clock_offset(7 * MILLISECOND));
     assert_eq!(process.run(0), Stop::Idle(Some(SECOND + MILLISECOND)));
     let stop = process.run(SECOND + MILLISECOND);
-    assert!(matches!(stop, Stop::Printed { text, .. } if text == "1008\n"));
+    assert_matches!(stop, Stop::Printed { text, .. } if text == "1008\n");
 }
 
 #[test]

@@ -86,7 +86,7 @@ impl Parser<'_> {
 
 /// The elements of an array such as `{1,"a b",NULL}`.
 fn elements(text: &str) -> Option<Vec<Expr>> {
-    let mut rest = text.trim().strip_prefix('{')?.strip_suffix('}')?.trim();
+    let mut rest = text.trim().strip_circumfix('{', '}')?.trim();
     let mut items = Vec::new();
     while !rest.is_empty() {
         let (item, tail) = match rest.strip_prefix('"') {

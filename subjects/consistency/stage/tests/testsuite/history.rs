@@ -2,6 +2,7 @@
 
 test_kit::stage_tests!(consistency_stage::HistoryStage, WORDS);
 
+use std::assert_matches;
 /// The words of the commands, which name operations and which `help` lists.
 const WORDS: &[&str] = &[
     "read",
@@ -40,7 +41,7 @@ fn making_a_read_return_the_old_value_breaks_linearizability() {
         world.apply(&line.parse().unwrap()).unwrap();
     }
     let verdict = world.finding().unwrap().verdict();
-    assert!(matches!(verdict, Verdict::NotLinearizable(..)));
+    assert_matches!(verdict, Verdict::NotLinearizable(..));
 }
 
 /// Each selectable area in `html`, with its ID and its left and right edge.

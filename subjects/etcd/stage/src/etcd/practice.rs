@@ -65,7 +65,8 @@ fn history(dice: &mut Dice, level: u8) -> (Rehearsal<EtcdWorld>, Vec<Version>) {
     for (revision, letter) in (2..).zip('A'..).take(writes) {
         let key = dice.pick(&KEYS[..keys]);
         let exists = visible(&versions, key, revision).is_some_and(|it| it.value.is_some());
-        let value = Some(letter).filter(|_| !(level > 1 && exists && dice.one_in(2)));
+        let deletes = level > 1 && exists && dice.one_in(2);
+        let value = (!deletes).then_some(letter);
         rehearsal.run(&value.map_or(format!("del {key}"), |value| format!("put {key} {value}")));
         versions.push(Version {
             key,

@@ -123,7 +123,7 @@ fn rule(program: &str) -> Option<Rule<'_>> {
         rule.comparison = Some((whole(left)?, modulus, sign.unwrap_or("!="), whole(right)?));
     }
     if !rest.trim().is_empty() {
-        let action = rest.trim().strip_prefix('{')?.strip_suffix('}')?;
+        let action = rest.trim().strip_circumfix('{', '}')?;
         rest = action.trim().strip_prefix("print")?.trim_end_matches(';');
         while !rest.trim().is_empty() && rule.printed.len() <= ITEMS_MAX {
             let comma = rest.trim_start().strip_prefix(',');

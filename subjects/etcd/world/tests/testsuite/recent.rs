@@ -1,6 +1,7 @@
 //! The recent calls and compactions, which the panels show.
 
 use lesson::World;
+use std::assert_matches;
 
 use etcd_world::etcd::{EtcdWorld, Operation};
 
@@ -22,8 +23,8 @@ fn calls_say_who_read_what_and_whether_a_comparison_held() {
         (calls[1].terminal.as_deref(), calls[1].revision),
         (Some("a"), 2)
     );
-    assert!(matches!(&calls[1].operation, Operation::Get(it) if *it.key == *b"k"));
-    assert!(matches!(calls[2].operation, Operation::Txn(_, false)));
+    assert_matches!(&calls[1].operation, Operation::Get(it) if *it.key == *b"k");
+    assert_matches!(calls[2].operation, Operation::Txn(_, false));
     assert_eq!(after(&["get k"; 40]).calls().count(), 16);
 }
 

@@ -4,6 +4,7 @@ use lesson::{Lang, Player};
 use load_stage::{LoadStage, OverloadStage};
 use load_world::load::{Event, LoadWorld};
 use stage_kit::{Frame, Painter, Scene, Stage, View};
+use std::assert_matches;
 use test_kit::script;
 use test_kit::stages::internal::after_first_action;
 
@@ -19,7 +20,7 @@ fn a_paused_server_builds_a_queue_unless_the_balancer_looks() {
 fn removing_a_server_remaps_more_clients_under_modulo_than_on_a_ring() {
     let player = after_first_action::<LoadStage>("a hash\nb consistent-hash", "b8");
     let events = player.branch().log().last().expect("it ran").events();
-    assert!(matches!(events, [Event::Moved(8, [Some(874), Some(125)])]));
+    assert_matches!(events, [Event::Moved(8, [Some(874), Some(125)])]);
 }
 
 #[test]

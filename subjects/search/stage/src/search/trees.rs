@@ -133,9 +133,7 @@ fn in_dsl(body: &Json, pointer: &str) -> String {
         }
         None => {
             let line = json.compact();
-            let inner = line
-                .strip_prefix('{')
-                .and_then(|line| line.strip_suffix('}'));
+            let inner = line.strip_circumfix('{', '}');
             let short = inner.unwrap_or(&line).replace('"', "");
             // Shorten `{field: {query: 1}}` to the equivalent `{field: 1}`.
             match (short.split_once("{query: "), short.strip_suffix("}}")) {

@@ -7,15 +7,13 @@ use shuffle_world::script::Ruling;
 use shuffle_world::script::internal::{
     Findings, Opened, Sandbox, SandboxReply, SandboxRequest, SandboxStatus, judging, open,
 };
+use std::assert_matches;
 
 fn opened(status: SandboxStatus) -> Sandbox {
     let Ok(Opened::JavaScript(sandbox)) = open("Math.random()", &mut Findings::default()) else {
         panic!("it is JavaScript")
     };
-    assert!(matches!(
-        sandbox.take_request(),
-        Some(SandboxRequest::Open { .. })
-    ));
+    assert_matches!(sandbox.take_request(), Some(SandboxRequest::Open { .. }));
     assert!(sandbox.is_waiting() && sandbox.opened().is_none());
     sandbox.receive(SandboxReply::Status(status));
     sandbox

@@ -53,7 +53,7 @@ fn blanks<'a>(pattern: &str, name: &'a str) -> Option<Vec<&'a str>> {
     let [start, middle @ .., end] = &parts[..] else {
         return (pattern == name).then(Vec::new);
     };
-    let mut rest = name.strip_prefix(start)?.strip_suffix(end)?;
+    let mut rest = name.strip_circumfix(start, end)?;
     let mut blanks = Vec::new();
     for part in middle {
         let (blank, after) = rest.split_once(part)?;

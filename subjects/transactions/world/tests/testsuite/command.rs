@@ -1,5 +1,6 @@
 //! Remarks in a script.
 
+use std::assert_matches;
 use transactions::script;
 use transactions::script::Malformed;
 
@@ -10,14 +11,8 @@ fn a_remark_stops_no_script_and_can_be_stored() {
     let text = "BEGIN;\n-- B: COMMIT;\nSELECT 1;\nelsewhere, my colleague types:\nCOMMIT;";
     let parse = |range: std::ops::Range<usize>| text[range].parse::<Command>().unwrap();
     let commands = Vec::from_iter(script::commands(text).into_iter().map(parse));
-    assert!(matches!(
-        commands[1],
-        Command::Remark(Malformed::CommentedStep, _)
-    ));
-    assert!(matches!(
-        commands[4],
-        Command::Remark(Malformed::OneSession, _)
-    ));
+    assert_matches!(commands[1], Command::Remark(Malformed::CommentedStep, _));
+    assert_matches!(commands[4], Command::Remark(Malformed::OneSession, _));
     for command in commands {
         assert_eq!(command.to_string().parse::<Command>().unwrap(), command);
     }

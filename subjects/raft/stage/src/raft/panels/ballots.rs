@@ -180,10 +180,10 @@ impl Ballot {
             titles: vec![title, short, format!("n{candidate}")],
             seats: self.voters.len(),
             // A joint configuration needs two majorities, which one frame cannot show.
-            needed: Some(self.needed()).filter(|_| !is_joint),
+            needed: (!is_joint).then(|| self.needed()),
             yes: self.granted.clone(),
             no: self.rejected.iter().chain(silent).copied().collect(),
-            source: Some(candidate).filter(|_| !self.is_initial),
+            source: (!self.is_initial).then_some(candidate),
         }
     }
 }

@@ -45,12 +45,7 @@ pub(in crate::raft) fn draw(frame: &Frame<RaftWorld>) -> Picture {
             format!("tie in term {term}"),
             format!("任期 {term} 同时超时"),
         );
-        shapes.push(lanes.alarm(
-            format!("tie-{tick}"),
-            tick,
-            tick,
-            Some(words).filter(|_| has_room),
-        ));
+        shapes.push(lanes.alarm(format!("tie-{tick}"), tick, tick, has_room.then_some(words)));
         labelled = if has_room { lanes.x(tick) } else { labelled };
     }
     if let Some((start, end)) = overlap.filter(|it| it.1 >= lanes.first) {
