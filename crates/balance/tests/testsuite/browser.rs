@@ -27,8 +27,8 @@ fn runs_count_the_same_natively_and_in_webassembly() {
     let mut digest = Digest(0xcbf2_9ce4_8422_2325);
     for seed in 0..1_000 {
         let n = [2, 3, 7, 7, 8, 13, 52, 100, 6][seed as usize % 9];
-        let generator = Kind::ALL[seed as usize / 7 % 5];
-        let shuffle = Shuffle::all(n)[seed as usize % 7];
+        let generator = Kind::ALL[seed as usize / 8 % 5];
+        let shuffle = Shuffle::all(n)[seed as usize % 8];
         let mut run = Run::new(Settings {
             shuffle,
             n,
@@ -46,7 +46,7 @@ fn runs_count_the_same_natively_and_in_webassembly() {
             .flatten()
             .for_each(|&count| digest.take(count));
     }
-    assert_eq!(digest.0, 0x681c_63ee_2c66_7ccd, "{:#018x}", digest.0);
+    assert_eq!(digest.0, 0xf786_2570_ae25_d0ff, "{:#018x}", digest.0);
 }
 
 /// Additions, multiplications and divisions only: the last bit is the same too.
@@ -55,7 +55,7 @@ fn runs_count_the_same_natively_and_in_webassembly() {
 fn exact_chances_have_the_same_bits_natively_and_in_webassembly() {
     let mut digest = Digest(0xcbf2_9ce4_8422_2325);
     for n in [2, 3, 7, 10, 31, 100] {
-        for shuffle in Shuffle::all(n).into_iter().take(7) {
+        for shuffle in Shuffle::all(n) {
             digest.take_all(
                 &exact::position_matrix(shuffle, n)
                     .expect("within the limits")
@@ -69,5 +69,5 @@ fn exact_chances_have_the_same_bits_natively_and_in_webassembly() {
         }
         digest.take(exact::stay_probability(n, 231).to_bits());
     }
-    assert_eq!(digest.0, 0x7837_a110_0dd6_3a42, "{:#018x}", digest.0);
+    assert_eq!(digest.0, 0x06fa_8090_8fb2_4b1a, "{:#018x}", digest.0);
 }
