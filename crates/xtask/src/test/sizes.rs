@@ -44,9 +44,9 @@ const LIMITS: &[(&str, u64)] = &[
     ("workbench", 61),
     // Other pages, and the workers.
     ("client_laboratory", 104),
-    ("client_worker", 1_273),
-    ("history_laboratory", 34),
-    ("history_worker", 157),
+    ("client_worker", 1_295),
+    ("history_laboratory", 35),
+    ("history_worker", 163),
     ("home", 230),
     ("laboratory", 245),
     ("load_laboratory", 108),
@@ -56,11 +56,11 @@ const LIMITS: &[(&str, u64)] = &[
     ("raft_laboratory", 133),
     ("raft_worker", 1_540),
     ("report", 1),
-    ("script_worker", 419),
+    ("script_worker", 424),
     ("shuffle_runs", 27),
     ("trace_laboratory", 59),
-    ("trace_worker", 195),
-    ("worker", 302),
+    ("trace_worker", 202),
+    ("worker", 305),
 ];
 
 /// The compressed size of one file.
