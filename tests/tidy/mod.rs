@@ -7,15 +7,12 @@ use std::process::Command;
 
 mod dependencies;
 mod engines;
-mod enums;
-mod exports;
 mod imports;
 mod pages;
 mod panels;
 mod portable;
 mod profiles;
 mod readme;
-mod released;
 mod source;
 mod styles;
 mod subjects;

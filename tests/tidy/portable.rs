@@ -2,15 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use super::source::SOURCES;
-use super::{files, shown};
+use super::{files, read, shown, source};
 
 #[test]
 fn only_one_module_lists_folders() {
     let lists = |code: &str| code.contains("read_dir") || code.contains("walkdir");
-    let listing = SOURCES.iter().filter(|(_, source)| lists(&source.code));
+    let listing = ["crates", "subjects", "tests", "web"]
+        .into_iter()
+        .flat_map(|folder| files(folder, ".rs"))
+        // Some npm packages ship Rust.
+        .filter(|file| !file.iter().any(|name| name == "node_modules"))
+        .filter(|file| lists(&source::code(&read(file))));
     assert_eq!(
-        Vec::from_iter(listing.map(|(file, _)| file)),
+        Vec::from_iter(listing.map(|file| shown(&file))),
         ["crates/folders/src/internal.rs"],
         "use `folders::internal`, which skips hidden files and editors' backups"
     );
