@@ -3,6 +3,9 @@
 // Chromium's headless shell is preferred: it is the same engine, and opens a page in half the time.
 
 import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { chromium, firefox } from 'playwright-core';
 
 const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--disable-quic', '--no-first-run',
@@ -20,7 +23,11 @@ export function launch(more = [], { hasBackForwardCache = false } = {}) {
 
 // Drives a stock Firefox over WebDriver BiDi. Playwright's default protocol needs a patched build.
 export function launchFirefox() {
-  return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.FIREFOX ?? which('firefox-esr', 'firefox') });
+  // As root, Firefox refuses to start with another user's HOME, which is what a container on GitHub has.
+  const home = mkdtempSync(join(tmpdir(), 'firefox-'));
+  process.once('exit', () => rmSync(home, { recursive: true, force: true, maxRetries: 3 }));
+  const executablePath = process.env.FIREFOX ?? which('firefox-esr', 'firefox');
+  return firefox.launch({ channel: 'moz-firefox', executablePath, env: { ...process.env, HOME: home } });
 }
 
 export class Stalled extends Error {}

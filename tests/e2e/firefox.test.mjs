@@ -3,6 +3,9 @@
 
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
+import { chownSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { exitSoon } from './browser.mjs';
 import { supervisedFirefox } from './firefox.mjs';
 import { host } from './host.mjs';
@@ -18,6 +21,19 @@ after(async () => {
   await firefox.close();
   exitSoon();
   await site?.stop();
+});
+
+// It comes first, because the first test launches the browser that the others share.
+test('Firefox starts with another user’s HOME, as in a container on GitHub', async () => {
+  using foreign = mkdtempDisposableSync(join(tmpdir(), 'foreign-'));
+  if (process.getuid?.() === 0) chownSync(foreign.path, 1001, 1001);
+  const { HOME } = process.env;
+  process.env.HOME = foreign.path;
+  try {
+    assert.ok(await firefox.run((browser) => browser.isConnected()));
+  } finally {
+    process.env.HOME = HOME;
+  }
 });
 
 // One window of a browser goes from page to page, as a learner's does. Each new one costs seconds.
