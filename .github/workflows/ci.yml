@@ -27,4 +27,6 @@ jobs:
           node-version: 26
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
+      # Without it, `.ci/run` would pass with advisories and licences unchecked.
+      - run: cargo install --locked cargo-deny
       - run: .ci/run

@@ -173,6 +173,14 @@ fn nothing_names_the_machine_it_was_written_on() {
     }
 }
 
+/// A run passes without `cargo deny`, because it takes minutes to compile. A release must not.
+#[test]
+fn the_workflow_installs_the_check_of_advisories_and_licences() {
+    let workflow = read(".github/workflows/ci.yml");
+    let (set_up, _) = workflow.split_once("- run: .ci/run").expect("it runs CI");
+    assert!(set_up.contains("run: cargo install --locked cargo-deny"));
+}
+
 #[test]
 fn a_link_into_another_project_names_a_tag_or_a_commit() {
     let moving = ["main", "master", "trunk", "develop", "unstable"];
