@@ -121,12 +121,12 @@ fn lost_work(was: &Recorded, now: &Page) -> Vec<String> {
 
 fn lost_forks(was: &Recorded, now: &Page) -> Vec<String> {
     let mut lost = Vec::new();
-    let mut left: Vec<_> = now.player.branches().iter().enumerate().collect();
+    let mut left: Vec<_> = now.own_player.branches().iter().enumerate().collect();
     for Fork { name, run } in &was.runs {
         let is_kept = take(&mut left, |(index, branch)| {
             let wanted = run.iter().filter(|command| !is_named(now, command));
             name.as_ref().is_none_or(|name| name == branch.name())
-                && missing_command(wanted, &now.commands(*index)).is_none()
+                && missing_command(wanted, &now.commands(&now.own_player, *index)).is_none()
         });
         if !is_kept {
             lost.push(format!("no branch has {run:?}, named {name:?}"));
@@ -159,7 +159,8 @@ fn run_differences(was: &Recorded, now: &Page, form: Form) -> Vec<String> {
     if was.run.is_empty() && may_differ && typed.any(|line| is_named(now, line)) {
         return Vec::new();
     }
-    if let Some(lost) = missing_command(&was.run, &now.commands(now.player.current())) {
+    if let Some(lost) = missing_command(&was.run, &now.commands(&now.player, now.player.current()))
+    {
         if may_differ && is_named(now, lost) {
             return Vec::new();
         }

@@ -10,10 +10,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use lesson::{Lesson, Link, Notebook};
+use lesson::{Lesson, Notebook};
 use serde::Deserialize;
 use serde_json::Value;
-use web::lesson_page::state::Message;
 use web::site::notebook::WholeNotebook;
 
 use compare::{Recorded, differences};
@@ -41,34 +40,43 @@ enum Form {
     Notebook,
 }
 
-impl Entry {
-    /// Each form that holds the work of a page, as the messages that the page sends on opening it.
-    fn items(&self, folder: &Path, path: &str, lesson: &Lesson) -> Vec<(Form, Vec<Message>)> {
-        let link = |hash: &str| {
-            // Notes may follow the run.
-            let hash = hash.split('&').next().unwrap_or_default();
-            let link = Link::decode(hash, &[&lesson.world]).expect("the link decodes");
-            Message::OpenLink(Rc::new(link))
-        };
-        let mut items = Vec::new();
-        if let Some(hash) = &self.link {
-            items.push((Form::Link, vec![link(hash)]));
+/// The work of a page in one form: a link's hash, or a notebook.
+enum Item<'a> {
+    Link(&'a str),
+    Embed(&'a str),
+    Storage(Notebook),
+    Notebook(Notebook),
+}
+
+impl Item<'_> {
+    fn form(&self) -> Form {
+        match self {
+            Item::Link(_) => Form::Link,
+            Item::Embed(_) => Form::Embed,
+            Item::Storage(_) => Form::Storage,
+            Item::Notebook(_) => Form::Notebook,
         }
+    }
+}
+
+impl Entry {
+    /// Each form that holds the work of a page.
+    fn items(&self, folder: &Path, path: &str, lesson: &Lesson) -> Vec<Item<'_>> {
+        let mut items = Vec::from_iter(self.link.as_deref().map(Item::Link));
         if let Some(address) = &self.embed {
             let hash = address.strip_prefix(web::frame::QUERY);
             let hash = hash.expect("the query still asks for an embedded run");
-            items.push((Form::Embed, vec![link(hash), Message::Embed]));
+            items.push(Item::Embed(hash));
         }
         if let Some(stored) = &self.stored {
             let json = &stored[&format!("lockstep.work.{}", lesson.id)];
             let work = serde_json::from_str(json).expect("the stored work parses");
-            items.push((Form::Storage, vec![Message::Open(Rc::new(work))]));
+            items.push(Item::Storage(work));
         }
         if let Some(name) = &self.notebook
             && !self.not_in_notebook.iter().any(|left| left == path)
         {
-            let work = import(&folder.join(name), &lesson.id);
-            items.push((Form::Notebook, vec![Message::Open(Rc::new(work))]));
+            items.push(Item::Notebook(import(&folder.join(name), &lesson.id)));
         }
         items
     }
@@ -98,8 +106,10 @@ fn open(folder: &Path, json: &str) -> (usize, Vec<String>) {
     for (path, was) in pages.filter(|(_, was)| was.get("cells").is_some()) {
         let was = Recorded::deserialize(was).expect("the recording parses");
         let (lesson, lang) = page::at(path);
-        let items = entry.items(folder, path, &lesson);
-        for (form, now) in page::open(lesson, lang, items) {
+        let lesson = Rc::new(lesson);
+        for item in entry.items(folder, path, &lesson) {
+            let form = item.form();
+            let now = page::open(&lesson, lang, item);
             opened += 1;
             let mut found = differences(&was, &now, form);
             let is_quiet = !now.has_asked && now.sheet.changed.is_empty();

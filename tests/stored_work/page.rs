@@ -1,24 +1,24 @@
-//! Opens work with the state of the lesson page, and reads what the page would show.
+//! Opens work with the lesson page's own model, and reads what the page would show.
 
 use std::rc::Rc;
 
 use charts::Description;
 use lesson::internal::AnyPlayer;
 use lesson::{Answer, Block, Lang, Lesson, Staging};
-use stage_kit::{Frame, Painter, Scene, View};
-use web::lesson_page::Script;
-use web::lesson_page::state::{Conflict, Message, NotebookState, Progress, State, Status};
+use notebook::internal::{Conflict, NotebookState, OpenEvent, PlayerEvent, Session, Status};
 use web::site::reference::gather::blank;
-use web::stages::{Stage, Visitor, with_stage};
 
-use super::Form;
+use super::Item;
 use crate::book::{BOOK, FILES};
 
 /// A page on which work has been opened.
 pub(super) struct Page {
     pub lang: Lang,
     pub sheet: NotebookState,
+    /// The run on the stage, which may be a figure's.
     pub player: AnyPlayer,
+    /// The learner's run, with its forks.
+    pub own_player: AnyPlayer,
     pub caption: String,
     pub description: Description,
     /// The IDs of the items on the stage.
@@ -44,8 +44,8 @@ impl Page {
     }
 
     /// The commands of a branch as its share link spells them, with `!` before a refused one.
-    pub(super) fn commands(&self, branch: usize) -> Vec<String> {
-        let mut player = self.player.clone();
+    pub(super) fn commands(&self, player: &AnyPlayer, branch: usize) -> Vec<String> {
+        let mut player = player.clone();
         player.switch(branch);
         let actions = player.link(self.sheet.lesson.seed).actions.into_iter();
         let mark = |is_refused| if is_refused { "!" } else { "" };
@@ -72,110 +72,49 @@ pub(super) fn at(address: &str) -> (Lesson, Lang) {
     (lesson.expect("the address still has a page").clone(), lang)
 }
 
-/// Opens each item on a fresh page.
-pub(super) fn open(
-    lesson: Lesson,
-    lang: Lang,
-    items: Vec<(Form, Vec<Message>)>,
-) -> Vec<(Form, Page)> {
-    let lesson = Rc::new(lesson);
-    let visitor = Open {
-        lesson: lesson.clone(),
-        lang,
-        items,
-    };
-    with_stage(&lesson.world, visitor).expect("the world has a stage")
-}
-
-struct Open {
-    lesson: Rc<Lesson>,
-    lang: Lang,
-    items: Vec<(Form, Vec<Message>)>,
-}
-
-impl Visitor for Open {
-    type Out = Vec<(Form, Page)>;
-
-    // This is compiled for every stage, so it uses loops: iterator adapters would be compiled again with it.
-    fn run<R: Stage>(self) -> Self::Out {
-        let script = Script::<R::World>::of(&self.lesson);
-        let mut pages = Vec::new();
-        for (form, messages) in self.items {
-            let mut state = State::new(self.lesson.clone(), script.clone());
-            for message in messages {
-                state.update(message);
-            }
-            let has_asked = state.sheet.question.is_some();
-            // "Keep mine", if the lesson has changed a cell that the learner edited.
-            if let Some(Conflict::Updated(work)) = state.sheet.question.clone() {
-                state.update(Message::Keep(work));
-            }
-            while let Some(background) = state.errand.clone() {
-                while background.advance() == Progress::More {}
-                state.update(Message::Ran(0.0));
-            }
-            pages.push((form, read::<R>(&state, self.lang, has_asked)));
+/// Opens an item on a fresh page.
+pub(super) fn open(lesson: &Rc<Lesson>, lang: Lang, item: Item) -> Page {
+    let renderer = web::prerender::renderer(&lesson.world).expect("the world has a stage");
+    // A playground has no file.
+    let staging = FILES.get(&lesson.file).map(|source| Staging::parse(source));
+    let page = renderer.open(lesson, &staging.unwrap_or_default());
+    match item {
+        Item::Link(hash) => page.open_link(hash),
+        Item::Embed(hash) => {
+            page.open_link(hash);
+            page.send(PlayerEvent::Embed);
         }
-        pages
+        Item::Storage(work) => page.send(OpenEvent::Open(Rc::new(work))),
+        Item::Notebook(work) => page.send(OpenEvent::Import(Rc::new(work))),
     }
-}
-
-fn read<R: Stage>(state: &State<R::World>, lang: Lang, has_asked: bool) -> Page {
-    let world = state.player.world();
-    let last = state.player.events();
-    let log = &state.player.branch().log()[..state.player.position()];
-    let player = AnyPlayer::of(&state.player).clone();
-    let view = view(
-        &state.sheet.lesson,
-        &player,
-        R::playground_panel(world, log),
-    );
-    let scene = Scene {
-        world,
-        last,
-        lang,
-        pointed: None,
-        on_point: (|_| ()).into(),
-        on_act: None,
-        id: "a",
-    };
-    let still = Painter::new(R::draw, R::PANELS).paint(&view, Frame::at_rest(scene, log));
-    let mut points = Vec::new();
-    for point in R::points(world, lang) {
-        points.push(point.id);
+    let question = page.model().own().notebook_state.question.clone();
+    let has_asked = question.is_some();
+    // "Keep mine", if the lesson has changed a cell that the learner edited.
+    if let Some(Conflict::Updated(work)) = question {
+        page.send(OpenEvent::Keep(work));
     }
-    let mut outputs = vec![String::new(); state.sheet.cells.len()];
-    for (cell, output) in outputs.iter_mut().enumerate() {
-        if state.status(cell) != Status::Edited && state.sheet.cells[cell].failure.is_none() {
-            for entry in state.done(cell) {
-                *output += &(entry.told(lang) + "\n");
-            }
-        }
-    }
+    let model = page.model();
+    let own = model.own();
+    let cells = 0..own.notebook_state.cells.len();
     Page {
         lang,
-        sheet: state.sheet.clone(),
-        player,
-        caption: still.caption,
-        description: R::description(world, last, lang),
-        points,
-        outputs,
+        sheet: own.notebook_state.clone(),
+        player: model.shown().player.clone(),
+        own_player: own.player.clone(),
+        caption: page.picture(lang).caption,
+        description: page.description(lang),
+        points: page.points(lang),
+        outputs: cells.map(|cell| output(own, cell, lang)).collect(),
         has_asked,
     }
 }
 
-/// The panel of a playground, or the panels of the latest step that names any.
-fn view(lesson: &Lesson, player: &AnyPlayer, playground_panel: Option<&str>) -> View {
-    let mut view = View::default();
-    if lesson.is_blank() {
-        view.panels.extend(playground_panel.map(str::to_owned));
-        return view;
+/// The output under a cell.
+fn output(session: &Session, cell: usize, lang: Lang) -> String {
+    let has_failed = session.notebook_state.cells[cell].failure.is_some();
+    if has_failed || session.status(cell) == Status::Edited {
+        return String::new();
     }
-    let staging = Staging::parse(&FILES[&lesson.file]);
-    let branch = player.branch();
-    let begun = &branch.steps()[..branch.steps_begun(player.position())];
-    if let Some(focus) = begun.iter().rev().find_map(|step| staging.of(&step.name)) {
-        view.panels.clone_from(&focus.panels);
-    }
-    view
+    let entries = session.player.branch().log().range(session.done(cell));
+    entries.map(|entry| entry.output(lang) + "\n").collect()
 }

@@ -57,6 +57,8 @@ pub use crate::site::search::lessons::{lesson_entries, term_names};
 pub use crate::lesson_page::playground::data::{blank_lesson, playground_title, starters, titled};
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub use crate::lesson_page::headless::HeadlessPage;
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub use crate::lesson_page::survey::{Survey, SurveyedAnswer, SurveyedFigure};
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]

@@ -1,4 +1,4 @@
-//! Grading, on notebooks that the lesson page's own state exports.
+//! Grading, on notebooks that the lesson page's own model exports.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,20 +7,20 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 use course::grade::{MAX_FILE_BYTES, Mark, Report, Row, TIME_LIMIT, grade, is_report};
-use labs::cluster::ClusterWorld;
-use labs::shuffle::ShuffleWorld;
-use labs::worlds::{self, Task};
+use labs::worlds;
 use lesson::{
-    Block, Book, Challenge, ChallengeKind, Lesson, Notebook, SavedAttempt, Sentence, World,
+    Block, Book, Challenge, ChallengeKind, Lesson, Notebook, SavedAttempt, Sentence, Staging,
 };
-use web::lesson_page::Script;
-use web::lesson_page::state::{GuideMessage, Input, Message, Progress, State};
+use notebook::internal::{
+    CellEvent, ChallengeEvent, ClockEvent, GuideMessage, Input, OpenEvent, PlaygroundEvent,
+};
+use shell::internal::HeadlessPage;
 
 fn root() -> &'static Path {
     Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
 }
 
-static BOOK: LazyLock<Book> = LazyLock::new(|| {
+static FILES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     let folder = root().join("lessons");
     let mut files = BTreeMap::new();
     for file in folders::internal::files(&folder).unwrap() {
@@ -28,8 +28,10 @@ static BOOK: LazyLock<Book> = LazyLock::new(|| {
             files.insert(folders::internal::relative(&folder, &file), text);
         }
     }
-    Book::read(&files).expect("our lessons parse")
+    files
 });
+
+static BOOK: LazyLock<Book> = LazyLock::new(|| Book::read(&FILES).expect("our lessons parse"));
 
 fn lesson(id: &str) -> &'static Lesson {
     let mut all = BOOK.lessons.iter().chain(&BOOK.retired).map(|[it, _]| it);
@@ -49,43 +51,54 @@ fn solution(challenge: &Challenge) -> &str {
     solution
 }
 
-fn open<W: World>(lesson: &Lesson) -> State<W> {
-    State::new(Rc::new(lesson.clone()), Script::of(lesson))
+fn open(lesson: &Lesson) -> HeadlessPage {
+    let renderer = web::prerender::renderer(&lesson.world).expect("the world has a stage");
+    renderer.open(
+        &Rc::new(lesson.clone()),
+        &Staging::parse(&FILES[&lesson.file]),
+    )
+}
+
+fn work(page: &HeadlessPage) -> Notebook {
+    page.model().own().notebook()
+}
+
+fn markdown(page: &HeadlessPage) -> String {
+    work(page).to_markdown(&page.model().own().notebook_state.lesson)
 }
 
 /// Answers a challenge as a student does, and returns whether the page shows it as solved.
-fn submit<W: World>(page: &mut State<W>, challenge: &Challenge, answer: &str) -> bool {
+fn submit(page: &HeadlessPage, challenge: &Challenge, answer: &str) -> bool {
     let id = &challenge.id;
-    if page.sheet.lesson.laboratory {
-        page.update(Message::Guide(GuideMessage::Start(id.clone())));
-        for at in W::commands(answer) {
+    let attempt = || page.model().own().notebook_state.attempts[id].clone();
+    if page.model().own().notebook_state.lesson.laboratory {
+        page.send(PlaygroundEvent::Guide(GuideMessage::Start(id.clone())));
+        let commands = page.model().own().world_type().commands(answer);
+        for at in commands {
             let text = format!("{}\n", &answer[at]);
-            page.update(Message::Enter(Rc::new(Input { text, client: None })));
-            while let Some(run) = page.errand.clone() {
-                while run.advance() == Progress::More {}
-                page.update(Message::Ran(0.0));
-            }
-            page.update(Message::Elapse(200));
+            page.send(PlaygroundEvent::Enter(Rc::new(Input {
+                text,
+                client: None,
+            })));
+            page.send(ClockEvent::Pass(1.0));
         }
-        page.update(Message::Guide(GuideMessage::Judge));
+        page.send(PlaygroundEvent::Guide(GuideMessage::Judge));
     } else {
-        page.update(Message::EditAttempt(id.clone(), answer.to_owned()));
-        page.update(Message::Try(id.clone()));
+        page.send(ChallengeEvent::EditAttempt(id.clone(), answer.to_owned()));
+        page.send(ChallengeEvent::Try(id.clone()));
     }
-    if page.sheet.attempts[id].judging.is_some()
+    if attempt().judging.is_some()
         && let Ok(lines) = worlds::judge(&lesson::exercise::submission(challenge, answer))
     {
         // The worker takes its time, and the student types on.
-        page.update(Message::EditAttempt(
+        page.send(ChallengeEvent::EditAttempt(
             id.clone(),
             "let unfinished".to_owned(),
         ));
-        page.update(Message::Judged(
-            id.clone(),
-            lines.into_iter().map(Sentence::from).collect(),
-        ));
+        let lines = lines.into_iter().map(Sentence::from).collect();
+        page.send(ChallengeEvent::Judged(id.clone(), lines));
     }
-    page.sheet.attempts[id].solved
+    attempt().solved
 }
 
 fn grade_files(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> Report {
@@ -114,42 +127,27 @@ fn mark(report: &Report, file: &str, lesson: &str, challenge: &str) -> Mark {
 }
 
 /// Submits a lesson's sample answers on fresh pages, and compares each page's verdict with the grade of its export.
-struct Compare {
-    lesson: &'static Lesson,
-    /// The most wrong answers to try for each challenge.
-    rejects: usize,
-}
-
-impl Task for Compare {
-    type Output = ();
-
-    fn run<W: World>(self) {
-        let fresh = open::<W>(self.lesson);
-        let (mut files, mut verdicts) = (Vec::new(), Vec::new());
-        for challenge in challenges(self.lesson) {
-            let rejects = challenge
-                .rejects
-                .iter()
-                .take(self.rejects)
-                .map(|it| it.text.as_str());
-            for (number, answer) in [solution(challenge)].into_iter().chain(rejects).enumerate() {
-                let mut page = fresh.clone();
-                let is_solved = submit(&mut page, challenge, answer);
-                assert!(is_solved || number > 0, "{}: {answer}", self.lesson.id);
-                verdicts.push((&challenge.id, is_solved));
-                files.push((format!("{}-{number}.md", challenge.id), page.markdown()));
-            }
+/// It tries at most `rejects_max` wrong answers for each challenge.
+fn compare(lesson: &Lesson, rejects_max: usize) {
+    let (mut files, mut verdicts) = (Vec::new(), Vec::new());
+    for challenge in challenges(lesson) {
+        let rejects = challenge
+            .rejects
+            .iter()
+            .take(rejects_max)
+            .map(|it| it.text.as_str());
+        for (number, answer) in [solution(challenge)].into_iter().chain(rejects).enumerate() {
+            let page = open(lesson);
+            let is_solved = submit(&page, challenge, answer);
+            assert!(is_solved || number > 0, "{}: {answer}", lesson.id);
+            verdicts.push((&challenge.id, is_solved));
+            files.push((format!("{}-{number}.md", challenge.id), markdown(&page)));
         }
-        let report = grade_files(&files);
-        for ((file, _), (challenge, is_solved)) in files.iter().zip(verdicts) {
-            let mark = mark(&report, file, &self.lesson.id, challenge);
-            assert_eq!(
-                mark == Mark::Solved,
-                is_solved,
-                "{}: {file}",
-                self.lesson.id
-            );
-        }
+    }
+    let report = grade_files(&files);
+    for ((file, _), (challenge, is_solved)) in files.iter().zip(verdicts) {
+        let mark = mark(&report, file, &lesson.id, challenge);
+        assert_eq!(mark == Mark::Solved, is_solved, "{}: {file}", lesson.id);
     }
 }
 
@@ -164,8 +162,7 @@ fn the_grader_agrees_with_the_page_on_commands_programs_and_exercises() {
         "etcd",
         "build-timers",
     ] {
-        let lesson = lesson(id);
-        worlds::visit(&lesson.world, Compare { lesson, rejects: 1 }).unwrap();
+        compare(lesson(id), 1);
     }
 }
 
@@ -175,21 +172,20 @@ fn the_grader_agrees_with_the_page_on_every_sample_answer() {
     let lessons: Vec<_> = BOOK.lessons.iter().chain(&BOOK.retired).collect();
     for seed in test_kit::seeds(2).take(lessons.len()) {
         let [lesson, _] = lessons[(seed % lessons.len() as u64) as usize];
-        let rejects = usize::MAX;
-        worlds::visit(&lesson.world, Compare { lesson, rejects }).unwrap();
+        compare(lesson, usize::MAX);
     }
 }
 
 /// A lesson, its first challenge that takes commands, and a page on which that is solved.
-fn solved_page() -> (&'static Lesson, &'static Challenge, State<ShuffleWorld>) {
+fn solved_page() -> (&'static Lesson, &'static Challenge, HeadlessPage) {
     let lessons = BOOK.lessons.iter().map(|[it, _]| it);
     let (lesson, challenge) = lessons
-        .filter(|lesson| lesson.world == ShuffleWorld::NAME)
+        .filter(|lesson| lesson.world == "shuffle")
         .flat_map(|lesson| challenges(lesson).map(move |it| (lesson, it)))
         .find(|(_, it)| matches!(it.work, ChallengeKind::Commands { .. }))
         .expect("a challenge");
-    let mut page = open(lesson);
-    assert!(submit(&mut page, challenge, solution(challenge)));
+    let page = open(lesson);
+    assert!(submit(&page, challenge, solution(challenge)));
     (lesson, challenge, page)
 }
 
@@ -201,13 +197,13 @@ fn whole(notebooks: &[Notebook]) -> String {
 
 #[test]
 fn a_solution_counts_after_further_edits_a_reload_and_any_re_encoding() {
-    let (lesson, challenge, mut page) = solved_page();
-    submit(&mut page, challenge, "help");
-    let mut reloaded = open::<ShuffleWorld>(lesson);
-    reloaded.update(Message::Open(Rc::new(
-        Notebook::parse(&page.markdown(), "").unwrap(),
+    let (lesson, challenge, page) = solved_page();
+    submit(&page, challenge, "help");
+    let reloaded = open(lesson);
+    reloaded.send(OpenEvent::Open(Rc::new(
+        Notebook::parse(&markdown(&page), "").unwrap(),
     )));
-    let text = reloaded.markdown();
+    let text = markdown(&reloaded);
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     let report = grade_files(&[
         ("Ann_1_assignsubmission_file/work.md", text.into_bytes()),
@@ -216,7 +212,7 @@ fn a_solution_counts_after_further_edits_a_reload_and_any_re_encoding() {
             windows.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         ),
         ("bom.md", windows.into_bytes()),
-        ("all.json", whole(&[reloaded.notebook()]).into_bytes()),
+        ("all.json", whole(&[work(&reloaded)]).into_bytes()),
         ("__MACOSX/._work.md", vec![0]),
         (".DS_Store", vec![0]),
     ]);
@@ -307,15 +303,15 @@ fn a_challenge_and_the_one_that_replaces_it_have_one_column_and_either_earns_its
 fn only_the_answer_counts_and_never_a_flag_or_an_edited_cell() {
     let (lesson, challenge, page) = solved_page();
     let changed = |change: &dyn Fn(&mut SavedAttempt)| {
-        let mut notebook = page.notebook();
+        let mut notebook = work(&page);
         change(&mut notebook.attempts[0]);
         notebook.to_markdown(lesson)
     };
-    let mut cheat = open::<ShuffleWorld>(lesson);
-    for cell in 0..cheat.sheet.cells.len() {
-        cheat.update(Message::Edit(cell, solution(challenge).to_owned()));
+    let cheat = open(lesson);
+    for cell in 0..lesson.cells().count() {
+        cheat.send(CellEvent::Edit(cell, solution(challenge).to_owned()));
     }
-    submit(&mut cheat, challenge, "help");
+    submit(&cheat, challenge, "help");
     let report = grade_files(&[
         (
             "old",
@@ -325,7 +321,7 @@ fn only_the_answer_counts_and_never_a_flag_or_an_edited_cell() {
             "flag",
             changed(&|it| (it.accepted, it.text) = ("help".into(), "help".into())),
         ),
-        ("cells", cheat.markdown()),
+        ("cells", markdown(&cheat)),
         (
             "costly",
             changed(&|it| (it.accepted, it.text) = (String::new(), "run 100000\n".repeat(9))),
@@ -382,16 +378,16 @@ fn a_lost_mark_and_an_answer_that_is_not_judged_get_their_reasons() {
 #[test]
 fn exercises_solved_one_after_another_all_count_and_an_old_file_is_graded_by_its_run() {
     let guide = lesson("etcd");
-    let mut page = open::<ClusterWorld>(guide);
+    let page = open(guide);
     for challenge in challenges(guide) {
-        assert!(submit(&mut page, challenge, solution(challenge)));
+        assert!(submit(&page, challenge, solution(challenge)));
     }
-    let mut old = page.notebook();
+    let mut old = work(&page);
     old.attempts.iter_mut().for_each(|it| it.accepted.clear());
-    let mut without_run = page.notebook();
+    let mut without_run = work(&page);
     without_run.branches.clear();
     let report = grade_files(&[
-        ("new", page.markdown()),
+        ("new", markdown(&page)),
         ("old", old.to_markdown(guide)),
         ("without-run", without_run.to_markdown(guide)),
     ]);
@@ -407,7 +403,7 @@ fn exercises_solved_one_after_another_all_count_and_an_old_file_is_graded_by_its
 #[test]
 fn a_file_that_cannot_be_graded_says_why_and_the_rest_go_on() {
     let (lesson, _, page) = solved_page();
-    let text = page.markdown();
+    let text = markdown(&page);
     let foreign = text.replace(&format!("lesson: {}", lesson.id), "lesson: knitting");
     let cases: [(&str, Vec<u8>); 9] = [
         ("is empty", Vec::new()),

@@ -20,7 +20,7 @@
 //! | `saving` | storage, files and links |
 //! | `interface`, `panes`, `early_input` | what is open, where the focus is, and what you typed before the program started |
 //! | `dom` | finds and focuses elements |
-//! | `survey` | every question's and challenge's figure, for tests |
+//! | `headless`, `survey` | the page without a browser, and every question's and challenge's figure on it, for tests |
 //! | `initial_parts`, `interaction`, `running` | work that must wait for a download, or run in slices |
 //! | [`state`] | the state as earlier releases offer it to other programs |
 
@@ -68,6 +68,8 @@ pub(crate) mod interaction;
 mod running;
 mod time;
 
+#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
+pub(crate) mod headless;
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub(crate) mod survey;
 

@@ -3,15 +3,12 @@
 
 use lesson::{Block, Challenge, ChallengeKind, Focus, Lang};
 use notebook::internal::{
-    ChallengeEvent, FigureEvent, GoalState, PageEvent, Progress, QuestionEvent, ReaderEvent,
-    ReadingPlace, SessionEvent,
+    ChallengeEvent, FigureEvent, GoalState, PageEvent, QuestionEvent, ReaderEvent, ReadingPlace,
 };
 use stage_kit::Still;
 
 use super::SharedSession;
-use super::any_stage::Canvas;
-use super::dispatch::Sender;
-use super::stage::focus::{self, Choice};
+use super::headless::HeadlessPage;
 
 /// What the stage shows in a lesson.
 pub struct Survey {
@@ -49,14 +46,12 @@ pub struct SurveyedAnswer {
     pub is_solved: bool,
 }
 
-pub(crate) fn survey(shared: &SharedSession) -> Survey {
+pub(crate) fn survey(page: &HeadlessPage) -> Survey {
+    let shared = &page.0;
     let lesson = shared.own().notebook_state.lesson.clone();
     let show = |event: PageEvent| {
-        send(shared, event);
-        let shown = shared.shown();
-        let view = focus::view(shared.stage(), &shown, Choice::Automatic);
-        let canvas = Canvas::new(Lang::En, &Sender::default());
-        shared.stage().draw(&shown, &view, canvas).0
+        page.send(event);
+        page.picture(Lang::En)
     };
     let mut places = Vec::new();
     for cell in lesson.cells() {
@@ -88,7 +83,7 @@ pub(crate) fn survey(shared: &SharedSession) -> Survey {
         let outcome = is_question.then(|| show(QuestionEvent::Reveal(id.to_owned()).into()));
         let winning_sweeps = winning_sweeps(shared, id);
         let answers = match block {
-            Block::Challenge(challenge) => answers(shared, challenge),
+            Block::Challenge(challenge) => answers(page, challenge),
             _ => Vec::new(),
         };
         let accepted = shared
@@ -108,29 +103,6 @@ pub(crate) fn survey(shared: &SharedSession) -> Survey {
         });
     }
     Survey { places, figures }
-}
-
-/// Applies an event, and finishes the background runs that it starts.
-fn send(shared: &SharedSession, event: PageEvent) {
-    shared.update(event);
-    for is_own in [true, false] {
-        let model = shared.model();
-        let (run, done): (_, PageEvent) = match is_own {
-            true => (
-                model.own().background_run.clone(),
-                SessionEvent::Ran(0.0).into(),
-            ),
-            false => (
-                model.shown().background_run.clone(),
-                FigureEvent::Drawn.into(),
-            ),
-        };
-        drop(model);
-        if let Some(run) = run {
-            while run.advance() == Progress::More {}
-            shared.update(done);
-        }
-    }
 }
 
 fn is_reached(shared: &SharedSession) -> bool {
@@ -163,7 +135,8 @@ fn winning_sweeps(shared: &SharedSession, id: &str) -> Vec<String> {
     sweeps
 }
 
-fn answers(shared: &SharedSession, challenge: &Challenge) -> Vec<SurveyedAnswer> {
+fn answers(page: &HeadlessPage, challenge: &Challenge) -> Vec<SurveyedAnswer> {
+    let shared = &page.0;
     let ChallengeKind::Commands { solution, .. } = &challenge.work else {
         return Vec::new();
     };
@@ -175,7 +148,7 @@ fn answers(shared: &SharedSession, challenge: &Challenge) -> Vec<SurveyedAnswer>
         shared.update(FigureEvent::DragAnswer(id.clone(), text.clone()).into());
         shared.update(FigureEvent::Rested(id.clone()).into());
         if !shared.model().is_judged_live(id) {
-            send(shared, ChallengeEvent::Try(id.clone()).into());
+            page.send(ChallengeEvent::Try(id.clone()));
         }
         let model = shared.model();
         SurveyedAnswer {

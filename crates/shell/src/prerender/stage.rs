@@ -9,6 +9,7 @@ use stage_kit::Stage;
 use super::pictures::{self, CellPictures};
 use super::{Document, last_run, poster, rendered};
 use crate::app::{LessonApp, LessonProps};
+use crate::lesson_page::headless::HeadlessPage;
 use crate::lesson_page::stage::drawings;
 use crate::lesson_page::survey::{Survey, survey};
 use crate::lesson_page::{SharedSession, StaticHtml};
@@ -82,7 +83,13 @@ impl StageRenderer {
     /// The figures of a lesson, as its page draws them.
     #[must_use]
     pub fn survey(&self, lesson: &Rc<Lesson>, staging: &Staging) -> Survey {
-        survey(&(self.session)(lesson, staging))
+        survey(&self.open(lesson, staging))
+    }
+
+    /// The page of a lesson or a playground, before any work has been opened on it.
+    #[must_use]
+    pub fn open(&self, lesson: &Rc<Lesson>, staging: &Staging) -> HeadlessPage {
+        HeadlessPage((self.session)(lesson, staging))
     }
 
     /// Renders a lesson or a playground. One of another world becomes an error page.

@@ -122,26 +122,32 @@ pub(super) fn forget_link(lesson: &Lesson) {
     }
 }
 
-/// The message for the URL's hash, if that is a share link. A figure and notes may follow the run.
+/// The message for the URL's hash, if that is a share link.
 pub(super) fn message_from_url(world: &str) -> Option<PageEvent> {
     let hash = address::without_tracking(&gloo_utils::window().location().hash().ok()?);
-    let figure = hash
-        .split_once(FIGURE)
-        .and_then(|(_, rest)| rest.split('&').next());
-    let hash = hash.split('&').next().unwrap_or_default();
+    let run = hash.split('&').next().unwrap_or_default();
     // Anything else is an anchor. For one that the page lacks, the browser shows its top.
-    let version = hash.strip_prefix("#v")?.split('.').next()?;
+    let version = run.strip_prefix("#v")?.split('.').next()?;
     let is_element = gloo_utils::document()
-        .get_element_by_id(&hash[1..])
+        .get_element_by_id(&run[1..])
         .is_some();
     if is_element || version.parse::<u32>().is_err() {
         return None;
     }
-    Some(match Link::decode(hash, &[world]) {
+    Some(message_from_link(&hash, world))
+}
+
+/// The message that opens a share link's hash. A figure and notes may follow the run.
+pub(crate) fn message_from_link(hash: &str, world: &str) -> PageEvent {
+    let figure = hash
+        .split_once(FIGURE)
+        .and_then(|(_, rest)| rest.split('&').next());
+    let run = hash.split('&').next().unwrap_or_default();
+    match Link::decode(run, &[world]) {
         Ok(link) => match figure {
             Some(figure) => FigureEvent::OpenFigure(Rc::new(link), figure.to_owned()).into(),
             None => OpenEvent::OpenLink(Rc::new(link)).into(),
         },
         Err(error) => NoticeEvent::Notice(Some(Notice::BadLink(error))).into(),
-    })
+    }
 }
