@@ -58,10 +58,19 @@ impl Model {
     }
 
     /// The link of the chosen goal, if it is reached. With `is_withheld`, the film that is playing does not count.
+    ///
+    /// It becomes an address, and an imported file may hold any text. So it is empty unless it opens a run of this playground.
     pub fn chosen_solution(&self, is_withheld: bool) -> Option<String> {
         let goal = self.own.setup.goals.get(self.chosen_goal())?;
-        let solution = self.own.notebook_state.solution_of(goal);
-        solution.filter(|_| !(is_withheld && self.state_goals.is_just_reached))
+        if is_withheld && self.state_goals.is_just_reached {
+            return None;
+        }
+        let mut link = self.own.notebook_state.solution_of(goal)?;
+        let world = self.own.world_type().name();
+        if !link.starts_with('#') || Link::decode(&link, &[world]).is_err() {
+            link.clear();
+        }
+        Some(link)
     }
 
     /// Carries out an action. The goals wait for the end of its film.

@@ -259,6 +259,31 @@ fn a_reached_goal_of_a_playground_is_kept_and_its_link_replays_it_without_winnin
 }
 
 #[test]
+fn an_imported_solution_is_offered_only_if_it_links_to_a_run_of_this_playground() {
+    let offered = |link: &str| {
+        let storage = Storage::new();
+        let mut visit = arrive(&storage);
+        let mut work = visit.notebook();
+        let encoded = lesson::internal::encode_text(link);
+        work.reached = vec![crate::model::goal_prefix(GOALS[0].id) + encoded.as_str()];
+        visit.send(OpenEvent::Import(Rc::new(work)));
+        visit.send(FigureEvent::ChooseGoal(0));
+        visit.page.chosen_solution(false)
+    };
+    let run = "#v1.raft.1.start+3.1";
+    assert_eq!(offered(run).as_deref(), Some(run));
+    for other in [
+        "https://example.com/",
+        "javascript:alert(1)",
+        "#v1.etcd.1.put+k+v.1",
+        "v1.raft.1.start+3.1",
+    ] {
+        // The goal stays reached, without a link.
+        assert_eq!(offered(other).as_deref(), Some(""), "{other}");
+    }
+}
+
+#[test]
 fn a_playground_counts_a_drag_where_it_rests_and_a_move_when_its_film_ends() {
     let storage = Storage::new();
     let mut visit = arrive(&storage);
