@@ -64,9 +64,13 @@ test('a table is downloaded completely', async () => {
   await browser.run(() => document.querySelector('.export-button').click());
   await browser.until(() => document.querySelector('.export-menu'));
   await browser.run(() => [...document.querySelectorAll('.take button')].find((button) => button.textContent.trim() === 'CSV').click());
-  const found = () => readdirSync(browser.home, { recursive: true }).find((file) => file.endsWith('clock-back.csv'));
-  for (let tries = 0; !found() && tries < 100; tries++) await new Promise((over) => setTimeout(over, 100));
-  const table = readFileSync(join(browser.home, found()), 'utf8');
+  // The file is there before its text is.
+  const downloaded = () => {
+    const file = readdirSync(browser.home, { recursive: true }).find((file) => file.endsWith('clock-back.csv'));
+    return file ? readFileSync(join(browser.home, file), 'utf8') : '';
+  };
+  for (let tries = 0; !downloaded() && tries < 100; tries++) await new Promise((over) => setTimeout(over, 100));
+  const table = downloaded();
   assert.match(table, /^\ufeffno\.,process,/);
   assert.ok(table.endsWith('\n'), table);
 });
