@@ -82,6 +82,8 @@ fn calls_to_repeat(recorded: &[Call], packages: &[String]) -> Option<Vec<Call>> 
 /// Repeats a call with clippy. It generates no code, and writes only to `folder`.
 fn repeat(call: &Call, folder: &Path) -> Outcome {
     let call = call.without(&["--emit", "--out-dir", "--error-format", "--json"]);
+    // Cargo forces a warning of each unused crate, which only it can judge, across all targets.
+    let call = call.without(&["--force-warn"]);
     let mut clippy = Command::new("clippy-driver");
     clippy.current_dir(root()).args(call.args).envs(call.env);
     clippy.args(["-D", "warnings", "--emit=metadata", "--out-dir"]);
