@@ -1,4 +1,4 @@
-# Publishes the notebook once its tests pass. In the repository's settings, set the source of Pages to "GitHub Actions" first.
+# Publishes the site once its tests pass. In the repository's settings, set the source of Pages to "GitHub Actions" first.
 # The site's address is that of Pages, and errors are reported as issues of this repository, if it has them. The repository's
 # variables SITE_URL and REPORT_URL replace those.
 name: Pages

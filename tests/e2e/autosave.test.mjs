@@ -93,11 +93,11 @@ test('two tabs merge their work without a question, and each shows the run of th
     }
   }));
 
-test('opening a notebook keeps the previous work restorable, and a truncated one is refused', () =>
+test('opening a file keeps the previous work restorable, and a truncated one is refused', () =>
   visit('lessons/revisions/', {}, async (page) => {
     await text(page, 1).fill('put a 1');
     const download = page.waitForEvent('download');
-    await (await exportItem(page, 'Notebook (Markdown)')).click();
+    await (await exportItem(page, 'Your work (Markdown)')).click();
     const file = readFileSync(await (await download).path());
     const open = (buffer) => page.locator('.take input[type=file]').setInputFiles({ name: 'mine.md', mimeType: 'text/markdown', buffer });
     const notice = page.locator('.about-work');

@@ -1,4 +1,4 @@
-// Exporting and importing a lesson's tables, links and notebooks, in the forms that other programs need and produce.
+// Exporting and importing a lesson's tables, links and work, in the forms that other programs need and produce.
 
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -46,19 +46,19 @@ test('a spreadsheet reads an exported table unchanged, and the file outlives the
     assert.ok(copied.includes("\t'1541815603606036481"), copied);
   }));
 
-test('a notebook saved by Windows opens, and one in a legacy code page gets advice on saving it', () =>
+test('an export saved by Windows opens, and one in a legacy code page gets advice on saving it', () =>
   visit('zh/lessons/revisions/', {}, async (page) => {
     const own = 'put 名字 值';
     await cell(page, 0).fill(own);
-    const text = (await download(page, '笔记本（Markdown）')).toString();
+    const text = (await download(page, '你的进度（Markdown）')).toString();
     const opens = async (name, buffer) => {
       // An old file does not displace a later edit.
       await cell(page, 0).fill('');
       await open(page, name, buffer);
       await page.waitForFunction((own) => document.querySelector('.prose > .cell textarea').value === own, own);
     };
-    await opens('notebook.txt', Buffer.from(`\ufeff${text}`, 'utf16le'));
-    await opens('notebook.md', Buffer.from(`# 我的笔记\r\n\r\n${text.replaceAll('\n', '\r\n').replaceAll('```', '~~~')}`));
+    await opens('work.txt', Buffer.from(`\ufeff${text}`, 'utf16le'));
+    await opens('work.md', Buffer.from(`# 我的笔记\r\n\r\n${text.replaceAll('\n', '\r\n').replaceAll('```', '~~~')}`));
     // `名字` and `值` in GBK.
     const [before, after] = text.split(own);
     const inGbk = Buffer.from([0xc3, 0xfb, 0xd7, 0xd6, 0x20, 0xd6, 0xb5]);
@@ -82,7 +82,7 @@ test('a link opens completely, and marks the commands whose results have changed
     await assertAccessible(page, 'a link with changed results');
   }));
 
-test('a long link warns of truncation, and offers the notebook', () =>
+test('a long link warns of truncation, and offers a file', () =>
   visit('lessons/revisions/', {}, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(page, Array.from({ length: 150 }, (_, i) => `put key${i} ${i}`).join('\n'));

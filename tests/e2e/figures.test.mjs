@@ -1,5 +1,5 @@
 // A lesson's running picture, and what a link, a reload and a second tab do to a figure. The crate
-// `notebook` tests their combinations; these test that the page carries its effects out.
+// `page-model` tests their combinations; these test that the page carries its effects out.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';

@@ -150,7 +150,7 @@ test('all work exports as one file, which opens in another browser', async () =>
     await settled(page);
     await page.getByLabel('Your name').fill('Ada L.');
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByLabel('Your name').press('Enter')]);
-    assert.equal(download.suggestedFilename(), 'lockstep-notebook-Ada-L.json');
+    assert.equal(download.suggestedFilename(), 'lockstep-work-Ada-L.json');
     await page.getByText(/^Saved: \d lessons?\.$|^Saved: one lesson\.$/).waitFor();
     return readFile(await download.path());
   });
@@ -159,11 +159,11 @@ test('all work exports as one file, which opens in another browser', async () =>
   const { work } = lessons['fair-shuffle'];
   await visit('', {}, async (page) => {
     await page.evaluate(() => localStorage.clear());
-    await page.getByRole('button', { name: 'Export my notebook' }).click();
+    await page.getByRole('button', { name: 'Export my work' }).click();
     await page.getByText('There is nothing to export yet').waitFor();
-    const open = (buffer) => page.locator('.notebook input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
+    const open = (buffer) => page.locator('.all-work input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
     await open(Buffer.from('# Will it shuffle?'));
-    await page.getByText(/Nothing was opened: this is not an exported notebook \(.*line 1/).waitFor();
+    await page.getByText(/Nothing was opened: this is not exported work \(.*line 1/).waitFor();
     await open(Buffer.from(String(file).replace('"course": ""', '"course": "caching"')));
     await page.getByText('Nothing was opened: this file comes from another course, “caching”').waitFor();
     await open(file);
@@ -173,7 +173,7 @@ test('all work exports as one file, which opens in another browser', async () =>
     const stored = () => page.evaluate(() => JSON.parse(localStorage['lockstep.work.fair-shuffle']));
     const entry = await stored();
     assert.deepEqual(entry, { ...work, versions: { texts: [], pages: [], epoch: entry.versions.epoch } });
-    await assertAccessible(page, 'an opened notebook');
+    await assertAccessible(page, 'opened work');
     // A second file is merged, and the text that it replaces becomes a version.
     for (const text of ['first', 'second']) {
       const cells = [{ id: 'own', text, printed: '', added_after: '' }];

@@ -319,7 +319,7 @@ test('work survives a reload, and round-trips through a file', () =>
     const cell = cells(page).nth(1);
     await run(cell, 'new 5\nswap 0 4');
     const position = await now(page);
-    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Your work (Markdown)')).click()]);
     const file = await readFile(await download.path(), 'utf8');
     assert.match(file, /swap 0 4/);
 
@@ -339,7 +339,7 @@ test('work survives a reload, and round-trips through a file', () =>
     await reaches(page, position);
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4');
     await choose.setInputFiles({ name: 'letter.md', mimeType: 'text/markdown', buffer: Buffer.from('# Dear reader\n') });
-    await page.locator('.about-work').getByText(/This file is not a notebook\. letter\.md:1/).waitFor();
+    await page.locator('.about-work').getByText(/This file is not exported work\. letter\.md:1/).waitFor();
     assert.equal(await cell.locator('textarea').inputValue(), 'new 5\nswap 0 4', 'the work is unchanged');
   }));
 
@@ -469,7 +469,7 @@ test('a failure to save is reported, with an offer to export', () =>
     await page.getByText('This browser cannot save your work').waitFor();
     await assertAccessible(page, 'refused storage');
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save it as a file' }).click()]);
-    assert.equal(download.suggestedFilename(), 'same-order.notebook.md');
+    assert.equal(download.suggestedFilename(), 'same-order.work.md');
     await run(cells(page).nth(1), 'new 5\nswap 1 2');
     assert.match(await chip(cells(page).nth(1)).innerText(), /^done/);
   }));

@@ -38,7 +38,7 @@ const press = (page, words, name) => notice(page, words).getByRole('button', { n
 const isNext = async (page) => (await page.title()).startsWith('Next');
 const firstCell = (page) => page.locator('.prose > .cell textarea').first();
 
-async function exportNotebook(page) {
+async function exportWork(page) {
   const item = await exportItem(page, /Markdown/);
   await Promise.all([page.waitForEvent('download'), item.click()]);
 }
@@ -68,7 +68,7 @@ test('an opened page works offline with its work and export, and says what needs
     await page.locator('#place textarea').fill('// mine');
     await open(page, `${site.url}${EXERCISES}index.html`);
     assert.equal(await page.locator('#place textarea').first().inputValue(), '// mine');
-    await exportNotebook(page);
+    await exportWork(page);
 
     // The judge is kept once it has been used, even if it failed before, and crosses the network once.
     await page.locator('#place textarea').first().press('Control+Enter');
@@ -184,7 +184,7 @@ test('a large update asks first, the saved copy outlives its failure, and an old
     await notice(page, 'The connection failed').waitFor();
     site.override = () => ({ drop: true });
     await open(page, site.url + LESSON);
-    await exportNotebook(page);
+    await exportWork(page);
 
     site.override = next;
     await open(page, site.url + LESSON);
@@ -194,7 +194,7 @@ test('a large update asks first, the saved copy outlives its failure, and an old
     await kept(page);
     assert.deepEqual([await isNext(old), await isNext(page)], [false, true]);
     await page.close();
-    await exportNotebook(old);
+    await exportWork(old);
     await open(old, site.url + LESSON);
     assert.equal((await savedFiles(old)).filter((path) => path.includes('/export-')).length, 1, 'the last tab deletes the old files');
   }));
@@ -228,10 +228,10 @@ test('someone who has the whole site from an earlier release keeps it', () =>
     await site.stop();
     await page.goto(site.url + LESSON);
     await settled(page);
-    await exportNotebook(page);
+    await exportWork(page);
   }, { override: wholeSite(['', 'lab/', LESSON]) }));
 
-// The home page and offline/notebook.js each write the export, so a test compares the two.
+// The home page and offline/export.js each write the export, so a test compares the two.
 const EXPORTED = {
   'lockstep.answers.revisions': '"7 first-wrong a b\\n8 first-right c d"',
   'lockstep.notes.heap': '[{"id":"n1","place":{"anchor":"gone","offset":1,"quote":"Once"},"text":"Mine"}]',
@@ -243,7 +243,7 @@ const EXPORTED = {
 test('work can be exported after its lesson is withdrawn, another project takes the port, or the site moves', () =>
   on(LESSON, async (page, site) => {
     const exported = async () => {
-      const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export my notebook' }).last().click()]);
+      const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export my work' }).last().click()]);
       return readFileSync(await file.path());
     };
     await kept(page);

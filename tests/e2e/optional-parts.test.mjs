@@ -70,7 +70,7 @@ test('a lesson starts without its world’s optional part, and downloads SQL whe
     await cell.getByText('must(name: Paris)').first().waitFor();
 
     const download = page.waitForEvent('download');
-    await (await exportItem(page, 'Notebook (Markdown)')).click();
+    await (await exportItem(page, 'Your work (Markdown)')).click();
     assert.ok(readFileSync(await (await download).path(), 'utf8').includes(SQL));
     assert.deepEqual(await downloaded(page), ['export', 'interaction', 'lesson', 'page', 'search', 'shared', 'sql_to_dsl']);
   }));

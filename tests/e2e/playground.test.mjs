@@ -178,7 +178,7 @@ test('the reference filters its commands, and an example opens in the playground
     assert.deepEqual(await commands(page), []);
   }));
 
-test('the whole notebook includes the playgrounds', () =>
+test('the export of all work includes the playgrounds', () =>
   visit('play/redis/', {}, async (page) => {
     for (const [path, id, text] of [['play/redis/', 'play-redis', 'SET fruit pear'], ['lab/etcd/', 'etcd', 'put fruit plum']]) {
       await page.goto(await address(path));
@@ -188,11 +188,11 @@ test('the whole notebook includes the playgrounds', () =>
     }
     await page.goto(await address());
     await settled(page);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export my notebook' }).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export my work' }).click()]);
     const buffer = readFileSync(await download.path());
     await page.evaluate(() => localStorage.clear());
-    await page.locator('.notebook input[type=file]').setInputFiles({ name: 'notebook.json', mimeType: 'application/json', buffer });
-    await page.locator('.notebook .said', { hasText: /etcd playground, Redis playground/ }).waitFor();
+    await page.locator('.all-work input[type=file]').setInputFiles({ name: 'work.json', mimeType: 'application/json', buffer });
+    await page.locator('.all-work .said', { hasText: /etcd playground, Redis playground/ }).waitFor();
     await page.goto(await address('play/redis/'));
     await page.locator('.terminal .command', { hasText: 'pear' }).waitFor();
   }));

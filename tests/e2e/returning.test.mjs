@@ -1,4 +1,4 @@
-// What a learner finds on coming back: after a reload, on a phone, or in another browser with their notebook.
+// What a learner finds on coming back: after a reload, on a phone, or in another browser with their export.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -29,7 +29,7 @@ test('a phone offers the place where you stopped', () =>
     await page.waitForFunction(() => Math.abs(document.querySelector('[data-slot=deleted]').getBoundingClientRect().top) < innerHeight);
   }));
 
-test('the notebook carries every key of the storage that the page does not make again', async () => {
+test('the export carries every key of the storage that the page does not make again', async () => {
   const source = readFileSync(new URL('../../crates/site/shell/src/storage.rs', import.meta.url), 'utf8');
   const rows = [...source.matchAll(/^\/\/! \| `([\w-]+)(\.\S+)?` \|(.*)/gm)];
   const isLasting = ([, name, , about]) => !['rechecked', 'replaying', 'handoff', 'moves'].includes(name) && !about.includes('session storage');
@@ -46,11 +46,11 @@ test('the notebook carries every key of the storage that the page does not make 
   assert.ok(Object.keys(entries).length >= 19, 'the table of keys was not found');
   const buffer = await visit('', { stored: entries }, async (page) => {
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export my notebook' }).click();
+    await page.getByRole('button', { name: 'Export my work' }).click();
     return readFileSync(await (await download).path());
   });
   await visit('', {}, async (page) => {
-    await page.locator('.notebook input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
+    await page.locator('.all-work input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
     await page.getByText(/^Opened: /).waitFor();
     const now = await page.evaluate(() => ({ ...localStorage }));
     for (const [key, value] of Object.entries(entries)) {

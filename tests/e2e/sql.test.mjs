@@ -120,11 +120,11 @@ test('a 10 MB file survives a reload and an export, but is too large for a link'
     await page.goto(await address());
     await settled(page);
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export my notebook' }).click();
+    await page.getByRole('button', { name: 'Export my work' }).click();
     return readFileSync(await (await download).path());
   });
   await visit('', {}, async (page) => {
-    await page.locator('.notebook input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
+    await page.locator('.all-work input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
     await page.getByText(/^Opened: /).waitFor();
     await page.goto(await address('play/sql/'));
     await output(page, '70000').waitFor();

@@ -164,7 +164,7 @@ test('notes stay text after their blocks, in two tabs, in a file, and in a link 
     };
     assert.doesNotMatch(await copied('Copy link'), /mine/);
     const link = await copied('Copy link with my notes');
-    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Your work (Markdown)')).click()]);
 
     await page.evaluate(() => localStorage.clear());
     await page.goto('about:blank');
@@ -196,7 +196,7 @@ test('a note that the storage refuses says so, is exported, and is saved once th
     await fromMenu(page, 'Add a note');
     await page.locator('.my-note textarea:focus').fill('Keep me');
     await page.locator('.my-note [data-unsaved]').waitFor();
-    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Notebook (Markdown)')).click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Your work (Markdown)')).click()]);
     assert.match(await readFile(await download.path(), 'utf8'), /mine: Keep me/);
     await page.evaluate(() => { Storage.prototype.setItem = globalThis.setItem; });
     await page.locator('.my-note').getByRole('button', { name: 'Done' }).click();

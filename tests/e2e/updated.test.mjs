@@ -38,7 +38,7 @@ test('accepted answers are judged again, and both exports warn of those that fai
     await assertAccessible(page, 'a lost mark');
 
     await open(page, '');
-    const warnings = page.locator('.notebook .lost-mark');
+    const warnings = page.locator('.all-work .lost-mark');
     assert.match(await warnings.first().textContent(), /fails today’s judge[^;]*;[^;]*$/, 'two lessons fail');
     assert.match(await warnings.last().textContent(), /open these lessons first[^;]*$/, 'one was not opened');
   }));

@@ -76,6 +76,6 @@ test('a newer version is offered, and a reload installs it and deletes the old o
     assert.equal(await page.locator('.notice').count(), 0);
     site.override = () => ({ status: 404, body: '' });
     await page.reload();
-    await page.locator('.notice', { hasText: 'no longer at this address' }).getByRole('button', { name: 'Export my notebook' }).waitFor();
+    await page.locator('.notice', { hasText: 'no longer at this address' }).getByRole('button', { name: 'Export my work' }).waitFor();
   });
 });

@@ -1,4 +1,4 @@
-// The packaged program, as a learner and a teacher use it: the notebook, and a course from `new` to `grade`.
+// The packaged program, as a learner and a teacher use it: the site, and a course from `new` to `grade`.
 
 import { createHash } from 'node:crypto';
 import assert from 'node:assert/strict';
@@ -42,9 +42,9 @@ async function download(page, name) {
   return readFileSync(await file.path(), 'utf8');
 }
 
-async function exportedNotebook(page) {
-  await exportItem(page, 'Notebook (Markdown)');
-  return download(page, 'Notebook (Markdown)');
+async function exportedWork(page) {
+  await exportItem(page, 'Your work (Markdown)');
+  return download(page, 'Your work (Markdown)');
 }
 
 /**
@@ -94,7 +94,7 @@ test('every link in the manual leads to a file in the archive', () => {
   assert.deepEqual(links.filter(({ page, file }) => !existsSync(join(UNPACKED, dirname(page), file))), []);
 });
 
-test('alone, it serves the notebook and opens the browser', async (t) => {
+test('alone, it serves the site and opens the browser', async (t) => {
   write('browser', '#!/bin/sh\necho "$1" > opened\n', { mode: 0o755 });
   write('opened', '');
   const { url } = await start(t, [], { BROWSER: join(WORK, 'browser') });
@@ -249,17 +249,17 @@ test('two courses on one origin keep their work apart, and a class is graded by 
   const url = await publish(t, 'host');
   await visit('one/lessons/first/', { url }, async (page) => {
     await answer(page, 'put color green', /not yet/);
-    write('class/wrong.md', await exportedNotebook(page));
+    write('class/wrong.md', await exportedWork(page));
     await answer(page, 'put color red', /solved/);
     // A later draft does not undo the solution.
     await page.locator('.challenge textarea').fill('get color');
-    write('class/=right.md', await exportedNotebook(page));
+    write('class/=right.md', await exportedWork(page));
     await assertAccessible(page, 'a lesson of a course');
 
     await open(page, `${url}two/lessons/first/`);
     assert.equal(await page.locator('.challenge textarea').inputValue(), '');
     await open(page, `${url}one/`);
-    write('class/whole.json', await download(page, 'Export my notebook'));
+    write('class/whole.json', await download(page, 'Export my work'));
   });
   const forged = read('class/=right.md').replaceAll('put color red', 'put color pink');
   assert.match(forged, /solved: yes/);

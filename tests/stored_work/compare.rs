@@ -65,7 +65,7 @@ struct Fork {
 /// Describes what is missing or different.
 pub(super) fn differences(was: &Recorded, now: &Page, form: Form) -> Vec<String> {
     let mut wrong = run_differences(was, now, form);
-    if matches!(form, Form::Storage | Form::Notebook) {
+    if matches!(form, Form::Storage | Form::SavedWork) {
         wrong.extend(lost_work(was, now));
         wrong.extend(lost_forks(was, now));
     }
@@ -192,7 +192,7 @@ fn run_differences(was: &Recorded, now: &Page, form: Form) -> Vec<String> {
     let terminal: Vec<String> = log.map(|entry| entry.output(now.lang)).collect();
     wrong.extend(not_printed(&was.prints, &terminal.join("\n"), now));
     // A link has no cells.
-    if matches!(form, Form::Storage | Form::Notebook) {
+    if matches!(form, Form::Storage | Form::SavedWork) {
         for Cell { text, prints, .. } in &was.cells {
             let cell = now
                 .sheet

@@ -11,10 +11,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use lesson::{Block, Lesson, Notebook};
+use lesson::{Block, Lesson, SavedWork};
 use serde::Deserialize;
 use serde_json::Value;
-use web::site::notebook::WholeNotebook;
+use web::site::all_work::AllWork;
 
 use compare::{Recorded, differences};
 
@@ -25,10 +25,10 @@ struct Entry {
     link: Option<String>,
     embed: Option<String>,
     stored: Option<BTreeMap<String, String>>,
-    notebook: Option<String>,
+    saved_work: Option<String>,
     /// The pages that its release left out of the exported file.
     #[serde(default)]
-    not_in_notebook: Vec<String>,
+    not_in_work: Vec<String>,
     shown: BTreeMap<String, Value>,
 }
 
@@ -38,15 +38,15 @@ enum Form {
     Link,
     Embed,
     Storage,
-    Notebook,
+    SavedWork,
 }
 
-/// The work of a page in one form: a link's hash, or a notebook.
+/// The work of a page in one form: a link's hash, or an export.
 enum Item<'a> {
     Link(&'a str),
     Embed(&'a str),
-    Storage(Notebook),
-    Notebook(Notebook),
+    Storage(SavedWork),
+    SavedWork(SavedWork),
 }
 
 impl Item<'_> {
@@ -55,7 +55,7 @@ impl Item<'_> {
             Item::Link(_) => Form::Link,
             Item::Embed(_) => Form::Embed,
             Item::Storage(_) => Form::Storage,
-            Item::Notebook(_) => Form::Notebook,
+            Item::SavedWork(_) => Form::SavedWork,
         }
     }
 }
@@ -74,23 +74,23 @@ impl Entry {
             let work = serde_json::from_str(json).expect("the stored work parses");
             items.push(Item::Storage(work));
         }
-        if let Some(name) = &self.notebook
-            && !self.not_in_notebook.iter().any(|left| left == path)
+        if let Some(name) = &self.saved_work
+            && !self.not_in_work.iter().any(|left| left == path)
         {
-            items.push(Item::Notebook(import(&folder.join(name), &lesson.id)));
+            items.push(Item::SavedWork(import(&folder.join(name), &lesson.id)));
         }
         items
     }
 }
 
-/// A lesson's work in an exported file, which may hold the whole notebook.
-fn import(file: &Path, lesson: &str) -> Notebook {
+/// A lesson's work in an exported file, which may hold all work.
+fn import(file: &Path, lesson: &str) -> SavedWork {
     let text = lesson::text::read(&fs::read(file).unwrap()).expect("the file is text");
     if file.extension().is_some_and(|suffix| suffix == "json") {
-        let whole = WholeNotebook::parse(&text).expect("the whole notebook parses");
+        let whole = AllWork::parse(&text).expect("the export of all work parses");
         return whole.of_lesson(lesson).expect("it has the lesson").clone();
     }
-    Notebook::parse(&text, "notebook.md").expect("the notebook parses")
+    SavedWork::parse(&text, "work.md").expect("the export parses")
 }
 
 /// Since this release, nearly every sentence and many commands were reworded, but no result has
@@ -173,8 +173,8 @@ fn stored_work_follows_an_update_of_its_lesson() {
         let entry: Entry =
             serde_json::from_slice(&fs::read(releases().join(file)).unwrap()).unwrap();
         let json = &entry.stored.unwrap()["lockstep.work.elections"];
-        let work: Notebook = serde_json::from_str(json).unwrap();
-        let open = |lesson, work: &Notebook| page::open(lesson, lang, Item::Storage(work.clone()));
+        let work: SavedWork = serde_json::from_str(json).unwrap();
+        let open = |lesson, work: &SavedWork| page::open(lesson, lang, Item::Storage(work.clone()));
         let [before, after] = [&lesson, &updated].map(|lesson| open(lesson, &work));
         assert_eq!(after.commands(&after.own_player, 0), script, "{file}");
         let own_run =
@@ -184,7 +184,7 @@ fn stored_work_follows_an_update_of_its_lesson() {
         // Work without forks has only its place, which is now one command later.
         let mut unforked = open(
             &lesson,
-            &Notebook {
+            &SavedWork {
                 branches: Vec::new(),
                 branch: 0,
                 ..work

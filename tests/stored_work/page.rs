@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use charts::Description;
-use lesson::{Answer, AnyPlayer, Block, Lang, Lesson, Notebook, Staging};
-use notebook::{Conflict, NotebookState, OpenEvent, PlayerEvent, Session, Status};
+use lesson::{Answer, AnyPlayer, Block, Lang, Lesson, SavedWork, Staging};
+use page_model::{Conflict, OpenEvent, PageState, PlayerEvent, Session, Status};
 use web::site::reference::gather::blank;
 
 use super::Item;
@@ -13,13 +13,13 @@ use crate::book::{BOOK, FILES};
 /// A page on which work has been opened.
 pub(super) struct Page {
     pub lang: Lang,
-    pub sheet: NotebookState,
+    pub sheet: PageState,
     /// The run on the stage, which may be a figure's.
     pub player: AnyPlayer,
     /// The learner's run, with its forks.
     pub own_player: AnyPlayer,
     /// What the page would save.
-    pub own_work: Notebook,
+    pub own_work: SavedWork,
     pub caption: String,
     pub description: Description,
     /// The IDs of the items on the stage.
@@ -86,9 +86,9 @@ pub(super) fn open(lesson: &Rc<Lesson>, lang: Lang, item: Item) -> Page {
             page.send(PlayerEvent::Embed);
         }
         Item::Storage(work) => page.send(OpenEvent::Open(Rc::new(work))),
-        Item::Notebook(work) => page.send(OpenEvent::Import(Rc::new(work))),
+        Item::SavedWork(work) => page.send(OpenEvent::Import(Rc::new(work))),
     }
-    let question = page.model().own().notebook_state.notices.question.clone();
+    let question = page.model().own().page_state.notices.question.clone();
     let has_asked = question.is_some();
     // "Keep mine", if the lesson has changed a cell that the learner edited.
     if let Some(Conflict::Updated(work)) = question {
@@ -96,13 +96,13 @@ pub(super) fn open(lesson: &Rc<Lesson>, lang: Lang, item: Item) -> Page {
     }
     let model = page.model();
     let own = model.own();
-    let cells = 0..own.notebook_state.work.cells.len();
+    let cells = 0..own.page_state.work.cells.len();
     Page {
         lang,
-        sheet: own.notebook_state.clone(),
+        sheet: own.page_state.clone(),
         player: model.shown().player.clone(),
         own_player: own.player.clone(),
-        own_work: own.notebook(),
+        own_work: own.saved_work(),
         caption: page.picture(lang).caption,
         description: page.description(lang),
         points: page.points(lang),
@@ -113,7 +113,7 @@ pub(super) fn open(lesson: &Rc<Lesson>, lang: Lang, item: Item) -> Page {
 
 /// The output under a cell.
 fn output(session: &Session, cell: usize, lang: Lang) -> String {
-    let has_failed = session.notebook_state.work.cells[cell].failure.is_some();
+    let has_failed = session.page_state.work.cells[cell].failure.is_some();
     if has_failed || session.status(cell) == Status::Edited {
         return String::new();
     }

@@ -197,7 +197,7 @@ fn the_shell_and_xtask_know_no_subject_and_only_a_site_knows_a_stage() {
             .iter()
             .filter_map(|it| packages.get_key_value(it))
         {
-            if ["notebook", "shell", "xtask"].contains(&name.as_str()) {
+            if ["notebook", "page-model", "shell", "xtask"].contains(&name.as_str()) {
                 assert!(
                     other.subject().is_none() && !other.is_engine(),
                     "{name} needs {needed}"

@@ -1,7 +1,7 @@
-//! Grades a class: replays the answers in exported notebooks against the course's own challenges.
+//! Grades a class: replays the answers in exported work against the course's own challenges.
 //!
 //! ```text
-//!   folder ──> files ──> notebooks ──> answers ──> marks ──> table, CSV
+//!   folder ──> files ──> exports ────> answers ──> marks ──> table, CSV
 //!              files.rs                judge.rs              report.rs
 //! ```
 //!
@@ -21,7 +21,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 use std::{io, thread};
 
-use lesson::{Block, Book, Challenge, Lesson, Notebook, mark_of, playground_id};
+use lesson::{Block, Book, Challenge, Lesson, SavedWork, mark_of, playground_id};
 
 mod files;
 pub use files::MAX_FILE_BYTES;
@@ -188,7 +188,7 @@ impl<'a> Grader<'a> {
                     None => {
                         student.first_answers =
                             questions::first_answers(&self.lessons, &self.moves, &export);
-                        self.mark(export.notebooks, &mut row);
+                        self.mark(export.works, &mut row);
                     }
                 }
             }
@@ -198,19 +198,19 @@ impl<'a> Grader<'a> {
         (row, student)
     }
 
-    fn mark(&self, mut notebooks: Vec<Notebook>, row: &mut Row) {
+    fn mark(&self, mut works: Vec<SavedWork>, row: &mut Row) {
         let is_playground = |id: &str| labs::worlds::NAMES.iter().any(|it| playground_id(it) == id);
         let is_known = |id: &str| self.lessons.iter().any(|lesson| lesson.id == id);
-        notebooks.retain(|it| is_known(&it.lesson) || !is_playground(&it.lesson));
-        let (notebooks, foreign): (Vec<_>, Vec<_>) =
-            notebooks.into_iter().partition(|it| is_known(&it.lesson));
-        row.is_graded = !notebooks.is_empty();
+        works.retain(|it| is_known(&it.lesson) || !is_playground(&it.lesson));
+        let (works, foreign): (Vec<_>, Vec<_>) =
+            works.into_iter().partition(|it| is_known(&it.lesson));
+        row.is_graded = !works.is_empty();
         row.notes.extend(foreign_note(&foreign, row.is_graded));
-        let notebooks: Vec<Arc<Notebook>> = notebooks.into_iter().map(Arc::new).collect();
+        let works: Vec<Arc<SavedWork>> = works.into_iter().map(Arc::new).collect();
         let columns = self.columns();
         let mut notes: Vec<(usize, String)> = Vec::new();
         for (lesson, challenge) in self.challenges() {
-            let Some(notebook) = notebooks.iter().find(|it| it.lesson == lesson.id) else {
+            let Some(saved_work) = works.iter().find(|it| it.lesson == lesson.id) else {
                 continue;
             };
             let own = self.column_of(lesson, challenge);
@@ -220,12 +220,12 @@ impl<'a> Grader<'a> {
             if row.marks[column] == Mark::Solved {
                 continue;
             }
-            let judged = self.judge(lesson, challenge, notebook);
+            let judged = self.judge(lesson, challenge, saved_work);
             let is_stuck = judged == Err(Failure::TimedOut) && self.pool.is_none();
             let (mark, note) = judged.unwrap_or_else(|failure| {
                 let mut note = failure.to_string();
-                if judge::is_claimed(notebook, &challenge.id) {
-                    note = judge::lost_mark_note(lesson, notebook, &note);
+                if judge::is_claimed(saved_work, &challenge.id) {
+                    note = judge::lost_mark_note(lesson, saved_work, &note);
                 }
                 (Mark::Failed, Some(note))
             });
@@ -258,14 +258,15 @@ impl<'a> Grader<'a> {
         &self,
         lesson: &Arc<Lesson>,
         challenge: &Challenge,
-        notebook: &Arc<Notebook>,
+        saved_work: &Arc<SavedWork>,
     ) -> Result<Judgement, Failure> {
         if let Some(pool) = &self.pool {
-            return pool.judge(lesson, &challenge.id, notebook, self.time_limit);
+            return pool.judge(lesson, &challenge.id, saved_work, self.time_limit);
         }
-        let (lesson, challenge, notebook) = (lesson.clone(), challenge.clone(), notebook.clone());
+        let (lesson, challenge, saved_work) =
+            (lesson.clone(), challenge.clone(), saved_work.clone());
         guarded(self.time_limit, move || {
-            judge::mark(&lesson, &challenge, &notebook)
+            judge::mark(&lesson, &challenge, &saved_work)
         })
     }
 }
@@ -284,7 +285,7 @@ fn other_course_note(other: &str, own: &str) -> String {
 }
 
 /// The note on a file's work on lessons that the course lacks, or on a file without any lesson.
-fn foreign_note(foreign: &[Notebook], has_own: bool) -> Option<String> {
+fn foreign_note(foreign: &[SavedWork], has_own: bool) -> Option<String> {
     let Some(first) = foreign.first() else {
         return (!has_own).then(|| "no work on a lesson; playgrounds are not graded".to_owned());
     };

@@ -25,7 +25,7 @@ use folder::Folder;
 /// Markdown files by their path below a `lessons` folder: `SUMMARY.md`, `wheel/en.md`.
 pub type Markdown = BTreeMap<String, String>;
 
-/// A parsed course, or Lockstep's own notebook. Clones share the lessons.
+/// A parsed course, or Lockstep's own site. Clones share the lessons.
 #[derive(Clone, Debug)]
 pub struct Course {
     config: Option<Config>,
@@ -77,7 +77,7 @@ impl Course {
         }
     }
 
-    /// Lockstep's own notebook.
+    /// Lockstep's own site.
     ///
     /// # Errors
     /// If the lessons do not parse.
@@ -93,7 +93,7 @@ impl Course {
         })
     }
 
-    /// Its settings; `None` for Lockstep's own notebook.
+    /// Its settings; `None` for Lockstep's own site.
     #[must_use]
     pub fn config(&self) -> Option<&Config> {
         self.config.as_ref()

@@ -23,7 +23,7 @@ pub(crate) fn assets() -> Result<Assets> {
     }))?)
 }
 
-/// Our lessons, which the notebook shows and a course may include.
+/// Our lessons, which our site shows and a course may include.
 pub(crate) fn lessons() -> Markdown {
     let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
     let files = LESSONS.iter();

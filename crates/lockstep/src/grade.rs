@@ -1,4 +1,4 @@
-//! `lockstep grade`: replays a class's exported notebooks, prints their marks and writes them as CSV.
+//! `lockstep grade`: replays a class's exported work, prints their marks and writes them as CSV.
 
 use std::fs::{self, File};
 use std::io::Read;
@@ -17,7 +17,7 @@ use crate::terminal::say;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The folder with the exported notebooks, which may be in subfolders
+    /// The folder with the exported work, which may be in subfolders
     dir: PathBuf,
     /// The course's folder [default: the course in or above the current folder, or else Lockstep's own lessons]
     course: Option<PathBuf>,

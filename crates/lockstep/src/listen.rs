@@ -1,4 +1,4 @@
-//! Starts a server for the notebook or a course, and opens the browser.
+//! Starts a server for our site or a course, and opens the browser.
 
 use crate::terminal::{say, warning};
 use anyhow::{Result, anyhow};
@@ -10,7 +10,7 @@ use std::thread;
 #[derive(clap::Args)]
 #[group(id = "listen")]
 pub(crate) struct Args {
-    /// The port on 127.0.0.1; 0 picks a free one [default: 8020 for the notebook, 8030 for a course]
+    /// The port on 127.0.0.1; 0 picks a free one [default: 8020 for our site, 8030 for a course]
     #[arg(short, long)]
     port: Option<u16>,
     /// Do not open the browser
@@ -22,7 +22,7 @@ pub(crate) struct Args {
 }
 
 // A browser keeps saved work per port, so these must never change.
-pub(crate) const NOTEBOOK_PORT: u16 = 8020;
+pub(crate) const OWN_PORT: u16 = 8020;
 pub(crate) const COURSE_PORT: u16 = 8030;
 
 impl Args {

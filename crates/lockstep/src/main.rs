@@ -1,4 +1,4 @@
-//! `lockstep`: serves our notebook, and writes, builds and grades courses. docs/courses.md is its manual.
+//! `lockstep`: serves our site, and writes, builds and grades courses. docs/courses.md is its manual.
 //!
 //! Each subcommand has a module of its name. The WebAssembly is the same for every course, so it is embedded
 //! (`embedded`), and only the pages are rendered at run time.
@@ -13,7 +13,7 @@ mod history;
 mod judge;
 mod metrics;
 mod new;
-mod notebook;
+mod own_site;
 mod play;
 mod raft;
 mod record;
@@ -36,13 +36,13 @@ use std::process::ExitCode;
 #[command(
     version,
     args_conflicts_with_subcommands = true,
-    after_help = "Run `lockstep` alone to open the notebook. See `lockstep help <COMMAND>` for more about a command."
+    after_help = "Run `lockstep` alone to open the site. See `lockstep help <COMMAND>` for more about a command."
 )]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
     #[command(flatten)]
-    notebook: listen::Args,
+    own_site: listen::Args,
 }
 
 #[derive(Subcommand)]
@@ -57,7 +57,7 @@ enum Command {
     Record(record::Args),
     /// Check a course, and write it as a static site
     Build(build::Args),
-    /// Replay a class's exported notebooks, and write their marks as CSV
+    /// Replay a class's exported work, and write their marks as CSV
     Grade(grade::Args),
     /// Use a world's playground in the terminal, or run a file of its commands
     Play(play::Args),
@@ -85,7 +85,7 @@ const FAILURE: u8 = 101;
 fn main() -> ExitCode {
     let cli = Cli::parse();
     let result = match cli.command {
-        None => notebook::run(cli.notebook),
+        None => own_site::run(cli.own_site),
         Some(Command::New(args)) => new::run(args),
         Some(Command::Serve(args)) => serve::run(args),
         Some(Command::Check(args)) => check::run(args),

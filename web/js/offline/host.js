@@ -3,7 +3,7 @@
 
 import { PAGE } from './catalog.js';
 import { notify, say } from './interface.js';
-import { exportButton, saveOpenLesson } from './notebook.js';
+import { exportButton, saveOpenLesson } from './export.js';
 import { askWorker } from './store.js';
 
 // Longer than the worker waits for the host.
@@ -15,8 +15,8 @@ export async function reportHost() {
   const state = await askWorker({ type: 'lockstep-host' }, HOST_ANSWER_MS);
   const showHost = say('Show the server’s page', '查看服务器的页面');
   const [words, leave] = new Map([
-    ['moved', [say('This site seems to have moved: its address now redirects. Export your notebook from this saved copy, and open it on the new home page.',
-      '本站似乎已经迁移：这个地址会跳转到别处。请从这份离线副本导出笔记本，再到新网站的首页打开。'), say('Go to the new address', '前往新地址')]],
+    ['moved', [say('This site seems to have moved: its address now redirects. Export your work from this saved copy, and open it on the new home page.',
+      '本站似乎已经迁移：这个地址会跳转到别处。请从这份离线副本导出进度，再到新网站的首页打开。'), say('Go to the new address', '前往新地址')]],
     ['removed', [say('This site is no longer at this address. You are reading a saved copy, and your work is still in this browser.',
       '本站已不在这个地址。你看到的是离线副本，进度仍保存在这个浏览器里。'), showHost]],
     ['blocked', [say('The server or your network refuses access, or wants you to sign in. You are reading a saved copy.',

@@ -3,7 +3,7 @@
 import { PAGE } from './catalog.js';
 import { reportWithdrawn } from './host.js';
 import { explain, megabytes, notify, progressText, say } from './interface.js';
-import { saveOpenLesson } from './notebook.js';
+import { saveOpenLesson } from './export.js';
 import { askWorker, Store } from './store.js';
 
 const UNASKED_MAX_BYTES = 2_000_000;

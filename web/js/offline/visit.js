@@ -4,7 +4,7 @@ import { isPage, languageOf, nameOf, PAGE, pathOf, ROOT } from './catalog.js';
 import { showChoices, showMissingPage, showUnavailable } from './choices.js';
 import { isMinified, requested } from './download.js';
 import { reportHost, reportWithdrawn } from './host.js';
-import { exportButton } from './notebook.js';
+import { exportButton } from './export.js';
 import { cacheName, Store } from './store.js';
 import { isOutdated, offerReplacement, PAGE_HASH, SAVES_DATA, updateOrAsk } from './update.js';
 

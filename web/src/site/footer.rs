@@ -20,7 +20,7 @@ pub(crate) fn view(page: &Page) -> Html {
                 { lang.say("Pages that you have opened work offline. ", "打开过的页面离线也能用。") }
                 <a href={page.link(OFFLINE_PATH)}>{ *lang.of(&OFFLINE_TITLE) }</a>
             </span>
-            <span><StorageNote {lang} notebook={format!("{}#mine", page.link(""))} /></span>
+            <span><StorageNote {lang} export={format!("{}#mine", page.link(""))} /></span>
             { for other_pages(page).into_iter().map(|(path, title)| html! { <a href={page.link(path)}>{ title }</a> }) }
         </footer>
     }
@@ -47,12 +47,12 @@ pub(super) fn other_pages(page: &Page) -> Vec<(&'static str, &'static str)> {
 struct StorageNoteProps {
     lang: Lang,
     /// The link to the export of all work.
-    notebook: String,
+    export: String,
 }
 
 /// The note on how a learner's work is stored.
 #[component]
-fn StorageNote(StorageNoteProps { lang, notebook }: &StorageNoteProps) -> Html {
+fn StorageNote(StorageNoteProps { lang, export }: &StorageNoteProps) -> Html {
     let lang = *lang;
     match use_retention() {
         Retention::Always => lang.say(
@@ -62,7 +62,7 @@ fn StorageNote(StorageNoteProps { lang, notebook }: &StorageNoteProps) -> Html {
         Retention::AWeek => html! {
             <>
                 { lang.say("No account, no tracking. This browser deletes your work after seven days without a click, tap or key press on this site: ", "没有账号，没有跟踪。七天没有在本站点击或按键，这个浏览器就会删除你的进度：") }
-                <a href={notebook.clone()}>{ lang.say("save it as a file", "请存成文件") }</a>
+                <a href={export.clone()}>{ lang.say("save it as a file", "请存成文件") }</a>
             </>
         },
         Retention::Never => lang.say(

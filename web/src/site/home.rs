@@ -8,8 +8,8 @@ use lesson::{CourseInfo, Summary, SummaryEntry};
 use shell::{ById, CORE_LESSONS, HOUR_TRACK, Page};
 use yew::prelude::*;
 
+use super::all_work::WorkView;
 use super::learner::{Learner, use_learner};
-use super::notebook::NotebookView;
 use super::raft_demo::RaftDemo;
 use super::swatch::Swatch;
 use super::{curriculum, footer, notes, six, tools, track, tracks};
@@ -52,7 +52,7 @@ pub(crate) fn HomeView(HomeViewProps { page, swatches }: &HomeViewProps) -> Html
                     { all_lessons(page) }
                 }
                 { notes::section(page, &learner) }
-                <NotebookView page={page.clone()} {changed} />
+                <WorkView page={page.clone()} {changed} />
             </main>
             { footer::view(page) }
         </>

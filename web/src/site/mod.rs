@@ -3,8 +3,8 @@
 
 pub use shell::site::{RestoreOffer, failure, load_failure, progress, track};
 
+pub mod all_work;
 pub(crate) mod home;
-pub mod notebook;
 mod raft_demo;
 pub mod swatch;
 

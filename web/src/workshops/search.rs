@@ -7,7 +7,7 @@ use shell::{Route, WorkshopInput, confirm};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::site::notebook::text_of;
+use crate::site::all_work::text_of;
 use crate::strings::Lang;
 
 /// The name of the index, and the prefix of its document IDs.

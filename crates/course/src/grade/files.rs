@@ -1,12 +1,12 @@
-//! Finds the files that a class handed in, and reads the notebooks in them.
+//! Finds the files that a class handed in, and reads the work in them.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use folders::{Walk, is_hidden, list, relative};
-use lesson::{Journal, Notebook};
-use web::site::notebook::{ImportError, WholeNotebook};
+use lesson::{Journal, SavedWork};
+use web::site::all_work::{AllWork, ImportError};
 
 use super::report::shortened;
 
@@ -24,8 +24,8 @@ pub(super) struct Submission {
 
 /// What a file holds.
 pub(super) struct Export {
-    pub notebooks: Vec<Notebook>,
-    /// The journal of each notebook, in the same order.
+    pub works: Vec<SavedWork>,
+    /// The journal of each page's work, in the same order.
     pub journals: Vec<Journal>,
     /// The id of the course that it was exported from, which is empty for Lockstep's own site.
     pub course: Option<String>,
@@ -68,7 +68,7 @@ fn unreadable(error: &io::Error) -> String {
 }
 
 impl Submission {
-    /// The notebooks in the file, or a note on why it has none. The content decides the format: platforms rename files.
+    /// The work in the file, or a note on why it has none. The content decides the format: platforms rename files.
     pub(super) fn read(&self) -> Result<Export, String> {
         let mut bytes = Vec::new();
         File::open(self.path.as_ref()?)
@@ -82,26 +82,27 @@ impl Submission {
         }
         if bytes.starts_with(b"PK\x03\x04") {
             return Err(
-                "not a notebook, but a ZIP archive or an Office document; unpack an archive first"
+                "not exported work, but a ZIP archive or an Office document; unpack an archive first"
                     .to_owned(),
             );
         }
         let text = lesson::text::read(&bytes);
-        let text = text.map_err(|line| format!("not a notebook, or not in UTF-8 (line {line})"))?;
+        let text =
+            text.map_err(|line| format!("not exported work, or not in UTF-8 (line {line})"))?;
         match text.trim_start().chars().next() {
             None => Err("the file is empty".to_owned()),
-            Some('{') => whole_notebook(&text),
-            Some(_) => one_notebook(&text),
+            Some('{') => all_work(&text),
+            Some(_) => one_page(&text),
         }
     }
 }
 
-fn one_notebook(text: &str) -> Result<Export, String> {
-    Notebook::parse(text, "")
+fn one_page(text: &str) -> Result<Export, String> {
+    SavedWork::parse(text, "")
         .map(|it| Export {
-            notebooks: vec![it],
+            works: vec![it],
             journals: vec![Journal::from_markdown(text)],
-            course: Notebook::course_of(text),
+            course: SavedWork::course_of(text),
             student: String::new(),
         })
         .map_err(|errors| {
@@ -115,29 +116,29 @@ fn one_notebook(text: &str) -> Result<Export, String> {
                     error.line,
                     shortened(error.message.en())
                 ),
-                None => "not an exported notebook".to_owned(),
+                None => "not exported work".to_owned(),
             }
         })
 }
 
-fn whole_notebook(text: &str) -> Result<Export, String> {
-    let why = match WholeNotebook::parse(text) {
+fn all_work(text: &str) -> Result<Export, String> {
+    let why = match AllWork::parse(text) {
         Ok(whole) => {
-            let notebooks: Vec<Notebook> = whole.clone().into_notebooks().collect();
+            let works: Vec<SavedWork> = whole.clone().into_pages().collect();
             let journal =
-                |work: &Notebook| whole.journal(&work.lesson).cloned().unwrap_or_default();
+                |work: &SavedWork| whole.journal(&work.lesson).cloned().unwrap_or_default();
             return Ok(Export {
-                journals: notebooks.iter().map(journal).collect(),
+                journals: works.iter().map(journal).collect(),
                 course: whole.course().map(str::to_owned),
                 student: whole.name().to_owned(),
-                notebooks,
+                works,
             });
         }
         Err(ImportError::TooNew(version)) => {
             format!("in the newer format {version}; update Lockstep")
         }
         Err(ImportError::Malformed(error)) => {
-            format!("broken, or not an exported notebook: {error}")
+            format!("broken, or not exported work: {error}")
         }
         Err(ImportError::NoText(why)) => why.to_string(),
         Err(ImportError::Misfiled { under, of }) => {

@@ -1,9 +1,9 @@
-//! Judges a notebook's answer to one challenge, by the same rules as the page.
+//! Judges saved work's answer to one challenge, by the same rules as the page.
 
 use labs::worlds::{self, Task};
 use lesson::exercise::{self, Outcome};
 use lesson::{
-    Challenge, ChallengeKind, Entry, Lesson, MAX_ATTEMPT_COST, Notebook, SavedAttempt,
+    Challenge, ChallengeKind, Entry, Lesson, MAX_ATTEMPT_COST, SavedAttempt, SavedWork,
     StartingPoint, Verdict, World, parse_script,
 };
 
@@ -17,11 +17,11 @@ const MAX_EXERCISE_COST: u64 = 10 * MAX_ATTEMPT_COST;
 /// A mark, and a note if it may surprise the teacher or the student.
 pub(super) type Judgement = (Mark, Option<String>);
 
-pub(super) fn mark(lesson: &Lesson, challenge: &Challenge, notebook: &Notebook) -> Judgement {
+pub(super) fn mark(lesson: &Lesson, challenge: &Challenge, saved_work: &SavedWork) -> Judgement {
     let work = Work {
         lesson,
         challenge,
-        notebook,
+        saved_work,
     };
     let no_world = || {
         (
@@ -35,7 +35,7 @@ pub(super) fn mark(lesson: &Lesson, challenge: &Challenge, notebook: &Notebook) 
 struct Work<'a> {
     lesson: &'a Lesson,
     challenge: &'a Challenge,
-    notebook: &'a Notebook,
+    saved_work: &'a SavedWork,
 }
 
 /// Why an answer earns nothing.
@@ -54,7 +54,7 @@ impl Task for Work<'_> {
 
     fn run<W: World>(self) -> Self::Output {
         let id = &self.challenge.id;
-        let attempt = self.notebook.attempts.iter().find(|it| it.id == *id);
+        let attempt = self.saved_work.attempts.iter().find(|it| it.id == *id);
         let mut rejections = Vec::new();
         for answer in attempt.map(|it| self.answers::<W>(it)).unwrap_or_default() {
             let is_accepted = attempt.is_some_and(|it| it.accepted == answer);
@@ -63,14 +63,18 @@ impl Task for Work<'_> {
                 Err(why) => rejections.push(why),
             }
         }
-        let is_claimed = is_claimed(self.notebook, id);
+        let is_claimed = is_claimed(self.saved_work, id);
         let Some((first, later)) = rejections.split_first() else {
             let note = "marked as solved, but the file has no answer";
             return (Mark::Unanswered, is_claimed.then(|| note.to_owned()));
         };
         let mut notes = Vec::new();
         if is_claimed {
-            notes.push(lost_mark_note(self.lesson, self.notebook, &first.reason()));
+            notes.push(lost_mark_note(
+                self.lesson,
+                self.saved_work,
+                &first.reason(),
+            ));
         } else if !matches!(first, Rejection::Wrong(_)) {
             notes.push(first.reason());
         }
@@ -95,15 +99,18 @@ impl Rejection {
 }
 
 /// Whether a file says that the page accepted an answer to a challenge.
-pub(super) fn is_claimed(notebook: &Notebook, id: &String) -> bool {
-    let mut attempts = notebook.attempts.iter().filter(|attempt| attempt.id == *id);
+pub(super) fn is_claimed(saved_work: &SavedWork, id: &String) -> bool {
+    let mut attempts = saved_work
+        .attempts
+        .iter()
+        .filter(|attempt| attempt.id == *id);
     attempts.any(|attempt| attempt.solved || !attempt.accepted.is_empty())
-        || notebook.reached.contains(id)
+        || saved_work.reached.contains(id)
 }
 
 /// The note on an answer that the page accepted, and that earns nothing now.
-pub(super) fn lost_mark_note(lesson: &Lesson, notebook: &Notebook, reason: &str) -> String {
-    let version = if notebook.version == lesson.version {
+pub(super) fn lost_mark_note(lesson: &Lesson, saved_work: &SavedWork, reason: &str) -> String {
+    let version = if saved_work.version == lesson.version {
         ""
     } else {
         " in another version of the lesson"
@@ -211,11 +218,11 @@ impl Work<'_> {
         let StartingPoint::Cell(setup) = &self.challenge.from else {
             return None;
         };
-        let commands = current_branch::<W>(self.notebook)?;
+        let commands = current_branch::<W>(self.saved_work)?;
         let start = commands.iter().rposition(|(step, _)| step == setup)? + 1;
         let is_own = |(step, _): &&(&str, &str)| self.lesson.cells().all(|cell| cell.id != *step);
         let line = |&(step, command): &(&str, &str)| match step {
-            notebook::IDLE => format!("{}{command}\n", SavedAttempt::CLOCK_MARK),
+            page_model::IDLE => format!("{}{command}\n", SavedAttempt::CLOCK_MARK),
             _ => format!("{command}\n"),
         };
         Some(
@@ -228,13 +235,13 @@ impl Work<'_> {
     }
 }
 
-/// Each command on a notebook's current branch, with the name of its step. A fork holds only what follows its fork point.
-fn current_branch<W: World>(notebook: &Notebook) -> Option<Vec<(&str, &str)>> {
-    let mut at = notebook.branch;
-    let mut lineage = vec![notebook.branches.get(at)?];
-    while let Some(fork) = notebook.branches[at].from.filter(|fork| fork.branch < at) {
+/// Each command on saved work's current branch, with the name of its step. A fork holds only what follows its fork point.
+fn current_branch<W: World>(saved_work: &SavedWork) -> Option<Vec<(&str, &str)>> {
+    let mut at = saved_work.branch;
+    let mut lineage = vec![saved_work.branches.get(at)?];
+    while let Some(fork) = saved_work.branches[at].from.filter(|fork| fork.branch < at) {
         at = fork.branch;
-        lineage.push(&notebook.branches[at]);
+        lineage.push(&saved_work.branches[at]);
     }
     let mut commands = Vec::new();
     for branch in lineage.into_iter().rev() {

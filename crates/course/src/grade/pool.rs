@@ -12,7 +12,7 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
-use lesson::{Block, Lesson, Notebook};
+use lesson::{Block, Lesson, SavedWork};
 use serde::{Deserialize, Serialize};
 
 use super::guard::{Failure, guarded};
@@ -23,7 +23,7 @@ use super::judge::{self, Judgement};
 struct Request<'a> {
     lesson: Cow<'a, Lesson>,
     challenge: String,
-    notebook: Cow<'a, Notebook>,
+    saved_work: Cow<'a, SavedWork>,
 }
 
 /// The main function of a process that [`grade_isolated`](super::grade_isolated) starts. Returns when its input ends.
@@ -39,7 +39,7 @@ pub fn serve_judge() -> io::Result<()> {
                 _ => None,
             });
             let challenge = challenge.expect("the challenge is one of the lesson's");
-            judge::mark(&request.lesson, challenge, &request.notebook)
+            judge::mark(&request.lesson, challenge, &request.saved_work)
         });
         writeln!(io::stdout(), "{}", serde_json::to_string(&result)?)?;
     }
@@ -62,15 +62,15 @@ impl<'a> Pool<'a> {
         &self,
         lesson: &Lesson,
         challenge: &str,
-        notebook: &Notebook,
+        saved_work: &SavedWork,
         time_limit: Duration,
     ) -> Result<Judgement, Failure> {
         let request = Request {
             lesson: Cow::Borrowed(lesson),
             challenge: challenge.to_owned(),
-            notebook: Cow::Borrowed(notebook),
+            saved_work: Cow::Borrowed(saved_work),
         };
-        let request = serde_json::to_string(&request).expect("a lesson and a notebook serialise");
+        let request = serde_json::to_string(&request).expect("a lesson and its work serialise");
         let idle = || self.idle.lock().expect("nothing panics under this lock");
         let waiting = idle().pop();
         let mut worker = match waiting {

@@ -24,7 +24,7 @@ pub(super) fn first_answers(
     export: &Export,
 ) -> Vec<FirstAnswer> {
     let mut answers: Vec<FirstAnswer> = Vec::new();
-    for (work, journal) in export.notebooks.iter().zip(&export.journals) {
+    for (work, journal) in export.works.iter().zip(&export.journals) {
         let lesson = lessons.iter().find(|lesson| lesson.id == work.lesson);
         for block in lesson.iter().flat_map(|lesson| &lesson.blocks) {
             let Block::Predict(predict) = block else {

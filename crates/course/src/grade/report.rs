@@ -79,7 +79,7 @@ pub struct Row {
     pub file: String,
     /// One mark per column.
     pub marks: Vec<Mark>,
-    /// Whether it is a notebook of this course. If not, it has no total, and a note says why.
+    /// Whether it is an export of this course. If not, it has no total, and a note says why.
     pub is_graded: bool,
     /// What the teacher should know about it.
     pub notes: Vec<String>,

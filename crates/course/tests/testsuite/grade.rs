@@ -1,4 +1,4 @@
-//! Grading, on notebooks that the lesson page's own model exports.
+//! Grading, on files that the lesson page's own model exports.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,9 +9,9 @@ use std::sync::LazyLock;
 use course::grade::{MAX_FILE_BYTES, Mark, Report, Row, TIME_LIMIT, grade, is_report};
 use labs::worlds;
 use lesson::{
-    Block, Book, Challenge, ChallengeKind, Lesson, Notebook, SavedAttempt, Sentence, Staging,
+    Block, Book, Challenge, ChallengeKind, Lesson, SavedAttempt, SavedWork, Sentence, Staging,
 };
-use notebook::{
+use page_model::{
     CellEvent, ChallengeEvent, ClockEvent, GuideMessage, Input, OpenEvent, PlaygroundEvent,
 };
 use shell::HeadlessPage;
@@ -59,19 +59,19 @@ fn open(lesson: &Lesson) -> HeadlessPage {
     )
 }
 
-fn work(page: &HeadlessPage) -> Notebook {
-    page.model().own().notebook()
+fn work(page: &HeadlessPage) -> SavedWork {
+    page.model().own().saved_work()
 }
 
 fn markdown(page: &HeadlessPage) -> String {
-    work(page).to_markdown(&page.model().own().notebook_state.lesson)
+    work(page).to_markdown(&page.model().own().page_state.lesson)
 }
 
 /// Answers a challenge as a student does, and returns whether the page shows it as solved.
 fn submit(page: &HeadlessPage, challenge: &Challenge, answer: &str) -> bool {
     let id = &challenge.id;
-    let attempt = || page.model().own().notebook_state.work.attempts[id].clone();
-    if page.model().own().notebook_state.lesson.laboratory {
+    let attempt = || page.model().own().page_state.work.attempts[id].clone();
+    if page.model().own().page_state.lesson.laboratory {
         page.send(PlaygroundEvent::Guide(GuideMessage::Start(id.clone())));
         let commands = page.model().own().world_type().commands(answer);
         for at in commands {
@@ -189,9 +189,9 @@ fn solved_page() -> (&'static Lesson, &'static Challenge, HeadlessPage) {
     (lesson, challenge, page)
 }
 
-fn whole(notebooks: &[Notebook]) -> String {
-    let entry = |it: &Notebook| (it.lesson.clone(), serde_json::json!({ "work": it }));
-    let lessons: BTreeMap<_, _> = notebooks.iter().map(entry).collect();
+fn whole(works: &[SavedWork]) -> String {
+    let entry = |it: &SavedWork| (it.lesson.clone(), serde_json::json!({ "work": it }));
+    let lessons: BTreeMap<_, _> = works.iter().map(entry).collect();
     serde_json::json!({ "lockstep": 1, "lessons": lessons }).to_string()
 }
 
@@ -201,7 +201,7 @@ fn a_solution_counts_after_further_edits_a_reload_and_any_re_encoding() {
     submit(&page, challenge, "help");
     let reloaded = open(lesson);
     reloaded.send(OpenEvent::Open(Rc::new(
-        Notebook::parse(&markdown(&page), "").unwrap(),
+        SavedWork::parse(&markdown(&page), "").unwrap(),
     )));
     let text = markdown(&reloaded);
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
@@ -240,7 +240,7 @@ fn a_solution_counts_after_further_edits_a_reload_and_any_re_encoding() {
 fn a_challenge_that_moved_has_one_column_and_either_page_earns_its_mark() {
     let shape = challenges(lesson("wheel")).find(|challenge| challenge.id == "shape");
     let right = solution(shape.unwrap());
-    let work = |lesson: &str, text: &str| Notebook {
+    let work = |lesson: &str, text: &str| SavedWork {
         lesson: lesson.to_owned(),
         attempts: vec![SavedAttempt {
             id: "shape".to_owned(),
@@ -248,7 +248,7 @@ fn a_challenge_that_moved_has_one_column_and_either_page_earns_its_mark() {
             solved: true,
             ..SavedAttempt::default()
         }],
-        ..Notebook::default()
+        ..SavedWork::default()
     };
     let both = |old: &str, new: &str| whole(&[work("wheel", old), work("hierarchical-wheel", new)]);
     let report = grade_files(&[
@@ -274,10 +274,10 @@ fn a_challenge_and_the_one_that_replaces_it_have_one_column_and_either_earns_its
             text: text.to_owned(),
             ..SavedAttempt::default()
         };
-        whole(&[Notebook {
+        whole(&[SavedWork {
             lesson: "registry-outage".to_owned(),
             attempts: answers.iter().map(attempt).collect(),
-            ..Notebook::default()
+            ..SavedWork::default()
         }])
     };
     let report = grade_files(&[
@@ -303,9 +303,9 @@ fn a_challenge_and_the_one_that_replaces_it_have_one_column_and_either_earns_its
 fn only_the_answer_counts_and_never_a_flag_or_an_edited_cell() {
     let (lesson, challenge, page) = solved_page();
     let changed = |change: &dyn Fn(&mut SavedAttempt)| {
-        let mut notebook = work(&page);
-        change(&mut notebook.attempts[0]);
-        notebook.to_markdown(lesson)
+        let mut saved_work = work(&page);
+        change(&mut saved_work.attempts[0]);
+        saved_work.to_markdown(lesson)
     };
     let cheat = open(lesson);
     for cell in 0..lesson.cells().count() {
@@ -358,12 +358,12 @@ fn an_accepted_answer_that_fails_only_a_long_run_keeps_its_mark() {
             text: impatient.clone(),
             ..SavedAttempt::default()
         };
-        let notebook = Notebook {
+        let saved_work = SavedWork {
             lesson: lesson.id.clone(),
             attempts: vec![attempt],
-            ..Notebook::default()
+            ..SavedWork::default()
         };
-        let report = grade_files(&[("work", whole(&[notebook]))]);
+        let report = grade_files(&[("work", whole(&[saved_work]))]);
         assert_eq!(report.rows[0].total(), Some(total));
         assert_eq!(report.csv().contains("keeps its mark"), total == 1);
     }
@@ -389,12 +389,12 @@ fn a_lost_mark_and_an_answer_that_is_not_judged_get_their_reasons() {
             text: text.to_owned(),
             ..SavedAttempt::default()
         };
-        let notebook = Notebook {
+        let saved_work = SavedWork {
             lesson: lesson.id.clone(),
             attempts: vec![attempt],
-            ..Notebook::default()
+            ..SavedWork::default()
         };
-        let report = grade_files(&[("work", whole(&[notebook]))]);
+        let report = grade_files(&[("work", whole(&[saved_work]))]);
         assert_eq!(report.rows[0].total(), Some(0));
         for shown in [report.csv(), report.table()] {
             assert!(expected.iter().all(|part| shown.contains(part)), "{shown}");
@@ -440,7 +440,7 @@ fn a_file_that_cannot_be_graded_says_why_and_the_rest_go_on() {
         ("too large", vec![b' '; MAX_FILE_BYTES as usize + 1]),
         ("not in UTF-8", b"%PDF-1.7\n\xe2\xe3".to_vec()),
         ("ZIP archive", b"PK\x03\x04".to_vec()),
-        ("not an exported notebook", b"# My essay".to_vec()),
+        ("not exported work", b"# My essay".to_vec()),
         ("newer format", br#"{"lockstep":2}"#.to_vec()),
         ("zz", text.into_bytes()),
     ];
@@ -459,9 +459,9 @@ fn a_file_that_cannot_be_graded_says_why_and_the_rest_go_on() {
 fn a_students_text_is_neither_a_formula_nor_a_terminal_escape() {
     let mut report = grade_files(&[(
         "=1+1",
-        whole(&[Notebook {
+        whole(&[SavedWork {
             lesson: "\x1b[2J".into(),
-            ..Notebook::default()
+            ..SavedWork::default()
         }]),
     )]);
     report.rows.push(Row {
@@ -483,7 +483,7 @@ fn a_students_text_is_neither_a_formula_nor_a_terminal_escape() {
 }
 
 #[test]
-fn notebooks_from_earlier_releases_are_graded() {
+fn exports_from_earlier_releases_are_graded() {
     let file = root().join("tests/compat/fa12af9/home-1.notebook.json");
     let report = grade(&BOOK, &file, None, TIME_LIMIT).unwrap();
     let row = row(&report, "home-1.notebook.json");

@@ -1,9 +1,9 @@
 //! A playground is a lesson without blocks, so it saves, exports and shares its run as a lesson does.
 //!
-//! Unlike a lesson it takes any seed. Its version names the seed, and so does every notebook that is saved from it.
+//! Unlike a lesson it takes any seed. Its version names the seed, and so does all work that is saved from it.
 
 use crate::player::AnyPlayer;
-use crate::{Lesson, Notebook, Player, SavedBranch, SavedStep, World};
+use crate::{Lesson, Player, SavedBranch, SavedStep, SavedWork, World};
 
 const VERSION_PREFIX: &str = "seed-";
 
@@ -53,23 +53,23 @@ impl Lesson {
     }
 }
 
-impl Notebook {
-    /// The seed of a playground's notebook.
+impl SavedWork {
+    /// The seed of a playground's saved work.
     #[must_use]
     pub fn playground_seed(&self) -> Option<u64> {
         self.version.strip_prefix(VERSION_PREFIX)?.parse().ok()
     }
 
-    /// A notebook for the world's playground, with a player's commands up to its position.
+    /// Work for the world's playground, with a player's commands up to its position.
     #[must_use]
-    pub fn for_playground<W: World>(player: &Player<W>, seed: u64) -> Notebook {
-        AnyPlayer::of(player).playground_notebook(seed)
+    pub fn for_playground<W: World>(player: &Player<W>, seed: u64) -> SavedWork {
+        AnyPlayer::of(player).playground_work(seed)
     }
 }
 
 impl AnyPlayer {
-    /// See [`Notebook::for_playground`].
-    pub fn playground_notebook(&self, seed: u64) -> Notebook {
+    /// See [`SavedWork::for_playground`].
+    pub fn playground_work(&self, seed: u64) -> SavedWork {
         let done = self.branch().log().range(0..self.position());
         let steps = done.enumerate().map(|(at, entry)| {
             let line = entry.command().to_string();
@@ -84,7 +84,7 @@ impl AnyPlayer {
                 script: line + "\n",
             }
         });
-        Notebook {
+        SavedWork {
             lesson: playground_id(self.world_type().name()),
             version: format!("{VERSION_PREFIX}{seed}"),
             branches: vec![SavedBranch {
@@ -93,7 +93,7 @@ impl AnyPlayer {
                 steps: steps.collect(),
             }],
             position: self.position(),
-            ..Notebook::default()
+            ..SavedWork::default()
         }
     }
 }

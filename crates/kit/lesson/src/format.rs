@@ -84,7 +84,7 @@ pub use staging::{Focus, Staging};
 mod translation;
 pub use translation::Translation;
 
-mod notebook;
-pub use notebook::{
-    Compatibility, Notebook, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission,
+mod saved_work;
+pub use saved_work::{
+    Compatibility, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission, SavedWork,
 };

@@ -1,7 +1,7 @@
 //! What a learner keeps beside their work on a lesson: the log of their answers, and their notes.
 //!
 //! Both outlive "Start over" and a new version of the lesson, and two copies can always be merged. So they are no part of a
-//! [`Notebook`](crate::Notebook), which is replaced as a whole.
+//! [`SavedWork`](crate::SavedWork), which is replaced as a whole.
 
 use serde::{Deserialize, Serialize};
 

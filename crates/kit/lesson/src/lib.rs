@@ -1,7 +1,7 @@
 //! The building blocks of every lesson: the [`World`] that a learner acts on, the [`Player`] that navigates the log of
 //! commands, and the [`Job`] for long-running work.
 //!
-//! Text is the only untyped representation. The same line of text serves as a notebook cell, a lesson step, a test, a
+//! Text is the only untyped representation. The same line of text serves as a cell, a lesson step, a test, a
 //! saved run and part of a link. A world parses it into a command, applies it, and returns printable events.
 
 #![warn(clippy::missing_errors_doc)]
@@ -35,8 +35,8 @@ pub use lesson::{
 
 pub mod format;
 pub use format::{
-    Compatibility, Focus, Notebook, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission, Staging,
-    Translation,
+    Compatibility, Focus, SavedAnswer, SavedAttempt, SavedCell, SavedSubmission, SavedWork,
+    Staging, Translation,
 };
 
 pub mod prose;

@@ -317,7 +317,7 @@ pub trait World: Clone + PartialEq + Debug + 'static {
 
     /// For a line that carries a file and was accepted, the line that saved work holds if the file does not fit. It must
     /// remove what the file had replaced, so that later commands fail instead of answering from older data. It ends with
-    /// [`Notebook::NOT_SAVED`](crate::Notebook::NOT_SAVED), by which an export finds it.
+    /// [`SavedWork::NOT_SAVED`](crate::SavedWork::NOT_SAVED), by which an export finds it.
     fn with_unsaved_file(line: &str) -> Option<String> {
         Self::without_file(line)
     }

@@ -72,7 +72,7 @@ pub(super) fn findings(search: &Search, replay: impl Fn(u32) -> String) {
         finding.story.iter().for_each(|each| step(" ", each));
         say(format_args!("  {}", finding.advice[0]));
         if let Some(lesson) = signature.rule.lesson() {
-            say(format_args!("  Lesson: lessons/{lesson}/ in the notebook"));
+            say(format_args!("  Lesson: lessons/{lesson}/ on the site"));
         }
         say(format_args!("  Replay: {}", replay(finding.case)));
     }

@@ -1,9 +1,9 @@
-//! Serves the notebook with the learner's files beside the Raft laboratory.
+//! Serves our site with the learner's files beside the Raft laboratory.
 
 use super::files;
 use crate::listen::{Pages, launch};
 use crate::terminal::say;
-use crate::{embedded, notebook};
+use crate::{embedded, own_site};
 use anyhow::Result;
 use preview::{Content, Files, Server};
 use raft_lab::Case;
@@ -17,7 +17,7 @@ const FILES: [&str; 2] = ["lab/raft/files.json", "zh/lab/raft/files.json"];
 
 /// Opens the laboratory on a case, and serves until the process is stopped.
 pub(crate) fn serve(folder: &Path, case: Option<&Case>, port: Option<u16>) -> Result<()> {
-    let pages = notebook::pages(&embedded::assets()?)?;
+    let pages = own_site::pages(&embedded::assets()?)?;
     let server = Server::bind(port.unwrap_or(0))?;
     let case = case.map(|it| format!("&scenario={}&seed={}", it.scenario.name(), it.seed));
     let url = format!(

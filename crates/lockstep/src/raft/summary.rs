@@ -201,7 +201,7 @@ fn describe(finding: &Finding) {
         say(format_args!("    at {line}"));
     }
     if let Some(lesson) = lesson_about(finding.property) {
-        say(format_args!("  Lesson: lessons/{lesson}/ in the notebook"));
+        say(format_args!("  Lesson: lessons/{lesson}/ on the site"));
     }
 }
 

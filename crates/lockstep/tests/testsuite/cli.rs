@@ -226,13 +226,13 @@ fn a_closed_pipe_is_not_an_error() {
 /// The answer to the challenge of a new course.
 const RIGHT: &str = "put color red";
 
-fn notebook(answer: &str) -> lesson::Notebook {
+fn saved_work(answer: &str) -> lesson::SavedWork {
     let attempt = lesson::SavedAttempt {
         id: "restore".to_owned(),
         accepted: answer.to_owned(),
         ..Default::default()
     };
-    lesson::Notebook {
+    lesson::SavedWork {
         lesson: "first".to_owned(),
         version: "1".to_owned(),
         attempts: vec![attempt],
@@ -243,7 +243,7 @@ fn notebook(answer: &str) -> lesson::Notebook {
 /// An export of the home page, with these further keys.
 fn export(answer: &str, mut keys: serde_json::Value) -> String {
     keys["lockstep"] = 1.into();
-    keys["lessons"] = json!({ "first": { "work": notebook(answer) } });
+    keys["lessons"] = json!({ "first": { "work": saved_work(answer) } });
     keys.to_string()
 }
 
@@ -432,7 +432,7 @@ fn grade_uses_the_course_it_is_given_and_never_writes_over_a_students_file() {
     let shell = Shell::new();
     let lesson = shell.read(LESSON);
     let parsed = lesson::Lesson::parse_in_course(&lesson, "lessons/first/en.md").unwrap();
-    let handed_in = notebook(RIGHT).to_markdown(&parsed);
+    let handed_in = saved_work(RIGHT).to_markdown(&parsed);
     shell.write("class/ann.md", &handed_in);
     shell.write("class/bob.md", "");
 

@@ -35,7 +35,7 @@ mod page;
 mod prerender;
 mod workshop;
 
-pub use notebook::{ById, is_exercise};
+pub use page_model::{ById, is_exercise};
 
 pub use strings::without_direction_controls;
 
@@ -72,13 +72,13 @@ pub use page::{
     example_path, goal_path, laboratories_title, language_folder, lesson_path, path_of,
     playground_path, reference_path, site_name, to_root,
 };
+pub use site::all_work::section::WorkSection;
 pub use site::core_lessons::{
     ALGORITHM_NAMES, ALGORITHM_PATHS, CORE_LESSONS, CORE_TRACK, HOUR_TRACK, SYSTEM_LESSON,
     introduced_by, taught_by,
 };
 pub use site::header::page_header;
 pub use site::journal::notes::has_notes;
-pub use site::notebook::section::NotebookSection;
 pub use site::offline::UpdateOffer;
 pub use site::retention::{ExpiryWarning, ExpiryWarningProps, Retention, use_retention};
 pub use site::search::dialog::Search;

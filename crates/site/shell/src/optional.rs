@@ -6,7 +6,7 @@
 //! | Part | Contents | Pages that can load it |
 //! | --- | --- | --- |
 //! | `interaction` | menus, the drawer and the tabs of forks; judging an attempt; opening work and links. Every lesson downloads it right after it has started | all worlds |
-//! | `export` | the export menu; export and import of notebooks, pictures, tables and query results; embedding | all worlds |
+//! | `export` | the export menu; export and import of work, pictures, tables and query results; embedding | all worlds |
 //! | `experiment` | an experiment's fields, runs, chart and controls. Its workers run the page's program too | all worlds |
 //! | `playground` | the terminal and the guide | all worlds |
 //! | `judge` | the page's side of the worker that judges a learner's program | all worlds |
@@ -53,10 +53,10 @@ use std::pin::Pin;
 
 use crate::components::show_notice;
 
-/// Export and import of notebooks, pictures and tables.
+/// Export and import of work, pictures and tables.
 pub const EXPORT: &str = "export";
 /// What a page shows or does only after the learner has asked for it.
-pub(crate) const INTERACTION: &str = notebook::INTERACTION;
+pub(crate) const INTERACTION: &str = page_model::INTERACTION;
 /// Experiments, on the page and in its workers.
 pub(crate) const EXPERIMENT: &str = "experiment";
 /// The terminal and the guide.

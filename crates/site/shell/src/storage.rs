@@ -1,6 +1,6 @@
 //! The site's browser storage: JSON values by key. No other Rust module accesses the storage; of the scripts,
 //! `web/js/page/start.js` sets work aside after a crash, and `web/static/theme.js` and `language.js` read preferences.
-//! `web/js/offline/notebook.js` exports the work when the site is gone, so it knows the keys too.
+//! `web/js/offline/export.js` exports the work when the site is gone, so it knows the keys too.
 //!
 //! Storage may be unavailable: if the user blocks site data, even accessing it throws. Reads then find nothing, writes
 //! fail, and everything else works. Call these only in effects and click handlers: the pre-renderer has no storage.
@@ -21,7 +21,7 @@
 //! | `still` | `true` if the stage should not follow the text | lesson page |
 //! | `track` | the track that "Next" follows; absent for the whole curriculum | home, through `site::track` |
 //! | `last` | the lesson that you last worked on, for the home page | lesson page |
-//! | `work.<lesson>` | cells, answers, the run and their earlier versions: see `site::work` | lesson page; home, on importing a whole notebook |
+//! | `work.<lesson>` | cells, answers, the run and their earlier versions: see `site::work` | lesson page; home, on importing all work |
 //! | `answers.<lesson>` | the log of first answers and reviews, as one string of lines | `site::journal` |
 //! | `notes.<lesson>` | the learner's notes | `site::journal` |
 //! | `former-notes.<lesson>` | hashes of the notes that were edited or deleted, as one string of lines | `site::journal` |
@@ -41,7 +41,7 @@
 //! | `settings.<path>` | a laboratory's settings, with what its address leaves out (session storage) | the laboratories |
 //! | `failed.<path>` | how often a page has failed in this tab (session storage) | `web/js/page/start.js` |
 //!
-//! **Export my notebook** has every key but those of the tab, and `rechecked`, `replaying`, `handoff` and `moves`, which the page makes again.
+//! **Export my work** has every key but those of the tab, and `rechecked`, `replaying`, `handoff` and `moves`, which the page makes again.
 //! A browser test reads this table to check that. [`large`] has the values that do not fit here.
 //!
 //! A course's namespace is `lockstep.course.<id>.`; this module and `web/js/page/start.js` take the id from `<html data-course>`.

@@ -1,7 +1,7 @@
 //! A world's workshop, shown below its lessons: experiments that produce runs, and files that open as runs.
 
 use lesson::{Branch, World};
-pub use notebook::{RunScript, Variation};
+pub use page_model::{RunScript, Variation};
 use yew::prelude::*;
 
 use crate::page::Page;

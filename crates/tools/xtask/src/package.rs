@@ -18,7 +18,7 @@ Usage: cargo xtask package [--site-url URL] [--report-url URL] [--offline MODE]
 Builds the site and the `lockstep` program, and leaves two archives in target/package/:
 
   lockstep-<version>-<target>.tar.gz   the program with its manual and licences (a .zip on Windows)
-  lockstep-site-<version>.tar.gz       the notebook, ready for any static host
+  lockstep-site-<version>.tar.gz       the site, ready for any static host
 
   --site-url, --report-url, --offline   as for `cargo xtask build`; they apply to the site, and not to the program
   --dev   for tests: package an unoptimised program with the site that is already built, into target/package-dev/.

@@ -5,7 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::optional;
-use crate::site::notebook::text_of;
+use crate::site::all_work::text_of;
 use crate::strings::Lang;
 use shell::RunScript;
 

@@ -124,7 +124,7 @@ impl Component for EveryOrder {
         if is_replaced {
             (self.known, self.client, self.result) = (None, None, None);
         }
-        // While it is hidden, an opened link or notebook can change what the form starts with.
+        // While it is hidden, an opened link or file can change what the form starts with.
         self.known.take_if(|_| !is_shown && draft.text.is_empty());
         true
     }

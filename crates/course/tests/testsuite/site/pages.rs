@@ -84,7 +84,7 @@ fn the_glossary_has_the_courses_terms_and_those_of_ours_that_it_links_to() {
 }
 
 #[test]
-fn our_own_notebook_keeps_its_pages_and_its_storage_keys() {
+fn our_own_site_keeps_its_pages_and_its_storage_keys() {
     let site = Site::new(&Course::built_in(&BUILT_IN).unwrap(), &assets());
     for path in [
         "zh/",

@@ -30,7 +30,7 @@ pub struct Summary {
     /// The worlds' playgrounds: the pre-renderer adds them for the pages that list them.
     #[serde(default)]
     pub playgrounds: Vec<Playground>,
-    /// The course that the lessons form; `None` for Lockstep's own notebook.
+    /// The course that the lessons form; `None` for Lockstep's own site.
     #[serde(default)]
     pub course: Option<CourseInfo>,
 }

@@ -1,6 +1,6 @@
-//! Notes find their block in a changed lesson, and survive a notebook file with the log of answers.
+//! Notes find their block in a changed lesson, and survive an export with the log of answers.
 
-use lesson::{Journal, Lesson, Note, Notebook, Place, Record, RecordKind, SavedCell};
+use lesson::{Journal, Lesson, Note, Place, Record, RecordKind, SavedCell, SavedWork};
 
 /// A lesson of these blocks, in which `#a` stands for a cell.
 fn lesson(blocks: &[&str]) -> Lesson {
@@ -91,9 +91,9 @@ fn a_section_keeps_its_anchor_when_another_is_added_and_a_numbered_link_still_wo
 }
 
 #[test]
-fn a_journal_survives_a_notebook_file_and_leaves_the_work_alone() {
+fn a_journal_survives_an_export_and_leaves_the_work_alone() {
     let lesson = lesson(&BLOCKS);
-    let work = Notebook {
+    let work = SavedWork {
         lesson: lesson.id.clone(),
         version: lesson.version.clone(),
         cells: vec![SavedCell {
@@ -102,7 +102,7 @@ fn a_journal_survives_a_notebook_file_and_leaves_the_work_alone() {
             added_after: Some("a".to_owned()),
             ..SavedCell::default()
         }],
-        ..Notebook::default()
+        ..SavedWork::default()
     };
     let texts = [
         "<img src=x> **为什么**",
@@ -135,5 +135,5 @@ fn a_journal_survives_a_notebook_file_and_leaves_the_work_alone() {
 
     let file = journal.to_markdown(&work, &lesson, "");
     assert_eq!(Journal::from_markdown(&file.replace('\n', "\r\n")), journal);
-    assert_eq!(Notebook::parse(&file, "file"), Ok(work));
+    assert_eq!(SavedWork::parse(&file, "file"), Ok(work));
 }

@@ -11,7 +11,7 @@ mod journal;
 mod lang;
 mod link;
 mod metrics;
-mod notebook;
 mod player;
 mod replacement;
+mod saved_work;
 mod staging;

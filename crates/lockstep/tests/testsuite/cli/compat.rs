@@ -118,11 +118,11 @@ fn a_course_of_9bbcf18_passes_the_check_and_its_submissions_keep_their_marks() {
 
 #[test]
 fn a_won_game_of_de0813f_earns_the_mark_that_it_replaces_and_a_half_played_one_none() {
-    for (notebook, expected) in [
+    for (saved_work, expected) in [
         ("revisions.en.notebook.md", &["revisions/restore"][..]),
         ("hashed-wheel.zh.notebook.md", &[]),
     ] {
-        let shell = shell_with("de0813f", notebook);
+        let shell = shell_with("de0813f", saved_work);
         assert_has(&shell.expect(0, "grade ."), "Graded 1 of 1");
         let csv = shell.read("grades.csv");
         let (header, row) = csv.split_once('\n').unwrap();

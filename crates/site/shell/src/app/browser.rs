@@ -1,7 +1,7 @@
 //! Starts a page in the browser.
 
 use lesson::{Staging, World};
-use notebook::Practice;
+use page_model::Practice;
 use stage_kit::Stage;
 use stage_kit::practice::Generator;
 use yew::prelude::*;
@@ -114,7 +114,7 @@ extern "C" {
 
 /// Makes the runs that the page asks of this worker.
 pub fn start_worker<W: World>() {
-    let language = notebook::CommandLanguage::of::<W>();
+    let language = page_model::CommandLanguage::of::<W>();
     crate::lesson_page::experiment::start_worker(lesson::world_type::<W>(), language);
 }
 

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use charts::Description;
 use lesson::{Branch, Client, DynWorld, Entry, ServerLog, World};
-use notebook::{
+use page_model::{
     ChallengeEvent, DRAFT_ID, EARLIER_DRAFTS_ID, FigureEvent, OpenEvent, RunEvent, Session,
 };
 use stage_kit::{
@@ -134,7 +134,7 @@ fn latest<W: World>(log: &[Rc<Entry<W>>]) -> &[W::Event] {
 }
 
 fn scene<W: World>(session: &Session, canvas: Canvas) -> Scene<'_, W> {
-    let state = &session.notebook_state;
+    let state = &session.page_state;
     Scene {
         world: world(session),
         last: latest::<W>(log(session)),
@@ -295,7 +295,7 @@ fn workshop_callbacks(
 }
 
 fn draft(context: &Context, unsaved: Option<Html>) -> Draft {
-    let text = |id| context.notebook_state.text_of(id).unwrap_or_default();
+    let text = |id| context.page_state.text_of(id).unwrap_or_default();
     let edit = |id: &'static str| {
         let event = move |text| ChallengeEvent::EditAttempt(id.to_owned(), text);
         context.send.reform(event)

@@ -12,7 +12,7 @@
 //! | `scroll` | keeps the current block in view |
 
 use lesson::{Block, Listing, say};
-use notebook::{OPENING, Origin, RunOrigin, Session, Status, opening_index, plot_id};
+use page_model::{OPENING, Origin, RunOrigin, Session, Status, opening_index, plot_id};
 use yew::prelude::*;
 
 use super::context::Context;
@@ -64,7 +64,7 @@ pub(super) fn view(context: &Context) -> Html {
 
 /// The IDs of the blocks that the learner has changed or added, for `web/js/page/digressions.js`.
 fn changed_blocks(context: &Context) -> Option<String> {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let blocks = state.lesson.blocks.iter().filter_map(Block::id);
     let changed = blocks.filter(|id| state.has_changed(id));
     let edited = state.work.cells.iter().filter(|cell| !cell.is_original());
@@ -74,7 +74,7 @@ fn changed_blocks(context: &Context) -> Option<String> {
 
 /// The lesson from its title to its end.
 fn content(context: &Context) -> Html {
-    let lesson = &context.notebook_state.lesson;
+    let lesson = &context.page_state.lesson;
     let mut blocks = Vec::new();
     for segment in segments(lesson) {
         let (at, html) = match segment {
@@ -106,7 +106,7 @@ fn content(context: &Context) -> Html {
 }
 
 fn block_at(context: &Context, index: usize) -> Html {
-    interactive_block(&context.notebook_state.lesson.blocks[index], context)
+    interactive_block(&context.page_state.lesson.blocks[index], context)
 }
 
 /// Renders an interactive block.
@@ -129,7 +129,7 @@ pub(super) fn interactive_block(block: &Block, context: &Context) -> Html {
 
 /// A cell of the lesson, followed by the cells that the learner added after it, each with its figure.
 fn cells(id: &str, context: &Context) -> Html {
-    let all = &context.notebook_state.work.cells;
+    let all = &context.page_state.work.cells;
     let Some(first) = all.iter().position(|cell| cell.id == id) else {
         return html! {};
     };
@@ -140,7 +140,7 @@ fn cells(id: &str, context: &Context) -> Html {
     (first..=first + own)
         .map(|index| {
             let id = &all[index].id;
-            let has_slot = !context.notebook_state.lesson.laboratory && context.model.slot_of(id) == *id;
+            let has_slot = !context.page_state.lesson.laboratory && context.model.slot_of(id) == *id;
             html! { <key={id.clone()}>{ cell(index, context) }if has_slot { { inline::slot(id) } }if context.layout.has_experiments && index == first { { experiment::view(context, &plot_id(id)) } }</> }
         })
         .collect()
@@ -148,25 +148,25 @@ fn cells(id: &str, context: &Context) -> Html {
 
 /// The first cell that has yet to run as it is written.
 pub(super) fn next_cell(session: &Session) -> Option<usize> {
-    let mut cells = 0..session.notebook_state.work.cells.len();
+    let mut cells = 0..session.page_state.work.cells.len();
     cells.find(|cell| !matches!(session.status(*cell), Status::Done | Status::Failed))
 }
 
 pub(super) fn cell(index: usize, context: &Context) -> Html {
-    let (notebook_state, model) = (context.notebook_state, context.model);
+    let (page_state, model) = (context.page_state, context.model);
     let (shown, figure) = (model.shown(), model.figure());
     // A dragged cell shows its figure's text and output.
     let is_dragged = model.dragged_cell().is_some_and(|(cell, _)| cell == index);
     let session = if is_dragged { shown } else { context.session };
-    let cell = &session.notebook_state.work.cells[index];
+    let cell = &session.page_state.work.cells[index];
     let is_playing = session.steps_begun().next() == Some(&cell.id)
         && (figure.is_none() || is_dragged)
         && context.projector.is_playing()
-        && !notebook_state.playback.playing;
+        && !page_state.playback.playing;
     let follows_action = context.session.follows_action(index);
-    let is_in_lesson = !notebook_state.lesson.laboratory;
+    let is_in_lesson = !page_state.lesson.laboratory;
     let is_staged = is_in_lesson
-        && match &shown.notebook_state.drawing {
+        && match &shown.page_state.drawing {
             Some(drawing) => drawing
                 .cell
                 .as_ref()
@@ -201,7 +201,7 @@ pub(super) fn cell(index: usize, context: &Context) -> Html {
 
 /// Whether a question between a cell and the one before is still open, as after a jump past both.
 fn answers_question(cell: &str, context: &Context) -> bool {
-    let blocks = context.notebook_state.lesson.blocks.iter().rev();
+    let blocks = context.page_state.lesson.blocks.iter().rev();
     let above = blocks.skip_while(|block| block.id() != Some(cell)).skip(1);
     let between = above.take_while(|block| !matches!(block, Block::Cell(_)));
     between
@@ -212,7 +212,7 @@ fn answers_question(cell: &str, context: &Context) -> bool {
 /// Links to the lessons that replaced this one.
 fn successors_note(context: &Context) -> Html {
     let (page, lang) = (context.page, context.lang());
-    let became = context.notebook_state.lesson.became.iter();
+    let became = context.page_state.lesson.became.iter();
     let listed: Vec<_> = became.filter_map(|id| page.summary.listed(id)).collect();
     if listed.is_empty() {
         return html! {};
@@ -253,7 +253,7 @@ fn predecessor_note(context: &Context) -> Html {
 
 /// A note that the page differs from the lesson: it shows a shared run, or cells that the learner edited.
 fn edits_note(context: &Context) -> Html {
-    let (cells, lang) = (&context.notebook_state.work.cells, context.lang());
+    let (cells, lang) = (&context.page_state.work.cells, context.lang());
     if context.session.whose() == RunOrigin::Shared {
         return html! { <p class="changed small quiet">{ lang.say("The stage shows a run that was shared with you, not the lesson’s.", "舞台上是别人分享给你的运行，不是课程的。") }</p> };
     }
@@ -277,19 +277,19 @@ fn curriculum_line(context: &Context) -> Html {
     let Some(position) = next::place(context) else {
         return html! {};
     };
-    let minutes = context.notebook_state.lesson.minutes;
+    let minutes = context.page_state.lesson.minutes;
     html! {
         <p class="no">
             { position }
             { say!(lang, " · {minutes} min", " · {minutes} 分钟") }
-            { prerequisites(page, &context.notebook_state.lesson.needs) }
+            { prerequisites(page, &context.page_state.lesson.needs) }
             { notes::add_button(context, "btn text small phone-note") }
         </p>
     }
 }
 
 pub(super) fn sources(context: &Context) -> Html {
-    let (sources, lang) = (&context.notebook_state.lesson.sources, context.lang());
+    let (sources, lang) = (&context.page_state.lesson.sources, context.lang());
     if sources.is_empty() {
         return html! {};
     }

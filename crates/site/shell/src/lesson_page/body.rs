@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::Block;
-use notebook::{Change, FigureEvent, Notice, Origin, SessionEvent};
+use page_model::{Change, FigureEvent, Notice, Origin, SessionEvent};
 use yew::prelude::*;
 
 use super::article::notes;
@@ -92,7 +92,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     let context = Context::new(&sources, &model, session);
     let shown = model.shown();
     let staged = Context::new(&sources, &model, shown);
-    let notebook_state = context.notebook_state;
+    let page_state = context.page_state;
     time::use_playback(&staged);
     time::use_clock(&context);
     use_background_run(
@@ -105,8 +105,8 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     inline::use_figures(&context);
     use_autosave(&autosave, send.clone());
     time::use_arrival(&context);
-    use_saved_view(notebook_state, send.clone());
-    embed::use_embedding(notebook_state.is_embedded, send.clone());
+    use_saved_view(page_state, send.clone());
+    embed::use_embedding(page_state.is_embedded, send.clone());
     review::use_review(&context);
     answers::use_answer_log(&context);
     recheck::use_recheck(&context);
@@ -116,23 +116,24 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     // In the text, the player would scroll away from under the learner's finger.
     let is_beside = !model.is_inline();
     use_scroll_to_cell(
-        notebook_state.playback.moves,
+        page_state.playback.moves,
         session
             .steps_begun()
             .next()
             .filter(|_| is_beside)
             .map(str::to_string),
     );
-    let has_own_stage = notebook_state.is_embedded || notebook_state.reviewing.is_some();
+    let has_own_stage = page_state.is_embedded || page_state.reviewing.is_some();
     use_projection(projector, send.clone(), has_own_stage);
-    use_scroll_to_question(notebook_state.playback.asking.clone().filter(|_| is_beside));
+    use_scroll_to_question(page_state.playback.asking.clone().filter(|_| is_beside));
     use_scroll_to_feedback();
-    pointing::use_focus(notebook_state.playback.pointing.clone());
+    pointing::use_focus(page_state.playback.pointing.clone());
     use_scroll_to_item(session.looks_at());
-    let announcement =
-        notebook_state.notices.notice.as_ref().filter(|it| {
-            **it != Notice::Opened && !super::saving::notice::is_waiting(notebook_state)
-        });
+    let announcement = page_state
+        .notices
+        .notice
+        .as_ref()
+        .filter(|it| **it != Notice::Opened && !super::saving::notice::is_waiting(page_state));
     use_scroll_to_notice(announcement.map(std::mem::discriminant));
     following::use_following(&context);
     stage::goals::use_first_judgement(&context);
@@ -144,7 +145,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     // These show a film's position outside the stage.
     use_frames(
         projector,
-        is_wanted || popup.is_some() || notebook_state.is_embedded,
+        is_wanted || popup.is_some() || page_state.is_embedded,
     );
     let terminal = use_state(terminal::TerminalView::default);
     let onkeydown = shortcuts(&context);
@@ -167,18 +168,18 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
     };
     let page = html! {
         <ContextProvider<StageViewProps> context={stage}>
-            if !notebook_state.is_embedded {
+            if !page_state.is_embedded {
                 // The style sheet hides this, so it shows only where styles are blocked, as in a sandboxed frame.
                 <p id="unstyled"><a href="./" target="_blank">{ lang.say("Open this page in a new tab", "在新标签页中打开此页") }</a></p>
-                if !notebook_state.lesson.laboratory { { panes::skip_link(lang) } }
+                if !page_state.lesson.laboratory { { panes::skip_link(lang) } }
                 { region::steady(&context, step, header) }
                 { alerts.clone().unwrap_or_default() }
             }
-            if notebook_state.is_embedded {
+            if page_state.is_embedded {
                 { export::embedded_view(&staged, onkeydown.clone()) }
-            } else if let Some((id, _)) = &notebook_state.reviewing {
+            } else if let Some((id, _)) = &page_state.reviewing {
                 { review::view(&context, id, onkeydown.clone()) }
-            } else if notebook_state.lesson.laboratory {
+            } else if page_state.lesson.laboratory {
                 { playground::view(&context, &terminal, alerts, onkeydown.clone()) }
             } else {
                 <main id="main" class="lesson" tabindex="-1" data-opening={model.named_opening().map(str::to_owned)} onkeydown={switch_pane}>
@@ -203,7 +204,7 @@ fn use_revision(shared: &SharedSession, projector: &Projector) -> u32 {
     let known = use_mut_ref(|| None);
     let model = shared.model();
     let session = model.own();
-    let state = &session.notebook_state;
+    let state = &session.page_state;
     // A step can also reach a question or a challenge, finish a cell, or stop a run. A film's end can bring a verdict.
     let effects = Some((
         state.playback.asking.clone(),
@@ -239,7 +240,7 @@ fn shortcuts(context: &Context) -> Callback<KeyboardEvent> {
     let send = context.send.clone();
     let projector = context.projector.clone();
     let interface = context.interface.clone();
-    let is_pointing = context.notebook_state.playback.pointing.is_some();
+    let is_pointing = context.page_state.playback.pointing.is_some();
     Callback::from(move |event: KeyboardEvent| {
         match keys::message(&event) {
             // Moving the run could remove the answer from the picture.
@@ -258,10 +259,10 @@ fn shortcuts(context: &Context) -> Callback<KeyboardEvent> {
 
 /// The page's own part of the header.
 fn in_head(context: &Context, step: usize) -> Html {
-    if context.notebook_state.lesson.laboratory {
+    if context.page_state.lesson.laboratory {
         return playground::progress(context);
     }
-    if context.notebook_state.reviewing.is_some() {
+    if context.page_state.reviewing.is_some() {
         return html! {};
     }
     html! { <>{ steps_in_head(context, step) }{ notes::add_button(context, "switch add-note") }</> }
@@ -269,20 +270,17 @@ fn in_head(context: &Context, step: usize) -> Html {
 
 /// 'Step 5 of 9', with a pip per step. It counts the steps ever completed, whatever the current position.
 fn steps_in_head(context: &Context, here: usize) -> Html {
-    let steps = context
-        .notebook_state
-        .tasks()
-        .filter(|(block, _)| match block {
-            // The exercises are the steps of a lesson that has hardly any cells.
-            Block::Challenge(challenge) => lesson::exercise::name_of(challenge).is_some(),
-            block => matches!(block, Block::Cell(_)),
-        });
+    let steps = context.page_state.tasks().filter(|(block, _)| match block {
+        // The exercises are the steps of a lesson that has hardly any cells.
+        Block::Challenge(challenge) => lesson::exercise::name_of(challenge).is_some(),
+        block => matches!(block, Block::Cell(_)),
+    });
     let steps: Vec<bool> = steps.map(|(_, done)| done).collect();
-    let (done, all) = context.notebook_state.progress();
+    let (done, all) = context.page_state.progress();
     let (step, of) = (steps.iter().filter(|done| **done).count(), steps.len());
     // A reader who only scrolls gets further too, but finishes nothing.
     let read = context
-        .notebook_state
+        .page_state
         .work
         .cells
         .iter()

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use charts::Description;
 use lesson::AnyPlayer;
-use notebook::{Model, NotebookState, PageEvent, Session};
+use page_model::{Model, PageEvent, PageState, Session};
 use stage_kit::Still;
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub(super) struct Context<'a> {
     /// The stage that draws it.
     pub stage: &'a dyn AnyStage,
     /// Its cells, answers and notices.
-    pub notebook_state: &'a NotebookState,
+    pub page_state: &'a PageState,
     /// Its run.
     pub run: &'a AnyPlayer,
     /// The model, for callbacks that read it when they are called.
@@ -113,7 +113,7 @@ impl<'a> Context<'a> {
             model,
             session,
             stage: sources.shared.stage(),
-            notebook_state: &session.notebook_state,
+            page_state: &session.page_state,
             shown: projection
                 .as_ref()
                 .map_or(run.position(), |projection| projection.position),

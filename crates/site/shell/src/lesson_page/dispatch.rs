@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use notebook::{Effect, PageEvent, is_exercise};
+use page_model::{Effect, PageEvent, is_exercise};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -122,7 +122,7 @@ impl Dispatcher {
                 self.checks.start(&id, shared, page, &self.sender());
             }
             Effect::StartJudge(id) => {
-                let text = shared.own().notebook_state.work.attempts[&id].text.clone();
+                let text = shared.own().page_state.work.attempts[&id].text.clone();
                 if let Some(judge) = judges::start(&id, &text, page, &self.assets, self.sender()) {
                     self.checks.keep(&id, judge);
                 }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lesson::{Offer, Verb, say};
-use notebook::{CellEvent, ChallengeEvent, PageEvent, ParseFailure};
+use page_model::{CellEvent, ChallengeEvent, PageEvent, ParseFailure};
 use yew::prelude::*;
 
 use super::dispatch::Sender;

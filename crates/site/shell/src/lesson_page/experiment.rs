@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use lesson::{Deferred, WorldType};
-use notebook::CommandLanguage;
+use page_model::CommandLanguage;
 use wasm_bindgen::{JsValue, closure::Closure};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -114,7 +114,7 @@ pub(crate) fn start_worker(world_type: &'static dyn WorldType, language: Command
 pub(super) fn use_experiments(context: &Context<'_>) {
     let sources = context.sources.clone();
     use_effect_with(
-        context.notebook_state.has_own_experiment(),
+        context.page_state.has_own_experiment(),
         move |&has_experiment| {
             let window = gloo::utils::window();
             let follow = move || {
@@ -134,15 +134,14 @@ pub(super) fn use_experiments(context: &Context<'_>) {
 pub(super) fn view(context: &Context, id: &str) -> Html {
     let part = PART.get().ok().filter(|_| context.layout.has_experiments);
     let still = || {
-        let is_in_lesson = context.notebook_state.lesson.block(id).is_some();
+        let is_in_lesson = context.page_state.lesson.block(id).is_some();
         let (sources, id) = (context.sources.clone(), id.to_owned());
         is_in_lesson.then(|| html! { <Still {sources} {id} /> })
     };
     let block = part
         .and_then(|part| (part.block)(context, id))
         .or_else(still);
-    let has_slot =
-        context.model.point_run(id).is_some() && !context.notebook_state.lesson.laboratory;
+    let has_slot = context.model.point_run(id).is_some() && !context.page_state.lesson.laboratory;
     html! {
         <>
             if let Some(block) = block { { block } }

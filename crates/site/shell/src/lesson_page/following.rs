@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use lesson::{Block, Prose, say};
-use notebook::{Cause, Figure, OPENING, PointRun, ReaderEvent, ReadingPlace, RunOrigin};
+use page_model::{Cause, Figure, OPENING, PointRun, ReaderEvent, ReadingPlace, RunOrigin};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -147,13 +147,13 @@ pub(super) fn note(context: &Context) -> Option<Html> {
     }
     // In the text, this line would push down the cell that you have just edited.
     let cell = context
-        .notebook_state
+        .page_state
         .drawing
         .as_ref()
         .and_then(|it| it.cell.as_ref());
     let is_above_edits = cell.is_some_and(|(cell, _)| {
         let own = context.model.own();
-        own.notebook_state
+        own.page_state
             .work
             .cells
             .iter()
@@ -200,8 +200,7 @@ fn point_run_note(context: &Context, run: &PointRun) -> Html {
     let to_chart = Callback::from(|_| {
         super::dom::find(".experiment-chart").inspect(super::dom::focus_and_scroll);
     });
-    let has_own_run =
-        context.notebook_state.lesson.laboratory && !context.notebook_state.is_embedded;
+    let has_own_run = context.page_state.lesson.laboratory && !context.page_state.is_embedded;
     html! {
         <p class="lesson-run no-print">
             <span>{ title }</span>
@@ -233,7 +232,7 @@ pub(super) fn resumed_in_text(context: &Context) -> Option<Html> {
     let (model, lang) = (context.model, context.lang());
     let block = model.reader().stopped_at.as_ref();
     let block = block.filter(|it| model.is_inline() && **it != model.block_in(OPENING))?;
-    let blocks = context.notebook_state.lesson.blocks.iter();
+    let blocks = context.page_state.lesson.blocks.iter();
     let above = blocks.take_while(|it| it.id() != Some(block));
     let headings = above.filter_map(|it| match it {
         Block::Prose(Prose::Heading { text, .. }) => Some(text),

@@ -4,7 +4,7 @@ use std::cell::Ref;
 
 use charts::Description;
 use lesson::Lang;
-use notebook::{Effect, FigureEvent, Model, PageEvent, Progress, SessionEvent};
+use page_model::{Effect, FigureEvent, Model, PageEvent, Progress, SessionEvent};
 use stage_kit::Still;
 
 use super::SharedSession;

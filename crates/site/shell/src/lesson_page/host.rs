@@ -1,7 +1,7 @@
 //! What the model may ask of the browser.
 
-use notebook::Host;
-pub(crate) use notebook::SLICE_MS;
+use page_model::Host;
+pub(crate) use page_model::SLICE_MS;
 
 /// The ID of the data block with the lengths of the lesson's former cells.
 pub(crate) const FORMER_COUNTS: &str = "former-counts";

@@ -1,7 +1,7 @@
 //! The optional parts without which a page cannot start. Later ones are the model's to ask for.
 
 use lesson::{Lesson, World};
-use notebook::{CommandLanguage, scripts};
+use page_model::{CommandLanguage, scripts};
 use wasm_bindgen_futures::spawn_local;
 
 use super::saving::opening;

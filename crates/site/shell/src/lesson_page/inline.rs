@@ -9,7 +9,7 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use js_sys::Function;
 use lesson::Block;
-use notebook::{Columns, Figure, FigureEvent, OPENING, ReaderEvent};
+use page_model::{Columns, Figure, FigureEvent, OPENING, ReaderEvent};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
@@ -87,7 +87,7 @@ fn Slot(SlotProps { name }: &SlotProps) -> Html {
     let is_live = model.is_inline() && model.live_slot() == *name;
     let still = use_still(&stage.sources, name, is_live, is_near);
     let sources = is_live.then(|| stage.sources.clone()).or(still);
-    let is_challenge = model.own().notebook_state.challenge(name).is_some();
+    let is_challenge = model.own().page_state.challenge(name).is_some();
     let has_goals = is_challenge || model.practice().is_some() && model.has_goals();
     html! {
         <div ref={node} class="figure-slot" data-slot={name.clone()} data-rows={slider_rows(&stage.sources, name).to_string()} data-goals={has_goals.then_some("")}>

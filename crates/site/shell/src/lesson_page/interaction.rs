@@ -7,7 +7,7 @@
 //! the model, and a view appears when its code has arrived.
 
 use lesson::{Challenge, Deferred};
-use notebook::{Attempt, Outcome};
+use page_model::{Attempt, Outcome};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -54,8 +54,8 @@ static VIEWS: Deferred<Views> = Deferred::new(FUNCTIONS);
 /// The entry point of the optional part `interaction`.
 pub fn link_interaction() {
     VIEWS.link(FUNCTIONS);
-    notebook::link_interaction_handlers();
-    notebook::link_goals();
+    page_model::link_interaction_handlers();
+    page_model::link_goals();
 }
 
 pub(super) fn is_loaded() -> bool {

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use notebook::{Change, PointRun};
+use page_model::{Change, PointRun};
 use yew::prelude::*;
 
 use super::article::judges::ProgramPicture;
@@ -120,7 +120,7 @@ impl Layout {
 /// The page's interface.
 #[hook]
 pub(super) fn use_interface(session: &SharedSession, page: &Page) -> Interface {
-    let lesson = session.own().notebook_state.lesson.clone();
+    let lesson = session.own().page_state.lesson.clone();
     let layout = use_mut_ref(|| Layout {
         // A guided tour points at the lanes of its cluster.
         has_timeline: lesson.laboratory && !lesson.is_blank(),

@@ -1,4 +1,4 @@
-//! The lesson page's views. The crate `notebook` has their state, and ARCHITECTURE.md the way of an event.
+//! The lesson page's views. The crate `page-model` has their state, and ARCHITECTURE.md the way of an event.
 //!
 //! The article on the left is the lesson's prose with its cells, predictions and challenges. The stage on the right
 //! shows the world at the run's current position. The player under it moves through the run and its films. A playground
@@ -79,7 +79,7 @@ pub use early_input::EarlyInput;
 pub use experiment::link_experiment;
 #[cfg(target_arch = "wasm32")]
 pub use initial_parts::load_initial_parts;
-pub use notebook::is_program;
+pub use page_model::is_program;
 pub use playground::link_playground;
 pub use saving::export::link_export;
 #[cfg(all(target_arch = "wasm32", feature = "csr"))]

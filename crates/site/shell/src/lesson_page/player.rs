@@ -1,6 +1,6 @@
 //! The player under the picture: one button, one scrubber and one menu.
 
-use notebook::{Clock, RunEvent};
+use page_model::{Clock, RunEvent};
 use yew::prelude::*;
 
 use super::article::listing;
@@ -43,7 +43,7 @@ pub(super) fn view(context: &Context, has_undo: bool) -> Html {
     let needs_undo = !has_undo
         && context.run.can_undo()
         && (!context.model.shows_point_run() || context.model.can_undo())
-        && context.notebook_state.lesson.laboratory
+        && context.page_state.lesson.laboratory
         && !context.session.is_untouched();
     let middle = html! {
         <>
@@ -55,7 +55,7 @@ pub(super) fn view(context: &Context, has_undo: bool) -> Html {
                 { scrubber::view(context) }
             }
             if has_clock { { time::speed_menu(context) } }
-            if !context.notebook_state.lesson.laboratory { { figure_controls::view(context) } }
+            if !context.page_state.lesson.laboratory { { figure_controls::view(context) } }
             if needs_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(RunEvent::Undo)) } }
         </>
     };

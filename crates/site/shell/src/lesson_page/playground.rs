@@ -2,7 +2,7 @@
 
 use lesson::experiment::PLAYGROUND_ID;
 use lesson::{Deferred, playground_id};
-use notebook::{Clock, FigureEvent, PageEvent, PlaygroundEvent, RunEvent};
+use page_model::{Clock, FigureEvent, PageEvent, PlaygroundEvent, RunEvent};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -47,7 +47,7 @@ static VIEWS: Deferred<Views> = Deferred::new(FUNCTIONS);
 /// The entry point of the optional part `playground`.
 pub fn link_playground() {
     VIEWS.link(FUNCTIONS);
-    notebook::link_playground_handlers();
+    page_model::link_playground_handlers();
 }
 
 fn views() -> Views {
@@ -63,7 +63,7 @@ pub(super) fn progress(context: &Context) -> Html {
 
 /// What a playground's stage shows, and says, until the program has started: a poster of its opening.
 pub(super) fn example(context: &Context) -> Option<(Html, String)> {
-    let is_blank = context.notebook_state.lesson.is_blank();
+    let is_blank = context.page_state.lesson.is_blank();
     is_blank.then(|| (views().example)(context))?
 }
 
@@ -72,7 +72,7 @@ fn poster(context: &Context) -> Option<(Html, String)> {
     if context.projector.is_connected() || context.stage.panels(lang).is_empty() {
         return None;
     }
-    let path = example_path(&context.notebook_state.lesson.world);
+    let path = example_path(&context.page_state.lesson.world);
     let picture =
         html! { <div class="example"><img src={context.page.link(&path)} alt="" /></div> };
     let caption = lang.say(
@@ -101,7 +101,7 @@ fn on_arrival(context: &Context) -> Callback<()> {
             Clock::Paused => Clock::Paused,
             _ => Clock::Held,
         };
-        let key = slot_key(MOVES, &shared.own().notebook_state.lesson.id);
+        let key = slot_key(MOVES, &shared.own().page_state.lesson.id);
         let is_empty = shared.own().player.is_empty() && shared.own().background_run.is_none();
         let moves = storage::text(&key).filter(|moves| is_empty && !moves.is_empty());
         storage::remove(&key);
@@ -155,7 +155,7 @@ fn main(
     unsaved: Option<Html>,
     onkeydown: Callback<KeyboardEvent>,
 ) -> Html {
-    let (lang, lesson) = (context.lang(), &context.notebook_state.lesson);
+    let (lang, lesson) = (context.lang(), &context.page_state.lesson);
     let is_guided = !lesson.is_blank();
     let link = |path: String| context.page.link(&path);
     html! {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use lesson::practice::Generator;
 use lesson::{RecordKind, Staging, say};
-use notebook::{Practice, Standing};
+use page_model::{Practice, Standing};
 use yew::prelude::*;
 
 use super::context::Context;

@@ -4,7 +4,7 @@
 //! it is about.
 
 use lesson::{Block, Deferred, Lang, Lesson, Prose, RecordKind, say, without_trailing_punctuation};
-use notebook::{
+use page_model::{
     CellEvent, Model, Practice, PracticeEvent, Prediction, QuestionEvent, link_practice,
 };
 use stage_kit::practice::Generator;
@@ -131,7 +131,7 @@ pub(super) fn view(context: &Context, id: &str, onkeydown: Callback<KeyboardEven
 }
 
 fn start(shared: &SharedSession, send: &Sender) {
-    let lesson = shared.own().notebook_state.lesson.clone();
+    let lesson = shared.own().page_state.lesson.clone();
     if is_practice(&lesson) {
         return send.emit(PracticeEvent::Begin(given_answer().unwrap_or_default()));
     }
@@ -210,7 +210,7 @@ fn question(lesson: &str) -> String {
 }
 
 fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Html {
-    let (lesson, lang) = (&context.notebook_state.lesson, context.lang());
+    let (lesson, lang) = (&context.page_state.lesson, context.lang());
     if is_practice(lesson) {
         let investigating = context.model.is_investigating().then_some("investigating");
         return html! {
@@ -242,7 +242,7 @@ fn layout(context: &Context, id: &str, onkeydown: Callback<KeyboardEvent>) -> Ht
         }
     };
     // The answer plays the question's own case, so from then on the picture is about it.
-    let is_answered = context.notebook_state.work.predictions.get(id).is_some();
+    let is_answered = context.page_state.work.predictions.get(id).is_some();
     let is_other_case = !is_answered && !is_about_its_picture(lesson, id);
     html! {
         <main id="main" class={classes!("lesson", "review", is_other_case.then_some("other-case"))} tabindex="-1">
@@ -283,7 +283,7 @@ fn FocusMain() -> Html {
 
 /// The links to the next question, to the lesson and to the results.
 fn ways_on(context: &Context, id: &str, sitting: &Sitting) -> Html {
-    let (page, lang, state) = (context.page, context.lang(), context.notebook_state);
+    let (page, lang, state) = (context.page, context.lang(), context.page_state);
     let outcome = match state.work.predictions.get(id) {
         Some(prediction) if prediction.right => Outcome::Right,
         Some(_) => Outcome::Wrong,
@@ -332,7 +332,7 @@ fn next_cell(lesson: &Lesson, id: &str) -> Option<usize> {
 /// If the question has a case of its own, that cell's picture could suggest a wrong answer. The
 /// style sheet then shows it only while this is open.
 fn lead_up(context: &Context, id: &str, is_other_case: bool) -> Html {
-    let blocks = &context.notebook_state.lesson.blocks;
+    let blocks = &context.page_state.lesson.blocks;
     let Some(end) = blocks.iter().position(|block| block.id() == Some(id)) else {
         return html! {};
     };

@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Interval;
 use gloo::timers::future::TimeoutFuture;
-use notebook::{Progress, RunDriver};
+use page_model::{Progress, RunDriver};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@
 //! | `save_alert` | says that a save has failed |
 //! | `saved_work`, `notice` | read stored work, and say what became of it |
 //! | `recheck` | judges accepted answers again after an update |
-//! | `export`, `result_csv`, `embed` | notebooks, links, pictures, tables and frames |
+//! | `export`, `result_csv`, `embed` | exports, links, pictures, tables and frames |
 //! | `handoff` | takes a lesson's run to its playground |
 
 pub(super) mod answers;

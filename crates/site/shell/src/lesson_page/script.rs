@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 
 use lesson::{AnyPlayer, Entry, Lesson, Player, World, world_type};
-use notebook::rehearse;
+use page_model::rehearse;
 
 #[cfg(target_arch = "wasm32")]
 use super::host::{SLICE_MS, now};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use charts::Description;
 use lesson::{Lang, Lesson, Staging};
-use notebook::{
+use page_model::{
     Change, CommandLanguage, Effect, Figure, Model, PageEvent, Practice, Session, Setup,
 };
 use stage_kit::Stage;

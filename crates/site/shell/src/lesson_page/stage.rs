@@ -12,7 +12,7 @@
 
 use std::rc::Rc;
 
-use notebook::{Figure, QuestionEvent, RunOrigin};
+use page_model::{Figure, QuestionEvent, RunOrigin};
 use yew::prelude::*;
 
 use super::article::scroll::use_scroll_to_subject;
@@ -86,7 +86,7 @@ pub(super) fn StageView(StageViewProps { sources, onkeydown }: &StageViewProps) 
 /// Whether the picture is that of the cell with `invite=`, and nothing else asks for a click.
 fn invites_touch(context: &Context) -> bool {
     let (model, layout) = (context.model, &context.layout);
-    let state = context.notebook_state;
+    let state = context.page_state;
     let is_inviting = |figure: Figure| {
         let focus = context.session.staging().of(&figure.block);
         figure.branch.is_none() && focus.is_some_and(|it| it.invited().is_some())
@@ -102,7 +102,7 @@ fn invites_touch(context: &Context) -> bool {
 }
 
 fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>) -> Html {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (page_state, lang) = (context.page_state, context.lang());
     let (is_inline, is_live) = (context.model.is_inline(), !context.sources.is_still);
     let view = context.projector.view();
     let (mut here, beside) = context.stills().clone();
@@ -130,7 +130,7 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
             }
         })
     };
-    let layout = match notebook_state.playback.beside {
+    let layout = match page_state.playback.beside {
         Some(_) => Some("two"),
         None => (!here.caption.is_empty()).then_some("fitted"),
     };
@@ -141,7 +141,7 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
     let runs_bar = has_left.then(|| (views()?.runs_bar)(context)).flatten();
     let has_runs_bar = runs_bar.is_some();
     let has_drawer =
-        is_live && (notebook_state.playback.drawer.is_some() || context.layout.has_numbers);
+        is_live && (page_state.playback.drawer.is_some() || context.layout.has_numbers);
     let name = |branch: usize| runs_bar::name(context, branch);
     html! {
         <div ref={root} class={if is_live { "stage" } else { "still-figure" }}
@@ -157,8 +157,8 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
                 <div class={classes!("pics", layout)} id={context.id("stage-panel")} tabindex={is_live.then_some("-1")} role={(is_live && runs_bar::has_tabs(context)).then_some("tabpanel")} onpointerdown={settle}
                     onclick={context.model.practice().map(|_| marks::on_click(context))}>
                     if !is_inline { { banner(context) } }
-                    { picture(drawing, previous, notebook_state.playback.beside.map(|_| name(context.run.current())), slider::handles(context)) }
-                    if let Some((branch, beside)) = notebook_state.playback.beside.zip(beside) {
+                    { picture(drawing, previous, page_state.playback.beside.map(|_| name(context.run.current())), slider::handles(context)) }
+                    if let Some((branch, beside)) = page_state.playback.beside.zip(beside) {
                         <div class="ties" aria-hidden="true"></div>
                         { picture(beside.html, None, Some(name(branch)), None) }
                         { views().map(|views| (views.difference)(context)).unwrap_or_default() }
@@ -169,7 +169,7 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
             { description::caption(context, &here.caption) }
             if let Some(slider) = slider::view(context) { { slider } }
             { player::view(context, has_runs_bar) }
-            if is_inline && notebook_state.playback.pointing.is_none() { { banner(context) } }
+            if is_inline && page_state.playback.pointing.is_none() { { banner(context) } }
         </div>
     }
 }
@@ -195,7 +195,7 @@ fn picture(
 /// The line above the picture about a prediction: how to answer it, that playback waits for it, or how it was answered.
 fn banner(context: &Context) -> Html {
     let lang = context.lang();
-    if let Some(id) = &context.notebook_state.playback.pointing {
+    if let Some(id) = &context.page_state.playback.pointing {
         return html! {
             <p class="pointing" role="status">
                 <span>{ lang.say("Click your answer in the picture.", "在图中点出你的答案。") }</span>
@@ -205,7 +205,7 @@ fn banner(context: &Context) -> Html {
             </p>
         };
     }
-    if let Some(id) = &context.notebook_state.playback.asking {
+    if let Some(id) = &context.page_state.playback.asking {
         return html! {
             <p class="pointing" role="status">
                 <a href={format!("#{id}")}>{ lang.say("What do you expect?", "你觉得会怎样？") }</a>

@@ -2,7 +2,7 @@
 //! figure of each prediction and challenge, and what the goals say about each of a challenge's sample answers.
 
 use lesson::{Block, Challenge, ChallengeKind, Focus, Lang};
-use notebook::{
+use page_model::{
     ChallengeEvent, FigureEvent, GoalState, PageEvent, QuestionEvent, ReaderEvent, ReadingPlace,
 };
 use stage_kit::Still;
@@ -48,7 +48,7 @@ pub struct SurveyedAnswer {
 
 pub(crate) fn survey(page: &HeadlessPage) -> Survey {
     let shared = &page.0;
-    let lesson = shared.own().notebook_state.lesson.clone();
+    let lesson = shared.own().page_state.lesson.clone();
     let show = |event: PageEvent| {
         page.send(event);
         page.picture(Lang::En)
@@ -88,7 +88,7 @@ pub(crate) fn survey(page: &HeadlessPage) -> Survey {
         };
         let accepted = shared
             .own()
-            .notebook_state
+            .page_state
             .work
             .attempts
             .get(id)
@@ -118,7 +118,7 @@ fn winning_sweeps(shared: &SharedSession, id: &str) -> Vec<String> {
         return Vec::new();
     }
     let own = shared.own();
-    let draft = &own.notebook_state.work.attempts[id].start;
+    let draft = &own.page_state.work.attempts[id].start;
     let mut sweeps = Vec::new();
     for slider in own.staging().of(id).into_iter().flat_map(Focus::sliders) {
         let ends = slider
@@ -155,7 +155,7 @@ fn answers(page: &HeadlessPage, challenge: &Challenge) -> Vec<SurveyedAnswer> {
         SurveyedAnswer {
             text,
             is_reached: is_reached(shared),
-            is_solved: model.own().notebook_state.work.attempts[id].solved,
+            is_solved: model.own().page_state.work.attempts[id].solved,
         }
     };
     examples

@@ -15,7 +15,7 @@
 use std::rc::Rc;
 
 use lesson::Client;
-use notebook::{Echo, Input, PageEvent, PlaygroundEvent, RunEvent};
+use page_model::{Echo, Input, PageEvent, PlaygroundEvent, RunEvent};
 use yew::prelude::*;
 
 use super::context::Context;
@@ -113,7 +113,7 @@ pub(crate) fn view(context: &Context, view: &UseStateHandle<TerminalView>) -> Ht
         None => screen::commands(shown, client.as_deref(), view),
     };
     let interrupt = interruption(context, &clients, client.as_deref());
-    let state = context.notebook_state;
+    let state = context.page_state;
     let cleared = Some((context.run.position(), state.terminal.rejected.len()));
     let starters = match &context.page.place {
         Route::Playground { starters, .. } => starters.clone(),
@@ -214,7 +214,7 @@ fn tab_list(
 /// The button that empties a playground, and the one that brings its opening back.
 fn restart(context: &Context) -> Html {
     let lang = context.lang();
-    if !context.notebook_state.lesson.is_blank() {
+    if !context.page_state.lesson.is_blank() {
         return html! {};
     }
     let empty = playground::start_empty(context);

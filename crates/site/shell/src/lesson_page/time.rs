@@ -9,7 +9,7 @@
 //! example replaces it. In a lesson, the beats of a cell with `clock=runs` go into its figure.
 
 use gloo::timers::callback::Interval;
-use notebook::{Clock, ClockEvent, PlayerEvent, SPEEDS};
+use page_model::{Clock, ClockEvent, PlayerEvent, SPEEDS};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ const BUSY: &str = "#prompt-line:focus:not(:placeholder-shown), .holds-handle, .
 /// Sends one `Tick` per command during playback, and pauses when the page is hidden.
 #[hook]
 pub(super) fn use_playback(context: &Context<'_>) {
-    let (state, sources) = (context.notebook_state, context.sources.clone());
+    let (state, sources) = (context.page_state, context.sources.clone());
     use_effect_with(
         state.playback.playing.then_some(state.playback.speed),
         move |speed| {
@@ -70,13 +70,12 @@ pub(super) fn use_clock(context: &Context<'_>) {
 #[hook]
 pub(super) fn use_arrival(context: &Context<'_>) {
     let (shared, send) = (context.shared.clone(), context.send.clone());
-    let is_blank = context.notebook_state.lesson.is_blank();
+    let is_blank = context.page_state.lesson.is_blank();
     let arrival = is_blank.then(|| super::playground::arrival(context));
     use_effect_with((), move |()| {
         let own = shared.own();
         let has_clock = own.staging().blocks().iter().any(|it| it.has_clock());
-        let is_fresh =
-            own.notebook_state.work.revision == 0 && shared.model().reader().touches == 0;
+        let is_fresh = own.page_state.work.revision == 0 && shared.model().reader().touches == 0;
         drop(own);
         match arrival {
             _ if crate::frame::is_embedded() => {}
@@ -102,7 +101,7 @@ pub(super) fn step_button(context: &Context) -> Html {
 /// The menu of speeds.
 pub(super) fn speed_menu(context: &Context) -> Html {
     let (projector, send) = (context.projector.clone(), context.send.clone());
-    let chosen = (!projector.is_slowed()).then_some(context.notebook_state.playback.speed);
+    let chosen = (!projector.is_slowed()).then_some(context.page_state.playback.speed);
     let onchange = Callback::from(move |event: Event| {
         let menu: HtmlSelectElement = event.target_unchecked_into();
         let index = menu.selected_index() as usize;

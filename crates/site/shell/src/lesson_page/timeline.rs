@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lesson::Deferred;
-use notebook::PlayerEvent;
+use page_model::PlayerEvent;
 use stage_kit::Timeline;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -64,7 +64,7 @@ pub(super) fn use_timeline(
         None => Timeline::default(),
     });
     let len = if is_wanted { run.len() } else { 0 };
-    let mode = context.notebook_state.playback.axis;
+    let mode = context.page_state.playback.axis;
     let axis = use_memo((mode, len, timeline.clone(), code.is_some()), |_| {
         code.map(|code| Rc::new((code.axis)(mode, len, &timeline)))
     });
@@ -115,7 +115,7 @@ fn axis_choice(context: &Context) -> Html {
     html! {
         <span class="seg" role="radiogroup" aria-label={lang.say("Timeline axis", "时间线的刻度")}>
             { for modes.map(|(by, name)| html! {
-                <button type="button" role="radio" aria-checked={(by == context.notebook_state.playback.axis).to_string()}
+                <button type="button" role="radio" aria-checked={(by == context.page_state.playback.axis).to_string()}
                     onclick={context.on(PlayerEvent::Axis(by))}>{ name }</button>
             }) }
         </span>
@@ -125,6 +125,6 @@ fn axis_choice(context: &Context) -> Html {
 /// The positions in the current branch whose output has changed. Limited to `MARKS`: more would merge into one bar.
 pub(super) fn changed_positions(context: &Context) -> Vec<usize> {
     const MARKS: usize = 200;
-    let here = context.notebook_state.changed_in(context.run.current());
+    let here = context.page_state.changed_in(context.run.current());
     here.map(|changed| changed.position).take(MARKS).collect()
 }

@@ -1,9 +1,9 @@
 //! What every page has around its content: the header and its search, offline use, two languages, two themes, the
 //! learner's progress, and error reporting.
 
+pub mod all_work;
 pub mod failure;
 pub mod load_failure;
-pub mod notebook;
 pub mod progress;
 pub mod search;
 pub mod track;

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! The page fills in what an address leaves out. The answers go into one journal, as reviews of the question `votes`. So the schedule
-//! brings a missed kind back, and the notebook's export has the progress. `lesson_page::practice` asks a case.
+//! brings a missed kind back, and the export of all work has the progress. `lesson_page::practice` asks a case.
 
 use lesson::{Lang, Lesson, Record, RecordKind, Summary};
 

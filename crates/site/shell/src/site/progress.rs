@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::components::ProgressState;
 use crate::storage;
-use notebook::ById;
+use page_model::ById;
 
 /// The key of a lesson's progress.
 #[must_use]

@@ -45,7 +45,7 @@ pub struct ExpiryWarningProps {
 pub fn ExpiryWarning(ExpiryWarningProps { lang }: &ExpiryWarningProps) -> Html {
     match use_retention() {
         Retention::AWeek => {
-            html! { <p>{ lang.say("This browser deletes your work after seven days without a click, tap or key press on this site. Export your notebook before a longer break.", "七天没有在本站点击或按键，这个浏览器就会删除进度：离开较久之前，请先存成笔记本。") }</p> }
+            html! { <p>{ lang.say("This browser deletes your work after seven days without a click, tap or key press on this site. Export your work before a longer break.", "七天没有在本站点击或按键，这个浏览器就会删除进度：离开较久之前，请先导出你的进度。") }</p> }
         }
         Retention::Always | Retention::Never => html! {},
     }

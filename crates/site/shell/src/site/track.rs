@@ -5,7 +5,7 @@ use lesson::{Summary, SummaryEntry, Track};
 use super::progress::Progress;
 use crate::components::ProgressState;
 use crate::storage;
-use notebook::ById;
+use page_model::ById;
 
 /// The storage key of the chosen track's id.
 const TRACK: &str = "lockstep.track";

@@ -1,8 +1,8 @@
-//! Stored work in the browser. The crate `notebook` reads, merges and writes it.
+//! Stored work in the browser. The crate `page-model` reads, merges and writes it.
 
 use std::rc::Rc;
 
-pub(crate) use notebook::work::*;
+pub(crate) use page_model::work::*;
 
 use crate::storage;
 

@@ -170,7 +170,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "compat",
-        about: "links, saved work and notebooks from earlier releases open without loss",
+        about: "links, saved work and exports from earlier releases open without loss",
         run: site::compat,
     },
     Suite {
@@ -180,7 +180,7 @@ const SUITES: &[Suite] = &[
     },
     Suite {
         name: "package",
-        about: "the unpacked program, without a toolchain: the notebook, and a course from `new` to `grade`",
+        about: "the unpacked program, without a toolchain: the site, and a course from `new` to `grade`",
         run: program::package,
     },
     Suite {

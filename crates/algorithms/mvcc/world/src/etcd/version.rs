@@ -1,6 +1,6 @@
 //! Selects the etcd version of a run.
 //!
-//! Links, saved work and notebooks store the commands of a run. A comment on the first one names the version:
+//! Links, saved work and exports store the commands of a run. A comment on the first one names the version:
 //! `get a # etcd 3.5`. A run without that comment uses 3.4, so that it replays with its original output.
 
 use lesson::{Refusal, Sentence};

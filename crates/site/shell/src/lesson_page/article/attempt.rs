@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use lesson::{Block, Challenge, ChallengeKind, Program, StartingPoint, Test, say};
-use notebook::{
+use page_model::{
     Attempt, ChallengeEvent, PlayerEvent, ReaderEvent, RunEvent, Status, VerdictSubject, is_program,
 };
 use yew::prelude::*;
@@ -21,9 +21,9 @@ use crate::strings::{Lang, in_lines, plural};
 
 /// Renders a challenge.
 pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
-    let (notebook_state, lang, page) = (context.notebook_state, context.lang(), context.page);
+    let (page_state, lang, page) = (context.page_state, context.lang(), context.page);
     let is_staged = context.model.staged_challenge().as_ref() == Some(&challenge.id);
-    let mut attempt = Cow::Borrowed(&notebook_state.work.attempts[&challenge.id]);
+    let mut attempt = Cow::Borrowed(&page_state.work.attempts[&challenge.id]);
     if is_staged && context.projector.holds_verdict() {
         attempt.to_mut().withhold_verdict();
     }
@@ -59,7 +59,7 @@ pub(crate) fn view(challenge: &Challenge, context: &Context) -> Html {
                     <pre class="code">{ answer }</pre>
                 </div>
             }
-            if !notebook_state.lesson.laboratory { { inline::slot(&challenge.id) } }
+            if !page_state.lesson.laboratory { { inline::slot(&challenge.id) } }
             if let Some(row) = crate::lesson_page::stage::slider::of_challenge(&challenge.id, context) { { row } }
             if let Some(miss) = live_miss(challenge, context) { { miss } }
             { hints(challenge, attempt, context) }
@@ -235,7 +235,7 @@ pub(crate) fn editor(
     context: &Context,
 ) -> Html {
     let lang = context.lang();
-    let is_program = is_program(&context.notebook_state.lesson, id);
+    let is_program = is_program(&context.page_state.lesson, id);
     let target = EditTarget::Attempt(id.to_owned());
     let on_mend = target.clone().on_mend(&context.send);
     let (verbs, placeholder) = match is_program {
@@ -342,7 +342,7 @@ pub(crate) fn editor(
 
 /// Whether trying a challenge is the thing to do next: it is unsolved, and on the stage or else the first such one.
 fn is_due(id: &str, attempt: &Attempt, context: &Context) -> bool {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let mut open = state
         .tasks()
         .filter(|(block, is_done)| !is_done && matches!(block, Block::Challenge(_)));
@@ -442,7 +442,7 @@ fn solution(challenge: &Challenge, attempt: &Attempt, context: &Context) -> Html
 
 /// A program that a judge runs.
 pub(crate) fn program(program: &Program, context: &Context) -> Html {
-    let attempt = &context.notebook_state.work.attempts[&program.id];
+    let attempt = &context.page_state.work.attempts[&program.id];
     html! {
         <div id={program.id.clone()}>
             { editor(&program.id, None, attempt, context) }

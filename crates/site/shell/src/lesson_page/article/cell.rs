@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::say;
-use notebook::{CellEvent, CellState, Origin, PageEvent, PlayerEvent, RunEvent, Status};
+use page_model::{CellEvent, CellState, Origin, PageEvent, PlayerEvent, RunEvent, Status};
 use yew::prelude::*;
 
 use super::output::{self, CellViewProps};

@@ -24,7 +24,7 @@ use crate::lesson_page::dispatch::Sender;
 use crate::lesson_page::session::SharedSession;
 use crate::page::Page;
 use crate::site::work::rechecked::Recheck;
-use notebook::ById;
+use page_model::ById;
 
 mod bench;
 mod check;

@@ -16,13 +16,13 @@ const MAX_LABEL_CHARS: usize = 60;
 
 /// The closing section below the last block.
 pub(crate) fn view(context: &Context) -> Html {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let open: Vec<&Block> = notebook_state
+    let (page_state, lang) = (context.page_state, context.lang());
+    let open: Vec<&Block> = page_state
         .tasks()
         .filter(|(_, done)| !done)
         .map(|(block, _)| block)
         .collect();
-    let (done, all) = notebook_state.progress();
+    let (done, all) = page_state.progress();
     // Steps share one item, because they are run in sequence, not individually.
     let steps = open.iter().filter(|block| matches!(block, Block::Cell(_)));
     let (first, steps) = (
@@ -39,7 +39,7 @@ pub(crate) fn view(context: &Context) -> Html {
                 } }
                 if done == all { { chip(Tone::Ok, Some(Icon::Check), lang.say("all complete", "全部完成")) } }
             </h2>
-            if !notebook_state.lesson.learned.is_empty() { <p class="learned">{ &notebook_state.lesson.learned }</p> }
+            if !page_state.lesson.learned.is_empty() { <p class="learned">{ &page_state.lesson.learned }</p> }
             { missed(context) }
             { next::view(context) }
             if !open.is_empty() {
@@ -59,7 +59,7 @@ pub(crate) fn view(context: &Context) -> Html {
 
 /// The questions whose first answer was wrong, also if a later one was right.
 fn missed(context: &Context) -> Html {
-    let (lesson, lang) = (&context.notebook_state.lesson, context.lang());
+    let (lesson, lang) = (&context.page_state.lesson, context.lang());
     if context.layout.missed.is_empty() {
         return html! {};
     }

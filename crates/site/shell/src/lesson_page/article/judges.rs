@@ -7,7 +7,7 @@ use std::fmt::Debug;
 use std::rc::Rc;
 
 use lesson::{Challenge, Lang, Sentence};
-use notebook::ChallengeEvent;
+use page_model::ChallengeEvent;
 use stage_kit::Still;
 use yew::prelude::*;
 

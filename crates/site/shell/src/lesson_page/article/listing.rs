@@ -51,11 +51,11 @@ fn ListingView(ListingViewProps { id, code, running }: &ListingViewProps) -> Htm
 
 /// The running line by itself, for a figure in the text, whose listing is off the screen.
 pub(crate) fn running_line(context: &Context) -> Option<Html> {
-    Listing::all(&context.notebook_state.lesson).find_map(|listing| {
+    Listing::all(&context.page_state.lesson).find_map(|listing| {
         let (at, _) = running(listing, context.shown_still())?;
         let code = split_comment(listing.code.lines().nth(at)?).0.trim();
         // Before the lesson has shown its code, one line of it would be a riddle.
-        let blocks = context.notebook_state.lesson.blocks.iter();
+        let blocks = context.page_state.lesson.blocks.iter();
         let mut below =
             blocks.skip_while(|it| Listing::of(it).is_none_or(|it| it.id != listing.id));
         let cell = below
@@ -80,7 +80,7 @@ pub(crate) fn spoken(still: &Still, context: &Context) -> Html {
         );
         Some(html! { <span class="vh">{ words }</span> })
     };
-    Listing::all(&context.notebook_state.lesson)
+    Listing::all(&context.page_state.lesson)
         .filter_map(line)
         .collect()
 }

@@ -15,7 +15,7 @@ use crate::site::track;
 /// The track that the learner follows, if this lesson is on it.
 fn followed<'a>(context: &'a Context) -> Option<&'a Track> {
     let track = context.page.summary.track(context.layout.track.as_deref());
-    track.filter(|track| track.has(&context.notebook_state.lesson.id))
+    track.filter(|track| track.has(&context.page_state.lesson.id))
 }
 
 /// The lesson's position, and then a link to the page of its core algorithm, if it has one.
@@ -29,7 +29,7 @@ pub(crate) fn place(context: &Context) -> Option<Html> {
 
 /// "2 of 15 in Raft consensus": the position on the route that "Next" follows.
 fn position(context: &Context) -> Option<String> {
-    let (lang, id) = (context.lang(), &context.notebook_state.lesson.id);
+    let (lang, id) = (context.lang(), &context.page_state.lesson.id);
     if let Some(track) = followed(context) {
         let number = track.lessons.iter().position(|other| other == id)? + 1;
         let (title, count) = (lang.of(&track.title), track.lessons.len());
@@ -89,7 +89,7 @@ pub(super) fn lesson_link(class: &'static str, context: &Context) -> Option<Html
 /// a link would skip.
 pub(super) fn after_challenge(id: &str, context: &Context) -> Html {
     let lang = context.lang();
-    let (target, label, title) = match block_after(id, &context.notebook_state.lesson) {
+    let (target, label, title) = match block_after(id, &context.page_state.lesson) {
         Some(Block::Challenge(next)) => (&*next.id, lang.say("Next challenge", "下一个挑战"), None),
         Some(Block::Prose(Prose::Heading { id, text, .. })) => {
             (&**id, lang.say("Continue: ", "继续："), Some(plain(text)))

@@ -26,7 +26,7 @@ pub fn link_notes() {
 /// Shows the notes as soon as the storage, the address or an import has any.
 #[hook]
 pub(crate) fn use_notes(context: &Context<'_>) {
-    let lesson = context.notebook_state.lesson.id.clone();
+    let lesson = context.page_state.lesson.id.clone();
     let interface = context.interface.clone();
     use_effect_with((), move |()| {
         let look = move || {

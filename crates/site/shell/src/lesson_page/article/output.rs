@@ -1,7 +1,7 @@
 //! The output of a cell's latest commands, rendered in chunks so that a step re-renders only the last one.
 
 use lesson::{Refusal, Sentence, Verb, error_once, say};
-use notebook::{
+use page_model::{
     CellEvent, CellState, CommandLanguage, CommandOutput, ParseFailure, Status, as_error,
     is_expected,
 };

@@ -1,7 +1,7 @@
 //! A prediction: a question that the learner answers before seeing the result.
 
 use lesson::{Answer, Block, Grade, Predict, Prose};
-use notebook::{Figure, Moment, Prediction, QuestionEvent};
+use page_model::{Figure, Moment, Prediction, QuestionEvent};
 use yew::prelude::*;
 
 use super::{prose, veil};
@@ -19,12 +19,12 @@ const MAX_EXPANDED: usize = 8;
 
 /// Renders a prediction.
 pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
-    let notebook_state = context.notebook_state;
-    let waiting = notebook_state.playback.pointing.as_deref() == Some(&predict.id);
+    let page_state = context.page_state;
+    let waiting = page_state.playback.pointing.as_deref() == Some(&predict.id);
     html! {
-        <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={notebook_state.work.predictions.get(&predict.id).cloned()}
-            is_revealed={notebook_state.work.revealed.contains(&predict.id)} is_open={context.awaited.contains(&predict.id.as_str())} is_review={notebook_state.reviewing.is_some()} is_linked={context.model.was_linked(&predict.id)}
-            shared={context.shared.clone()} {waiting} asked={notebook_state.playback.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
+        <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={page_state.work.predictions.get(&predict.id).cloned()}
+            is_revealed={page_state.work.revealed.contains(&predict.id)} is_open={context.awaited.contains(&predict.id.as_str())} is_review={page_state.reviewing.is_some()} is_linked={context.model.was_linked(&predict.id)}
+            shared={context.shared.clone()} {waiting} asked={page_state.playback.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
     }
 }
 

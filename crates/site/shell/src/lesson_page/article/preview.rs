@@ -13,13 +13,13 @@ pub(super) fn html(_: &Context, _: usize) -> AttrValue {
 
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub(super) fn html(context: &Context, index: usize) -> AttrValue {
-    use notebook::as_error;
+    use page_model::as_error;
 
     use super::output::{has_columns, is_aligned, reason, short_text};
     use crate::prerender::escape;
 
     let lang = context.lang();
-    let cell = &context.notebook_state.work.cells[index];
+    let cell = &context.page_state.work.cells[index];
     let prose = |text: &str| format!("<p>{}</p>", escape(text));
     let fixed = |text: &str| match has_columns(text) {
         true => format!(

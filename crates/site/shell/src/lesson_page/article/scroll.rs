@@ -1,6 +1,6 @@
 //! Automatic scrolling: to the current cell, to the current question, and to the item that it asks about.
 
-use notebook::{Notice, RunEvent};
+use page_model::{Notice, RunEvent};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;

@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lesson::{Block, Lesson, Listing, Prose};
-use notebook::{button_of, opening_index};
+use page_model::{button_of, opening_index};
 use yew::prelude::*;
 
 /// The HTML of a lesson's static segments, in order, and of its experiments by their IDs. Empty in the browser, where it is already in the DOM.

@@ -3,7 +3,7 @@
 use lesson::{
     Challenge, ChallengeKind, Condition, Finding, Inline, Prose, SeedQuota, Test, Verdict, say,
 };
-use notebook::{CommandOutput, Outcome};
+use page_model::{CommandOutput, Outcome};
 use yew::prelude::*;
 
 use super::{output, prose};

@@ -1,7 +1,7 @@
 //! Shows a parse error as a terminal does: the line, with a caret under the error.
 
 use lesson::say;
-use notebook::ParseFailure;
+use page_model::ParseFailure;
 use yew::prelude::*;
 
 use crate::strings::Lang;

@@ -1,7 +1,7 @@
 //! Syntax highlighting of a cell.
 
 use lesson::Verb;
-use notebook::ParseFailure;
+use page_model::ParseFailure;
 use yew::prelude::*;
 
 use super::completion::comes_before_verb;

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use lesson::experiment::PLAYGROUND_ID;
 use lesson::{Link, decode_text, encode_text};
-use notebook::{Figure, Moment, PointRun};
+use page_model::{Figure, Moment, PointRun};
 
 use super::IN_ADDRESS;
 use super::view::View;

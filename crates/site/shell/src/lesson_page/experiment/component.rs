@@ -7,7 +7,7 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use lesson::Sentence;
 use lesson::experiment::{Design, PLAYGROUND_ID, Pick, Run, write_values};
-use notebook::{FigureEvent, PageEvent, SessionEvent};
+use page_model::{FigureEvent, PageEvent, SessionEvent};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ const RESULT: &str = ".experiment-chart, .experiment-commands[tabindex]";
 
 /// The experiment with this ID; `None` if it has no text, or the metrics of its world have not arrived.
 pub(super) fn view(context: &PageContext, id: &str) -> Option<Html> {
-    let state = &context.model.own().notebook_state;
+    let state = &context.model.own().page_state;
     let linked = context
         .layout
         .linked_experiment
@@ -335,7 +335,7 @@ impl Props {
         if self.is_linked {
             return address::forget(&self.sources);
         }
-        let start = self.sources.shared.own().notebook_state.work.attempts[&self.id]
+        let start = self.sources.shared.own().page_state.work.attempts[&self.id]
             .start
             .clone();
         if start.is_empty() {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lesson::Sentence;
 use lesson::experiment::{Design, PLAYGROUND_ID};
-use notebook::{PageEvent, plot_id};
+use page_model::{PageEvent, plot_id};
 
 use super::{IN_ADDRESS, Origin, address, metrics};
 use crate::components::show_notice;
@@ -23,7 +23,7 @@ pub(super) async fn prepare(sources: Rc<Sources>) -> bool {
         metrics::fetch(&world, page).await;
     }
     let hash = gloo::utils::window().location().hash().unwrap_or_default();
-    let is_known = |id: &str| sources.shared.own().notebook_state.is_experiment(id);
+    let is_known = |id: &str| sources.shared.own().page_state.is_experiment(id);
     let linked = address::read(&hash).filter(|linked| is_known(&linked.id));
     if linked.is_none() && hash.starts_with(IN_ADDRESS) {
         show_notice(|lang| {
@@ -67,7 +67,7 @@ pub(super) fn create(sources: &Sources, origin: Origin) {
 /// The ID and the fields of a new experiment.
 fn design(sources: &Sources, origin: &Origin) -> Result<(String, String), Sentence> {
     let session = sources.shared.own();
-    let lesson = &session.notebook_state.lesson;
+    let lesson = &session.page_state.lesson;
     let (id, design) = match origin {
         Origin::Slider(cell, index, text) => {
             let slider = session

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use charts::{ExperimentChart, Spot};
 use lesson::experiment::{Design, Grid, Outcome, Pick, Plan, Results, Run};
 use lesson::{Lang, Lesson, MAX_ATTEMPT_COST, Metric, MetricKind, Sentence, WorldType, say};
-use notebook::PointRun;
+use page_model::PointRun;
 
 use super::export::Export;
 

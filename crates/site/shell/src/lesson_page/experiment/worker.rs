@@ -7,7 +7,7 @@ use gloo::events::EventListener;
 use js_sys::Date;
 use lesson::WorldType;
 use lesson::experiment::{Plan, Runner};
-use notebook::CommandLanguage;
+use page_model::CommandLanguage;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};

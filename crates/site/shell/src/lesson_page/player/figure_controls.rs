@@ -1,7 +1,7 @@
 //! The part of the player that says which figure it plays, and takes back what you have done there.
 
 use lesson::{Answer, Block, ChallengeKind};
-use notebook::{ChallengeEvent, FigureEvent, Moment, PageEvent, RunEvent};
+use page_model::{ChallengeEvent, FigureEvent, Moment, PageEvent, RunEvent};
 use yew::prelude::*;
 
 use crate::components::button;
@@ -10,7 +10,7 @@ use crate::lesson_page::question;
 
 pub(super) fn view(context: &Context) -> Html {
     let (lang, model) = (context.lang(), context.model);
-    let state = &model.own().notebook_state;
+    let state = &model.own().page_state;
     let figure = model.figure();
     let moment = figure.map(|it| it.moment);
     let block = figure.and_then(|it| state.lesson.block(&it.block));

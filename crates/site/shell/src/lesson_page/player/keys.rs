@@ -1,7 +1,7 @@
 //! The player's keyboard shortcuts. They apply only while the player has focus, and never take a key that a field or
 //! button needs.
 
-use notebook::{Move, PageEvent, PlayerEvent, RunEvent};
+use page_model::{Move, PageEvent, PlayerEvent, RunEvent};
 use yew::prelude::*;
 
 use super::popup::Popup;

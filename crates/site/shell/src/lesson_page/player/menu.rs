@@ -1,6 +1,6 @@
 //! The player's menu, which holds every control that a learner can finish a lesson without.
 
-use notebook::{Drawer, FigureEvent, Move, PageEvent, PlayerEvent, RunEvent, SPEEDS};
+use page_model::{Drawer, FigureEvent, Move, PageEvent, PlayerEvent, RunEvent, SPEEDS};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ use crate::lesson_page::stage::runs_bar;
 
 pub(in crate::lesson_page) fn view(context: &Context) -> Html {
     let lang = context.lang();
-    let state = context.notebook_state;
+    let state = context.page_state;
     let item = |label: &'static str,
                 is_on: Option<bool>,
                 event: Option<PageEvent>,
@@ -118,7 +118,7 @@ fn views(context: &Context) -> Html {
     let blocks = context.session.staging().blocks();
     let is_offered = |name: &str| {
         let mut shown = blocks.iter().flat_map(|focus| &focus.panels);
-        context.notebook_state.lesson.laboratory || shown.any(|panel| panel == name)
+        context.page_state.lesson.laboratory || shown.any(|panel| panel == name)
     };
     let offered = panels.into_iter().filter(|(name, _)| is_offered(name));
     choices.extend(offered.map(|(name, title)| (Choice::Panel(name), title)));
@@ -176,7 +176,7 @@ fn frames(context: &Context) -> Html {
 fn speeds(context: &Context) -> Html {
     let name = context.lang().say("Speed", "速度");
     let chosen = (
-        context.notebook_state.playback.speed,
+        context.page_state.playback.speed,
         context.projector.is_slowed(),
     );
     let choice = |label: String, speed: u32, is_slowed: bool| {

@@ -38,7 +38,7 @@ pub(crate) fn spoken(context: &Context) -> String {
 
 /// The command, its step and its effect, with the time if the timeline's axis shows that.
 pub(crate) fn with_time(context: &Context, clock: Option<&Clock>) -> String {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (page_state, lang) = (context.page_state, context.lang());
     let (position, len) = (context.shown, context.run.len());
     let (step, steps) = context.session.step();
     let time = clock.and_then(|it| time(context, it)).unwrap_or_default();
@@ -58,7 +58,7 @@ pub(crate) fn with_time(context: &Context, clock: Option<&Clock>) -> String {
         moment if moment.is_empty() => location,
         moment => format!("{location}{}{moment}", lang.say(": ", "：")),
     };
-    if let Some(changed) = notebook_state
+    if let Some(changed) = page_state
         .changed_in(context.run.current())
         .find(|it| it.position == position)
     {
@@ -71,7 +71,7 @@ pub(crate) fn with_time(context: &Context, clock: Option<&Clock>) -> String {
 
 /// The clock's reading, if the timeline's axis is time: `, 183 ms`.
 fn time(context: &Context, clock: &Clock) -> Option<String> {
-    if context.notebook_state.playback.axis != AxisMode::Time {
+    if context.page_state.playback.axis != AxisMode::Time {
         return None;
     }
     let lang = context.lang();

@@ -2,7 +2,7 @@
 //!
 //! A *moment* is a position of the run with a fraction: 2.5 is half way through the film of the third command.
 
-use notebook::Session;
+use page_model::Session;
 
 /// A run with more steps is one segment, because the marks between them would merge.
 const SEGMENTS_MAX: usize = 40;

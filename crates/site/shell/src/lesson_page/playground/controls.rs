@@ -1,7 +1,7 @@
 //! The controls of a playground that you play by hand. The stage describes them (`stage_kit::Control`), and each sends commands.
 
 use lesson::Slider;
-use notebook::{FigureEvent, PlaygroundEvent};
+use page_model::{FigureEvent, PlaygroundEvent};
 use stage_kit::{Action, Control, Range};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use crate::lesson_page::terminal;
 const FIELD: &str = "play-field";
 
 fn controls(context: &Context) -> Vec<Control> {
-    if !context.notebook_state.lesson.is_blank() {
+    if !context.page_state.lesson.is_blank() {
         return Vec::new();
     }
     let view = context.projector.view();

@@ -1,7 +1,7 @@
 //! A playground's goals, of which you choose one. The stage shows how that one stands.
 
 use lesson::{Link, PlaygroundGoal, say};
-use notebook::FigureEvent;
+use page_model::FigureEvent;
 use yew::prelude::*;
 
 use crate::address;
@@ -21,7 +21,7 @@ pub(super) fn view(context: &Context) -> Html {
         .chosen_solution(context.projector.holds_verdict());
     let is_reached = |index, goal| match index == chosen {
         true => solution.is_some(),
-        false => context.notebook_state.solution_of(goal).is_some(),
+        false => context.page_state.solution_of(goal).is_some(),
     };
     let choose = |index: usize| {
         context.send.reform(move |_: MouseEvent| {

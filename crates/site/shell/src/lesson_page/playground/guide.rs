@@ -17,7 +17,7 @@
 //! election.
 
 use lesson::{Block, Cell, ChallengeKind, Inline, Prose};
-use notebook::{GuideMessage, PlaygroundEvent, Section, Tab, button_of};
+use page_model::{GuideMessage, PlaygroundEvent, Section, Tab, button_of};
 use yew::prelude::*;
 
 use crate::lesson_page::article;
@@ -34,8 +34,8 @@ pub(crate) use navigation::progress;
 
 /// The guide.
 pub(crate) fn view(context: &Context) -> Html {
-    let lesson = &context.notebook_state.lesson;
-    let guide = &context.notebook_state.terminal.guide;
+    let lesson = &context.page_state.lesson;
+    let guide = &context.page_state.terminal.guide;
     let (current, parts) = (current(context), segments(lesson));
     let section = |(at, section): (usize, &Section)| {
         let blocks = parts.iter().filter_map(|part| match part {
@@ -65,15 +65,15 @@ pub(crate) fn view(context: &Context) -> Html {
             </div>
             { earlier_work(context) }
             <effects::GuideEffects chosen={guide.chosen} position={(context.run.current(), context.run.position())} playing={guide.playing.clone()}
-                answers={context.notebook_state.work.predictions.iter().count()} send={context.send.reform(PlaygroundEvent::Guide)} />
+                answers={context.page_state.work.predictions.iter().count()} send={context.send.reform(PlaygroundEvent::Guide)} />
         </div>
     }
 }
 
 /// The selected section, or else the one about the run's last cell.
 fn current(context: &Context) -> usize {
-    let lesson = &context.notebook_state.lesson;
-    let guide = &context.notebook_state.terminal.guide;
+    let lesson = &context.page_state.lesson;
+    let guide = &context.page_state.terminal.guide;
     let of_run = || {
         let (step, _) = context.session.step();
         let cell = lesson.cells().nth(step.checked_sub(1)?)?;
@@ -84,7 +84,7 @@ fn current(context: &Context) -> usize {
 
 /// A block that is not static text.
 fn interactive_block(at: usize, section: usize, context: &Context) -> Html {
-    let block = &context.notebook_state.lesson.blocks[at];
+    let block = &context.page_state.lesson.blocks[at];
     match (block, button_of(block)) {
         (_, Some((target, label))) => step_button(target, label, section, context),
         (Block::Prose(Prose::Heading { id, text, .. }), _) => html! {
@@ -101,7 +101,7 @@ fn interactive_block(at: usize, section: usize, context: &Context) -> Html {
 /// The button that plays a cell, or that goes to another block. An open prediction has the solid button until it is answered.
 fn step_button(target: &str, label: &[Inline], section: usize, context: &Context) -> Html {
     let lang = context.lang();
-    let state = context.notebook_state;
+    let state = context.page_state;
     let event = match state.lesson.block(target) {
         Some(Block::Cell(_)) => GuideMessage::Play(target.to_owned()),
         _ => GuideMessage::Find(target.to_owned()),
@@ -128,7 +128,7 @@ fn step_button(target: &str, label: &[Inline], section: usize, context: &Context
 /// A cell's commands and output, for paper and for pages without JavaScript. Elsewhere the terminal shows them.
 fn transcript(cell: &Cell, context: &Context) -> Html {
     // An edited cell's ID is used by its copy in the earlier work section.
-    let mut cells = context.notebook_state.work.cells.iter();
+    let mut cells = context.page_state.work.cells.iter();
     let id = cells
         .any(|it| it.id == cell.id && it.is_original())
         .then(|| cell.id.clone());
@@ -142,7 +142,7 @@ fn transcript(cell: &Cell, context: &Context) -> Html {
 
 /// A note that the tour ran setup commands before the step's own.
 fn setup_note(tab: Tab, context: &Context) -> String {
-    match context.notebook_state.terminal.guide.prepared {
+    match context.page_state.terminal.guide.prepared {
         count @ 1.. if tab == Tab::Tour => context.lang().say(
             format!(
                 "The cluster had changed, so the tour first ran {} to set it up. See the terminal.",
@@ -157,7 +157,7 @@ fn setup_note(tab: Tab, context: &Context) -> String {
 /// The cells and answers that were written when this page had editors for them.
 fn earlier_work(context: &Context) -> Html {
     let lang = context.lang();
-    let state = context.notebook_state;
+    let state = context.page_state;
     let edited = (0..state.work.cells.len()).filter(|&at| !state.work.cells[at].is_original());
     let mut work: Vec<Html> = edited.map(|at| article::cell(at, context)).collect();
     for block in &state.lesson.blocks {

@@ -2,7 +2,7 @@
 
 use lesson::Lang;
 use lesson::practice::{Input, Step};
-use notebook::{Model, Practice, PracticeEvent, Standing, step_id};
+use page_model::{Model, Practice, PracticeEvent, Standing, step_id};
 use yew::prelude::*;
 
 use crate::components::{button, with_code};
@@ -18,7 +18,7 @@ const LISTED_MAX: usize = 6;
 fn given(model: &Model, step: usize) -> Option<Vec<i64>> {
     let prediction = model
         .own()
-        .notebook_state
+        .page_state
         .work
         .predictions
         .get(&step_id(step))?;

@@ -4,7 +4,7 @@
 //! imported, or saved before there was a log.
 
 use lesson::{Block, Journal, Record, RecordKind};
-use notebook::NotebookState;
+use page_model::PageState;
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
@@ -15,7 +15,7 @@ use crate::site::practice::is_practice;
 /// Keeps the log up to date, and tells the page which questions were missed.
 #[hook]
 pub(crate) fn use_answer_log(context: &Context<'_>) {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let answered: Vec<String> = state
         .work
         .predictions
@@ -26,7 +26,7 @@ pub(crate) fn use_answer_log(context: &Context<'_>) {
     let (shared, interface) = (context.shared.clone(), context.interface.clone());
     use_effect_with((answered, done == all), move |&(_, is_finished)| {
         let session = shared.own();
-        let state = &session.notebook_state;
+        let state = &session.page_state;
         if state.lesson.laboratory || crate::frame::is_embedded() || is_practice(&state.lesson) {
             return;
         }
@@ -49,7 +49,7 @@ pub(crate) fn use_answer_log(context: &Context<'_>) {
 }
 
 /// Returns the questions whose first answer was wrong.
-fn record_first_answers(state: &NotebookState, is_finished: bool) -> Vec<String> {
+fn record_first_answers(state: &PageState, is_finished: bool) -> Vec<String> {
     let lesson = &state.lesson;
     let log = Journal {
         answers: journal::answers(&lesson.id),

@@ -15,10 +15,8 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
 use gloo::timers::future::TimeoutFuture;
-use notebook::work::entry::Entry;
-use notebook::{
-    NotebookState, OpenEvent, PageEvent, PlayerEvent, Session, SessionEvent, StoreEvent,
-};
+use page_model::work::entry::Entry;
+use page_model::{OpenEvent, PageEvent, PageState, PlayerEvent, Session, SessionEvent, StoreEvent};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{EventTarget, StorageEvent};
@@ -53,13 +51,13 @@ fn view_key(lesson: &str) -> String {
 /// The stored value for a timeline spaced by time.
 const BY_TIME: &str = "time";
 
-/// Persists a lesson's view preference. It is stored in this browser only, not in the notebook, which holds work.
+/// Persists a lesson's view preference. It is stored in this browser only, not with the work.
 #[hook]
-pub fn use_saved_view(notebook_state: &NotebookState, send: Sender) {
+pub fn use_saved_view(page_state: &PageState, send: Sender) {
     // Set after hydration. A ref, because state would render the whole page again.
     let opened = use_mut_ref(|| false);
-    let lesson = notebook_state.lesson.id.clone();
-    use_effect_with(notebook_state.playback.axis, move |&axis| match axis {
+    let lesson = page_state.lesson.id.clone();
+    use_effect_with(page_state.playback.axis, move |&axis| match axis {
         AxisMode::Time => {
             // If storage fails, the next visit uses the default view.
             storage::set(&view_key(&lesson), BY_TIME);
@@ -85,7 +83,7 @@ impl SavePoint {
     fn of(session: &Session) -> SavePoint {
         let run = &session.player;
         SavePoint {
-            work: session.notebook_state.work.revision,
+            work: session.page_state.work.revision,
             branch: run.current(),
             position: run.position(),
         }
@@ -126,7 +124,7 @@ pub(in crate::lesson_page) fn use_autosaver(
     let unsaved = use_state_eq(|| None);
     let saver = use_mut_ref(|| {
         let session = shared.own();
-        let lesson = &session.notebook_state.lesson.id;
+        let lesson = &session.page_state.lesson.id;
         Saver {
             entry: Entry::new(lesson, session.setup.language.without_file),
             send: Sender::default(),
@@ -149,7 +147,7 @@ pub(in crate::lesson_page) fn use_autosave(autosave: &Autosave, send: Sender) {
     let mut point = SavePoint::of(&autosave.shared.own());
     // Time alone starts no write. It is saved with the next change, a pause, or when you leave.
     let model = autosave.shared.model();
-    if model.own().notebook_state.lesson.laboratory && model.clock().is_running() {
+    if model.own().page_state.lesson.laboratory && model.clock().is_running() {
         point.position = 0;
     }
     let is_replaying = opening::is_replaying(&autosave.shared.own());
@@ -172,7 +170,7 @@ pub(in crate::lesson_page) fn use_autosave(autosave: &Autosave, send: Sender) {
 
 impl Autosave {
     fn lesson(&self) -> String {
-        self.shared.own().notebook_state.lesson.id.clone()
+        self.shared.own().page_state.lesson.id.clone()
     }
 
     fn send(&self, message: impl Into<PageEvent>) {
@@ -279,7 +277,7 @@ impl Autosave {
         let Some((block, text)) = property("block").zip(property("text")) else {
             return;
         };
-        if self.shared.own().notebook_state.own_text(&block).is_none() {
+        if self.shared.own().page_state.own_text(&block).is_none() {
             return;
         }
         event.prevent_default();
@@ -298,14 +296,14 @@ impl Autosave {
         let mut saver = self.saver.borrow_mut();
         let session = self.shared.own();
         let point = SavePoint::of(&session);
-        if std::mem::take(&mut saver.is_opening) && !session.notebook_state.has_changes() {
+        if std::mem::take(&mut saver.is_opening) && !session.page_state.has_changes() {
             saver.saved = Some(point);
         }
         if saver.saved == Some(point) || is_held(&session) {
             saver.timer = None;
             return;
         }
-        // If only the position changed, wait until seeking ends: little can be lost, and writing a long notebook
+        // If only the position changed, wait until seeking ends: little can be lost, and writing long work
         // takes more than a frame.
         let has_only_moved = saver.saved.is_some_and(|saved| saved.work == point.work);
         if has_only_moved || saver.timer.is_none() {
@@ -365,7 +363,7 @@ impl Autosave {
     fn pull(&self) -> bool {
         let (is_kept, had_changes, conflicts) = {
             let session = self.shared.own();
-            let state = &session.notebook_state;
+            let state = &session.page_state;
             (
                 state.is_kept(),
                 state.has_changes(),
@@ -388,7 +386,7 @@ impl Autosave {
         }
         self.send(OpenEvent::Kept(work));
         let session = self.shared.own();
-        let state = &session.notebook_state;
+        let state = &session.page_state;
         if !had_changes && !state.has_changes() {
             let mut saver = self.saver.borrow_mut();
             saver.saved = Some(SavePoint::of(&session));
@@ -431,7 +429,7 @@ impl Autosave {
         let is_due = {
             let session = self.shared.own();
             let saver = self.saver.borrow();
-            let state = &session.notebook_state;
+            let state = &session.page_state;
             let is_loading = saver.is_opening && !state.has_changes();
             let has_moved_on = saver.saved.is_some_and(|it| it != SavePoint::of(&session));
             has_moved_on && !is_loading && !is_held(&session)
@@ -471,8 +469,8 @@ impl Autosave {
         shelf::prune(&self.lesson());
         self.await_files();
         let session = self.shared.own();
-        opening::forget_link(&session.notebook_state.lesson);
-        save_progress(&session.notebook_state);
+        opening::forget_link(&session.page_state.lesson);
+        save_progress(&session.page_state);
         has_answers
     }
 
@@ -510,10 +508,10 @@ fn is_held(session: &Session) -> bool {
     session.holds_saving() || crate::frame::is_embedded() || crate::frame::is_review()
 }
 
-fn save_progress(notebook_state: &NotebookState) {
-    let id = &notebook_state.lesson.id;
-    let (done, all) = notebook_state.progress();
-    if all > 0 && (notebook_state.work.revision > 0 || done > 1) {
+fn save_progress(page_state: &PageState) {
+    let id = &page_state.lesson.id;
+    let (done, all) = page_state.progress();
+    if all > 0 && (page_state.work.revision > 0 || done > 1) {
         track::set_last_lesson(id);
         let progress = Progress {
             done: done == all,

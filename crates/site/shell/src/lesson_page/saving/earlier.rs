@@ -11,7 +11,7 @@ pub(in crate::lesson_page) mod list;
 
 /// The earlier versions of a block, if it may have any.
 pub(in crate::lesson_page) fn of_block(context: &Context, block: &str) -> Option<Html> {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let has_accepted = (state.work.attempts.get(block)).is_some_and(|it| !it.accepted.is_empty());
     if state.work.history.versions.of(block).next().is_none() && !has_accepted {
         return None;
@@ -23,7 +23,7 @@ pub(in crate::lesson_page) fn of_block(context: &Context, block: &str) -> Option
 
 /// The earlier versions of the whole page, if there are any versions at all.
 pub(in crate::lesson_page) fn of_page(context: &Context) -> Option<Html> {
-    if context.notebook_state.work.history.versions.is_empty() {
+    if context.page_state.work.history.versions.is_empty() {
         return None;
     }
     Some((interaction::views(context)?.page_versions)(context))

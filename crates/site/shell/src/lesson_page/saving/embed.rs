@@ -3,7 +3,7 @@
 //! [`view`] belongs to the optional part `export`, so use it only through [`super::export`].
 
 use html_escape::encode_double_quoted_attribute;
-use notebook::{Notice, PlayerEvent};
+use page_model::{Notice, PlayerEvent};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub fn use_embedding(is_embedded: bool, send: Sender) {
 
 /// The stage, the current command with its output, and the link to the full page.
 pub(crate) fn view(context: &Context, onkeydown: Callback<KeyboardEvent>) -> Html {
-    let (state, lang) = (context.notebook_state, context.lang());
+    let (state, lang) = (context.page_state, context.lang());
     let location = gloo::utils::window().location();
     let full_page = [location.pathname(), location.hash()].map(Result::unwrap_or_default);
     let open = html! {
@@ -110,7 +110,7 @@ fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
         .map(Result::unwrap_or_default);
     let is_local = ["localhost", "127.0.0.1", "[::1]"].contains(&host.as_str());
     let address = format!("{origin}{path}{}{hash}", frame::QUERY);
-    let code = snippet(&address, &props.shared.own().notebook_state.lesson.title);
+    let code = snippet(&address, &props.shared.own().page_state.lesson.title);
     spawn_local(async move {
         let advice = match download::copy(&code).await {
             true => lang.say(

@@ -1,10 +1,12 @@
-//! Export and import of the run as a link, `iframe`, notebook, picture or table, and starting over.
+//! Export and import of the run as a link, `iframe`, file, picture or table, and starting over.
 
 use std::rc::Rc;
 
 use charts::Table;
-use lesson::{Deferred, Diagnostic, Journal, LINK_MAX, Lesson, LinkError, Notebook, Sentence, say};
-use notebook::{Notice, NoticeEvent, OpenEvent, PageEvent};
+use lesson::{
+    Deferred, Diagnostic, Journal, LINK_MAX, Lesson, LinkError, SavedWork, Sentence, say,
+};
+use page_model::{Notice, NoticeEvent, OpenEvent, PageEvent};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -17,8 +19,8 @@ use crate::lesson_page::dispatch::Sender;
 use crate::lesson_page::dom;
 use crate::lesson_page::session::SharedSession;
 use crate::lesson_page::stage::focus::Choice;
+use crate::site::all_work::{AllWork, ImportError, other_course, text_of};
 use crate::site::journal;
-use crate::site::notebook::{ImportError, WholeNotebook, other_course, text_of};
 use crate::site::retention::ExpiryWarning;
 use crate::site::succession::work::inherited;
 use crate::strings::Lang;
@@ -29,7 +31,7 @@ mod menu;
 /// What the learner can save as a file.
 #[derive(Clone)]
 pub(crate) enum Format {
-    Notebook,
+    SavedWork,
     /// The numbers of the chart on the stage, or else the world's table.
     Csv(Option<Rc<Table>>),
     /// The rows of the latest query.
@@ -96,24 +98,24 @@ pub(crate) fn on_save(context: &Context, format: Format) -> Callback<MouseEvent>
 
 fn save(format: Format, shared: &SharedSession, lang: Lang) -> Result<(), JsValue> {
     let session = shared.own();
-    let lesson = &session.notebook_state.lesson;
+    let lesson = &session.page_state.lesson;
     let id = &lesson.id;
     match format {
-        Format::Notebook => {
-            let notebook = session.notebook();
+        Format::SavedWork => {
+            let saved_work = session.saved_work();
             let course = storage::course_id().unwrap_or_default();
-            let markdown = journal::read(id).to_markdown(&notebook, lesson, &course);
-            let tables = notebook.unsaved_files().join(lang.say(", ", "、"));
+            let markdown = journal::read(id).to_markdown(&saved_work, lesson, &course);
+            let tables = saved_work.unsaved_files().join(lang.say(", ", "、"));
             if !tables.is_empty() {
                 show_notice(|lang| {
                     say!(
                         lang,
-                        "The notebook lacks the data of an earlier import, which this browser could not store: {tables}. Keep the original files.",
-                        "笔记本缺少之前导入、但浏览器存不下的数据：{tables}。请保留原始文件。",
+                        "The file lacks the data of an earlier import, which this browser could not store: {tables}. Keep the original files.",
+                        "文件里缺少之前导入、但浏览器存不下的数据：{tables}。请保留原始文件。",
                     )
                 });
             }
-            download::save(&format!("{id}.notebook.md"), "text/markdown", &markdown)
+            download::save(&format!("{id}.work.md"), "text/markdown", &markdown)
         }
         Format::Csv(numbers) => {
             let csv = table(numbers, shared, lang).csv();
@@ -152,8 +154,8 @@ fn open(file: web_sys::File, lesson: Rc<Lesson>, send: Sender) {
     });
 }
 
-/// The id of the field that takes a notebook. It outlives the menu, whose item opens it.
-const FILE_FIELD: &str = "notebook-file";
+/// The id of the field that takes a file. It outlives the menu, whose item opens it.
+const FILE_FIELD: &str = "work-file";
 
 /// The "Save and export" menu at the end of the article. Warnings and offers to restore work stand
 /// outside it.
@@ -167,7 +169,7 @@ pub(crate) fn view(context: &Context) -> Html {
     });
     let onchange = {
         let send = send.clone();
-        let lesson = context.notebook_state.lesson.clone();
+        let lesson = context.page_state.lesson.clone();
         Callback::from(move |event: Event| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
             let Some(file) = input.files().and_then(|files| files.get(0)) else {
@@ -189,7 +191,7 @@ pub(crate) fn view(context: &Context) -> Html {
             if let Some(files) = menu { { (files.menu)(context) } }
             <input type="file" id={FILE_FIELD} hidden=true {onchange} />
             <ExpiryWarning {lang} />
-            if context.notebook_state.work.before.is_some() {
+            if context.page_state.work.before.is_some() {
                 <p class="do" role="status">
                     <span>{ lang.say("You can still restore your earlier work on this page.", "你之前在本页的进度还可以找回。") }</span>
                     { button("btn small", lang.say("Restore my work", "找回我的进度"), context.on(OpenEvent::BringBack)) }
@@ -234,21 +236,21 @@ fn import_journal(lesson: &str, imported: &Journal) {
     }
 }
 
-/// Imports the journal in a file, and returns the event that opens its work. The file is one lesson's Markdown, or a whole
-/// notebook. If it has no work on this lesson, it may have some on a lesson that was split.
+/// Imports the journal in a file, and returns the event that opens its work. The file is one lesson's Markdown, or all
+/// work. If it has no work on this lesson, it may have some on a lesson that was split.
 fn import(text: &str, name: &str, page: &Lesson) -> PageEvent {
     let lesson = &*page.id;
-    let open = |(work, journal): (Notebook, Journal)| {
+    let open = |(work, journal): (SavedWork, Journal)| {
         import_journal(lesson, &journal);
         OpenEvent::Import(Rc::new(work)).into()
     };
     let bad = |en: String, zh: String| bad_file(name, Sentence::new(en, zh));
     if text.trim_start().starts_with('{') {
-        return match WholeNotebook::parse(text) {
+        return match AllWork::parse(text) {
             Ok(whole) => match (whole.of_lesson(lesson), whole.journal(lesson)) {
-                (Some(notebook), journal) => {
+                (Some(saved_work), journal) => {
                     journal.inspect(|journal| import_journal(lesson, journal));
-                    OpenEvent::Import(Rc::new(notebook.clone())).into()
+                    OpenEvent::Import(Rc::new(saved_work.clone())).into()
                 }
                 (None, journal)
                     if let Some(moved) =
@@ -278,19 +280,19 @@ fn import(text: &str, name: &str, page: &Lesson) -> PageEvent {
             ),
         };
     }
-    match Notebook::parse(text, name) {
-        Ok(notebook) => {
+    match SavedWork::parse(text, name) {
+        Ok(saved_work) => {
             let journal = Journal::from_markdown(text);
-            if notebook.lesson == lesson {
-                return open((notebook, journal));
+            if saved_work.lesson == lesson {
+                return open((saved_work, journal));
             }
             let in_file = |id: &str| {
-                (id == notebook.lesson)
-                    .then_some((&notebook, &journal))
+                (id == saved_work.lesson)
+                    .then_some((&saved_work, &journal))
                     .unzip()
             };
             inherited(page, &in_file)
-                .map_or_else(|| OpenEvent::Import(Rc::new(notebook)).into(), open)
+                .map_or_else(|| OpenEvent::Import(Rc::new(saved_work)).into(), open)
         }
         Err(errors) => NoticeEvent::Notice(Some(Notice::BadFile(errors))).into(),
     }
@@ -303,7 +305,7 @@ fn stage_svg(shared: &SharedSession, lang: Lang) -> Result<Option<String>, JsVal
     let title = shared.description(lang).sentence();
     let caption = dom::find("#in-words [role=status] > b");
     let caption = caption.and_then(|it| it.text_content()).unwrap_or_default();
-    let source = format!("{} · Lockstep", shared.own().notebook_state.lesson.title);
+    let source = format!("{} · Lockstep", shared.own().page_state.lesson.title);
     picture::captioned_svg_of(&stage, &title, &[&caption, &source])
 }
 
@@ -343,7 +345,7 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
                 .then(|| shared.model().link_left_behind())
                 .flatten();
             let (link, figure) = left.unwrap_or_else(|| shared.model().link());
-            let lesson = shared.own().notebook_state.lesson.id.clone();
+            let lesson = shared.own().page_state.lesson.id.clone();
             let notes = notes.as_ref().map(|notes| notes.emit(lesson));
             if crate::site::work::files::overflows_link(&link, shared.own().setup.language) {
                 return send.emit(NoticeEvent::Notice(Some(Notice::FileInLink)));
@@ -355,8 +357,8 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
             }) {
                 Ok(hash) if hash.len() > LINK_MAX => show_notice(|lang| {
                     lang.say(
-                        "Your notes do not fit in a link. Share the notebook instead, which has them all.",
-                        "笔记太长，链接里放不下。请改为分享笔记本文件，里面有全部笔记。",
+                        "Your notes do not fit in a link. Export your work instead: the file has them all.",
+                        "笔记太长，链接里放不下。请改为导出进度，文件里有全部笔记。",
                     )
                 }),
                 Err(LinkError::TooLong(bytes)) => {

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use lesson::{Lesson, Notebook};
-use notebook::{Moment, OPENING, OpenEvent, PageEvent, PlaygroundEvent};
+use lesson::{Lesson, SavedWork};
+use page_model::{Moment, OPENING, OpenEvent, PageEvent, PlaygroundEvent};
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
@@ -21,7 +21,7 @@ const PANELS_KEY: &str = "lockstep.handoff-panels";
 /// The link from a lesson to its playground.
 pub(crate) fn link(context: &Context) -> Html {
     let page = context.page;
-    let href = page.link(&playground_path(&context.notebook_state.lesson.world));
+    let href = page.link(&playground_path(&context.page_state.lesson.world));
     let onclick = {
         let (shared, href) = (context.shared.clone(), href.clone());
         Callback::from(move |event: MouseEvent| {
@@ -29,7 +29,7 @@ pub(crate) fn link(context: &Context) -> Html {
             let own = model.own();
             // The end of the page shows a challenge's start, which says little about the lesson.
             let cells_read = model.reader().cells_read;
-            let mut cells = own.notebook_state.work.cells.iter().take(cells_read);
+            let mut cells = own.page_state.work.cells.iter().take(cells_read);
             let panels = |id: &str| own.staging().of(id).map(|focus| &focus.panels);
             let main = panels(&model.block_in(OPENING));
             let last = cells.rfind(|cell| panels(&cell.id) == main);
@@ -64,8 +64,8 @@ pub(crate) fn is_waiting(lesson: &Lesson) -> bool {
 }
 
 /// The run that a lesson has left for this playground.
-pub(crate) fn peek(playground: &Lesson) -> Option<Notebook> {
-    super::saved_work::notebook(KEY).filter(|run| run.lesson == playground.id)
+pub(crate) fn peek(playground: &Lesson) -> Option<SavedWork> {
+    super::saved_work::saved_work(KEY).filter(|run| run.lesson == playground.id)
 }
 
 /// Takes the run that a lesson has left for this playground: the event that opens it, and the one that keeps its picture.

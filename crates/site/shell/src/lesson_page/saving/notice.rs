@@ -7,8 +7,8 @@ pub(crate) mod deferred;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use lesson::Notebook;
-use notebook::{NotebookState, Notice, NoticeEvent, OpenEvent, RunEvent, SessionEvent, Task};
+use lesson::SavedWork;
+use page_model::{Notice, NoticeEvent, OpenEvent, PageState, RunEvent, SessionEvent, Task};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ use crate::strings::Lang;
 
 /// The notices and their buttons, placed above the article so that they cover nothing.
 pub(crate) fn view(context: &Context) -> Html {
-    let (state, lang) = (context.notebook_state, context.lang());
+    let (state, lang) = (context.page_state, context.lang());
     let background = context.session.background_run.clone();
     let played = background.and_then(|background| replay_text(&background.task, lang));
     let question = state.notices.question.as_ref();
@@ -46,13 +46,13 @@ pub(crate) fn view(context: &Context) -> Html {
 }
 
 /// Whether a notice cannot be shown until its code is loaded.
-pub(crate) fn is_waiting(state: &NotebookState) -> bool {
+pub(crate) fn is_waiting(state: &PageState) -> bool {
     let is_deferred = !matches!(state.notices.notice, None | Some(Notice::StartedOver(_)));
     saved_work::code().is_none()
         && (is_deferred || state.notices.question.is_some() || has_changed_results(state))
 }
 
-fn has_changed_results(state: &NotebookState) -> bool {
+fn has_changed_results(state: &PageState) -> bool {
     !(state.notices.seen
         || state.notices.changed.is_empty()
             && state.work.homeless.is_empty()
@@ -68,10 +68,10 @@ fn info_notice(about: &Notice, context: &Context) -> Html {
 }
 
 /// It is not deferred, because its button undoes the reset.
-fn started_over(work: &Rc<Notebook>, context: &Context) -> Html {
+fn started_over(work: &Rc<SavedWork>, context: &Context) -> Html {
     let lang = context.lang();
     // If the lesson has changed since, the run belongs to its earlier version.
-    let restore = match work.version == context.notebook_state.lesson.version {
+    let restore = match work.version == context.page_state.lesson.version {
         true => OpenEvent::Open(work.clone()),
         false => OpenEvent::Keep(work.clone()),
     };
@@ -170,8 +170,8 @@ fn ReplayNotice(ReplayNoticeProps { lang, words, stop }: &ReplayNoticeProps) -> 
     frame(words, stop, None)
 }
 
-/// The button that saves the work as a notebook file.
+/// The button that saves the work as a file.
 pub(crate) fn save_button(context: &Context) -> Html {
     let label = context.lang().say("Save it as a file", "存成文件");
-    button("btn small", label, on_save(context, Format::Notebook))
+    button("btn small", label, on_save(context, Format::SavedWork))
 }

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use lesson::{Compatibility, LINK_MAX, Lesson, Link, Notebook};
-use notebook::{
+use lesson::{Compatibility, LINK_MAX, Lesson, Link, SavedWork};
+use page_model::{
     Conflict, FigureEvent, Notice, NoticeEvent, OpenEvent, PageEvent, Session, StoreEvent,
 };
 
@@ -29,11 +29,11 @@ pub(in crate::lesson_page) fn with_figure(hash: String, figure: Option<String>) 
 
 /// Opens the stored work, if any, and the run in the URL. Returns whether the page then matches what is stored.
 pub(super) fn open(stored: Option<Stored>, shared: &SharedSession, send: &Sender) -> bool {
-    let lesson = shared.own().notebook_state.lesson.clone();
+    let lesson = shared.own().page_state.lesson.clone();
     let world = shared.own().setup.language.world;
     let mut fits = false;
     // An earlier release's slot is still there only if the storage had no space to adopt it.
-    let mut before = saved_work::notebook(&slot_key("before", &lesson.id)).map(Rc::new);
+    let mut before = saved_work::saved_work(&slot_key("before", &lesson.id)).map(Rc::new);
     if let Some(Stored { work, versions }) = stored {
         fits = work.fit(&lesson) == Compatibility::Same;
         let versions = versions.unwrap_or_default();
@@ -62,7 +62,7 @@ pub(super) fn open(stored: Option<Stored>, shared: &SharedSession, send: &Sender
 }
 
 /// The message that opens stored work. Marks its replay as begun.
-fn opening(lesson: &Lesson, work: Rc<Notebook>) -> OpenEvent {
+fn opening(lesson: &Lesson, work: Rc<SavedWork>) -> OpenEvent {
     let replaying = slot_key("replaying", &lesson.id);
     let has_crashed = storage::has(&replaying) && !work.branches.is_empty();
     storage::set(&replaying, &true);
@@ -77,14 +77,14 @@ fn opening(lesson: &Lesson, work: Rc<Notebook>) -> OpenEvent {
 pub(super) fn is_replaying(session: &Session) -> bool {
     session.background_run.is_some()
         || matches!(
-            session.notebook_state.notices.question,
+            session.page_state.notices.question,
             Some(Conflict::Crashed(_))
         )
 }
 
 pub(super) fn clear_replay_marker(session: &Session) {
     if !crate::frame::is_review() {
-        storage::remove(&slot_key("replaying", &session.notebook_state.lesson.id));
+        storage::remove(&slot_key("replaying", &session.page_state.lesson.id));
     }
 }
 
@@ -101,10 +101,10 @@ pub(crate) fn opens_anything(lesson: &Lesson, world: &str) -> bool {
 /// What [`open`] will open, without side effects.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn opened_at_start(lesson: &Lesson, world: &str) -> Vec<PageEvent> {
-    let saved = saved_work::notebook(&crate::site::work::key(&lesson.id));
-    let notebooks = saved.into_iter().chain(handoff::peek(lesson));
-    let notebooks = notebooks.map(|notebook| OpenEvent::Open(Rc::new(notebook)).into());
-    notebooks.chain(message_from_url(world)).collect()
+    let saved = saved_work::saved_work(&crate::site::work::key(&lesson.id));
+    let works = saved.into_iter().chain(handoff::peek(lesson));
+    let works = works.map(|saved_work| OpenEvent::Open(Rc::new(saved_work)).into());
+    works.chain(message_from_url(world)).collect()
 }
 
 /// Removes a share link from the URL once the learner's work has gone on from it, so that a reload does not rewind to it.

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use gloo::timers::future::TimeoutFuture;
 use lesson::{AnyJudging, Block, Challenge, Lesson, WorldType, say};
-use notebook::StoreEvent;
+use page_model::StoreEvent;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ pub(in crate::lesson_page) struct Step {
 
 #[hook]
 pub(in crate::lesson_page) fn use_recheck(context: &Context<'_>) {
-    let marks = context.notebook_state.marks();
+    let marks = context.page_state.marks();
     let answers: Vec<_> = marks
         .map(|(id, attempt)| (answer_hash(id, &attempt.accepted), attempt.recheck))
         .collect();
@@ -57,7 +57,7 @@ impl Step {
     pub(in crate::lesson_page) fn start(self) {
         let lesson = self.sources.page.lesson().clone();
         let session = self.sources.shared.own();
-        let next = (session.notebook_state.marks()).find(|(_, it)| it.recheck.is_none());
+        let next = (session.page_state.marks()).find(|(_, it)| it.recheck.is_none());
         let Some((id, attempt)) = next else {
             return Rechecked::write(&lesson.id, &lesson.version, &self.answers);
         };
@@ -147,7 +147,7 @@ fn judging(
 
 /// Warns of the answers that no longer pass: that of one challenge, or else all, with links.
 pub(in crate::lesson_page) fn warning(context: &Context, challenge: Option<&str>) -> Option<Html> {
-    let marks = context.notebook_state.marks();
+    let marks = context.page_state.marks();
     let mut lost = marks.filter(|(_, attempt)| attempt.recheck == Some(Recheck::Fails));
     let lang = context.lang();
     let links: Vec<Html> = match challenge {

@@ -4,7 +4,7 @@
 use charts::{csv_line, csv_start, grouped};
 use gloo::timers::future::TimeoutFuture;
 use lesson::say;
-use notebook::shortened;
+use page_model::shortened;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::components::{download, show_notice};

@@ -37,8 +37,8 @@ impl SaveFailure {
                 "浏览器拒绝保存你的进度：存储已满或被关闭。页面照常可用，但下次要接着做，请先存成文件。",
             ),
             SaveFailure::File => lang.say(
-                "The imported file is too large for this browser’s storage, so its data won’t be kept when you leave or reload. The rest of your work is saved. To keep the data, save this page’s notebook now: the home page’s export will not have it.",
-                "导入的文件太大，浏览器存不下，离开或刷新页面后它的数据不会保留。其余进度照常保存。要保留这些数据，请现在把本页存成笔记本文件；首页导出的笔记本里没有这些数据。",
+                "The imported file is too large for this browser’s storage, so its data won’t be kept when you leave or reload. The rest of your work is saved. To keep the data, export your work on this page now: the home page’s export will not have it.",
+                "导入的文件太大，浏览器存不下，离开或刷新页面后它的数据不会保留。其余进度照常保存。要保留这些数据，请现在导出本页的进度；首页导出的文件里没有这些数据。",
             ),
             SaveFailure::Versions => lang.say(
                 "This browser’s storage is nearly full. Your current work is saved, but you will lose some earlier versions: older checks, and drafts that you went on to replace. To free space, open a lesson that you have finished, and delete its earlier versions under “Save and export”.",
@@ -101,7 +101,7 @@ pub(crate) fn view(context: &Context) -> Html {
 pub(crate) fn mark(context: &Context, id: &'static str) -> Option<Html> {
     let unsaved = context.unsaved;
     let lang = context.lang();
-    let is_kept = context.notebook_state.is_kept();
+    let is_kept = context.page_state.is_kept();
     let words = match unsaved.as_ref().map(|it| it.failure) {
         None if is_kept => return None,
         Some(SaveFailure::File) if is_kept => lang.say("File not saved", "文件未保存"),

@@ -3,8 +3,8 @@
 //! A first visit needs neither. A page loads the part before it starts if there is anything to open (`opening::opens_anything`),
 //! and otherwise when a notice needs it or another tab saves.
 
-use lesson::{Deferred, Notebook};
-use notebook::{Conflict, Notice};
+use lesson::{Deferred, SavedWork};
+use page_model::{Conflict, Notice};
 use yew::Html;
 
 use super::notice::deferred;
@@ -17,7 +17,7 @@ use crate::{optional, storage};
 /// The functions of the part.
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
-    notebook: fn(&str) -> Option<Notebook>,
+    saved_work: fn(&str) -> Option<SavedWork>,
     progress: fn(&str) -> Option<Progress>,
     pub parse: fn(&str) -> Option<Stored>,
     pub adopt_before: fn(&dyn Disk, &str, u64),
@@ -33,7 +33,7 @@ pub(crate) struct Code {
 }
 
 const FUNCTIONS: Code = Code {
-    notebook: storage::get,
+    saved_work: storage::get,
     progress: storage::get,
     parse: Stored::parse,
     adopt_before: work::adopt_before,
@@ -75,9 +75,9 @@ pub(crate) async fn follow_predecessors(page: &crate::page::Page) {
     }
 }
 
-/// The notebook stored under `key`. `None` also while the part is not loaded.
-pub(crate) fn notebook(key: &str) -> Option<Notebook> {
-    (code()?.notebook)(key)
+/// The work stored under `key`. `None` also while the part is not loaded.
+pub(crate) fn saved_work(key: &str) -> Option<SavedWork> {
+    (code()?.saved_work)(key)
 }
 
 /// The progress stored under `key`. `None` also while the part is not loaded.

@@ -1,7 +1,7 @@
 //! The line under two runs side by side, which says where they first differ.
 
 use lesson::say;
-use notebook::{Move, shortened};
+use page_model::{Move, shortened};
 use yew::prelude::*;
 
 use crate::components::button;
@@ -9,7 +9,7 @@ use crate::lesson_page::context::Context;
 
 /// The first command at which two side-by-side runs differ, with a button that seeks to it.
 pub(crate) fn difference(context: &Context) -> Html {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
+    let (page_state, lang) = (context.page_state, context.lang());
     let Some(at) = context.session.difference() else {
         return html! { <p class="differs">{ lang.say("Both runs are the same.", "两次运行完全相同。") }</p> };
     };
@@ -19,7 +19,7 @@ pub(crate) fn difference(context: &Context) -> Html {
         None => lang.say("(ends)", "（结束）").to_string(),
     };
     let a = line(context.run.current());
-    let b = line(notebook_state.playback.beside.unwrap_or(0));
+    let b = line(page_state.playback.beside.unwrap_or(0));
     let go = Move::Seek(command.min(context.run.len()));
     html! {
         <p class="differs">
@@ -32,11 +32,9 @@ pub(crate) fn difference(context: &Context) -> Html {
 
 /// The first command that both runs share but whose output differs, with the differing lines.
 fn result_difference(context: &Context) -> Html {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let (Some(at), Some(beside)) = (
-        context.session.consequence(),
-        notebook_state.playback.beside,
-    ) else {
+    let (page_state, lang) = (context.page_state, context.lang());
+    let (Some(at), Some(beside)) = (context.session.consequence(), page_state.playback.beside)
+    else {
         return html! {};
     };
     let command = at + 1;

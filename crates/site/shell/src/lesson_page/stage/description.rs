@@ -1,7 +1,7 @@
 //! A picture in words: its caption, and the numbers behind it.
 
 use charts::{Description, Table};
-use notebook::{Cause, Clock};
+use page_model::{Cause, Clock};
 use yew::prelude::*;
 
 use crate::lesson_page::article::listing;

@@ -2,7 +2,7 @@
 //! from the prose below it) and never covers the picture that it explains.
 
 use lesson::say;
-use notebook::{Drawer, Move, PlayerEvent, shortened};
+use page_model::{Drawer, Move, PlayerEvent, shortened};
 use yew::prelude::*;
 
 use super::description;
@@ -13,8 +13,8 @@ use stage_kit::{Explanation, Reason};
 
 /// The open drawer. It has the numbers, unless the session has something for it.
 pub(crate) fn view(context: &Context) -> Html {
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let (heading, content) = match &notebook_state.playback.drawer {
+    let (page_state, lang) = (context.page_state, context.lang());
+    let (heading, content) = match &page_state.playback.drawer {
         None => (
             lang.say("The numbers", "数字").to_string(),
             description::numbers(context),

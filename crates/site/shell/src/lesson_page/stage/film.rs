@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use charts::Description;
 use gloo::timers::future::TimeoutFuture;
-use notebook::{Change, Cue};
+use page_model::{Change, Cue};
 use stage_kit::{Playhead, Reel, Still, View};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -206,7 +206,7 @@ impl Projector {
         let mut view = focus::view(self.0.session.stage(), &session, state.choice);
         let model = self.0.session.model();
         view.targets.extend_from_slice(model.targets());
-        let is_shared = session.notebook_state.playback.beside.is_some();
+        let is_shared = session.page_state.playback.beside.is_some();
         view.is_compact =
             !view.panels.is_empty() && (state.is_compact || is_shared || model.is_inline());
         view
@@ -323,7 +323,7 @@ impl Projector {
         Subject {
             branch: run.current(),
             entry: stage.entry(&session, run.current(), run.position()),
-            beside: session.notebook_state.playback.beside,
+            beside: session.page_state.playback.beside,
             view: self.view(),
         }
     }

@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use lesson::{Challenge, Focus};
-use notebook::{Moment, RunOrigin, Session};
+use page_model::{Moment, RunOrigin, Session};
 use stage_kit::View;
 use yew::prelude::*;
 
@@ -77,9 +77,9 @@ pub(crate) fn view(stage: &dyn AnyStage, session: &Session, choice: Choice) -> V
     match choice {
         Choice::Panel(name) => only(Some(name)),
         Choice::Everything => only(None),
-        Choice::Automatic if session.notebook_state.lesson.is_blank() => {
+        Choice::Automatic if session.page_state.lesson.is_blank() => {
             let mut view = only(stage.playground_panel(session));
-            if let Some(kept) = &session.notebook_state.playback.kept_panels {
+            if let Some(kept) = &session.page_state.playback.kept_panels {
                 view.panels.clone_from(kept);
             }
             view
@@ -93,9 +93,9 @@ fn lesson_view(session: &Session) -> View {
         return View::default();
     };
     let mut view = View::of(focus);
-    let challenge = session.notebook_state.challenge(&focus.block);
+    let challenge = session.page_state.challenge(&focus.block);
     view.targets = challenge.map(Challenge::targets).unwrap_or_default();
-    let drawing = session.notebook_state.drawing.as_ref();
+    let drawing = session.page_state.drawing.as_ref();
     if let Some(panels) = drawing.and_then(|it| it.panels.as_ref()) {
         view.panels.clone_from(panels);
     }
@@ -112,7 +112,7 @@ fn lesson_view(session: &Session) -> View {
 
 /// The focus of the figure, the question being asked, the challenge being worked on, or else the latest cell. A run from elsewhere has none.
 fn focus(session: &Session) -> Option<&Focus> {
-    let (state, staging, run) = (&session.notebook_state, session.staging(), &session.player);
+    let (state, staging, run) = (&session.page_state, session.staging(), &session.player);
     let first = staging.blocks().first()?;
     let drawing = state.drawing.as_ref();
     if let Some(focus) = drawing.and_then(|it| staging.of(&it.figure.block)) {

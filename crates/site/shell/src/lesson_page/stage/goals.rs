@@ -2,7 +2,7 @@
 //! they say, so that the picture never moves under your hand.
 
 use lesson::say;
-use notebook::{ChallengeEvent, FigureEvent, GoalEntry, GoalState};
+use page_model::{ChallengeEvent, FigureEvent, GoalEntry, GoalState};
 use yew::prelude::*;
 
 use crate::components::{Icon, button, icon};
@@ -49,7 +49,7 @@ pub(in crate::lesson_page) fn list(context: &Context) -> Html {
         .all(|it| it.state != GoalState::Unknown);
     let is_reached = is_judged && !goals.entries.iter().any(|it| is_unmet(&it));
     // A playground has other goals to choose from.
-    let state = context.notebook_state;
+    let state = context.page_state;
     let is_playground = state.lesson.is_blank() && state.terminal.guide.judged.is_none();
     let reached = match is_playground || goals.entries.len() == 1 {
         true => lang.say("Goal reached", "目标达成"),

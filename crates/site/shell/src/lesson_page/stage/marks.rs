@@ -3,7 +3,7 @@
 //! The marks are attributes that an effect sets on the drawing, so no stage has to know about them.
 
 use lesson::{Answer, Block};
-use notebook::{FigureEvent, Moment};
+use page_model::{FigureEvent, Moment};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ impl Marks {
     fn of_outcome(context: &Context) -> Option<Marks> {
         let figure = context.model.figure();
         let figure = figure.filter(|it| it.moment == Moment::After)?;
-        let state = &context.model.own().notebook_state;
+        let state = &context.model.own().page_state;
         let Block::Predict(predict) = state.lesson.block(&figure.block)? else {
             return None;
         };
@@ -68,7 +68,7 @@ impl Marks {
 pub(crate) fn key(context: &Context) -> Option<Html> {
     let (marks, lang) = (Marks::of_outcome(context)?, context.lang());
     // The outcome may have removed them, or changed their labels.
-    let asked = context.notebook_state.drawing.as_ref()?.start;
+    let asked = context.page_state.drawing.as_ref()?.start;
     let points = context.stage.points_at(context.session, asked, lang);
     let entries = marks.objects.iter().map(|(id, mark)| {
         let point = points.iter().find(|it| it.id == *id);

@@ -2,7 +2,7 @@
 //! Undo, and the way back to the lesson.
 
 use lesson::{Block, say};
-use notebook::{EARLIER, PageEvent, PlayerEvent, RunEvent, RunOrigin};
+use page_model::{EARLIER, PageEvent, PlayerEvent, RunEvent, RunOrigin};
 use yew::prelude::*;
 
 use super::rename::Rename;
@@ -17,7 +17,7 @@ pub(super) mod menu;
 pub(crate) fn view(context: &Context) -> Option<Html> {
     let lang = context.lang();
     let origin = origin(context);
-    if context.notebook_state.is_embedded || origin.is_none() && !has_tabs(context) {
+    if context.page_state.is_embedded || origin.is_none() && !has_tabs(context) {
         return None;
     }
     // Both buttons may remove the row, and the focus with it.
@@ -39,7 +39,7 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
             }
             if let Some(origin) = origin { { origin } }
             <span class="grow"></span>
-            if let Some((label, event)) = beside(context).filter(|_| context.notebook_state.playback.beside.is_some()) {
+            if let Some((label, event)) = beside(context).filter(|_| context.page_state.playback.beside.is_some()) {
                 { button("btn text small wide-only", label, context.on(event)) }
             }
             if can_undo_run(context) { { button("btn text small", lang.say("Undo", "撤销"), leaving(RunEvent::Undo)) } }
@@ -58,7 +58,7 @@ pub(crate) fn can_undo_run(context: &Context) -> bool {
 
 /// Whether the stage's branches are the learner's. A figure's own commands are on a branch that only the picture has.
 pub(crate) fn has_learners_runs(context: &Context) -> bool {
-    let drawing = context.notebook_state.drawing.as_ref();
+    let drawing = context.page_state.drawing.as_ref();
     drawing.is_none_or(|it| it.is_plain && it.figure.branch.is_some())
 }
 
@@ -66,17 +66,17 @@ pub(crate) fn has_learners_runs(context: &Context) -> bool {
 pub(crate) fn has_tabs(context: &Context) -> bool {
     let count = context.run.branches().count();
     let is_on_own_run = is_guided(context) && count == 2 && context.run.current() == 1;
-    count > 1 && !is_on_own_run && has_learners_runs(context) && !context.notebook_state.is_embedded
+    count > 1 && !is_on_own_run && has_learners_runs(context) && !context.page_state.is_embedded
 }
 
 fn is_guided(context: &Context) -> bool {
-    context.notebook_state.lesson.laboratory && !context.notebook_state.lesson.is_blank()
+    context.page_state.lesson.laboratory && !context.page_state.lesson.is_blank()
 }
 
 /// The label and the event of the control that compares two runs.
 pub(crate) fn beside(context: &Context) -> Option<(&'static str, PageEvent)> {
     let lang = context.lang();
-    if context.notebook_state.playback.beside.is_some() {
+    if context.page_state.playback.beside.is_some() {
         let label = lang.say("Show one run", "单独显示");
         return Some((label, PlayerEvent::Beside(None).into()));
     }
@@ -91,7 +91,7 @@ pub(crate) fn beside(context: &Context) -> Option<(&'static str, PageEvent)> {
 pub(crate) fn name(context: &Context, branch: usize) -> String {
     let lang = context.lang();
     let name = context.run.branches()[branch].name();
-    let blocks = context.notebook_state.lesson.blocks.iter();
+    let blocks = context.page_state.lesson.blocks.iter();
     let challenges = blocks.filter(|block| matches!(block, Block::Challenge(_)));
     let attempt = challenges.clone().enumerate().find_map(|(i, challenge)| {
         Some((
@@ -176,7 +176,7 @@ fn origin(context: &Context) -> Option<Html> {
     let words = match &origin {
         RunOrigin::Lesson => return None,
         // In a playground, the learner's own run is the normal case.
-        RunOrigin::Own(_) | RunOrigin::Shared if context.notebook_state.lesson.laboratory => {
+        RunOrigin::Own(_) | RunOrigin::Shared if context.page_state.lesson.laboratory => {
             return None;
         }
         RunOrigin::Start(_) => say!(
@@ -223,8 +223,7 @@ fn origin(context: &Context) -> Option<Html> {
 fn attempt_text(context: &Context, id: &str) -> String {
     let lang = context.lang();
     let branch = context.run.branch();
-    let is_latest =
-        branch.name() == format!("{id} {}", context.notebook_state.work.attempts[id].tries);
+    let is_latest = branch.name() == format!("{id} {}", context.page_state.work.attempts[id].tries);
     match branch.seed() {
         _ if !is_latest => say!(lang, "This is an earlier attempt.", "这是之前的一次尝试。"),
         None => say!(

@@ -2,7 +2,7 @@
 //! its handles in the picture, and a challenge's row above its editor.
 
 use lesson::{Block, Focus, Inline, Prose, Slider, Target};
-use notebook::{Attempt, FigureEvent, ReaderEvent, Status};
+use page_model::{Attempt, FigureEvent, ReaderEvent, Status};
 use yew::prelude::*;
 
 use crate::lesson_page::context::Context;
@@ -32,7 +32,7 @@ struct Current<'a> {
 }
 
 fn current<'a>(context: &'a Context) -> Option<Current<'a>> {
-    let state = context.notebook_state;
+    let state = context.page_state;
     // In the text, the cell's own figure has the slider.
     let slot = context.model.live_slot();
     let is_in_question =
@@ -73,7 +73,7 @@ pub(crate) fn on_link(context: &Context) -> Callback<MouseEvent> {
             let (session, id) = (sources.shared.own(), href.strip_prefix('#')?);
             let focus = session.staging().of(id);
             focus.filter(|it| it.slider.is_some() || it.invited().is_some())?;
-            let mut cells = session.notebook_state.work.cells.iter();
+            let mut cells = session.page_state.work.cells.iter();
             cells.any(|cell| cell.id == id).then(|| id.to_owned())
         };
         if let Some(cell) = cell() {
@@ -119,8 +119,8 @@ pub(crate) fn view(context: &Context) -> Option<Html> {
     let set = context.send.reform(FigureEvent::Drag);
     let (cell, commands) = (focus.block.clone(), text.clone());
     let origin = move |index| experiment::Origin::Slider(cell.clone(), index, commands.clone());
-    let plot = (!context.notebook_state.is_embedded)
-        .then(|| experiment::on_create(context).reform(origin));
+    let plot =
+        (!context.page_state.is_embedded).then(|| experiment::on_create(context).reform(origin));
     Some(html! {
         <CellRow key={focus.block.clone()} id={id_in_cell(context)} {sliders} {handled} {text} {set} {plot} {focused} lang={context.lang()}
             is_busy={context.session.background_run.is_some()} is_held_back={would_answer(context, &focus.block)} />
@@ -165,7 +165,7 @@ pub(crate) fn of_challenge(id: &str, context: &Context) -> Option<Html> {
     let focus = context.session.staging().of(id)?;
     focus.slider.as_ref()?;
     let sliders: Vec<Slider> = focus.sliders().cloned().collect();
-    let attempt = context.notebook_state.work.attempts.get(id)?;
+    let attempt = context.page_state.work.attempts.get(id)?;
     let block = id.to_owned();
     let controls = Controls {
         id: &id_in_challenge(id),
@@ -187,7 +187,7 @@ fn would_answer(context: &Context, cell: &str) -> bool {
     let is_link =
         |run: &Inline| matches!(run, Inline::Link { to: Target::Here(id), .. } if id == cell);
     let invites = |block: &Block| matches!(block, Block::Prose(Prose::Paragraph(runs)) if runs.iter().any(is_link));
-    let blocks = context.notebook_state.lesson.blocks.iter();
+    let blocks = context.page_state.lesson.blocks.iter();
     has_open_question(context, cell, blocks.take_while(|block| !invites(block)))
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::{Answer, Block};
-use notebook::{FigureEvent, PageEvent, PlayerEvent, QuestionEvent};
+use page_model::{FigureEvent, PageEvent, PlayerEvent, QuestionEvent};
 use stage_kit::{Action, View};
 use web_sys::Element;
 use yew::prelude::*;
@@ -86,7 +86,7 @@ pub(crate) fn respond(shared: &SharedSession, id: String, lang: Lang) -> Respons
 /// What the picture offers to do to an element.
 fn actions(shared: &SharedSession, id: &str, lang: Lang) -> Vec<Action> {
     let model = shared.model();
-    let (state, run) = (&model.shown().notebook_state, &model.shown().player);
+    let (state, run) = (&model.shown().page_state, &model.shown().player);
     // An action would be ambiguous between two runs.
     if state.playback.beside.is_some() {
         return Vec::new();
@@ -124,8 +124,8 @@ pub(crate) fn use_hint(context: &Context<'_>, occasion: Option<(Option<usize>, V
 fn open_question(shared: &SharedSession) -> Option<String> {
     let model = shared.model();
     let (own, session) = (model.own(), model.shown());
-    let state = &own.notebook_state;
-    if let Some(pointing) = &session.notebook_state.playback.pointing {
+    let state = &own.page_state;
+    if let Some(pointing) = &session.page_state.playback.pointing {
         return Some(pointing.clone());
     }
     let is_open = |id: &String| match state.lesson.block(id) {

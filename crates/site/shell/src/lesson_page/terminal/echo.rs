@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use notebook::Echo;
+use page_model::Echo;
 use yew::prelude::*;
 
 use crate::storage;

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use notebook::{CommandLanguage, Input, PageEvent, Source};
+use page_model::{CommandLanguage, Input, PageEvent, Source};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

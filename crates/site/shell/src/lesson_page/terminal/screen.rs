@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::ServerLog;
-use notebook::{CommandOutput, Echo, RejectedLine, Source};
+use page_model::{CommandOutput, Echo, RejectedLine, Source};
 use yew::prelude::*;
 
 use super::{TerminalView, echo, enter, view_callback};
@@ -44,7 +44,7 @@ pub(super) fn commands(
         .cleared
         .filter(|(position, _)| is_own_run && *position <= end);
     let (start, skipped) = cleared.unwrap_or_default();
-    let rejected = context.notebook_state.terminal.rejected.iter().enumerate();
+    let rejected = context.page_state.terminal.rejected.iter().enumerate();
     let rejected = rejected.filter(|(number, it)| {
         let is_cleared = it.position < start || it.position == start && *number < skipped;
         let is_here = client.is_none() || it.client.as_deref() == client;
@@ -86,14 +86,14 @@ pub(super) fn commands(
                 _ => announcement(&entry, client, is_idle, lang),
             });
             rows.push(html! {
-                <Row key={position} {entry} {position} {world} typed={Typed([context.notebook_state.terminal.typed.clone(), view.typed.clone()])} client={client.map(str::to_owned)} {is_echoed} {source} {is_short} {lang} send={context.send.clone()} />
+                <Row key={position} {entry} {position} {world} typed={Typed([context.page_state.terminal.typed.clone(), view.typed.clone()])} client={client.map(str::to_owned)} {is_echoed} {source} {is_short} {lang} send={context.send.clone()} />
             });
         }
         position -= 1;
     }
     rows.reverse();
     // The log gets these commands only when all of them have run.
-    let running = context.notebook_state.terminal.running.iter().take(ROWS);
+    let running = context.page_state.terminal.running.iter().take(ROWS);
     rows.extend(running.map(|it| html! {
         <li key={format!("running {}", it.position)}><pre class="command">{ in_tab(&it.text, client) }</pre></li>
     }));

@@ -9,7 +9,7 @@
 //! fraction of a unit, so that the needle still moves between simultaneous commands. A step longer than a few units is
 //! folded and marked.
 
-pub use notebook::AxisMode;
+pub use page_model::AxisMode;
 
 use stage_kit::Clock;
 use tiny_sort::stable::sort;

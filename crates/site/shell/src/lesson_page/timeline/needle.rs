@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use notebook::Move;
+use page_model::Move;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Journal, Lesson, Note, Notebook, SavedAttempt, SavedCell};
+use lesson::{Journal, Lesson, Note, SavedAttempt, SavedCell, SavedWork};
 
 use super::Succession;
 use crate::components::show_notice;
@@ -42,13 +42,13 @@ pub(crate) fn follow(lesson: &Lesson) {
 }
 
 /// A file's work and journal of one lesson.
-type InFile<'a> = (Option<&'a Notebook>, Option<&'a Journal>);
+type InFile<'a> = (Option<&'a SavedWork>, Option<&'a Journal>);
 
 /// What this page's lesson inherits from a file, if anything.
 pub(crate) fn inherited<'a>(
     lesson: &Lesson,
     in_file: &dyn Fn(&str) -> InFile<'a>,
-) -> Option<(Notebook, Journal)> {
+) -> Option<(SavedWork, Journal)> {
     let mut work = no_work(lesson);
     let mut journal = Journal::default();
     for succession in Succession::of_this_page() {
@@ -103,7 +103,7 @@ impl Succession {
     }
 
     /// The edits of cells that the successor has with other commands. They become earlier versions.
-    fn changed_cells(&self, old: &Notebook, successor: &Lesson) -> Vec<SavedCell> {
+    fn changed_cells(&self, old: &SavedWork, successor: &Lesson) -> Vec<SavedCell> {
         let is_changed = |cell: &&SavedCell| {
             !self.has(&cell.id) && successor.cells().any(|own| own.id == cell.id)
         };
@@ -211,7 +211,7 @@ impl Succession {
     }
 
     /// Adds the work on the blocks that moved, where `merged` has none.
-    fn copy_blocks(&self, old: &Notebook, merged: &mut Notebook, followed: &mut Followed) {
+    fn copy_blocks(&self, old: &SavedWork, merged: &mut SavedWork, followed: &mut Followed) {
         let mut is_new = |kind, block: &str, id: &str| self.has(block) && followed.add(kind, id);
         for cell in &old.cells {
             let block = cell.added_after.as_ref().unwrap_or(&cell.id);
@@ -257,11 +257,11 @@ impl Succession {
     }
 }
 
-fn no_work(lesson: &Lesson) -> Notebook {
-    Notebook {
+fn no_work(lesson: &Lesson) -> SavedWork {
+    SavedWork {
         lesson: lesson.id.clone(),
         version: lesson.version.clone(),
-        ..Notebook::default()
+        ..SavedWork::default()
     }
 }
 
@@ -308,12 +308,12 @@ mod tests {
             id: (*id).to_owned(),
             answer: (*answer).to_owned(),
         };
-        let notebook = Notebook {
+        let saved_work = SavedWork {
             lesson: lesson.to_owned(),
             answers: answers.iter().map(answer).collect(),
-            ..Notebook::default()
+            ..SavedWork::default()
         };
-        disk.write(&work::key(lesson), &work::entry(&notebook, "{}"));
+        disk.write(&work::key(lesson), &work::entry(&saved_work, "{}"));
     }
 
     fn answers(disk: &Memory) -> Vec<String> {
@@ -363,7 +363,7 @@ mod tests {
             to: lesson.id.clone(),
             blocks: Vec::new(),
         };
-        let mut old = Notebook::default();
+        let mut old = SavedWork::default();
         old.cells.push(SavedCell {
             id: "back".to_owned(),
             text: "next a 3\n".to_owned(),

@@ -1,6 +1,6 @@
 //! What stored work has solved and reached, for the pages that list exercises and goals.
 
-use notebook::goal_prefix;
+use page_model::goal_prefix;
 
 use super::{Browser, Stored};
 

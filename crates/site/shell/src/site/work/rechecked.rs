@@ -4,8 +4,8 @@
 //! `rechecked.<lesson>` is one string: the site's version, the lesson's, and the hash of each
 //! answer after `+` or `-`. It is a cache, and no part of the work.
 
-use lesson::Notebook;
-pub(crate) use notebook::Recheck;
+use lesson::SavedWork;
+pub(crate) use page_model::Recheck;
 
 use super::slot_key;
 use crate::storage;
@@ -47,7 +47,7 @@ impl Rechecked {
     }
 
     /// The worst that is known about the accepted answers of stored work.
-    pub(crate) fn of_work(work: &Notebook) -> Recheck {
+    pub(crate) fn of_work(work: &SavedWork) -> Recheck {
         let record = Rechecked::read(&work.lesson, &work.version);
         let mut worst = Recheck::Passes;
         for attempt in &work.attempts {

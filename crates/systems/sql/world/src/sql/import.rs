@@ -2,7 +2,7 @@
 //! the text is SQL, or the name ends in `.sql`, it runs as a script instead.
 //!
 //! You type the text as a here-document. The canonical spelling is one line, `import sales "a,b\n1,2"`, in which
-//! escapes protect everything that an editor, a text field or a notebook might change.
+//! escapes protect everything that an editor, a text field or an export might change.
 
 use std::fmt::{self, Write};
 use std::rc::Rc;
@@ -112,7 +112,7 @@ impl Import {
             }
             (None, None) => (first, None),
         };
-        let unsaved = head.strip_suffix(lesson::Notebook::NOT_SAVED);
+        let unsaved = head.strip_suffix(lesson::SavedWork::NOT_SAVED);
         let unsaved = unsaved.filter(|_| data.is_none());
         let mut line = Line::new(unsaved.unwrap_or(head));
         line.take();
@@ -167,7 +167,7 @@ impl fmt::Display for Import {
         }
         if let Some(tables) = &self.unsaved {
             tables.iter().try_for_each(|it| write!(f, " {it}"))?;
-            f.write_str(lesson::Notebook::NOT_SAVED)?;
+            f.write_str(lesson::SavedWork::NOT_SAVED)?;
         }
         self.data
             .as_ref()

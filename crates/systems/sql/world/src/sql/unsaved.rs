@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use lesson::{Notebook, Refusal, Sentence};
+use lesson::{Refusal, SavedWork, Sentence};
 
 use super::{Event, Focus, SqlWorld, import};
 
@@ -28,7 +28,7 @@ pub(super) fn line(full: &str) -> Option<String> {
             line = format!("{line} {table}");
         }
     }
-    Some(line + Notebook::NOT_SAVED)
+    Some(line + SavedWork::NOT_SAVED)
 }
 
 /// The table that a statement changes, judging by its first words.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lesson::exercise::{Outcome, Report, continuations, name_of};
 use lesson::{Block, Challenge};
-use notebook::{ChallengeEvent, NotebookState, StoreEvent, calls_ids};
+use page_model::{ChallengeEvent, PageState, StoreEvent, calls_ids};
 use yew::prelude::*;
 
 use super::{Checked, Checks, TOOLS};
@@ -22,7 +22,7 @@ pub(super) fn start(checks: &Checks, id: &str, shared: &SharedSession, page: &Pa
         components::show_notice(still_compiling);
         return send.emit(ChallengeEvent::Dismissed(id.to_owned()));
     };
-    let program: Rc<str> = shared.own().notebook_state.work.attempts[id]
+    let program: Rc<str> = shared.own().page_state.work.attempts[id]
         .text
         .as_str()
         .into();
@@ -43,13 +43,11 @@ pub(super) fn start(checks: &Checks, id: &str, shared: &SharedSession, page: &Pa
             // The verdict replaces the accepted program, which this compares with.
             let mut edits = Vec::new();
             if report.outcome == Outcome::Passed {
-                edits = carried_over(&shared.own().notebook_state, &challenge, &program);
+                edits = carried_over(&shared.own().page_state, &challenge, &program);
             }
             let case = report.case.trim_end().to_owned();
             let [_, block] = calls_ids(&id);
-            let saved = shared.own().notebook_state.work.attempts[&block]
-                .text
-                .clone();
+            let saved = shared.own().page_state.work.attempts[&block].text.clone();
             let is_case_waiting = !case.is_empty() && saved != case && has_focus(&block);
             let checked = Checked {
                 program: program.clone(),
@@ -88,7 +86,7 @@ pub(super) fn continued(program: &str, added: &str) -> String {
 }
 
 /// Puts a program that has just passed into the exercises that continue it, unless the learner has typed there.
-fn carried_over(state: &NotebookState, solved: &Challenge, program: &str) -> Vec<ChallengeEvent> {
+fn carried_over(state: &PageState, solved: &Challenge, program: &str) -> Vec<ChallengeEvent> {
     let before = &state.work.attempts[&solved.id].accepted;
     let is_untouched = |(later, added): &(&Challenge, &str)| {
         let attempt = &state.work.attempts[&later.id];

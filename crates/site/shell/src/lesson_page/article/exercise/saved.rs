@@ -2,7 +2,7 @@
 
 use lesson::exercise::{self, Report};
 use lesson::{Lang, Sentence};
-use notebook::{CommandOutput, Outcome};
+use page_model::{CommandOutput, Outcome};
 
 /// Undoes [`Report::lines`]. The diagrams, the line and the commands are not saved.
 pub(super) fn report(outcome: &Outcome) -> Report {

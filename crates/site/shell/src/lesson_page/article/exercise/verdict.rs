@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lesson::Sentence;
 use lesson::exercise::{Outcome, Report};
-use notebook::OpenEvent;
+use page_model::OpenEvent;
 use yew::prelude::*;
 
 use super::window;
@@ -94,7 +94,7 @@ fn lesson_done(context: &Context) -> Html {
 
 /// The button that runs a failing case on the lesson's stage, if its world can express the case.
 fn on_engine(id: &str, report: &Report, context: &Context) -> Html {
-    if report.commands.is_empty() || report.world != context.notebook_state.lesson.world {
+    if report.commands.is_empty() || report.world != context.page_state.lesson.world {
         return html! {};
     }
     let run = Rc::new(RunScript {

@@ -1,7 +1,7 @@
 //! An exercise: takes its parts from the model, and gives them to its frame.
 
 use lesson::{Challenge, ChallengeKind, exercise, say};
-use notebook::{Attempt, ChallengeEvent, PageEvent, calls_ids};
+use page_model::{Attempt, ChallengeEvent, PageEvent, calls_ids};
 use yew::prelude::*;
 
 use super::bench::Bench;
@@ -19,7 +19,7 @@ use crate::strings::Lang;
 
 pub(super) fn view(challenge: &Challenge, context: &Context) -> Html {
     let (lang, id) = (context.lang(), &challenge.id);
-    let state = context.notebook_state;
+    let state = context.page_state;
     let attempt = &state.work.attempts[id];
     let exercises: Vec<&Challenge> = exercise::all(&state.lesson).collect();
     let number_of = |wanted: &str| exercises.iter().take_while(|it| it.id != wanted).count() + 1;
@@ -99,10 +99,7 @@ fn on_edit(id: &str, context: &Context) -> Callback<String> {
 
 fn saved_calls(id: String, context: &Context) -> SavedCalls {
     SavedCalls {
-        text: context.notebook_state.work.attempts[&id]
-            .text
-            .clone()
-            .into(),
+        text: context.page_state.work.attempts[&id].text.clone().into(),
         on_edit: on_edit(&id, context),
         versions: earlier::of_block(context, &id).unwrap_or_default(),
         id: id.into(),
@@ -122,7 +119,7 @@ fn offer_case(new: &str, case: &mut SavedCalls, context: &Context) {
 }
 
 fn tabs(exercises: &[&Challenge], current: &str, context: &Context) -> Html {
-    let (state, lang) = (context.notebook_state, context.lang());
+    let (state, lang) = (context.page_state, context.lang());
     let tab = |(at, exercise): (usize, &&Challenge)| {
         let id = exercise.id.clone();
         let title = section(&state.lesson, &id)
@@ -221,7 +218,7 @@ fn verdicts(
     context: &Context,
 ) -> [Html; 2] {
     let lang = context.lang();
-    let attempt = &context.notebook_state.work.attempts[id];
+    let attempt = &context.page_state.work.attempts[id];
     let remark = |words: &str| html! { <p class="why">{ words }</p> };
     let reports = match (checked, &attempt.outcome) {
         _ if attempt.judging.is_some() => {

@@ -71,8 +71,8 @@ pub(super) fn view(note: &Note, mode: Mode, fit: Fit, lang: Lang, act: &Callback
             <p class="words" dir="auto">{ &note.text }</p>
             if is_unsaved {
                 <p class="fail" role="alert" data-unsaved="">{ lang.say(
-                    "Not saved: this browser’s storage is full or disabled. To keep the note, export this page’s notebook before you leave.",
-                    "没有保存：浏览器的存储已满或被关闭。要保留这条笔记，请在离开前导出本页的笔记本。",
+                    "Not saved: this browser’s storage is full or disabled. To keep the note, export your work on this page before you leave.",
+                    "没有保存：浏览器的存储已满或被关闭。要保留这条笔记，请在离开前导出本页的进度。",
                 ) }</p>
             }
         </div>

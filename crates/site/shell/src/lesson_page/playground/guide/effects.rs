@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use notebook::{GuideMessage, TourStep};
+use page_model::{GuideMessage, TourStep};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! An exercise: its task, the button that breaks the cluster, and what the learner's repair still lacks.
 
 use lesson::{Challenge, ChallengeKind, Test, Verdict};
-use notebook::{GuideMessage, PlaygroundEvent, Tab};
+use page_model::{GuideMessage, PlaygroundEvent, Tab};
 use yew::prelude::*;
 
 use crate::components::{Icon, Tone, button, chip};
@@ -9,9 +9,9 @@ use crate::lesson_page::article::{attempt, prose, verdict};
 use crate::lesson_page::context::Context;
 
 pub(super) fn view(challenge: &Challenge, section: usize, context: &Context) -> Html {
-    let (notebook_state, lang, page) = (context.notebook_state, context.lang(), context.page);
-    let attempt = &notebook_state.work.attempts[&challenge.id];
-    let guide = &notebook_state.terminal.guide;
+    let (page_state, lang, page) = (context.page_state, context.lang(), context.page);
+    let attempt = &page_state.work.attempts[&challenge.id];
+    let guide = &page_state.terminal.guide;
     let judged = guide.judged.as_ref().filter(|it| it.id == challenge.id);
     let verdict = judged.map(|judged| &judged.verdict);
     let is_solved = verdict.is_some_and(|verdict| verdict.solved);

@@ -1,7 +1,7 @@
 //! The guide's tabs, the pager within a tab, and the progress indicator in the page header.
 
 use lesson::{Block, say};
-use notebook::{GuideMessage, PlaygroundEvent, Tab};
+use page_model::{GuideMessage, PlaygroundEvent, Tab};
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
@@ -21,7 +21,7 @@ pub(super) fn name(tab: Tab, lang: Lang) -> &'static str {
 
 /// The sections of a tab.
 fn sections_of(tab: Tab, context: &Context) -> Vec<usize> {
-    let sections = &context.notebook_state.terminal.guide.sections;
+    let sections = &context.page_state.terminal.guide.sections;
     (0..sections.len())
         .filter(|&at| sections[at].tab == tab)
         .collect()
@@ -29,7 +29,7 @@ fn sections_of(tab: Tab, context: &Context) -> Vec<usize> {
 
 /// Whether the exercise of a section was solved, or the cells of a step were played.
 fn is_done(section: usize, context: &Context) -> bool {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let blocks = &state.lesson.blocks[state.terminal.guide.sections[section].blocks.clone()];
     let is_own = |task: &Block| blocks.iter().any(|block| std::ptr::eq(block, task));
     let mut tasks = state
@@ -48,12 +48,12 @@ fn is_done(section: usize, context: &Context) -> bool {
 fn initial_section(tab: Tab, context: &Context) -> Option<usize> {
     let (sections, guide) = (
         sections_of(tab, context),
-        &context.notebook_state.terminal.guide,
+        &context.page_state.terminal.guide,
     );
     let exercise = guide
         .judged
         .as_ref()
-        .and_then(|it| guide.section_after(&context.notebook_state.lesson, &it.id));
+        .and_then(|it| guide.section_after(&context.page_state.lesson, &it.id));
     let open = sections.iter().find(|&&at| !is_done(at, context));
     exercise
         .filter(|at| sections.contains(at))
@@ -62,7 +62,7 @@ fn initial_section(tab: Tab, context: &Context) -> Option<usize> {
 
 pub(super) fn view(current: usize, context: &Context) -> Html {
     let lang = context.lang();
-    let tab = context.notebook_state.terminal.guide.sections[current].tab;
+    let tab = context.page_state.terminal.guide.sections[current].tab;
     let show = |section: usize| {
         context.on::<MouseEvent>(PlaygroundEvent::Guide(GuideMessage::Show(section)))
     };
@@ -108,7 +108,7 @@ pub(super) fn view(current: usize, context: &Context) -> Html {
 
 /// `Step 3 of 9`, or how many exercises are solved.
 pub(crate) fn progress(context: &Context) -> Html {
-    let (lang, guide) = (context.lang(), &context.notebook_state.terminal.guide);
+    let (lang, guide) = (context.lang(), &context.page_state.terminal.guide);
     if guide.sections.is_empty() {
         return html! {};
     }

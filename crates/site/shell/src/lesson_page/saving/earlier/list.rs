@@ -1,7 +1,7 @@
 //! The lists of earlier versions, newest first. Call them only through the part `interaction`.
 
-use lesson::{Notebook, say};
-use notebook::{Figure, NotebookState, NoticeEvent, OpenEvent, PageEvent, StoreEvent};
+use lesson::{SavedWork, say};
+use page_model::{Figure, NoticeEvent, OpenEvent, PageEvent, PageState, StoreEvent};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ use crate::site::work::versions::{PAGES_MAX, PageVersion, Reason, TEXTS_MAX, Ver
 use crate::strings::{Lang, plural};
 
 /// The versions of a block that differ from its text and from the lesson's.
-fn versions_of(state: &NotebookState, block: &str) -> Vec<Version> {
+fn versions_of(state: &PageState, block: &str) -> Vec<Version> {
     let mut versions: Vec<Version> = state
         .work
         .history
@@ -51,7 +51,7 @@ fn figure_of(version: &Version) -> Option<Figure> {
 }
 
 pub(in crate::lesson_page) fn of_block(context: &Context, block: &str) -> Html {
-    let texts = versions_of(context.notebook_state, block);
+    let texts = versions_of(context.page_state, block);
     let texts: Vec<_> = texts.into_iter().map(|version| (version, true)).collect();
     html! {
         if !texts.is_empty() { <List {texts} pages={None} lang={context.lang()} send={context.send.clone()} /> }
@@ -60,7 +60,7 @@ pub(in crate::lesson_page) fn of_block(context: &Context, block: &str) -> Html {
 
 /// The versions of the whole page, and those of blocks and figures that have no list of their own.
 pub(in crate::lesson_page) fn of_page(context: &Context) -> Html {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let versions = &state.work.history.versions;
     let mut blocks: Vec<&str> = Vec::new();
     for Version { block, .. } in &versions.texts {
@@ -194,7 +194,7 @@ fn page_row(page: &PageVersion, send: &Sender, lang: Lang) -> Html {
     }
 }
 
-fn contents(work: &Notebook, lang: Lang) -> String {
+fn contents(work: &SavedWork, lang: Lang) -> String {
     let steps = work.branches.iter().flat_map(|branch| &branch.steps);
     let lines: usize = steps.map(|step| step.script.lines().count()).sum();
     let (texts, answers) = (texts(work).count(), work.answers.len());

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use charts::Table;
-use notebook::RunEvent;
+use page_model::RunEvent;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
@@ -50,8 +50,8 @@ pub(super) fn view(context: &Context) -> Html {
             <CopyLink shared={shared.clone()} {lang} send={send.clone()} {view} is_at_end=true />
             if context.layout.has_notes { <CopyLink shared={shared.clone()} {lang} send={send.clone()} {view} is_at_end=true {notes} /> }
             <p>{ lang.say("Your work and notes: this browser saves them, and the page tells you if it cannot", "你的进度和笔记：自动存在这个浏览器里，存不了时会提醒你") }</p>
-            { item(lang.say("Notebook (Markdown)", "笔记本（Markdown）"), Format::Notebook) }
-            { button("item", lang.say("Open a notebook, and merge it", "打开笔记本并合并"), choose_file) }
+            { item(lang.say("Your work (Markdown)", "你的进度（Markdown）"), Format::SavedWork) }
+            { button("item", lang.say("Open a file", "打开文件"), choose_file) }
             <p>{ lang.say("The picture’s numbers. To save or embed the picture, use the ⋯ under it.", "图里的数字。要保存或嵌入图本身，请用图下方的 ⋯。") }</p>
             if context.stage.has_results() {
                 { item(lang.say("Query result (CSV)", "查询结果（CSV）"), Format::Result) }

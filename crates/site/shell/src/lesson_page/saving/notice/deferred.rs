@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use lesson::{ACTIONS_MAX, LINK_MAX, LinkError, Localized, Notebook, RestoreError, say};
-use notebook::{
+use lesson::{ACTIONS_MAX, LINK_MAX, LinkError, Localized, RestoreError, SavedWork, say};
+use page_model::{
     Conflict, Move, Notice, NoticeEvent, OpenEvent, Origin, PageEvent, RunEvent, Task, shortened,
 };
 use yew::prelude::*;
@@ -19,11 +19,8 @@ use crate::strings::Lang;
 pub(crate) fn changed_results(context: &Context) -> Html {
     /// The most that are listed; the rest are only counted.
     const LISTED: usize = 8;
-    let (notebook_state, lang) = (context.notebook_state, context.lang());
-    let (changed, homeless) = (
-        &notebook_state.notices.changed,
-        &notebook_state.work.homeless,
-    );
+    let (page_state, lang) = (context.page_state, context.lang());
+    let (changed, homeless) = (&page_state.notices.changed, &page_state.work.homeless);
     let commands = changed.iter().take(LISTED).map(|changed| {
         let on_go = {
             let (send, branch, position) = (context.send.clone(), changed.branch, changed.position);
@@ -45,7 +42,7 @@ pub(crate) fn changed_results(context: &Context) -> Html {
                 "The site has been updated since this was saved. Everything has been restored, with these differences:",
                 "保存之后，网站更新过。内容已全部恢复，只有以下几处和当时不同：",
             ) }</p>
-            { for notebook_state.notices.update_notes.iter().map(|note| html! { <p class="update-note">{ with_code(note.in_lang(lang)) }</p> }) }
+            { for page_state.notices.update_notes.iter().map(|note| html! { <p class="update-note">{ with_code(note.in_lang(lang)) }</p> }) }
             <ul hidden={changed.is_empty() && homeless.is_empty()}>
                 { for commands }
                 if more > 0 { <li>{ say!(lang, "and {more} more, marked on the slider under the picture", "另有 {more} 处，已在图下方的进度条上标出") }</li> }
@@ -97,7 +94,7 @@ pub(crate) fn info_notice(about: &Notice, context: &Context) -> Html {
     let lang = context.lang();
     let button =
         |words: &'static str, event: PageEvent| button("btn small", words, context.on(event));
-    let bring_back = |work: &Rc<Notebook>| {
+    let bring_back = |work: &Rc<SavedWork>| {
         button(
             lang.say("Restore my previous work", "找回原来的"),
             OpenEvent::Open(work.clone()).into(),
@@ -109,13 +106,13 @@ pub(crate) fn info_notice(about: &Notice, context: &Context) -> Html {
             bring_back(work),
         ),
         Notice::OtherLesson(id) => (
-            say!(lang, "This notebook belongs to another page, `{id}`. Nothing was changed.", "这个文件是另一个页面 `{id}` 的进度，没有作任何改动。"),
+            say!(lang, "This work belongs to another page, `{id}`. Nothing was changed.", "这个文件是另一个页面 `{id}` 的进度，没有作任何改动。"),
             html! {},
         ),
         Notice::BadFile(errors) => (
             format!(
                 "{}{}",
-                lang.say("This file is not a notebook. ", "这个文件不是笔记本。"),
+                lang.say("This file is not exported work. ", "这个文件不是导出的进度。"),
                 errors.iter().map(|error| error.told(lang)).collect::<Vec<_>>().join(lang.say("; ", "；"))
             ),
             html! {},
@@ -130,8 +127,8 @@ pub(crate) fn info_notice(about: &Notice, context: &Context) -> Html {
         ),
         Notice::OtherSeed(seed) => (
             lang.say(
-                format!("This link uses seed {seed}, but this lesson uses seed {}. It was not opened.", context.notebook_state.lesson.seed),
-                format!("这个链接的种子是 {seed}，而本课是 {}，所以没有打开。", context.notebook_state.lesson.seed),
+                format!("This link uses seed {seed}, but this lesson uses seed {}. It was not opened.", context.page_state.lesson.seed),
+                format!("这个链接的种子是 {seed}，而本课是 {}，所以没有打开。", context.page_state.lesson.seed),
             ),
             html! {},
         ),
@@ -155,15 +152,15 @@ pub(crate) fn info_notice(about: &Notice, context: &Context) -> Html {
         Notice::LongLink(bytes) => (
             say!(
                 lang,
-                "Link copied. It has {bytes} characters, and some chat apps truncate long links. A notebook file has no such limit.",
-                "链接已复制，共 {bytes} 个字符。有些聊天软件会截断它，那样就打不开了；笔记本文件没有这个问题。",
+                "Link copied. It has {bytes} characters, and some chat apps truncate long links. An exported file has no such limit.",
+                "链接已复制，共 {bytes} 个字符。有些聊天软件会截断它，那样就打不开了；导出的文件没有这个问题。",
             ),
             save_button(context),
         ),
         Notice::FileInLink => (
             lang.say(
-                "This run includes an imported file, which is too large for a link. Share a notebook file instead; it will contain your data.".into(),
-                "这次运行包含导入的文件，链接里放不下。请改用笔记本文件分享，其中会包含你的数据。".into(),
+                "This run includes an imported file, which is too large for a link. Export your work instead; the file will contain your data.".into(),
+                "这次运行包含导入的文件，链接里放不下。请改为导出进度，文件里会包含你的数据。".into(),
             ),
             save_button(context),
         ),
@@ -176,9 +173,9 @@ pub(crate) fn info_notice(about: &Notice, context: &Context) -> Html {
 }
 
 /// The texts that differ, side by side.
-fn compare(work: &Rc<Notebook>, context: &Context) -> Html {
+fn compare(work: &Rc<SavedWork>, context: &Context) -> Html {
     let lang = context.lang();
-    let cells = &context.notebook_state.work.cells;
+    let cells = &context.page_state.work.cells;
     let theirs = |id: &str| match &cells.iter().find(|cell| cell.id == id)?.origin {
         Origin::Lesson { input, .. } => Some(input.clone()),
         Origin::Learner { .. } => None,

@@ -1,7 +1,7 @@
 //! What the projector watches in the browser: the stage's size, and the events that end a film.
 
 use js_sys::Function;
-use notebook::ReaderEvent;
+use page_model::ReaderEvent;
 use stage_kit::WIDE;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event, KeyboardEvent};

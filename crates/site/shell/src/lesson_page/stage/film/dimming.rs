@@ -1,6 +1,6 @@
 //! Finds the objects that the current step of a lesson has not touched.
 
-use notebook::{Drawing, Moment, RunOrigin, Session};
+use page_model::{Drawing, Moment, RunOrigin, Session};
 use stage_kit::{Still, Untouched, View};
 
 use crate::lesson_page::any_stage::Canvas;
@@ -46,7 +46,7 @@ pub(in crate::lesson_page) fn untouched(
 
 /// Dimming needs a panel that the learner has seen before the step. A question, a verdict and `mark=` direct the eye themselves.
 fn is_dimmed(session: &Session, view: &View) -> bool {
-    let state = &session.notebook_state;
+    let state = &session.page_state;
     let is_asking = state.playback.pointing.is_some() || state.playback.asking.is_some();
     let is_result = |it: &Drawing| it.figure.moment == Moment::After && it.cell.is_some();
     !view.panels.is_empty()

@@ -2,7 +2,7 @@
 //! its command's film that has played.
 
 use gloo::timers::future::TimeoutFuture;
-use notebook::{Clock, ClockEvent, Move, PlayerEvent};
+use page_model::{Clock, ClockEvent, Move, PlayerEvent};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -27,9 +27,9 @@ impl Projector {
                 true => Playback::Playing,
                 false => Playback::Paused,
             }
-        } else if self.is_playing() || session.notebook_state.playback.playing {
+        } else if self.is_playing() || session.page_state.playback.playing {
             Playback::Playing
-        } else if session.notebook_state.playback.asking.is_some()
+        } else if session.page_state.playback.asking.is_some()
             || self.paused_at().is_some()
             || session.player.position() < self.end()
         {
@@ -87,7 +87,7 @@ impl Projector {
     fn play_on(&self) {
         let session = self.0.session.shown();
         // A playback that a question has stopped goes on to the end.
-        let reached = match session.notebook_state.playback.asking {
+        let reached = match session.page_state.playback.asking {
             Some(_) => session.player.len(),
             None => self.end(),
         };
@@ -112,7 +112,7 @@ impl Projector {
 
     /// Advances playback, unless that waits for a film or for a caption to be read.
     pub(in crate::lesson_page) fn tick(&self) {
-        let is_on = self.0.session.shown().notebook_state.playback.playing;
+        let is_on = self.0.session.shown().page_state.playback.playing;
         let waits = self.is_playing() || now() < self.0.state.borrow().next_command_at;
         if is_on && !waits && !self.stops() {
             self.send().emit(Move::Tick);
@@ -122,7 +122,7 @@ impl Projector {
     /// Whether Replay shows the current step again, and not the whole run. An embedded run has no cells to tell apart.
     fn replays_step(&self) -> bool {
         let model = self.0.session.model();
-        self.has_film() && !model.own().notebook_state.is_embedded && model.clock() == Clock::Absent
+        self.has_film() && !model.own().page_state.is_embedded && model.clock() == Clock::Absent
     }
 
     /// Whether the current step can be stepped through frame by frame.
@@ -146,7 +146,7 @@ impl Projector {
         let moment = moment.min(session.reached() as f64);
         let position = moment.ceil() as usize;
         let has_to_move =
-            session.player.position() != position || session.notebook_state.playback.playing;
+            session.player.position() != position || session.page_state.playback.playing;
         drop(session);
         if has_to_move {
             self.skip();
@@ -208,7 +208,7 @@ impl Projector {
     }
 
     pub(in crate::lesson_page) fn speed(&self) -> f64 {
-        let speed = f64::from(self.0.session.shown().notebook_state.playback.speed);
+        let speed = f64::from(self.0.session.shown().page_state.playback.speed);
         if self.is_slowed() { speed / 2.0 } else { speed }
     }
 
@@ -217,7 +217,7 @@ impl Projector {
         let session = self.0.session.shown();
         let is_reached = |stop: usize| session.player.position() >= stop;
         let has_arrived = self.0.state.borrow().stop.is_some_and(is_reached);
-        let stops = has_arrived && session.notebook_state.playback.playing && !self.is_playing();
+        let stops = has_arrived && session.page_state.playback.playing && !self.is_playing();
         drop(session);
         if stops {
             self.send().emit(PlayerEvent::Pause);
@@ -227,7 +227,7 @@ impl Projector {
 
     /// During playback, goes on to the next command as soon as a film's last caption has been read.
     pub(super) fn after_film(&self, afterword_ms: u32) {
-        if self.stops() || !self.0.session.shown().notebook_state.playback.playing {
+        if self.stops() || !self.0.session.shown().page_state.playback.playing {
             return;
         }
         let wait = f64::from(afterword_ms) / self.speed();

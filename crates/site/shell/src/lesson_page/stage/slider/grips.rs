@@ -2,7 +2,7 @@
 //! keyboard, a screen reader and `web/js/page/handles.js` all move.
 
 use lesson::Block;
-use notebook::{FigureEvent, Slide, Standing};
+use page_model::{FigureEvent, Slide, Standing};
 use stage_kit::{Grip, Handle};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use crate::lesson_page::dispatch::Sender;
 
 /// The handles of the picture that can be dragged now. Only a challenge's rules and an open question take one away.
 pub(super) fn offered<'a>(context: &'a Context) -> Vec<&'a Handle> {
-    let (model, state) = (context.model, context.notebook_state);
+    let (model, state) = (context.model, context.page_state);
     let is_free = match model.practice() {
         Some((.., Standing::Open)) => model.is_answered_by_dragging() || model.is_investigating(),
         Some(_) => true,

@@ -16,7 +16,7 @@ type Wired<'a> = (&'a Handle, Slider, String);
 /// A slider's handle, if the picture at rest shows the number of this text. After an edit it may
 /// show another command's.
 pub(super) fn of<'a>(context: &'a Context, slider: &Slider, text: &str) -> Option<&'a Handle> {
-    let state = context.notebook_state;
+    let state = context.page_state;
     let name = slider.handle.as_ref()?;
     let handle = context.stills().0.handle(name)?;
     let is_current =
@@ -28,9 +28,9 @@ pub(super) fn of<'a>(context: &'a Context, slider: &Slider, text: &str) -> Optio
 /// The challenge on the stage, and the id of its first control. An embedded page has none.
 fn of_challenge<'a>(context: &'a Context) -> Option<(Current<'a>, String)> {
     let id = context.model.staged_challenge();
-    let id = id.filter(|_| !context.notebook_state.is_embedded)?;
+    let id = id.filter(|_| !context.page_state.is_embedded)?;
     let focus = context.session.staging().of(&id)?;
-    let text = answer(&context.model.own().notebook_state.work.attempts[&id]).to_owned();
+    let text = answer(&context.model.own().page_state.work.attempts[&id]).to_owned();
     Some((Current { focus, text }, id_in_challenge(&id)))
 }
 
