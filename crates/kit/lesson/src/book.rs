@@ -11,6 +11,7 @@
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::format::front_value;
 use crate::prose::{Target, links};
 use crate::{Block, Lesson, Translation};
 
@@ -188,8 +189,11 @@ impl Book {
         source: &str,
         diagnostics: &mut Diagnostics,
     ) {
+        // A notebook was written on our site. A course shows its links to our other pages as text.
+        let is_guest = self.summary.course.is_some() && front_value(source, "format").is_some();
         for target in targets {
             let missing = match target {
+                Target::Lesson(_) | Target::Laboratory(_) if is_guest => continue,
                 Target::Term(id) if self.glossary.term(id).is_none() => "there is no such term",
                 Target::Lesson(id) if self.summary.number_of(id).is_none() => {
                     "SUMMARY.md doesn't list it"

@@ -8,11 +8,14 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::erased::{AnyCommand, AnyWorld, DynWorld, WorldType, world_type};
 use crate::format::unknown_block;
 use crate::hint::Output;
+use crate::say;
 use crate::script::{ScriptError, parse_script};
 use crate::text::trim_line_ends;
 use crate::{Answer, Block, Cell, Figure, Lesson, Predict, Program, World};
 
 mod challenge;
+mod tasks;
+pub use tasks::check_tasks;
 mod warnings;
 pub use warnings::warnings;
 mod record;
@@ -148,7 +151,6 @@ fn check_any(
     }
     let mut checker = Checker {
         world_type,
-        language,
         lesson,
         judge,
         nearest_metrics: nearest,
@@ -160,10 +162,10 @@ fn check_any(
     // Keep going after a cell fails, so that the author sees every error.
     let played = lesson
         .cells()
-        .map(|cell| checker.cell(cell))
+        .map(|cell| checker.cell(cell, &language))
         .fold(true, |all, played| all & played);
     if played {
-        checker.steps();
+        checker.steps(&language);
         checker.blocks();
     }
     if lesson.became.is_empty() {
@@ -178,7 +180,6 @@ fn check_any(
 
 struct Checker<'a> {
     world_type: &'static dyn WorldType,
-    language: Language,
     lesson: &'a Lesson,
     judge: Judge<'a>,
     nearest_metrics: &'a dyn Fn(&str) -> Vec<String>,
@@ -192,9 +193,9 @@ struct Checker<'a> {
 
 impl Checker<'_> {
     /// Runs a cell. Returns false if it does not parse.
-    fn cell(&mut self, cell: &Cell) -> bool {
-        if cell.language != self.language.name {
-            let message = unknown_block(&cell.language, self.language.name);
+    fn cell(&mut self, cell: &Cell, language: &Language) -> bool {
+        if cell.language != language.name {
+            let message = unknown_block(&cell.language, language.name);
             self.diagnostics.add(cell.line, message);
         }
         let mut world = self.worlds.last().expect("it begins with one").clone();
@@ -209,7 +210,7 @@ impl Checker<'_> {
             self.diagnostics.add(cell.line, "the cell has no command");
         }
         for command in &commands {
-            self.check_round_trip(cell.line, command);
+            self.check_round_trip(cell.line, command, language);
         }
         let printed = apply_and_print(&mut *world, commands);
         self.worlds.push(world);
@@ -218,10 +219,10 @@ impl Checker<'_> {
     }
 
     /// A command's canonical spelling must parse back to the same command: links and saved runs depend on it.
-    fn check_round_trip(&mut self, line: usize, command: &AnyCommand) {
+    fn check_round_trip(&mut self, line: usize, command: &AnyCommand, language: &Language) {
         let again = self.world_type.parse_script(&command.to_string());
         if again.as_deref() != Ok(std::slice::from_ref(command)) {
-            let again = (self.language.debug_parse)(&command.to_string());
+            let again = (language.debug_parse)(&command.to_string());
             let message = format!(
                 "the command prints as `{command}`, which parses as a different command: {again}"
             );
@@ -230,7 +231,7 @@ impl Checker<'_> {
     }
 
     /// Steps to the end and back, as a learner does. Each position must have the same world in both directions.
-    fn steps(&mut self) {
+    fn steps(&mut self, language: &Language) {
         let replay = self.world_type.rehearsal(self.lesson);
         let mut player = replay.expect("every cell was played before").finish();
         let lines: Vec<usize> = self
@@ -243,7 +244,7 @@ impl Checker<'_> {
         while player.next_step() {
             ends.push((player.position(), player.world().boxed()));
         }
-        let is_same = self.language.is_same_world;
+        let is_same = language.is_same_world;
         let played = self.worlds.last().expect("it begins with one");
         if !is_same(player.world(), played.as_ref()) {
             self.diagnostics.add(
@@ -307,7 +308,11 @@ impl Checker<'_> {
                 .filter(|pattern| !printed.matches(pattern))
             {
                 let difference = diff(&pattern.0, &printed.text());
-                let message = format!("`{}` prints something else:\n{difference}", probe.command);
+                let command = &probe.command;
+                let message = say!(
+                    "`{command}` prints something else:\n{difference}",
+                    "`{command}` 的输出与 `prints:` 不同：\n{difference}"
+                );
                 self.diagnostics.add(probe.line, message);
             }
             last = Some((probe, printed));
@@ -335,8 +340,9 @@ impl Checker<'_> {
             {
                 let command = &probe.command;
                 let printed = printed.text();
-                let message = format!(
-                    "the answer is {value} within {tolerance}, and `{command}` prints:\n  {printed}"
+                let message = say!(
+                    "the answer is {value} within {tolerance}, and `{command}` prints:\n  {printed}",
+                    "答案是 {value}，容差 {tolerance}，而 `{command}` 的输出是：\n  {printed}"
                 );
                 self.diagnostics.add(probe.line, message);
             }

@@ -4,6 +4,8 @@ use std::fmt;
 
 use crate::{Lang, Localized, Sentence};
 
+const PER_LINE_MAX: usize = 20;
+
 /// An error at a line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Diagnostic {
@@ -62,6 +64,16 @@ impl Diagnostics {
         let location = self
             .found
             .partition_point(|other| (other.line, &other.message) <= (line, &message));
+        // Nobody reads more, and a damaged line may have an error at every other byte.
+        if self.found[..location]
+            .iter()
+            .rev()
+            .take_while(|it| it.line == line)
+            .count()
+            >= PER_LINE_MAX
+        {
+            return;
+        }
         let file = self.file.clone();
         self.found.insert(
             location,
@@ -71,6 +83,11 @@ impl Diagnostics {
                 message,
             },
         );
+    }
+
+    /// The line of each diagnostic, in ascending order.
+    pub(crate) fn lines(&self) -> impl ExactSizeIterator<Item = usize> {
+        self.found.iter().map(|it| it.line)
     }
 
     pub(crate) fn is_empty(&self) -> bool {

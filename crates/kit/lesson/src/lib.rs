@@ -88,8 +88,8 @@ pub mod exercise;
 
 mod check;
 pub use check::{
-    CheckReport, Judge, ProgramError, check, check_report, check_with_metrics, diff, no_judge,
-    record, record_tables, unknown_metric, warnings,
+    CheckReport, Judge, ProgramError, check, check_report, check_tasks, check_with_metrics, diff,
+    no_judge, record, record_tables, unknown_metric, warnings,
 };
 
 mod book;

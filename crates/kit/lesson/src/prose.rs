@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) mod anchors;
 mod read;
-pub(crate) use read::{Element, ElementKind, read, read_document};
+pub(crate) use read::{Element, ElementKind, boundaries, read, read_document};
 
 /// A block of prose.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

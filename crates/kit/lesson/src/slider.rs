@@ -43,7 +43,10 @@ pub struct Slider {
 
 impl Slider {
     /// Parses the attributes for these commands. Errors call them `owner`: a cell, or a draft.
-    pub(crate) fn parse(
+    ///
+    /// # Errors
+    /// The pattern does not find one of its own values in the commands.
+    pub fn parse(
         pattern: &str,
         label: &str,
         commands: &str,

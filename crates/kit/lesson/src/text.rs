@@ -37,7 +37,8 @@ pub fn refusal(line: usize) -> Sentence {
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Converts line endings to `\n` and strips the byte order mark.
-pub(crate) fn normalize(text: &str) -> String {
+#[must_use]
+pub fn normalize(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
     text.replace("\r\n", "\n").replace('\r', "\n")
 }

@@ -3,6 +3,7 @@
 use super::{Checker, diff};
 use crate::attempt::{AnyJudging, Verdict};
 use crate::erased::AnyCommand;
+use crate::say;
 use crate::{Block, Challenge, ChallengeKind, Expectation, Test, Value, Verbs, exercise};
 
 impl Checker<'_> {
@@ -31,15 +32,23 @@ impl Checker<'_> {
         };
         let verdict = self.answer(challenge, "the program", untouched, line + 1);
         if verdict.is_some_and(|verdict| verdict.solved) {
-            self.diagnostics
-                .add(line, format!("`#{id}` is solved before anything is done"));
+            self.diagnostics.add(
+                line,
+                say!(
+                    "`#{id}` is solved before anything is done",
+                    "什么都不做，`#{id}` 就已经通过了"
+                ),
+            );
         }
         let verdict = self.answer(challenge, "the solution", solution, solution_line);
         if let Some(verdict) = verdict.filter(|verdict| !verdict.solved) {
             let why = self.why_not(challenge, solution, &verdict);
             self.diagnostics.add(
                 line,
-                format!("the solution of `#{id}` doesn't solve it:\n{why}"),
+                say!(
+                    "the solution of `#{id}` doesn't solve it:\n{why}",
+                    "`#{id}` 的 `solution:` 没有通过判定：\n{why}"
+                ),
             );
         }
         if let ChallengeKind::Commands { .. } = challenge.work
@@ -49,8 +58,9 @@ impl Checker<'_> {
                 .first_over_budget(challenge, &commands)
                 .is_some()
         {
-            let message = format!(
-                "the solution of `#{id}` takes too long to judge: use a shorter run or fewer seeds"
+            let message = say!(
+                "the solution of `#{id}` takes too long to judge: use a shorter run or fewer seeds",
+                "`#{id}` 的 `solution:` 判定起来太慢：请缩短运行或减少种子"
             );
             self.diagnostics.add(solution_line, message);
         }

@@ -5,7 +5,8 @@ use crate::attempt::{apply_and_print, join_outputs};
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::erased::{WorldType, world_type};
 use crate::format::FenceDelimiter;
-use crate::{Block, Lesson, World};
+use crate::hint::Output;
+use crate::{AnyPlayer, Block, Lesson, World};
 
 /// Returns the source of `en.md` with the current output of every cell and verdict of every program.
 ///
@@ -51,6 +52,25 @@ fn record_any(
         }
     }
     write_outputs(source, edits, diagnostics)
+}
+
+impl Lesson {
+    /// Gives each cell the output that it has in the lesson's own run.
+    pub fn take_outputs(&mut self, script: &AnyPlayer) {
+        let branch = script.branch();
+        for block in &mut self.blocks {
+            if let Block::Cell(cell) = block
+                && let Some(step) = branch.step_named(&cell.id)
+            {
+                let mut output = Output::default();
+                branch
+                    .log()
+                    .range(branch.step_range(step))
+                    .for_each(|it| output.add(it));
+                cell.output = Some(output.text());
+            }
+        }
+    }
 }
 
 /// Returns the source of `en.md` with a table below the `---` of each experiment.

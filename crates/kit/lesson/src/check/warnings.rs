@@ -4,6 +4,7 @@
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::erased::{DynWorld, WorldType, world_type};
 use crate::format::{EXPECT_ERROR, FenceDelimiter, misspelt_field, query_of};
+use crate::say;
 use crate::{Block, Challenge, ChallengeKind, Lesson, Test, World};
 
 /// The most characters of a command or of its error that a warning quotes.
@@ -109,7 +110,7 @@ fn of_challenge(
 }
 
 /// Warns of lines such as `Forbid: set` in the block that opens at line `fence`.
-fn misspelt_fields(lines: &[&str], fence: usize, warnings: &mut Diagnostics) {
+pub(super) fn misspelt_fields(lines: &[&str], fence: usize, warnings: &mut Diagnostics) {
     let Some((delimiter, _)) = lines
         .get(fence - 1)
         .and_then(|it| FenceDelimiter::opens(it))
@@ -119,8 +120,9 @@ fn misspelt_fields(lines: &[&str], fence: usize, warnings: &mut Diagnostics) {
     let body = lines[fence..].iter().take_while(|it| !delimiter.closes(it));
     for (line, text) in (fence + 1..).zip(body) {
         if let Some(key) = misspelt_field(delimiter.inside(text)) {
-            let message = format!(
-                "this line is not a field, so it continues the text above. A field starts with `{key}: `, in lower case"
+            let message = say!(
+                "this line is not a field, so it continues the text above. A field starts with `{key}: `, in lower case",
+                "这一行不是字段，会被当成上文的一部分。字段应以小写的 `{key}: ` 开头，用半角冒号加空格"
             );
             warnings.add(line, message);
         }

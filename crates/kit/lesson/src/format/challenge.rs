@@ -285,7 +285,7 @@ fn conditions(
     {
         diagnostics.add(
             line,
-            "expected a condition: `expect:`, `ever:`, `always:`, `probe:` with `prints:`, `trace:` or `never:`",
+            ["expected a condition: `expect:`, `ever:`, `always:`, `probe:` with `prints:`, `trace:` or `never:`", "缺少判定条件：`expect:`、`ever:`、`always:`、`probe:` 加 `prints:`、`trace:` 或 `never:`"],
         );
     }
     // A probe without `prints:` only sets up the next condition.
@@ -293,7 +293,13 @@ fn conditions(
         line, prints: None, ..
     })) = conditions.last().map(|last| &last.test)
     {
-        diagnostics.add(*line, "expected `prints: ..` after this probe");
+        diagnostics.add(
+            *line,
+            [
+                "expected `prints: ..` after this probe",
+                "这条 `probe:` 之后缺少 `prints: ..`",
+            ],
+        );
     }
     conditions
 }

@@ -1,11 +1,11 @@
 //! Splits a lesson file, in either language, into front matter, title, prose and blocks.
 
 use super::FenceDelimiter;
-use crate::Sentence;
 use crate::diagnostic::Diagnostics;
 use crate::listing::{self, Listing};
 use crate::prose::{Element, ElementKind, Prose, read_document};
 use crate::text::{normalize, normalize_markers, normalize_spaces, trim_invisible};
+use crate::{Sentence, say};
 
 /// The block kinds that have their own grammar.
 pub(super) const KINDS: [&str; 8] = [
@@ -19,10 +19,16 @@ pub(super) const KINDS: [&str; 8] = [
     "mistake",
 ];
 
+/// Front matter with more keys has unknown ones, so its duplicates need not be found.
+const KEYS_MAX: usize = 100;
+
 /// The error for a block that is neither one of these nor a cell in the world's language.
-pub(crate) fn unknown_block(kind: &str, language: &str) -> String {
+pub(crate) fn unknown_block(kind: &str, language: &str) -> Sentence {
     let kinds = KINDS.join(", ");
-    format!("unknown block `{kind}`; expected {kinds} or the language `{language}`")
+    say!(
+        "unknown block `{kind}`; expected {kinds} or the language `{language}`",
+        "没有 `{kind}` 这种块；应为 {kinds} 或语言 `{language}`"
+    )
 }
 
 #[derive(Debug, Default)]
@@ -34,7 +40,7 @@ pub(super) struct Document {
 }
 
 /// A front matter entry.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct FrontMatterEntry {
     pub(super) key: String,
     pub(super) value: String,
@@ -47,6 +53,16 @@ pub(super) struct FrontMatterEntry {
 pub(super) enum Item {
     Prose(Prose, usize),
     Fence(Fence),
+}
+
+impl Item {
+    /// Its first line.
+    pub(super) fn line(&self) -> usize {
+        match self {
+            Item::Prose(_, line) => *line,
+            Item::Fence(fence) => fence.line,
+        }
+    }
 }
 
 /// A fenced block with an id.
@@ -100,7 +116,10 @@ impl Document {
         } else if document.title.is_empty() {
             diagnostics.add(
                 first_line,
-                "expected a title, `# ..`, after the front matter",
+                [
+                    "expected a title, `# ..`, after the front matter",
+                    "文件头之后应有标题：`# ..`",
+                ],
             );
         }
         document.unique_ids(diagnostics);
@@ -161,7 +180,8 @@ impl Document {
                             items: Vec::new(),
                             line: number,
                         };
-                        if self.front.iter().any(|earlier| earlier.key == front.key) {
+                        let mut earlier = self.front.iter().take(KEYS_MAX);
+                        if earlier.any(|earlier| earlier.key == front.key) {
                             diagnostics.add(number, duplicate_key(&front.key));
                         }
                         self.front.push(front);
@@ -195,8 +215,9 @@ impl Document {
         match marked.and_then(|word| word.strip_prefix('#')) {
             Some(id) => {
                 if !is_id(id) {
-                    let message = format!(
-                        "`#{id}` is not a valid id: expected lower-case letters, digits and `-`"
+                    let message = say!(
+                        "`#{id}` is not a valid id: expected lower-case letters, digits and `-`",
+                        "`#{id}` 不是有效的 ID：只能用小写字母、数字和 `-`"
                     );
                     diagnostics.add(line, message);
                 }
@@ -225,7 +246,13 @@ impl Document {
                 }));
             }
             None if KINDS.contains(&kind) => {
-                diagnostics.add(line, format!("expected an id: `{kind} #name`"));
+                diagnostics.add(
+                    line,
+                    say!(
+                        "expected an id: `{kind} #name`",
+                        "缺少 ID：应为 `{kind} #名称`"
+                    ),
+                );
             }
             None => {
                 if kind.starts_with('#') || marked.is_some() {
@@ -255,7 +282,10 @@ impl Document {
             if let Some((_, first)) = ids[..i].iter().find(|(earlier, _)| earlier == id) {
                 diagnostics.add(
                     *line,
-                    format!("`#{id}` is taken by the block of line {first}"),
+                    say!(
+                        "`#{id}` is taken by the block of line {first}",
+                        "`#{id}` 已被第 {first} 行的块使用"
+                    ),
                 );
             }
         }
@@ -339,7 +369,7 @@ impl Document {
 }
 
 /// The words of a fence's info string. Whitespace between double quotes does not end one.
-fn words_of(info: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words_of(info: &str) -> impl Iterator<Item = &str> {
     let mut is_quoted = false;
     let words = info.split(move |c: char| {
         is_quoted ^= c == '"';

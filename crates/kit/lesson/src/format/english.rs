@@ -1,5 +1,7 @@
 //! Parses `en.md`, which holds the behaviour and the English prose, into a [`Lesson`].
 
+use std::collections::BTreeSet;
+
 use super::challenge::challenge;
 use super::digression;
 use super::document::{
@@ -16,9 +18,9 @@ use crate::lesson::{
     Source, StartingPoint, Test,
 };
 use crate::listing::Listing;
-use crate::prose::anchors::numbered_anchor;
+use crate::prose::anchors::anchors;
 use crate::prose::{Prose, Target, links, plain};
-use crate::replacement;
+use crate::{replacement, say};
 use hashes::{FNV_START, fnv1a};
 
 /// The attribute of a cell that shows its full output from the start.
@@ -56,7 +58,23 @@ impl Lesson {
         file: &str,
         mut diagnostics: Diagnostics,
     ) -> Result<Self, Vec<Diagnostic>> {
-        let id = document.require_front("id", &mut diagnostics);
+        let lesson = Self::assemble(&mut document, file, &mut diagnostics);
+        link_targets(&lesson.blocks, &document, &mut diagnostics);
+        if diagnostics.is_empty() {
+            Ok(lesson)
+        } else {
+            Err(diagnostics.into_vec())
+        }
+    }
+
+    /// The lesson of a document, whose front matter it takes. A block with an error is incomplete.
+    pub(super) fn assemble(
+        document: &mut Document,
+        file: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> Self {
+        super::notebook::take_own_keys(document, diagnostics);
+        let id = document.require_front("id", diagnostics);
         if !id.value.is_empty() && !is_id(&id.value) {
             diagnostics.add(
                 id.line,
@@ -66,26 +84,26 @@ impl Lesson {
                 ),
             );
         }
-        let world = document.require_front("world", &mut diagnostics).value;
-        let minutes = document.require_front("minutes", &mut diagnostics);
+        let world = document.require_front("world", diagnostics).value;
+        let minutes = document.require_front("minutes", diagnostics);
         let minutes = match minutes.value.as_str() {
             // The missing value was already reported.
             "" => 0,
-            text => number(text, "minutes", minutes.line, &mut diagnostics),
+            text => number(text, "minutes", minutes.line, diagnostics),
         };
         let seed = document
             .take_front("seed")
-            .map(|f| number(&f.value, "seed", f.line, &mut diagnostics));
-        let summary = document.require_front("summary", &mut diagnostics).value;
+            .map(|f| number(&f.value, "seed", f.line, diagnostics));
+        let summary = document.require_front("summary", diagnostics).value;
         let mut list = |key| {
-            document.take_front(key).map_or(Vec::new(), |f| {
-                parse_list(&f.value, f.line, &mut diagnostics)
-            })
+            document
+                .take_front(key)
+                .map_or(Vec::new(), |f| parse_list(&f.value, f.line, diagnostics))
         };
         let (needs, became) = (list("needs"), list("became"));
         let sources = document
             .take_front("sources")
-            .map_or(Vec::new(), |front| sources(&front, &mut diagnostics));
+            .map_or(Vec::new(), |front| sources(&front, diagnostics));
         let laboratory = document.take_front("laboratory");
         if let Some(front) = laboratory.as_ref().filter(|front| front.value != "yes") {
             diagnostics.add(front.line, "expected `laboratory: yes`, or no such line");
@@ -98,14 +116,14 @@ impl Lesson {
             .map_or(String::new(), |front| front.value);
         document.reject_unknown_front(
             "id, world, seed, minutes, needs, sources, became, laboratory, subtitle, learned or summary",
-            &mut diagnostics,
+            diagnostics,
         );
 
         let mut blocks = Vec::new();
         for item in &document.items {
-            blocks.push(block(item, &blocks, &mut diagnostics));
+            blocks.push(block(item, &blocks, diagnostics));
         }
-        digression::check_folds(&blocks, &document, &mut diagnostics);
+        digression::check_folds(&blocks, document, diagnostics);
         let mut lesson = Self {
             file: file.to_owned(),
             id: id.value,
@@ -124,13 +142,9 @@ impl Lesson {
             version: String::new(),
         };
         lesson.version = fingerprint(&lesson);
-        references(&lesson, &document, &mut diagnostics);
-        replacement::check(&lesson, &mut diagnostics);
-        if diagnostics.is_empty() {
-            Ok(lesson)
-        } else {
-            Err(diagnostics.into_vec())
-        }
+        references(&lesson, document, diagnostics);
+        replacement::check(&lesson, diagnostics);
+        lesson
     }
 }
 
@@ -266,7 +280,10 @@ pub(super) fn number(text: &str, key: &str, line: usize, diagnostics: &mut Diagn
     text.parse().unwrap_or_else(|_| {
         diagnostics.add(
             line,
-            format!("expected a whole number as `{key}`, got `{text}`"),
+            say!(
+                "expected a whole number as `{key}`, got `{text}`",
+                "`{key}` 应为整数，这里是 `{text}`"
+            ),
         );
         1
     })
@@ -331,7 +348,7 @@ fn source(item: &str, line: usize) -> Option<Source> {
 fn references(lesson: &Lesson, document: &Document, diagnostics: &mut Diagnostics) {
     let mut cell = |id: &str, line: usize| {
         if !lesson.cells().any(|cell| cell.id == id) {
-            diagnostics.add(line, format!("there is no cell `#{id}`"));
+            diagnostics.add(line, say!("there is no cell `#{id}`", "没有单元格 `#{id}`"));
         }
     };
     for block in &lesson.blocks {
@@ -366,14 +383,14 @@ fn references(lesson: &Lesson, document: &Document, diagnostics: &mut Diagnostic
         {
             diagnostics.add(
                 *line,
-                format!(
-                    "a `{language}` fence without an id doesn't run: expected `{language} #name`"
+                say!(
+                    "a `{language}` fence without an id doesn't run: expected `{language} #name`",
+                    "没有 ID 的 `{language}` 代码块不会运行：应为 `{language} #名称`"
                 ),
             );
         }
     }
     one_language(lesson, diagnostics);
-    link_targets(&lesson.blocks, document, diagnostics);
 }
 
 /// Any unknown fence kind parses as a cell, but a lesson has one world with one language, so a minority language is a
@@ -393,30 +410,24 @@ fn one_language(lesson: &Lesson, diagnostics: &mut Diagnostics) {
 
 /// Checks that links within the lesson have a target.
 pub(super) fn link_targets(blocks: &[Block], document: &Document, diagnostics: &mut Diagnostics) {
-    let section = |prose: &Prose, target: &str| {
-        let names =
-            |id: &str| id == target || numbered_anchor(blocks, id).is_some_and(|it| it == target);
-        matches!(prose, Prose::Heading { id, .. } if names(id))
-            || Listing::of_prose(prose).is_some_and(|listing| listing.id == target)
-    };
-    let is_there = |target: &str| {
-        blocks.iter().any(|block| match block {
-            Block::Prose(prose) => section(prose, target),
-            block => block.id() == Some(target),
-        })
-    };
+    let sections = anchors(blocks).enumerate();
+    let sections = sections.flat_map(|(at, id)| [id.clone(), format!("section-{}", at + 1)]);
+    let ids = blocks
+        .iter()
+        .filter_map(|it| it.id().or(Listing::of(it).map(|it| it.id)));
+    let known: BTreeSet<String> = ids.map(str::to_owned).chain(sections).collect();
     for (block, item) in blocks.iter().zip(&document.items) {
-        let line = match item {
-            Item::Prose(_, line) => *line,
-            Item::Fence(fence) => fence.line,
-        };
+        let line = item.line();
         for target in block.prose().into_iter().flat_map(links) {
             if let Target::Here(id) = target
-                && !is_there(id)
+                && !known.contains(id)
             {
                 diagnostics.add(
                     line,
-                    format!("a link goes to `#{id}`, and there is no such block or section"),
+                    say!(
+                        "a link goes to `#{id}`, and there is no such block or section",
+                        "链接指向 `#{id}`，但没有这个块或小节"
+                    ),
                 );
             }
         }

@@ -4,6 +4,7 @@ use super::document::duplicate_key;
 use crate::Sentence;
 use crate::diagnostic::Diagnostics;
 use crate::prose::{Prose, read};
+use crate::say;
 use crate::text::trim_invisible;
 
 #[derive(Debug)]
@@ -61,7 +62,10 @@ impl Fields {
     /// The required text before the first field.
     pub(super) fn text(&self, what: &str, diagnostics: &mut Diagnostics) -> Vec<Prose> {
         if self.text.value.is_empty() {
-            diagnostics.add(self.line, format!("expected {what} first"));
+            diagnostics.add(
+                self.line,
+                say!("expected {what} first", "这个块的开头应是一段文字"),
+            );
         }
         self.text.prose(diagnostics)
     }

@@ -6,6 +6,7 @@ use crate::diagnostic::Diagnostics;
 use crate::lesson::{Answer, Choice, Predict, Probe};
 use crate::pattern::Pattern;
 use crate::prose::Prose;
+use crate::say;
 
 pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagnostics) -> Predict {
     let line = fence.line;
@@ -44,7 +45,13 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagn
             let mut read = |text: &str, line, what| {
                 let value = text.parse().ok().filter(|value: &f64| value.is_finite());
                 value.unwrap_or_else(|| {
-                    diagnostics.add(line, format!("expected a number as {what}, got `{text}`"));
+                    diagnostics.add(
+                        line,
+                        say!(
+                            "expected a number as {what}, got `{text}`",
+                            "`{what}` 应为数字，这里是 `{text}`"
+                        ),
+                    );
                     0.0
                 })
             };
@@ -65,12 +72,10 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagn
                     .iter()
                     .map(|choice| choice.id.as_str())
                     .collect();
+                let names = quoted_list(&names);
                 diagnostics.add(
                     at_answer,
-                    format!(
-                        "the answer is not one of the choices: expected one of {}, got `{right}`",
-                        quoted_list(&names)
-                    ),
+                    say!("the answer is not one of the choices: expected one of {names}, got `{right}`", "答案不在选项之中：应为 {names} 之一，这里是 `{right}`"),
                 );
             } else if mode == "choice" {
                 check_feedback(&prose.choices, &right, at_answer, diagnostics);
@@ -85,12 +90,21 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagn
     match probes.last() {
         None => diagnostics.add(
             line,
-            "expected `probe: ..`: the world must show that the answer is right",
+            [
+                "expected `probe: ..`: the world must show that the answer is right",
+                "缺少 `probe: ..`：要用一条命令来证明答案是对的",
+            ],
         ),
         Some(Probe {
             prints: None, line, ..
         }) if mode != "number" => {
-            diagnostics.add(*line, "expected `prints: ..` after this probe");
+            diagnostics.add(
+                *line,
+                [
+                    "expected `prints: ..` after this probe",
+                    "这条 `probe:` 之后缺少 `prints: ..`",
+                ],
+            );
         }
         Some(_) => {}
     }
@@ -119,11 +133,13 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagn
 fn check_feedback(choices: &[Choice], right: &str, line: usize, diagnostics: &mut Diagnostics) {
     for Choice { id, feedback, .. } in choices {
         let message = match (id == right, feedback.is_empty()) {
-            (true, false) => format!(
-                "the answer is `{id}`, which has feedback: only wrong choices have feedback, and `why:` explains the right one"
+            (true, false) => say!(
+                "the answer is `{id}`, which has feedback: only wrong choices have feedback, and `why:` explains the right one",
+                "答案是 `{id}`，它却有 `feedback`：只有错误选项才有，正确选项由 `why:` 解释"
             ),
-            (false, true) => format!(
-                "the answer is `{right}`, so `{id}` is wrong: expected `feedback {id}: ..`, for those who choose it"
+            (false, true) => say!(
+                "the answer is `{right}`, so `{id}` is wrong: expected `feedback {id}: ..`, for those who choose it",
+                "答案是 `{right}`，所以 `{id}` 是错误选项：缺少给选它的人看的 `feedback {id}: ..`"
             ),
             _ => continue,
         };
@@ -144,7 +160,13 @@ pub(super) fn predict_prose(fields: &mut Fields, diagnostics: &mut Diagnostics) 
     let mut choices: Vec<Choice> = Vec::new();
     for field in fields.all("choice") {
         let Some(id) = field.name.clone() else {
-            diagnostics.add(field.line, "expected a name: `choice name: ..`");
+            diagnostics.add(
+                field.line,
+                [
+                    "expected a name: `choice name: ..`",
+                    "选项缺少名称：应为 `choice 名称: ..`",
+                ],
+            );
             continue;
         };
         if choices.iter().any(|choice| choice.id == id) {
@@ -162,7 +184,10 @@ pub(super) fn predict_prose(fields: &mut Fields, diagnostics: &mut Diagnostics) 
             Some(choice) => choice.feedback = field.prose(diagnostics),
             None => diagnostics.add(
                 field.line,
-                format!("feedback for an unknown choice: there is no `choice {name}:`"),
+                say!(
+                    "feedback for an unknown choice: there is no `choice {name}:`",
+                    "`feedback` 对应的选项不存在：没有 `choice {name}:`"
+                ),
             ),
         }
     }
@@ -218,7 +243,13 @@ fn probes(fields: Vec<Field>, diagnostics: &mut Diagnostics) -> Vec<Probe> {
         } else if let Some(probe) = probes.last_mut().filter(|probe| probe.prints.is_none()) {
             probe.prints = Some(Pattern(field.value));
         } else {
-            diagnostics.add(field.line, "expected `probe: ..` before `prints:`");
+            diagnostics.add(
+                field.line,
+                [
+                    "expected `probe: ..` before `prints:`",
+                    "`prints:` 之前缺少 `probe: ..`",
+                ],
+            );
         }
     }
     probes

@@ -144,8 +144,11 @@ impl Staging {
     /// Reads the attributes from a lesson's main file. [`Lesson::parse`](crate::Lesson::parse) reports their errors.
     #[must_use]
     pub fn parse(source: &str) -> Staging {
+        Staging::of_document(&Document::read(source, &mut Diagnostics::in_file("")))
+    }
+
+    pub(super) fn of_document(document: &Document) -> Staging {
         let mut ignored = Diagnostics::in_file("");
-        let document = Document::read(source, &mut ignored);
         let mut blocks: Vec<Focus> = Vec::new();
         for fence in document.fences().filter(|fence| has_focus(fence)) {
             let inherited = blocks.last().map(|it| it.panels.clone());

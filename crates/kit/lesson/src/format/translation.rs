@@ -66,6 +66,7 @@ impl Lesson {
             is_in_course,
         } = translation;
         let mut diagnostics = Diagnostics::in_file(&file).allowing_images(is_in_course);
+        super::notebook::take_own_keys(&mut document, &mut diagnostics);
         let id = document.require_front("id", &mut diagnostics);
         if id.value != self.id && !id.value.is_empty() {
             diagnostics.add(

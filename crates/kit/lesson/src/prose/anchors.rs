@@ -3,11 +3,13 @@
 //! A section is named after its heading, so a link to it survives the addition or removal of
 //! others. It also answers to its position, which was its only anchor in earlier releases.
 
+use std::collections::BTreeSet;
+
 use super::{Inline, Prose};
 use crate::Block;
 
 /// The anchor of a heading: `section-in-production`. `taken` has those of the headings above it.
-pub(super) fn named_anchor(heading: &str, taken: &[String]) -> String {
+pub(super) fn named_anchor(heading: &str, taken: &BTreeSet<String>) -> String {
     let heading = heading.to_lowercase().replace(['\'', '’'], "");
     let words = heading.split(|letter: char| !letter.is_ascii_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
@@ -54,7 +56,10 @@ mod tests {
     fn an_anchor_is_unique_and_is_never_the_position_of_another_section() {
         let mut taken = Vec::new();
         for heading in ["What’s a B+ tree?", "Again", "Again", "7", "生产实践"] {
-            taken.push(super::named_anchor(heading, &taken));
+            taken.push(super::named_anchor(
+                heading,
+                &taken.iter().cloned().collect(),
+            ));
         }
         let names = ["whats-a-b-tree", "again", "again-2", "4", "5"];
         assert_eq!(taken, names.map(|name| format!("section-{name}")));

@@ -1,5 +1,6 @@
 //! Parses Markdown into prose: builds a tree from pulldown-cmark's events, and reports syntax that lessons may not use.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
@@ -7,6 +8,7 @@ use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Par
 use super::anchors::{named_anchor, take_kept_name};
 use super::{Align, IMAGE_SCHEME, Inline, Prose, Target, plain};
 use crate::diagnostic::Diagnostics;
+use crate::{Sentence, say};
 
 /// A top-level piece of a document: its title, a fenced block with an info string, or prose.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,7 +37,7 @@ pub(crate) fn read_document(
 ) -> Vec<Element> {
     let mut reader = Reader::new(text, first_line, diagnostics);
     let mut parts = Vec::new();
-    let mut anchors = Vec::new();
+    let mut anchors = BTreeSet::new();
     while let Some((event, at)) = reader.events.next() {
         let line = reader.line(&at);
         if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) = event {
@@ -56,7 +58,7 @@ pub(crate) fn read_document(
                 }) => {
                     let name = take_kept_name(&mut text).unwrap_or_else(|| plain(&text));
                     let id = named_anchor(&name, &anchors);
-                    anchors.push(id.clone());
+                    anchors.insert(id.clone());
                     ElementKind::Prose(Prose::Heading { level, id, text })
                 }
                 Some(prose) => ElementKind::Prose(prose),
@@ -66,6 +68,35 @@ pub(crate) fn read_document(
         parts.push(Element { line, what });
     }
     parts
+}
+
+/// The offsets of the lines at which a document's top-level elements begin, and of those after its fences and headings.
+pub(crate) fn boundaries(text: &str) -> Vec<usize> {
+    // HTML is an error of its own paragraph, and must not swallow the next.
+    let masked = text.replace('<', "x");
+    let line_start = |at: usize| text[..at].rfind('\n').map_or(0, |end| end + 1);
+    let next_line = |end: usize| match text[..end].ends_with('\n') {
+        true => end,
+        false => text[end..]
+            .find('\n')
+            .map_or(text.len(), |rest| end + rest + 1),
+    };
+    let (mut offsets, mut depth) = (Vec::new(), 0);
+    for (event, at) in Parser::new_ext(&masked, MARKDOWN).into_offset_iter() {
+        if depth == 0 {
+            offsets.push(line_start(at.start));
+            if let Event::Start(Tag::CodeBlock(_) | Tag::Heading { .. }) = event {
+                offsets.push(next_line(at.end));
+            }
+        }
+        match event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            _ => {}
+        }
+    }
+    offsets.sort_unstable();
+    offsets
 }
 
 /// Parses the prose of a field or a callout that starts at `first_line` of its file.
@@ -83,6 +114,8 @@ struct Reader<'a> {
     /// The byte offset of each line.
     lines: Vec<usize>,
     first_line: usize,
+    /// The last line that was reported for its `**`.
+    stars_line: Option<usize>,
     diagnostics: &'a mut Diagnostics,
 }
 
@@ -118,6 +151,7 @@ impl<'a> Reader<'a> {
             events: Parser::new_ext(readable, MARKDOWN).into_offset_iter(),
             lines,
             first_line,
+            stars_line: None,
             diagnostics,
         };
         if let Some(at) = deep {
@@ -141,7 +175,10 @@ impl<'a> Reader<'a> {
             Some((_, next)) => format!("before line {next}"),
             None => "after it".to_owned(),
         };
-        let message = format!("this block is not closed: expected a line {fence} {position}");
+        let message = say!(
+            "this block is not closed: expected a line {fence} {position}",
+            "这个块没有结尾：缺少一行 {fence}"
+        );
         self.diagnostics.add(first_line, message);
     }
 
@@ -149,7 +186,7 @@ impl<'a> Reader<'a> {
         self.first_line + self.lines.partition_point(|start| *start <= at.start) - 1
     }
 
-    fn report(&mut self, at: &Range<usize>, message: &str) {
+    fn report(&mut self, at: &Range<usize>, message: impl Into<Sentence>) {
         let line = self.line(at);
         self.diagnostics.add(line, message);
     }
@@ -163,7 +200,7 @@ impl<'a> Reader<'a> {
                 if !matches!(level, HeadingLevel::H2 | HeadingLevel::H3) {
                     self.report(
                         at,
-                        "expected a heading of level 2 or 3; the title is the only one of level 1",
+                        ["expected a heading of level 2 or 3; the title is the only one of level 1", "小标题应以 `##` 或 `###` 开头；只有总标题用 `#`"],
                     );
                 }
                 let text = self.inlines(TagEnd::Heading(level));
@@ -198,7 +235,7 @@ impl<'a> Reader<'a> {
                     CodeBlockKind::Indented => {
                         self.report(
                             at,
-                            "expected a fence around code: indented code blocks are not allowed",
+                            ["expected a fence around code: indented code blocks are not allowed", "代码要放在围栏里，不能只靠缩进"],
                         );
                         String::new()
                     }
@@ -210,12 +247,24 @@ impl<'a> Reader<'a> {
             }
             Event::Start(Tag::Table(align)) => self.table(align),
             Event::Start(Tag::HtmlBlock) => {
-                self.report(at, "raw HTML is not allowed in a lesson");
+                self.report(
+                    at,
+                    [
+                        "raw HTML is not allowed in a lesson",
+                        "这里不能使用 HTML；要显示尖括号，请把它放在反引号里",
+                    ],
+                );
                 self.skip_to(TagEnd::HtmlBlock);
                 return None;
             }
             _ => {
-                self.report(at, "this kind of Markdown is not allowed in a lesson");
+                self.report(
+                    at,
+                    [
+                        "this kind of Markdown is not allowed in a lesson",
+                        "这里不支持这种 Markdown",
+                    ],
+                );
                 return None;
             }
         })
@@ -320,11 +369,14 @@ impl<'a> Reader<'a> {
         match event {
             Event::Text(text) => {
                 // The parser emits an unmatched `**` in pieces.
-                let stands_there = |out: &[Inline]| matches!(out.last(), Some(Inline::Text(text)) if text.contains("**"));
-                let stood_there = stands_there(out);
+                let follows_star =
+                    matches!(out.last(), Some(Inline::Text(before)) if before.ends_with('*'));
                 push_text(&text, out);
-                if stands_there(out) && !stood_there {
-                    self.report(at, "`**` is shown as text here: emphasis must not begin or end with punctuation");
+                let line = self.line(at);
+                if (text.contains("**") || follows_star && text.starts_with('*'))
+                    && self.stars_line.replace(line) != Some(line)
+                {
+                    self.report(at, ["`**` is shown as text here: emphasis must not begin or end with punctuation", "这里的 `**` 会原样显示：加粗的文字不能以标点开头或结尾"]);
                 }
             }
             Event::SoftBreak => push_text("\n", out),
@@ -340,10 +392,8 @@ impl<'a> Reader<'a> {
                     Some(to) => out.push(Inline::Link { to, text }),
                     None => self.report(
                         at,
-                        &format!(
-                            "expected a link to `glossary#term`, `lesson/id`, `lab/id`, `#id` in this lesson or `https://..`; got \
-                             `{dest_url}`"
-                        ),
+                        say!("expected a link to `glossary#term`, `lesson/id`, `lab/id`, `#id` in this lesson or `https://..`; got \
+                             `{dest_url}`", "链接只能指向 `glossary#术语`、`lesson/id`、`lab/id`、本页的 `#id` 或 `https://..`；这里是 `{dest_url}`"),
                     ),
                 }
             }
@@ -359,13 +409,23 @@ impl<'a> Reader<'a> {
                 out.push(Inline::Link { to, text });
             }
             Event::Start(Tag::Image { .. }) => {
-                self.report(at, "an image is not allowed in a lesson: use a `figure` block, which an engine draws");
+                self.report(at, ["an image is not allowed in a lesson: use a `figure` block, which an engine draws", "这里不能插入图片：请用单元格或实验，由引擎来画图"]);
                 self.skip_to(TagEnd::Image);
             }
-            Event::Html(_) | Event::InlineHtml(_) => {
-                self.report(at, "raw HTML is not allowed in a lesson")
-            }
-            _ => self.report(at, "this kind of Markdown is not allowed in a lesson"),
+            Event::Html(_) | Event::InlineHtml(_) => self.report(
+                at,
+                [
+                    "raw HTML is not allowed in a lesson",
+                    "这里不能使用 HTML；要显示尖括号，请把它放在反引号里",
+                ],
+            ),
+            _ => self.report(
+                at,
+                [
+                    "this kind of Markdown is not allowed in a lesson",
+                    "这里不支持这种 Markdown",
+                ],
+            ),
         }
     }
 }

@@ -8,7 +8,10 @@ use crate::{Lang, Sentence, say};
 
 impl Slider {
     /// Reads `load {50..99}%`. Its label is empty.
-    pub(crate) fn of_pattern(pattern: &str) -> Result<Slider, Sentence> {
+    ///
+    /// # Errors
+    /// It has no valid list of values in braces.
+    pub fn of_pattern(pattern: &str) -> Result<Slider, Sentence> {
         let parts = pattern
             .match_indices('{')
             .find(|(at, _)| !pattern[*at..].starts_with(ANY))
@@ -37,7 +40,8 @@ impl Slider {
     }
 
     /// The text that [`Slider::of_pattern`] reads.
-    pub(crate) fn pattern(&self) -> String {
+    #[must_use]
+    pub fn pattern(&self) -> String {
         let list = match as_range(&self.values) {
             Some([first, last, 1]) => format!("{first}..{last}"),
             Some([first, last, step]) => format!("{first}..{last}..{step}"),
