@@ -25,6 +25,7 @@ mod links;
 mod playground_goals;
 mod practice;
 mod reader;
+mod revision;
 mod routing;
 mod slots;
 mod time;

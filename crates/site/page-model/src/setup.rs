@@ -11,7 +11,7 @@ pub const SLICE_MS: f64 = 8.0;
 pub const INTERACTION: &str = "interaction";
 
 /// What the lesson, its world and its stage declare.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Setup {
     /// What the lesson's blocks ask the stage to show.
     pub staging: Staging,

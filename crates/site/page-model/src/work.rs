@@ -33,6 +33,11 @@ pub trait Disk {
     /// Removes a key and its text.
     fn remove(&self, key: &str);
 
+    /// Every key that has a text.
+    fn keys(&self) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Stores a line that carries a file outside the entries, and returns its ID, which has only digits.
     fn shelve(&self, _line: &str) -> Option<String> {
         None

@@ -47,6 +47,16 @@ impl Session {
         Some((predict.id.clone(), thing.clone()))
     }
 
+    /// Skips every question, so that none veils the text or pauses the run.
+    pub(crate) fn skip_questions(&mut self) {
+        let state = &mut self.page_state;
+        for block in &state.lesson.blocks {
+            if let Block::Predict(question) = block {
+                state.playback.skipped.push(question.id.clone());
+            }
+        }
+    }
+
     /// The predictions that the learner has never answered, has not skipped, and has not run past.
     pub fn awaited_questions(&self) -> Vec<&str> {
         let page_state = &self.page_state;
