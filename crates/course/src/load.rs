@@ -8,10 +8,12 @@ use std::path::Path;
 use std::sync::Arc;
 
 use labs::worlds::{self, Task};
-use lesson::{Book, CourseInfo, Diagnostic, Lesson, Summary, World};
+use lesson::format::front_value;
+use lesson::format::notebook::{Notebook, NotebookWorld, unknown_world};
+use lesson::{Book, CourseInfo, Diagnostic, Glossary, Lesson, Summary, World};
 use web::prerender::offline::short_hash;
 
-use crate::source::at;
+use crate::source::{at, line_of};
 use crate::{CONFIG_FILE, Config};
 
 mod folder;
@@ -90,6 +92,49 @@ impl Course {
             sources: Arc::new(built_in.clone()),
             images: Arc::default(),
             sources_hash: hash(&[built_in], ""),
+        })
+    }
+
+    /// One notebook, as its readers have answered it on Lockstep's own site.
+    ///
+    /// # Errors
+    /// If a block has an error. A challenge may then be missing, or start elsewhere than its author meant.
+    pub fn of_notebook(text: &str, file: &str) -> Result<Course, Vec<Diagnostic>> {
+        let named = front_value(text, "world").unwrap_or_default();
+        let Some((world_type, language)) = worlds::world_type(&named).zip(worlds::language(&named))
+        else {
+            let message = match named.as_str() {
+                "" => "this is no notebook: its front matter has no `world:`".to_owned(),
+                named => unknown_world(named, &worlds::NAMES).to_string(),
+            };
+            return Err(vec![at(file, line_of("world:", text), message)]);
+        };
+        let names = &worlds::NAMES;
+        let world = NotebookWorld {
+            world_type,
+            language,
+            names,
+        };
+        let Notebook {
+            lesson, problems, ..
+        } = Notebook::read_file(text, file, world).map_err(|it| vec![it])?;
+        if !problems.is_empty() {
+            return Err(problems);
+        }
+        let book = Book {
+            summary: Summary::default(),
+            glossary: Glossary::default(),
+            lessons: vec![[lesson.clone(), lesson]],
+            retired: Vec::new(),
+        };
+        Ok(Course {
+            config: None,
+            book: Arc::new(book),
+            warnings: Vec::new(),
+            texts: Arc::default(),
+            sources: Arc::default(),
+            images: Arc::default(),
+            sources_hash: hash(&[], text),
         })
     }
 

@@ -19,9 +19,9 @@ use crate::terminal::say;
 pub(crate) struct Args {
     /// The folder with the exported work, which may be in subfolders
     dir: PathBuf,
-    /// The course's folder [default: the course in or above the current folder, or else Lockstep's own lessons]
+    /// The course's folder, or a notebook's file [default: the course in or above the current folder, or else Lockstep's own lessons]
     course: Option<PathBuf>,
-    /// The course's folder, as an option
+    /// The same, as an option
     #[arg(long = "course", value_name = "COURSE", conflicts_with = "course")]
     course_option: Option<PathBuf>,
     /// The CSV file to write
@@ -71,6 +71,15 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
 
 /// The course to grade against, and its description for the summary.
 fn load(given: Option<PathBuf>) -> Result<(Course, String)> {
+    if let Some(file) = given
+        .as_ref()
+        .filter(|it| it.is_file() && it.extension().is_none_or(|it| it != "toml"))
+    {
+        return Ok((
+            load_notebook(file)?,
+            format!("the notebook `{}`", file.display()),
+        ));
+    }
     let folder = match given {
         Some(given) => Some(Folder::find(Some(given))?),
         None => Folder::find(None).ok(),
@@ -82,6 +91,31 @@ fn load(given: Option<PathBuf>) -> Result<(Course, String)> {
     let course = Course::built_in(&embedded::lessons());
     let course = course.map_err(|errors| anyhow!("the built-in lessons are broken: {errors:?}"))?;
     Ok((course, "Lockstep's own lessons".to_owned()))
+}
+
+fn load_notebook(file: &Path) -> Result<Course> {
+    let name = file.display().to_string();
+    let mut bytes = Vec::new();
+    File::open(file)
+        .and_then(|it| {
+            it.take(notebook::FILE_MAX as u64 + 1)
+                .read_to_end(&mut bytes)
+        })
+        .with_context(|| format!("could not read `{name}`"))?;
+    ensure!(
+        bytes.len() <= notebook::FILE_MAX,
+        "{name}: {}",
+        notebook::too_large()
+    );
+    let text = lesson::text::read(&bytes)
+        .map_err(|line| anyhow!("{name}: {}", lesson::text::refusal(line)))?;
+    Course::of_notebook(&text, &name).map_err(|errors| {
+        let errors = Vec::from_iter(errors.iter().map(ToString::to_string));
+        anyhow!(
+            "the notebook has errors, so nothing was graded\n{}",
+            errors.join("\n")
+        )
+    })
 }
 
 /// Refuses to write over anything but an earlier table, or an empty file that is not among the students'.

@@ -1,10 +1,13 @@
-//! `lockstep new`: creates a course with one lesson, from the files in template/.
+//! `lockstep new`: creates a course with one lesson, from the files in template/ or from one of ours.
 
+use crate::embedded;
 use crate::folder::shell_word;
 use crate::terminal::say;
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use course::{CONFIG_FILE, LESSONS_FOLDER};
 use folders::{is_from_file_manager, list_without};
+use lesson::Lesson;
+use notebook::copy;
 use std::fs;
 use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
@@ -21,6 +24,9 @@ pub(crate) struct Args {
     /// The course's title [default: the folder's name]
     #[arg(long, value_parser = clap::builder::NonEmptyStringValueParser::new())]
     title: Option<String>,
+    /// Start from a copy of one of Lockstep's lessons, such as new-leader
+    #[arg(long, value_name = "LESSON")]
+    from: Option<String>,
 }
 
 pub(crate) fn run(args: Args) -> Result<ExitCode> {
@@ -30,17 +36,22 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
         "`{}` already exists and is not an empty folder",
         dir.display()
     );
+    let has = |lang| args.lang.iter().any(|it| it == lang);
+    let (languages, template): (&str, &[(&str, &str)]) = match (has("en"), has("zh")) {
+        (true, false) => (r#"["en"]"#, &[("en", ENGLISH)]),
+        (true, true) => (r#"["en", "zh"]"#, &[("en", ENGLISH), ("zh", TRANSLATION)]),
+        (false, _) => (r#"["zh"]"#, &[("zh", CHINESE)]),
+    };
+    let id = args.from.as_deref().map_or("first", lesson_id);
+    let mut lessons = Vec::from_iter(template.iter().map(|&(lang, text)| (lang, text.to_owned())));
+    if args.from.is_some() {
+        copy_lesson(id, &mut lessons)?;
+    }
     let could_not_create = |path: &Path| format!("could not create `{}`", path.display());
     fs::create_dir_all(dir).with_context(|| could_not_create(dir))?;
     let absolute = dir.canonicalize()?;
     let name = absolute.file_name().unwrap_or_default().to_string_lossy();
 
-    let has = |lang| args.lang.iter().any(|it| it == lang);
-    let (languages, lessons): (&str, &[(&str, &str)]) = match (has("en"), has("zh")) {
-        (true, false) => (r#"["en"]"#, &[("en", ENGLISH)]),
-        (true, true) => (r#"["en", "zh"]"#, &[("en", ENGLISH), ("zh", TRANSLATION)]),
-        (false, _) => (r#"["zh"]"#, &[("zh", CHINESE)]),
-    };
     let config = include_str!("../template/lockstep.toml")
         .replace("{languages}", languages)
         .replace("{id}", &unique_id(&name))
@@ -49,8 +60,8 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
         (CONFIG_FILE.to_owned(), config.as_str()),
         (".gitignore".to_owned(), "/dist\n"),
     ];
-    for (lang, text) in lessons {
-        files.push((format!("{LESSONS_FOLDER}/first/{lang}.md"), text));
+    for (lang, text) in &lessons {
+        files.push((format!("{LESSONS_FOLDER}/{id}/{lang}.md"), text));
     }
     for (path, text) in files {
         let file = dir.join(path);
@@ -63,11 +74,38 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
         dir.display(),
         shell_word(dir),
         dir.join(LESSONS_FOLDER)
-            .join("first")
+            .join(id)
             .join(format!("{}.md", lessons[0].0))
             .display()
     ));
     Ok(ExitCode::SUCCESS)
+}
+
+/// A lesson's id, given that or the address of its page.
+fn lesson_id(named: &str) -> &str {
+    let path = named.split(['#', '?']).next().unwrap_or(named);
+    path.trim_end_matches('/')
+        .rsplit('/')
+        .next()
+        .unwrap_or(named)
+}
+
+/// Replaces the text of each language's file with that of one of our lessons. The first file has the cells.
+fn copy_lesson(id: &str, files: &mut [(&str, String)]) -> Result<()> {
+    let ours = embedded::lessons();
+    let [english, chinese] = ["en", "zh"].map(|lang| ours.get(&format!("{id}/{lang}.md")));
+    let (english, chinese) = english.zip(chinese).with_context(|| {
+        format!("Lockstep has no lesson `{id}`; a lesson's id is the last part of its address, such as `new-leader`")
+    })?;
+    let lesson = Lesson::parse(english, id)
+        .map_err(|errors| anyhow!("the built-in lesson is broken: {errors:?}"))?;
+    let (main, translations) = files.split_first_mut().expect("a course has a language");
+    let prose = (main.0 == "zh").then_some(chinese.as_str());
+    main.1 = copy::of_lesson(&lesson, english, prose).file(&lesson);
+    for (_, text) in translations {
+        *text = copy::of_translation(chinese).text();
+    }
+    Ok(())
 }
 
 const ENGLISH: &str = include_str!("../template/en.md");

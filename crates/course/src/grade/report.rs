@@ -97,9 +97,12 @@ pub enum Mark {
 }
 
 impl Column {
-    /// Its heading: `lesson/challenge`.
+    /// Its heading: `lesson/challenge`. A notebook's ID would tell a teacher nothing.
     #[must_use]
     pub fn name(&self) -> String {
+        if self.lesson.starts_with(lesson::format::notebook::ID_PREFIX) {
+            return self.challenge.clone();
+        }
         format!("{}/{}", self.lesson, self.challenge)
     }
 }

@@ -5,6 +5,7 @@ mod compat;
 mod exercise;
 mod experiment;
 mod hints;
+mod notebooks;
 mod raft;
 mod shuffle;
 

@@ -12,6 +12,7 @@ use tempfile::TempDir;
 mod build;
 mod images;
 mod load;
+mod notebooks;
 mod pages;
 mod print;
 mod publishing;
