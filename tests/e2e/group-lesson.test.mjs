@@ -13,6 +13,7 @@ import './handles.test.mjs';
 import './ids.test.mjs';
 import './lesson.test.mjs';
 import './links.test.mjs';
+import './notebook.test.mjs';
 import './opening.test.mjs';
 import './paste.test.mjs';
 import './player.test.mjs';

@@ -39,6 +39,7 @@ test('the export carries every key of the storage that the page does not make ag
     answers: '"1 first-right between old"',
     notes: '[{"id":"a","text":"mine"}]',
     progress: '{"done":false,"steps_done":1,"steps":9}',
+    'notebook-versions': '[{"saved":1,"text":"mine"}]',
     theme: '"dark"',
     lang: '"en"',
   };

@@ -133,6 +133,8 @@ fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
             "review/index.html",
             "practice/index.html",
             "play/index.html",
+            "notebooks/index.html",
+            "notebooks/open/index.html",
         ]
         .contains(&path)
             || path.starts_with("algorithms/")

@@ -15,6 +15,7 @@
 //! | `/review/`, `/practice/`, `/practice/<world>/` | what is due, the kinds of practice, and a generated case |
 //! | `/lab/`, `/lab/<name>/` | the list of tools, and a laboratory |
 //! | `/play/`, `/play/<world>/`, `/play/<world>/reference/` | the list of playgrounds, a playground and its command reference |
+//! | `/notebooks/`, `/notebooks/open/`, `/notebooks/<world>/` | your notebooks, one on another host, and the page on which you read or write one |
 //! | `/glossary/` | the glossary |
 //! | `/print/?track=<id>`, `/offline/` | a track as one document, and "Save for offline"; neither has WebAssembly or a variant |
 //!

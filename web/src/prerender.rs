@@ -120,7 +120,7 @@ impl Site {
             let mut files = self.crawler_files().into_iter();
             return files.find_map(|(known, content)| (known == path).then_some(content));
         }
-        if path.ends_with(".svg") || path.ends_with(".json") {
+        if [".svg", ".json", ".md"].iter().any(|it| path.ends_with(it)) {
             let (_, planned) = self.posters().find(|(known, _)| known == path)?;
             return self.draw_poster(planned);
         }

@@ -8,7 +8,7 @@ import { getLarge } from './large.js';
 export const saveOpenLesson = () => dispatchEvent(new Event('lockstep-leaving', { cancelable: true }));
 
 /** The entries that go into the file as they are, unless they are part of a lesson's work. */
-const OTHER_ENTRY = /^(?:track|last|(?:before|aside|view|progress|typed|former-notes|unread-notes|unread-work|followed)\..+)$/;
+const OTHER_ENTRY = /^(?:track|last|(?:before|aside|view|progress|typed|former-notes|unread-notes|unread-work|followed|notebook|notebook-versions)\..+)$/;
 const PREFERENCES = ['theme', 'lang', 'slash', 'reading', 'still'];
 /** In JSON, the two lines that stand for an imported file: see crates/site/page-model/src/work/files.rs. */
 const SHELVED_FILE = /# shelved (\d+)\\n[^\\"]*/g;

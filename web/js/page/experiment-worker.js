@@ -1,4 +1,4 @@
-// Runs the page's own program in a worker, for an experiment. The worker gets the modules that the page
+// Runs the page's own program in a worker, for an experiment or a notebook's check. The worker gets the modules that the page
 // has compiled, so it downloads none of them again. `lesson_page::experiment` has both ends of the conversation.
 //
 // The build puts this file before every script that needs a document.
@@ -9,6 +9,7 @@
 let compiledParts = new Map();
 /** In a worker, the files that it may load. @type {PartFile[]} */
 let workerFiles = [];
+let servingPart = '';
 
 /** @type {(file: PartFile, download: (href: string, integrity: string) => Promise<WebAssembly.Module>) => Promise<WebAssembly.Module>} */
 export async function compiledPart({ href, integrity }, download) {
@@ -25,20 +26,25 @@ export const optionalFile = (name) => (self.document
 /** In a worker, the world that it runs. */
 export const workerWorld = () => (self.document ? undefined : self.name);
 
-/** @type {(world: string, program: WebAssembly.Module) => Worker} */
-export function startExperimentWorker(world, program) {
+/** In a worker, the optional part that serves the page. */
+export const workerPart = () => servingPart;
+
+/** @type {(world: string, program: WebAssembly.Module, part: string) => Worker} */
+export function startExperimentWorker(world, program, part) {
   const linksOf = (/** @type {string} */ selector) => [.../** @type {NodeListOf<HTMLLinkElement>} */ (document.querySelectorAll(selector))];
   const ofOther = linksOf(`link[rel=world-part][data-world=${world}]`);
-  const links = ofOther.length ? ofOther : linksOf('link[rel=part], link[rel=optional-part]');
+  // The last of these is the page's own world.
+  const main = linksOf('link[rel=part]:not([data-part])').slice(0, ofOther.length ? -1 : undefined);
+  const links = [...main, ...ofOther, ...linksOf('link[rel=part][data-part], link[rel=optional-part]')];
   const files = links.map(({ href, integrity, dataset }) => ({ href, integrity, part: dataset.part }));
   const worker = new Worker(import.meta.url, { type: 'module', name: world });
-  worker.postMessage({ program, files, compiled: compiledParts });
+  worker.postMessage({ program, files, part, compiled: compiledParts });
   return worker;
 }
 
 /** In a worker, waits for the page's program. Gives that, and the files that it starts with. */
 export async function receiveProgram() {
   const { data } = await new Promise((received) => addEventListener('message', received, { once: true }));
-  [compiledParts, workerFiles] = [data.compiled, data.files];
+  [compiledParts, workerFiles, servingPart] = [data.compiled, data.files, data.part];
   return { program: data.program, files: workerFiles.filter((file) => !file.part) };
 }

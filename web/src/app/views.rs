@@ -16,6 +16,8 @@ use crate::page::SiteContent;
 use crate::site::algorithm::AlgorithmPage;
 use crate::site::curriculum::CurriculumPage;
 use crate::site::home::HomeView;
+use crate::site::notebooks::NotebooksPage;
+use crate::site::notebooks::address::AddressPage;
 use crate::site::play::PlayPage;
 use crate::site::practice::PracticePage;
 use crate::site::reference::ReferenceView;
@@ -52,6 +54,8 @@ pub(crate) fn site(page: &Page, content: &SiteContent) -> Html {
             html! { <ReviewPage page={page.clone()} catalogue={catalogue.clone()} /> }
         }
         SiteContent::Practice => html! { <PracticePage page={page.clone()} /> },
+        SiteContent::Notebooks => html! { <NotebooksPage page={page.clone()} /> },
+        SiteContent::NotebookAddress => html! { <AddressPage page={page.clone()} /> },
         SiteContent::Glossary(terms) => glossary::view(page, terms),
         SiteContent::Reference(manual) => {
             html! { <ReferenceView page={page.clone()} manual={manual.clone()} /> }

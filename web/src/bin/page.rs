@@ -155,6 +155,7 @@ mod parts {
             interaction => shell::link_interaction,
             export => shell::lesson_page::link_export,
             experiment => shell::lesson_page::link_experiment,
+            notebook => shell::lesson_page::link_notebook,
             playground => shell::lesson_page::link_playground,
             judge => web::lesson_page::link_judge,
             exercise => web::lesson_page::link_exercise,

@@ -6,12 +6,13 @@ use lesson::{Glossary, Lang, Lesson, Summary, World as _};
 use serde::{Deserialize, Serialize};
 use shell::{
     ALGORITHM_PATHS, ById, Crumb, PLAY_PATH, PLAY_TITLE, Page, Route, Starter, laboratories_title,
-    path_of, practice,
+    notebooks, path_of, practice,
 };
 
 use crate::lab::clients::Snippet;
 use crate::lab::load::state::Results;
 use crate::site::algorithm::Overview;
+use crate::site::notebooks::address;
 use crate::site::play::Playgrounds;
 use crate::site::reference::Manual;
 use crate::site::review::Catalogue;
@@ -55,6 +56,8 @@ pub(crate) enum SiteContent {
     Practice,
     Play(Rc<Playgrounds>),
     Algorithm(Rc<Overview>),
+    Notebooks,
+    NotebookAddress,
 }
 
 /// The pages that the shell renders on a world's stage.
@@ -97,9 +100,18 @@ impl PageData {
                 ..Crumb::default()
             })
         };
+        let below_notebooks = |name: &str| {
+            Some(Crumb {
+                section: (*lang.of(&notebooks::TITLE)).to_owned(),
+                section_path: Some(notebooks::PATH.to_owned()),
+                name: name.to_owned(),
+            })
+        };
         match &self.content {
             Content::Site(site) => match site {
                 SiteContent::Home(_) | SiteContent::NotFound => None,
+                SiteContent::Notebooks => top_level(lang.of::<&str>(&notebooks::TITLE)),
+                SiteContent::NotebookAddress => below_notebooks(lang.of::<&str>(&address::TITLE)),
                 SiteContent::Curriculum => top_level(lang.of::<&str>(&curriculum::TITLE)),
                 SiteContent::Review(_) => top_level(lang.of::<&str>(&review::TITLE)),
                 SiteContent::Practice => top_level(lang.of::<&str>(&practice::TITLE)),
@@ -116,6 +128,9 @@ impl PageData {
             Content::Stage(stage) => match stage {
                 StageContent::Lesson(lesson) if lesson.id.starts_with(practice::PATH) => {
                     top_level(&lesson.title)
+                }
+                StageContent::Lesson(lesson) if notebooks::is_placeholder(lesson) => {
+                    below_notebooks(&lesson.title)
                 }
                 StageContent::Lesson(lesson) => Crumb::of_lesson(&lesson.id, &self.summary, lang),
                 StageContent::Playground { lesson, .. } if lesson.is_blank() => {
@@ -148,6 +163,8 @@ impl Content {
                 SiteContent::Curriculum => super::CURRICULUM_PATH,
                 SiteContent::Review(_) => super::REVIEW_PATH,
                 SiteContent::Practice => practice::PATH,
+                SiteContent::Notebooks => notebooks::PATH,
+                SiteContent::NotebookAddress => notebooks::OPEN_PATH,
                 SiteContent::Play(_) => PLAY_PATH,
                 SiteContent::Algorithm(overview) => ALGORITHM_PATHS[overview.index],
                 SiteContent::Glossary(_) => super::GLOSSARY_PATH,

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::{Lang, Summary};
-use shell::{practice, taught_by};
+use shell::{notebooks, practice, taught_by, titled};
 
 use super::{PlannedPage, Site, renderer};
 use crate::lab::load::state::Results;
@@ -30,6 +30,14 @@ impl Site {
                 let (world, name) = (practice::KINDS[2 * subject].world, six::name(subject, lang));
                 Content::Stage(StageContent::Lesson(Rc::new(practice::placeholder(
                     world, name, lang,
+                ))))
+            }
+            PlannedPage::Notebooks => Content::Site(SiteContent::Notebooks),
+            PlannedPage::NotebookAddress => Content::Site(SiteContent::NotebookAddress),
+            PlannedPage::Notebook(world) => {
+                let title = titled(&reference::reference(world), lang, ["notebook", "笔记本"]);
+                Content::Stage(StageContent::Lesson(Rc::new(notebooks::placeholder(
+                    world, title, lang,
                 ))))
             }
             PlannedPage::Glossary => {
@@ -106,7 +114,9 @@ impl Site {
             PlannedPage::Home | PlannedPage::Curriculum => with_playgrounds(&self.book.summary),
             PlannedPage::Algorithm(index) => self.summary_of_algorithm(index),
             PlannedPage::Laboratories if self.summary.course.is_none() => self.summary.clone(),
-            PlannedPage::Laboratories | PlannedPage::Play => with_playgrounds(&self.summary),
+            PlannedPage::Laboratories | PlannedPage::Play | PlannedPage::Notebooks => {
+                with_playgrounds(&self.summary)
+            }
             _ => self.summary.clone(),
         }
     }

@@ -13,6 +13,7 @@ use crate::page::data_block::DataBlock;
 use crate::page::{Assets, Content, PageData, SiteContent, StageContent, lesson_path};
 use crate::page_data;
 use crate::site::footer::OFFLINE_PATH;
+use crate::site::notebooks::kit::kit;
 use crate::site::tracks::PRINT_PATH;
 use crate::stages::Visitor;
 
@@ -24,15 +25,25 @@ impl Site {
             }
             _ => Staging::default(),
         };
-        let document = Document {
+        let mut document = Document {
             title: head::title(&data),
             description: head::description(&data),
             worker: head::worker(&data.content),
             successions: self.successions(&data.content),
             stills: self.stills(&data.content),
             has_sandbox: matches!(data.content, Content::ShuffleLaboratory),
+            kit: self.kit(&data),
+            fetches_elsewhere: matches!(data.content, Content::Site(SiteContent::NotebookAddress)),
             ..document(&data, &self.template.assets, staging)
         };
+        if document.kit.is_some() {
+            // A notebook's experiments may use any world.
+            let worlds = &mut document.experiment_worlds;
+            let others = labs::worlds::NAMES
+                .into_iter()
+                .filter(|it| *it != document.part);
+            worlds.extend(others.map(str::to_owned));
+        }
         let page = data.for_shell();
         let block = page_data::write(&DataBlock::from(data));
         let html = self.template.render(&page, &document, &block);
@@ -59,6 +70,14 @@ impl Site {
         let indexing = self.indexing(planned);
         self.publishing
             .finish(html, &page, &document, indexing, &self.template.files)
+    }
+
+    fn kit(&self, data: &PageData) -> Option<notebook::examples::Kit> {
+        let Content::Stage(stage) = &data.content else {
+            return None;
+        };
+        let lesson = stage.lesson();
+        shell::notebooks::is_placeholder(lesson).then(|| kit(&lesson.world, &self.book, data.lang))
     }
 
     /// The path of a lesson's printed pictures. Only a lesson of a track has them.

@@ -1,8 +1,9 @@
 //! The `<head>` of a page: its title and description, and the files that only some pages load.
 
-use shell::{PLAY_TITLE, laboratories_title, practice, site_name};
+use shell::{PLAY_TITLE, laboratories_title, notebooks, practice, site_name};
 
 use crate::page::{Content, PageData, SiteContent, StageContent};
+use crate::site::notebooks::address;
 use crate::site::{curriculum, laboratories, play, review, six};
 
 /// The description of the list of tools.
@@ -24,6 +25,8 @@ pub(super) fn styles(page: &PageData) -> &'static [&'static str] {
             | SiteContent::Review(_)
             | SiteContent::Play(_)
             | SiteContent::Algorithm(_)
+            | SiteContent::Notebooks
+            | SiteContent::NotebookAddress
             | SiteContent::Practice => &["style", "home_style"],
             SiteContent::Reference(_) => &["style", "playground_style"],
             SiteContent::Glossary(_) | SiteContent::Laboratories | SiteContent::NotFound => {
@@ -53,7 +56,11 @@ pub(super) fn runs_go(lesson: &lesson::Lesson) -> bool {
 /// The worker that only this page starts.
 pub(super) fn worker(content: &Content) -> Option<&'static str> {
     match content {
-        Content::Stage(stage) if runs_go(stage.lesson()) => Some("raft_worker"),
+        Content::Stage(stage)
+            if runs_go(stage.lesson()) || notebooks::is_placeholder(stage.lesson()) =>
+        {
+            Some("raft_worker")
+        }
         Content::Stage(stage) => stage.tries_every_order().then_some("orders_worker"),
         Content::ShuffleLaboratory | Content::RaftLaboratory => Some("raft_worker"),
         Content::HistoryLaboratory => Some("history_worker"),
@@ -78,6 +85,8 @@ pub(super) fn title(page: &PageData) -> String {
             SiteContent::Curriculum => *lang.of(&curriculum::TITLE),
             SiteContent::Review(_) => *lang.of(&review::TITLE),
             SiteContent::Practice => *lang.of(&practice::TITLE),
+            SiteContent::Notebooks => *lang.of(&notebooks::TITLE),
+            SiteContent::NotebookAddress => *lang.of(&address::TITLE),
             SiteContent::Play(_) => *lang.of(&PLAY_TITLE),
             SiteContent::Algorithm(overview) => *lang.of(&ALGORITHM_TITLES[overview.index]),
             SiteContent::Glossary(_) => lang.say("Glossary", "术语表"),
@@ -168,6 +177,11 @@ pub(super) fn description(page: &PageData) -> String {
             SiteContent::Curriculum => *lang.of(&curriculum::ABOUT),
             SiteContent::Review(_) => *lang.of(&review::ABOUT),
             SiteContent::Practice => *lang.of(&practice::ABOUT),
+            SiteContent::Notebooks => *lang.of(&notebooks::ABOUT),
+            SiteContent::NotebookAddress => lang.say(
+                "Read a Lockstep notebook that is stored in a gist, on GitHub or on another host.",
+                "阅读存放在 gist、GitHub 或其他网站上的 Lockstep 笔记本。",
+            ),
             SiteContent::Reference(_) => of_reference,
             SiteContent::Laboratories => of_course.unwrap_or(*lang.of(&TOOLS_ABOUT)),
         },

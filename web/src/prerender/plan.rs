@@ -1,7 +1,7 @@
 //! Which pages a site has, and the file of each.
 
 use lesson::Lang;
-use shell::{ALGORITHM_PATHS, PLAY_PATH, practice};
+use shell::{ALGORITHM_PATHS, PLAY_PATH, notebooks, practice};
 
 use super::Site;
 use super::publishing::Indexing;
@@ -18,6 +18,10 @@ pub(super) enum PlannedPage {
     Review,
     Practice,
     Play,
+    Notebooks,
+    NotebookAddress,
+    /// By the name of its world.
+    Notebook(&'static str),
     /// By its index.
     Algorithm(usize),
     /// The cases of a core subject, by its index.
@@ -65,7 +69,10 @@ impl Site {
                 ClientLaboratory,
                 Practice,
                 Play,
+                Notebooks,
+                NotebookAddress,
             ]);
+            planned.extend(labs::worlds::NAMES.map(Notebook));
             planned.extend((0..ALGORITHM_PATHS.len()).map(Algorithm));
             planned.extend((0..practice::KINDS.chunks(2).len()).map(Cases));
         }
@@ -87,7 +94,10 @@ impl Site {
     pub(super) fn indexing(&self, planned: PlannedPage) -> Indexing {
         match planned {
             PlannedPage::NotFound => Indexing::NotFound,
-            PlannedPage::Print | PlannedPage::Offline | PlannedPage::Cases(_) => Indexing::Unlisted,
+            PlannedPage::Print
+            | PlannedPage::Offline
+            | PlannedPage::Cases(_)
+            | PlannedPage::Notebook(_) => Indexing::Unlisted,
             PlannedPage::Lesson(position) if position >= self.book.lessons.len() => {
                 Indexing::Unlisted
             }
@@ -112,6 +122,9 @@ impl Site {
             PlannedPage::Curriculum => page::CURRICULUM_PATH.to_owned(),
             PlannedPage::Review => page::REVIEW_PATH.to_owned(),
             PlannedPage::Practice => practice::PATH.to_owned(),
+            PlannedPage::Notebooks => notebooks::PATH.to_owned(),
+            PlannedPage::NotebookAddress => notebooks::OPEN_PATH.to_owned(),
+            PlannedPage::Notebook(world) => notebooks::path_of(world),
             PlannedPage::Play => PLAY_PATH.to_owned(),
             PlannedPage::Algorithm(index) => ALGORITHM_PATHS[index].to_owned(),
             PlannedPage::Cases(subject) => practice::KINDS[2 * subject].page(),

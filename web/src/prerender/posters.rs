@@ -1,7 +1,7 @@
-//! The pictures that are files of their own: thumbnails, cards, examples, and cells for paper. The lists of metrics go with them.
+//! The pictures that are files of their own: thumbnails, cards, examples, and cells for paper. The lists of metrics and the copies of lessons go with them.
 
 use lesson::{Lang, Lesson};
-use shell::{example_path, has_thumbnail, metrics_file, metrics_path};
+use shell::{example_path, has_thumbnail, metrics_file, metrics_path, notebooks};
 
 use super::{PlannedPage, Site, print, renderer};
 use crate::page;
@@ -19,6 +19,8 @@ pub(super) enum PlannedPoster<'a> {
     Cells(&'a Lesson),
     /// Not a picture, but the list of a world's metrics, which experiments fetch.
     Metrics(&'static str),
+    /// Nor is this: a lesson as the notebook that **Edit a copy** opens.
+    Copy(&'a Lesson, Lang),
 }
 
 impl Site {
@@ -61,7 +63,20 @@ impl Site {
         let lists = reference::worlds_of(&self.book)
             .into_iter()
             .map(|world| (metrics_path(world), PlannedPoster::Metrics(world)));
+        let copied = self
+            .lessons()
+            .filter(|[it, _]| self.summary.course.is_none() && !it.laboratory);
+        let copies = copied.flat_map(move |[lesson, _]| {
+            Lang::ALL.map(|lang| {
+                let language = page::language_folder(&self.summary, lang);
+                (
+                    language.to_owned() + notebooks::copy_path(&lesson.id).as_str(),
+                    PlannedPoster::Copy(lesson, lang),
+                )
+            })
+        });
         thumbnails
+            .chain(copies)
             .chain(lists)
             .chain(examples)
             .chain(cards.flatten())
@@ -73,7 +88,11 @@ impl Site {
         use PlannedPoster::*;
         match poster {
             Example(world, _) | Metrics(world) => page == PlannedPage::Playground(world),
-            Thumbnail(lesson) | Card(lesson, ..) | CardFilm(lesson, ..) | Cells(lesson) => {
+            Thumbnail(lesson)
+            | Card(lesson, ..)
+            | CardFilm(lesson, ..)
+            | Cells(lesson)
+            | Copy(lesson, _) => {
                 let PlannedPage::Lesson(position) = page else {
                     return false;
                 };
@@ -99,6 +118,18 @@ impl Site {
                 &self.staging(lesson),
                 &self.languages(),
             ),
+            PlannedPoster::Copy(lesson, lang) => {
+                let translation = self
+                    .sources
+                    .get(&format!("{}/zh.md", lesson.id))
+                    .filter(|_| lang == Lang::Zh);
+                notebook::copy::of_lesson(
+                    lesson,
+                    self.sources.get(&lesson.file)?,
+                    translation.map(String::as_str),
+                )
+                .text()
+            }
             PlannedPoster::Metrics(world) => metrics_file(&super::metrics(world)),
             PlannedPoster::Example(world, lang) => {
                 (renderer(world)?.example)(&reference::blank(world, lang), lang)

@@ -30,7 +30,7 @@ pub(crate) fn section(curriculum: &Summary, lang: Lang, changed: &Callback<()>) 
 }
 
 /// The id and title of every page that saves work: lessons, the etcd laboratory and playgrounds.
-fn pages(curriculum: &Summary, lang: Lang) -> Vec<(String, String)> {
+pub(super) fn pages(curriculum: &Summary, lang: Lang) -> Vec<(String, String)> {
     let titled = |id: &str| Some((id.to_owned(), lang.of(curriculum.title_of(id)?).clone()));
     let etcd = (
         "etcd".to_owned(),

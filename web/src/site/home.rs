@@ -12,7 +12,7 @@ use super::all_work::WorkView;
 use super::learner::{Learner, use_learner};
 use super::raft_demo::RaftDemo;
 use super::swatch::Swatch;
-use super::{curriculum, footer, notes, six, tools, track, tracks};
+use super::{curriculum, footer, notebooks, notes, six, tools, track, tracks};
 use crate::components::ProgressState;
 use crate::page::{CURRICULUM_PATH, REVIEW_PATH, lesson_path};
 use crate::strings::plural;
@@ -49,6 +49,7 @@ pub(crate) fn HomeView(HomeViewProps { page, swatches }: &HomeViewProps) -> Html
                     { six::next_steps(page) }
                     { tracks::view(page, &learner, &choose) }
                     { tools::row(page) }
+                    { notebooks::invitation(page) }
                     { all_lessons(page) }
                 }
                 { notes::section(page, &learner) }

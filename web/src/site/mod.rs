@@ -26,6 +26,7 @@ pub(crate) mod curriculum;
 mod goals;
 mod interview;
 mod learner;
+pub mod notebooks;
 mod notes;
 pub(crate) mod play;
 pub(crate) mod practice;

@@ -89,8 +89,7 @@ pub fn unknown_metric(world: &str, metric: &str) -> String {
 
 /// The error for a world that does not exist.
 pub(crate) fn unknown_world(world: &str) -> String {
-    let names = NAMES.join(", ");
-    format!("there is no world `{world}`; expected one of {names}")
+    lesson::format::notebook::unknown_world(world, &NAMES).to_string()
 }
 
 /// The metrics of a world whose names are most like that of `unknown`, the nearest first.

@@ -72,6 +72,12 @@ pub(crate) fn exact_parameter<'a>(query: &'a str, key: &str) -> Option<&'a str> 
     pairs.find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
 }
 
+/// A link of this page as a whole address.
+pub(crate) fn absolute(link: &str) -> String {
+    let here = gloo::utils::window().location().href().unwrap_or_default();
+    web_sys::Url::new_with_base(link, &here).map_or(here, |it| it.href())
+}
+
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;

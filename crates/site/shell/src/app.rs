@@ -46,3 +46,11 @@ pub fn lesson_app(props: &LessonProps) -> Html {
         </>
     }
 }
+
+/// Replaces the pre-rendered page.
+pub(crate) fn render(props: LessonProps) {
+    #[cfg(all(target_arch = "wasm32", feature = "csr"))]
+    browser::Start::RENDER.run(props);
+    #[cfg(not(all(target_arch = "wasm32", feature = "csr")))]
+    unreachable!("only a browser opens {}", props.page.path());
+}

@@ -20,3 +20,21 @@ pub fn is_embedded() -> bool {
 pub(crate) fn is_review() -> bool {
     gloo::utils::document_element().has_attribute("data-review")
 }
+
+/// Whether this page has a notebook that you are writing. Only its text is saved then, and no answer or run.
+pub(crate) fn is_writing() -> bool {
+    gloo::utils::document_element().has_attribute("data-writing")
+}
+
+/// Marks such a page. An author needs no veil over the answers either.
+pub(crate) fn start_writing() {
+    for name in ["data-writing", "data-reading"] {
+        let root = gloo::utils::document_element();
+        root.set_attribute(name, "").expect("the name is valid");
+    }
+}
+
+/// Whether this page neither opens nor saves a learner's work.
+pub(crate) fn keeps_no_work() -> bool {
+    is_review() || is_writing()
+}

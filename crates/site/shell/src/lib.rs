@@ -79,10 +79,12 @@ pub use site::core_lessons::{
 };
 pub use site::header::page_header;
 pub use site::journal::notes::has_notes;
+pub use site::notebooks;
 pub use site::offline::UpdateOffer;
 pub use site::retention::{ExpiryWarning, ExpiryWarningProps, Retention, use_retention};
 pub use site::search::dialog::Search;
 pub use site::succession::Succession;
+pub use site::work::Browser;
 pub use site::work::achievements::Achievements;
 pub use workshop::{Draft, RunScript, Variation, Workshop, WorkshopInput, no_workshop};
 

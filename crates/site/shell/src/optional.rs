@@ -8,6 +8,7 @@
 //! | `interaction` | menus, the drawer and the tabs of forks; judging an attempt; opening work and links. Every lesson downloads it right after it has started | all worlds |
 //! | `export` | the export menu; export and import of work, pictures, tables and query results; embedding | all worlds |
 //! | `experiment` | an experiment's fields, runs, chart and controls. Its workers run the page's program too | all worlds |
+//! | `notebook` | the lessons' parser and checker, and the editor of a notebook | all worlds, on their notebook's page |
 //! | `playground` | the terminal and the guide | all worlds |
 //! | `judge` | the page's side of the worker that judges a learner's program | all worlds |
 //! | `exercise` | the editor for Go, the verdict and the frame of the workbench | all worlds |
@@ -59,13 +60,14 @@ pub const EXPORT: &str = "export";
 pub(crate) const INTERACTION: &str = page_model::INTERACTION;
 /// Experiments, on the page and in its workers.
 pub(crate) const EXPERIMENT: &str = "experiment";
+/// Reading and writing a notebook, on its page and in its worker.
+pub(crate) const NOTEBOOK: &str = "notebook";
 /// The terminal and the guide.
 pub const PLAYGROUND: &str = "playground";
 /// The page's side of the judge.
 #[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub(crate) const JUDGE: &str = "judge";
 /// The editor and the verdicts of exercises.
-#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
 pub(crate) const EXERCISE: &str = "exercise";
 /// The run of an exercise's code.
 pub(crate) const WORKBENCH: &str = "workbench";

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use lesson::{Lang, Lesson, Part, Summary};
 use serde::{Deserialize, Serialize};
 
+use crate::site::notebooks;
+
 /// What the header and the lesson page are rendered from.
 ///
 /// Equality compares pointers, because components compare their properties on every message.
@@ -220,6 +222,9 @@ pub fn path_of(lesson: &Lesson) -> String {
         true if lesson.is_blank() => playground_path(&lesson.world),
         true => format!("lab/{}/", lesson.id),
         false if crate::site::practice::is_practice(lesson) => format!("{}/", lesson.id),
+        false if lesson.is_notebook() || notebooks::is_placeholder(lesson) => {
+            notebooks::path_of(&lesson.world)
+        }
         false => lesson_path(&lesson.id),
     }
 }

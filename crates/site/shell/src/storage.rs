@@ -10,7 +10,7 @@
 //!
 //! # Keys
 //!
-//! All keys start with `lockstep.`, and a playground's `<lesson>` is `play-<world>`.
+//! All keys start with `lockstep.`, a playground's `<lesson>` is `play-<world>`, and that of a notebook which you answer is `notebook_<id>`.
 //!
 //! | Key | Value | Written by |
 //! | --- | --- | --- |
@@ -37,6 +37,9 @@
 //! | `view.<lesson>` | `"time"` if the timeline's axis is time; absent if it is events | lesson page |
 //! | `typed.<lesson>` | the latest 40 KB of commands as they were typed, for the scrollback | a playground's terminal |
 //! | `aside.<lesson>` | work set aside after a lesson failed twice, or that an import replaced | `web/js/page/start.js`; earlier releases |
+//! | `notebook.<key>` | a notebook of yours: see `notebook::library` | its page; the list; home, on importing all work |
+//! | `notebook-versions.<key>` | its earlier versions | the same |
+//! | `notebook-handover` | a file or a run, on its way to a notebook's page (session storage) | `site::notebooks` |
 //! | `figure.<path>` | the figure on the stage when this tab left the page (session storage) | `web/js/page/follow.js` |
 //! | `settings.<path>` | a laboratory's settings, with what its address leaves out (session storage) | the laboratories |
 //! | `failed.<path>` | how often a page has failed in this tab (session storage) | `web/js/page/start.js` |
@@ -146,6 +149,18 @@ pub fn rename(from: &str, to: &str) {
     }
 }
 
+/// The names of all entries. Only Lockstep's own site needs them, so a course has none.
+#[must_use]
+pub fn names() -> Vec<String> {
+    let Some(storage) = storage().filter(|_| course_id().is_none()) else {
+        return Vec::new();
+    };
+    let indexes = 0..storage.length().unwrap_or(0);
+    indexes
+        .filter_map(|index| storage.key(index).ok()?)
+        .collect()
+}
+
 fn of_tab() -> Option<Storage> {
     readable(gloo::utils::window().session_storage().ok()??)
 }
@@ -159,4 +174,9 @@ pub fn text_in_tab(name: &str) -> Option<String> {
 /// Keeps a text for as long as the tab, if the browser allows that.
 pub fn set_text_in_tab(name: &str, text: &str) {
     of_tab().and_then(|storage| storage.set_item(name, text).ok());
+}
+
+/// Removes such a text.
+pub(crate) fn remove_from_tab(name: &str) {
+    of_tab().and_then(|storage| storage.remove_item(name).ok());
 }

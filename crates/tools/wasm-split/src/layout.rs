@@ -23,6 +23,7 @@ const OPTIONAL: &[(&str, Hosts)] = &[
     ("interaction", Hosts::Lessons),
     ("export", Hosts::Lessons),
     ("experiment", Hosts::Lessons),
+    ("notebook", Hosts::Lessons),
     ("judge", Hosts::Lessons),
     ("exercise", Hosts::Lessons),
     ("workbench", Hosts::Lessons),

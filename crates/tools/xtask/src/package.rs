@@ -52,6 +52,7 @@ const MANUAL: &[&str] = &[
     "docs/deadlocks.md",
     "docs/exercises.md",
     "docs/experiments.md",
+    "docs/notebooks.md",
     "docs/histories.md",
     "docs/hosting.md",
     "docs/own-clients.md",

@@ -15,7 +15,7 @@ use crate::strings::Lang;
 /// The most lines of one command's output that an example shows.
 const OUTPUT_LINES: usize = 12;
 
-fn reference(world: &str) -> Reference {
+pub(crate) fn reference(world: &str) -> Reference {
     struct GetReference;
     impl Task for GetReference {
         type Output = Reference;

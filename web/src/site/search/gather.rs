@@ -32,6 +32,7 @@ pub fn gather(book: &Book) -> Index {
             transaction_tools(),
             laboratories(),
             playgrounds(),
+            notebooks(),
         ]);
         entries.extend((0..ALGORITHM_PATHS.len()).map(algorithm));
     }
@@ -208,6 +209,16 @@ fn playgrounds() -> Entry {
         path: PLAY_PATH.to_owned(),
         name: PLAY_TITLE.map(str::to_owned),
         text: play::ABOUT.map(str::to_owned),
+        also: Vec::new(),
+    }
+}
+
+fn notebooks() -> Entry {
+    Entry {
+        kind: EntryKind::Laboratory,
+        path: shell::notebooks::PATH.to_owned(),
+        name: shell::notebooks::TITLE.map(str::to_owned),
+        text: shell::notebooks::ABOUT.map(str::to_owned),
         also: Vec::new(),
     }
 }

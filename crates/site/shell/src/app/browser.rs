@@ -1,7 +1,7 @@
 //! Starts a page in the browser.
 
 use lesson::{Staging, World};
-use page_model::Practice;
+use page_model::{CommandLanguage, Practice};
 use stage_kit::Stage;
 use stage_kit::practice::Generator;
 use yew::prelude::*;
@@ -30,6 +30,18 @@ impl Start {
             page.render();
         });
     });
+
+    pub(crate) fn run(self, props: LessonProps) {
+        (self.0)(props);
+    }
+
+    /// A notebook's page has yet to find its lesson.
+    async fn begin(self, props: LessonProps) {
+        match crate::site::notebooks::is_placeholder(props.page.lesson()) {
+            true => crate::lesson_page::notebook::open(props).await,
+            false => self.run(props),
+        }
+    }
 }
 
 /// Plays a lesson in slices, then renders it. Until then the pre-rendered HTML stays on the page.
@@ -37,7 +49,7 @@ pub fn start_lesson<R: Stage>(page: Page, assets: Assets, workshop: Workshop<R::
     wasm_bindgen_futures::spawn_local(async move {
         follow_predecessors(&page).await;
         // The loader has reported a failed download, and the page stays readable.
-        if !load_initial_parts::<R::World>(page.lesson()).await {
+        if !load_initial_parts(page.lesson(), CommandLanguage::of::<R::World>()).await {
             return;
         }
         let (page, staging, practice, start) =
@@ -50,12 +62,14 @@ pub fn start_lesson<R: Stage>(page: Page, assets: Assets, workshop: Workshop<R::
         let shared = script.clone().map(|script| {
             SharedSession::with_case::<R>(lesson.clone(), script, staging, workshop, practice)
         });
-        (start.0)(LessonProps {
-            page,
-            assets,
-            shared,
-            stills: StaticHtml::default(),
-        });
+        start
+            .begin(LessonProps {
+                page,
+                assets,
+                shared,
+                stills: StaticHtml::default(),
+            })
+            .await;
         // If this fails, whatever needs the part tries again, and reports it.
         optional::load(optional::INTERACTION).await;
         announce("lockstep-complete");
@@ -110,12 +124,22 @@ extern "C" {
     /// The name of the world to run, if this program is in an experiment's worker and not in a page.
     #[wasm_bindgen(js_name = workerWorld)]
     pub fn worker_world() -> Option<String>;
+    /// In such a worker, the optional part that serves the page.
+    #[wasm_bindgen(js_name = workerPart)]
+    fn worker_part() -> String;
 }
 
-/// Makes the runs that the page asks of this worker.
+/// Does what the page asks of this worker: an experiment's runs, or a notebook's check.
 pub fn start_worker<W: World>() {
-    let language = page_model::CommandLanguage::of::<W>();
-    crate::lesson_page::experiment::start_worker(lesson::world_type::<W>(), language);
+    let language = CommandLanguage::of::<W>();
+    serve(lesson::world_type::<W>(), language);
+}
+
+fn serve(world_type: &'static dyn lesson::WorldType, language: CommandLanguage) {
+    match worker_part() == optional::NOTEBOOK {
+        true => crate::lesson_page::notebook::start_worker(world_type, language),
+        false => crate::lesson_page::experiment::start_worker(world_type, language),
+    }
 }
 
 /// Installs the hook that reports panics. A page hears of its worker's by itself.

@@ -49,6 +49,8 @@ pub(super) trait AnyStage {
         view: View,
         canvas: Canvas,
     ) -> Box<dyn BuildReel>;
+    /// The picture of a `figure` block with these commands.
+    fn figure(&self, commands: &str, lang: Lang) -> Html;
     /// The name and title of each panel.
     fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)>;
     fn playground_panel(&self, session: &Session) -> Option<&'static str>;
@@ -201,6 +203,10 @@ impl<R: Stage> AnyStage for InStage<R> {
         let scene = scene(session, canvas);
         let builder = ReelBuilder::of_any(Self::painter(), view, &session.player, range, &scene);
         Box::new(StageReel::<R>(builder))
+    }
+
+    fn figure(&self, commands: &str, lang: Lang) -> Html {
+        super::article::static_html::picture::<R>(commands, lang)
     }
 
     fn panels(&self, lang: Lang) -> Vec<(&'static str, &'static str)> {

@@ -19,10 +19,11 @@ use super::context::Context;
 use super::log_entry::ExecutedCommands;
 use super::region::{live, steady};
 use super::saving::{earlier, export, handoff, notice};
-use super::{experiment, following, inline};
+use super::{experiment, following, inline, notebook};
 use crate::components::prerequisites::prerequisites;
 use crate::components::with_code;
 use crate::page::lesson_path;
+use crate::site::notebooks;
 use cell::CellView;
 use static_html::{Segment, segments};
 
@@ -36,7 +37,7 @@ pub(super) mod next;
 pub(crate) mod notes;
 pub(super) mod output;
 pub(super) mod predict;
-mod preview;
+pub(super) mod preview;
 pub(crate) mod prose;
 pub(super) mod scroll;
 mod short_output;
@@ -46,10 +47,17 @@ pub(super) mod verdict;
 
 /// The article.
 pub(super) fn view(context: &Context) -> Html {
+    notebook::article(context).unwrap_or_else(|| frame(context, html! {}, html! {}))
+}
+
+/// The lesson between two more things, and then what you can do with your work on it.
+pub(super) fn frame(context: &Context, above: Html, below: Html) -> Html {
     html! {
         <article class="prose" data-changed={changed_blocks(context)} onclick={super::stage::slider::on_link(context)}>
             { notice::view(context) }
+            { above }
             { content(context) }
+            { below }
             { steady(context, 0, |context, _| html! {
                 <>
                     if let Some(notes) = notes::view(context) { { notes } }
@@ -85,7 +93,7 @@ fn content(context: &Context) -> Html {
                 _ => (at, steady(context, at, block_at)),
             },
         };
-        if at == opening_index(lesson) {
+        if at == opening_index(lesson) && !notebook::lacks_cells(lesson) {
             blocks.push(inline::slot(OPENING));
         }
         blocks.push(html);
@@ -105,7 +113,7 @@ fn content(context: &Context) -> Html {
     }
 }
 
-fn block_at(context: &Context, index: usize) -> Html {
+pub(super) fn block_at(context: &Context, index: usize) -> Html {
     interactive_block(&context.page_state.lesson.blocks[index], context)
 }
 
@@ -283,8 +291,23 @@ fn curriculum_line(context: &Context) -> Html {
             { position }
             { say!(lang, " · {minutes} min", " · {minutes} 分钟") }
             { prerequisites(page, &context.page_state.lesson.needs) }
+            { copy_link(context, "wide-only no-print", " · ") }
             { notes::add_button(context, "btn text small phone-note") }
         </p>
+    }
+}
+
+/// The link that opens a copy of one of our lessons as a notebook. `class` is that of a wrapper if there is a `separator`.
+pub(super) fn copy_link(context: &Context, class: &'static str, separator: &'static str) -> Html {
+    let (page, lesson) = (context.page, &context.page_state.lesson);
+    if page.summary.course.is_some() || lesson.is_notebook() || lesson.laboratory {
+        return html! {};
+    }
+    let href = notebooks::copy_link(page, &lesson.world, &lesson.id);
+    let words = context.lang().say("Edit a copy", "编辑副本");
+    match separator {
+        "" => html! { <a {class} {href}>{ words }</a> },
+        _ => html! { <span {class}>{ separator }<a {href}>{ words }</a></span> },
     }
 }
 

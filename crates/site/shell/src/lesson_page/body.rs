@@ -23,8 +23,8 @@ use super::session::SharedSession;
 use super::stage::film::{Projector, use_frames, use_projection};
 use super::stage::{StageViewProps, pointing};
 use super::{
-    article, experiment, following, inline, interaction, panes, playground, region, review, stage,
-    terminal, time, timeline,
+    article, experiment, following, inline, interaction, notebook, panes, playground, region,
+    review, stage, terminal, time, timeline,
 };
 use crate::components::notice;
 use crate::page::{Assets, Page};
@@ -52,6 +52,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         shared,
         static_html,
     } = props;
+    let (page, static_html) = &notebook::current(page, static_html);
     shared.connect(use_force_update());
     let (autosave, unsaved) = use_autosaver(shared);
     let interface = use_interface(shared, page);
@@ -61,7 +62,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
             projector: Projector::new(shared, page.lang),
             interface: interface.clone(),
             autosave: autosave.clone(),
-            page: page.clone(),
+            page: page.clone().into(),
             assets: assets.clone(),
             checks: Default::default(),
             debounce: Default::default(),
@@ -70,6 +71,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         (dispatcher.sender(), dispatcher)
     });
     let (send, dispatcher) = &*wiring;
+    dispatcher.set_page(page);
     let projector = &dispatcher.projector;
     let sources = Rc::new(Sources {
         shared: shared.clone(),
@@ -262,7 +264,11 @@ fn in_head(context: &Context, step: usize) -> Html {
     if context.page_state.lesson.laboratory {
         return playground::progress(context);
     }
-    if context.page_state.reviewing.is_some() {
+    let lesson = &context.page_state.lesson;
+    if context.page_state.reviewing.is_some()
+        || notebook::is_writing(lesson)
+        || notebook::lacks_cells(lesson)
+    {
         return html! {};
     }
     html! { <>{ steps_in_head(context, step) }{ notes::add_button(context, "switch add-note") }</> }

@@ -26,6 +26,11 @@ use crate::site::retention;
 pub(crate) struct Sender(Callback<PageEvent>);
 
 impl Sender {
+    /// A sender whose events go elsewhere than to the model.
+    pub(super) fn new(receive: impl Fn(PageEvent) + 'static) -> Sender {
+        Sender(Callback::from(receive))
+    }
+
     pub(crate) fn emit(&self, event: impl Into<PageEvent>) {
         self.0.emit(event.into());
     }
@@ -46,7 +51,7 @@ pub(super) struct Dispatcher {
     pub projector: Projector,
     pub interface: Interface,
     pub autosave: Autosave,
-    pub page: Page,
+    pub page: RefCell<Page>,
     pub assets: Assets,
     pub checks: Checks,
     /// The timer of [`Effect::Debounce`].
@@ -61,6 +66,16 @@ impl Dispatcher {
         Sender(Callback::from(move |event| this.dispatch(event)))
     }
 
+    /// Follows a notebook that has been edited. What was under way is about blocks that it may no longer have.
+    pub(super) fn set_page(&self, page: &Page) {
+        if *self.page.borrow() != *page {
+            self.checks.forget_all();
+            self.debounce.take();
+            self.next_slice.take();
+            self.page.replace(page.clone());
+        }
+    }
+
     fn dispatch(self: &Rc<Self>, event: PageEvent) {
         if event.starts_from_the_frame() {
             self.projector.settle();
@@ -71,7 +86,8 @@ impl Dispatcher {
     }
 
     fn carry_out(self: &Rc<Self>, effect: Effect) {
-        let (shared, projector, page) = (&self.shared, &self.projector, &self.page);
+        let (shared, projector, page) =
+            (&self.shared, &self.projector, &self.page.borrow().clone());
         let this = self.clone();
         match effect {
             Effect::Render(change) => {

@@ -45,6 +45,9 @@ pub(crate) struct EditorProps {
     pub send: Sender,
     #[prop_or_default]
     pub placeholder: Option<String>,
+    /// What Shift+Enter does, if not to begin a line.
+    #[prop_or_default]
+    pub on_next: Option<Callback<()>>,
     /// Whether it takes the focus when it appears.
     #[prop_or_default]
     pub takes_focus: bool,

@@ -54,6 +54,8 @@ pub(super) enum Origin {
     Slider(String, usize, String),
     /// A playground's run.
     Run,
+    /// The same, to make a notebook of it and of its experiment.
+    Notebook,
 }
 
 type Preparation = Pin<Box<dyn Future<Output = bool>>>;
@@ -113,9 +115,16 @@ pub(crate) fn start_worker(world_type: &'static dyn WorldType, language: Command
 #[hook]
 pub(super) fn use_experiments(context: &Context<'_>) {
     let sources = context.sources.clone();
+    let lesson = &context.page_state.lesson;
+    // A notebook has no pre-rendered charts, and an edit may bring another world.
+    let notebook = (lesson.is_notebook() && lesson.experiments().next().is_some())
+        .then(|| context.page.clone());
     use_effect_with(
-        context.page_state.has_own_experiment(),
-        move |&has_experiment| {
+        (
+            context.page_state.has_own_experiment() || notebook.is_some(),
+            notebook,
+        ),
+        move |&(has_experiment, _)| {
             let window = gloo::utils::window();
             let follow = move || {
                 let hash = gloo::utils::window().location().hash();

@@ -1,6 +1,6 @@
 //! The optional parts without which a page cannot start. Later ones are the model's to ask for.
 
-use lesson::{Lesson, World};
+use lesson::Lesson;
 use page_model::{CommandLanguage, scripts};
 use wasm_bindgen_futures::spawn_local;
 
@@ -10,8 +10,7 @@ use crate::site::work::shelf;
 
 /// Loads the optional parts that the lesson, its saved work or the link in the address needs, before the page starts. Returns
 /// false if a download fails: the page must not start then, or it would save over work that it could not open.
-pub async fn load_initial_parts<W: World>(lesson: &Lesson) -> bool {
-    let language = CommandLanguage::of::<W>();
+pub async fn load_initial_parts(lesson: &Lesson, language: CommandLanguage) -> bool {
     if crate::frame::is_review() {
         for part in optional::listed_in_page()
             .iter()

@@ -125,6 +125,7 @@ fn use_nearness(node: &NodeRef, is_inline: bool) -> bool {
 /// A still is drawn again when this changes.
 #[derive(PartialEq)]
 struct Occasion {
+    page: crate::page::Page,
     figure: Option<Figure>,
     branch: usize,
     branches: usize,
@@ -137,6 +138,7 @@ impl Occasion {
     fn of(stage: &Sources, slot: &str) -> Occasion {
         let state = stage.shared.own();
         Occasion {
+            page: stage.page.clone(),
             figure: stage.shared.model().figure_in(slot),
             branch: state.player.current(),
             branches: state.player.branches().count(),

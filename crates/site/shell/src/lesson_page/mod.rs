@@ -16,6 +16,7 @@
 //! | `inline` | the figures in the text, where two columns do not fit |
 //! | `article`, `editor`, `question` | the left side, the field in which you type commands, and the markup of `article::predict` and `practice` |
 //! | `experiment` | an experiment's commands, chart and workers |
+//! | `notebook` | the page of a notebook, whose lesson you write |
 //! | `stage`, `player`, `timeline` | the picture, the controls under it, and the bar at the bottom |
 //! | `playground`, `terminal`, `review`, `practice` | the page's other layouts |
 //! | `saving` | storage, files and links |
@@ -42,6 +43,7 @@ pub(crate) mod root;
 pub(crate) mod article;
 mod editor;
 pub(crate) mod experiment;
+pub(crate) mod notebook;
 mod question;
 
 pub(crate) mod player;
@@ -62,7 +64,6 @@ mod interface;
 mod panes;
 
 pub(crate) mod host;
-#[cfg(target_arch = "wasm32")]
 mod initial_parts;
 pub(crate) mod interaction;
 mod running;
@@ -77,8 +78,8 @@ pub(crate) use article::static_html::StaticHtml;
 #[cfg(target_arch = "wasm32")]
 pub use early_input::EarlyInput;
 pub use experiment::link_experiment;
-#[cfg(target_arch = "wasm32")]
 pub use initial_parts::load_initial_parts;
+pub use notebook::link_notebook;
 pub use page_model::is_program;
 pub use playground::link_playground;
 pub use saving::export::link_export;

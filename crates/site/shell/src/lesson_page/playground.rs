@@ -180,6 +180,9 @@ fn main(
                         if !is_guided {
                             { button("btn text small needs-script", lang.say("Make this an experiment", "把它做成实验"), experiment::on_create(context).reform(|_| experiment::Origin::Run)) }
                         }
+                        if !is_guided && context.page.summary.course.is_none() {
+                            { button("btn text small needs-script", lang.say("Make this a notebook", "把它做成笔记本"), experiment::on_create(context).reform(|_| experiment::Origin::Notebook)) }
+                        }
                         { notes::add_button(context, "btn text small") }
                         <a href={link(reference_path(&lesson.world))}>{ lang.say("Command reference", "命令参考") }</a>
                         if let Some(index) = practice::algorithm_of_world(&lesson.world, &context.page.summary) {

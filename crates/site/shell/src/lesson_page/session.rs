@@ -95,6 +95,18 @@ impl SharedSession {
         &*self.0.stage
     }
 
+    /// For a notebook, which has no address of its own: its world's playground, and a link to the run on the stage.
+    pub(super) fn in_playground(&self) -> Option<(String, lesson::Link)> {
+        let lesson = self.own().page_state.lesson.clone();
+        let page = || {
+            crate::address::absolute(&format!(
+                "../../{}",
+                crate::page::playground_path(&lesson.world)
+            ))
+        };
+        lesson.is_notebook().then(|| (page(), self.shown().link()))
+    }
+
     /// The description of the picture at rest.
     pub(super) fn description(&self, lang: Lang) -> Description {
         self.stage().description(&self.shown(), lang)
@@ -103,6 +115,11 @@ impl SharedSession {
     /// Only `dispatch` calls this for the page's own model, since the effects must be carried out.
     pub(super) fn update(&self, event: PageEvent) -> Vec<Effect> {
         self.0.model.borrow_mut().update(event)
+    }
+
+    /// Changes the model without an event, and so without effects.
+    pub(super) fn change_model(&self, change: impl FnOnce(&mut Model)) {
+        change(&mut self.0.model.borrow_mut());
     }
 
     pub(super) fn connect(&self, redraw: UseForceUpdateHandle) {

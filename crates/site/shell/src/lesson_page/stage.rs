@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::article::scroll::use_scroll_to_subject;
 use super::context::{Context, Sources};
-use super::{following, interaction, player, playground, previews, region};
+use super::{following, interaction, notebook, player, playground, previews, region};
 use crate::components::{Icon, icon};
 use crate::travel;
 use marks::Marks;
@@ -107,7 +107,10 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
     let view = context.projector.view();
     let (mut here, beside) = context.stills().clone();
     let program = || previews::program_picture(context, view.is_compact);
-    if let Some(other) = playground::example(context).or_else(program) {
+    if let Some(other) = playground::example(context)
+        .or_else(program)
+        .or_else(|| notebook::empty_stage(context))
+    {
         (here.html, here.caption) = other;
     }
     let untouched = film::untouched(context, &view, &here);

@@ -106,8 +106,11 @@ impl StageRenderer {
         let staging = (self.with_plots)(lesson, staging);
         let sliders = || staging.blocks().iter().flat_map(|focus| focus.sliders());
         let has_experiments = lesson.experiments().next().is_some();
-        let can_experiment =
-            has_experiments || lesson.is_blank() || sliders().any(|it| it.plot.is_some());
+        let is_notebook = crate::site::notebooks::is_placeholder(lesson);
+        let can_experiment = has_experiments
+            || is_notebook
+            || lesson.is_blank()
+            || sliders().any(|it| it.plot.is_some());
         let mut experiment_worlds = Vec::from_iter(can_experiment.then(|| lesson.world.clone()));
         for world in lesson.experiments().filter_map(|it| it.design().world) {
             if !experiment_worlds.contains(&world) {
@@ -127,6 +130,7 @@ impl StageRenderer {
             (self.needed_part)(lesson).or(self.optional_part.filter(|_| has_workshop)),
             lesson.laboratory.then_some(optional::PLAYGROUND),
             is_practice.then_some(optional::REVIEW),
+            is_notebook.then_some(optional::NOTEBOOK),
             // A guided tour opens with its timeline.
             (lesson.laboratory && !lesson.is_blank()).then_some(optional::TIMELINE),
             lesson::exercise::all(lesson)
@@ -134,11 +138,14 @@ impl StageRenderer {
                 .map(|_| optional::EXERCISE),
         ];
         let mut styles = vec!["style".to_owned(), format!("{}_style", lesson.world)];
-        if initial_parts.contains(&Some(optional::EXERCISE)) {
+        if initial_parts.contains(&Some(optional::EXERCISE)) || is_notebook {
             styles.push("exercise_style".to_owned());
         }
-        if has_experiments {
+        if has_experiments || is_notebook {
             styles.push("experiment_style".to_owned());
+        }
+        if is_notebook {
+            styles.push("notebook_style".to_owned());
         }
         if lesson.laboratory {
             styles.insert(1, "playground_style".to_owned());
@@ -157,6 +164,8 @@ impl StageRenderer {
             worker: None,
             stills: None,
             has_sandbox: false,
+            kit: None,
+            fetches_elsewhere: false,
             body: rendered::<LessonApp>(LessonProps {
                 page: page.clone(),
                 assets: assets.clone(),

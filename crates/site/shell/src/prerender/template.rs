@@ -14,6 +14,9 @@ use crate::{metrics_path, optional, page_data};
 /// People open the repository's index.html in a browser, so it keeps the template in a comment.
 const TEMPLATE_COMMENT: &str = "<!-- The template of every built page:";
 
+/// What the policy of such a page allows: HTTPS, and a server on your own computer.
+const OTHER_HOSTS: &str = " https: http://localhost:* http://127.0.0.1:*";
+
 /// The text of index.html, and the built files that its pages load.
 pub struct Template {
     /// The text, with its `{{placeholders}}`.
@@ -47,6 +50,10 @@ pub struct Document {
     pub stills: Option<String>,
     /// Whether it runs pasted JavaScript.
     pub has_sandbox: bool,
+    /// What a notebook's page knows about the worlds.
+    pub kit: Option<notebook::examples::Kit>,
+    /// Whether it may fetch from other hosts. Only one page does.
+    pub fetches_elsewhere: bool,
     /// Its tree as HTML.
     pub body: String,
     /// What its lesson's blocks ask the stage to show.
@@ -80,6 +87,14 @@ impl Template {
         let course = course.map(|course| format!(" data-course=\"{}\"", escape(&course.id)));
         self.fill(&[
             ("course", &course.unwrap_or_default()),
+            (
+                "hosts",
+                if document.fetches_elsewhere {
+                    OTHER_HOSTS
+                } else {
+                    ""
+                },
+            ),
             ("lang", page.lang.tag()),
             ("root", &root),
             ("title", &escape(&document.title)),
@@ -155,6 +170,9 @@ impl Template {
                 let rel = match document.initial_parts.contains(&name) {
                     true => "part",
                     false if document.drawings.iter().any(|part| part == name) => "part",
+                    false if [optional::PLAYGROUND, optional::NOTEBOOK].contains(&name) => continue,
+                    // A notebook may have any block.
+                    false if document.kit.is_some() => "optional-part",
                     false
                         if name == optional::WORKBENCH
                             && !document.initial_parts.contains(&optional::EXERCISE) =>
@@ -174,9 +192,7 @@ impl Template {
                     {
                         continue;
                     }
-                    false if [optional::PLAYGROUND, optional::EXERCISE].contains(&name) => {
-                        continue;
-                    }
+                    false if name == optional::EXERCISE => continue,
                     false => "optional-part",
                 };
                 head += &format!(
@@ -199,7 +215,13 @@ impl Template {
                 page_data::write(&document.successions)
             );
         }
-        if let Route::Lesson { lesson } = &page.place {
+        if let Some(kit) = &document.kit {
+            head += &format!(
+                "<script type=\"application/json\" id=\"{}\">{}</script>\n",
+                crate::lesson_page::notebook::KIT,
+                page_data::write(kit)
+            );
+        } else if let Route::Lesson { lesson } = &page.place {
             head += &format!(
                 "<meta name=\"lesson\" content=\"{}\">\n",
                 escape(&lesson.id)
@@ -238,10 +260,19 @@ impl Template {
         }
         for world in document.experiment_worlds.iter().skip(1) {
             let of_world = format!(" data-world=\"{}\"", escape(world));
-            for file in self.files.of_part(world) {
+            // The page lists the files that all worlds share. A worker draws nothing.
+            if let Some(file) = self.files.of_part(world).last() {
                 tags += &link("world-part", &of_world, file);
             }
-            for (name, file) in self.files.optional_parts(world) {
+            let is_own = |name: &str| {
+                self.files
+                    .optional_parts(document.part)
+                    .any(|it| it.0 == name)
+            };
+            let is_needed = |(name, _): &(&str, &str)| {
+                !is_own(name) && !name.starts_with("draw_") && !name.starts_with("cases_")
+            };
+            for (name, file) in self.files.optional_parts(world).filter(is_needed) {
                 tags += &link(
                     "world-part",
                     &format!("{of_world} data-part=\"{name}\""),

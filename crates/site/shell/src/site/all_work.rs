@@ -9,13 +9,16 @@
 //!
 //! A single lesson is exported as readable Markdown (`lesson_page::saving::export`). This file is
 //! for moving to another browser or machine, or for a backup. It holds the browser's stored work,
-//! and importing it merges that with the work and the journals here (see `site::work`).
+//! and importing it merges that with the work and the journals here (see `site::work`). Your own notebooks are among its entries.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use gloo::file::futures::read_as_bytes;
+use lesson::format::notebook::ID_PREFIX;
+use lesson::format::{front_value, is_id};
 use lesson::{Journal, SavedWork, Sentence};
+use notebook::library;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 
@@ -29,6 +32,7 @@ pub(crate) use identity::other_course;
 
 mod marks;
 pub(crate) mod section;
+pub use section::open_export;
 mod summary;
 
 /// The version that this code writes, and the only one it reads.
@@ -76,6 +80,23 @@ fn entry_keys(lessons: &[&str]) -> Vec<String> {
     let of_lesson = |id| LESSON_ENTRIES.map(|name| format!("{name}.{id}"));
     let site = SITE_ENTRIES.map(str::to_owned).into_iter();
     site.chain(lessons.iter().flat_map(of_lesson)).collect()
+}
+
+/// Whether work under this ID is a reader's answers to a notebook.
+fn is_of_notebook(id: &str) -> bool {
+    id.strip_prefix(ID_PREFIX).is_some_and(is_id)
+}
+
+/// The IDs of the notebooks that this browser has answers or notes on.
+fn answered_notebooks() -> Vec<String> {
+    let mut ids = Vec::new();
+    for name in storage::names() {
+        let id = name.rsplit('.').next().unwrap_or_default().to_owned();
+        if is_of_notebook(&id) && !ids.contains(&id) {
+            ids.push(id);
+        }
+    }
+    ids
 }
 
 /// The saved work of a lesson.
@@ -143,7 +164,11 @@ pub enum ImportError {
 impl AllWork {
     /// The saved work of these lessons. Call it only in response to a click: the pre-renderer has no storage.
     fn from_storage<'a>(lessons: impl Iterator<Item = &'a str>, name: &str) -> AllWork {
-        let ids: Vec<&str> = lessons.collect();
+        let answered = answered_notebooks();
+        let ids: Vec<&str> = lessons
+            .map(|it| -> &str { it })
+            .chain(answered.iter().map(String::as_str))
+            .collect();
         let journals = ids.iter().map(|id| ((*id).to_owned(), journal::read(id)));
         let journals = journals.filter(|(_, journal)| !journal.is_empty());
         let lessons = ids.iter().copied().filter_map(|id| {
@@ -180,7 +205,11 @@ impl AllWork {
             lockstep: VERSION,
             course: Some(storage::course_id().unwrap_or_default()),
             name: name.trim().to_owned(),
-            entries: entry_keys(&ids).into_iter().filter_map(entry).collect(),
+            entries: entry_keys(&ids)
+                .into_iter()
+                .filter_map(entry)
+                .chain(library::export(&Browser))
+                .collect(),
             lessons,
             journals: journals.collect(),
         }
@@ -239,6 +268,42 @@ impl AllWork {
         self.journals.get(id)
     }
 
+    /// The keys of the learner's own notebooks.
+    fn notebooks(&self) -> impl Iterator<Item = &str> {
+        self.entries
+            .keys()
+            .filter_map(|name| library::exported_key(name))
+    }
+
+    /// Reads either export: all work, or one page's Markdown.
+    fn of_any(text: &str, name: &str) -> Result<AllWork, ImportError> {
+        if front_value(text, "lesson").is_none() {
+            return AllWork::parse(text);
+        }
+        let work =
+            SavedWork::parse(text, name).map_err(|it| ImportError::Malformed(it[0].to_string()))?;
+        let (id, journal) = (work.lesson.clone(), Journal::from_markdown(text));
+        let lesson = SavedLesson {
+            work,
+            progress: Progress::default(),
+            versions: Versions::default(),
+            extras: BTreeMap::new(),
+        };
+        let mut all = AllWork {
+            lockstep: VERSION,
+            course: SavedWork::course_of(text),
+            name: String::new(),
+            lessons: BTreeMap::new(),
+            journals: BTreeMap::new(),
+            entries: BTreeMap::new(),
+        };
+        if !journal.is_empty() {
+            all.journals.insert(id.clone(), journal);
+        }
+        all.lessons.insert(id, lesson);
+        Ok(all)
+    }
+
     /// The ids of the lessons with work or a journal.
     fn ids(&self) -> impl Iterator<Item = &String> {
         let without_work = |id: &&String| !self.lessons.contains_key(*id);
@@ -259,8 +324,21 @@ impl AllWork {
 
     /// Imports it into the browser's storage.
     fn open<'a>(&self, known: impl Iterator<Item = &'a str>) -> ImportReport {
-        let known: Vec<&str> = known.collect();
+        let has_notebooks = storage::course_id().is_none();
+        let answered = self.ids().filter(|id| has_notebooks && is_of_notebook(id));
+        let known: Vec<&str> = known
+            .map(|it| -> &str { it })
+            .chain(answered.map(String::as_str))
+            .collect();
         let mut opened = ImportReport::default();
+        for key in self.notebooks().filter(|_| has_notebooks) {
+            match library::import(&Browser, key, &|name| {
+                self.entries.get(name).map(String::as_str)
+            }) {
+                Ok(title) => opened.opened.push(title),
+                Err(title) => opened.refused.push(title),
+            }
+        }
         for id in self.ids() {
             let name = id.clone();
             if !known.contains(&id.as_str()) {
@@ -288,7 +366,9 @@ impl AllWork {
             }
             // A failure is harmless: progress only marks the lesson list, and the lesson rewrites it.
             let own: Progress = storage::get(&progress::key(id)).unwrap_or_default();
-            if (own.done, own.steps_done) <= (kept.progress.done, kept.progress.steps_done) {
+            if kept.progress.steps > 0
+                && (own.done, own.steps_done) <= (kept.progress.done, kept.progress.steps_done)
+            {
                 storage::set(&progress::key(id), &kept.progress);
             }
             // The slots that could be read are among the versions now.

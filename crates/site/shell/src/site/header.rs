@@ -1,11 +1,11 @@
-//! The header of every page: the logo, breadcrumb, the site's four sections, search, and the language and theme switches.
+//! The header of every page: the logo, breadcrumb, the site's sections, search, and the language and theme switches.
 
 use yew::prelude::*;
 
 use super::language::{LanguageOffer, language_switch};
-use super::practice;
 use super::search::dialog::Search;
 use super::theme::theme_switch;
+use super::{notebooks, practice};
 use crate::page::{Assets, CURRICULUM_PATH, PLAY_PATH, Page, Route};
 
 /// The page header. `own` is the page's own content, such as a lesson's steps, placed between the breadcrumb and the
@@ -44,6 +44,7 @@ fn sections(page: &Page) -> Html {
         (CURRICULUM_PATH, lang.say("Lessons", "课程")),
         (PLAY_PATH, lang.say("Play", "演练")),
         (practice::PATH, lang.say("Practice", "练习")),
+        (notebooks::PATH, *lang.of(&notebooks::TITLE)),
         ("lab/", lang.say("Tools", "工具")),
     ];
     let link = |(path, name): &(&str, &str)| {

@@ -4,6 +4,7 @@
 pub mod all_work;
 pub mod failure;
 pub mod load_failure;
+pub mod notebooks;
 pub mod progress;
 pub mod search;
 pub mod track;

@@ -11,7 +11,8 @@ pub(crate) mod rechecked;
 pub(crate) mod shelf;
 
 /// The browser's storage.
-pub(crate) struct Browser;
+#[derive(Debug)]
+pub struct Browser;
 
 impl Disk for Browser {
     fn read(&self, key: &str) -> Option<String> {
@@ -24,6 +25,10 @@ impl Disk for Browser {
 
     fn remove(&self, key: &str) {
         storage::remove(key);
+    }
+
+    fn keys(&self) -> Vec<String> {
+        storage::names()
     }
 
     fn shelve(&self, line: &str) -> Option<String> {

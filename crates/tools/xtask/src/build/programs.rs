@@ -384,6 +384,7 @@ impl BoundProgram {
                 "web/js/page/press.js",
                 "web/js/page/touch.js",
                 "web/js/page/double-click.js",
+                "web/js/page/fetch-file.js",
                 "web/js/offline/large.js",
             ] {
                 // They become one module, so their imports of each other go.

@@ -6,8 +6,9 @@ use std::fs;
 use std::path::Path;
 
 /// The files that are a sheet by themselves, with the sheet's name.
-const STANDALONE: [(&str, &str); 4] = [
+const STANDALONE: [(&str, &str); 5] = [
     ("experiment_style", "experiment.css"),
+    ("notebook_style", "notebook.css"),
     ("offline_style", "offline-page.css"),
     ("print_style", "track-document.css"),
     ("report_style", "report-link.css"),

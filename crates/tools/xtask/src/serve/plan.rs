@@ -171,7 +171,7 @@ pub(super) fn unit_of<'a>(units: &'a [Unit], path: &str) -> Option<&'a Unit> {
         .split('/')
         .collect();
     let world = match segments[..] {
-        ["play" | "practice", world, _] => world.to_owned(),
+        ["play" | "practice" | "notebooks", world, _] => world.to_owned(),
         // A laboratory's guide is a lesson too, but a lesson may also share a laboratory's name.
         [folder @ ("lessons" | "lab"), id, _] => {
             let is_guide = lesson_line(id, "en", "laboratory: ").is_some();

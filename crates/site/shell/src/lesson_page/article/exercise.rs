@@ -152,6 +152,11 @@ impl Checks {
         }
     }
 
+    /// Ends every judge, and forgets every report.
+    pub(crate) fn forget_all(&self) {
+        self.0.take();
+    }
+
     fn checked(&self, id: &str) -> Option<Checked> {
         self.0.borrow().checked.get(id).cloned()
     }

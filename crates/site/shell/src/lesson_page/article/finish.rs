@@ -17,6 +17,11 @@ const MAX_LABEL_CHARS: usize = 60;
 /// The closing section below the last block.
 pub(crate) fn view(context: &Context) -> Html {
     let (page_state, lang) = (context.page_state, context.lang());
+    // A notebook that asks nothing is a talk or a report, which nobody finishes.
+    let is_asked = |(block, _): (&Block, bool)| !matches!(block, Block::Cell(_));
+    if page_state.lesson.is_notebook() && !page_state.tasks().any(is_asked) {
+        return html! {};
+    }
     let open: Vec<&Block> = page_state
         .tasks()
         .filter(|(_, done)| !done)

@@ -35,7 +35,7 @@ pub(crate) fn use_notes(context: &Context<'_>) {
             if has_any
                 && !interface.layout().has_notes
                 && !frame::is_embedded()
-                && !frame::is_review()
+                && !frame::keeps_no_work()
             {
                 show(&interface, false);
             }

@@ -1,25 +1,45 @@
 //! The lesson's own output of a cell that you have not run, which appears when the stage follows
 //! you there. It is pre-rendered, so it has its space from the start and costs the browser nothing.
 
+use lesson::Lang;
+use page_model::{Session, as_error};
 use yew::prelude::*;
 
+use super::output::{has_columns, is_aligned, reason, short_text};
+use crate::lesson_page::any_stage::AnyStage;
 use crate::lesson_page::context::Context;
 
-/// Hydration adopts what the pre-renderer has written, as it does with the prose.
-#[cfg(not(all(feature = "ssr", not(target_arch = "wasm32"))))]
-pub(super) fn html(_: &Context, _: usize) -> AttrValue {
-    AttrValue::default()
+/// The most commands whose output it shows, which are the last.
+const COMMANDS_MAX: usize = 200;
+
+/// In the browser, hydration adopts what the pre-renderer has written, as it does with the prose. Only a notebook brings its own.
+pub(super) fn html(context: &Context, index: usize) -> AttrValue {
+    if cfg!(all(feature = "ssr", not(target_arch = "wasm32"))) {
+        return of_cell(context.stage, context.session, index, context.lang());
+    }
+    let id = &context.page_state.work.cells[index].id;
+    let index = context
+        .page_state
+        .lesson
+        .cells()
+        .position(|it| it.id == *id);
+    index
+        .map(|it| context.static_html.preview(it))
+        .unwrap_or_default()
 }
 
-#[cfg(all(feature = "ssr", not(target_arch = "wasm32")))]
-pub(super) fn html(context: &Context, index: usize) -> AttrValue {
-    use page_model::as_error;
+fn escape(text: &str) -> std::borrow::Cow<'_, str> {
+    html_escape::encode_double_quoted_attribute(text)
+}
 
-    use super::output::{has_columns, is_aligned, reason, short_text};
-    use crate::prerender::escape;
-
-    let lang = context.lang();
-    let cell = &context.page_state.work.cells[index];
+/// The output of the cell with this index in a session that is on the lesson's own run.
+pub(in crate::lesson_page) fn of_cell(
+    stage: &dyn AnyStage,
+    session: &Session,
+    index: usize,
+    lang: Lang,
+) -> AttrValue {
+    let cell = &session.page_state.work.cells[index];
     let prose = |text: &str| format!("<p>{}</p>", escape(text));
     let fixed = |text: &str| match has_columns(text) {
         true => format!(
@@ -32,14 +52,13 @@ pub(super) fn html(context: &Context, index: usize) -> AttrValue {
     let setup = if cell.whole {
         0
     } else {
-        context.session.setup_of(&cell.id)
+        session.setup_of(&cell.id)
     };
-    let mut is_shortened = setup > 0;
-    let step = context.session.range_of(&cell.id).unwrap_or_default();
-    for entry in step
-        .skip(setup)
-        .filter_map(|index| context.entry(index + 1))
-    {
+    let step = session.range_of(&cell.id).unwrap_or_default();
+    let skipped = setup.max(step.len().saturating_sub(COMMANDS_MAX));
+    let mut is_shortened = skipped > 0;
+    let entry = |index: usize| stage.entry(session, session.player.current(), index + 1);
+    for entry in step.skip(skipped).filter_map(entry) {
         if let Some(refusal) = entry.refusal() {
             html += &fixed(&as_error(refusal.message.in_lang(lang)));
             html += &prose(&reason(refusal, lang));

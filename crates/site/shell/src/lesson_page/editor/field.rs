@@ -23,6 +23,7 @@ pub(super) struct Field {
     text: String,
     target: EditTarget,
     send: Sender,
+    on_next: Option<Callback<()>>,
     history: History,
     /// The cursor's byte position, while the field has the focus.
     cursor: UseStateHandle<Option<usize>>,
@@ -62,6 +63,7 @@ pub(super) fn use_field(props: &EditorProps) -> Rc<Field> {
         text: props.text.clone(),
         target: props.of.clone(),
         send: props.send.clone(),
+        on_next: props.on_next.clone(),
         history,
         cursor,
         chosen,
@@ -112,6 +114,13 @@ impl Field {
                 // The usage would cover the result's status.
                 self.is_closed.set(true);
                 self.send.emit(self.target.run());
+            }
+            "Enter"
+                if event.shift_key()
+                    && let Some(on_next) = &self.on_next =>
+            {
+                self.is_closed.set(true);
+                on_next.emit(());
             }
             "Tab" if is_open && !event.shift_key() => self.complete(self.offered[self.chosen()]),
             "Escape" if is_open => return self.is_closed.set(true),

@@ -12,12 +12,13 @@
 
 use std::rc::Rc;
 
-use lesson::experiment::PLAYGROUND_ID;
+use lesson::experiment::{Design, PLAYGROUND_ID};
 use lesson::{Link, decode_text, encode_text};
 use page_model::{Figure, Moment, PointRun};
 
 use super::IN_ADDRESS;
 use super::view::View;
+use crate::address::absolute;
 use crate::lesson_page::context::Sources;
 use crate::lesson_page::interface::LinkedExperiment;
 use crate::lesson_page::saving::opening::with_figure;
@@ -33,6 +34,29 @@ pub(super) fn hash_of(id: &str, seed: u64, text: &str) -> String {
 #[must_use]
 pub fn playground_experiment(page: &Page, world: &str, fields: &str) -> String {
     page.link(&playground_path(world)) + hash_of(PLAYGROUND_ID, 1, fields).as_str()
+}
+
+/// The page and the hash of a link to a chart with these fields. A notebook has no address of its own, so its charts open in a playground.
+pub(super) fn of_chart(view: &View, text: &str) -> Result<(String, String), &'static str> {
+    let plan = &view.study.plan;
+    if !view.page.lesson().is_notebook() {
+        return Ok((absolute("./"), hash_of(view.id, plan.seed, text)));
+    }
+    if plan.design.from.is_some() {
+        return Err(view.lang.say(
+            "This chart needs the cells above it, so share the whole notebook.",
+            "这张图表依赖上面的单元格，请分享整个笔记本。",
+        ));
+    }
+    let design = Design {
+        world: None,
+        ..plan.design.clone()
+    };
+    let page = absolute(&view.page.link(&playground_path(&plan.world)));
+    Ok((
+        page,
+        hash_of(PLAYGROUND_ID, plan.seed, design.to_string().trim_end()),
+    ))
 }
 
 /// `None` if the hash is damaged, or of a later version.
@@ -69,8 +93,8 @@ pub(super) fn forget(sources: &Sources) {
 pub(super) fn of_run(view: &View, run: &PointRun) -> String {
     let world = &view.study.plan.world;
     let (page, id) = match view.world_type {
-        Some(_) => ("./".to_owned(), view.id),
-        None => (view.page.link(&playground_path(world)), PLAYGROUND_ID),
+        Some(_) if !view.page.lesson().is_notebook() => ("./".to_owned(), view.id),
+        _ => (view.page.link(&playground_path(world)), PLAYGROUND_ID),
     };
     // The figure has all of the run.
     let empty = Link {

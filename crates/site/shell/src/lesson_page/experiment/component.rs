@@ -20,11 +20,14 @@ use super::{address, chart, metrics};
 use crate::components::{button, show_notice, with_code};
 use crate::lesson_page::article::scroll;
 use crate::lesson_page::context::{Context as PageContext, Sources};
-use crate::lesson_page::dom;
 use crate::lesson_page::saving::earlier;
+use crate::lesson_page::{dom, notebook};
 
 /// The least time between two drawings of a chart that is filling in.
 const DRAW_MS: u32 = 100;
+
+/// The most experiments of your own notebook that start by themselves.
+const UNASKED_MAX: usize = 4;
 
 /// What gets the focus after a change: the chart, or the commands while there is none.
 const RESULT: &str = ".experiment-chart, .experiment-commands[tabindex]";
@@ -80,7 +83,7 @@ impl PartialEq for Props {
             other.is_linked,
             other.is_wanted,
             &other.versions,
-        )
+        ) && self.sources.page == other.sources.page
     }
 }
 
@@ -95,6 +98,8 @@ pub(super) struct Block {
     is_own_edit: bool,
     /// Whether it has been started on this visit.
     has_run: bool,
+    /// Whether its notebook has been given its table.
+    is_recorded: bool,
     /// Whether the chosen point waits for its runs, and the export that waits for all.
     awaits_point: bool,
     awaited_export: Option<Export>,
@@ -120,6 +125,7 @@ impl Component for Block {
             next_drawing: None,
             is_own_edit: false,
             has_run: false,
+            is_recorded: false,
             awaits_point: false,
             awaited_export: None,
             wanted_focus: None,
@@ -135,7 +141,9 @@ impl Component for Block {
 
     fn changed(&mut self, context: &Context<Self>, former: &Props) -> bool {
         let props = context.props();
-        if (&props.text, props.seed) != (&former.text, former.seed) {
+        let version = |props: &Props| props.sources.page.lesson().version.clone();
+        if (&props.text, props.seed, version(props)) != (&former.text, former.seed, version(former))
+        {
             self.draw(context);
             let former = std::mem::replace(&mut self.study, props.study());
             let is_same = self
@@ -143,6 +151,7 @@ impl Component for Block {
                 .as_mut()
                 .is_ok_and(|it| former.is_ok_and(|former| it.inherit(former)));
             (self.awaits_point, self.controls.is_playing) = (false, false);
+            self.is_recorded = false;
             if !is_same {
                 self.stop();
                 // Its place is one in the former commands.
@@ -254,6 +263,9 @@ impl Component for Block {
                         "这是链接里的实验。你修改之后，它才会存为你的版本。",
                     ) }</p>
                 }
+                if props.sources.page.lesson().is_notebook() && self.pool.is_none() && self.study.as_ref().is_ok_and(|it| it.grid.rows.is_empty()) {
+                    <p class="experiment-note">{ lang.say("This experiment has not been run yet, so its chart is empty.", "这个实验还没有运行，所以图表是空的。") }</p>
+                }
                 { props.versions.clone() }
             </>
         };
@@ -272,6 +284,13 @@ impl Component for Block {
 
     fn rendered(&mut self, context: &Context<Self>, _: bool) {
         let props = context.props();
+        if let Some(study) = self.study.as_ref().ok().filter(|it| it.is_complete())
+            && notebook::is_writing(props.sources.page.lesson())
+            && !std::mem::replace(&mut self.is_recorded, true)
+        {
+            let table = study.grid.table(study.design(), &study.metrics);
+            notebook::record_experiment(&props.id, &study.plan, &table);
+        }
         if self.controls.width.is_none() && self.find(".experiment-chart").is_some() {
             context.link().send_message(Message::Resized);
         }
@@ -440,7 +459,9 @@ impl Block {
         }
         self.is_own_edit = text != props.text;
         let (id, send) = (props.id.clone(), &props.sources.send);
-        if props.is_linked {
+        if notebook::is_writing(props.sources.page.lesson()) {
+            notebook::edit_experiment(&id, &text);
+        } else if props.is_linked {
             send.emit(PageEvent::Replace(id, text));
             address::forget(&props.sources);
         } else {
@@ -457,7 +478,17 @@ impl Block {
         // A playground's run has no question yet, until something varies.
         let is_new = props.id == PLAYGROUND_ID && !props.is_linked && !self.has_run;
         let waits = is_new && study.design().variables.is_empty();
-        if !waits && study.recorded.is_none() && (is_asked || study.is_small(own)) {
+        // Nothing of a stranger's runs before a click, and a notebook may have hundreds of experiments.
+        let lesson = props.sources.page.lesson();
+        let unrecorded = lesson
+            .experiments()
+            .filter(|it| it.recorded.is_none())
+            .count();
+        let is_due = match lesson.is_notebook() {
+            true => notebook::is_writing(lesson) && unrecorded <= UNASKED_MAX,
+            false => study.is_small(own),
+        };
+        if !waits && study.recorded.is_none() && (is_asked || is_due) {
             self.start(context);
         }
     }

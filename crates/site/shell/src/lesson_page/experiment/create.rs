@@ -10,6 +10,7 @@ use super::{IN_ADDRESS, Origin, address, metrics};
 use crate::components::show_notice;
 use crate::lesson_page::context::Sources;
 use crate::lesson_page::dom;
+use crate::site::notebooks::{self, Handover};
 
 /// Fetches the style sheet and the metrics, and then shows the page's experiments. Returns whether its own world has its metrics.
 pub(super) async fn prepare(sources: Rc<Sources>) -> bool {
@@ -45,6 +46,9 @@ pub(super) async fn prepare(sources: Rc<Sources>) -> bool {
 
 /// Makes a new experiment. The one that it replaces becomes an earlier version.
 pub(super) fn create(sources: &Sources, origin: Origin) {
+    if let Origin::Notebook = origin {
+        return make_notebook(sources);
+    }
     match design(sources, &origin) {
         Ok((id, text)) => {
             if sources
@@ -64,6 +68,30 @@ pub(super) fn create(sources: &Sources, origin: Origin) {
     }
 }
 
+/// Takes a playground's run and its experiment to a new notebook.
+fn make_notebook(sources: &Sources) {
+    let session = sources.shared.own();
+    let lesson = &session.page_state.lesson;
+    let list = metrics::of(&lesson.world).unwrap_or_default();
+    let run = Design::of_run(&session.player, &list, session.setup.pace);
+    let linked = sources
+        .interface
+        .layout()
+        .linked_experiment
+        .map(|it| it.text.to_string());
+    let own = || Some(session.page_state.text_of(PLAYGROUND_ID)?.to_owned());
+    let handover = Handover::Run {
+        seed: lesson.seed.to_string(),
+        panel: sources.projector.view().panels.join(","),
+        commands: run.map(|it| it.commands).unwrap_or_default(),
+        experiment: linked.or_else(own).unwrap_or_default(),
+    };
+    let address = notebooks::link(&sources.page, &lesson.world);
+    // Leaving the page saves its work, which sends events.
+    drop(session);
+    handover.go_to(&address);
+}
+
 /// The ID and the fields of a new experiment.
 fn design(sources: &Sources, origin: &Origin) -> Result<(String, String), Sentence> {
     let session = sources.shared.own();
@@ -79,7 +107,7 @@ fn design(sources: &Sources, origin: &Origin) -> Result<(String, String), Senten
                 slider.and_then(|it| Design::of_slider(lesson, cell, text, it)),
             )
         }
-        Origin::Run => {
+        Origin::Run | Origin::Notebook => {
             let list = metrics::of(&lesson.world).unwrap_or_default();
             (
                 PLAYGROUND_ID.to_owned(),

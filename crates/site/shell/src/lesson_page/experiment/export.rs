@@ -43,7 +43,10 @@ pub(super) fn export(kind: Export, view: &View, text: &str) {
     };
     // A slide or a document is light, whatever the page's theme.
     let svg = || charts::file(&chart, WIDTH, lang, Theme::Light);
-    let name = |extension: &str| format!("{}-{}.{extension}", view.page.lesson().id, view.id);
+    let name = |extension: &str| match view.page.lesson() {
+        lesson if lesson.is_notebook() => format!("{}.{extension}", view.id),
+        lesson => format!("{}-{}.{extension}", lesson.id, view.id),
+    };
     tell.emit(String::new());
     let saved = match kind {
         Export::Png => picture::save_png(name("png"), &svg()),
@@ -69,7 +72,10 @@ pub(super) fn export(kind: Export, view: &View, text: &str) {
             });
         }
         Export::Link | Export::Embed => {
-            let hash = address::hash_of(view.id, view.study.plan.seed, text);
+            let (page, hash) = match address::of_chart(view, text) {
+                Ok(address) => address,
+                Err(why) => return tell.emit(why.to_owned()),
+            };
             if hash.len() > LINK_MAX {
                 let words = lang.say(
                     "These commands are too long for a link. Use “Save and export” instead.",
@@ -77,10 +83,6 @@ pub(super) fn export(kind: Export, view: &View, text: &str) {
                 );
                 return tell.emit(words.to_owned());
             }
-            let location = gloo::utils::window().location();
-            let page = [location.origin(), location.pathname()]
-                .map(Result::unwrap_or_default)
-                .concat();
             let copy = match kind {
                 Export::Embed => snippet(&format!("{page}{}{hash}", frame::QUERY), &title),
                 _ => page + hash.as_str(),

@@ -23,7 +23,7 @@ const BATCH_MAX: usize = 4_000;
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = startExperimentWorker, catch)]
-    fn start_worker(world: &str, program: JsValue) -> Result<Worker, JsValue>;
+    fn start_worker(world: &str, program: JsValue, part: &str) -> Result<Worker, JsValue>;
 }
 
 /// The runs that have yet to be asked for.
@@ -49,7 +49,12 @@ impl Pool {
             workers: Vec::new(),
         };
         for _ in 0..count {
-            let worker = start_worker(&plan.world, wasm_bindgen::module()).ok()?;
+            let worker = start_worker(
+                &plan.world,
+                wasm_bindgen::module(),
+                crate::optional::EXPERIMENT,
+            )
+            .ok()?;
             let listeners = listen(&worker, wire::write_plan(plan), pool.queue.clone(), report);
             pool.workers.push((worker, listeners));
         }

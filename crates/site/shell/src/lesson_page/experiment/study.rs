@@ -74,8 +74,9 @@ impl Study {
 
     /// Takes over the results of the study before an edit, if that has changed only how they are drawn. Returns whether it has.
     pub(super) fn inherit(&mut self, former: Study) -> bool {
-        let has_same_runs =
-            self.plan.seed == former.plan.seed && self.design().has_runs_of(former.design());
+        let has_same_runs = self.plan.seed == former.plan.seed
+            && self.plan.prelude == former.plan.prelude
+            && self.design().has_runs_of(former.design());
         let Some(mut results) = former.results.filter(|_| has_same_runs) else {
             return false;
         };

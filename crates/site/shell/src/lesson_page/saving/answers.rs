@@ -27,7 +27,11 @@ pub(crate) fn use_answer_log(context: &Context<'_>) {
     use_effect_with((answered, done == all), move |&(_, is_finished)| {
         let session = shared.own();
         let state = &session.page_state;
-        if state.lesson.laboratory || crate::frame::is_embedded() || is_practice(&state.lesson) {
+        if state.lesson.laboratory
+            || crate::frame::is_embedded()
+            || crate::frame::is_writing()
+            || is_practice(&state.lesson)
+        {
             return;
         }
         if let Some((id, _)) = &state.reviewing {

@@ -184,7 +184,7 @@ impl Autosave {
             saver.saved = Some(SavePoint::of(&self.shared.own()));
             saver.send = send.clone();
         }
-        if crate::frame::is_review() {
+        if crate::frame::keeps_no_work() {
             return;
         }
         let visit = js_sys::Date::now() as u64;
@@ -266,7 +266,10 @@ impl Autosave {
     fn object_to_leaving(&self, event: &Event) {
         self.flush();
         let lacks_file = self.saver.borrow().failure == Some(SaveFailure::File);
-        if lacks_file || shelf::is_writing() || self.shared.own().has_unsaved_text() {
+        if lacks_file
+            || shelf::is_writing()
+            || self.shared.own().has_unsaved_text() && !crate::frame::is_writing()
+        {
             event.prevent_default();
         }
     }
@@ -370,7 +373,7 @@ impl Autosave {
                 state.work.history.conflicts,
             )
         };
-        if !is_kept || crate::frame::is_review() {
+        if !is_kept || crate::frame::keeps_no_work() {
             return false;
         }
         let Stored { work, versions } = match self.read() {
@@ -505,14 +508,16 @@ impl Autosave {
 
 /// Whether the page must not save now.
 fn is_held(session: &Session) -> bool {
-    session.holds_saving() || crate::frame::is_embedded() || crate::frame::is_review()
+    session.holds_saving() || crate::frame::is_embedded() || crate::frame::keeps_no_work()
 }
 
 fn save_progress(page_state: &PageState) {
     let id = &page_state.lesson.id;
     let (done, all) = page_state.progress();
     if all > 0 && (page_state.work.revision > 0 || done > 1) {
-        track::set_last_lesson(id);
+        if !page_state.lesson.is_notebook() {
+            track::set_last_lesson(id);
+        }
         let progress = Progress {
             done: done == all,
             steps_done: done,

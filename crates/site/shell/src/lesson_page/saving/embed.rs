@@ -97,7 +97,8 @@ pub(crate) fn EmbedButton(props: &EmbedButtonProps) -> Html {
 
 /// Copies the snippet, and puts it into `offer` with a sentence on what to do with it.
 fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
-    let (lang, (link, figure)) = (props.lang, props.shared.model().link());
+    let (lang, (elsewhere, run)) = (props.lang, props.shared.in_playground().unzip());
+    let (link, figure) = run.map_or_else(|| props.shared.model().link(), |it| (it, None));
     let may_fit =
         !crate::site::work::files::overflows_link(&link, props.shared.own().setup.language);
     // Encoding fails only on a link's limits.
@@ -109,7 +110,8 @@ fn offer_snippet(props: &EmbedButtonProps, offer: UseStateHandle<Html>) {
     let [origin, path, host] = [location.origin(), location.pathname(), location.hostname()]
         .map(Result::unwrap_or_default);
     let is_local = ["localhost", "127.0.0.1", "[::1]"].contains(&host.as_str());
-    let address = format!("{origin}{path}{}{hash}", frame::QUERY);
+    let page = elsewhere.unwrap_or(origin + path.as_str());
+    let address = format!("{page}{}{hash}", frame::QUERY);
     let code = snippet(&address, &props.shared.own().page_state.lesson.title);
     spawn_local(async move {
         let advice = match download::copy(&code).await {

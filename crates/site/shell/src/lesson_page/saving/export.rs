@@ -20,9 +20,9 @@ use crate::lesson_page::dom;
 use crate::lesson_page::session::SharedSession;
 use crate::lesson_page::stage::focus::Choice;
 use crate::site::all_work::{AllWork, ImportError, other_course, text_of};
-use crate::site::journal;
 use crate::site::retention::ExpiryWarning;
 use crate::site::succession::work::inherited;
+use crate::site::{journal, notebooks};
 use crate::strings::Lang;
 use crate::{optional, storage};
 
@@ -145,6 +145,7 @@ fn open(file: web_sys::File, lesson: Rc<Lesson>, send: Sender) {
     spawn_local(async move {
         let name = file.name();
         match text_of(&file).await {
+            Ok(text) if notebooks::forward(&name, &text) => {}
             Ok(text) => match other_course(&text) {
                 Some(why) => show_notice(|lang| why.in_lang(lang).to_owned()),
                 None => send.emit(import(&text, &name, &lesson)),
@@ -344,7 +345,11 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
             let left = is_at_end
                 .then(|| shared.model().link_left_behind())
                 .flatten();
-            let (link, figure) = left.unwrap_or_else(|| shared.model().link());
+            let (elsewhere, run) = shared.in_playground().unzip();
+            let (link, figure) = run
+                .map(|it| (it, None))
+                .or(left)
+                .unwrap_or_else(|| shared.model().link());
             let lesson = shared.own().page_state.lesson.id.clone();
             let notes = notes.as_ref().map(|notes| notes.emit(lesson));
             if crate::site::work::files::overflows_link(&link, shared.own().setup.language) {
@@ -367,7 +372,7 @@ pub(crate) fn CopyLink(props: &CopyLinkProps) -> Html {
                 Err(error) => send.emit(NoticeEvent::Notice(Some(Notice::BadLink(error)))),
                 Ok(hash) => {
                     let address = gloo::utils::window().location();
-                    let here = address.href().unwrap_or_default();
+                    let here = elsewhere.unwrap_or_else(|| address.href().unwrap_or_default());
                     let link = format!("{}{hash}", here.split('#').next().unwrap_or_default());
                     let (status, send) = (status.clone(), send.clone());
                     spawn_local(async move {

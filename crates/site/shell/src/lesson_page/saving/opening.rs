@@ -89,7 +89,6 @@ pub(super) fn clear_replay_marker(session: &Session) {
 }
 
 /// Whether [`open`] will find anything, and so needs the part `saved_work`.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn opens_anything(lesson: &Lesson, world: &str) -> bool {
     let slots = ["work", "before", "progress"];
     slots.iter().any(|slot| storage::has(&slot_key(slot, &lesson.id)))
@@ -99,7 +98,6 @@ pub(crate) fn opens_anything(lesson: &Lesson, world: &str) -> bool {
 }
 
 /// What [`open`] will open, without side effects.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn opened_at_start(lesson: &Lesson, world: &str) -> Vec<PageEvent> {
     let saved = saved_work::saved_work(&crate::site::work::key(&lesson.id));
     let works = saved.into_iter().chain(handoff::peek(lesson));

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::marks::Doubtful;
 use super::{AllWork, ImportError, ImportReport, VERSION, identity, summary, text_of};
 use crate::components::{button, download};
+use crate::site::notebooks;
 use crate::site::retention::{Retention, use_retention};
 use crate::site::work::shelf;
 use crate::strings::Lang;
@@ -88,19 +89,11 @@ pub fn WorkSection(
             };
             let (status, pages, changed) = (status.clone(), pages.clone(), changed.clone());
             spawn_local(async move {
-                let read = text_of(&file).await.map_err(ImportError::NoText);
-                status.set(match read.and_then(|text| AllWork::parse(&text)) {
-                    Ok(whole) => match identity::mismatch(whole.course.as_deref()) {
-                        Some(why) => StatusMessage::Said(why.in_lang(lang).to_owned()),
-                        None => {
-                            load_files(&pages).await;
-                            let mut report = whole.open(pages.iter().map(|(id, _)| id.as_str()));
-                            report.lacks_files = !shelf::settle().await;
-                            StatusMessage::Opened(report)
-                        }
-                    },
-                    Err(error) => StatusMessage::Unreadable(error),
-                });
+                match text_of(&file).await {
+                    Ok(text) if notebooks::forward(&file.name(), &text) => {}
+                    Ok(text) => status.set(import(&text, &file.name(), &pages, lang).await),
+                    Err(why) => status.set(StatusMessage::Unreadable(ImportError::NoText(why))),
+                }
                 changed.emit(());
                 // So that the same file can be chosen again.
                 input.set_value("");
@@ -137,6 +130,25 @@ pub fn WorkSection(
     }
 }
 
+async fn import(text: &str, name: &str, pages: &[(String, String)], lang: Lang) -> StatusMessage {
+    let whole = match AllWork::of_any(text, name) {
+        Ok(whole) => whole,
+        Err(error) => return StatusMessage::Unreadable(error),
+    };
+    if let Some(why) = identity::mismatch(whole.course.as_deref()) {
+        return StatusMessage::Said(why.in_lang(lang).to_owned());
+    }
+    load_files(pages).await;
+    let mut report = whole.open(pages.iter().map(|(id, _)| id.as_str()));
+    report.lacks_files = !shelf::settle().await;
+    StatusMessage::Opened(report)
+}
+
+/// Imports a file of exported work, and says what has come of it. `pages` is as in [`WorkSectionProps`].
+pub async fn open_export(text: &str, name: &str, pages: &[(String, String)], lang: Lang) -> String {
+    status_text(&import(text, name, pages, lang).await, pages, lang)
+}
+
 async fn load_files(pages: &[(String, String)]) {
     for (id, _) in pages {
         shelf::load(id).await;
@@ -159,8 +171,8 @@ fn status_text(status: &StatusMessage, pages: &[(String, String)], lang: Lang) -
             format!("没有打开：文件是第 {version} 版格式，本站只能读第 {VERSION} 版。"),
         ),
         StatusMessage::Unreadable(ImportError::Malformed(error)) => lang.say(
-            format!("Nothing was opened: this is not exported work ({error}). A single lesson’s Markdown opens on the page of its lesson."),
-            format!("没有打开：这不是导出的进度（{error}）。单课的 Markdown 请在那一课的页面打开。"),
+            format!("Nothing was opened: this is not exported work ({error})."),
+            format!("没有打开：这不是导出的进度（{error}）。"),
         ),
         StatusMessage::Unreadable(ImportError::NoText(why)) => lang.say(
             format!("Nothing was opened: {why}."),
@@ -177,7 +189,13 @@ fn import_report_text(opened: &ImportReport, pages: &[(String, String)], lang: L
     let names = |ids: &[String]| {
         let title = |id: &String| {
             let page = pages.iter().find(|(known, _)| known == id);
-            page.map_or(id, |(_, title)| title).clone()
+            match page {
+                Some((_, title)) => title.clone(),
+                None if super::is_of_notebook(id) => lang
+                    .say("your answers to a notebook", "你对一个笔记本的作答")
+                    .to_owned(),
+                None => id.clone(),
+            }
         };
         let titles: Vec<String> = ids.iter().map(title).collect();
         titles.join(lang.say(", ", "、"))

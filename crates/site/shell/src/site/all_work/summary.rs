@@ -43,6 +43,7 @@ fn contents(whole: &AllWork, lang: Lang) -> String {
             "课",
         ),
         (playgrounds, "playground", "个演练场"),
+        (whole.notebooks().count(), "notebook", "个笔记本"),
     ];
     let counts = counts
         .iter()

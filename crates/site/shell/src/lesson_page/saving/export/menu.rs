@@ -48,7 +48,7 @@ pub(super) fn view(context: &Context) -> Html {
         <Frame {onkeydown}>
             <p>{ lang.say("The picture that you last worked on", "你最近操作过的图") }</p>
             <CopyLink shared={shared.clone()} {lang} send={send.clone()} {view} is_at_end=true />
-            if context.layout.has_notes { <CopyLink shared={shared.clone()} {lang} send={send.clone()} {view} is_at_end=true {notes} /> }
+            if context.layout.has_notes && !context.page_state.lesson.is_notebook() { <CopyLink shared={shared.clone()} {lang} send={send.clone()} {view} is_at_end=true {notes} /> }
             <p>{ lang.say("Your work and notes: this browser saves them, and the page tells you if it cannot", "你的进度和笔记：自动存在这个浏览器里，存不了时会提醒你") }</p>
             { item(lang.say("Your work (Markdown)", "你的进度（Markdown）"), Format::SavedWork) }
             { button("item", lang.say("Open a file", "打开文件"), choose_file) }
