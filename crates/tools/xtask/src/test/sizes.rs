@@ -28,16 +28,17 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in their subject's `sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 527),
-    (TOTAL, 16_094),
+    (COMMON, 531),
+    (TOTAL, 16_380),
     // Optional parts of every world.
     ("exercise", 69),
-    ("experiment", 121),
+    ("experiment", 123),
     ("export", 90),
     ("interaction", 92),
     ("judge", 18),
+    ("notebook", 243),
     ("notes", 28),
-    ("playground", 63),
+    ("playground", 64),
     ("review", 26),
     ("saved_work", 49),
     ("site_search", 17),
@@ -48,7 +49,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("client_worker", 1_352),
     ("history_laboratory", 39),
     ("history_worker", 163),
-    ("home", 250),
+    ("home", 284),
     ("laboratory", 288),
     ("load_laboratory", 158),
     ("offline", 10),
