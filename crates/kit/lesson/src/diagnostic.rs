@@ -41,6 +41,8 @@ pub(crate) struct Diagnostics {
     found: Vec<Diagnostic>,
     /// Whether the file may have images. Only the lessons of a course may: ours are drawn by the engines.
     pub(crate) allows_images: bool,
+    /// Whether a question with choices needs a probe. One in a notebook may ask what no command shows.
+    pub(crate) needs_probes: bool,
 }
 
 impl Diagnostics {
@@ -49,6 +51,7 @@ impl Diagnostics {
             file: file.to_owned(),
             found: Vec::new(),
             allows_images: false,
+            needs_probes: true,
         }
     }
 

@@ -186,6 +186,7 @@ fn check_counts(blocks: &[(usize, &str)]) -> Result<(), (usize, Sentence)> {
 /// Checks and removes the two keys that only a notebook writes.
 pub(super) fn take_own_keys(document: &mut Document, diagnostics: &mut Diagnostics) {
     if let Some(FrontMatterEntry { value, line, .. }) = document.take_front("format") {
+        diagnostics.needs_probes = false;
         match value.parse() {
             Ok(FORMAT) => {}
             Ok(later) if later > FORMAT => diagnostics.add(line, later_format(later)),

@@ -88,6 +88,7 @@ pub(super) fn predict(fence: &Fence, mut fields: Fields, diagnostics: &mut Diagn
     };
     let probes = probes(fields.in_order(&["probe", "prints"]), diagnostics);
     match probes.last() {
+        None if mode == "choice" && !diagnostics.needs_probes => {}
         None => diagnostics.add(
             line,
             [
