@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { deflateSync } from 'node:zlib';
 import { PHONE, assertAccessible, assertFits, reloads, settled, visit } from './site.mjs';
+import { answer } from './walkthrough.mjs';
 
 const TALK = readFileSync(new URL('../../crates/site/notebook/tests/format-1/talk.md', import.meta.url), 'utf8');
 const OWN = 'notebooks/redis/?id=talk';
@@ -119,6 +120,18 @@ test('a chart of another world is shared with its table, and a reader on a phone
     assert.equal((await savedTexts(page)).length, 1);
   });
 });
+
+test('a question without a probe can be answered, and a double click hands in one file', () =>
+  visit(linkTo(TALK.replace(/^(probe|prints): .*\n/gm, '')), {}, async (page) => {
+    assert.equal(await page.locator('.visiting details').count(), 0);
+    await answer(page.locator('#next'));
+    const files = [];
+    page.on('download', (download) => files.push(download.suggestedFilename()));
+    await page.getByLabel('Your name').fill('Ada');
+    await page.getByRole('button', { name: 'Download my answers' }).dblclick();
+    await downloaded(page, 'Download');
+    assert.deepEqual(files.slice(0, 2), ['Ada.work.md', 'counters.md']);
+  }));
 
 test('markup and javascript: links stay text', () => {
   const markup = ['<img src=x onerror="alert(1)">', '<script>alert(2)</script>', '[a](javascript:alert(3))', '<javascript:alert(4)>', '![b](https://example.org/b.png)'];

@@ -71,10 +71,7 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
 
 /// The course to grade against, and its description for the summary.
 fn load(given: Option<PathBuf>) -> Result<(Course, String)> {
-    if let Some(file) = given
-        .as_ref()
-        .filter(|it| it.is_file() && it.extension().is_none_or(|it| it != "toml"))
-    {
+    if let Some(file) = given.as_ref().filter(|it| is_notebook(it)) {
         return Ok((
             load_notebook(file)?,
             format!("the notebook `{}`", file.display()),
@@ -91,6 +88,15 @@ fn load(given: Option<PathBuf>) -> Result<(Course, String)> {
     let course = Course::built_in(&embedded::lessons());
     let course = course.map_err(|errors| anyhow!("the built-in lessons are broken: {errors:?}"))?;
     Ok((course, "Lockstep's own lessons".to_owned()))
+}
+
+/// A missing `.md` counts too, so that its error says that it is missing.
+fn is_notebook(path: &Path) -> bool {
+    match path.extension().and_then(|it| it.to_str()) {
+        Some("toml") => false,
+        Some("md") => !path.is_dir(),
+        _ => path.is_file(),
+    }
 }
 
 fn load_notebook(file: &Path) -> Result<Course> {

@@ -7,6 +7,7 @@ use world_kit::columns;
 
 use super::files::Export;
 use super::moves::Moves;
+use super::report;
 
 /// A student's first answer to a prediction.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +40,7 @@ pub(super) fn first_answers(
                 continue;
             };
             let home = moves.home(&work.lesson, &predict.id);
-            let question = format!("{home}/{}", predict.id);
+            let question = report::name_in(home, &predict.id);
             let is_missed = predict.grade(answer) != Grade::Right;
             match answers.iter_mut().find(|known| known.question == question) {
                 // The lesson that was split asked it first.

@@ -96,14 +96,19 @@ pub enum Mark {
     Unanswered,
 }
 
+/// What a teacher sees of a block: `lesson/block`. A notebook's ID would tell them nothing.
+pub(super) fn name_in(lesson: &str, block: &str) -> String {
+    if lesson.starts_with(lesson::format::notebook::ID_PREFIX) {
+        return block.to_owned();
+    }
+    format!("{lesson}/{block}")
+}
+
 impl Column {
-    /// Its heading: `lesson/challenge`. A notebook's ID would tell a teacher nothing.
+    /// Its heading.
     #[must_use]
     pub fn name(&self) -> String {
-        if self.lesson.starts_with(lesson::format::notebook::ID_PREFIX) {
-            return self.challenge.clone();
-        }
-        format!("{}/{}", self.lesson, self.challenge)
+        name_in(&self.lesson, &self.challenge)
     }
 }
 

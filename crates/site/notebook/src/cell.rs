@@ -29,10 +29,12 @@ pub(crate) fn set_commands(cell: &mut FencedText, commands: &str) {
         .trim_end()
         .lines()
         .map(|line| match line.trim_end() {
-            "---" => "----",
-            line => line,
+            "---" => "----\n".to_owned(),
+            // A Chinese input method has replaced the sign of a comment.
+            line if line.starts_with('＃') => line.replacen('＃', "#", 1) + "\n",
+            line => format!("{line}\n"),
         });
-    cell.body = lines.flat_map(|line| [line, "\n"]).collect();
+    cell.body = lines.collect();
     cell.recorded = None;
 }
 

@@ -1,14 +1,40 @@
 //! The working example that each new block starts from.
 
-use lesson::experiment::{Design, Plan, Runner};
+use lesson::experiment::{Design, Plan, Runner, TokenKind};
 use lesson::format::FencedText;
-use lesson::{AnyWorld, DynWorld, Lang, MAX_ATTEMPT_COST, Metric, Value, WorldType, say};
+use lesson::{AnyWorld, DynWorld, Lang, MAX_ATTEMPT_COST, Metric, Slider, Value, WorldType, say};
 use serde::{Deserialize, Serialize};
 
 use crate::cell::set_picture;
 
 /// The longest command that the example of a question asks about.
 const QUOTED_MAX: usize = 44;
+
+/// How many of a starter's numbers are tried, to find one that changes its result.
+const TRIED_MAX: usize = 6;
+
+/// What an example says where its author should write, in English and Chinese.
+pub const CAPTION: [&str; 2] = [
+    "click here to say what the chart shows.",
+    "点击这里，写下这张图表说明了什么。",
+];
+const FEEDBACK: [&str; 2] = [
+    "Say here why this choice is wrong.",
+    "在这里说明这个选项错在哪里。",
+];
+const ANSWER: [&str; 2] = ["Explain the answer here.", "在这里解释答案。"];
+const HINT: [&str; 2] = ["Give a first nudge here.", "在这里给出第一条提示。"];
+const SOLUTION: [&str; 2] = [
+    "Explain here why the solution works.",
+    "在这里解释这个解法为什么可行。",
+];
+
+/// Whether a block still asks its author to write something.
+#[must_use]
+pub fn has_placeholder(text: &str) -> bool {
+    let all = [CAPTION, FEEDBACK, ANSWER, HINT, SOLUTION];
+    all.as_flattened().iter().any(|it| text.contains(it))
+}
 
 /// What a notebook's page knows about its world and the others. The pre-renderer writes it, so no program carries the texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,8 +86,36 @@ fn indented(commands: &str) -> String {
         .collect()
 }
 
+/// Whether an experiment's first and last runs have different values. `None` if either has none.
+fn ends_differ(design: &Design, world_type: &'static dyn WorldType) -> Option<bool> {
+    let plan = Plan {
+        world: world_type.name().to_owned(),
+        seed: 1,
+        prelude: Vec::new(),
+        design: design.clone(),
+    };
+    let mut runner = Runner::new(world_type, plan);
+    let mut value = |run| runner.run(run).outcomes.first()?.value();
+    Some(value(0)? != value(design.runs() - 1)?)
+}
+
+/// The experiment that varies the last number on which the result depends.
+fn with_variable(design: &Design, world_type: &'static dyn WorldType) -> Option<Design> {
+    let spans = design.tokens().into_iter().rev();
+    let spans = spans
+        .filter(|it| it.kind == TokenKind::Value)
+        .map(|it| it.span);
+    let numbers = spans.filter(|it| Slider::number(&design.commands[it.clone()]).is_some());
+    numbers.take(TRIED_MAX).find_map(|span| {
+        let mut varied = design.clone();
+        let values = design.suggested_values(span.clone(), Some(world_type));
+        varied.vary(span, values).ok()?;
+        ends_differ(&varied, world_type)?.then_some(varied)
+    })
+}
+
 impl ExampleExperiment {
-    /// The experiment that repeats a world's starter on several seeds. It has no title and no caption yet.
+    /// The experiment that repeats a world's starter on several seeds, and varies a number if those agree. It has no title and no caption yet.
     /// `None` if its chart would have no value.
     #[must_use]
     pub fn of_starter(
@@ -73,17 +127,12 @@ impl ExampleExperiment {
         let mut player = lesson::AnyReplay::new(world_type.new_world(1), steps).finish();
         player.next_step();
         let design = Design::of_run(&player, metrics, None)?;
-        let plan = Plan {
-            world: world_type.name().to_owned(),
-            seed: 1,
-            prelude: Vec::new(),
-            design: design.clone(),
+        let varied = if ends_differ(&design, world_type)? {
+            None
+        } else {
+            with_variable(&design, world_type)
         };
-        Runner::new(world_type, plan)
-            .run(0)
-            .outcomes
-            .first()?
-            .value()?;
+        let design = varied.unwrap_or(design);
         Some(ExampleExperiment {
             world: world_type.name().to_owned(),
             fields: design.to_string(),
@@ -157,12 +206,12 @@ impl Kit {
             .filter(|it| it.len() <= QUOTED_MAX && !it.contains(['\n', '`']))
             .filter_map(|it| Some((it, printed(it)?)));
         let (command, (line, more)) = usable.next().unwrap_or(("help", ("...".to_owned(), "")));
+        let [feedback, why] = [FEEDBACK, ANSWER].map(|[en, zh]| lang.say(en, zh));
         let text = say!(
             lang,
-            "What does `{command}` print here?\nchoice a: `{line}`\nchoice b: Something else.\nfeedback b: Say here why this choice is wrong.",
-            "在这里运行 `{command}`，会输出什么？\nchoice a: `{line}`\nchoice b: 别的内容。\nfeedback b: 在这里说明这个选项错在哪里。",
+            "What does `{command}` print here?\nchoice a: `{line}`\nchoice b: Something else.\nfeedback b: {feedback}",
+            "在这里运行 `{command}`，会输出什么？\nchoice a: `{line}`\nchoice b: 别的内容。\nfeedback b: {feedback}",
         );
-        let why = lang.say("Explain the answer here.", "在这里解释答案。");
         let body =
             format!("{text}\nanswer: a\nprobe: {command}\nprints: {line}{more}\nwhy: {why}\n");
         fence("predict", "question", &["choice"], body)
@@ -172,17 +221,12 @@ impl Kit {
     #[must_use]
     pub fn challenge(&self, start: &dyn DynWorld, lang: Lang) -> FencedText {
         let (goal, condition) = self.goal(start, lang);
-        let prose = lang.say(
-            "given: Nothing has run yet.\nhint: Give a first nudge here.",
-            "given: 还没有运行任何命令。\nhint: 在这里给出第一条提示。",
-        );
-        let why = lang.say(
-            "Explain here why the solution works.",
-            "在这里解释这个解法为什么可行。",
-        );
+        let given = lang.say("Nothing has run yet.", "还没有运行任何命令。");
+        let [hint, why] = [HINT, SOLUTION].map(|[en, zh]| lang.say(en, zh));
         let solution = indented(&self.starter);
-        let body =
-            format!("{goal}\n{prose}\nfrom: start\n{condition}\nsolution:{solution}\nwhy: {why}\n");
+        let body = format!(
+            "{goal}\ngiven: {given}\nhint: {hint}\nfrom: start\n{condition}\nsolution:{solution}\nwhy: {why}\n"
+        );
         fence("challenge", "challenge", &[], body)
     }
 
@@ -212,7 +256,7 @@ impl Kit {
                 let value = format!("{least} {unit}").trim_end().to_owned();
                 let goal = say!(
                     lang,
-                    "Write commands that bring this to at least {value}: {name}.",
+                    "Write commands after which “{name}” is at least {value}.",
                     "写几条命令，让“{name}”至少达到 {value}。"
                 );
                 return (goal, format!("expect: {id} >= {value}"));

@@ -47,11 +47,27 @@ fn prose(block: &str) -> String {
             block.trim_start_matches('＃').trim_start()
         ),
     };
+    let block = Vec::from_iter(block.lines().map(list_item)).join("\n");
     let part = |(at, part): (usize, &str)| match at % 2 {
         0 => with_bold(&without_tags(part)),
         _ => part.to_owned(),
     };
     Vec::from_iter(block.split('`').enumerate().map(part)).join("`")
+}
+
+/// Chinese numbers a list with `1、`. But `1、2、3` only counts.
+fn list_item(line: &str) -> String {
+    let is_digit = |it: char| it.is_ascii_digit();
+    match line.split_once('、') {
+        Some((number, text))
+            if (1..=2).contains(&number.len())
+                && number.chars().all(is_digit)
+                && !text.starts_with(is_digit) =>
+        {
+            format!("{number}. {text}").trim_end().to_owned()
+        }
+        _ => line.to_owned(),
+    }
 }
 
 /// Escapes the `<` of `List<T>`, which would begin an HTML tag.

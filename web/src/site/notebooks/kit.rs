@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use labs::worlds::{self, NAMES};
 use lesson::prose::to_markdown;
 use lesson::{Book, Entry, Lang, World, parse_script};
-use notebook::examples::{ExampleExperiment, Kit};
+use notebook::examples::{CAPTION, ExampleExperiment, Kit};
 
 use super::STARTERS;
 use crate::site::reference::gather::reference;
@@ -71,11 +71,8 @@ pub fn kit(world: &str, book: &Book, lang: Lang) -> Kit {
 }
 
 fn caption(subject: &str, lang: Lang) -> String {
-    lesson::say!(
-        lang,
-        "{subject}: click here to say what the chart shows.",
-        "{subject}：点击这里，写下这张图表说明了什么。"
-    )
+    let [en, zh] = CAPTION;
+    lesson::say!(lang, "{subject}: {en}", "{subject}：{zh}")
 }
 
 /// The panel that a playground shows after some commands.

@@ -151,6 +151,10 @@ fn in_every_world_the_first_cell_question_and_challenge_pass_the_check() {
             kit.cell(&kit.starter, true),
             kit.challenge(&*start, lang),
         ];
+        let asks_author = blocks
+            .each_ref()
+            .map(|it| notebook::examples::has_placeholder(&it.body));
+        assert_eq!(asks_author, [true, false, true], "{world}");
         let text = blocks
             .iter()
             .fold(copy::blank(world, lang).text(), |text, it| {

@@ -66,6 +66,8 @@ fn a_class_is_graded_from_the_file_of_a_notebook() {
     for row in ["file,ten,total", "ada.md,1,1", "bob.md,0,0", "eve.md,,"] {
         assert!(csv.contains(row), "{csv}");
     }
+    let missing = shell.expect(101, "grade answers --course tlak.md");
+    assert!(missing.contains("could not read `tlak.md`"), "{missing}");
     write("talk.md", &TALK.replace("given:", "gift:"));
     assert!(
         shell

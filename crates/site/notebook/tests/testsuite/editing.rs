@@ -166,6 +166,11 @@ fn ordinary_writing_in_either_language_is_no_error() {
         ),
         ("这是**“重点”。**后面", "这是“重点”。后面"),
         ("＃＃　小结", "小结"),
+        ("1、2、3 号节点", "1、2、3 号节点"),
+        (
+            "```predict #q choice\nWhy?\nchoice a: So.\nanswer: a\nwhy: No command shows it.\n```",
+            "Why?",
+        ),
         (
             "```predict #q choice\n几票？\nchoice a：两票：多数\nanswer：a\nprobe：PING\nprints：PONG\nwhy：过半。\n```",
             "几票？",
@@ -199,4 +204,15 @@ fn a_caption_never_becomes_a_field() {
         writer.draft().text(),
         TALK.replace("Latency by utilisation.", "note\\: slow run: 5")
     );
+}
+
+#[test]
+fn a_chinese_list_and_comment_get_the_signs_that_the_format_has() {
+    let mut writer = Writer::new(TALK, None);
+    let text = Part::Block(writer.insert(0, ""));
+    writer.type_in(text, "1、第一点\n2、第二点");
+    assert_eq!(writer.source(text), "1. 第一点\n2. 第二点");
+    let cell = Part::Commands(writer.insert(0, "```redis #new\n```"));
+    writer.type_in(cell, "＃ 注释\nPING");
+    assert_eq!(writer.source(cell).trim_end(), "# 注释\nPING");
 }

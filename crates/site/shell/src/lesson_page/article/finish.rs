@@ -111,7 +111,10 @@ fn item_link(block: &Block, lang: Lang) -> Html {
     let text = text.lines().next().unwrap_or_default();
     let mut name: String = text.chars().take(MAX_LABEL_CHARS).collect();
     if name.len() < text.len() {
-        name.push('…');
+        // The last word may have been cut, unless the text is Chinese, which has no spaces.
+        let whole_words = name.trim_end_matches(|it: char| it.is_ascii_alphanumeric());
+        let kept = whole_words.trim_end_matches([' ', '.', ',', '。', '，']);
+        name = format!("{kept}…");
     }
     html! { <li><a href={format!("#{}", block.id().unwrap_or_default())}>{ kind }{ name }</a></li> }
 }

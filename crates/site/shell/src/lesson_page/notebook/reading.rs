@@ -74,11 +74,17 @@ fn hand_in(context: &Context, _: usize) -> Html {
                 .unwrap_or_default(),
         );
     };
+    // A double click would download two files, which a teacher would grade as two students.
+    let onclick = |event: MouseEvent| {
+        if event.detail() > 1 {
+            event.prevent_default();
+        }
+    };
     html! {
         if blocks.any(|it| matches!(it, Block::Predict(_) | Block::Challenge(_))) {
             <form class="hand-in no-print" {onsubmit}>
                 <label>{ lang.say("Your name ", "你的名字 ") }<input ref={name} type="text" autocomplete="name" required=true maxlength="40" /></label>
-                <button type="submit" class="btn solid">{ lang.say("Download my answers", "下载我的答案") }</button>
+                <button type="submit" class="btn solid" {onclick}>{ lang.say("Download my answers", "下载我的答案") }</button>
                 <p>{ lang.say(
                     "Your answers stay in this browser until you send that file to somebody. Keep this page’s link, to come back to them.",
                     "答案只存在这个浏览器里，除非你把这个文件发给别人。请保留本页的链接，以后才能回来继续作答。",

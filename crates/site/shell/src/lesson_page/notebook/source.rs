@@ -56,8 +56,8 @@ fn hint(part: Part, kind: Option<&str>, lang: Lang) -> &'static str {
             "`world:` 是单元格运行的系统，`seed:` 决定其中的随机性，还可以加 `subtitle:`。读者的答案记在 `notebook:` 名下，请不要改它。",
         ),
         (_, Some("predict")) => lang.say(
-            "Each wrong `choice` needs a `feedback`. `probe:` is a command that proves the `answer:`, and `prints:` its output, in which `...` stands for any text.",
-            "每个错误的 `choice` 都要有 `feedback`。`probe:` 是用来证明 `answer:` 的命令，`prints:` 是它的输出，其中 `...` 代表任意文字。",
+            "Each wrong `choice` needs a `feedback`. `probe:` is a command that proves the `answer:`, and `prints:` its output, in which `...` stands for any text. Delete both if no command shows the answer.",
+            "每个错误的 `choice` 都要有 `feedback`。`probe:` 是用来证明 `answer:` 的命令，`prints:` 是它的英文输出，其中 `...` 代表任意文字。如果没有命令能给出答案，就删掉这两行。",
         ),
         (_, Some("challenge")) => lang.say(
             "`expect:` compares a metric after the reader’s commands, and `trace:` looks for a line of output. `limit: 3 commands` and `forbid:` restrict the answer. Your `solution:` must pass.",

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::{Block, say};
-use notebook::{Part, Piece, Saved, Writer, link};
+use notebook::{Part, Piece, Saved, Writer, examples, link};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -144,6 +144,14 @@ impl Desk {
             ));
         }
         let writer = self.writer.borrow();
+        let mut pieces = writer.draft().pieces.iter();
+        if let Some(piece) = pieces.find(|it| examples::has_placeholder(&it.text)) {
+            let words = lang.say(
+                "A block still has the words with which our example asks you to write.",
+                "有一个块还留着示例里请你填写的提示文字。",
+            );
+            return Some((words, menu_button(piece.key)));
+        }
         let is_unrecorded = |it: &&Piece| {
             it.fence()
                 .is_some_and(|it| it.kind == "experiment" && it.recorded.is_none())
@@ -217,8 +225,8 @@ pub(super) fn share_panel(link: &Rc<str>, is_copied: bool) -> Html {
             if has_challenge {
                 <p>{ with_code(&say!(
                     lang,
-                    "For a class: each student sends you the file from “Download my answers”. Put those in a folder `answers`, download this notebook, and run `lockstep grade answers --course {name}`. Lockstep’s README says how to install that program. As in our lessons, a student can ask to see your solution.",
-                    "用于课堂：每位学生把“下载我的答案”得到的文件交给你。把它们放进文件夹 `answers`，下载这个笔记本，再运行 `lockstep grade answers --course {name}`。这个程序的安装方法见 Lockstep 的 README。和我们的课程一样，学生可以查看参考答案。",
+                    "For a class: each student sends you the file from “Download my answers”. Put those in a folder `answers`, download this notebook, and run `lockstep grade answers --course {name}`. Lockstep’s README says how to install that program. Only challenges earn marks. As in our lessons, a student can ask to see your solution.",
+                    "用于课堂：每位学生把“下载我的答案”得到的文件交给你。把它们放进文件夹 `answers`，下载这个笔记本，再运行 `lockstep grade answers --course {name}`。这个程序的安装方法见 Lockstep 的 README。只有挑战计分。和我们的课程一样，学生可以查看参考答案。",
                 )) }</p>
             }
             <p class="do">

@@ -227,8 +227,8 @@ fn Focus(props: &FocusProps) -> Html {
         if let Some(element) = wanted.and_then(|selector| dom::find(&selector)) {
             desk().controls.borrow_mut().focus = None;
             dom::focus_and_scroll(&element);
-            let menu = element.closest(".block-menu").ok().flatten();
-            menu.inspect(article::scroll::show_whole);
+            let opened = element.closest(".block-menu, .source.fenced");
+            opened.ok().flatten().inspect(article::scroll::show_whole);
         }
     });
     html! {}
